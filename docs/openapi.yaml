@@ -7317,7 +7317,9 @@ components:
           description: 'A note for the kitchen. If there is no `doorNote`, the courier sees it too'}
         doorNote: {anyOf: [{$ref: '#/components/schemas/Note'}, {type: 'null'}],
           description: A note for the courier. Send "" to hide `note` from the courier}
-        expectedTotalPence: {$ref: '#/components/schemas/SmallPence', description: 'If set, the order is refused when its total is different'}
+        expectedTotalPence: {$ref: '#/components/schemas/SmallPence', description: 'If set, the order is refused when its total is different.
+          An automatic offer that counts uses needs a majority. Without one, the order is refused with NO_MAJORITY and a `quote` without the offer,
+          whose total can always be ordered. An order without this field then goes without the offer'}
         paymentMethod: {anyOf: [{$ref: '#/components/schemas/PaymentMethod'}, {type: 'null'}],
           description: 'One of the payment methods that the quote lists. If absent, the order is paid at the door'}
         ageConfirmed: {type: [boolean, 'null'],
@@ -7635,7 +7637,7 @@ components:
         discountPence: {type: integer, minimum: 0}
         offers:
           type: array
-          description: What each offer and voucher cost in completed orders, the dearest first. Absent if there are none, and below feature level 7
+          description: What each offer and voucher cost in completed orders; the 2,000 dearest, in that order. Absent if there are none, and below feature level 7
           items:
             type: object
             additionalProperties: false
@@ -8185,7 +8187,9 @@ components:
         items: {type: array, items: {$ref: '#/components/schemas/Offer'}}
     AppliedOffers:
       type: array
-      description: The offers and the voucher whose discounts add up to `discountPence`. Absent if there are none, and below feature level 7.
+      description: >-
+        The offers and the voucher whose discounts add up to `discountPence`. Absent if there are none, and below feature level 7. When the kitchen
+        takes dishes off, the rewards are calculated again for what is left, without their conditions, and never give more than before.
       items:
         type: object
         additionalProperties: false
@@ -8196,7 +8200,9 @@ components:
           code: {type: string, description: Absent for an automatic offer}
           type: {$ref: '#/components/schemas/RewardType'}
           percent: {type: integer, description: Only for PERCENT}
+          count: {type: integer, description: Only for CHEAPEST_FREE}
           discountPence: {$ref: '#/components/schemas/Pence'}
+          eligibleLines: {type: array, items: {type: integer, minimum: 0}, description: 'For a reward on particular dishes: their indexes in `lines`'}
           linePence: {type: array, items: {$ref: '#/components/schemas/Pence'},
             description: "For a reward on particular dishes: each line's share of the discount, in the order of `lines`"}
     OfferHint:

@@ -122,7 +122,7 @@ record QueryDispatcher(
     if (query instanceof OrderQuery<?> asked) {
       BasketQueryHandler baskets =
           new BasketQueryHandler(
-              committed, restaurants, facts, vouchers, reader, orders, catalogue, places);
+              committed, restaurants, facts, vouchers, reader, orders, places);
       return new OrderQueryDispatcher(committed, baskets, orders, lists, facts, takings::looks)
           .answer(asked);
     }

@@ -64,6 +64,9 @@ final class OrderRowFinder {
       String caller = call.get().customerId();
       VoucherCodeNormalizer.parse(Objects.toString(call.get().voucher(), ""))
           .ifPresent(code -> facts.add(VoucherStorageSchema.usesKey(code, caller)));
+      for (String offerId : call.get().offerClaims().uses().keySet()) {
+        facts.add(VoucherStorageSchema.usesKey(offerId, caller));
+      }
       lists.add(PersonalRowFinder.factsOf(caller, state));
     }
     List<OperationRow> rows = new ArrayList<>();

@@ -4,6 +4,7 @@ import grapevine.ordering.Money;
 import grapevine.ordering.cluster.Settings;
 import grapevine.ordering.notifications.Notification;
 import grapevine.ordering.notifications.NotificationType;
+import grapevine.ordering.offers.AppliedOffer;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.orders.VatShare;
@@ -154,7 +155,13 @@ record MailComposer(Action action, Settings settings, Recipient to, MailTokensAn
       rows.add("");
     }
     rows.add(row("Dishes", receipt.subtotalPence()));
-    addIfAny(rows, "Discount", -receipt.discountPence());
+    if (quotes && !receipt.offers().isEmpty()) {
+      for (AppliedOffer offer : receipt.offers()) {
+        rows.add(row("Discount (" + TextCleaner.plain(offer.name()) + ")", -offer.discountPence()));
+      }
+    } else {
+      addIfAny(rows, "Discount", -receipt.discountPence());
+    }
     addIfAny(rows, "Delivery", receipt.deliveryFeePence());
     addIfAny(rows, "Service fee", receipt.serviceFeePence());
     addIfAny(rows, "Tip", receipt.tipPence());

@@ -6,7 +6,10 @@ import grapevine.ordering.Bounds;
 import grapevine.ordering.BusinessDay;
 import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.OpeningHours;
+import grapevine.ordering.vouchers.BuiltInVoucherTerms;
 import grapevine.ordering.vouchers.VoucherCodeNormalizer;
+import grapevine.ordering.vouchers.VoucherStorageSchema;
+import grapevine.ordering.vouchers.VoucherUsageLimit;
 
 /**
  * Conditions and one reward. Vouchers are converted to offers when they are read.
@@ -48,6 +51,32 @@ public record Offer(
     }
   }
 
+  public static Offer ofVoucher(BuiltInVoucherTerms terms) {
+    Long max = terms.maxDiscountPence() == Long.MAX_VALUE ? null : terms.maxDiscountPence();
+    Reward reward =
+        switch (terms.type()) {
+          case PERCENT ->
+              new Reward(
+                  Reward.Type.PERCENT, Math.toIntExact(terms.value()), null, null, max, null);
+          case AMOUNT -> Reward.amount(terms.value());
+          case FREE_DELIVERY -> new Reward(Reward.Type.FREE_DELIVERY, null, null, null, null, null);
+        };
+    VoucherUsageLimit use = terms.use().orElse(new VoucherUsageLimit(null, null));
+    OfferConditions conditions = OfferConditions.of(terms.minSpendPence(), use.inAll(), use.each());
+    return ofVoucher(terms.code(), reward, conditions, true);
+  }
+
+  /** The voucher's fact has its limits, and says which restaurant takes it. */
+  public static Offer ofVoucher(String code, VoucherStorageSchema.VoucherFact issued) {
+    return ofVoucher(
+        code, Reward.amount(issued.discountPence()), OfferConditions.NONE, issued.ended() == null);
+  }
+
+  private static Offer ofVoucher(
+      String code, Reward reward, OfferConditions conditions, boolean active) {
+    return new Offer(code, code, code, reward, conditions, null, false, false, active);
+  }
+
   /** Whether an offer can be used on a business day, whatever the basket holds. */
   public enum Status {
     ACTIVE,
@@ -75,6 +104,10 @@ public record Offer(
     return conditions.limit() != null && used >= conditions.limit()
         ? Status.USED_UP
         : Status.ACTIVE;
+  }
+
+  public boolean cameFromVoucher() {
+    return id.equals(code);
   }
 
   /** Whether a customer who types this means the offer's code. Dashes are ignored. */

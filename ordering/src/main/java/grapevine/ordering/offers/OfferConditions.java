@@ -57,12 +57,7 @@ public record OfferConditions(
         minimumPence, null, null, null, null, null, null, limit, limitPerCustomer);
   }
 
-  /** Whether an order that gets the reward needs a majority, because uses are counted. */
-  boolean countUses() {
-    return limit != null || dependOnCustomer();
-  }
-
-  boolean dependOnCustomer() {
+  public boolean dependOnCustomer() {
     return limitPerCustomer != null || firstOrder != null || everyNthOrder != null;
   }
 

@@ -10,10 +10,12 @@ import grapevine.ordering.vouchers.VoucherReader;
 import grapevine.ordering.vouchers.VoucherStorageSchema;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 
 /** Reads a restaurant's offers and their uses from one committed state. */
 public record OfferReader(CommittedState committed, VoucherReader vouchers) {
@@ -27,13 +29,23 @@ public record OfferReader(CommittedState committed, VoucherReader vouchers) {
     return new ListOffers.FoundOffers(items);
   }
 
-  private int used(Offer offer) throws CommittedState.Outdated {
+  /** Concurrent edits can give two offers one code. Then the oldest active offer has it. */
+  public Optional<Offer> withCode(String restaurantId, String typed)
+      throws CommittedState.Outdated {
+    return offersOf(restaurantId).stream()
+        .filter(offer -> offer.hasCode(typed))
+        .min(Comparator.comparing(offer -> !offer.active()));
+  }
+
+  /** The uses by all customers. They are counted only while the offer has a limit. */
+  public int used(Offer offer) throws CommittedState.Outdated {
     return offer.conditions().limit() == null
         ? 0
         : vouchers.uses(VoucherStorageSchema.usesKey(offer.id()));
   }
 
-  private List<Offer> offersOf(String restaurantId) throws CommittedState.Outdated {
+  /** Oldest first. */
+  public List<Offer> offersOf(String restaurantId) throws CommittedState.Outdated {
     return committed.level() < FeatureLevel.SEVENTH
         ? List.of()
         : committed.cached("offers/" + restaurantId, () -> read(restaurantId));

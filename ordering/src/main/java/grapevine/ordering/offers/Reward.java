@@ -42,6 +42,10 @@ public record Reward(
     }
   }
 
+  static Reward amount(long pence) {
+    return new Reward(Type.AMOUNT, null, pence, null, null, null);
+  }
+
   private static void requireOnlyFor(
       Type user, Type type, String field, Number value, long min, long max) {
     if ((value != null) != (type == user)) {

@@ -19,7 +19,8 @@ import java.util.Map;
  * @param delivery null if no rate is stated for the delivery fee
  * @param service the same for the service fee
  * @param feesFollowFood whether a fee without a rate is split between the food's rates
- * @param isFreeDelivery whether the discount is for the delivery fee, and not for the food
+ * @param isFreeDelivery for an order that lists no offers: whether its discount is for the delivery
+ *     fee, and not for the food
  */
 record AppliedRates(
     Map<Integer, TaxRate> dishes,
@@ -50,8 +51,7 @@ record AppliedRates(
       Vat settings,
       BusinessDay day,
       List<QuotedLine> lines,
-      List<List<Menu.Choice>> choices,
-      boolean isFreeDelivery) {
+      List<List<Menu.Choice>> choices) {
     Map<String, Long> ordered = new HashMap<>();
     lines.forEach(line -> line.addPortionsTo(ordered));
     Vat vat = settings.number() == null ? Vat.NONE : settings.only(ordered.keySet(), (a, b) -> true).on(day);
@@ -75,7 +75,7 @@ record AppliedRates(
         vat.deliveryPercent(),
         vat.servicePercent(),
         true,
-        isFreeDelivery);
+        false);
   }
 
   /** The rates of an order that was placed below level 7. Its fees never follow the food. */

@@ -1,10 +1,11 @@
 package grapevine.ordering.orders;
 
 import grapevine.ordering.cluster.ServiceFee;
+import grapevine.ordering.offers.OfferCandidate;
+import grapevine.ordering.offers.OfferHint;
 import grapevine.ordering.restaurants.MealDeals;
 import grapevine.ordering.restaurants.Menu;
 import grapevine.ordering.restaurants.StockStorageSchema.StockFact;
-import grapevine.ordering.vouchers.VoucherStorageSchema.VoucherFact;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -14,36 +15,63 @@ import java.util.TreeMap;
  * limits come from the replicated state, not from the built-in catalogue.
  *
  * @param stock the portions that the restaurant has left
- * @param voucher the basket's voucher; null unless it is an issued one
- * @param isVoucherUsedUp whether the voucher cannot be used again, by anybody or by this customer
+ * @param offers the automatic offers, and the offer or voucher that has the basket's code
  * @param quarters the orders that the restaurant still takes
  * @param serviceFee as the operator has set it
  */
 public record BasketAvailability(
     StockFact stock,
-    VoucherFact voucher,
-    boolean isVoucherUsedUp,
+    List<OfferCandidate> offers,
     RemainingSlotCapacity quarters,
     ServiceFee serviceFee) {
   public static final BasketAvailability NONE =
       new BasketAvailability(
-          StockFact.NONE, null, false, RemainingSlotCapacity.UNLIMITED, ServiceFee.FIRST);
+          StockFact.NONE, List.of(), RemainingSlotCapacity.UNLIMITED, ServiceFee.FIRST);
 
   public static final QuoteIssue VOUCHER_USED_UP =
       new QuoteIssue(QuoteIssue.Code.VOUCHER_USED_UP, "/voucher", "it is used up");
 
-  public BasketAvailability withVoucherLeft() {
-    return new BasketAvailability(stock, voucher, false, quarters, serviceFee);
+  /** Whether the basket's code cannot be used again, by anybody or by this customer. */
+  boolean isVoucherUsedUp() {
+    return offers.stream().anyMatch(BasketAvailability::isUsedUpCode);
+  }
+
+  BasketAvailability withVoucherLeft() {
+    return with(offers.stream().map(it -> isUsedUpCode(it) ? it.barredBy(null) : it).toList());
+  }
+
+  private static boolean isUsedUpCode(OfferCandidate candidate) {
+    return candidate.offer().code() != null && candidate.barred() == OfferHint.Reason.USED_UP;
+  }
+
+  /** Bars the automatic offers that count uses. Customers can take a code off themselves. */
+  BasketAvailability withoutMajority() {
+    return with(
+        offers.stream()
+            .map(
+                it ->
+                    it.offer().code() == null && it.limit() != null && it.barred() == null
+                        ? it.barredBy(OfferHint.Reason.NO_MAJORITY)
+                        : it)
+            .toList());
+  }
+
+  /** Whether another customer could get another price. */
+  boolean isPersonal() {
+    return offers.stream().anyMatch(it -> it.offer().conditions().dependOnCustomer());
+  }
+
+  public BasketAvailability with(List<OfferCandidate> others) {
+    return new BasketAvailability(stock, others, quarters, serviceFee);
   }
 
   public BasketAvailability with(RemainingSlotCapacity others) {
-    return new BasketAvailability(stock, voucher, isVoucherUsedUp, others, serviceFee);
+    return new BasketAvailability(stock, offers, others, serviceFee);
   }
 
-  /** Whether anything in the basket is limited. */
+  /** Whether portions or time slots are limited for the basket. */
   public boolean touch(QuoteRequest request, Menu menu) {
-    return voucher != null
-        || quarters.isLimited()
+    return quarters.isLimited()
         || (stock.isLimited()
             && request.lines().stream()
                 .flatMap(line -> MealDeals.dishesIn(menu, line.itemId(), line.choices()).stream())
@@ -77,23 +105,5 @@ public record BasketAvailability(
             ? part.orElse("it") + " is sold out"
             : "only " + left + " left" + part.map(" of "::concat).orElse("");
     return new QuoteIssue(QuoteIssue.Code.SOLD_OUT, pointer, detail);
-  }
-
-  /**
-   * The discount of an issued voucher, or 0 if it cannot be used. Empty for any other voucher, or
-   * for none.
-   */
-  Optional<Long> discount(String restaurantId, long subtotalPence, List<QuoteIssue> issues) {
-    Optional<String> whyNot =
-        Optional.ofNullable(voucher).flatMap(issued -> issued.whyNotAt(restaurantId));
-    if (whyNot.isPresent()) {
-      issues.add(new QuoteIssue(QuoteIssue.Code.VOUCHER_UNKNOWN, "/voucher", whyNot.get()));
-      return Optional.of(0L);
-    }
-    if (isVoucherUsedUp) {
-      issues.add(VOUCHER_USED_UP);
-      return Optional.of(0L);
-    }
-    return Optional.ofNullable(voucher).map(issued -> issued.discountOn(subtotalPence));
   }
 }

@@ -1,48 +1,33 @@
 package grapevine.ordering.orders;
 
 import grapevine.ordering.accounts.FactReader;
+import grapevine.ordering.offers.OfferCandidate;
 import grapevine.ordering.orders.OrderStorageSchema.QuarterLimitFact;
 import grapevine.ordering.orders.OrderStorageSchema.QuartersFact;
 import grapevine.ordering.restaurants.StockStorageSchema;
 import grapevine.ordering.state.CommittedState;
-import grapevine.ordering.vouchers.VoucherReader;
-import grapevine.ordering.vouchers.VoucherStorageSchema.VoucherFact;
-import grapevine.ordering.vouchers.VoucherUsageLimit;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** Reads what can limit a basket: the stock, the uses of its voucher, and full time slots. */
-record BasketAvailabilityReader(FactReader facts, VoucherReader vouchers) {
+/** Reads what can limit a basket: the stock, and full time slots. */
+record BasketAvailabilityReader(FactReader facts) {
   /** The longest preparation and travel time that an order can have. */
   private static final long TODAY_MILLIS_MAX = TimeUnit.HOURS.toMillis(8);
 
-  /**
-   * The limits for a basket.
-   *
-   * @param builtIn how often its voucher may be used, if it is a built-in voucher with a limit
-   * @param customerId the customer who has the basket; null if not known
-   */
-  BasketAvailability limits(
-      QuoteRequest basket, Optional<VoucherUsageLimit> builtIn, String customerId, long atMillis)
+  BasketAvailability limits(QuoteRequest basket, List<OfferCandidate> offers, long atMillis)
       throws CommittedState.Outdated {
     if (!isAnyDecided()) {
-      return BasketAvailability.NONE;
+      return BasketAvailability.NONE.with(offers);
     }
-    VoucherFact issued =
-        builtIn.isPresent() ? null : vouchers.issued(basket.voucher()).orElse(null);
-    VoucherUsageLimit use =
-        builtIn.orElse(
-            issued == null ? null : new VoucherUsageLimit(issued.limit(), issued.each()));
-    boolean isUsedUp = use != null && vouchers.isUsedUp(basket.voucher(), use, issued, customerId);
     // An order for now may count for a quarter of the next day.
     long from = basket.wantedAt() == null ? atMillis : basket.wantedAtMillis();
     RemainingSlotCapacity quarters = quarters(basket.restaurantId(), from, from + TODAY_MILLIS_MAX);
     return new BasketAvailability(
         StockStorageSchema.stockOf(basket.restaurantId(), facts),
-        issued,
-        isUsedUp,
+        offers,
         quarters,
         facts.settings().serviceFee());
   }

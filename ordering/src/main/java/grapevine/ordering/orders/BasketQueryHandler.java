@@ -8,6 +8,10 @@ import grapevine.ordering.GeoPoint;
 import grapevine.ordering.accounts.FactReader;
 import grapevine.ordering.contacts.ContactReader;
 import grapevine.ordering.contacts.OrderSubscriberLookup;
+import grapevine.ordering.offers.OfferCandidate;
+import grapevine.ordering.offers.OfferChooser;
+import grapevine.ordering.offers.OfferClaims;
+import grapevine.ordering.offers.OfferReader;
 import grapevine.ordering.orders.OrderReader.Found;
 import grapevine.ordering.places.PlaceReader;
 import grapevine.ordering.places.Postcode;
@@ -26,6 +30,8 @@ import grapevine.ordering.webhooks.WebhookStorageSchema;
 import grapevine.protocol.CallId;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * Answers a customer's queries before ordering: quotes, available time slots, and baskets for
@@ -38,8 +44,35 @@ public record BasketQueryHandler(
     VoucherReader vouchers,
     OrderReader orders,
     OrderQueryHandler orderAnswers,
-    BuiltInCatalogueSearch catalogue,
     PlaceReader places) {
+  /** A priced basket, and what it would reserve of its offers. */
+  private record PricedBasket(Quote quote, OfferChooser.Choice offers, BasketAvailability limits) {
+    /** Below level 7, an order counts as a use of its voucher even if that takes nothing off. */
+    List<OfferCandidate> counted() {
+      return limits.offers().stream()
+          .filter(it -> it.limit() != null)
+          .filter(it -> quote.breakdown() == null || offers.applies(it.offer()))
+          .toList();
+    }
+
+    boolean countsUses() {
+      return !limits.offers().isEmpty() && !counted().isEmpty();
+    }
+
+    /** Null if there are none. */
+    OfferClaims claims() {
+      SortedMap<String, VoucherUsageLimit> uses = new TreeMap<>();
+      for (OfferCandidate it : counted()) {
+        if (!it.offer().cameFromVoucher()) {
+          uses.put(it.offer().id(), it.limit());
+        }
+      }
+      return uses.isEmpty() && offers.stamps().isEmpty()
+          ? null
+          : new OfferClaims(uses, offers.stamps());
+    }
+  }
+
   Answer quoted(OrderQuery.GetQuote get) throws CommittedState.Outdated {
     QuoteRequest request = meant(get.request());
     Optional<Restaurant> restaurant = restaurant(request.restaurantId(), get.byTelephone());
@@ -47,30 +80,33 @@ public record BasketQueryHandler(
       return BuiltInCatalogueSearch.restaurantUnknown();
     }
     BasketAvailability limits =
-        limitsReader()
-            .limits(request, vouchers.use(request.voucher()), get.customerId(), get.atMillis());
+        limits(request, get.customerId(), get.byTelephone(), get.atMillis());
+    PricedBasket basket = shownBasket(restaurant.get(), request, limits, get.atMillis());
     Answer quoted =
         new OrderQuery.Quoted(
-            shownQuote(restaurant.get(), request, limits, get.atMillis()),
-            PaymentTerms.of(request.restaurantId(), facts));
+            basket.quote,
+            PaymentTerms.of(request.restaurantId(), facts),
+            fallback(basket, restaurant.get(), request, get.atMillis()).map(PricedBasket::quote).orElse(null));
     return awaiting(quoted, request, restaurant, get.atMillis());
   }
 
   Answer prepared(OrderQuery.PrepareOrder prepare) throws CommittedState.Outdated {
     QuoteRequest request = meant(prepare.request());
-    Optional<VoucherUsageLimit> voucherUse = vouchers.use(request.voucher());
     BasketAvailability limits =
-        limitsReader().limits(request, voucherUse, prepare.customerId(), prepare.atMillis());
+        limits(request, prepare.customerId(), prepare.byTelephone(), prepare.atMillis());
     Optional<Restaurant> restaurant = restaurant(request.restaurantId(), prepare.byTelephone());
-    Optional<Quote> quote =
+    Optional<PricedBasket> basket =
         restaurant.isEmpty()
             ? Optional.empty()
-            : Optional.of(quote(restaurant.get(), request, limits, prepare.atMillis()));
+            : Optional.of(orderedBasket(restaurant.get(), request, limits, prepare.atMillis()));
+    Optional<Quote> quote = basket.map(PricedBasket::quote);
     // If the order exists already, its update finds that out. Only before a refusal must the order
     // be looked up here. Otherwise a retry would be refused because the restaurant has closed
     // meanwhile, or the last portion is gone.
-    boolean mustBeForced =
-        restaurant.filter(found -> limits.touch(request, found.menu())).isPresent() || voucherUse.isPresent() || isDecided(prepare.orderId());
+    boolean isForcedAnyway =
+        restaurant.filter(found -> limits.touch(request, found.menu())).isPresent()
+            || isDecided(prepare.orderId());
+    boolean mustBeForced = isForcedAnyway || basket.filter(PricedBasket::countsUses).isPresent();
     boolean isLookedUp =
         prepare.thorough() || mustBeForced || quote.isEmpty() || !quote.get().orderable();
     Optional<Found> existing =
@@ -90,7 +126,15 @@ public record BasketQueryHandler(
                 && (drivers == DriverPolicy.PUBLIC
                     ? reach.hasCouriersNear(pickUp, district)
                     : reach.hasCouriers()));
-    boolean isPersonal = !isWatched && reach.hasCustomers();
+    boolean isToldInPerson = !isWatched && reach.hasCustomers();
+    Boolean announced =
+        (isWatched || (isToldInPerson && reach.hasCustomer(prepare.customerId()))) ? true : null;
+    Vat vat = restaurant.isEmpty() ? null : vat(restaurant.get(), request);
+    PaymentTerms payment = PaymentTerms.of(request.restaurantId(), facts);
+    Optional<PricedBasket> fallback =
+        isForcedAnyway || basket.isEmpty()
+            ? Optional.empty()
+            : fallback(basket.get(), restaurant.get(), request, prepare.atMillis());
     Answer prepared =
         new OrderQuery.PreparedOrder(
             existing.map(Found::order).orElse(null),
@@ -99,15 +143,17 @@ public record BasketQueryHandler(
             quote.orElse(null),
             restaurant.map(Restaurant::name).orElse(null),
             mustBeForced,
-            voucherUse.orElse(null),
+            basket.isEmpty() ? null : builtInUse(basket.get()),
             request.equals(prepare.request()) ? null : request.voucher(),
             pickUp,
             drivers,
             district,
-            restaurant.isEmpty() ? null : vat(restaurant.get(), request),
-            PaymentTerms.of(request.restaurantId(), facts),
-            (isWatched || (isPersonal && reach.hasCustomer(prepare.customerId()))) ? true : null,
-            isPersonal ? true : null);
+            vat,
+            payment,
+            announced,
+            (isToldInPerson || limits.isPersonal()) ? true : null,
+            basket.map(PricedBasket::claims).orElse(null),
+            fallback.map(it -> new OrderQuery.Fallback(it.quote, it.claims())).orElse(null));
     return awaiting(prepared, request, restaurant, prepare.atMillis());
   }
 
@@ -159,8 +205,41 @@ public record BasketQueryHandler(
         : DriverPolicy.PUBLIC;
   }
 
+  private BasketAvailability limits(
+      QuoteRequest request, String customerId, Boolean byTelephone, long atMillis)
+      throws CommittedState.Outdated {
+    List<OfferCandidate> offers =
+        new OfferCandidateReader(offers(), vouchers, orders)
+            .candidates(request, customerId, byTelephone != null);
+    return limitsReader().limits(request, offers, atMillis);
+  }
+
+  /** The limits of the built-in voucher that the order uses; else null. */
+  private VoucherUsageLimit builtInUse(PricedBasket basket) throws CommittedState.Outdated {
+    for (OfferCandidate counted : basket.counted()) {
+      if (counted.offer().cameFromVoucher()) {
+        return vouchers.use(counted.offer().code()).orElse(null);
+      }
+    }
+    return null;
+  }
+
+  /** The price that needs no majority, if only automatic offers make this one need it. */
+  private Optional<PricedBasket> fallback(
+      PricedBasket basket, Restaurant restaurant, QuoteRequest request, long atMillis)
+      throws CommittedState.Outdated {
+    return basket.countsUses() && basket.counted().stream().anyMatch(it -> it.offer().code() == null)
+        ? Optional.of(shownBasket(restaurant, request, basket.limits.withoutMajority(), atMillis))
+            .filter(plain -> !plain.countsUses())
+        : Optional.empty();
+  }
+
   /** The request with the voucher that its customer means, or the same request. */
   private QuoteRequest meant(QuoteRequest request) throws CommittedState.Outdated {
+    if (request.voucher() == null
+        || offers().withCode(request.restaurantId(), request.voucher()).isPresent()) {
+      return request;
+    }
     return vouchers.meant(request.voucher()).map(request::withVoucher).orElse(request);
   }
 
@@ -187,32 +266,32 @@ public record BasketQueryHandler(
    * The quote whose prices an order keeps. It has the discount even of a voucher that is used up,
    * because a use can come back before the forced sequence decides the order.
    */
-  private Quote quote(
+  private PricedBasket orderedBasket(
       Restaurant restaurant, QuoteRequest request, BasketAvailability limits, long atMillis)
       throws CommittedState.Outdated {
-    return limits.isVoucherUsedUp()
-        ? shownQuote(restaurant, request, limits.withVoucherLeft(), atMillis)
-            .with(BasketAvailability.VOUCHER_USED_UP)
-        : shownQuote(restaurant, request, limits, atMillis);
+    if (!limits.isVoucherUsedUp()) {
+      return shownBasket(restaurant, request, limits, atMillis);
+    }
+    PricedBasket left = shownBasket(restaurant, request, limits.withVoucherLeft(), atMillis);
+    return new PricedBasket(left.quote.with(BasketAvailability.VOUCHER_USED_UP), left.offers, limits);
   }
 
-  private Quote shownQuote(
+  private PricedBasket shownBasket(
       Restaurant restaurant, QuoteRequest request, BasketAvailability limits, long atMillis)
       throws CommittedState.Outdated {
     Optional<Postcode> postcode = Postcode.parse(request.postcode());
     Optional<PostcodePositionEstimate> place =
         postcode.isEmpty() ? Optional.empty() : places.find(postcode.get(), atMillis).place();
     Vat vat = committed.level() < FeatureLevel.SEVENTH ? null : Vat.of(restaurant.id(), facts);
-    Quote quote =
-        new Pricing(catalogue.catalogue()).quote(restaurant, request, place, limits, vat, atMillis);
-    if (quote.orderable() || !limits.quarters().isLimited()) {
-      return quote;
+    Pricing.Priced priced = Pricing.price(restaurant, request, place, limits, vat, atMillis);
+    if (!priced.quote().orderable() && limits.quarters().isLimited()) {
+      // A refusal may name another time, which can be on any day that takes orders.
+      RemainingSlotCapacity all =
+          limitsReader()
+              .quarters(restaurant.id(), atMillis, atMillis + OrderTiming.AHEAD_MILLIS_MAX);
+      priced = Pricing.price(restaurant, request, place, limits.with(all), vat, atMillis);
     }
-    // A refusal may name another time, which can be on any day that takes orders.
-    RemainingSlotCapacity all =
-        limitsReader().quarters(restaurant.id(), atMillis, atMillis + OrderTiming.AHEAD_MILLIS_MAX);
-    return new Pricing(catalogue.catalogue())
-        .quote(restaurant, request, place, limits.with(all), vat, atMillis);
+    return new PricedBasket(priced.quote(), priced.offers(), limits);
   }
 
   Answer slots(OrderQuery.ListSlots list) throws CommittedState.Outdated {
@@ -257,6 +336,10 @@ public record BasketQueryHandler(
   }
 
   private BasketAvailabilityReader limitsReader() {
-    return new BasketAvailabilityReader(facts, vouchers);
+    return new BasketAvailabilityReader(facts);
+  }
+
+  private OfferReader offers() {
+    return new OfferReader(committed, vouchers);
   }
 }

@@ -10,6 +10,9 @@ import grapevine.ordering.ErasedValues;
 import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.Money;
 import grapevine.ordering.Rfc3339;
+import grapevine.ordering.offers.AppliedOffer;
+import grapevine.ordering.offers.DiscountCalculator;
+import grapevine.ordering.offers.OfferBasket;
 import grapevine.ordering.payments.Refund;
 import grapevine.ordering.places.Postcode;
 import grapevine.ordering.restaurants.DriverPolicy;
@@ -214,8 +217,9 @@ public record Order(
   }
 
   /**
-   * The same order when the kitchen has taken dishes off. The discount is at most the price of the
-   * dishes that are left. Fees and tip stay as agreed, but nobody pays for an order without food.
+   * The same order when the kitchen has taken dishes off. Its offers apply to what is left, even
+   * below their minimum, and never give more than before. Below level 7, the discount is at most
+   * the price of the dishes that are left. Fees and tip stay as agreed, but nobody pays for an order without food.
    *
    * @param left the quantities that are left, by the line's place
    */
@@ -245,19 +249,36 @@ public record Order(
     Copy copy = new Copy();
     copy.lines = changed;
     copy.subtotalPence = subtotal;
-    copy.discountPence = Math.min(discountPence, subtotal);
     copy.deliveryFeePence = subtotal == 0 ? 0 : deliveryFeePence;
     copy.serviceFeePence = subtotal == 0 ? 0 : serviceFeePence;
     copy.tipPence = subtotal == 0 ? 0 : tipPence;
+    List<AppliedOffer> kept = offersOn(changed, copy.deliveryFeePence);
+    copy.discountPence =
+        offers().isEmpty() ? Math.min(discountPence, subtotal) : AppliedOffer.totalPence(kept);
     copy.totalPence =
         Money.sum(subtotal, copy.deliveryFeePence, copy.serviceFeePence, copy.tipPence)
             - copy.discountPence;
     if (compactBreakdown != null && !compactBreakdown.lines().isEmpty()) {
       AppliedRates rates = AppliedRates.of(compactBreakdown, lines);
       copy.compactBreakdown =
-          PriceBreakdownCalculator.calculate(compactBreakdown.currency(), copy.order(), rates);
+          PriceBreakdownCalculator.calculate(compactBreakdown.currency(), copy.order(), rates, kept);
+    } else if (compactBreakdown != null) {
+      copy.compactBreakdown = new PriceBreakdown(compactBreakdown.currency(), List.of(), kept);
     }
     return copy.order();
+  }
+
+  /** What the discount consists of. Empty for an order below level 7, and for couriers. */
+  public List<AppliedOffer> offers() {
+    return compactBreakdown == null ? List.of() : compactBreakdown.offers();
+  }
+
+  private List<AppliedOffer> offersOn(List<QuotedLine> left, long deliveryFee) {
+    List<OfferBasket.Line> priced =
+        left.stream()
+            .map(it -> new OfferBasket.Line(it.itemId(), "", it.unitPricePence(), it.quantity()))
+            .toList();
+    return DiscountCalculator.calculate(offers(), priced, deliveryFee);
   }
 
   /** The same order when its food was handed over because it was shown as paid online. */

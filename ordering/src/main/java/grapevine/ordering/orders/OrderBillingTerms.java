@@ -1,6 +1,7 @@
 package grapevine.ordering.orders;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.ordering.offers.OfferClaims;
 import grapevine.ordering.payments.CheckoutParameters;
 import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.restaurants.Vat;
@@ -13,13 +14,14 @@ import grapevine.ordering.restaurants.Vat;
  * @param returnUrl the same
  * @param vat as {@link Vat#forOrder} gives it
  * @param breakdown in its compact form; null below feature level 7
+ * @param claims null if the order has nothing to do with offers that count uses
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record OrderBillingTerms(
-    PaymentMethod method, String account, String returnUrl, Vat vat, PriceBreakdown breakdown) {
+    PaymentMethod method, String account, String returnUrl, Vat vat, PriceBreakdown breakdown, OfferClaims claims) {
 
   /** The terms of an order below feature level 7. */
   public OrderBillingTerms(PaymentMethod method, String account, String returnUrl, Vat vat) {
-    this(method, account, returnUrl, vat, null);
+    this(method, account, returnUrl, vat, null, null);
   }
 }

@@ -9,6 +9,7 @@ import grapevine.ordering.DerivedIds;
 import grapevine.ordering.GeoPoint;
 import grapevine.ordering.Query;
 import grapevine.ordering.accounts.Viewer;
+import grapevine.ordering.offers.OfferClaims;
 import grapevine.ordering.payments.ProviderStatus;
 import grapevine.ordering.places.Postcode;
 import grapevine.ordering.restaurants.DriverPolicy;
@@ -39,9 +40,13 @@ public sealed interface OrderQuery<A extends Answer> extends Query<A> {
 
   /**
    * @param payment null, and then not written, below feature level 6
+   * @param fallback as in {@link PreparedOrder}
    */
   @JsonTypeName("quote")
-  record Quoted(Quote quote, @JsonInclude(JsonInclude.Include.NON_NULL) PaymentTerms payment)
+  record Quoted(
+      Quote quote,
+      @JsonInclude(JsonInclude.Include.NON_NULL) PaymentTerms payment,
+      @JsonInclude(JsonInclude.Include.NON_NULL) Quote fallback)
       implements Answer {}
 
   /**
@@ -85,8 +90,11 @@ public sealed interface OrderQuery<A extends Answer> extends Query<A> {
    * @param vat as in {@link OrderBillingTerms}
    * @param payment as in {@link Quoted}
    * @param announced as in {@link PlaceOrder}
-   * @param personal true if {@code announced} can differ for another customer; else null, and not
-   *     written
+   * @param personal true if {@code announced} or the price can differ for another customer; else
+   *     null, and not written
+   * @param claims as in {@link OrderBillingTerms}
+   * @param fallback null, and then not written, unless automatic offers are all that make the order
+   *     need a majority
    */
   @JsonTypeName("prepared")
   record PreparedOrder(
@@ -103,8 +111,21 @@ public sealed interface OrderQuery<A extends Answer> extends Query<A> {
       @JsonInclude(JsonInclude.Include.NON_NULL) Vat vat,
       @JsonInclude(JsonInclude.Include.NON_NULL) PaymentTerms payment,
       @JsonInclude(JsonInclude.Include.NON_NULL) Boolean announced,
-      @JsonInclude(JsonInclude.Include.NON_NULL) Boolean personal)
-      implements Answer {}
+      @JsonInclude(JsonInclude.Include.NON_NULL) Boolean personal,
+      @JsonInclude(JsonInclude.Include.NON_NULL) OfferClaims claims,
+      @JsonInclude(JsonInclude.Include.NON_NULL) Fallback fallback)
+      implements Answer {
+
+    /** The order at the price of its fallback, as a causal update. */
+    public PreparedOrder withoutMajority() {
+      return new PreparedOrder(
+          existing, existingRequestHash, fallback.quote, restaurantName, false, null, voucher,
+          pickUp, drivers, district, vat, payment, announced, personal, fallback.claims, null);
+    }
+  }
+
+  /** A basket's price without the automatic offers that count uses. */
+  record Fallback(Quote quote, OfferClaims claims) {}
 
   /** If the viewer may not see the order, the answer is the same as for an unknown order. */
   record GetOrder(String orderId, Viewer viewer) implements OrderQuery<FoundOrder> {

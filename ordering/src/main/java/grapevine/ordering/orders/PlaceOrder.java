@@ -17,6 +17,7 @@ import grapevine.ordering.Money;
 import grapevine.ordering.OperationKind;
 import grapevine.ordering.OperationType;
 import grapevine.ordering.Rfc3339;
+import grapevine.ordering.offers.OfferClaims;
 import grapevine.ordering.payments.CheckoutParameters;
 import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.places.Postcode;
@@ -126,6 +127,15 @@ public record PlaceOrder(
     return rates.equals(AppliedRates.NONE)
         ? null
         : PriceBreakdownCalculator.calculate(Money.CURRENCY, this, rates).compact();
+  }
+
+  public OfferClaims offerClaims() {
+    return billing == null || billing.claims() == null ? OfferClaims.NONE : billing.claims();
+  }
+
+  /** Whether its discount comes from more than one offer. */
+  boolean combinesOffers() {
+    return hasStoredBreakdown() && billing.breakdown().offers().size() > 1;
   }
 
   public OrderPrivacySettings privacyOrNone() {

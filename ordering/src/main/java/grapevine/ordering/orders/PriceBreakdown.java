@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.ordering.Money;
 import grapevine.ordering.TaxRate;
+import grapevine.ordering.offers.AppliedOffer;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -15,14 +16,15 @@ import java.util.TreeMap;
  *
  * @param currency the ISO 4217 code
  * @param lines empty in the compact form of most orders without rates; see {@link #compact}
+ * @param offers what the discount consists of; empty for an order below level 7
  */
 public record PriceBreakdown(
-    String currency, @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Line> lines) {
-  /** The compact form of a new order without rates and without free delivery. */
-  static final PriceBreakdown UNRATED = new PriceBreakdown(Money.CURRENCY, List.of());
-
+    String currency,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Line> lines,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<AppliedOffer> offers) {
   public PriceBreakdown {
     lines = lines == null ? List.of() : List.copyOf(lines);
+    offers = offers == null ? List.of() : List.copyOf(offers);
   }
 
   public enum Kind {
@@ -123,10 +125,12 @@ public record PriceBreakdown(
 
   /**
    * The form that is stored and sent. Without rates and free delivery, the lines follow from the
-   * order's amounts alone, so only the currency is kept.
+   * order's amounts and offers, so the lines are not kept.
    */
   PriceBreakdown compact() {
-    return hasRates() || hasFreeDelivery() ? this : new PriceBreakdown(currency, List.of());
+    return hasRates() || hasFreeDelivery() || AppliedOffer.deliveryPence(offers) > 0
+        ? this
+        : new PriceBreakdown(currency, List.of(), offers);
   }
 
   /** The breakdown with all its lines, given its compact form, or null for an order without one. */
@@ -134,7 +138,9 @@ public record PriceBreakdown(
     if (compact != null && !compact.lines.isEmpty()) {
       return compact;
     }
-    String currency = compact == null ? Money.CURRENCY : compact.currency;
-    return PriceBreakdownCalculator.calculate(currency, prices, AppliedRates.NONE);
+    return compact == null
+        ? PriceBreakdownCalculator.calculate(Money.CURRENCY, prices, AppliedRates.NONE)
+        : PriceBreakdownCalculator.calculate(
+            compact.currency, prices, AppliedRates.NONE, compact.offers);
   }
 }

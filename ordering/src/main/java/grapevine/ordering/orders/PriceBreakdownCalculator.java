@@ -2,12 +2,14 @@ package grapevine.ordering.orders;
 
 import grapevine.ordering.Money;
 import grapevine.ordering.TaxRate;
+import grapevine.ordering.offers.AppliedOffer;
 import grapevine.ordering.orders.PriceBreakdown.Kind;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 
@@ -23,11 +25,22 @@ final class PriceBreakdownCalculator {
   private PriceBreakdownCalculator() {}
 
   static PriceBreakdown calculate(String currency, Prices prices, AppliedRates rates) {
+    return calculate(currency, prices, rates, List.of());
+  }
+
+  /**
+   * @param offers what the discount consists of; empty for an order below level 7
+   */
+  static PriceBreakdown calculate(
+      String currency, Prices prices, AppliedRates rates, List<AppliedOffer> offers) {
     List<Draft> food = food(prices.lines(), rates);
     List<Draft> delivery =
         fee(Kind.DELIVERY_FEE, prices.deliveryFeePence(), rates.delivery(), rates, food);
-    long offFood = rates.isFreeDelivery() ? 0 : Math.min(prices.discountPence(), amount(food));
-    discount(food, offFood);
+    long offFood =
+        offers.isEmpty() && rates.isFreeDelivery()
+            ? 0
+            : Math.min(prices.discountPence() - AppliedOffer.deliveryPence(offers), amount(food));
+    discount(food, offFood - discountLines(food, offers));
     discount(delivery, Math.min(prices.discountPence() - offFood, amount(delivery)));
 
     List<Draft> all = new ArrayList<>(food);
@@ -37,7 +50,7 @@ final class PriceBreakdownCalculator {
       all.add(new Draft(Kind.TIP, null, null, prices.tipPence(), null));
     }
     byRate(all).forEach(PriceBreakdownCalculator::tax);
-    return new PriceBreakdown(currency, all.stream().map(Draft::toLine).toList());
+    return new PriceBreakdown(currency, all.stream().map(Draft::toLine).toList(), offers);
   }
 
   /**
@@ -97,6 +110,19 @@ final class PriceBreakdownCalculator {
     return parts;
   }
 
+  /** Takes rewards for particular dishes off their own lines, and returns their sum. */
+  private static long discountLines(List<Draft> food, List<AppliedOffer> offers) {
+    long sum = 0;
+    for (AppliedOffer offer : offers) {
+      for (int i : Objects.requireNonNullElse(offer.eligibleLines(), List.<Integer>of())) {
+        long pence = offer.linePence().get(i);
+        discount(food.stream().filter(draft -> draft.line == i).toList(), pence);
+        sum += pence;
+      }
+    }
+    return sum;
+  }
+
   /**
    * The rates get their shares first, so that the tax does not depend on the order of the lines.
    */
@@ -105,12 +131,12 @@ final class PriceBreakdownCalculator {
       return;
     }
     List<List<Draft>> groups = byRate(lines);
-    long[] ofGroups = split(pence, groups, PriceBreakdownCalculator::amount);
+    long[] ofGroups = split(pence, groups, PriceBreakdownCalculator::gross);
     for (int g = 0; g < ofGroups.length; g++) {
       List<Draft> group = groups.get(g);
-      long[] shares = split(ofGroups[g], group, line -> line.amountPence);
+      long[] shares = split(ofGroups[g], group, Draft::grossPence);
       for (int i = 0; i < shares.length; i++) {
-        group.get(i).discountPence = shares[i];
+        group.get(i).discountPence += shares[i];
       }
     }
   }
@@ -121,7 +147,7 @@ final class PriceBreakdownCalculator {
     if (rate == null) {
       return;
     }
-    long taxPence = rate.taxIn(group.stream().mapToLong(Draft::grossPence).sum());
+    long taxPence = rate.taxIn(gross(group));
     long[] shares = split(taxPence, group, Draft::grossPence);
     for (int i = 0; i < shares.length; i++) {
       group.get(i).taxPence = shares[i];
@@ -140,6 +166,10 @@ final class PriceBreakdownCalculator {
 
   private static long amount(Collection<Draft> lines) {
     return lines.stream().mapToLong(line -> line.amountPence).sum();
+  }
+
+  private static long gross(Collection<Draft> lines) {
+    return lines.stream().mapToLong(Draft::grossPence).sum();
   }
 
   /** A line whose shares are still being calculated. */

@@ -4,28 +4,34 @@ import grapevine.ordering.Bounds;
 import grapevine.ordering.BusinessDay;
 import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.Money;
+import grapevine.ordering.offers.AppliedOffer;
+import grapevine.ordering.offers.OfferBasket;
+import grapevine.ordering.offers.OfferChooser;
+import grapevine.ordering.offers.OfferHint;
 import grapevine.ordering.orders.QuoteIssue.Code;
 import grapevine.ordering.places.Postcode;
 import grapevine.ordering.places.PostcodePositionEstimate;
 import grapevine.ordering.restaurants.Availability;
-import grapevine.ordering.restaurants.BuiltInCatalogue;
 import grapevine.ordering.restaurants.DeliveryTerms;
 import grapevine.ordering.restaurants.DietaryInfo;
 import grapevine.ordering.restaurants.MealDeals;
 import grapevine.ordering.restaurants.Menu;
 import grapevine.ordering.restaurants.Restaurant;
 import grapevine.ordering.restaurants.Vat;
-import grapevine.ordering.vouchers.BuiltInVoucherTerms;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Prices a basket. The price depends only on the arguments and the restaurant catalogue. A basket
+ * Prices a basket. The price depends only on the arguments. A basket
  * with problems is not an error: it gets a price for its valid lines, and a list of the problems.
  */
-public record Pricing(BuiltInCatalogue catalogue) {
+public final class Pricing {
+  private Pricing() {}
+
+  /** A quote, and the offers that were chosen for it. */
+  public record Priced(Quote quote, OfferChooser.Choice offers) {}
 
   /** An order line, and the choices that it has by name. */
   private record PricedLine(QuotedLine line, List<Menu.Choice> choices) {}
@@ -45,7 +51,7 @@ public record Pricing(BuiltInCatalogue catalogue) {
    *
    * @param vat null below feature level 7, when a quote has no breakdown
    */
-  public Quote quote(
+  public static Priced price(
       Restaurant restaurant,
       QuoteRequest request,
       Optional<PostcodePositionEstimate> place,
@@ -77,7 +83,13 @@ public record Pricing(BuiltInCatalogue catalogue) {
     boolean isCooked =
         new OrderTimeCheck(restaurant, timing, limits.quarters(), atMillis).check(issues);
     long deliveryFee = isDelivery ? terms(restaurant, request).feeFor(subtotal, metres) : 0;
-    long discount = discount(request, limits, subtotal, deliveryFee, issues);
+    OfferChooser.Choice offers =
+        limits.offers().isEmpty()
+            ? OfferChooser.Choice.NONE
+            : OfferChooser.choose(
+                limits.offers(), offerBasket(restaurant, lines, deliveryFee, occasion));
+    checkCode(request, limits, offers, issues);
+    long discount = AppliedOffer.totalPence(offers.applied());
     long serviceFee = isDelivery && subtotal > 0 ? limits.serviceFee().on(subtotal) : 0;
     long total =
         Money.minus(Money.sum(subtotal, deliveryFee, serviceFee, request.tipPence()), discount);
@@ -95,23 +107,31 @@ public record Pricing(BuiltInCatalogue catalogue) {
             isCooked ? timing.arrival(OrderStatus.PLACED, atMillis, null) : null,
             null,
             null,
+            null,
             null);
     if (vat == null) {
-      return quote;
+      return new Priced(quote, offers);
     }
-    boolean isFreeDelivery =
-        discount > 0
-            && catalogue
-                .voucher(request.voucher())
-                .filter(BuiltInVoucherTerms::freesDelivery)
-                .isPresent();
-    if (vat.number() == null && !isFreeDelivery) {
-      return quote.with(PriceBreakdown.UNRATED);
+    if (vat.number() == null && AppliedOffer.deliveryPence(offers.applied()) == 0) {
+      PriceBreakdown unrated = new PriceBreakdown(Money.CURRENCY, List.of(), offers.applied());
+      return new Priced(quote.with(unrated, offers.hints()), offers);
     }
     BusinessDay day = BusinessDay.at(occasion.forMillis());
     List<List<Menu.Choice>> choices = priced.stream().map(PricedLine::choices).toList();
-    AppliedRates rates = AppliedRates.of(vat, day, lines, choices, isFreeDelivery);
-    return quote.with(PriceBreakdownCalculator.calculate(Money.CURRENCY, quote, rates).compact());
+    AppliedRates rates = AppliedRates.of(vat, day, lines, choices);
+    PriceBreakdown breakdown =
+        PriceBreakdownCalculator.calculate(Money.CURRENCY, quote, rates, offers.applied());
+    return new Priced(quote.with(breakdown.compact(), offers.hints()), offers);
+  }
+
+  private static OfferBasket offerBasket(
+      Restaurant restaurant, List<QuotedLine> lines, long deliveryFee, Occasion occasion) {
+    List<OfferBasket.Line> all = new ArrayList<>();
+    for (QuotedLine line : lines) {
+      String heading = restaurant.menu().find(line.itemId()).orElseThrow().category().name();
+      all.add(new OfferBasket.Line(line.itemId(), heading, line.unitPricePence(), line.quantity()));
+    }
+    return new OfferBasket(all, occasion.service(), deliveryFee, occasion.forMillis());
   }
 
   private static String notOffered(Restaurant restaurant) {
@@ -252,32 +272,40 @@ public record Pricing(BuiltInCatalogue catalogue) {
     }
   }
 
-  private long discount(
+  private static void checkCode(
       QuoteRequest request,
       BasketAvailability limits,
-      long subtotal,
-      long deliveryFee,
+      OfferChooser.Choice offers,
       List<QuoteIssue> issues) {
     if (request.voucher() == null || request.voucher().isBlank()) {
-      return 0;
+      return;
     }
-    Optional<Long> limited = limits.discount(request.restaurantId(), subtotal, issues);
-    if (limited.isPresent()) {
-      return limited.get();
+    if (limits.offers().stream().allMatch(candidate -> candidate.offer().code() == null)) {
+      issues.add(codeIssue(Code.VOUCHER_UNKNOWN, "no such voucher; check its spelling"));
     }
-    Optional<BuiltInVoucherTerms> found = catalogue.voucher(request.voucher());
-    if (found.isEmpty()) {
-      issues.add(
-          new QuoteIssue(Code.VOUCHER_UNKNOWN, "/voucher", "no such voucher; check its spelling"));
-      return 0;
-    }
-    BuiltInVoucherTerms voucher = found.get();
-    if (subtotal < voucher.minSpendPence()) {
-      String detail =
-          "add " + Money.pounds(voucher.minSpendPence() - subtotal) + " to use this voucher";
-      issues.add(new QuoteIssue(Code.VOUCHER_MIN_SPEND, "/voucher", detail));
-      return 0;
-    }
-    return voucher.discountOn(subtotal, deliveryFee);
+    offers.hints().stream()
+        .filter(hint -> hint.code() != null)
+        .map(Pricing::issueOf)
+        .filter(Objects::nonNull)
+        .forEach(issues::add);
+  }
+
+  /** Null if the customer loses nothing by ordering with the code unused. */
+  private static QuoteIssue issueOf(OfferHint hint) {
+    return switch (hint.reason()) {
+      case NOTHING_TO_SAVE, BETTER_OFFER -> null;
+      case OTHER_RESTAURANT -> codeIssue(Code.VOUCHER_UNKNOWN, "it is for another restaurant");
+      case ENDED -> codeIssue(Code.VOUCHER_UNKNOWN, "it has ended");
+      case USED_UP -> BasketAvailability.VOUCHER_USED_UP;
+      case BELOW_MINIMUM ->
+          codeIssue(
+              Code.VOUCHER_MIN_SPEND,
+              "add " + Money.pounds(hint.missingPence()) + " to use this voucher");
+      default -> codeIssue(Code.VOUCHER_NOT_APPLICABLE, hint.detail());
+    };
+  }
+
+  private static QuoteIssue codeIssue(Code code, String detail) {
+    return new QuoteIssue(code, "/voucher", detail);
   }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonView;
 import grapevine.common.release.FeatureLevel;
+import grapevine.ordering.offers.OfferHint;
 import grapevine.ordering.payments.PaymentMethod;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +19,7 @@ import java.util.List;
  *     then not written, if the restaurant has stated none
  * @param breakdown in the compact form that an order keeps; null below feature level 7
  * @param vat the breakdown's totals by rate; null, and then not written, if nothing has a rate
+ * @param offerHints empty, and then not written, below feature level 7
  */
 public record Quote(
     List<QuotedLine> lines,
@@ -35,22 +37,25 @@ public record Quote(
     @JsonView(FeatureLevel.Seventh.class) @JsonInclude(JsonInclude.Include.NON_NULL)
         PriceBreakdown breakdown,
     @JsonView(FeatureLevel.Seventh.class) @JsonInclude(JsonInclude.Include.NON_NULL)
-        List<VatShare> vat)
+        List<VatShare> vat,
+    @JsonView(FeatureLevel.Seventh.class) @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        List<OfferHint> offerHints)
     implements Prices {
   public Quote {
     lines = List.copyOf(lines);
     issues = List.copyOf(issues);
+    offerHints = offerHints == null ? List.of() : List.copyOf(offerHints);
     if (orderable != issues.isEmpty()) {
       throw new IllegalArgumentException("orderable means: no issues");
     }
   }
 
   public Quote payableBy(List<PaymentMethod> methods) {
-    return with(issues, methods.isEmpty() ? null : List.copyOf(methods), breakdown, vat);
+    return with(issues, methods.isEmpty() ? null : List.copyOf(methods), breakdown, vat, offerHints);
   }
 
-  Quote with(PriceBreakdown compact) {
-    return with(issues, paymentMethods, compact, VatShare.ifRated(compact));
+  Quote with(PriceBreakdown compact, List<OfferHint> hints) {
+    return with(issues, paymentMethods, compact, VatShare.ifRated(compact), hints);
   }
 
   /** Whether the basket has food or drink for adults only. The field is written only if so. */
@@ -68,14 +73,15 @@ public record Quote(
   public Quote with(QuoteIssue issue) {
     List<QuoteIssue> all = new ArrayList<>(issues);
     all.add(issue);
-    return with(all, paymentMethods, breakdown, vat);
+    return with(all, paymentMethods, breakdown, vat, offerHints);
   }
 
   private Quote with(
       List<QuoteIssue> all,
       List<PaymentMethod> methods,
       PriceBreakdown compact,
-      List<VatShare> shares) {
+      List<VatShare> shares,
+      List<OfferHint> hints) {
     return new Quote(
         lines,
         subtotalPence,
@@ -89,6 +95,7 @@ public record Quote(
         arrival,
         methods,
         compact,
-        shares);
+        shares,
+        hints);
   }
 }

@@ -26,6 +26,8 @@ public record QuoteIssue(Code code, String pointer, String detail) {
     /** Fewer portions are left than the basket has. */
     SOLD_OUT,
     VOUCHER_USED_UP,
+    /** The basket does not meet a condition of its code. The quote's hints say which. */
+    VOUCHER_NOT_APPLICABLE,
     /** The restaurant does not deliver, or cannot be visited. */
     SERVICE_NOT_OFFERED,
     /** The food cannot be there by then. */

@@ -1,9 +1,11 @@
 package grapevine.ordering.orders;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.ordering.vouchers.ReservedVoucher;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * A stored fact: the stock, voucher use and time slot that an order reserved, and which of them it
@@ -12,6 +14,7 @@ import java.util.Map;
  * @param turn how often it was adjusted
  * @param voucher null unless the order uses a voucher whose uses are counted
  * @param quarter null unless the order is counted for a {@link QuarterHour}
+ * @param offers the uses of the restaurant's offers; empty, and then not written, if there are none
  */
 public record Reservation(
     int turn,
@@ -19,10 +22,17 @@ public record Reservation(
     String restaurantId,
     List<Portions> portions,
     ReservedVoucher voucher,
-    Long quarter) {
+    Long quarter,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ReservedVoucher> offers) {
 
   public Reservation {
     portions = List.copyOf(portions);
+    offers = offers == null ? List.of() : List.copyOf(offers);
+  }
+
+  /** The uses of its voucher and its offers. */
+  List<ReservedVoucher> uses() {
+    return Stream.concat(Stream.ofNullable(voucher), offers.stream()).toList();
   }
 
   /**
@@ -31,11 +41,11 @@ public record Reservation(
   public record Portions(String itemId, long count, int stocktake) {}
 
   Reservation after(ReservedResources now) {
-    return new Reservation(turn + 1, now, restaurantId, portions, voucher, quarter);
+    return new Reservation(turn + 1, now, restaurantId, portions, voucher, quarter, offers);
   }
 
   Reservation withQuarter(long counted) {
-    return new Reservation(turn, reserved, restaurantId, portions, voucher, counted);
+    return new Reservation(turn, reserved, restaurantId, portions, voucher, counted, offers);
   }
 
   /**
@@ -47,6 +57,6 @@ public record Reservation(
       long count = Math.min(taken.count, left.getOrDefault(taken.itemId, taken.count));
       fewer.add(new Portions(taken.itemId, count, taken.stocktake));
     }
-    return new Reservation(turn, reserved, restaurantId, fewer, voucher, quarter);
+    return new Reservation(turn, reserved, restaurantId, fewer, voucher, quarter, offers);
   }
 }

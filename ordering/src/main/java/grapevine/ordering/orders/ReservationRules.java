@@ -5,6 +5,7 @@ import grapevine.ordering.DerivedIds;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
 import grapevine.ordering.ForcedStorageSchema;
+import grapevine.ordering.vouchers.ReservedVoucher;
 import grapevine.ordering.vouchers.VoucherRules;
 import java.util.List;
 import java.util.Optional;
@@ -38,15 +39,20 @@ final class ReservationRules {
             vouchers
                 .voucherOf(order.voucher(), order.customerId(), order.voucherUse())
                 .orElse(null),
-            quarters.quarterOf(order).orElse(null));
+            quarters.quarterOf(order).orElse(null),
+            order.offerClaims().uses().entrySet().stream()
+                .map(use -> new ReservedVoucher(use.getKey(), order.customerId(), use.getValue()))
+                .toList());
     Optional<ForcedResult> refusal =
         stock
             .refusal(wanted)
-            .or(() -> vouchers.refusal(wanted.voucher()))
+            .or(() -> vouchers.refusal(wanted.uses()))
             .or(
                 () ->
-                    vouchers.otherDiscount(
-                        order.voucher(), order.subtotalPence(), order.discountPence()))
+                    order.combinesOffers()
+                        ? Optional.empty()
+                        : vouchers.otherDiscount(
+                            order.voucher(), order.subtotalPence(), order.discountPence()))
             .or(() -> vouchers.notValid(wanted.voucher(), order.restaurantId()))
             .or(() -> quarters.refusal(wanted));
     if (refusal.isPresent()) {
@@ -71,7 +77,7 @@ final class ReservationRules {
   private Optional<ForcedResult> refusalAgain(Reservation before) {
     Optional<ForcedResult> soldOut =
         before.reserved() == ReservedResources.NOTHING ? stock.refusal(before) : Optional.empty();
-    return soldOut.or(() -> vouchers.refusal(before.voucher())).or(() -> quarters.refusal(before));
+    return soldOut.or(() -> vouchers.refusal(before.uses())).or(() -> quarters.refusal(before));
   }
 
   ForcedResult reserve(ReserveSlots reserve) {
@@ -83,7 +89,7 @@ final class ReservationRules {
       Reservation before =
           found.orElse(
               new Reservation(
-                  0, ReservedResources.ALL, reserve.restaurantId(), List.of(), null, null));
+                  0, ReservedResources.ALL, reserve.restaurantId(), List.of(), null, null, null));
       if (before.quarter() == null) {
         Reservation after = before.withQuarter(place.quarter());
         quarters.take(after, share(after.reserved(), ReservedResources.ALL));
@@ -106,7 +112,7 @@ final class ReservationRules {
         share(to, ReservedResources.PORTIONS)
             - share(before.reserved(), ReservedResources.PORTIONS));
     int times = share(to, ReservedResources.ALL) - share(before.reserved(), ReservedResources.ALL);
-    vouchers.take(before.voucher(), times);
+    before.uses().forEach(use -> vouchers.take(use, times));
     quarters.take(before, times);
     keep(orderId, before.after(to));
   }

@@ -13,7 +13,6 @@ import grapevine.ordering.places.PostcodesFile;
 import grapevine.ordering.text.SearchWords;
 import grapevine.ordering.vouchers.BuiltInVoucherTerms;
 import grapevine.ordering.vouchers.BuiltInVouchers;
-import grapevine.ordering.vouchers.VoucherUsageLimit;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -131,12 +130,6 @@ public final class BuiltInCatalogue implements BuiltInPostcodes, BuiltInVouchers
     return List.copyOf(restaurants.keySet());
   }
 
-  /** Whether a built-in voucher has this code. Then nobody can issue another voucher with it. */
-  @Override
-  public boolean hasVoucher(String code) {
-    return voucher(code).isPresent();
-  }
-
   /**
    * Equal at two replica managers exactly if their catalogues are equal. If the hashes differ,
    * their answers can differ too.
@@ -211,12 +204,7 @@ public final class BuiltInCatalogue implements BuiltInPostcodes, BuiltInVouchers
     return Optional.ofNullable(addresses.get(postcode)).stream().toList();
   }
 
-  /** How often a built-in voucher may be used; empty for no limit, and for any other code. */
   @Override
-  public Optional<VoucherUsageLimit> voucherUse(String code) {
-    return code == null ? Optional.empty() : voucher(code).flatMap(BuiltInVoucherTerms::use);
-  }
-
   public Optional<BuiltInVoucherTerms> voucher(String code) {
     return Optional.ofNullable(vouchers.get(code.strip().toUpperCase(Locale.ROOT)));
   }

@@ -81,7 +81,10 @@ public final class Redaction {
     switch (ForcedStorageSchema.kindOf(key)) {
       case "decision" -> json.put("requestHash", ErasedValues.REQUEST_HASH).remove("audience");
       case "account" -> replace(json, "name", ErasedValues.TEXT);
-      case "reservation" -> replace(json.path("voucher"), "customerId", ErasedValues.CUSTOMER);
+      case "reservation" -> {
+        replace(json.path("voucher"), "customerId", ErasedValues.CUSTOMER);
+        json.path("offers").forEach(use -> replace(use, "customerId", ErasedValues.CUSTOMER));
+      }
       case "payment" ->
           json.path("refunds").forEach(refund -> replace(refund, "reason", ErasedValues.TEXT));
       default -> {

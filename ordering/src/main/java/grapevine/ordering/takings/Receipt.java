@@ -1,7 +1,10 @@
 package grapevine.ordering.takings;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonView;
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.TaxRate;
+import grapevine.ordering.offers.AppliedOffer;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderNumber;
 import grapevine.ordering.orders.OrderPayment;
@@ -18,6 +21,7 @@ import java.util.Optional;
  * the details that regulation 16A of the VAT Regulations 1995 asks for.
  *
  * @param suppliedAt when the order was completed; null before that
+ * @param offers empty, and then not written, if the order lists none
  * @param vat empty if the seller had no VAT number when the order was placed
  * @param paid before refunds; empty until money is collected or taken
  * @param refunds those that were made or are owed
@@ -39,12 +43,18 @@ public record Receipt(
     long serviceFeePence,
     long tipPence,
     long totalPence,
+    @JsonView(FeatureLevel.Seventh.class) @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        List<AppliedOffer> offers,
     List<VatShare> vat,
     List<Paid> paid,
     List<OrderPayment.Refunded> refunds,
     List<String> notes) {
   /** The most that a simplified VAT invoice may be for. */
   private static final long SIMPLIFIED_PENCE_MAX = 25_000;
+
+  public Receipt {
+    offers = offers == null ? List.of() : List.copyOf(offers);
+  }
 
   public enum Kind {
     /** The order is not completed, or not paid. */
@@ -125,6 +135,7 @@ public record Receipt(
         order.serviceFeePence(),
         order.tipPence(),
         order.totalPence(),
+        order.offers(),
         shares,
         paid(order),
         refunds,
@@ -223,7 +234,9 @@ public record Receipt(
 
   private static void explainVat(Order order, PriceBreakdown breakdown, List<String> notes) {
     notes.add("Prices include VAT at the rates that the restaurant has stated.");
-    if (order.discountPence() > 0) {
+    if (order.offers().size() > 1 || order.offers().stream().anyMatch(it -> it.linePence() != null)) {
+      notes.add("Each discount is taken off what its offer is for, in proportion to the prices.");
+    } else if (order.discountPence() > 0) {
       notes.add(
           breakdown.hasFreeDelivery()
               ? "The discount is taken off the delivery fee."

@@ -9,6 +9,7 @@ import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderReader;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.orders.QuotedLine;
+import grapevine.ordering.vouchers.VoucherCodeNormalizer;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -28,6 +29,7 @@ import java.util.TreeMap;
  * @param dishes the dish that was sold most comes first
  * @param money null, and then not written, below feature level 6
  * @param ledger null, and then not written, below feature level 7
+ * @param offers the dearest first; empty, and then not written, below feature level 7
  */
 public record Takings(
     int orders,
@@ -44,9 +46,14 @@ public record Takings(
     @JsonView(FeatureLevel.Sixth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
         MoneyReceivedReport money,
     @JsonView(FeatureLevel.Seventh.class) @JsonInclude(JsonInclude.Include.NON_NULL)
-        LedgerReport ledger) {
+        LedgerReport ledger,
+    @JsonView(FeatureLevel.Seventh.class) @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        List<OfferCost> offers) {
   /** Menus can change every day, so their number is limited. */
   public static final int DISHES_MAX = 2_000;
+
+  /** Operators can issue any number of vouchers. */
+  private static final int OFFERS_MAX = 2_000;
 
   public static final Takings NONE =
       new Takings(
@@ -61,7 +68,8 @@ public record Takings(
           List.of(),
           List.of(),
           MoneyReceivedReport.NONE,
-          LedgerReport.NONE);
+          LedgerReport.NONE,
+          List.of());
 
   private static final Comparator<Dish> MOST_SOLD =
       Comparator.comparingLong(Dish::portions).reversed().thenComparing(Dish::name);
@@ -69,6 +77,18 @@ public record Takings(
   public Takings {
     services = List.copyOf(services);
     dishes = List.copyOf(dishes);
+    offers = offers == null ? List.of() : List.copyOf(offers);
+  }
+
+  /**
+   * What an offer or a voucher has taken off completed orders.
+   *
+   * @param name as in its newest order
+   */
+  public record OfferCost(String id, String name, int orders, long discountPence) {
+    private OfferCost plus(OfferCost older) {
+      return new OfferCost(id, name, orders + older.orders, discountPence + older.discountPence);
+    }
   }
 
   public record FulfilmentTotal(FulfilmentType service, int orders, long totalPence) {}
@@ -151,7 +171,8 @@ public record Takings(
         services,
         newDishes,
         newMoney,
-        newLedger);
+        newLedger,
+        offers);
   }
 
   /**
@@ -161,6 +182,7 @@ public record Takings(
   public static final class Sum {
     private final Map<FulfilmentType, long[]> services = new EnumMap<>(FulfilmentType.class);
     private final Map<String, Dish> dishes = new TreeMap<>();
+    private final Map<String, OfferCost> offers = new TreeMap<>();
     private final MoneyReceivedReport.Sum money = new MoneyReceivedReport.Sum();
     private final LedgerReport.Sum ledger = new LedgerReport.Sum();
     private boolean isMoneyKnown = true;
@@ -198,6 +220,7 @@ public record Takings(
       discountPence += other.discountPence;
       other.services.forEach(one -> count(one.service, one.orders, one.totalPence));
       other.dishes.forEach(this::count);
+      other.offers.forEach(this::count);
       return this;
     }
 
@@ -218,6 +241,7 @@ public record Takings(
       deliveryFeePence += order.deliveryFeePence();
       addServiceFees(order.serviceFeePence());
       discountPence += order.discountPence();
+      countOffers(order, found.placed().voucher());
       count(order.service(), 1, order.totalPence());
       if (order.service() == FulfilmentType.DELIVERY && order.courier() != null) {
         ledger.add(new LedgerReport.Deliveries(order.courier(), null, 1, order.tipPence()));
@@ -234,6 +258,19 @@ public record Takings(
           count(Dish.of(part, line.quantity()));
         }
       }
+    }
+
+    /** An order below level 7 lists no offers, and has its whole discount from its voucher. */
+    private void countOffers(Order order, String voucher) {
+      order.offers().forEach(it -> count(new OfferCost(it.id(), it.name(), 1, it.discountPence())));
+      if (order.offers().isEmpty() && order.discountPence() > 0) {
+        VoucherCodeNormalizer.parse(voucher)
+            .ifPresent(code -> count(new OfferCost(code, code, 1, order.discountPence())));
+      }
+    }
+
+    private void count(OfferCost cost) {
+      offers.merge(cost.id, cost, OfferCost::plus);
     }
 
     private void count(Dish sold) {
@@ -264,7 +301,11 @@ public record Takings(
           byService,
           sold.subList(0, Math.min(DISHES_MAX, sold.size())),
           isMoneyKnown ? money.money() : null,
-          isLedgerKnown ? ledger.report() : null);
+          isLedgerKnown ? ledger.report() : null,
+          offers.values().stream()
+              .sorted(Comparator.comparingLong(OfferCost::discountPence).reversed())
+              .limit(OFFERS_MAX)
+              .toList());
     }
   }
 }

@@ -2,7 +2,6 @@ package grapevine.ordering.vouchers;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonProperty;
-import grapevine.ordering.Money;
 import java.util.Optional;
 
 /**
@@ -17,7 +16,7 @@ public record BuiltInVoucherTerms(
     long minSpendPence,
     boolean oncePerCustomer,
     long totalUses) {
-  enum Type {
+  public enum Type {
     PERCENT,
     AMOUNT,
     FREE_DELIVERY
@@ -42,10 +41,6 @@ public record BuiltInVoucherTerms(
         totalUses == null ? Long.MAX_VALUE : totalUses);
   }
 
-  public boolean freesDelivery() {
-    return type == Type.FREE_DELIVERY;
-  }
-
   /** Empty if there is no limit. */
   public Optional<VoucherUsageLimit> use() {
     boolean isLimited = oncePerCustomer || totalUses < Long.MAX_VALUE;
@@ -55,15 +50,5 @@ public record BuiltInVoucherTerms(
                 totalUses < Long.MAX_VALUE ? Math.toIntExact(totalUses) : null,
                 oncePerCustomer ? 1 : null))
         : Optional.empty();
-  }
-
-  /** The discount is never more than the price of the food or, for free delivery, than the fee. */
-  public long discountOn(long subtotalPence, long deliveryFeePence) {
-    return switch (type) {
-      case PERCENT ->
-          Math.min(Money.percentOf(subtotalPence, Math.toIntExact(value)), maxDiscountPence);
-      case AMOUNT -> Math.min(value, subtotalPence);
-      case FREE_DELIVERY -> deliveryFeePence;
-    };
   }
 }

@@ -7,8 +7,10 @@ import java.util.Optional;
  * state.
  */
 public interface BuiltInVouchers {
-  boolean hasVoucher(String code);
+  Optional<BuiltInVoucherTerms> voucher(String code);
 
-  /** Empty for a voucher without a limit, and for any other code. */
-  Optional<VoucherUsageLimit> voucherUse(String code);
+  /** Whether a built-in voucher has this code. Then nobody can issue another voucher with it. */
+  default boolean hasVoucher(String code) {
+    return voucher(code).isPresent();
+  }
 }

@@ -86,7 +86,7 @@ public record VoucherReader(CommittedState committed, FactReader facts, BuiltInV
 
   /** The limits of a built-in voucher. They apply only from a certain feature level on (R26). */
   public Optional<VoucherUsageLimit> use(String typed) throws CommittedState.Outdated {
-    Optional<VoucherUsageLimit> use = catalogue.voucherUse(typed);
+    Optional<VoucherUsageLimit> use = catalogue.voucher(typed).flatMap(BuiltInVoucherTerms::use);
     return use.isPresent() && committed.level() >= FeatureLevel.ABOVE_FIRST
         ? use
         : Optional.empty();
@@ -104,16 +104,6 @@ public record VoucherReader(CommittedState committed, FactReader facts, BuiltInV
         voucher.discountPence(),
         voucher.limit(),
         voucher.used());
-  }
-
-  public boolean isUsedUp(
-      String typed, VoucherUsageLimit use, VoucherFact issued, String customerId)
-      throws CommittedState.Outdated {
-    String code = VoucherCodeNormalizer.parse(typed).orElseThrow();
-    int inAll = issued == null ? uses(VoucherStorageSchema.usesKey(code)) : issued.used();
-    boolean isCounted = use.each() != null && customerId != null;
-    return use.isUsedUp(
-        inAll, isCounted ? uses(VoucherStorageSchema.usesKey(code, customerId)) : 0);
   }
 
   /** The count under a key of {@link VoucherStorageSchema}. */

@@ -4,12 +4,13 @@ import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
 import grapevine.ordering.vouchers.VoucherStorageSchema.UsesFact;
 import grapevine.ordering.vouchers.VoucherStorageSchema.VoucherFact;
+import java.util.List;
 import java.util.Optional;
 
 /**
  * Decides whether an order may use its voucher, and counts the use (R23). The terms of an issued
  * voucher are in a stored fact. The terms of a built-in voucher come with the order, because they
- * can differ between releases.
+ * can differ between releases. So do the limits of a restaurant's offer.
  */
 public record VoucherRules(ForcedState state) {
   /** Empty unless the order has a voucher whose uses are counted. */
@@ -20,25 +21,25 @@ public record VoucherRules(ForcedState state) {
         .map(code -> new ReservedVoucher(code, customerId, builtIn));
   }
 
-  /** Empty when the voucher can be used, or there is none. */
-  public Optional<ForcedResult> refusal(ReservedVoucher voucher) {
-    if (voucher == null) {
-      return Optional.empty();
-    }
-    boolean isUsedUp =
-        issued(voucher.code()).filter(issued -> issued.left() < 1).isPresent()
-            || use(voucher).isUsedUp(uses(inAllKey(voucher)), uses(customerKey(voucher)));
-    return isUsedUp
-        ? Optional.of(new ForcedResult.VoucherUsedUp(voucher.code()))
-        : Optional.empty();
+  /** Empty when all of these can be used. */
+  public Optional<ForcedResult> refusal(List<ReservedVoucher> wanted) {
+    return wanted.stream()
+        .filter(this::isUsedUp)
+        .findFirst()
+        .map(voucher -> new ForcedResult.VoucherUsedUp(voucher.code()));
+  }
+
+  private boolean isUsedUp(ReservedVoucher voucher) {
+    return issued(voucher.code()).filter(issued -> issued.left() < 1).isPresent()
+        || use(voucher).isUsedUp(uses(inAllKey(voucher)), uses(customerKey(voucher)));
   }
 
   /** Only for new orders: one that a merge brings back keeps a voucher that has ended since. */
   public Optional<ForcedResult> notValid(ReservedVoucher voucher, String restaurantId) {
     return Optional.ofNullable(voucher)
         .flatMap(wanted -> issued(wanted.code()))
-        .flatMap(issued -> issued.whyNotAt(restaurantId))
-        .map(why -> new ForcedResult.VoucherUsedUp(voucher.code()));
+        .filter(issued -> issued.ended() != null || !issued.isFor(restaurantId))
+        .map(issued -> new ForcedResult.VoucherUsedUp(voucher.code()));
   }
 
   /** Empty unless the order's discount is not that of its issued voucher. */
@@ -54,7 +55,7 @@ public record VoucherRules(ForcedState state) {
    * @param times 1 to count the use, -1 to give it back, or 0
    */
   public void take(ReservedVoucher voucher, int times) {
-    if (voucher == null || times == 0) {
+    if (times == 0) {
       return;
     }
     String key = VoucherStorageSchema.voucherKey(voucher.code());

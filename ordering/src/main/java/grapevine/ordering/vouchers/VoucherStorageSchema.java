@@ -2,7 +2,6 @@ package grapevine.ordering.vouchers;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.ordering.ForcedStorageSchema;
-import java.util.Optional;
 
 /**
  * The stored facts about vouchers, and their keys. These facts and keys are stored on disk, so they
@@ -43,12 +42,8 @@ public final class VoucherStorageSchema {
       return new VoucherFact(discountPence, limit, used, each, restaurantId, true);
     }
 
-    /** Why a new order at this restaurant cannot have it, however many uses are left. */
-    public Optional<String> whyNotAt(String restaurant) {
-      if (restaurantId != null && !restaurantId.equals(restaurant)) {
-        return Optional.of("it is for another restaurant");
-      }
-      return ended == null ? Optional.empty() : Optional.of("it has ended");
+    public boolean isFor(String restaurant) {
+      return restaurantId == null || restaurantId.equals(restaurant);
     }
   }
 
@@ -63,7 +58,7 @@ public final class VoucherStorageSchema {
   }
 
   /**
-   * @param code as {@link VoucherCodeNormalizer} spells it
+   * @param code as {@link VoucherCodeNormalizer} spells it, or an offer's id
    */
   public static String usesKey(String code) {
     return ForcedStorageSchema.key("uses", code);

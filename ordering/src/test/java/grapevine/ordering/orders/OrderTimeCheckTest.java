@@ -96,14 +96,14 @@ class OrderTimeCheckTest {
     QuoteRequest request =
         new QuoteRequest(
             CLOSED_EARLY, FulfilmentType.COLLECTION, null, List.of(line), null, 0, wantedAt);
-    return new Pricing(BuiltInCatalogue.load())
-        .quote(
+    return Pricing.price(
             BuiltInCatalogue.load().restaurant(CLOSED_EARLY).orElseThrow(),
             request,
             Optional.empty(),
             BasketAvailability.NONE.with(quarters),
             null,
-            MORNING);
+            MORNING)
+        .quote();
   }
 
   private static List<Code> codes(Quote quote) {

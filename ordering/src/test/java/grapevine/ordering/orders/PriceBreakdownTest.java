@@ -43,7 +43,7 @@ class PriceBreakdownTest {
       Amounts amounts = withDeals(amounts(random, isFreeDelivery), random);
       AppliedRates rates = rates(random, amounts, isFreeDelivery);
       PriceBreakdown stored = PriceBreakdownCalculator.calculate("GBP", amounts, rates).compact();
-      Order order = order(amounts, null, new OrderBillingTerms(null, null, null, null, stored));
+      Order order = order(amounts, null, new OrderBillingTerms(null, null, null, null, stored, null));
 
       for (int round = 0; round < 4; round++) {
         assertAddsUp(order, seed);

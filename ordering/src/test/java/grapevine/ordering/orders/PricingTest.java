@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.OpeningHours;
+import grapevine.ordering.offers.Offer;
+import grapevine.ordering.offers.OfferCandidate;
 import grapevine.ordering.orders.QuoteIssue.Code;
 import grapevine.ordering.places.OpenDataMode;
 import grapevine.ordering.places.Postcode;
@@ -28,7 +30,6 @@ class PricingTest {
   private static final String INDIAN = "dh1-3le-indian";
   private static final BasketLine CHANA = line("chana-masala", 2, "heat-hot");
 
-  private final Pricing pricing = new Pricing(BuiltInCatalogue.load());
 
   @Test
   void a_good_basket_is_priced_to_the_penny() {
@@ -160,8 +161,8 @@ class PricingTest {
     QuoteRequest request =
         new QuoteRequest("r", FulfilmentType.COLLECTION, null, List.of(line("gone", 1)), null, 0);
     assertThat(
-            pricing
-                .quote(soldOut, request, Optional.empty(), BasketAvailability.NONE, null, NIGHT)
+            Pricing.price(soldOut, request, Optional.empty(), BasketAvailability.NONE, null, NIGHT)
+                .quote()
                 .issues())
         .extracting(QuoteIssue::code)
         .containsExactly(Code.ITEM_OUT_OF_STOCK);
@@ -247,13 +248,17 @@ class PricingTest {
                     new PostcodeLocator(BuiltInCatalogue.load())
                         .find(postcode, Optional.empty(), atMillis, OpenDataMode.OFFLINE)
                         .place());
-    return pricing.quote(
+    List<OfferCandidate> voucher =
+        Optional.ofNullable(request.voucher()).flatMap(BuiltInCatalogue.load()::voucher).stream()
+            .map(terms -> new OfferCandidate(Offer.ofVoucher(terms), null, null, null))
+            .toList();
+    return Pricing.price(
         restaurant(request.restaurantId()),
         request,
         place,
-        BasketAvailability.NONE,
+        BasketAvailability.NONE.with(voucher),
         Vat.NONE,
-        atMillis);
+        atMillis).quote();
   }
 
   private static Restaurant restaurant(String id) {

@@ -6,6 +6,7 @@ import grapevine.frontend.api.ApiCallContext;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Query;
+import grapevine.ordering.offers.AppliedOffer;
 import grapevine.ordering.orders.OrderBillingTerms;
 import grapevine.ordering.orders.OrderPrivacySettings;
 import grapevine.ordering.orders.OrderQuery;
@@ -18,7 +19,6 @@ import grapevine.ordering.orders.QuoteRequest;
 import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.places.Postcode;
 import grapevine.ordering.restaurants.DriverPolicy;
-import grapevine.ordering.restaurants.PaymentTerms;
 import grapevine.ordering.restaurants.Vat;
 
 /**
@@ -108,7 +108,7 @@ record OrderToPlace(
         quote.serviceFeePence(),
         quote.tipPence(),
         quote.totalPence(),
-        prepared.voucher() == null ? basket.voucher() : prepared.voucher(),
+        voucher(prepared),
         request.deliverTo(),
         request.note(),
         prepared.voucherUse(),
@@ -117,7 +117,7 @@ record OrderToPlace(
         prepared.district(),
         privacy(prepared.drivers()),
         byTelephone,
-        billing(prepared.payment(), prepared.vat(), quote.breakdown()),
+        billing(prepared),
         prepared.announced());
   }
 
@@ -128,16 +128,31 @@ record OrderToPlace(
         : AvailablePaymentMethods.onTheTelephone(prepared.payment());
   }
 
-  private OrderBillingTerms billing(PaymentTerms terms, Vat vat, PriceBreakdown breakdown) {
+  /** From level 7 on, an order names only a voucher that it uses. */
+  private String voucher(OrderQuery.PreparedOrder prepared) {
+    PriceBreakdown breakdown = prepared.quote().breakdown();
+    if (breakdown == null) {
+      return prepared.voucher() == null ? basket.voucher() : prepared.voucher();
+    }
+    return breakdown.offers().stream()
+        .filter(AppliedOffer::cameFromVoucher)
+        .map(AppliedOffer::code)
+        .findFirst()
+        .orElse(null);
+  }
+
+  private OrderBillingTerms billing(OrderQuery.PreparedOrder prepared) {
+    Vat vat = prepared.vat();
+    PriceBreakdown breakdown = prepared.quote().breakdown();
     PaymentMethod method = request.paymentMethod();
     if (method == PaymentMethod.ONLINE) {
       // The query tells the order's page that the browser comes back from the provider.
       String page = origin + "/#/order/" + orderId() + "?from=payment";
-      return new OrderBillingTerms(method, terms.account(), page, vat, breakdown);
+      return new OrderBillingTerms(method, prepared.payment().account(), page, vat, breakdown, prepared.claims());
     }
     return method == null && vat == null && breakdown == null
         ? null
-        : new OrderBillingTerms(method, null, null, vat, breakdown);
+        : new OrderBillingTerms(method, null, null, vat, breakdown, prepared.claims());
   }
 
   /**

@@ -9,7 +9,9 @@ import grapevine.frontend.api.places.OpenDataQueries;
 import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
+import grapevine.frontend.http.RequestRefused;
 import grapevine.ordering.ForcedResult;
+import grapevine.ordering.Money;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderFieldVisibility;
@@ -23,6 +25,7 @@ import grapevine.ordering.orders.QuoteIssue;
 import grapevine.ordering.payments.PaymentMethod;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 
 /**
  * {@code POST /v1/orders}: places an order in two steps. First a query prices the basket, unless a
@@ -94,6 +97,56 @@ public record PlaceOrderApi(
       requireSameRequest(placement, prepared);
       return CompletableFuture.completedFuture(replayed(prepared.existing(), seen.durability()));
     }
+    return prepared.fallback() == null
+        ? placeAt(call, placement, prepared)
+        : placeWithOrWithoutOffers(call, placement, prepared);
+  }
+
+  /**
+   * An automatic offer that counts uses must not stop a customer from ordering in a partition. The
+   * expected total decides, so that every retry of a request takes the same way.
+   */
+  private CompletableFuture<Reply> placeWithOrWithoutOffers(
+      ApiCallContext call, OrderToPlace placement, OrderQuery.PreparedOrder prepared) {
+    OrderQuery.PreparedOrder plain = prepared.withoutMajority();
+    Long expected = placement.request().expectedTotalPence();
+    if (expected == null) {
+      return call.isMajorityHeard()
+          .thenCompose(isHeard -> placeAt(call, placement, isHeard ? prepared : plain))
+          .exceptionallyCompose(
+              failure ->
+                  lacksMajority(failure)
+                      ? placeAt(call, placement, plain)
+                      : CompletableFuture.failedFuture(failure));
+    }
+    if (expected == plain.quote().totalPence()) {
+      return placeAt(call, placement, plain);
+    }
+    Quote without =
+        plain.quote().payableBy(placement.choices(plain, calls.isPlayground()).possible());
+    Problem unreachable =
+        Problem.of(
+                ProblemCode.NO_MAJORITY,
+                "An offer cannot be applied at the moment. Try again later, or order without the"
+                    + " offer for "
+                    + Money.pounds(without.totalPence())
+                    + ".")
+            .with("quote", without);
+    return placeAt(call, placement, prepared)
+        .exceptionallyCompose(
+            failure ->
+                CompletableFuture.failedFuture(
+                    lacksMajority(failure) ? unreachable.refused() : failure));
+  }
+
+  private static boolean lacksMajority(Throwable failure) {
+    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    return cause instanceof RequestRefused refused
+        && refused.problem().code() == ProblemCode.NO_MAJORITY;
+  }
+
+  private CompletableFuture<Reply> placeAt(
+      ApiCallContext call, OrderToPlace placement, OrderQuery.PreparedOrder prepared) {
     AvailablePaymentMethods choices = placement.choices(prepared, calls.isPlayground());
     // What is used up can come back before the order is decided, so the price must be agreed too.
     boolean isAgreed =
@@ -149,8 +202,38 @@ public record PlaceOrderApi(
               if (ruled.result() instanceof ForcedResult.SlotFull full) {
                 return SlotApi.refuse(call, facts, full);
               }
+              if (ruled.result() instanceof ForcedResult.VoucherUsedUp gone
+                  && isAutomatic(gone.code(), placement, prepared.quote())) {
+                return refuseWithNewPrice(call, placement);
+              }
               ForcedCall.requireDone(ruled.result());
               return conclude(call, facts, ruled.known(), ruled.durability());
+            });
+  }
+
+  private static boolean isAutomatic(String offerId, OrderToPlace placement, Quote quote) {
+    return quote.breakdown() != null
+        && (placement.basket().voucher() == null
+            || quote.breakdown().offers().stream()
+                .anyMatch(offer -> offer.id().equals(offerId) && offer.code() == null));
+  }
+
+  /** The customer has no code to take off, so for them the price has changed. */
+  private static CompletableFuture<Reply> refuseWithNewPrice(
+      ApiCallContext call, OrderToPlace placement) {
+    return call.ask(
+            new OrderQuery.GetQuote(
+                placement.basket(),
+                placement.atMillis(),
+                placement.customerId(),
+                placement.byTelephone()))
+        .thenApply(
+            seen -> {
+              throw Problem.of(
+                      ProblemCode.PRICE_CHANGED,
+                      "An offer has just been used up. No order was placed. Check the new price.")
+                  .with("quote", seen.answer().quote())
+                  .refused();
             });
   }
 

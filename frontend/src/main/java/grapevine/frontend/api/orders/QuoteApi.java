@@ -10,6 +10,7 @@ import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.Quote;
 import grapevine.ordering.orders.QuoteRequest;
 import grapevine.ordering.payments.PaymentMethod;
+import grapevine.ordering.restaurants.PaymentTerms;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -30,17 +31,23 @@ record QuoteApi(ClusterEndpointWrapper calls, OpenDataQueries openData, QuoteCac
     OrderValidation.requirePostcode(basket.postcode());
     return call.whenOn(basket.level())
         .thenCompose(ready -> ask(call, basket))
-        .thenCompose(quoted -> payable(call, basket, quoted))
+        .thenCompose(quoted -> reachable(call, quoted).thenCompose(quote -> payable(call, basket, quote, quoted.payment())))
         .thenApply(quote -> Reply.json(200, quote));
+  }
+
+  /** Without a majority no uses can be counted, so the quote leaves out offers that count them. */
+  static CompletableFuture<Quote> reachable(ApiCallContext call, OrderQuery.Quoted quoted) {
+    return quoted.fallback() == null
+        ? CompletableFuture.completedFuture(quoted.quote())
+        : call.isMajorityHeard().thenApply(isHeard -> isHeard ? quoted.quote() : quoted.fallback());
   }
 
   /** Without a majority nobody could open a page to pay on, so the quote does not offer it. */
   private CompletableFuture<Quote> payable(
-      ApiCallContext call, QuoteRequest basket, OrderQuery.Quoted quoted) {
-    Quote quote = quoted.quote();
+      ApiCallContext call, QuoteRequest basket, Quote quote, PaymentTerms payment) {
     List<PaymentMethod> possible =
         AvailablePaymentMethods.of(
-                quoted.payment(),
+                payment,
                 quote,
                 basket.wantedAtMillis(),
                 calls.nowMillis(),
@@ -48,7 +55,7 @@ record QuoteApi(ClusterEndpointWrapper calls, OpenDataQueries openData, QuoteCac
             .possible();
     return possible.contains(PaymentMethod.ONLINE)
         ? call.isMajorityHeard()
-            .thenApply(isHeard -> quote.payableBy(isHeard ? possible : quoted.payment().atDoor()))
+            .thenApply(isHeard -> quote.payableBy(isHeard ? possible : payment.atDoor()))
         : CompletableFuture.completedFuture(quote.payableBy(possible));
   }
 
@@ -70,7 +77,11 @@ record QuoteApi(ClusterEndpointWrapper calls, OpenDataQueries openData, QuoteCac
         .thenApply(
             seen -> {
               quotes.put(call, basket, seen.answer(), now);
-              return new OrderQuery.Quoted(seen.answer().quote(), seen.answer().payment());
+              OrderQuery.Fallback fallback = seen.answer().fallback();
+              return new OrderQuery.Quoted(
+                  seen.answer().quote(),
+                  seen.answer().payment(),
+                  fallback == null ? null : fallback.quote());
             });
   }
 }

@@ -15,6 +15,7 @@ import grapevine.ordering.orders.OrderRequest;
 import grapevine.ordering.orders.Quote;
 import grapevine.ordering.orders.QuoteIssue;
 import grapevine.ordering.orders.QuoteRequest;
+import grapevine.ordering.payments.PaymentMethod;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -79,13 +80,12 @@ record TelephoneOrderApi(
       ApiCallContext call, QuoteRequest basket, Boolean byTelephone) {
     return openData
         .ask(call, new OrderQuery.GetQuote(basket, calls.nowMillis(), null, byTelephone))
-        .thenApply(
-            seen ->
-                seen.answer()
-                    .quote()
-                    .payableBy(
-                        AvailablePaymentMethods.onTheTelephone(seen.answer().payment())
-                            .possible()));
+        .thenCompose(
+            seen -> {
+              List<PaymentMethod> methods =
+                  AvailablePaymentMethods.onTheTelephone(seen.answer().payment()).possible();
+              return QuoteApi.reachable(call, seen.answer()).thenApply(it -> it.payableBy(methods));
+            });
   }
 
   private static CompletableFuture<Void> allowed(ApiCallContext call, String restaurantId) {

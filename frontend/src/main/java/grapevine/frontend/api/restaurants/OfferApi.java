@@ -127,14 +127,10 @@ record OfferApi(ClusterEndpointWrapper calls) {
 
   private static void requireOnMenu(
       String pointer, DishSelection dishes, Managed now, List<String> goneBefore) {
-    Optional<String> unknown =
-        OfferResponse.notOnMenu(dishes, now.kitchen.dishes())
-            .filter(name -> !goneBefore.contains(name))
-            .findFirst();
-    if (unknown.isPresent()) {
-      throw ProblemCode.EDIT_INVALID.refusedAt(
-          pointer, "The menu has no dish or heading \"" + unknown.get() + "\".");
-    }
+    RestaurantEditErrors.unless(
+        OfferResponse.notOnMenu(dishes, now.kitchen.dishes()).allMatch(goneBefore::contains),
+        pointer,
+        "One of these dishes or headings is not on the menu.");
   }
 
   /** An offer's code would hide a voucher with the same code from the restaurant's customers. */

@@ -30,7 +30,7 @@ class OrderToPlaceTest {
   }
 
   private static Quote quote(ArrivalEstimate arrival) {
-    return new Quote(List.of(), 0, 0, 0, 0, 0, 0, true, List.of(), arrival, null, null, null);
+    return new Quote(List.of(), 0, 0, 0, 0, 0, 0, true, List.of(), arrival, null, null, null, null);
   }
 
   private static OrderToPlace placement(String wantedAt) {
@@ -62,6 +62,6 @@ class OrderToPlaceTest {
 
   private static OrderQuery.PreparedOrder prepared(Quote quote) {
     return new OrderQuery.PreparedOrder(
-        null, null, quote, "R", false, null, null, null, null, null, null, null, null, null);
+        null, null, quote, "R", false, null, null, null, null, null, null, null, null, null, null, null);
   }
 }

@@ -1,0 +1,62 @@
+package grapevine.ordering.offers;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * An offer as an order keeps it: with its discount, and with enough of its reward to calculate the
+ * discount again when the kitchen takes dishes off.
+ *
+ * @param eligibleLines the indexes of the lines that the reward can be taken off; null if the
+ *     reward is for the food as a whole, or for the delivery fee
+ * @param linePence each order line's share of the discount; null in the same cases
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record AppliedOffer(
+    String id,
+    String name,
+    String code,
+    Reward.Type type,
+    Integer percent,
+    Integer count,
+    long discountPence,
+    List<Integer> eligibleLines,
+    List<Long> linePence) {
+
+  /** The offer with the most that it may take off, for {@link DiscountCalculator}. */
+  static AppliedOffer atMost(Offer offer, OfferBasket basket) {
+    Reward reward = offer.reward();
+    boolean isOnLines = reward.dishes() != null || reward.type() == Reward.Type.CHEAPEST_FREE;
+    return new AppliedOffer(
+        offer.id(),
+        offer.name(),
+        offer.code(),
+        reward.type(),
+        reward.percent(),
+        reward.count(),
+        Math.min(
+            Objects.requireNonNullElse(reward.pence(), Long.MAX_VALUE),
+            Objects.requireNonNullElse(reward.maxPence(), Long.MAX_VALUE)),
+        isOnLines ? basket.indexesOf(reward.dishes()) : null,
+        null);
+  }
+
+  public static long totalPence(List<AppliedOffer> offers) {
+    return offers.stream().mapToLong(AppliedOffer::discountPence).sum();
+  }
+
+  /** What these offers take off the delivery fee. */
+  public static long deliveryPence(List<AppliedOffer> offers) {
+    return totalPence(
+        offers.stream().filter(offer -> offer.type == Reward.Type.FREE_DELIVERY).toList());
+  }
+
+  public boolean cameFromVoucher() {
+    return id.equals(code);
+  }
+
+  AppliedOffer worth(long pence, List<Long> shares) {
+    return new AppliedOffer(id, name, code, type, percent, count, pence, eligibleLines, shares);
+  }
+}

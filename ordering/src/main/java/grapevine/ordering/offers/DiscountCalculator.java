@@ -1,0 +1,115 @@
+package grapevine.ordering.offers;
+
+import grapevine.ordering.Money;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * Calculates what rewards take off a basket. Each reward applies to what the earlier ones have left
+ * to pay, so no line becomes negative. Shortened orders are calculated whenever they are read, so a
+ * change of the rules or the rounding would change receipts that were already issued.
+ */
+public final class DiscountCalculator {
+  private static final Comparator<AppliedOffer> SEQUENCE =
+      Comparator.comparing((AppliedOffer offer) -> offer.eligibleLines() == null)
+          .thenComparing(AppliedOffer::type);
+
+  private final List<OfferBasket.Line> lines;
+  private final long[] lineLeft;
+  private long foodLeft;
+  private long deliveryLeft;
+
+  private DiscountCalculator(List<OfferBasket.Line> lines, long deliveryFeePence) {
+    this.lines = lines;
+    lineLeft =
+        lines.stream()
+            .mapToLong(line -> Money.times(line.unitPence(), line.quantity()))
+            .toArray();
+    foodLeft = Money.sum(lineLeft);
+    deliveryLeft = deliveryFeePence;
+  }
+
+  /**
+   * Returns the offers that take anything off. Conditions are not checked.
+   *
+   * @param offers each with the most that it may take off
+   */
+  public static List<AppliedOffer> calculate(
+      List<AppliedOffer> offers, List<OfferBasket.Line> lines, long deliveryFeePence) {
+    DiscountCalculator calculator = new DiscountCalculator(lines, deliveryFeePence);
+    List<AppliedOffer> applied = new ArrayList<>();
+    for (AppliedOffer offer : offers.stream().sorted(SEQUENCE).toList()) {
+      AppliedOffer worth =
+          offer.eligibleLines() == null ? calculator.offWhole(offer) : calculator.offLines(offer);
+      if (worth.discountPence() > 0) {
+        applied.add(worth);
+      }
+    }
+    return List.copyOf(applied);
+  }
+
+  private AppliedOffer offWhole(AppliedOffer offer) {
+    if (offer.type() == Reward.Type.FREE_DELIVERY) {
+      long pence = Math.min(offer.discountPence(), deliveryLeft);
+      deliveryLeft -= pence;
+      return offer.worth(pence, null);
+    }
+    long pence = Math.min(offer.discountPence(), partOf(foodLeft, offer));
+    foodLeft -= pence;
+    return offer.worth(pence, null);
+  }
+
+  private AppliedOffer offLines(AppliedOffer offer) {
+    long[] weights = new long[lineLeft.length];
+    long wanted =
+        switch (offer.type()) {
+          case FREE_DISH -> freeDish(offer, weights);
+          case CHEAPEST_FREE -> cheapestFree(offer, weights);
+          default -> {
+            offer.eligibleLines().forEach(i -> weights[i] = lineLeft[i]);
+            yield partOf(Money.sum(weights), offer);
+          }
+        };
+    Arrays.setAll(weights, i -> Math.min(weights[i], lineLeft[i]));
+    long pence = Math.min(Math.min(wanted, offer.discountPence()), Money.sum(weights));
+    long[] shares = Money.split(pence, weights);
+    Arrays.setAll(lineLeft, i -> lineLeft[i] - shares[i]);
+    foodLeft -= pence;
+    return offer.worth(pence, Arrays.stream(shares).boxed().toList());
+  }
+
+  /** An amount is limited only by its own size. */
+  private static long partOf(long pence, AppliedOffer offer) {
+    return offer.percent() == null ? pence : Money.percentOf(pence, offer.percent());
+  }
+
+  private long freeDish(AppliedOffer offer, long[] weights) {
+    OfferBasket.cheapestOf(lines, offer.eligibleLines()).ifPresent(i -> weights[i] = unitPence(i));
+    return Money.sum(weights);
+  }
+
+  /**
+   * The discount is shared by all portions that have earned it, so that a refund of one of them
+   * gives back a fair part, and each tax rate bears its share.
+   */
+  private long cheapestFree(AppliedOffer offer, long[] weights) {
+    List<Integer> portions =
+        offer.eligibleLines().stream()
+            .sorted(Comparator.comparingLong(this::unitPence).reversed())
+            .flatMap(i -> Collections.nCopies(lines.get(i).quantity(), i).stream())
+            .toList();
+    long free = 0;
+    for (int end = offer.count(); end <= portions.size(); end += offer.count()) {
+      portions.subList(end - offer.count(), end).forEach(i -> weights[i] += unitPence(i));
+      free += unitPence(portions.get(end - 1));
+    }
+    return free;
+  }
+
+  private long unitPence(int line) {
+    return lines.get(line).unitPence();
+  }
+}

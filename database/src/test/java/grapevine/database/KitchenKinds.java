@@ -4,6 +4,9 @@ import grapevine.database.OperationKinds.Generator;
 import grapevine.ordering.OpeningHours;
 import grapevine.ordering.Operation;
 import grapevine.ordering.TaxRate;
+import grapevine.ordering.offers.Offer;
+import grapevine.ordering.offers.Reward;
+import grapevine.ordering.offers.SetOffer;
 import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.restaurants.Availability;
 import grapevine.ordering.restaurants.DeliveryTerms;
@@ -95,6 +98,16 @@ final class KitchenKinds {
     addProfiles(all);
     addMenuParts(all);
     addShops(all);
+    all.put(
+        SetOffer.class,
+        (some, call) -> {
+          String id = some.pick(List.of("offer_a", "offer_b"));
+          Reward reward =
+              new Reward(Reward.Type.PERCENT, some.pick(List.of(10, 50)), null, null, null, null);
+          Offer offer =
+              new Offer(id, some.text(), null, reward, null, null, some.chance(0.5), false, true);
+          return new SetOffer(restaurant(some), id, some.chance(0.2) ? null : offer, Universe.NOW);
+        });
     all.put(
         SetVat.class,
         (some, call) ->

@@ -13,6 +13,7 @@ import grapevine.ordering.cluster.Settings;
 import grapevine.ordering.deliveries.DeliveryQuery;
 import grapevine.ordering.deliveries.OfferArea;
 import grapevine.ordering.messages.MessageQuery;
+import grapevine.ordering.offers.ListRestaurantOffers;
 import grapevine.ordering.office.OfficeQuery;
 import grapevine.ordering.office.StuckReason;
 import grapevine.ordering.orders.BasketLine;
@@ -147,6 +148,7 @@ final class SampleQueries {
             restaurant, null, Universe.NOW, Universe.NOW + 7_200_000, LIMIT, Universe.NOW));
     String today = BusinessDay.at(Universe.NOW).date().toString();
     all.add(new RestaurantQuery.GetVat(restaurant));
+    all.add(new ListRestaurantOffers(restaurant));
     all.add(new ShopQuery.GetShop(restaurant));
     all.add(new GetTakings(restaurant, OPERATOR, today, 1, Universe.NOW));
     if (restaurant.equals(Universe.RESTAURANTS.get(0))) {

@@ -351,6 +351,12 @@ class EveryOperationTest {
     post(
         RESTAURANT + "/vouchers", "{\"code\":\"VINE-3\",\"discountPence\":300,\"limit\":1}", owner);
     done(frontEnd.get(RESTAURANT + "/vouchers", owner));
+    String pound = "{\"name\":\"Pound\",\"reward\":{\"type\":\"AMOUNT\",\"pence\":100}}";
+    String offer = RESTAURANT + "/offers/" + post(RESTAURANT + "/offers", pound, owner).text("id");
+    put(offer, pound, owner);
+    done(frontEnd.get(RESTAURANT + "/offers", owner));
+    done(frontEnd.get(RESTAURANT + "/public-offers"));
+    delete(offer, owner);
     done(frontEnd.get("/v1/vouchers", OPERATOR));
     delete("/v1/vouchers/VINE-3", owner);
     String review = frontEnd.get(RESTAURANT + "/reviews").json().at("/items/0/id").asText();

@@ -27,6 +27,9 @@ import grapevine.ordering.contacts.SetEmail;
 import grapevine.ordering.erasure.ErasureScope;
 import grapevine.ordering.erasure.RequestErasure;
 import grapevine.ordering.mail.MailTokensAndHashes;
+import grapevine.ordering.offers.Offer;
+import grapevine.ordering.offers.Reward;
+import grapevine.ordering.offers.SetOffer;
 import grapevine.ordering.orders.ActorRole;
 import grapevine.ordering.orders.OrderCommandKind;
 import grapevine.ordering.orders.OrderStatus;
@@ -185,6 +188,12 @@ final class Scene {
     }
     if (sample.body().has("picture")) {
       frontEnd.cluster().photos().pretend(sample.body().path("picture").asText());
+    }
+    if (path.contains("{offerId}")) {
+      Reward free = new Reward(Reward.Type.FREE_DELIVERY, null, null, null, null, null);
+      Offer offer = new Offer("o" + number, "Free", null, free, null, null, false, false, false);
+      names.put("offerId", offer.id());
+      frontEnd.cluster().make(new SetOffer(FakeCluster.RESTAURANT, offer.id(), offer, 1));
     }
     if (path.contains("{code}")) {
       names.put("code", "ENDING" + number);

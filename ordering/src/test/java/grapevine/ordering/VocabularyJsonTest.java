@@ -45,6 +45,11 @@ import grapevine.ordering.notifications.Notification;
 import grapevine.ordering.notifications.NotificationType;
 import grapevine.ordering.notifications.QueueNotifications;
 import grapevine.ordering.notifications.SaveSendCursor;
+import grapevine.ordering.offers.DishSelection;
+import grapevine.ordering.offers.Offer;
+import grapevine.ordering.offers.OfferConditions;
+import grapevine.ordering.offers.Reward;
+import grapevine.ordering.offers.SetOffer;
 import grapevine.ordering.office.AuditEntry;
 import grapevine.ordering.office.AuditedAction;
 import grapevine.ordering.office.OfficeQuery;
@@ -250,6 +255,20 @@ class VocabularyJsonTest {
         Operation.class,
         """
         {"op":"issue-voucher","code":"OAK","discountPence":300,"limit":10,"spelled":true,"restaurantId":"r"}\
+        """);
+    DishSelection pizzas = new DishSelection(null, List.of("Pizza"));
+    Reward second = new Reward(Reward.Type.CHEAPEST_FREE, null, null, 2, 900L, pizzas);
+    OfferConditions few =
+        new OfferConditions(2000L, null, null, null, "2027-01-31", null, null, 50, 1);
+    assertReadsBack(
+        new SetOffer("r", "o", new Offer("o", "Two", "TWO", second, few, null, true, false, true), 5),
+        Operation.class,
+        """
+        {"op":"set-offer","restaurantId":"r","offerId":"o","offer":{"id":"o","name":"Two",\
+        "code":"TWO","reward":{"type":"CHEAPEST_FREE","count":2,"maxPence":900,\
+        "dishes":{"headings":["Pizza"]}},"conditions":{"minimumPence":2000,\
+        "lastDay":"2027-01-31","limit":50,"limitPerCustomer":1},"combines":true,\
+        "showsCode":false,"active":true},"atMillis":5}\
         """);
     assertReadsBack(
         new EndVoucher("oak"), Operation.class, "{\"op\":\"end-voucher\",\"code\":\"OAK\"}");

@@ -66,6 +66,9 @@ class ContractBoundsTest {
     assertLimit(Bounds.QUANTITY, "QuotedLine.quantity", "Shortening.lines.quantity");
     assertLimit(Bounds.PORTIONS, "StockRequest.portions");
     assertLimit(Bounds.VOUCHER_USES, "Voucher.limit", "Voucher.limitPerCustomer");
+    assertLimit(Bounds.VOUCHER_USES, "OfferConditions.limit", "OfferConditions.limitPerCustomer");
+    assertLimit(Bounds.NTH_ORDER, "OfferConditions.everyNthOrder");
+    assertLimit(Bounds.OFFER_DISHES, "DishSelection.itemIds", "DishSelection.headings");
     assertLimit(Bounds.QUARTER_ORDERS, "SlotLimitRequest.perQuarter");
     assertLimit(Bounds.OWNED_RESTAURANTS, "Caller.restaurants");
     assertLimit(Bounds.STAFF, "Staff.items");

@@ -20,7 +20,7 @@ import grapevine.ordering.mail.MailQuery;
 import grapevine.ordering.mail.MailReader;
 import grapevine.ordering.messages.MessageQuery;
 import grapevine.ordering.messages.MessageQueryHandler;
-import grapevine.ordering.offers.ListOffers;
+import grapevine.ordering.offers.ListRestaurantOffers;
 import grapevine.ordering.offers.OfferReader;
 import grapevine.ordering.office.OfficeQuery;
 import grapevine.ordering.office.OfficeQueryHandler;
@@ -166,7 +166,7 @@ record QueryDispatcher(
     if (query instanceof GetReview asked) {
       return reviews.answer(asked);
     }
-    if (query instanceof ListOffers asked) {
+    if (query instanceof ListRestaurantOffers asked) {
       return restaurants.card(asked.restaurantId()).isEmpty()
           ? BuiltInCatalogueSearch.restaurantUnknown()
           : new OfferReader(committed, vouchers).answer(asked);

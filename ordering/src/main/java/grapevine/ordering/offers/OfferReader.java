@@ -21,12 +21,12 @@ import java.util.Optional;
 public record OfferReader(CommittedState committed, VoucherReader vouchers) {
   private static final int PAGE_ROWS = 200;
 
-  public Answer answer(ListOffers query) throws CommittedState.Outdated {
-    List<ListOffers.Item> items = new ArrayList<>();
+  public Answer answer(ListRestaurantOffers query) throws CommittedState.Outdated {
+    List<ListRestaurantOffers.Item> items = new ArrayList<>();
     for (Offer offer : offersOf(query.restaurantId())) {
-      items.add(new ListOffers.Item(offer, used(offer)));
+      items.add(new ListRestaurantOffers.Item(offer, used(offer)));
     }
-    return new ListOffers.FoundOffers(items);
+    return new ListRestaurantOffers.FoundRestaurantOffers(items);
   }
 
   /** Concurrent edits can give two offers one code. Then the oldest active offer has it. */

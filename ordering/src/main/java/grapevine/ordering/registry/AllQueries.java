@@ -8,7 +8,7 @@ import grapevine.ordering.deliveries.DeliveryQuery;
 import grapevine.ordering.erasure.ErasureQuery;
 import grapevine.ordering.mail.MailQuery;
 import grapevine.ordering.messages.MessageQuery;
-import grapevine.ordering.offers.ListOffers;
+import grapevine.ordering.offers.ListRestaurantOffers;
 import grapevine.ordering.office.OfficeQuery;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.places.PlaceQuery;
@@ -41,7 +41,7 @@ public final class AllQueries implements Query.Declarations {
         GetReview.class,
         GetVoucher.class,
         ListVouchers.class,
-        ListOffers.class,
+        ListRestaurantOffers.class,
         GetTakings.class,
         GetReceipt.class,
         LedgerQuery.class,

@@ -58,7 +58,7 @@ class PersonalKindsTest {
       add-dish edit-dish switch-dish set-dish-photo set-drivers set-hours set-listed set-look
       set-menu set-pause set-payment-methods set-profile set-quarter-limit set-shop-address
       set-option-group switch-choice set-heading-rules
-      set-stock set-stripe-account set-terms set-vat
+      set-stock set-stripe-account set-terms set-vat set-offer
       """;
 
   /** An erasure blanks or removes those of its people and orders. */

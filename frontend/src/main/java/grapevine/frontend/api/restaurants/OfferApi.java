@@ -11,7 +11,7 @@ import grapevine.ordering.Bounds;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.accounts.Permission;
 import grapevine.ordering.offers.DishSelection;
-import grapevine.ordering.offers.ListOffers;
+import grapevine.ordering.offers.ListRestaurantOffers;
 import grapevine.ordering.offers.Offer;
 import grapevine.ordering.offers.SetOffer;
 import grapevine.ordering.restaurants.RestaurantConfiguration;
@@ -40,12 +40,12 @@ record OfferApi(ClusterEndpointWrapper calls) {
   private record Offers(List<OfferResponse> items) {}
 
   /** A restaurant's menu and offers, as a manager's request has found them. */
-  private record Managed(RestaurantConfiguration kitchen, List<ListOffers.Item> items) {
-    Optional<ListOffers.Item> find(String offerId) {
+  private record Managed(RestaurantConfiguration kitchen, List<ListRestaurantOffers.Item> items) {
+    Optional<ListRestaurantOffers.Item> find(String offerId) {
       return items.stream().filter(item -> item.offer().id().equals(offerId)).findFirst();
     }
 
-    OfferResponse shown(ListOffers.Item item, ApiCallContext call) {
+    OfferResponse shown(ListRestaurantOffers.Item item, ApiCallContext call) {
       return OfferResponse.forOwner(item, kitchen.dishes(), call.nowMillis());
     }
 
@@ -62,7 +62,7 @@ record OfferApi(ClusterEndpointWrapper calls) {
           exists -> new Offers(List.of()));
     }
     return call.show(
-        new ListOffers(restaurantId),
+        new ListRestaurantOffers(restaurantId),
         found -> new Offers(OfferResponse.forCustomers(found, call.nowMillis())));
   }
 
@@ -122,7 +122,7 @@ record OfferApi(ClusterEndpointWrapper calls) {
         .thenCompose(free -> write(call, now, body, offerId, offer))
         // A concurrent request may have deleted the offer.
         .thenApply(
-            after -> after.shown(after.find(offerId).orElse(new ListOffers.Item(offer, 0)), call));
+            after -> after.shown(after.find(offerId).orElse(new ListRestaurantOffers.Item(offer, 0)), call));
   }
 
   private static void requireOnMenu(
@@ -138,7 +138,7 @@ record OfferApi(ClusterEndpointWrapper calls) {
       ApiCallContext call, Managed now, Offer offer) {
     Optional<Offer> holder =
         now.items.stream()
-            .map(ListOffers.Item::offer)
+            .map(ListRestaurantOffers.Item::offer)
             .filter(other -> other.hasCode(offer.code()))
             .min(Comparator.comparing(other -> !other.id().equals(offer.id())));
     if (holder.isPresent() && !holder.get().id().equals(offer.id())) {
@@ -164,7 +164,7 @@ record OfferApi(ClusterEndpointWrapper calls) {
       ApiCallContext call, Managed now, Object body, String offerId, Offer offer) {
     String restaurantId = now.kitchen.restaurantId();
     return call.update(body, new SetOffer(restaurantId, offerId, offer, call.nowMillis()))
-        .thenCompose(done -> call.readBack(new ListOffers(restaurantId)))
+        .thenCompose(done -> call.readBack(new ListRestaurantOffers(restaurantId)))
         .thenApply(seen -> new Managed(now.kitchen, seen.answer().items()));
   }
 
@@ -174,7 +174,7 @@ record OfferApi(ClusterEndpointWrapper calls) {
         .thenCompose(
             kitchen ->
                 call.whenOn(FeatureLevel.SEVENTH)
-                    .thenCompose(ready -> call.ask(new ListOffers(restaurantId)))
+                    .thenCompose(ready -> call.ask(new ListRestaurantOffers(restaurantId)))
                     .thenApply(seen -> new Managed(kitchen, seen.answer().items())));
   }
 }

@@ -3,7 +3,7 @@ package grapevine.frontend.api.restaurants;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.ordering.BusinessDay;
 import grapevine.ordering.offers.DishSelection;
-import grapevine.ordering.offers.ListOffers;
+import grapevine.ordering.offers.ListRestaurantOffers;
 import grapevine.ordering.offers.Offer;
 import grapevine.ordering.offers.OfferConditions;
 import grapevine.ordering.offers.Reward;
@@ -36,7 +36,7 @@ public record OfferResponse(
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> notOnMenu) {
 
   /** The offers that a shop lists at this time. */
-  public static List<OfferResponse> forCustomers(ListOffers.FoundOffers found, long nowMillis) {
+  public static List<OfferResponse> forCustomers(ListRestaurantOffers.FoundRestaurantOffers found, long nowMillis) {
     BusinessDay today = BusinessDay.at(nowMillis);
     return found.items().stream()
         .filter(item -> item.isPublicOn(today))
@@ -44,7 +44,7 @@ public record OfferResponse(
         .toList();
   }
 
-  static OfferResponse forOwner(ListOffers.Item item, List<StaffDishView> menu, long nowMillis) {
+  static OfferResponse forOwner(ListRestaurantOffers.Item item, List<StaffDishView> menu, long nowMillis) {
     Offer offer = item.offer();
     return of(
         offer,

@@ -10,13 +10,13 @@ import java.util.List;
  * Lists all offers of a restaurant, oldest first, with their secret codes. The front end checks the
  * caller's permissions. Needs feature level 7.
  */
-public record ListOffers(String restaurantId) implements Query<ListOffers.FoundOffers> {
-  public ListOffers {
+public record ListRestaurantOffers(String restaurantId) implements Query<ListRestaurantOffers.FoundRestaurantOffers> {
+  public ListRestaurantOffers {
     Bounds.required("restaurantId", restaurantId, Bounds.ID_CHARS);
   }
 
-  public record FoundOffers(List<Item> items) implements Answer {
-    public FoundOffers {
+  public record FoundRestaurantOffers(List<Item> items) implements Answer {
+    public FoundRestaurantOffers {
       items = List.copyOf(items);
     }
   }

@@ -28,6 +28,21 @@ public final class Quote extends Document {
     return number("deliveryFeePence");
   }
 
+  /** What offers and the voucher take off the total, in pence. */
+  public long discountPence() {
+    return number("discountPence");
+  }
+
+  /** The names of the offers that apply. A voucher's name is its code. */
+  public List<String> offers() {
+    return list(at("breakdown").path("offers"), offer -> offer.path("name").asText());
+  }
+
+  /** Sentences for the customer about offers that do not apply, such as what to add for one. */
+  public List<String> offerHints() {
+    return list("offerHints", hint -> hint.path("detail").asText());
+  }
+
   /** Whether the basket can be ordered, which means that there are no {@link #issues}. */
   public boolean isOrderable() {
     return isTrue("orderable");

@@ -102,6 +102,7 @@ class CommandsTest extends ClientTestBase {
         "name car x",
         "stock r-1 i-1 many",
         "stock r-1 i-1 -1",
+        "offer add r-1 Both --percent 10 --free-delivery",
         "voucher LUCKY --limit 3"
       })
   void wrong_arguments_get_one_line_and_exit_code_2(String command) {
@@ -154,6 +155,10 @@ class CommandsTest extends ClientTestBase {
         "stock r-1 i-1 3 | PUT /v1/restaurants/r-1/menu/items/i-1/stock | {\"portions\":3}",
         "stock r-1 i-1 unlimited | PUT /v1/restaurants/r-1/menu/items/i-1/stock |"
             + " {\"portions\":null}",
+        "offer add r-1 Lunch --amount 2.50 --service collection | POST /v1/restaurants/r-1/offers |"
+            + " {\"name\":\"Lunch\",\"reward\":{\"type\":\"AMOUNT\",\"pence\":250},\"conditions\":"
+            + "{\"service\":\"COLLECTION\",\"firstOrder\":false},\"combines\":false,"
+            + "\"showsCode\":false}",
         "voucher LUCKY --discount-pence 300 --limit 5 | POST /v1/vouchers |"
             + " {\"code\":\"LUCKY\",\"discountPence\":300,\"limit\":5}"
       })

@@ -34,6 +34,12 @@ class TakingsPartsTest extends ClientTestBase {
   }
 
   @Test
+  void each_offer_has_its_cost() {
+    show("\"offers\":[{\"name\":\"Free naan\",\"discountPence\":300}],");
+    assertThat(client.out).containsSubsequence("Offers and vouchers", "5.00", "Free naan", "3.00");
+  }
+
+  @Test
   void each_rate_has_gross_net_and_vat() {
     show(
         """

@@ -74,6 +74,7 @@ public final class RootCommand implements Runnable {
           new CommandEntry(OrderLimitCommands.class, "resume"),
           new CommandEntry(DeliveryTermsCommand.class, "terms"),
           new CommandEntry(PaymentCommands.class, "payments"),
+          new CommandEntry(OfferCommand.class, "offer").with("add", "remove", "list"),
           new CommandEntry(OrderLimitCommands.class, "voucher"),
           new CommandEntry(AccountCommand.class, "account")
               .with("create", "list", "delete", "own")

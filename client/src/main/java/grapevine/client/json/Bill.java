@@ -24,6 +24,9 @@ public sealed interface Bill permits Quote, Order {
   /** The total by VAT rate; empty if nothing has a rate. */
   List<VatShare> vat();
 
+  /** Null for couriers, and from earlier releases. */
+  Breakdown breakdown();
+
   /** Null if it is not known, or over. */
   Arrival arrival();
 
@@ -55,6 +58,11 @@ public sealed interface Bill permits Quote, Order {
    */
   record VatShare(
       @JsonSetter(nulls = Nulls.SET) BigDecimal percent, long grossPence, long vatPence) {}
+
+  record Breakdown(List<Discount> offers) {}
+
+  /** What one offer or voucher takes off. */
+  record Discount(String name, long discountPence) {}
 
   /** When the food is expected. */
   record Arrival(String from, String to, boolean travelUnknown) {}

@@ -1,5 +1,6 @@
 package grapevine.client.json;
 
+import grapevine.ordering.orders.VatShare;
 import java.util.List;
 import java.util.Set;
 
@@ -28,6 +29,7 @@ public record Order(
     long tipPence,
     long totalPence,
     List<VatShare> vat,
+    Bill.Breakdown breakdown,
     Bill.Arrival arrival,
     Recipient deliverTo,
     FreeText note,

@@ -36,8 +36,15 @@ public final class QuoteText {
       }
     }
     lines.add(screen.bill("Subtotal", screen.money(quote.subtotalPence())));
-    // A deduction, whether the answer has a negative or a positive amount.
-    addAmount(lines, screen, "Discount", -Math.abs(quote.discountPence()));
+    if (quote.breakdown() == null || quote.breakdown().offers().isEmpty()) {
+      // A deduction, whether the answer has a negative or a positive amount.
+      addAmount(lines, screen, "Discount", -Math.abs(quote.discountPence()));
+    } else {
+      for (Bill.Discount offer : quote.breakdown().offers()) {
+        String label = "Discount (" + screen.withPoundSign(offer.name()) + ")";
+        addAmount(lines, screen, label, -offer.discountPence());
+      }
+    }
     addAmount(lines, screen, "Delivery", quote.deliveryFeePence());
     addAmount(lines, screen, "Service", quote.serviceFeePence());
     addAmount(lines, screen, "Tip", quote.tipPence());
@@ -82,9 +89,15 @@ public final class QuoteText {
     return Optional.of(what + from + " to " + to.substring(to.lastIndexOf(' ') + 1));
   }
 
-  /** The problems that prevent an order, one on each line; empty if there are none. */
+  /** Hints about offers, and the problems that prevent an order, one on each line. */
   public static List<String> issues(Screen screen, Quote quote) {
     List<String> lines = new ArrayList<>();
+    boolean isCodeRefused = quote.issues().stream().anyMatch(it -> it.code().startsWith("VOUCHER"));
+    for (Quote.OfferHint hint : quote.offerHints()) {
+      if (hint.code().isEmpty() || !isCodeRefused) {
+        lines.addAll(screen.wrap(screen.withPoundSign(hint.detail())));
+      }
+    }
     for (Quote.Issue issue : quote.issues()) {
       String text = "! " + screen.withPoundSign(issue.detail()) + " (" + issue.code() + ")";
       screen.wrap(text).forEach(line -> lines.add(screen.bad(line)));

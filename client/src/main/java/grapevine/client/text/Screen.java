@@ -77,7 +77,7 @@ public record Screen(
   }
 
   /** A text of the API, with its amounts as this terminal can show them. */
-  String withPoundSign(String text) {
+  public String withPoundSign(String text) {
     return text.replace("\u00a3", poundSign);
   }
 

@@ -1,6 +1,7 @@
 package grapevine.client.text;
 
 import grapevine.client.json.ApiResponse;
+import grapevine.client.json.Bill;
 import grapevine.client.text.Table.Column;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -26,6 +27,7 @@ public final class TakingsText {
       int lost,
       List<ByService> services,
       List<DishSales> dishes,
+      List<Bill.Discount> offers,
       CashFlow money,
       Ledger ledger) {}
 
@@ -135,7 +137,12 @@ public final class TakingsText {
       lines.add(screen.bill("Service fees", screen.money(service)));
     }
     lines.add(screen.bill("Tips", screen.money(tips)));
-    lines.add(screen.bill("Vouchers", screen.money(-vouchers)));
+    String label = takings.offers().isEmpty() ? "Vouchers" : "Offers and vouchers";
+    lines.add(screen.bill(label, screen.money(-vouchers)));
+    for (Bill.Discount offer : takings.offers()) {
+      String name = "of which " + screen.withPoundSign(offer.name());
+      lines.add(screen.bill(name, screen.money(-offer.discountPence())));
+    }
     return lines;
   }
 

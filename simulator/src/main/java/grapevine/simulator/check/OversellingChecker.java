@@ -18,7 +18,7 @@ import java.util.TreeMap;
 
 /**
  * Checks that nothing is oversold (invariant 31), for a restaurant with one limited dish, one
- * voucher and one 15-minute time slot. The checker keeps its own counts along the forced sequence:
+ * voucher or offer, and one 15-minute time slot. The checker keeps its own counts along the forced sequence:
  * an order's reservation must succeed exactly when enough is left. Only an order that can no longer
  * be cancelled may push a count past its limit.
  */
@@ -40,10 +40,11 @@ public final class OversellingChecker implements Probe {
     /** What an order has while it has this much of its reservation. */
     public static Amount of(PlaceOrder order, ReservedResources reserved) {
       int portions = order.lines().get(0).quantity();
+      int uses = order.voucher() == null ? order.offerClaims().uses().size() : 1;
       return switch (reserved) {
         case NOTHING -> NONE;
         case PORTIONS -> new Amount(portions, 0, 0);
-        case ALL -> new Amount(portions, order.voucher() == null ? 0 : 1, 1);
+        case ALL -> new Amount(portions, uses, 1);
       };
     }
 

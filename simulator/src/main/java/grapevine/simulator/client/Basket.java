@@ -3,16 +3,23 @@ package grapevine.simulator.client;
 import grapevine.common.Hash128;
 import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.GeoPoint;
+import grapevine.ordering.Money;
 import grapevine.ordering.TaxRate;
+import grapevine.ordering.offers.AppliedOffer;
+import grapevine.ordering.offers.OfferClaims;
+import grapevine.ordering.offers.Reward;
 import grapevine.ordering.orders.OrderBillingTerms;
 import grapevine.ordering.orders.OrderPrivacySettings;
 import grapevine.ordering.orders.OrderTiming;
 import grapevine.ordering.orders.PlaceOrder;
+import grapevine.ordering.orders.PriceBreakdown;
 import grapevine.ordering.orders.QuotedLine;
 import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.restaurants.Vat;
+import grapevine.ordering.vouchers.VoucherUsageLimit;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * The dishes that a simulated customer orders, and the restaurant. There are no fees, so the price
@@ -45,6 +52,25 @@ public record Basket(
   public PlaceOrder order(
       String orderId, String customer, Hash128 hash, long atMillis, Extras extras) {
     return order(orderId, customer, hash, atMillis, extras, null, null);
+  }
+
+  /** An order whose discount is from an offer with one use. The extras' voucher is its id. */
+  PlaceOrder withOffer(
+      String orderId, String customer, Hash128 hash, long atMillis, Extras extras) {
+    String id = extras.voucher;
+    AppliedOffer applied =
+        new AppliedOffer(
+            id, id, null, Reward.Type.AMOUNT, null, null, extras.discountPence, null, null);
+    OrderBillingTerms billing =
+        new OrderBillingTerms(
+            null,
+            null,
+            null,
+            null,
+            new PriceBreakdown(Money.CURRENCY, List.of(), List.of(applied)),
+            new OfferClaims(new TreeMap<>(Map.of(id, new VoucherUsageLimit(1, 1))), null));
+    Extras plain = new Extras(extras.discountPence, null, extras.note, extras.timing, extras.pickUp);
+    return order(orderId, customer, hash, atMillis, plain, billing, null);
   }
 
   /** An order of two lines that is to be paid online, to the cluster's own account. */

@@ -48,7 +48,7 @@ import java.util.TreeSet;
 
 /**
  * Generates competing orders, to test that nothing is oversold (invariant 31). Customers compete
- * for a few pies, a voucher and the capacity of one 15-minute slot, and cancel while a slow cook
+ * for a few pies, a voucher or an offer, and the capacity of one 15-minute slot, and cancel while a slow cook
  * starts their orders. Replica managers release the stock, voucher uses and slots that cancelled
  * orders had reserved. {@link OversellingChecker} checks each decision. This class checks that the
  * reservation counts follow the decisions, and that the final counts match what the orders really
@@ -58,6 +58,7 @@ public final class ReservationWorkload extends Workload {
   private static final String RESTAURANT = "pantry";
   private static final String PIE = "pie";
   private static final String VOUCHER = "PANTRY";
+  private static final String OFFER = "offer_pantry";
   private static final long PAUSE_MICROS = 100 * VirtualTimeScheduler.MILLI;
   private static final long LOOK_MICROS = 30 * VirtualTimeScheduler.MILLI;
   private static final long QUARTER = QuarterHour.of(1_700_020_000_000L);
@@ -85,6 +86,7 @@ public final class ReservationWorkload extends Workload {
   // The invariant's exception: orders that took everything again after they had left the kitchen.
   private final Set<String> excepted = new TreeSet<>();
   private boolean isOpen;
+  private boolean hasOffer;
   private boolean isInspected;
   private int stopped;
 
@@ -112,6 +114,7 @@ public final class ReservationWorkload extends Workload {
     }
     if (step == LIMITS.size()) {
       isOpen = true;
+      hasOffer = isAgreed(FeatureLevel.SEVENTH) && random.fork("offer").chance(0.5);
       customers.forEach(this::think);
       keepLooking();
     } else if (!isAgreed(FeatureLevel.SIXTH)) {
@@ -193,15 +196,18 @@ public final class ReservationWorkload extends Workload {
         });
   }
 
-  private static PlaceOrder newOrder(Hash128 hash, SequentialClient customer) {
+  private PlaceOrder newOrder(Hash128 hash, SequentialClient customer) {
     int pies = customer.random().between(1, 2);
     long discount = customer.random().chance(0.5) ? DISCOUNT : 0;
-    String voucher = discount == 0 ? null : VOUCHER;
+    String voucher = discount == 0 ? null : hasOffer ? OFFER : VOUCHER;
     Basket.Extras extras =
         new Basket.Extras(discount, voucher, null, new OrderTiming(20, 0, QUARTER), null);
     List<QuotedLine> lines = List.of(Basket.line(PIE, PIE, pies, PRICE));
-    return new Basket(RESTAURANT, "The Pantry", FulfilmentType.COLLECTION, lines)
-        .order(DerivedIds.orderId(hash), customer.name, hash, customer.nowMillis(), extras);
+    Basket basket = new Basket(RESTAURANT, "The Pantry", FulfilmentType.COLLECTION, lines);
+    String id = DerivedIds.orderId(hash);
+    return OFFER.equals(voucher)
+        ? basket.withOffer(id, customer.name, hash, customer.nowMillis(), extras)
+        : basket.order(id, customer.name, hash, customer.nowMillis(), extras);
   }
 
   /** The cook saw the order before its cancellation, and the command may take long to arrive. */
@@ -296,6 +302,11 @@ public final class ReservationWorkload extends Workload {
         state
             .fact(VoucherStorageSchema.voucherKey(VOUCHER), VoucherFact.class)
             .map(VoucherFact::used)
+            .orElse(0);
+    uses +=
+        state
+            .fact(VoucherStorageSchema.usesKey(OFFER), VoucherStorageSchema.UsesFact.class)
+            .map(VoucherStorageSchema.UsesFact::uses)
             .orElse(0);
     int places =
         state

@@ -102,7 +102,7 @@ public final class TicketRenderer {
       }
     }
     paper.rule();
-    amount(paper, "Voucher", -order.discountPence());
+    amount(paper, "Discount", -order.discountPence());
     amount(paper, "Delivery", order.deliveryFeePence());
     amount(paper, "Service", order.serviceFeePence());
     amount(paper, "Tip", order.tipPence());

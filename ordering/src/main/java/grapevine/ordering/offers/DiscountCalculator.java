@@ -18,12 +18,14 @@ public final class DiscountCalculator {
           .thenComparing(AppliedOffer::type);
 
   private final List<OfferBasket.Line> lines;
+  private final boolean keepsShares;
   private final long[] lineLeft;
   private long foodLeft;
   private long deliveryLeft;
 
-  private DiscountCalculator(List<OfferBasket.Line> lines, long deliveryFeePence) {
+  private DiscountCalculator(List<OfferBasket.Line> lines, long deliveryFeePence, boolean keepsShares) {
     this.lines = lines;
+    this.keepsShares = keepsShares;
     lineLeft =
         lines.stream()
             .mapToLong(line -> Money.times(line.unitPence(), line.quantity()))
@@ -37,13 +39,33 @@ public final class DiscountCalculator {
    *
    * @param offers each with the most that it may take off
    */
-  public static List<AppliedOffer> calculate(
+  static List<AppliedOffer> calculate(
       List<AppliedOffer> offers, List<OfferBasket.Line> lines, long deliveryFeePence) {
-    DiscountCalculator calculator = new DiscountCalculator(lines, deliveryFeePence);
+    return new DiscountCalculator(lines, deliveryFeePence, false).apply(offers);
+  }
+
+  /**
+   * The offers of an order from which dishes are taken off. If combined rewards would now make the
+   * food dearer than it was, each line keeps its discount instead.
+   *
+   * @param agreedPence what the food cost before, less its discounts
+   */
+  public static List<AppliedOffer> recalculate(
+      List<AppliedOffer> offers,
+      List<OfferBasket.Line> left,
+      long deliveryFeePence,
+      long agreedPence) {
+    DiscountCalculator anew = new DiscountCalculator(left, deliveryFeePence, false);
+    List<AppliedOffer> applied = anew.apply(offers);
+    return anew.foodLeft <= agreedPence
+        ? applied
+        : new DiscountCalculator(left, deliveryFeePence, true).apply(offers);
+  }
+
+  private List<AppliedOffer> apply(List<AppliedOffer> offers) {
     List<AppliedOffer> applied = new ArrayList<>();
     for (AppliedOffer offer : offers.stream().sorted(SEQUENCE).toList()) {
-      AppliedOffer worth =
-          offer.eligibleLines() == null ? calculator.offWhole(offer) : calculator.offLines(offer);
+      AppliedOffer worth = offer.eligibleLines() == null ? offWhole(offer) : offLines(offer);
       if (worth.discountPence() > 0) {
         applied.add(worth);
       }
@@ -64,15 +86,7 @@ public final class DiscountCalculator {
 
   private AppliedOffer offLines(AppliedOffer offer) {
     long[] weights = new long[lineLeft.length];
-    long wanted =
-        switch (offer.type()) {
-          case FREE_DISH -> freeDish(offer, weights);
-          case CHEAPEST_FREE -> cheapestFree(offer, weights);
-          default -> {
-            offer.eligibleLines().forEach(i -> weights[i] = lineLeft[i]);
-            yield partOf(Money.sum(weights), offer);
-          }
-        };
+    long wanted = weigh(offer, weights);
     Arrays.setAll(weights, i -> Math.min(weights[i], lineLeft[i]));
     long pence = Math.min(Math.min(wanted, offer.discountPence()), Money.sum(weights));
     long[] shares = Money.split(pence, weights);
@@ -81,9 +95,25 @@ public final class DiscountCalculator {
     return offer.worth(pence, Arrays.stream(shares).boxed().toList());
   }
 
+  /** Returns the full reward, and fills in the weights by which the lines share it. */
+  private long weigh(AppliedOffer offer, long[] weights) {
+    if (keepsShares) {
+      Arrays.setAll(weights, offer.linePence()::get);
+      return offer.discountPence();
+    }
+    return switch (offer.type()) {
+      case FREE_DISH -> freeDish(offer, weights);
+      case CHEAPEST_FREE -> cheapestFree(offer, weights);
+      default -> {
+        offer.eligibleLines().forEach(i -> weights[i] = lineLeft[i]);
+        yield partOf(Money.sum(weights), offer);
+      }
+    };
+  }
+
   /** An amount is limited only by its own size. */
-  private static long partOf(long pence, AppliedOffer offer) {
-    return offer.percent() == null ? pence : Money.percentOf(pence, offer.percent());
+  private long partOf(long pence, AppliedOffer offer) {
+    return offer.percent() == null || keepsShares ? pence : Money.percentOf(pence, offer.percent());
   }
 
   private long freeDish(AppliedOffer offer, long[] weights) {

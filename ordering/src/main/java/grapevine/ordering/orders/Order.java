@@ -278,7 +278,8 @@ public record Order(
         left.stream()
             .map(it -> new OfferBasket.Line(it.itemId(), "", it.unitPricePence(), it.quantity()))
             .toList();
-    return DiscountCalculator.calculate(offers(), priced, deliveryFee);
+    long agreed = subtotalPence - discountPence + AppliedOffer.deliveryPence(offers());
+    return DiscountCalculator.recalculate(offers(), priced, deliveryFee, agreed);
   }
 
   /** The same order when its food was handed over because it was shown as paid online. */

@@ -7,6 +7,13 @@ import grapevine.common.Json;
 import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.Money;
 import grapevine.ordering.TaxRate;
+import grapevine.ordering.offers.AppliedOffer;
+import grapevine.ordering.offers.DishSelection;
+import grapevine.ordering.offers.Offer;
+import grapevine.ordering.offers.OfferBasket;
+import grapevine.ordering.offers.OfferCandidate;
+import grapevine.ordering.offers.OfferChooser;
+import grapevine.ordering.offers.Reward;
 import grapevine.ordering.orders.PriceBreakdown.Kind;
 import grapevine.ordering.orders.PriceBreakdown.Line;
 import grapevine.ordering.orders.PriceBreakdown.RateTotal;
@@ -53,6 +60,62 @@ class PriceBreakdownTest {
         order = random.nextInt(4) == 0 ? order.withoutAdultsOnly() : shortened(order, random);
       }
     }
+  }
+
+  @Test
+  void no_offer_makes_a_line_negative_and_no_shortening_makes_an_order_dearer() {
+    for (int seed = 0; seed < SEEDS; seed++) {
+      Random random = new Random(seed);
+      Amounts plain = withDeals(amounts(random, false), random);
+      List<OfferBasket.Line> lines =
+          plain.lines.stream()
+              .map(it -> new OfferBasket.Line(it.itemId(), "", it.unitPricePence(), it.quantity()))
+              .toList();
+      OfferBasket basket = new OfferBasket(lines, FulfilmentType.DELIVERY, plain.deliveryFeePence, 0);
+      List<AppliedOffer> offers = OfferChooser.choose(candidates(random), basket).applied();
+      Amounts amounts =
+          new Amounts(
+              plain.lines,
+              AppliedOffer.totalPence(offers),
+              plain.deliveryFeePence,
+              plain.serviceFeePence,
+              plain.tipPence);
+      AppliedRates rates = random.nextBoolean() ? AppliedRates.NONE : rates(random, amounts, false);
+      PriceBreakdown quoted = PriceBreakdownCalculator.calculate("GBP", amounts, rates, offers);
+      PriceBreakdown stored = Json.readOwn(Json.bytes(quoted.compact()), PriceBreakdown.class);
+      Order order = order(amounts, null, new OrderBillingTerms(null, null, null, null, stored, null));
+      assertThat(order.breakdown()).as("seed %d equals its quote", seed).isEqualTo(quoted);
+
+      for (int round = 0; round < 4; round++) {
+        assertAddsUp(order, seed);
+        Order next = random.nextInt(4) == 0 ? order.withoutAdultsOnly() : shortened(order, random);
+        assertThat(AppliedOffer.totalPence(next.offers())).isEqualTo(next.discountPence());
+        assertThat(next.totalPence()).as("seed %d", seed).isBetween(0L, order.totalPence());
+        order = next;
+      }
+    }
+  }
+
+  private static List<OfferCandidate> candidates(Random random) {
+    List<OfferCandidate> candidates = new ArrayList<>();
+    for (int count = 1 + random.nextInt(5); count > 0; count--) {
+      Reward.Type type = Reward.Type.values()[random.nextInt(Reward.Type.values().length)];
+      boolean hasDishes =
+          type == Reward.Type.FREE_DISH || (type != Reward.Type.FREE_DELIVERY && random.nextBoolean());
+      List<String> dishes = random.ints(2, 1, 5).mapToObj(n -> "d" + n).toList();
+      Reward reward =
+          new Reward(
+              type,
+              type == Reward.Type.PERCENT ? Math.min(100, 1 + random.nextInt(130)) : null,
+              type == Reward.Type.AMOUNT ? 1 + pence(random) : null,
+              type == Reward.Type.CHEAPEST_FREE ? 2 + random.nextInt(2) : null,
+              random.nextInt(4) == 0 ? 1 + pence(random) : null,
+              hasDishes ? new DishSelection(dishes, null) : null);
+      Offer offer =
+          new Offer("o" + count, "Offer", null, reward, null, null, random.nextInt(3) > 0, false, true);
+      candidates.add(new OfferCandidate(offer, null, null, null));
+    }
+    return candidates;
   }
 
   @Test

@@ -7365,7 +7365,8 @@ components:
           description: 'The amount that the customer pays at the door; for a completed order, the amount that was collected there. 0 if the order
             awaits online payment, or ended without being completed'}
         vat: {$ref: '#/components/schemas/VatShares', description: Absent if no line of the breakdown has a rate}
-        breakdown: {$ref: '#/components/schemas/PriceBreakdown', description: Couriers do not see it. Most orders from before feature level 7 have none}
+        breakdown: {$ref: '#/components/schemas/PriceBreakdown',
+          description: 'Couriers see only unnamed `offers`, and only before an ID check. Most orders from before feature level 7 have none'}
         paid: {type: boolean, description: 'Whether the customer has paid in full, either online or, for a completed order, at the door'}
         unpaidPence: {type: integer, minimum: 1,
           description: 'Present if the food was handed over as paid, but the card hold was released or the payment refunded'}

@@ -56,6 +56,12 @@ public record AppliedOffer(
     return id.equals(code);
   }
 
+  /** For viewers who must not learn which offer or code the customer has. */
+  public AppliedOffer unnamed() {
+    return new AppliedOffer(
+        "offer", "Offer", null, type, percent, count, discountPence, eligibleLines, linePence);
+  }
+
   AppliedOffer worth(long pence, List<Long> shares) {
     return new AppliedOffer(id, name, code, type, percent, count, pence, eligibleLines, shares);
   }

@@ -268,7 +268,7 @@ public record Order(
     return copy.order();
   }
 
-  /** What the discount consists of. Empty for an order below level 7, and for couriers. */
+  /** What the discount consists of. Empty for an order below level 7. */
   public List<AppliedOffer> offers() {
     return compactBreakdown == null ? List.of() : compactBreakdown.offers();
   }
@@ -458,10 +458,19 @@ public record Order(
             payment.forCourier());
   }
 
-  /** The same order without rates and taxes; see {@link OrderFieldVisibility}. */
+  /**
+   * The same order without rates and taxes; see {@link OrderFieldVisibility}. The price after a
+   * failed ID check depends on the rewards, so such an order keeps them, without names and codes.
+   */
   Order withoutBreakdown() {
     Copy copy = new Copy();
-    copy.compactBreakdown = null;
+    copy.compactBreakdown =
+        offers().isEmpty() || !hasAdultsOnly()
+            ? null
+            : new PriceBreakdown(
+                compactBreakdown.currency(),
+                List.of(),
+                offers().stream().map(AppliedOffer::unnamed).toList());
     return compactBreakdown == null ? this : copy.order();
   }
 

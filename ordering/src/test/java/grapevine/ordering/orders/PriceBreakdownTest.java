@@ -88,6 +88,9 @@ class PriceBreakdownTest {
 
       for (int round = 0; round < 4; round++) {
         assertAddsUp(order, seed);
+        assertThat(OrderFieldVisibility.COURIER.show(order).withoutAdultsOnly().totalPence())
+            .as("seed %d at the door", seed)
+            .isEqualTo(order.withoutAdultsOnly().totalPence());
         Order next = random.nextInt(4) == 0 ? order.withoutAdultsOnly() : shortened(order, random);
         assertThat(AppliedOffer.totalPence(next.offers())).isEqualTo(next.discountPence());
         assertThat(next.totalPence()).as("seed %d", seed).isBetween(0L, order.totalPence());

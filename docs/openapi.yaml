@@ -1570,6 +1570,12 @@ paths:
         Imported dishes are sorted as in the file, and other dishes keep their positions. A file without sizes leaves existing sizes unchanged, and
         dishes that stay on the menu keep their photos. A size that is marked with all four diets counts as declaring none, because earlier releases
         marked every size that way. A file with no prices in pounds is rejected. Importing a saved shop page recreates its menu, without the photos.
+
+        From feature level 7, sizes and the columns of a price grid become variants. Marks such as `(V)` and `(VG)` leave a name and become diets,
+        unless they alone tell two dishes apart. An option of several dishes in a GloriaFood, Uber Eats or Deliveroo menu becomes a shared group, and
+        GloriaFood's groups for each size become one option that is priced by size. GloriaFood's hours are reported, not imported. Hours that cannot
+        be read are reported, and leave the stored hours as they are. Below level 7, a dish gets the allergens of all its sizes, and `reading.unused`
+        says what was left out.
       security: [{session: []}]
       parameters:
         - {$ref: '#/components/parameters/OptionalKey'}
@@ -1585,8 +1591,10 @@ paths:
           schema: {type: array, maxItems: 50, items: {type: string}}
           description: >-
             Overrides how a column is interpreted, such as `name=Entry`, `price=D`, `heading=1` or `diet=none`. The part before `=` is name, price,
-            heading, description, size, diet, allergens or available. The part after it is the column's number, name or letter. If each size has its
-            own price column, repeat `price`.
+            heading, description, size, diet, allergens, available, hours, services, collection (the price for collection) or adults. The part after it
+            is the column's number, name or letter. If each size has its own price column, repeat `price`.
+        - {name: acceptHours, in: query, schema: {type: array, items: {type: string}}, example: ['Lunch (12-2)'],
+          description: 'The headings whose hours in `proposedHours` the owner accepts. Without this, hours in the name of a heading are not applied'}
       requestBody:
         required: true
         description: The menu file, with at most 2 MiB and 1,000 dishes.
@@ -1680,6 +1688,11 @@ paths:
       tags: [kitchen]
       summary: Export the menu as a file that can be edited and imported again (owner, managers, operators)
       x-roles: [its-owner, its-manager, OPERATOR]
+      description: >-
+        A table has a row for each choice. From feature level 7 it ends with the columns Hours, Services, Collection price (£), Adults only, Section
+        hours, Section services, Option kind (`variants` or `shared`), Variant collection price (£), Adds by variant (like `Small=0.70; Large=1.20`),
+        Choice is dish and Choice is variant (the part of a meal deal; a dish by id or name). A variant costs Price plus Adds. A shared group lists
+        its choices only for its first dish. Groups that no dish uses are not exported.
       security: [{session: []}]
       parameters: [{name: format, in: query, schema: {enum: [csv, json, xlsx], default: csv}}]
       responses:
@@ -6632,7 +6645,7 @@ components:
               letter: {type: string}
               name: {type: [string, 'null']}
               example: {type: [string, 'null'], description: 'Its first filled cell'}
-              use: {enum: [name, price, heading, description, size, diet, allergens, available, currency, options, structure, null],
+              use: {enum: [name, price, heading, description, size, diet, allergens, available, hours, services, collection, adults, currency, options, structure, null],
                 description: 'How the column was used; null if it was not used. structure means that it links rows, or marks which rows are dishes'}
               guessed: {type: boolean, description: "True if the column's use was guessed because its name is ambiguous, so the owner should check it"}
         unused:
@@ -6660,6 +6673,15 @@ components:
         unchanged: {type: integer, minimum: 0}
         left: {$ref: '#/components/schemas/LeftRows'}
         reading: {$ref: '#/components/schemas/FileReading'}
+        proposedHours: {$ref: '#/components/schemas/ProposedHours'}
+    ProposedHours:
+      type: array
+      description: Hours in the names of headings that have none yet. They apply only if `acceptHours` names the heading
+      items:
+        type: object
+        additionalProperties: false
+        required: [section, hours]
+        properties: {section: {type: string, example: Lunch (12-2)}, hours: {type: string, example: 'Mon-Sun 12:00-14:00'}}
     FileRefusal: {enum: [PRICES_AMBIGUOUS, NO_PRICE_COLUMN, NOT_A_MENU, ENCODING_UNKNOWN, TOO_LARGE, TOO_MANY_DISHES, OTHER_CURRENCY,
       NO_SUCH_SHEET, NO_SUCH_COLUMN]}
     MenuFile:
@@ -6670,6 +6692,7 @@ components:
         refused: {$ref: '#/components/schemas/FileRefusal'}
         reading: {$ref: '#/components/schemas/FileReading'}
         left: {$ref: '#/components/schemas/LeftRows'}
+        proposedHours: {$ref: '#/components/schemas/ProposedHours'}
         dishes:
           type: array
           items:
@@ -6684,8 +6707,38 @@ components:
               onMenu: {type: boolean}
               diet: {type: array, items: {$ref: '#/components/schemas/Diet'}}
               allergens: {type: [array, 'null'], items: {$ref: '#/components/schemas/Allergen'},
-                description: Null if the file does not state the allergens}
-              options: {type: array, items: {type: object, additionalProperties: true, required: [name, min, max, choices]}}
+                description: 'Null if the file does not state the allergens. A variant lists all of its own, which may be more'}
+              options:
+                type: array
+                items:
+                  type: object
+                  additionalProperties: true
+                  required: [name, min, max, choices]
+                  properties:
+                    kind: {enum: [VARIANTS, SHARED]}
+                    choices:
+                      type: array
+                      items:
+                        type: object
+                        additionalProperties: true
+                        properties:
+                          pricePence: {type: integer, description: What the choice adds to the price of the dish}
+                          collectionPricePence: {type: integer, description: The full price of a variant for collection}
+                          pricesByVariant: {type: object, additionalProperties: {type: integer}}
+                          part: {type: object, additionalProperties: false, required: [dish], properties: {dish: {type: string}, variant: {type: string}},
+                            description: 'The dish of a meal deal, by its id in the file or by name, and the name of its variant'}
+              terms:
+                type: object
+                additionalProperties: false
+                description: >-
+                  What the file does not state stays as it is. Only a dish with both `id` and `adultsOnly`, as in an export, loses what is left out
+                properties:
+                  hours: {type: string}
+                  services: {type: array, items: {enum: [DELIVERY, COLLECTION]}}
+                  collectionPricePence: {type: integer}
+                  adultsOnly: {type: boolean}
+                  sectionHours: {type: string}
+                  sectionServices: {type: array, items: {enum: [DELIVERY, COLLECTION]}}
     ListedRequest: {type: object, additionalProperties: false, required: [listed], properties: {listed: {type: boolean}}}
     Listed:
       type: object

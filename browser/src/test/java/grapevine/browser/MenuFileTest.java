@@ -92,6 +92,33 @@ class MenuFileTest {
   }
 
   @Test
+  void the_preview_shows_variants_and_shared_options_and_proposes_hours() throws IOException {
+    choose(
+        "takeaway.csv",
+        """
+        Dish,Section,Price (£),Allergens,Option,Option kind,Choice,Adds (£),Choice allergens,Adds by variant,Adults only,Services,Collection price (£)
+        Bhuna,Lunch (12-2),7.60,none,Main,variants,Okra,0,none,,,,
+        ,,,,,,Prawn,3.80,crustaceans,,,,
+        ,,,,Extras,shared,Egg,0.50,eggs,Okra=0.50; Prawn=0.70,,,
+        Dosa (large),Lunch (12-2),6.50,mustard,Extras,shared,,,,,,,5.90
+        Lager,Drinks,4.00,gluten,,,,,,,yes,collection,
+        """);
+    browser.awaitText("#understood", "from £7.60");
+    browser.awaitText("#understood", "Prawn £11.40 Contains crustaceans");
+    browser.awaitText("#understood", "Adults only");
+    browser.awaitText("#shared-options", "Prawn + £0.70");
+    browser.awaitText("#proposed-hours", "Mon-Sun 12:00-14:00");
+    Workers.look(browser, "variants in a file");
+    browser.click("#accept-hours-0");
+    browser.picture("owner-file-variants");
+    browser.click("#save-menu");
+
+    browser.awaitText("#found", "3 added");
+    assertThat(dishes()).contains("Mon-Sun 12:00-14:00", "group_extras");
+    assertThat(browser.complaints()).isEmpty();
+  }
+
+  @Test
   void a_saved_menu_can_be_read_again() {
     browser
         .driver()

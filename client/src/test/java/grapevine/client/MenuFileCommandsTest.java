@@ -90,6 +90,26 @@ class MenuFileCommandsTest extends ClientTestBase {
   }
 
   @Test
+  void people_see_variants_limits_and_proposed_hours_and_can_accept_them() throws Exception {
+    client.respond(
+        """
+        {"dishes":[{"section":"Lunch (12-2)","name":"Bhuna","pricePence":760,"allergens":[],
+          "terms":{"services":["COLLECTION"],"adultsOnly":true},"options":[
+          {"name":"Size","kind":"VARIANTS","choices":[{"name":"Prawn","pricePence":380,"allergens":["crustaceans"]}]},
+          {"name":"Extras","kind":"SHARED","choices":[{"name":"Egg","pricePence":50,"pricesByVariant":{"Prawn":70}}]}]}],
+         "left":[],"proposedHours":[{"section":"Tea (3-5pm)","hours":"Mon-Sun 15:00-17:00"}]}
+        """);
+
+    client.runFirst("dish", "import", "r-1", menu.toString(), "--dry-run", "--accept-hours", "Lunch");
+
+    assertThat(client.out)
+        .contains("Prawn £11.40", "Prawn: contains crustaceans", "collection only", "adults only")
+        .contains("shared option: Extras", "Egg: Prawn +£0.70", "Tea (3-5pm): Mon-Sun 15:00-17:00")
+        .doesNotContain("no allergens");
+    assertThat(client.first.takeRequest().getTarget()).contains("acceptHours=Lunch");
+  }
+
+  @Test
   void people_see_the_guesses_and_what_was_not_used_and_can_correct_them() throws Exception {
     String answer =
         """

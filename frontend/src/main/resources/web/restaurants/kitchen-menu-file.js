@@ -2,7 +2,7 @@
 
 import {ask, get, post, withQuery} from '../shared/api.js';
 import {facts} from '../shared/dish-facts.js';
-import {button, complaint, field, fill, h, notice, radio, saveAs, select, trying} from '../shared/dom.js';
+import {button, checkbox, complaint, field, fill, h, notice, radio, saveAs, select, trying} from '../shared/dom.js';
 import {money, plural} from '../shared/format.js';
 import {address, progress} from '../shared/router.js';
 import {saving} from './kitchen-form.js';
@@ -68,9 +68,10 @@ class Reading {
   }
 
   /** The preview and the import are asked alike, so that what is saved is what was shown. */
-  address(query) {
+  address(query, acceptedHours = []) {
     const url = new URL(withQuery(this.path, {...query, prices: this.prices, sheet: this.sheet}), location.href);
     Object.entries(this.columns).forEach(([use, column]) => url.searchParams.append('column', `${use}=${column}`));
+    acceptedHours.forEach(section => url.searchParams.append('acceptHours', section));
     return url.pathname + url.search;
   }
 
@@ -107,18 +108,20 @@ class Reading {
       h('p', {class: 'actions'}, answer('pounds', 'Pounds', '(5 is £5.00)'), answer('pence', 'Pence', '(500 is £5.00)')));
   }
 
-  understood({dishes, left, reading}) {
+  understood({dishes, left, reading, proposedHours = []}) {
     const choice = (value, label) => radio(label, {name: 'missing', value, id: `missing-${value}`, checked: value === 'keep'});
     const missing = h('fieldset', {}, h('legend', {}, 'Dishes on your menu that are not in the file'),
       choice('keep', 'Keep them on the menu'), choice('leave', 'Take them off the menu'));
-    const read = () => ({replace: missing.querySelector('input:checked').value === 'leave'});
-    const save = async ({replace}, key) => {
-      const done = await post(this.address({replace}), this.content, {key});
+    const proposed = proposals(proposedHours);
+    const read = () => ({replace: missing.querySelector('input:checked').value === 'leave',
+      hours: [...proposed.querySelectorAll('input:checked')].map(input => input.value)});
+    const save = async ({replace, hours}, key) => {
+      const done = await post(this.address({replace}, hours), this.content, {key});
       fill(this.found, this.saved(done));
     };
     const title = h('h2', {}, `${plural(dishes.length, 'dish', 'dishes')} found`);
     return dishes.length === 0 ? [title, leftOut(left), notUsed(reading)]
-      : saving({id: 'menu', label: 'Save menu', read, save}, title, leftOut(left), notUsed(reading), menuTable(dishes),
+      : saving({id: 'menu', label: 'Save menu', read, save}, title, leftOut(left), notUsed(reading), proposed, sharedOptions(dishes), menuTable(dishes),
         h('p', {}, 'Nothing has been saved yet.'), missing);
   }
 
@@ -150,7 +153,7 @@ const LEFT = {
 };
 const REFUSED = {
   PRICES_AMBIGUOUS: 'All the prices in the file are whole numbers with no unit. Check the price of one dish, then choose.',
-  NO_PRICE_COLUMN: 'No price column was found. Choose it below, or add one with the heading “Price”.',
+  NO_PRICE_COLUMN: 'The file has no prices that we could find. Add a column with the heading “Price”, or choose the column below.',
   NOT_A_MENU: 'This does not look like a menu. Choose a table with a dish in each row, or a menu that another service has exported.',
   OTHER_CURRENCY: 'The prices are not in pounds, and we do not convert currencies. Enter them in pounds, with £, and choose the file again.',
   NO_SUCH_SHEET: 'The sheet that you chose is not in the file.',
@@ -161,32 +164,76 @@ const REFUSED = {
 };
 const USES = {
   name: 'Name', price: 'Price', heading: 'Category', description: 'Description',
-  size: 'Size', diet: 'Diet', allergens: 'Allergens', available: 'Availability',
+  size: 'Size or variant', diet: 'Diet', allergens: 'Allergens', available: 'Availability',
+  hours: 'Hours', services: 'Delivery or collection', collection: 'Collection price', adults: 'Adults only',
 };
+const ONLY = {DELIVERY: 'Delivery only', COLLECTION: 'Collection only'};
 const OTHER_USES = {currency: 'the currency', options: 'options', structure: 'row types'};
 const KINDS = {SHEET: 'Sheets', COLUMN: 'Columns', OPTION: 'Modifier sets and choices', PART: 'Parts', EMPTY_COLUMN: 'Empty columns'};
 
 const refusal = reason => REFUSED[reason] ?? 'The file could not be read. Try another format.';
 
+/** The hours that headings have in their names. They apply only if the owner ticks them. */
+const proposals = all => h('fieldset', {id: 'proposed-hours', hidden: all.length === 0},
+  h('legend', {}, 'Do these categories have their own hours?'),
+  all.map(({section, hours}, i) => checkbox(`Sell “${section}” only at these hours: ${hours}`, {id: `accept-hours-${i}`, value: section})));
+
+/** Each shared option once, with the number of its dishes. */
+function sharedOptions(dishes) {
+  const uses = new Map();
+  dishes.flatMap(dish => dish.options).filter(option => option.kind === 'SHARED').map(option => JSON.stringify(option))
+    .forEach(option => uses.set(option, (uses.get(option) ?? 0) + 1));
+  const shown = (option, count) => h('tr', {}, h('td', {}, h('strong', {}, option.name), choices(option)),
+    h('td', {class: 'figure'}, count));
+  return uses.size > 0 && table('shared-options', 'Shared option', 'Dishes', [...uses].map(([option, count]) => shown(JSON.parse(option), count)));
+}
+
+const table = (id, first, second, rows) => h('table', {class: 'preview', id},
+  h('thead', {}, h('tr', {}, h('th', {scope: 'col'}, first), h('th', {scope: 'col', class: 'figure'}, second))), h('tbody', {}, rows));
+
 function menuTable(dishes) {
   let section = null;
-  return h('table', {class: 'preview', id: 'understood'},
-    h('thead', {}, h('tr', {}, h('th', {scope: 'col'}, 'Dish'), h('th', {scope: 'col', class: 'figure'}, 'Price'))),
-    h('tbody', {}, dishes.map(dish => {
-      const isNew = dish.section !== section;
-      section = dish.section;
-      return [isNew && h('tr', {}, h('th', {colspan: 2, scope: 'colgroup', class: 'heading'}, section ?? 'No category')), row(dish)];
-    })));
+  return table('understood', 'Dish', 'Price', dishes.map(dish => {
+    const isNew = dish.section !== section;
+    section = dish.section;
+    return [isNew && h('tr', {}, h('th', {colspan: 2, scope: 'colgroup', class: 'heading'}, section ?? 'No category',
+      limits(dish.terms?.sectionHours, dish.terms?.sectionServices))), row(dish)];
+  }));
 }
+
+const tag = text => text && [' ', h('span', {class: 'tag'}, text)];
+const limits = (hours, services) => [tag(hours), tag(services?.length === 1 && ONLY[services[0]])];
+const forCollection = (pence, collection) => collection !== undefined && collection !== pence && `${money(collection)} for collection`;
 
 function row(dish) {
-  return h('tr', {}, h('td', {}, dish.name, dish.onMenu === false && h('span', {class: 'tag'}, 'Off the menu'),
+  const {hours, services, adultsOnly, collectionPricePence} = dish.terms ?? {};
+  const variants = dish.options.find(option => option.kind === 'VARIANTS')?.choices ?? [];
+  // What holds for all variants would read as "no allergens" beside a variant that has some.
+  const isByVariant = variants.some(variant => variant.allergens);
+  const shared = dish.options.filter(option => option.kind === 'SHARED').map(option => option.name);
+  const isDeal = dish.options.some(option => option.choices.some(choice => choice.part));
+  return h('tr', {}, h('td', {}, h('strong', {}, dish.name), tag(dish.onMenu === false && 'Off the menu'), tag(isDeal && 'Meal deal'),
+    tag(adultsOnly && 'Adults only'), limits(hours, services), tag(forCollection(dish.pricePence, collectionPricePence)),
     dish.description && h('p', {class: 'soft small'}, dish.description),
-    dish.options.map(option => h('p', {class: 'small'}, `${option.name}: `, option.choices.map(priced).join(', '))),
-    h('p', {}, facts(dish.diet, dish.allergens, 'Allergens not stated'))), h('td', {class: 'figure'}, money(dish.pricePence)));
+    variants.map(variant => variantLine(dish, variant, isByVariant)),
+    dish.options.filter(option => !option.kind).map(option => choices(option, `${option.name}: `)),
+    shared.length > 0 && h('p', {class: 'small'}, `Shared options: ${shared.join(', ')}`),
+    !isByVariant && h('p', {}, facts(dish.diet, dish.allergens, 'Allergens not stated'))),
+  h('td', {class: 'figure'}, variants.some(variant => variant.pricePence > 0) ? `from ${money(dish.pricePence)}` : money(dish.pricePence)));
 }
 
-const priced = ({name, pricePence}) => pricePence ? `${name} (+ ${money(pricePence)})` : name;
+function variantLine(dish, {name, pricePence, collectionPricePence, onMenu, diet, allergens}, showsAllergens) {
+  const pence = dish.pricePence + pricePence;
+  return h('p', {class: 'small'}, `${name} ${money(pence)}`, tag(onMenu === false && 'Off the menu'), tag(forCollection(pence, collectionPricePence)),
+    ' ', facts(diet, allergens, showsAllergens && 'Allergens not stated'));
+}
+
+const choices = (option, label) => h('p', {class: 'small'}, label, option.choices.map(priced).join(', '));
+
+function priced({name, pricePence, pricesByVariant = {}}) {
+  const prices = Object.entries(pricesByVariant).map(([variant, pence]) => `${variant} + ${money(pence)}`).join(', ');
+  return prices ? `${name} (${prices})` : pricePence ? `${name} (+ ${money(pricePence)})` : name;
+}
 
 /** The rows that are not on the menu, and why. */
 function leftOut(left) {

@@ -5,8 +5,11 @@ import java.util.Set;
 
 /** Reads the columns and fields that take a dish off the menu, such as "Hidden" and "Status". */
 final class AvailabilityParser {
-  private static final Set<String> YES = Set.of("y", "yes", "true", "1", "x", "✓", "✔");
-  private static final Set<String> NO = Set.of("n", "no", "false", "0", "-1");
+  private static final Set<String> YES = Set.of("y", "yes", "t", "true", "1", "x", "✓", "✔");
+  private static final Set<String> NO = Set.of("n", "no", "f", "false", "0", "-1", "✗", "✘");
+  private static final Set<String> ON =
+      Set.of("", "on", "on menu", "on sale", "for sale", "available", "in stock", "active", "live",
+          "published", "visible", "enabled");
   private static final Set<String> OFF =
       Set.of(
           "hidden",
@@ -41,6 +44,11 @@ final class AvailabilityParser {
 
   static boolean isNo(String value) {
     return NO.contains(word(value));
+  }
+
+  /** Any other value leaves the dish on the menu, and the owner must be told. */
+  static boolean isKnown(String value) {
+    return isYes(value) || isOff(value) || ON.contains(word(value));
   }
 
   /** Whether a column of this name is true of dishes that are off the menu. */

@@ -15,10 +15,10 @@ final class CloverReader {
 
   static void read(MenuTable table) {
     for (TableRow row : table.rows) {
-      ImportedDishBuilder dish = table.dish(row);
+      ImportedDishBuilder dish = table.product(row);
       dish.name = table.text(row, ColumnRole.NAME, "name");
       dish.description = table.text(row, ColumnRole.DESCRIPTION, "description");
-      dish.onMenu = !AvailabilityParser.isYes(table.cell(row, ColumnRole.AVAILABLE, "hidden"));
+      dish.onMenu &= !AvailabilityParser.isYes(table.cell(row, ColumnRole.AVAILABLE, "hidden"));
       dish.isDish =
           !AvailabilityParser.isYes(table.cell(row, ColumnRole.STRUCTURE, "non-revenue item"));
       // The till asks for a variable price, so the number beside it is only a suggestion.

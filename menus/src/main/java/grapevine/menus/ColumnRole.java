@@ -15,6 +15,12 @@ public enum ColumnRole {
   ALLERGENS,
   /** Whether the dish is on the menu. */
   AVAILABLE,
+  HOURS,
+  SERVICES,
+  /** The price for collection. */
+  COLLECTION,
+  /** Whether the dish is for adults only. */
+  ADULTS,
   CURRENCY,
   OPTIONS,
   /** It ties rows together, or says which of them are dishes. */
@@ -22,7 +28,7 @@ public enum ColumnRole {
 
   /** The uses for which an owner can choose the column. */
   static final List<ColumnRole> CHOOSABLE =
-      List.of(NAME, PRICE, HEADING, DESCRIPTION, SIZE, DIET, ALLERGENS, AVAILABLE);
+      List.of(NAME, PRICE, HEADING, DESCRIPTION, SIZE, DIET, ALLERGENS, AVAILABLE, HOURS, SERVICES, COLLECTION, ADULTS);
 
   @JsonValue
   public String word() {

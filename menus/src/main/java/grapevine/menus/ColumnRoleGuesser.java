@@ -1,6 +1,7 @@
 package grapevine.menus;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * Guesses the roles of a menu table's columns from their contents, when the column names do not
@@ -77,6 +79,9 @@ final class ColumnRoleGuesser {
     if (columns.lack(ColumnRole.PRICE)) {
       return;
     }
+    if (columns.lack(ColumnRole.SIZE)) {
+      columns.guess(sizes(columns), ColumnRole.SIZE);
+    }
     List<Integer> texts = new ArrayList<>();
     for (int column = 0; column < width(); column++) {
       if (columns.isTaken(column)
@@ -93,13 +98,14 @@ final class ColumnRoleGuesser {
         columns.guess(column, ColumnRole.DIET);
       } else if (mayBeClaims && count(column, cell -> Allergens.read(cell) != null) == filled) {
         columns.guess(column, ColumnRole.ALLERGENS);
-      } else if (holdsNames(column)) {
+      } else if (holdsNames(column)
+          && count(column, cell -> AvailabilityParser.isYes(cell) || AvailabilityParser.isNo(cell)) < filled) {
         texts.add(column);
       }
     }
     if (columns.lack(ColumnRole.HEADING)
         && texts.size() > (columns.lack(ColumnRole.NAME) ? 1 : 0)) {
-      columns.guess(section(texts), ColumnRole.HEADING);
+      columns.guess(section(texts, columns.of(ColumnRole.SIZE)), ColumnRole.HEADING);
     }
     // A name stands before its description, unless their lengths say otherwise.
     texts.sort(
@@ -111,6 +117,36 @@ final class ColumnRoleGuesser {
           .findFirst()
           .ifPresent(column -> columns.guess(column, use));
     }
+  }
+
+  /** "Starter" and "Main" are headings too, so some dish must come in two of the sizes. Or -1. */
+  private int sizes(Columns columns) {
+    return IntStream.range(0, width())
+        .filter(column -> !columns.isTaken(column))
+        .filter(column -> count(column, PriceColumnName::isSize) == count(column, cell -> true))
+        .filter(
+            size ->
+                IntStream.range(0, width())
+                    .anyMatch(
+                        other ->
+                            holdsNames(other) && different(other, size) > different(other, -1)))
+        .findFirst()
+        .orElse(-1);
+  }
+
+  /** How many different pairs the two columns have, in the rows that fill the first. */
+  private long different(int column, int other) {
+    return rows.stream()
+        .filter(row -> row.text(column) != null)
+        .map(row -> Arrays.asList(row.text(column), row.text(other)))
+        .distinct()
+        .count();
+  }
+
+  /** Whether it has numbers and few words. A dash or "n/a" is an empty cell. */
+  boolean holdsAmounts(int column) {
+    int amounts = count(column, cell -> ParsedPrice.read(cell).isNumber());
+    return amounts > 0 && 2 * amounts >= count(column, cell -> hasLetter(cell) && cell.strip().length() > 3);
   }
 
   boolean holdsMoney(int column) {
@@ -149,15 +185,17 @@ final class ColumnRoleGuesser {
   }
 
   /** Headings come again in each row of their group, or stand in its first row only. */
-  private int section(List<Integer> texts) {
+  private int section(List<Integer> texts, int size) {
     for (int column : texts) {
       List<String> cells =
           rows.stream().map(row -> row.text(column)).filter(Objects::nonNull).toList();
       int filled = cells.size();
       Set<String> different = new HashSet<>(cells);
+      // A dish's name also comes again, but only once for each size.
+      boolean mayBeName = size >= 0 && texts.size() < 3 && different(column, size) == filled;
       boolean comesAgain = 3 * different.size() <= 2 * filled;
       boolean isInFirstRows = column == texts.get(0) && 5 * filled <= 3 * rows.size();
-      if (comesAgain || isInFirstRows) {
+      if (!mayBeName && (comesAgain || isInFirstRows)) {
         return column;
       }
     }
@@ -187,11 +225,15 @@ final class ColumnRoleGuesser {
   static boolean isOtherList(TableRow first) {
     for (int column = 0; column < first.cells().size(); column++) {
       String cell = first.text(column);
-      if (cell != null && OTHER_LISTS.contains(cell.toLowerCase(Locale.ROOT))) {
+      if (cell != null && isOfOtherList(cell.toLowerCase(Locale.ROOT))) {
         return true;
       }
     }
     return false;
+  }
+
+  static boolean isOfOtherList(String word) {
+    return OTHER_LISTS.contains(word);
   }
 
   private int width() {

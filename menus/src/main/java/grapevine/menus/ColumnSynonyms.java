@@ -26,10 +26,10 @@ record ColumnSynonyms(Columns columns) {
       names(
           "description dishdescription itemdescription productdescription menudescription shortdescription longdescription desc details blurb beschreibung descripción descrizione opis");
   private static final List<String> SIZE =
-      names("size portion portionsize variant variation sizename variantname");
+      names("size portion portionsize variant variation sizename variantname variationname mainingredient");
   private static final List<String> STATES =
       names(
-          "available isavailable onmenu onthemenu active isactive published visible enabled forsale availableforsale instock status state availability visibility live");
+          "available isavailable onmenu onthemenu active isactive published visible enabled forsale availableforsale instock status state availability visibility live avail itemavailable isinstock stockstatus isvisible isenabled");
 
   // These may mean something else, so the owner is told that they are guesses.
   private static final List<String> MAYBE_SECTION =
@@ -172,8 +172,12 @@ record ColumnSynonyms(Columns columns) {
    * is "Half" beside "Price", which may count or mark something.
    */
   private void takePrices(ColumnRoleGuesser cells) {
+    boolean isForNutrition = PriceGrid.isForNutrition(columns);
     List<PriceColumn> all =
-        prices().stream().filter(price -> !columns.isTaken(price.column())).toList();
+        prices().stream()
+            .filter(price -> !columns.isTaken(price.column()))
+            .filter(price -> !isForNutrition || price.saysPrice() || !isWeight(price.size()))
+            .toList();
     List<PriceColumn> inPounds =
         all.stream().filter(price -> columns.name(price.column()).currency() == null).toList();
     List<PriceColumn> prices = inPounds.isEmpty() ? all : inPounds;
@@ -190,6 +194,11 @@ record ColumnSynonyms(Columns columns) {
       }
     }
     guessIfLacking(MAYBE_PRICE, ColumnRole.PRICE);
+  }
+
+  /** "Per 100g" is above nutrition values. */
+  private static boolean isWeight(String size) {
+    return size.matches("(?i)[0-9 ]*(g|ml|oz)");
   }
 
   private List<PriceColumn> prices() {

@@ -13,7 +13,7 @@ final class CoopCycleReader {
 
   static void read(MenuTable table) {
     for (TableRow row : table.rows) {
-      ImportedDishBuilder dish = table.dish(row);
+      ImportedDishBuilder dish = table.product(row);
       dish.name = table.text(row, ColumnRole.NAME, "name");
       dish.description = table.text(row, ColumnRole.DESCRIPTION, "description");
       dish.addSize(row.number(), null, table.price(row, "price_tax_incl"));

@@ -1,6 +1,7 @@
 package grapevine.menus;
 
 import grapevine.menus.ImportReport.Kind;
+import grapevine.menus.ImportedDishBuilder.Claims;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -162,40 +163,16 @@ final class DietAndAllergenReader {
     return columns.name(column).is("tags");
   }
 
-  /** For the first row of a dish. */
-  void first(ImportedDishBuilder dish, TableRow row) {
-    dish.diet = diet(row);
-    dish.allergens = allergens(dish, row);
+  /** What the row states, of its dish or of its size. */
+  Claims of(ImportedDishBuilder dish, TableRow row) {
+    dish.letters = letters;
+    return new Claims(diet(row), allergens(dish, row));
   }
 
-  /** For the row of another size. The dish keeps only what is stated of all its sizes. */
-  void next(ImportedDishBuilder dish, TableRow row) {
-    List<String> diet = diet(row);
-    List<String> allergens = allergens(dish, row);
-    if (!Set.copyOf(diet).equals(Set.copyOf(dish.diet))) {
-      findings.unused(
-          Kind.VALUE, dish.name + ": a diet that is not stated for all sizes", row.number());
-    }
-    if ((allergens == null) != (dish.allergens == null)) {
-      findings.unused(
-          Kind.VALUE, dish.name + ": allergens that are not stated for all sizes", row.number());
-    }
-    dish.diet = dish.diet.stream().filter(diet::contains).toList();
-    dish.allergens =
-        allergens == null || dish.allergens == null
-            ? null
-            : Stream.concat(dish.allergens.stream(), allergens.stream()).distinct().toList();
-  }
-
-  /**
-   * For forms that describe the whole product in its first row, and leave these cells empty below.
-   */
-  void nextIfFilled(ImportedDishBuilder dish, TableRow row) {
-    if (Stream.of(ColumnRole.DIET, ColumnRole.ALLERGENS)
+  boolean isFilled(TableRow row) {
+    return Stream.of(ColumnRole.DIET, ColumnRole.ALLERGENS)
         .flatMap(use -> columns.all(use).stream())
-        .anyMatch(column -> row.text(column) != null)) {
-      next(dish, row);
-    }
+        .anyMatch(column -> row.text(column) != null);
   }
 
   private List<String> diet(TableRow row) {

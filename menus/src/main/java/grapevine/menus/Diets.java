@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 final class Diets {
   static final List<String> KNOWN = List.of("vegetarian", "vegan", "halal", "kosher");
 
-  /** As British menus use them. They count only in a column for diets. */
+  /** As British menus use them. They count only in a column for diets, or in brackets in a name. */
   static final Map<String, String> LETTERS =
       Map.of("v", "vegetarian", "vg", "vegan", "ve", "vegan", "vgn", "vegan");
 
@@ -116,6 +116,10 @@ final class Diets {
         unread.add(word);
       }
     }
+  }
+
+  static boolean isOtherMark(String word) {
+    return OTHER_LETTERS.contains(word);
   }
 
   /** The diet that one word means, or null. */

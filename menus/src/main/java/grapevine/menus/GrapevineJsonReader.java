@@ -4,7 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.menus.ImportReport.Kind;
 import grapevine.menus.SkippedRow.Reason;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Reads Grapevine's own JSON format, as written by {@link MenuExport} or returned by an import.
@@ -49,7 +51,40 @@ final class GrapevineJsonReader {
         dish.path("onMenu").asBoolean(true),
         diet == null ? List.of() : diet,
         allergens(dish, findings),
-        List.copyOf(options));
+        List.copyOf(options),
+        terms(dish.path("terms"), name, findings));
+  }
+
+  private static ImportedTerms terms(JsonNode terms, String dish, ImportCollector findings) {
+    String adults = LenientJson.raw(terms.path("adultsOnly"));
+    return new ImportedTerms(
+        text(terms, "hours"),
+        services(terms.path("services"), dish, findings),
+        collectionPence(terms, dish, findings),
+        adults == null ? null : !AvailabilityParser.isNo(adults),
+        text(terms, "sectionHours"),
+        services(terms.path("sectionServices"), dish, findings));
+  }
+
+  private static List<String> services(JsonNode list, String dish, ImportCollector findings) {
+    return TermsReader.services(LenientJson.joined(list), findings, "Services of " + dish, null);
+  }
+
+  private static Integer collectionPence(JsonNode priced, String name, ImportCollector findings) {
+    Integer pence = LenientJson.amount(priced.path("collectionPricePence")).pence(PriceUnit.PENCE);
+    if (pence == null && priced.hasNonNull("collectionPricePence")) {
+      findings.unused(Kind.VALUE, name + ": an unclear price for collection", null);
+    }
+    return pence;
+  }
+
+  /** An unclear price is null. */
+  private static Map<String, Integer> pricesByVariant(JsonNode prices) {
+    Map<String, Integer> read = new LinkedHashMap<>();
+    for (Map.Entry<String, JsonNode> price : prices.properties()) {
+      read.put(price.getKey(), LenientJson.amount(prices.path(price.getKey())).pence(PriceUnit.PENCE));
+    }
+    return read;
   }
 
   private static ImportedOption option(JsonNode option, ImportCollector findings) {
@@ -57,18 +92,23 @@ final class GrapevineJsonReader {
     for (JsonNode choice : option.path("choices")) {
       String name = text(choice, "name");
       Integer pence = pence(choice);
-      if (pence == null && choice.hasNonNull("pricePence")) {
+      Map<String, Integer> byVariant = pricesByVariant(choice.path("pricesByVariant"));
+      if ((pence == null && choice.hasNonNull("pricePence")) || byVariant.containsValue(null)) {
         findings.unused(Kind.OPTION, text(option, "name") + ": " + name, null);
         continue;
       }
       JsonNode onMenu = choice.path("onMenu");
+      String part = text(choice.path("part"), "dish");
       choices.add(
           new ImportedChoice(
               name == null ? "" : name,
               pence == null ? 0 : pence,
               onMenu.isBoolean() ? onMenu.asBoolean() : null,
               diet(choice, findings),
-              allergens(choice, findings)));
+              allergens(choice, findings),
+              collectionPence(choice, name, findings),
+              byVariant.isEmpty() ? null : byVariant,
+              part == null ? null : new ImportedChoice.Part(part, text(choice.path("part"), "variant"))));
     }
     ImportLimits.atMost(ImportLimits.CHOICES_AN_OPTION, choices.size());
     String name = text(option, "name");
@@ -77,7 +117,8 @@ final class GrapevineJsonReader {
         name == null ? "" : name,
         option.path("min").asInt(),
         option.path("max").asInt(choices.size()),
-        List.copyOf(choices));
+        List.copyOf(choices),
+        ImportedOption.Kind.read(text(option, "kind"), findings, null));
   }
 
   private static Integer pence(JsonNode priced) {

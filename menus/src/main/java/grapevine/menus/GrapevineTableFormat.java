@@ -5,15 +5,21 @@ import grapevine.menus.SkippedRow.Reason;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 
 /**
  * The table format that {@link MenuExport} writes, which owners edit and import again. In the
  * exported table, a dish has one row for each choice; after the dish's first row, only the option
- * columns are filled.
+ * columns are filled. A shared option lists its choices only for its first dish, so that the owner
+ * edits them once.
  */
 final class GrapevineTableFormat {
-  static final List<String> COLUMNS =
+  private static final List<String> COLUMNS =
       List.of(
           "Dish id",
           "Section",
@@ -31,7 +37,30 @@ final class GrapevineTableFormat {
           "Adds (£)",
           "Choice on menu",
           "Choice diet",
-          "Choice allergens");
+          "Choice allergens",
+          "Hours",
+          "Services",
+          "Collection price (£)",
+          "Adults only",
+          "Section hours",
+          "Section services",
+          "Option kind",
+          "Variant collection price (£)",
+          "Adds by variant",
+          "Choice is dish",
+          "Choice is variant");
+
+  /** The columns of a menu that has only what the first releases knew. */
+  private static final int FIRST_COLUMNS = COLUMNS.indexOf("Hours");
+
+  private static final Map<String, ColumnRole> TERMS_USES =
+      Map.of(
+          "Hours", ColumnRole.HOURS,
+          "Services", ColumnRole.SERVICES,
+          "Collection price (£)", ColumnRole.COLLECTION,
+          "Adults only", ColumnRole.ADULTS,
+          "Section hours", ColumnRole.HOURS,
+          "Section services", ColumnRole.SERVICES);
 
   private static final List<ColumnRole> DISH_USES =
       List.of(
@@ -62,12 +91,18 @@ final class GrapevineTableFormat {
     this.findings = table.findings;
   }
 
+  /** The first row has the names of the columns. */
   static List<List<String>> rows(List<ImportedDish> dishes) {
     List<List<String>> rows = new ArrayList<>();
+    Set<String> listed = new HashSet<>();
     for (ImportedDish dish : dishes) {
       int first = rows.size();
       for (ImportedOption option : dish.options()) {
-        addOption(rows, option);
+        boolean isListed =
+            option.kind() == ImportedOption.Kind.SHARED
+                && option.id() != null
+                && !listed.add(option.id());
+        addOption(rows, option, isListed ? List.of() : option.choices());
       }
       if (rows.size() == first) {
         rows.add(emptyRow());
@@ -83,22 +118,41 @@ final class GrapevineTableFormat {
           yesOrNo(dish.onMenu()),
           joined(dish.diet()),
           joined(dish.allergens()));
+      ImportedTerms terms = dish.termsOrNone();
+      fill(
+          rows.get(first),
+          FIRST_COLUMNS,
+          terms.hours(),
+          lower(joined(terms.services())),
+          pounds(terms.collectionPricePence()),
+          yesOrNo(terms.adultsOnly()),
+          terms.sectionHours(),
+          lower(joined(terms.sectionServices())));
     }
-    return rows;
+    boolean isPlain = rows.stream().flatMap(row -> row.stream().skip(FIRST_COLUMNS)).allMatch(String::isEmpty);
+    rows.add(0, COLUMNS);
+    return isPlain ? rows.stream().map(row -> row.subList(0, FIRST_COLUMNS)).toList() : rows;
   }
 
-  private static void addOption(List<List<String>> rows, ImportedOption option) {
+  private static void addOption(List<List<String>> rows, ImportedOption option, List<ImportedChoice> choices) {
     int first = rows.size();
-    for (ImportedChoice choice : option.choices()) {
+    for (ImportedChoice choice : choices) {
       List<String> row = emptyRow();
       fill(
           row,
           DISH_CELLS + OPTION_CELLS,
           choice.name(),
           pounds(choice.pricePence()),
-          choice.onMenu() == null ? null : yesOrNo(choice.onMenu()),
+          yesOrNo(choice.onMenu()),
           joined(choice.diet()),
           joined(choice.allergens()));
+      fill(
+          row,
+          COLUMNS.indexOf("Variant collection price (£)"),
+          pounds(choice.collectionPricePence()),
+          VariantPricesCell.written(choice.pricesByVariant()),
+          choice.part() == null ? null : choice.part().dish(),
+          choice.part() == null ? null : choice.part().variant());
       rows.add(row);
     }
     if (rows.size() == first) {
@@ -111,6 +165,7 @@ final class GrapevineTableFormat {
         option.name(),
         Integer.toString(option.min()),
         Integer.toString(option.max()));
+    fill(rows.get(first), COLUMNS.indexOf("Option kind"), lower(Objects.toString(option.kind(), null)));
   }
 
   private static List<String> emptyRow() {
@@ -125,12 +180,16 @@ final class GrapevineTableFormat {
     }
   }
 
-  private static String pounds(int pence) {
-    return BigDecimal.valueOf(pence, 2).toPlainString();
+  private static String lower(String word) {
+    return word == null ? null : word.toLowerCase(Locale.ROOT);
   }
 
-  private static String yesOrNo(boolean value) {
-    return value ? "yes" : "no";
+  static String pounds(Integer pence) {
+    return pence == null ? null : BigDecimal.valueOf(pence, 2).toPlainString();
+  }
+
+  private static String yesOrNo(Boolean value) {
+    return value == null ? null : value ? "yes" : "no";
   }
 
   /** Null is an empty cell, so an empty list needs a word. */
@@ -162,7 +221,10 @@ final class GrapevineTableFormat {
   }
 
   private void passOverDishCells(TableRow row) {
-    for (String column : COLUMNS.subList(0, DISH_CELLS)) {
+    for (String column : COLUMNS) {
+      if (use(column) == ColumnRole.OPTIONS) {
+        continue;
+      }
       String cell = cell(row, column);
       if (!cell.isBlank() && !cell.equals(cell(dishRow, column))) {
         findings.unused(Kind.VALUE, column + ": " + cell, row.number());
@@ -184,31 +246,40 @@ final class GrapevineTableFormat {
         cell(row, "Adds (£)").isBlank()
             ? Integer.valueOf(0)
             : table.priceIn(row, table.columns.place("Adds (£)")).pence(PriceUnit.POUNDS);
-    if (pence == null || optionRow == null) {
-      findings.left(row.number(), name, pence == null ? Reason.PRICE_UNCLEAR : Reason.NAME_MISSING);
+    Map<String, Integer> byVariant = VariantPricesCell.read(cell(row, "Adds by variant"));
+    boolean isUnclear = pence == null || byVariant == null;
+    if (isUnclear || optionRow == null) {
+      findings.left(row.number(), name, isUnclear ? Reason.PRICE_UNCLEAR : Reason.NAME_MISSING);
       return;
     }
     String onMenu = cell(row, "Choice on menu");
+    String part = text(row, "Choice is dish");
     choices.add(
         new ImportedChoice(
             name,
             pence,
             onMenu.isBlank() ? null : !AvailabilityParser.isOff(onMenu),
             diet(row, "Choice diet"),
-            allergens(row, "Choice allergens")));
+            allergens(row, "Choice allergens"),
+            optionalPence(row, "Variant collection price (£)"),
+            byVariant.isEmpty() ? null : byVariant,
+            part == null ? null : new ImportedChoice.Part(part, text(row, "Choice is variant"))));
     ImportLimits.atMost(ImportLimits.CHOICES_AN_OPTION, choices.size());
   }
 
   private void endOption() {
     if (optionRow != null) {
       String name = text(optionRow, "Option");
+      ImportedOption.Kind kind = ImportedOption.Kind.read(cell(optionRow, "Option kind"), findings, optionRow.number());
+      boolean isVariants = kind == ImportedOption.Kind.VARIANTS;
       options.add(
           new ImportedOption(
               text(optionRow, "Option id"),
               name == null ? "" : name,
-              number(cell(optionRow, "Choose at least"), 0),
-              number(cell(optionRow, "Choose at most"), choices.size()),
-              List.copyOf(choices)));
+              number(cell(optionRow, "Choose at least"), isVariants ? 1 : 0),
+              number(cell(optionRow, "Choose at most"), isVariants ? 1 : choices.size()),
+              List.copyOf(choices),
+              kind));
       ImportLimits.atMost(ImportLimits.OPTIONS_A_DISH, options.size());
     }
     optionRow = null;
@@ -238,16 +309,48 @@ final class GrapevineTableFormat {
                 !AvailabilityParser.isOff(cell(dishRow, "On menu")) && !table.isOff(dishRow),
                 diet == null ? List.of() : diet,
                 allergens(dishRow, "Allergens"),
-                List.copyOf(options)));
+                List.copyOf(options),
+                terms(dishRow)));
       }
     }
     dishRow = null;
     options = new ArrayList<>();
   }
 
+  private ImportedTerms terms(TableRow row) {
+    table.columns.take(table.columns.place("Adults only"), ColumnRole.ADULTS);
+    Boolean isForAdults = table.terms.isForAdults(row);
+    boolean isEmptied =
+        table.columns.have("Adults only") && text(row, "Dish id") != null && cell(row, "Adults only").isBlank();
+    return new ImportedTerms(
+        text(row, "Hours"),
+        services(row, "Services"),
+        optionalPence(row, "Collection price (£)"),
+        isEmptied ? Boolean.FALSE : isForAdults,
+        text(row, "Section hours"),
+        services(row, "Section services"));
+  }
+
+  private List<String> services(TableRow row, String column) {
+    return TermsReader.services(cell(row, column), findings, column, row.number());
+  }
+
+  private Integer optionalPence(TableRow row, String column) {
+    String cell = cell(row, column);
+    Integer pence = ParsedPrice.read(cell).pence(PriceUnit.POUNDS);
+    if (pence == null && !cell.isBlank()) {
+      findings.unused(Kind.VALUE, column + ": " + cell, row.number());
+    }
+    return pence;
+  }
+
   private String cell(TableRow row, String column) {
+    return table.cell(row, use(column), column);
+  }
+
+  private static ColumnRole use(String column) {
     int place = COLUMNS.indexOf(column);
-    return table.cell(row, place < DISH_CELLS ? DISH_USES.get(place) : ColumnRole.OPTIONS, column);
+    return place < DISH_CELLS ? DISH_USES.get(place) : TERMS_USES.getOrDefault(column, ColumnRole.OPTIONS);
   }
 
   /** As written: our own texts need no cleaning, and come back unchanged. */

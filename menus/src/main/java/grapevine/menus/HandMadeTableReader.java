@@ -1,13 +1,16 @@
 package grapevine.menus;
 
-import grapevine.menus.ImportReport.Kind;
+import grapevine.menus.ImportedDishBuilder.SizeDetails;
 import grapevine.menus.PriceColumnName.PriceColumn;
 import grapevine.menus.SkippedRow.Reason;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -20,7 +23,7 @@ final class HandMadeTableReader {
   private final Columns columns;
   private final ImportCollector findings;
   private final TableRow names;
-  private final List<PriceColumn> prices;
+  private final boolean isGrid;
   private final PriceUnit unit;
   private final boolean isSectionInFirstRows;
 
@@ -29,14 +32,23 @@ final class HandMadeTableReader {
 
   private String section;
   private ImportedDishBuilder dish;
-  private final Set<String> sizes = new HashSet<>();
+  private boolean isOff;
+  private List<PriceColumn> prices;
+  private final List<ImportedDishBuilder> dishes = new ArrayList<>();
 
-  private HandMadeTableReader(MenuTable table, TableRow names, PriceUnit answer) {
+  /** The last dish of each heading and name: a list may have all small sizes before the large. */
+  private final Map<List<String>, ImportedDishBuilder> byName = new HashMap<>();
+
+  /** What the rows of each dish have in the column for sizes. */
+  private final Map<ImportedDishBuilder, Set<String>> sizes = new HashMap<>();
+
+  private HandMadeTableReader(MenuTable table, TableRow names, PriceUnit answer, boolean isGrid) {
     this.table = table;
+    this.isGrid = isGrid;
     this.columns = table.columns;
     this.findings = table.findings;
     this.names = names;
-    this.prices = columns.all(ColumnRole.PRICE).stream().map(this::priceColumn).toList();
+    this.prices = columns.all(ColumnRole.PRICE).stream().map(column -> priceColumn(column, columns.name(column))).toList();
     this.unit = unit(answer);
     this.isSectionInFirstRows = !hasSameSectionTwice(table.rows);
   }
@@ -49,14 +61,26 @@ final class HandMadeTableReader {
     Columns columns = table.columns;
     ColumnRoleGuesser cells = new ColumnRoleGuesser(table.rows);
     ColumnSynonyms headings = new ColumnSynonyms(columns);
+    boolean isForNutrition = PriceGrid.isForNutrition(columns);
     boolean isForDishes =
-        (headings.isForDishes() || columns.isChosen(ColumnRole.NAME)) && !table.rows.isEmpty();
+        (headings.isForDishes() || columns.isChosen(ColumnRole.NAME) || isForNutrition)
+            && !table.rows.isEmpty();
+    List<Integer> grid =
+        columns.isChosen(ColumnRole.PRICE) ? List.of() : PriceGrid.columns(columns, cells);
+    boolean isGrid =
+        grid.stream().anyMatch(column -> PriceColumnName.read(column, columns.name(column)) == null);
     if (names == null) {
       cells.takeAll(columns);
     } else {
+      if (isGrid) {
+        // First, because a grid's "Vegetarian" and "Fish" are prices, and no marks.
+        grid.forEach(column -> columns.guess(column, ColumnRole.PRICE));
+      }
       table.claims.takeColumns();
+      table.terms.takeColumns();
       headings.take(cells);
-      if (new ColumnSynonyms(new Columns(names)).areOddNames(names)) {
+      table.terms.takePrices();
+      if (!isForNutrition && new ColumnSynonyms(new Columns(names)).areOddNames(names)) {
         cells.takeAll(columns);
       }
       if (columns.lack(ColumnRole.PRICE)) {
@@ -70,7 +94,7 @@ final class HandMadeTableReader {
           ? FileRejectionReason.NO_PRICE_COLUMN
           : FileRejectionReason.NOT_A_MENU;
     }
-    HandMadeTableReader reader = new HandMadeTableReader(table, names, answer);
+    HandMadeTableReader reader = new HandMadeTableReader(table, names, answer, isGrid);
     if (reader.unit == PriceUnit.UNKNOWN) {
       return FileRejectionReason.PRICES_AMBIGUOUS;
     }
@@ -79,20 +103,20 @@ final class HandMadeTableReader {
     return table.findings.isEmpty() ? FileRejectionReason.NOT_A_MENU : null;
   }
 
-  /** Of several columns that the owner chose, each is a size, whatever its name. */
-  private PriceColumn priceColumn(int column) {
-    ColumnName name = columns.name(column);
+  /** Of several columns of prices, each is a size, whatever its name. */
+  private PriceColumn priceColumn(int column, ColumnName name) {
     PriceColumn known = PriceColumnName.read(column, name);
     PriceUnit unit =
         known != null
             ? known.unit()
             : name.words().contains("£") ? PriceUnit.POUNDS : PriceUnit.UNKNOWN;
     String size = known == null ? null : known.size();
-    boolean isSize =
-        size == null
-            && columns.isChosen(ColumnRole.PRICE)
-            && columns.all(ColumnRole.PRICE).size() > 1;
-    return new PriceColumn(column, isSize ? columns.label(column) : size, unit, true);
+    if (size == null && columns.all(ColumnRole.PRICE).size() > 1) {
+      boolean isNamed = known == null || columns.isChosen(ColumnRole.PRICE);
+      String label = name.written() == null ? columns.label(column) : name.written();
+      size = !isNamed ? null : known == null ? PriceGrid.variant(label) : label;
+    }
+    return new PriceColumn(column, size, unit, true);
   }
 
   /** What bare numbers are: told by a column's name, by another price, or by the restaurant. */
@@ -123,9 +147,29 @@ final class HandMadeTableReader {
       dishRow(row);
     } else if (filled.size() == 1 && isHeadingOrNote(row, filled.get(0))) {
       alone.add(row);
+    } else if (PriceGrid.renames(row, columns.all(ColumnRole.PRICE))) {
+      rename(row);
     } else if (!filled.isEmpty()) {
       headings(row);
       dishRow(row);
+    }
+  }
+
+  /** The cell before the new names of the sizes is a heading, unless it repeats a column's name. */
+  private void rename(TableRow row) {
+    int name = columns.of(ColumnRole.NAME);
+    prices =
+        prices.stream()
+            .map(
+                price -> {
+                  String size = row.text(price.column());
+                  return size == null
+                      ? new PriceColumn(price.column(), null, price.unit(), true)
+                      : priceColumn(price.column(), ColumnName.of(size));
+                })
+            .toList();
+    if (filled(row).contains(name)) {
+      alone.add(new TableRow(row.number(), IntStream.rangeClosed(0, name).mapToObj(column -> column == name ? row.cell(name) : "").toList()));
     }
   }
 
@@ -189,24 +233,31 @@ final class HandMadeTableReader {
   private void dishRow(TableRow row) {
     String name = row.text(columns.of(ColumnRole.NAME));
     String size = row.text(columns.of(ColumnRole.SIZE));
-    boolean isNextSize =
-        dish != null
-            && size != null
-            && (name == null || name.equals(dish.name))
-            && !sizes.contains(size)
-            && (name == null || Objects.equals(section, dish.section));
-    if (isNextSize) {
-      nextSize(row);
+    ImportedDishBuilder known = name == null ? dish : byName.get(Arrays.asList(section, name));
+    if (known != null && size != null && !sizes.get(known).contains(size)) {
+      dish = known;
+      table.otherDescription(dish, row.text(columns.of(ColumnRole.DESCRIPTION)), row);
     } else {
       startDish(row);
     }
-    sizes.add(size);
+    sizes.get(dish).add(size);
+    // A row that leaves both name and state empty has the state of the row above.
+    if (name != null
+        || columns.all(ColumnRole.AVAILABLE).stream().anyMatch(column -> row.text(column) != null)) {
+      isOff = table.isOff(row);
+    }
+    SizeDetails details = table.size(dish, row, isOff);
+    if (prices.size() > 1 && size == null) {
+      dish.diet = details.claims().diet();
+      dish.allergens = details.claims().allergens();
+      details = new SizeDetails(null, details.isOff(), ParsedPrice.MISSING);
+    }
     int priced = 0;
     for (PriceColumn price : prices) {
       ParsedPrice amount = table.priceIn(row, price.column());
       // A dash among several prices only says that the dish does not come in this size.
       if (prices.size() == 1 || amount.kind() != ParsedPrice.Kind.MISSING) {
-        dish.addSize(row.number(), sizeName(size, price.size()), amount);
+        dish.addSize(row.number(), sizeName(size, price.size()), amount, details);
         priced++;
       }
     }
@@ -222,39 +273,20 @@ final class HandMadeTableReader {
   }
 
   private void startDish(TableRow row) {
-    endDish();
-    dish = new ImportedDishBuilder(row.number());
+    dish = table.dish(row);
     dish.name = row.text(columns.of(ColumnRole.NAME));
     dish.section = section;
     dish.description = row.text(columns.of(ColumnRole.DESCRIPTION));
-    dish.onMenu = !table.isOff(row);
-    table.claims.first(dish, row);
-  }
-
-  private void nextSize(TableRow row) {
-    if (dish.hasSizes()) {
-      table.claims.next(dish, row);
-    } else {
-      table.claims.first(dish, row); // The row above had only the name.
-    }
-    table.otherDescription(dish, row.text(columns.of(ColumnRole.DESCRIPTION)), row);
-    if (table.isOff(row) == dish.onMenu
-        && columns.all(ColumnRole.AVAILABLE).stream()
-            .anyMatch(column -> row.text(column) != null)) {
-      findings.unused(Kind.VALUE, dish.name + ": whether one size is available", row.number());
-    }
-  }
-
-  private void endDish() {
-    if (dish != null) {
-      dish.addTo(findings, unit);
-    }
-    dish = null;
-    sizes.clear();
+    dish.sizesName = isGrid ? "Choice" : null;
+    dish.namesOnlySize = isGrid;
+    isOff = table.isOff(row);
+    dishes.add(dish);
+    byName.put(Arrays.asList(section, dish.name), dish);
+    sizes.put(dish, new HashSet<>());
   }
 
   private void end() {
-    endDish();
+    dishes.forEach(each -> each.addTo(findings, unit));
     for (TableRow note : alone) {
       findings.left(note.number(), onlyText(note), Reason.NOT_A_DISH);
     }

@@ -4,17 +4,24 @@ import grapevine.menus.ImportReport.Kind;
 import grapevine.menus.ImportReport.UnusedContent;
 import grapevine.menus.SkippedRow.Reason;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Collects the dishes that a reader finds in a menu file and the parts that it skips. The collector
  * enforces the menu import's size limits and sorts the results into file order.
  */
 final class ImportCollector {
-  private record DishAtRow(int row, ImportedDish dish) {}
+  private record DishAtRow(int row, ImportedDish dish, String writtenName) {
+    List<String> place() {
+      return Arrays.asList(dish.section(), dish.name());
+    }
+  }
 
   private final List<DishAtRow> dishes = new ArrayList<>();
   private final List<SkippedRow> left = new ArrayList<>();
@@ -43,6 +50,13 @@ final class ImportCollector {
 
   /** JSON and web pages have no rows; their dishes come in order. */
   void dish(Integer row, ImportedDish dish) {
+    dish(row, dish, dish.name());
+  }
+
+  /**
+   * @param writtenName the dish's name with its {@link DietMarks}
+   */
+  void dish(Integer row, ImportedDish dish, String writtenName) {
     for (ImportedOption option : dish.options()) {
       choices += option.choices().size();
     }
@@ -50,7 +64,7 @@ final class ImportCollector {
     if (dishes.size() == ImportLimits.DISHES) {
       throw new FileRejectedException(FileRejectionReason.TOO_MANY_DISHES);
     }
-    dishes.add(new DishAtRow(row == null ? 0 : row, dish));
+    dishes.add(new DishAtRow(row == null ? 0 : row, dish, writtenName));
   }
 
   void left(Integer row, String name, Reason reason) {
@@ -97,6 +111,7 @@ final class ImportCollector {
     }
     dishes.sort(Comparator.comparingInt(DishAtRow::row));
     left.sort(Comparator.comparingInt(item -> item.row() == null ? 0 : item.row()));
+    List<ImportedDish> all = SharedOptions.resolved(distinctlyNamed(), this);
     List<UnusedContent> named =
         unused.stream()
             .sorted(
@@ -105,10 +120,19 @@ final class ImportCollector {
             .limit(ImportLimits.UNUSED)
             .toList();
     return new MenuImportResult(
-        dishes.stream().map(DishAtRow::dish).toList(),
+        all,
         List.copyOf(left),
         null,
         new ImportReport(form, sheet, sheets, columns, named, unused.size() - named.size()));
+  }
+
+  /** Marks stay where they alone tell two dishes apart, because a ticket shows only the name. */
+  private List<ImportedDish> distinctlyNamed() {
+    Map<List<String>, Long> alike =
+        dishes.stream().collect(Collectors.groupingBy(DishAtRow::place, Collectors.counting()));
+    return dishes.stream()
+        .map(one -> alike.get(one.place()) > 1 ? one.dish.named(one.writtenName) : one.dish)
+        .toList();
   }
 
   /** With the columns and sheets, if there are any: another choice of them may help. */

@@ -56,6 +56,11 @@ final class ImportLimits {
   static final int SHOWN_CHARS = 120;
 
   static final int DISHES = 1_000;
+  static final int MEALTIMES = 100;
+
+  /** The days of one heading's schedules, and their periods. */
+  static final int PERIODS = 500;
+
   static final int OPTIONS_A_DISH = 100;
   static final int CHOICES_AN_OPTION = 500;
 

@@ -9,8 +9,9 @@ import java.util.List;
  *
  * @param id null unless the file is a Grapevine export
  * @param section the menu heading above the dish, or null
- * @param pricePence the price of the cheapest size; an option has the surcharges of the other sizes
+ * @param pricePence the price of the cheapest variant; an option has the surcharges of the others
  * @param allergens null if the file does not declare them, which is not the same as none
+ * @param terms null if the file states none
  */
 public record ImportedDish(
     @JsonInclude(Include.NON_NULL) String id,
@@ -21,4 +22,36 @@ public record ImportedDish(
     boolean onMenu,
     List<String> diet,
     List<String> allergens,
-    List<ImportedOption> options) {}
+    List<ImportedOption> options,
+    @JsonInclude(Include.NON_NULL) ImportedTerms terms) {
+  public ImportedDish {
+    terms = ImportedTerms.NONE.equals(terms) ? null : terms;
+  }
+
+  public ImportedDish(
+      String id,
+      String section,
+      String name,
+      String description,
+      int pricePence,
+      boolean onMenu,
+      List<String> diet,
+      List<String> allergens,
+      List<ImportedOption> options) {
+    this(id, section, name, description, pricePence, onMenu, diet, allergens, options, null);
+  }
+
+  public ImportedTerms termsOrNone() {
+    return terms == null ? ImportedTerms.NONE : terms;
+  }
+
+  public ImportedDish with(List<ImportedOption> newOptions, ImportedTerms newTerms) {
+    return new ImportedDish(
+        id, section, name, description, pricePence, onMenu, diet, allergens, newOptions, newTerms);
+  }
+
+  ImportedDish named(String other) {
+    return new ImportedDish(
+        id, section, other, description, pricePence, onMenu, diet, allergens, options, terms);
+  }
+}

@@ -1,16 +1,32 @@
 package grapevine.menus;
 
+import grapevine.menus.ImportReport.Kind;
 import grapevine.menus.SkippedRow.Reason;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A dish that is being assembled from the rows of a menu file. Most formats have one row for each
  * size, so the price is known only after the dish's last row.
  */
 final class ImportedDishBuilder {
-  private record Size(Integer row, String name, ParsedPrice price) {}
+  /** What a file states of a dish or a size. The allergens are null if it states none. */
+  record Claims(List<String> diet, List<String> allergens) {}
+
+  /**
+   * What a size's own row says of it, apart from its name and price.
+   *
+   * @param claims null if the file states them only for the whole dish
+   */
+  record SizeDetails(Claims claims, boolean isOff, ParsedPrice collectionPrice) {
+    static final SizeDetails NONE = new SizeDetails(null, false, ParsedPrice.MISSING);
+  }
+
+  private record Size(Integer row, String name, ParsedPrice price, SizeDetails details) {}
 
   /** A spreadsheet's last row may add up the prices. */
   private static final Pattern SUM = Pattern.compile("(?i)(grand |sub[ -]?)?totals?:?");
@@ -23,16 +39,22 @@ final class ImportedDishBuilder {
   String section;
   String name;
   String description;
-  boolean onMenu = true;
 
-  /** By a column that the owner chose, whatever else the form says. */
-  boolean isTakenOff;
+  /** False takes the whole dish off the menu. It is also off if all its sizes are. */
+  boolean onMenu = true;
 
   /** False for what the file marks as something else. */
   boolean isDish = true;
 
   List<String> diet = List.of();
   List<String> allergens;
+  ImportedTerms terms = ImportedTerms.NONE;
+
+  /** What the marks in names mean. */
+  Map<String, String> letters = Diets.LETTERS;
+
+  /** A curry that comes only with lamb must still say so. */
+  boolean namesOnlySize;
 
   /** What the file calls the choice between the sizes. */
   String sizesName;
@@ -46,8 +68,12 @@ final class ImportedDishBuilder {
 
   /** A dish without sizes has one, whose name does not matter. */
   void addSize(Integer sizeRow, String sizeName, ParsedPrice price) {
+    addSize(sizeRow, sizeName, price, SizeDetails.NONE);
+  }
+
+  void addSize(Integer sizeRow, String sizeName, ParsedPrice price, SizeDetails details) {
     ImportLimits.atMost(ImportLimits.CHOICES_AN_OPTION, sizes.size() + 1L);
-    sizes.add(new Size(sizeRow, sizeName, price));
+    sizes.add(new Size(sizeRow, sizeName, price, details));
     if (row != null && sizeRow != null && sizeRow < row) {
       row = sizeRow;
     }
@@ -69,35 +95,79 @@ final class ImportedDishBuilder {
         findings.left(size.row, name, size.price);
       } else {
         priced.add(size);
+        ParsedPrice collection = size.details.collectionPrice;
+        if (collection.kind() != ParsedPrice.Kind.MISSING && collection.pence(unit) == null) {
+          findings.unused(Kind.VALUE, name + ": an unclear price for collection", size.row);
+        }
       }
     }
     if (!priced.isEmpty()) {
-      findings.dish(row, finished(priced, unit));
+      findings.dish(row, finished(priced, unit), name);
     }
   }
 
   private ImportedDish finished(List<Size> priced, PriceUnit unit) {
     int cheapest = priced.stream().mapToInt(size -> size.price.pence(unit)).min().orElseThrow();
+    DietMarks marks = DietMarks.in(name, letters);
+    boolean hasVariants = priced.size() > 1 || (namesOnlySize && priced.get(0).name != null);
+    boolean isAnyOn = priced.stream().anyMatch(size -> !size.details.isOff);
+    List<Claims> claims = priced.stream().map(size -> claims(size, marks.diets())).toList();
+    boolean isBySize = priced.stream().anyMatch(size -> size.details.claims != null);
+    boolean dietsDiffer = claims.stream().map(Claims::diet).distinct().count() > 1;
     List<ImportedOption> all = new ArrayList<>();
-    if (priced.size() > 1) {
+    if (hasVariants) {
       List<ImportedChoice> choices = new ArrayList<>();
-      for (Size size : priced) {
-        String choice = size.name == null ? "Regular" : size.name;
-        choices.add(new ImportedChoice(choice, size.price.pence(unit) - cheapest));
+      for (int i = 0; i < priced.size(); i++) {
+        Size size = priced.get(i);
+        // What is said of a whole dish need not hold for its variant "King prawn".
+        Claims own = isBySize ? claims.get(i) : new Claims(marked(size), null);
+        choices.add(
+            new ImportedChoice(
+                size.name == null ? "Regular" : DietMarks.in(size.name, letters).name(),
+                size.price.pence(unit) - cheapest,
+                isAnyOn && size.details.isOff ? false : null,
+                own.diet.isEmpty() && !(dietsDiffer && isBySize) ? null : own.diet,
+                own.allergens,
+                size.details.collectionPrice.pence(unit),
+                null,
+                null));
       }
-      all.add(new ImportedOption(sizesName == null ? "Size" : sizesName, 1, 1, choices));
+      all.add(
+          new ImportedOption(sizesName == null ? "Size" : sizesName, 1, 1, choices)
+              .as(ImportedOption.Kind.VARIANTS));
     }
     all.addAll(options);
     ImportLimits.atMost(ImportLimits.OPTIONS_A_DISH, all.size());
     return new ImportedDish(
         null,
         section,
-        name,
+        marks.name(),
         description,
         cheapest,
-        onMenu && !isTakenOff,
-        diet,
-        allergens,
-        List.copyOf(all));
+        onMenu && isAnyOn,
+        common(claims.stream().map(Claims::diet).toList()),
+        common(claims.stream().map(Claims::allergens).toList()),
+        List.copyOf(all),
+        terms.withCollectionPrice(hasVariants ? null : priced.get(0).details.collectionPrice.pence(unit)));
+  }
+
+  private Claims claims(Size size, List<String> ofName) {
+    Claims stated = size.details.claims == null ? new Claims(diet, allergens) : size.details.claims;
+    return new Claims(
+        Stream.of(stated.diet, ofName, marked(size)).flatMap(List::stream).distinct().toList(),
+        stated.allergens);
+  }
+
+  private List<String> marked(Size size) {
+    return size.name == null ? List.of() : DietMarks.in(size.name, letters).diets();
+  }
+
+  /** What holds for every size; null if one of them states nothing. */
+  private static List<String> common(List<List<String>> ofSizes) {
+    return ofSizes.stream().anyMatch(Objects::isNull)
+        ? null
+        : ofSizes.get(0).stream()
+            .filter(word -> ofSizes.stream().allMatch(words -> words.contains(word)))
+            .toList();
   }
 }

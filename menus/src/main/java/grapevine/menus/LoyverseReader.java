@@ -40,11 +40,10 @@ final class LoyverseReader {
           && row.text(table.columns.place("sku of included item")) != null) {
         table.findings.unused(row); // one more item of the set
         continue;
-      } else {
-        table.claims.next(dish, row);
       }
-      dish.addSize(row.number(), properties.values(), table.price(row, price));
-      dish.onMenu |= !AvailabilityParser.isNo(table.cell(row, ColumnRole.AVAILABLE, forSale));
+      boolean isOff = AvailabilityParser.isNo(table.cell(row, ColumnRole.AVAILABLE, forSale));
+      dish.addSize(
+          row.number(), properties.values(), table.price(row, price), table.size(dish, row, isOff));
     }
     dishes.values().forEach(dish -> dish.addTo(table.findings, PriceUnit.POUNDS));
   }
@@ -56,7 +55,6 @@ final class LoyverseReader {
     dish.section = table.text(row, ColumnRole.HEADING, "category");
     dish.description = table.text(row, ColumnRole.DESCRIPTION, "description");
     dish.sizesName = properties.names();
-    dish.onMenu = false; // until a size is for sale
     return dish;
   }
 

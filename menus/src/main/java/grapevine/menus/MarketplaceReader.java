@@ -11,6 +11,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.StringJoiner;
+import java.util.TreeSet;
 
 /**
  * Reads the JSON menus of Uber Eats and Deliveroo, which differ only in field names. Uber Eats and
@@ -18,6 +20,9 @@ import java.util.Set;
  * listed as items, so an item counts as a dish only if a category lists it.
  */
 final class MarketplaceReader {
+
+  /** Deliveroo counts from 0 for Monday. */
+  private static final List<String> DAYS = List.of("mon", "tue", "wed", "thu", "fri", "sat", "sun");
 
   private final Map<String, JsonNode> items;
   private final Map<String, JsonNode> groups;
@@ -28,12 +33,18 @@ final class MarketplaceReader {
   /** The items that are a dish or a choice. */
   private final Set<String> placed = new HashSet<>();
 
+  /** The items that a category lists, and that can therefore be part of a meal deal. */
+  private final Set<String> dishIds = new HashSet<>();
+
   private final ImportCollector findings;
+  private int bundleChoices;
 
   private MarketplaceReader(JsonNode menu, ImportCollector findings) {
     this.findings = findings;
     items = byId(menu.path("items"));
     groups = byId(either(menu, "modifier_groups", "modifiers"));
+    LenientJson.list(menu.path("categories"))
+        .forEach(category -> dishIds.addAll(ids(either(category, "entities", "item_ids"))));
   }
 
   static boolean wrote(JsonNode file) {
@@ -53,6 +64,8 @@ final class MarketplaceReader {
     Set<String> order = new LinkedHashSet<>(listed);
     order.addAll(categories.keySet());
     Set<String> seen = new HashSet<>();
+    Map<String, String> hours = hoursOfCategories(either(menu, "menus", "mealtimes"));
+    List<ImportedDishBuilder> dishes = new ArrayList<>();
     for (String id : order) {
       JsonNode category = categories.get(id);
       if (category == null) {
@@ -62,7 +75,8 @@ final class MarketplaceReader {
       for (String itemId : ids(either(category, "entities", "item_ids"))) {
         JsonNode item = reader.items.get(itemId);
         if (item != null && seen.add(itemId)) {
-          reader.dish(category, item, isShown).addTo(findings, PriceUnit.PENCE);
+          dishes.add(reader.dish(category, item, isShown, hours.get(id)));
+          ImportLimits.atMost(ImportLimits.ROWS, dishes.size());
         } else {
           findings.unused(
               Kind.PART,
@@ -71,8 +85,64 @@ final class MarketplaceReader {
         }
       }
     }
+    SharedOptions.addTo(dishes, findings, PriceUnit.PENCE);
     reader.placed.addAll(seen);
     reader.nameUnplaced();
+  }
+
+  /**
+   * The hours of each category that is missing from some mealtime. A category of all mealtimes
+   * follows the restaurant's opening hours.
+   */
+  private static Map<String, String> hoursOfCategories(JsonNode list) {
+    List<JsonNode> mealtimes = LenientJson.list(list);
+    ImportLimits.atMost(ImportLimits.MEALTIMES, mealtimes.size());
+    Map<String, List<JsonNode>> served = new HashMap<>();
+    for (JsonNode mealtime : mealtimes) {
+      for (String id : Set.copyOf(ids(mealtime.path("category_ids")))) {
+        served.computeIfAbsent(id, any -> new ArrayList<>()).add(mealtime);
+      }
+    }
+    ImportLimits.atMost(ImportLimits.DISHES, served.size());
+    Map<String, String> hours = new HashMap<>();
+    served.forEach(
+        (id, times) -> {
+          if (times.size() < mealtimes.size()) {
+            hours.put(id, hours(times));
+          }
+        });
+    return hours;
+  }
+
+  /** Null if one of the mealtimes has no schedule, and so lasts all day. */
+  private static String hours(List<JsonNode> mealtimes) {
+    Map<String, Set<String>> byDay = new LinkedHashMap<>();
+    int periods = 0;
+    for (JsonNode mealtime : mealtimes) {
+      JsonNode schedule = either(mealtime, "service_availability", "schedule");
+      if (schedule.isEmpty()) {
+        return null;
+      }
+      for (JsonNode day : schedule) {
+        JsonNode stated = day.path("day_of_week");
+        String name = stated.isInt() ? DAYS.get(Math.floorMod(stated.asInt(), DAYS.size())) : stated.asText();
+        periods += 1 + day.path("time_periods").size();
+        ImportLimits.atMost(ImportLimits.PERIODS, periods);
+        for (JsonNode period : day.path("time_periods")) {
+          byDay
+              .computeIfAbsent(MenuTextCleaner.shown(name), any -> new TreeSet<>())
+              .add(clock(either(period, "start_time", "start")) + "-" + clock(either(period, "end_time", "end")));
+        }
+      }
+    }
+    StringJoiner hours = new StringJoiner("; ");
+    byDay.forEach((day, spans) -> hours.add(day + " " + String.join(", ", spans)));
+    return byDay.isEmpty() ? null : hours.toString();
+  }
+
+  /** Without seconds. */
+  private static String clock(JsonNode time) {
+    return time.asText().substring(0, Math.min("12:00".length(), time.asText().length()));
   }
 
   private void nameUnplaced() {
@@ -96,7 +166,7 @@ final class MarketplaceReader {
     return file.path("menu").isObject() ? file.path("menu") : file;
   }
 
-  private ImportedDishBuilder dish(JsonNode category, JsonNode item, boolean isShown) {
+  private ImportedDishBuilder dish(JsonNode category, JsonNode item, boolean isShown, String hours) {
     ImportedDishBuilder dish = new ImportedDishBuilder(null);
     dish.name = name(item);
     dish.section = name(category);
@@ -112,6 +182,11 @@ final class MarketplaceReader {
             null);
     dish.allergens = Allergens.read(either(item, "allergies", "allergens"), findings, dish.name);
     dish.addSize(null, null, LenientJson.amount(item.path("price_info").path("price")));
+    JsonNode alcohol =
+        item.has("contains_alcohol")
+            ? item.path("contains_alcohol")
+            : info.path("classifications").path("alcoholic_items");
+    dish.terms = new ImportedTerms(null, null, null, alcohol.asBoolean() ? true : null, hours, null);
     dish.options = options(item);
     return dish;
   }
@@ -120,8 +195,15 @@ final class MarketplaceReader {
     List<ImportedOption> found = new ArrayList<>();
     for (String id : ids(either(item, "modifier_group_ids", "modifier_ids"))) {
       JsonNode group = groups.get(id);
-      ImportedOption option =
-          group == null ? null : options.computeIfAbsent(id, key -> option(key, group));
+      ImportedOption option = null;
+      if (group != null && item.path("type").asText().equals("BUNDLE")) {
+        option = option(id, group, LenientJson.raw(item.path("id")));
+        options.putIfAbsent(id, option);
+        bundleChoices += 1 + either(group, "modifier_options", "item_ids").size();
+        ImportLimits.atMost(ImportLimits.CHOICES, bundleChoices);
+      } else if (group != null) {
+        option = options.computeIfAbsent(id, key -> option(key, group, null));
+      }
       if (option != null && !option.choices().isEmpty()) {
         found.add(option);
         ImportLimits.atMost(ImportLimits.OPTIONS_A_DISH, found.size());
@@ -132,15 +214,23 @@ final class MarketplaceReader {
     return found;
   }
 
-  private ImportedOption option(String id, JsonNode group) {
+  /**
+   * @param bundle the id of the meal deal whose part the group is, or null
+   */
+  private ImportedOption option(String id, JsonNode group, String bundle) {
     List<ImportedChoice> choices = new ArrayList<>();
     for (String choiceId : ids(either(group, "modifier_options", "item_ids"))) {
       JsonNode choice = items.get(choiceId);
       String name = choice == null ? null : name(choice);
-      Integer pence = name == null ? null : priceInside(id, choice).pence(PriceUnit.PENCE);
+      Integer pence = name == null ? null : priceInside(id, bundle, choice).pence(PriceUnit.PENCE);
       placed.add(choiceId);
       if (pence == null) {
         findings.unused(Kind.OPTION, name(group) + ": " + (name == null ? choiceId : name), null);
+        continue;
+      }
+      if (bundle != null && dishIds.contains(choiceId)) {
+        ImportedChoice.Part part = new ImportedChoice.Part(name, null);
+        choices.add(new ImportedChoice(name, pence, null, null, null, null, null, part));
         continue;
       }
       choices.add(new ImportedChoice(name, pence));
@@ -161,10 +251,11 @@ final class MarketplaceReader {
     return ImportedOptionFactory.of(name(group), min, max, choices);
   }
 
-  private static ParsedPrice priceInside(String groupId, JsonNode choice) {
+  private static ParsedPrice priceInside(String groupId, String bundle, JsonNode choice) {
     JsonNode info = choice.path("price_info");
     for (JsonNode override : LenientJson.list(info.path("overrides"))) {
-      if (groupId.equals(LenientJson.raw(either(override, "context_value", "id")))) {
+      String context = LenientJson.raw(either(override, "context_value", "id"));
+      if (context != null && (context.equals(groupId) || context.equals(bundle))) {
         return LenientJson.amount(override.path("price"));
       }
     }

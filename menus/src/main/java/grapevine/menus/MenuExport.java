@@ -15,8 +15,9 @@ public final class MenuExport {
 
   /** Safe to open in a spreadsheet. */
   public static byte[] csv(List<ImportedDish> dishes) {
-    CsvFileWriter file = new CsvFileWriter(GrapevineTableFormat.COLUMNS);
-    GrapevineTableFormat.rows(dishes).forEach(file::add);
+    List<List<String>> rows = GrapevineTableFormat.rows(dishes);
+    CsvFileWriter file = new CsvFileWriter(rows.get(0));
+    rows.stream().skip(1).forEach(file::add);
     return file.bytes();
   }
 
@@ -28,26 +29,25 @@ public final class MenuExport {
     ByteArrayOutputStream file = new ByteArrayOutputStream();
     try (Workbook workbook = new Workbook(file, "Grapevine", null);
         Worksheet sheet = workbook.newWorksheet("Menu")) {
-      addRow(sheet, 0, GrapevineTableFormat.COLUMNS);
-      sheet.range(0, 0, 0, GrapevineTableFormat.COLUMNS.size() - 1).style().bold().set();
-      sheet.freezePane(0, 1);
-      int number = 1;
-      for (List<String> row : GrapevineTableFormat.rows(dishes)) {
-        addRow(sheet, number++, row);
+      List<List<String>> rows = GrapevineTableFormat.rows(dishes);
+      for (int number = 0; number < rows.size(); number++) {
+        addRow(sheet, number, rows.get(number), rows.get(0));
       }
+      sheet.range(0, 0, 0, rows.get(0).size() - 1).style().bold().set();
+      sheet.freezePane(0, 1);
     } catch (IOException e) {
       throw new UncheckedIOException("writing to memory failed", e);
     }
     return file.toByteArray();
   }
 
-  private static void addRow(Worksheet sheet, int number, List<String> cells) {
+  private static void addRow(Worksheet sheet, int number, List<String> cells, List<String> names) {
     for (int column = 0; column < cells.size(); column++) {
       String cell = cells.get(column);
       if (cell.isEmpty()) {
         continue;
       }
-      if (number > 0 && GrapevineTableFormat.COLUMNS.get(column).endsWith("(£)")) {
+      if (number > 0 && names.get(column).endsWith("(£)")) {
         sheet.value(number, column, new BigDecimal(cell));
         sheet.style(number, column).format("0.00").set();
       } else {

@@ -2,6 +2,8 @@ package grapevine.menus;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 
 /**
@@ -23,6 +25,28 @@ public record MenuImportResult(
 
   public static MenuImportResult refused(FileRejectionReason reason) {
     return new MenuImportResult(null, null, reason, null);
+  }
+
+  /**
+   * The same file with other dishes.
+   *
+   * @param unusedValues what the file states and these dishes lack
+   */
+  public MenuImportResult with(List<ImportedDish> others, Collection<String> unusedValues) {
+    List<ImportReport.UnusedContent> unused = new ArrayList<>(reading.unused());
+    unusedValues.forEach(value -> unused.add(new ImportReport.UnusedContent(ImportReport.Kind.VALUE, value, null)));
+    int shown = Math.min(unused.size(), ImportLimits.UNUSED);
+    return new MenuImportResult(
+        others,
+        left,
+        null,
+        new ImportReport(
+            reading.form(),
+            reading.sheet(),
+            reading.sheets(),
+            reading.columns(),
+            List.copyOf(unused.subList(0, shown)),
+            reading.moreUnused() + unused.size() - shown));
   }
 
   MenuImportResult with(ImportReport other) {

@@ -1,12 +1,15 @@
 package grapevine.menus;
 
 import grapevine.menus.ImportReport.Kind;
+import grapevine.menus.ImportedDishBuilder.Claims;
+import grapevine.menus.ImportedDishBuilder.SizeDetails;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The data rows of a menu table. Readers access all cells through this class, so that it can record
@@ -20,6 +23,7 @@ final class MenuTable {
   final List<TableRow> rows;
   final ImportCollector findings;
   final DietAndAllergenReader claims;
+  final TermsReader terms;
   private final TablePrices prices;
 
   MenuTable(
@@ -32,6 +36,7 @@ final class MenuTable {
     this.rows = rows;
     this.findings = findings;
     this.claims = new DietAndAllergenReader(columns, above, rows, findings);
+    this.terms = new TermsReader(columns, rows, findings);
     this.prices = new TablePrices(columns, above, rows, answer);
     above.forEach(findings::unused);
   }
@@ -82,9 +87,55 @@ final class MenuTable {
   ImportedDishBuilder dish(TableRow row) {
     ImportedDishBuilder dish = new ImportedDishBuilder(row.number());
     dish.section = text(row, ColumnRole.HEADING);
-    dish.isTakenOff = columns.isChosen(ColumnRole.AVAILABLE) && isOff(row);
-    claims.first(dish, row);
+    dish.terms = terms.of(row);
     return dish;
+  }
+
+  /** For forms that describe the whole product in one row, and may leave its sizes' cells empty. */
+  ImportedDishBuilder product(TableRow row) {
+    ImportedDishBuilder dish = dish(row);
+    Claims stated = claims.of(dish, row);
+    dish.diet = stated.diet();
+    dish.allergens = stated.allergens();
+    dish.onMenu = !isChosenOff(row);
+    return dish;
+  }
+
+  /** The details of a size of a {@link #product}, whose allergens it contains too. */
+  SizeDetails sizeOfProduct(ImportedDishBuilder dish, TableRow row) {
+    Claims own = null;
+    if (claims.isFilled(row) && !row.number().equals(dish.row)) {
+      own = claims.of(dish, row);
+      if (own.allergens() != null && dish.allergens != null) {
+        own = new Claims(own.diet(), Stream.concat(dish.allergens.stream(), own.allergens().stream()).distinct().toList());
+      }
+    }
+    return new SizeDetails(own, false, collectionPrice(row));
+  }
+
+  /**
+   * The details of a size whose row states everything.
+   *
+   * @param isOff by the form's own columns
+   */
+  SizeDetails size(ImportedDishBuilder dish, TableRow row, boolean isOff) {
+    ImportedTerms stated = terms.of(row);
+    if (dish.terms.equals(ImportedTerms.NONE) && !dish.hasSizes()) {
+      dish.terms = stated;
+    } else if (!stated.equals(dish.terms) && !stated.equals(ImportedTerms.NONE)) {
+      findings.unused(
+          Kind.VALUE, dish.name + ": the hours, services or age limit of one size", row.number());
+    }
+    return new SizeDetails(claims.of(dish, row), isOff || isChosenOff(row), collectionPrice(row));
+  }
+
+  private ParsedPrice collectionPrice(TableRow row) {
+    return priceIn(row, columns.of(ColumnRole.COLLECTION));
+  }
+
+  /** A column that the owner chose counts, whatever else the form says. */
+  private boolean isChosenOff(TableRow row) {
+    return columns.isChosen(ColumnRole.AVAILABLE) && isOff(row);
   }
 
   /** A dish has one description, that of its first row. */
@@ -96,12 +147,19 @@ final class MenuTable {
 
   /** Whether one of the columns that were taken for it takes the row off the menu. */
   boolean isOff(TableRow row) {
-    return columns.all(ColumnRole.AVAILABLE).stream()
-        .anyMatch(
-            column ->
-                AvailabilityParser.isNameOfOff(columns.name(column))
-                    ? AvailabilityParser.isYes(row.cell(column))
-                    : AvailabilityParser.isOff(row.cell(column)));
+    boolean isOff = false;
+    for (int column : columns.all(ColumnRole.AVAILABLE)) {
+      String cell = row.cell(column);
+      isOff |=
+          AvailabilityParser.isNameOfOff(columns.name(column))
+              ? AvailabilityParser.isYes(cell)
+                  || (AvailabilityParser.isOff(cell) && !AvailabilityParser.isNo(cell))
+              : AvailabilityParser.isOff(cell);
+      if (!AvailabilityParser.isKnown(cell)) {
+        findings.unused(Kind.VALUE, columns.label(column) + ": " + row.text(column), row.number());
+      }
+    }
+    return isOff;
   }
 
   /**

@@ -125,6 +125,15 @@ final class PriceColumnName {
         : null;
   }
 
+  /** Whether a cell names a size, such as "LARGE" or "12 inch", and is no amount of money. */
+  static boolean isSize(String cell) {
+    PriceColumn read = read(0, ColumnName.of(MenuTextCleaner.plain(cell)));
+    return read != null
+        && !read.saysPrice()
+        && !ParsedPrice.read(cell).isNumber()
+        && !cell.matches("(?s).*\\d[.,]\\d\\d.*");
+  }
+
   /** "UNITPRICE" and "pricegbp" have nothing that shows where their words end. */
   private static List<String> parted(List<String> words) {
     List<String> parted = new ArrayList<>();

@@ -2,6 +2,7 @@ package grapevine.menus;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.menus.ImportReport.Kind;
+import grapevine.menus.ImportedDishBuilder.SizeDetails;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -142,7 +144,8 @@ final class SchemaOrgReader {
     List<JsonNode> named = offers.stream().filter(offer -> offerName(offer) != null).toList();
     if (offers.size() > 1 && named.size() == offers.size()) {
       for (JsonNode offer : offers) {
-        dish.addSize(null, offerName(offer), price(offer));
+        dish.addSize(
+            null, offerName(offer), price(offer), new SizeDetails(null, !isAvailable(offer), ParsedPrice.MISSING));
       }
     } else {
       dish.addSize(null, null, onlyPrice(offers));
@@ -162,7 +165,22 @@ final class SchemaOrgReader {
 
   private static String offerName(JsonNode offer) {
     String name = LenientJson.text(offer, "name");
+    name = name == null ? portion(offer.path("eligibleQuantity")) : name;
     return name == null ? LenientJson.text(offer.path("itemOffered"), "name") : name;
+  }
+
+  /** Such as "Half" or "6 pieces". A number without a unit is a least order, and no portion. */
+  private static String portion(JsonNode quantity) {
+    String name = MenuTextCleaner.plain(LenientJson.raw(quantity.isObject() ? quantity.path("name") : quantity));
+    if (name != null) {
+      return name;
+    }
+    String portion =
+        Stream.of("value", "unitText")
+            .map(field -> LenientJson.text(quantity, field))
+            .filter(Objects::nonNull)
+            .collect(Collectors.joining(" "));
+    return portion.chars().anyMatch(Character::isLetter) ? portion : null;
   }
 
   /** Without names, nothing tells what the second price is for. */

@@ -41,21 +41,19 @@ final class ShopifyReader {
       } else if (price.isBlank() && properties.values() == null) {
         table.findings.unused(row); // one more picture
         continue;
-      } else {
-        table.claims.nextIfFilled(dish, row);
       }
-      dish.addSize(row.number(), properties.values(), table.price(row, PRICE));
+      dish.addSize(row.number(), properties.values(), table.price(row, PRICE), table.sizeOfProduct(dish, row));
     }
     dishes.values().forEach(dish -> dish.addTo(table.findings, PriceUnit.POUNDS));
   }
 
   private static ImportedDishBuilder dish(
       MenuTable table, TableRow row, VariantProperties properties) {
-    ImportedDishBuilder dish = table.dish(row);
+    ImportedDishBuilder dish = table.product(row);
     dish.name = table.text(row, ColumnRole.NAME, "title");
     dish.section = table.text(row, ColumnRole.HEADING, "type", "custom product type");
     dish.description = table.text(row, ColumnRole.DESCRIPTION, "body (html)", "description");
-    dish.onMenu =
+    dish.onMenu &=
         !AvailabilityParser.isOff(
                 table.cell(row, ColumnRole.AVAILABLE, "published", "published on online store"))
             && !AvailabilityParser.isOff(table.cell(row, ColumnRole.AVAILABLE, "status"));

@@ -39,7 +39,6 @@ final class SquareReader {
         dish = dish(table, row, name);
         sizes.clear();
       } else {
-        table.claims.next(dish, row);
         table.otherDescription(dish, table.text(row, ColumnRole.DESCRIPTION, "description"), row);
       }
       sizes.add(size);
@@ -52,8 +51,8 @@ final class SquareReader {
       dish.addSize(
           row.number(),
           properties.values() == null ? size : properties.values(),
-          table.price(row, prices));
-      dish.onMenu |= isOnMenu(table, row, shops);
+          table.price(row, prices),
+          table.size(dish, row, !isOnMenu(table, row, shops)));
     }
     if (dish != null) {
       dish.addTo(table.findings, PriceUnit.POUNDS);
@@ -65,7 +64,6 @@ final class SquareReader {
     dish.name = name;
     dish.section = section(table, row);
     dish.description = table.text(row, ColumnRole.DESCRIPTION, "description");
-    dish.onMenu = false; // until a size is on it
     String type = table.cell(row, ColumnRole.STRUCTURE, "item type").toLowerCase(Locale.ROOT);
     dish.isDish = OTHER_ITEMS.stream().noneMatch(type::contains);
     return dish;

@@ -95,7 +95,25 @@ record TableFormatDetector(
         break;
       }
     }
-    return best < 0 ? odd : best;
+    return best >= 0 ? best : odd >= 0 ? odd : rowAboveAmounts(candidates);
+  }
+
+  /** A grid, or a table of nutrition values, may have no column name that we know. Or -1. */
+  private int rowAboveAmounts(List<Columns> candidates) {
+    for (int i = 0; i < candidates.size(); i++) {
+      TableRow row = rows.get(i);
+      if (row.cells().stream().map(ParsedPrice::read).anyMatch(ParsedPrice::isNumber)) {
+        break;
+      }
+      ColumnRoleGuesser cells = new ColumnRoleGuesser(rows.subList(i + 1, rows.size()));
+      if (PriceGrid.isForNutrition(candidates.get(i))
+          || (row.filled().size() > 1
+              && !ColumnRoleGuesser.isOtherList(row)
+              && !PriceGrid.columns(candidates.get(i), cells).isEmpty())) {
+        return i;
+      }
+    }
+    return -1;
   }
 
   /**
@@ -123,6 +141,7 @@ record TableFormatDetector(
       findings.form(form.name);
       if (!form.equals(OWN)) {
         table.claims.takeColumns();
+        table.terms.takeColumns();
       }
       form.reader.accept(table);
       // Our own export of an empty menu has no dishes.

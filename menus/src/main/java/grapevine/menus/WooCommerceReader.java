@@ -79,7 +79,6 @@ final class WooCommerceReader {
       addDish(row);
       return;
     }
-    table.claims.nextIfFilled(dish, row);
     VariantProperties properties = properties(row);
     if (dish.sizesName == null) {
       dish.sizesName = properties.names();
@@ -88,7 +87,7 @@ final class WooCommerceReader {
         properties.values() == null
             ? table.text(row, ColumnRole.NAME, "name")
             : properties.values();
-    dish.addSize(row.number(), name, price(row));
+    dish.addSize(row.number(), name, price(row), table.sizeOfProduct(dish, row));
   }
 
   private VariantProperties properties(TableRow row) {
@@ -115,7 +114,7 @@ final class WooCommerceReader {
   }
 
   private ImportedDishBuilder dish(TableRow row) {
-    ImportedDishBuilder dish = table.dish(row);
+    ImportedDishBuilder dish = table.product(row);
     dish.name = table.text(row, ColumnRole.NAME, "name");
     dish.section = section(table.cell(row, ColumnRole.HEADING, "categories"));
     String description = line(table.cell(row, ColumnRole.DESCRIPTION, "short description"));
@@ -124,7 +123,7 @@ final class WooCommerceReader {
             ? line(table.cell(row, ColumnRole.DESCRIPTION, "description"))
             : description;
     String published = table.cell(row, ColumnRole.AVAILABLE, "published");
-    dish.onMenu =
+    dish.onMenu &=
         (published.isBlank() || AvailabilityParser.isYes(published)) // 0 is private, -1 a draft
             && !AvailabilityParser.isOff(
                 table.cell(row, ColumnRole.AVAILABLE, "visibility in catalog"))

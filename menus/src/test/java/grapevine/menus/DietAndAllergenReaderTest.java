@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.Json;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -151,11 +153,33 @@ class DietAndAllergenReaderTest {
           assertThat(Allergens.read(size.allergens))
               .as(file)
               .isNotNull()
-              .isSubsetOf(dish.allergens());
+              .isSubsetOf(variant(dish, size).map(ImportedChoice::allergens).orElse(dish.allergens()))
+              .containsAll(dish.allergens());
         }
+        variant(dish, size).ifPresent(variant -> check(variant, size, file));
       }
     }
-    assertThat(Json.text(dish.options())).as(file).doesNotContain("\"diet\"", "\"allergens\"");
+    List<ImportedChoice> others =
+        dish.options().stream()
+            .flatMap(option -> option.choices().stream())
+            .filter(choice -> sizes.stream().noneMatch(size -> variant(dish, size).equals(Optional.of(choice))))
+            .toList();
+    assertThat(Json.text(others)).as(file).doesNotContain("\"diet\"", "\"allergens\"");
+  }
+
+  private static void check(ImportedChoice variant, Stated size, String file) {
+    assertThat(Objects.requireNonNullElse(variant.diet(), List.<String>of()))
+        .as(file)
+        .isEqualTo(size.diet.subList(1, size.diet.size()));
+    assertThat(variant.allergens()).as(file).isEqualTo(Allergens.read(size.allergens));
+  }
+
+  private static Optional<ImportedChoice> variant(ImportedDish dish, Stated size) {
+    return dish.options().stream()
+        .filter(option -> option.kind() == ImportedOption.Kind.VARIANTS)
+        .flatMap(option -> option.choices().stream())
+        .filter(choice -> dish.name().endsWith(" pie") && choice.name().equals(size.size))
+        .findFirst();
   }
 
   private static <T> T one(List<T> all, Random random) {

@@ -2,9 +2,11 @@ package grapevine.menus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import grapevine.menus.ImportedOption.Kind;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -88,6 +90,25 @@ class RoundTripTest {
     assertThat(csv).startsWith("\uFEFFDish id,").contains(",'=HYPERLINK(1),'@x,4.50,");
   }
 
+  @Test
+  void a_shared_option_is_edited_once_and_a_new_dish_can_name_it() {
+    MenuImportResult menu =
+        TestImports.read(
+            """
+            Dish id,Dish,Price (£),Option id,Option,Choice,Adds (£),Option kind,Adds by variant
+            a,Korma,8.00,group_heat,Heat,Mild,0,shared,
+            ,,,,,Hot,0.20,,"Half: 0,10; Full = £0.20"
+            b,Madras,8.00,group_heat,Heat,,,shared,
+            ,Bhuna,8.00,,Heat,,,Shared,
+            d,Saag,8.00,group_heat,Heat,Fiery,0,shared,
+            """);
+
+    assertThat(menu.dishes()).extracting(ImportedDish::options).containsOnly(menu.dishes().get(0).options());
+    assertThat(TestImports.options(menu.dishes().get(3)))
+        .containsExactly("SHARED Heat: Mild 0, Hot 20 {Half=10, Full=20}");
+    assertThat(TestImports.unused(menu)).containsExactly("OPTION Heat of Saag, which differs from its first listing");
+  }
+
   private static ImportedDish dish(String name, String description) {
     return new ImportedDish(null, null, name, description, 450, true, List.of(), null, List.of());
   }
@@ -107,13 +128,40 @@ class RoundTripTest {
   /** Makes a menu from a seed. */
   private static final class Menus {
     private final Random random;
+    private final List<ImportedOption> groups = new ArrayList<>();
+    private boolean hasTerms;
 
     Menus(int seed) {
       random = new Random(seed);
     }
 
     List<ImportedDish> dishes() {
+      // Half of the menus have only what the first releases could export.
+      hasTerms = random.nextBoolean();
+      for (int n = 0; n < 3; n++) {
+        List<ImportedChoice> choices = new ArrayList<>(several(3, this::choice));
+        choices.add(choice());
+        groups.add(new ImportedOption("group_" + n, text(), n, 2, choices, Kind.SHARED));
+      }
       return several(8, this::dish);
+    }
+
+    private ImportedTerms terms() {
+      return new ImportedTerms(
+          maybe(this::text),
+          maybe(this::service),
+          maybe(() -> random.nextInt(100_000)),
+          random.nextBoolean(),
+          maybe(this::text),
+          maybe(this::service));
+    }
+
+    private List<String> service() {
+      return List.of(random.nextBoolean() ? ImportedTerms.DELIVERY : ImportedTerms.COLLECTION);
+    }
+
+    private <T> T maybeNew(Supplier<T> value) {
+      return hasTerms ? maybe(value) : null;
     }
 
     private ImportedDish dish() {
@@ -126,16 +174,21 @@ class RoundTripTest {
           random.nextBoolean(),
           some(DIETS),
           maybe(() -> some(ALLERGENS)),
-          several(3, this::option));
+          several(3, this::option),
+ hasTerms ? terms() : null);
     }
 
     private ImportedOption option() {
+      if (hasTerms && random.nextBoolean()) {
+        return groups.get(random.nextInt(groups.size()));
+      }
       return new ImportedOption(
           maybe(this::text),
           text(),
           random.nextInt(3),
           random.nextInt(9),
-          several(4, this::choice));
+          several(4, this::choice),
+ maybeNew(() -> Kind.VARIANTS));
     }
 
     private ImportedChoice choice() {
@@ -144,7 +197,10 @@ class RoundTripTest {
           random.nextInt(1_000),
           maybe(random::nextBoolean),
           maybe(() -> some(DIETS)),
-          maybe(() -> some(ALLERGENS)));
+          maybe(() -> some(ALLERGENS)),
+          maybeNew(() -> random.nextInt(100_000)),
+          maybeNew(() -> Map.of(text().strip() + "!", random.nextInt(1_000), text().strip(), 0)),
+          maybeNew(() -> new ImportedChoice.Part(text(), maybe(this::text))));
     }
 
     /** Never blank: that is no name. */

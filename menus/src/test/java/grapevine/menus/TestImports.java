@@ -7,6 +7,9 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
 
@@ -36,6 +39,24 @@ final class TestImports {
                     + " "
                     + dish.pricePence())
         .toList();
+  }
+
+  /** Each option with all that its choices state. */
+  static List<String> options(ImportedDish dish) {
+    return dish.options().stream()
+        .map(
+            option ->
+                (option.kind() == null ? "" : option.kind() + " ")
+                    + option.name()
+                    + option.choices().stream().map(TestImports::choice).collect(Collectors.joining(", ", ": ", "")))
+        .toList();
+  }
+
+  private static String choice(ImportedChoice it) {
+    return Stream.of(it.name(), it.pricePence(), it.onMenu(), it.diet(), it.allergens(), it.collectionPricePence(), it.pricesByVariant(), it.part())
+        .filter(Objects::nonNull)
+        .map(Object::toString)
+        .collect(Collectors.joining(" "));
   }
 
   /** A guess ends with a question mark. */

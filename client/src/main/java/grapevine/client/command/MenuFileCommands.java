@@ -59,8 +59,13 @@ final class MenuFileCommands {
               names = "--column",
               paramLabel = "USE=COLUMN",
               description =
-                  "Map a column (by name, letter or number) to a field: name, price, heading, description, size, diet, allergens or available. USE=none maps no column to the field. Repeatable.")
+                  "Map a column (by name, letter or number) to a field: name, price, heading, description, size, diet, allergens, available, hours, services, collection (its price) or adults. USE=none maps no column to the field. Repeatable.")
           List<String> columns,
+      @Option(
+              names = "--accept-hours",
+              paramLabel = "HEADING",
+              description = "Sell a heading only at the hours in its name, as --dry-run proposes. Repeatable.")
+          List<String> headings,
       @Mixin ApiWriteMixin call) {
     List<String> chosen = columns == null ? List.of() : columns;
     checkImport(file, prices, chosen);
@@ -68,6 +73,9 @@ final class MenuFileCommands {
         Request.post("/v1/restaurants/{id}/menu/import", restaurant.id()).withFile(file);
     for (String column : chosen) {
       request = request.withParameter("column", column);
+    }
+    for (String heading : headings == null ? List.<String>of() : headings) {
+      request = request.withParameter("acceptHours", heading);
     }
     request =
         isDryRun
@@ -88,7 +96,7 @@ final class MenuFileCommands {
     if (prices != null && !prices.matches("pounds|pence")) {
       throw new UsageException("--prices must be pounds or pence");
     }
-    String form = "(?i)(name|price|heading|description|size|diet|allergens|available) *=.+";
+    String form = "(?i)(name|price|heading|description|size|diet|allergens|available|hours|services|collection|adults) *=.+";
     if (!columns.stream().allMatch(column -> column.matches(form))) {
       throw new UsageException("--column must be like name=B, price=Takeaway or diet=none");
     }

@@ -3,6 +3,7 @@ package grapevine.client.json;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import java.util.List;
+import java.util.Map;
 
 /**
  * A dish as read from an imported menu file. {@code allergens} is null if the file does not declare
@@ -14,4 +15,27 @@ public record MenuFileDish(
     long pricePence,
     List<String> diet,
     @JsonSetter(nulls = Nulls.SET) List<String> allergens,
-    List<Dish.Option> options) {}
+    List<Option> options,
+    Terms terms) {
+
+  /** {@code kind} is VARIANTS, SHARED or empty. */
+  public record Option(String name, String kind, List<Choice> choices) {}
+
+  /** {@code diet} and {@code allergens} are null if the file does not declare them. */
+  public record Choice(
+      String name,
+      long pricePence,
+      @JsonSetter(nulls = Nulls.SET) List<String> diet,
+      @JsonSetter(nulls = Nulls.SET) List<String> allergens,
+      Long collectionPricePence,
+      Map<String, Long> pricesByVariant) {}
+
+  /** When, how and to whom the dish is sold. */
+  public record Terms(
+      String hours,
+      List<String> services,
+      Long collectionPricePence,
+      boolean adultsOnly,
+      String sectionHours,
+      List<String> sectionServices) {}
+}

@@ -2,16 +2,18 @@ package grapevine.client.text;
 
 import grapevine.api.GrapevineException;
 import grapevine.client.json.ApiResponse;
-import grapevine.client.json.Dish;
 import grapevine.client.json.MenuFileDish;
 import grapevine.client.text.Table.Column;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Formats the result of a menu import: how the file was read, and which parts were skipped. */
 public final class MenuFileText {
@@ -20,7 +22,7 @@ public final class MenuFileText {
           "PRICES_AMBIGUOUS",
           "The file does not say whether its prices are in pounds or in pence. Run the command again with --prices pounds or --prices pence.",
           "NO_PRICE_COLUMN",
-          "No column with prices was found. Name the column Price, or select it, as in --column price=C.",
+          "The file has no prices that could be found. Name their column Price, or select it, as in --column price=C.",
           "NOT_A_MENU",
           "No dishes were found in the file. Use a table with the columns Name and Price, or select the columns, as in --column name=A.",
           "OTHER_CURRENCY",
@@ -52,7 +54,10 @@ public final class MenuFileText {
       int added,
       int changed,
       int removed,
-      int unchanged) {}
+      int unchanged,
+      List<ProposedHours> proposedHours) {}
+
+  private record ProposedHours(String section, String hours) {}
 
   private record SkippedRow(Integer row, String name, String reason, String currency) {}
 
@@ -93,7 +98,10 @@ public final class MenuFileText {
    * parameters. Empty for a problem of another kind.
    */
   public static Optional<String> whatToDo(GrapevineException problem) {
-    return Optional.ofNullable(REFUSALS.get(ProblemText.Details.of(problem).reason()));
+    // Such a refusal has the reason TOO_LARGE, and its own text names the cause.
+    return problem.getMessage().contains("A dish is not valid")
+        ? Optional.empty()
+        : Optional.ofNullable(REFUSALS.get(ProblemText.Details.of(problem).reason()));
   }
 
   /** The dishes in a file that was only looked at. */
@@ -124,7 +132,9 @@ public final class MenuFileText {
       lines.add(rows.next());
       // Not a column: a table cuts what does not fit, and the owner must check every allergen.
       claims(dish).forEach(claim -> lines.addAll(screen.indented(3, claim)));
+      terms(screen, dish).forEach(term -> lines.addAll(screen.indented(3, term)));
     }
+    addProposals(lines, screen, file);
     addLeft(lines, screen, file);
     lines.addAll(reading(screen, file.reading()));
     lines.add("");
@@ -140,6 +150,7 @@ public final class MenuFileText {
             "Dishes added: %d, changed: %d, removed: %d, unchanged: %d"
                 .formatted(
                     answer.added(), answer.changed(), answer.removed(), answer.unchanged())));
+    addProposals(lines, screen, answer);
     addLeft(lines, screen, answer);
     lines.addAll(reading(screen, answer.reading()));
     return lines;
@@ -147,9 +158,14 @@ public final class MenuFileText {
 
   /** What the file states of the dish, and of each of its choices. */
   private static List<String> claims(MenuFileDish dish) {
-    List<String> all = new ArrayList<>(List.of(claims(dish.diet(), dish.allergens())));
-    for (Dish.Option option : dish.options()) {
-      for (Dish.Choice choice : option.choices()) {
+    // "No allergens" in all variants together would mislead if one of them contains some.
+    boolean isInVariants =
+        dish.options().stream()
+            .anyMatch(option -> isVariants(option) && option.choices().stream().allMatch(it -> it.allergens() != null));
+    List<String> allergens = isInVariants ? null : dish.allergens();
+    List<String> all = new ArrayList<>(List.of(claims(dish.diet(), allergens)));
+    for (MenuFileDish.Option option : dish.options()) {
+      for (MenuFileDish.Choice choice : option.choices()) {
         String stated = claims(choice.diet(), choice.allergens());
         if (!stated.isEmpty()) {
           all.add(choice.name() + ": " + stated);
@@ -169,12 +185,66 @@ public final class MenuFileText {
 
   private static String choices(Screen screen, MenuFileDish dish) {
     List<String> choices = new ArrayList<>();
-    for (Dish.Option option : dish.options()) {
-      for (Dish.Choice choice : option.choices()) {
-        choices.add((choice.name() + " " + MenuText.extra(screen, choice)).strip());
+    for (MenuFileDish.Option option : dish.options()) {
+      for (MenuFileDish.Choice choice : option.choices()) {
+        String price =
+            isVariants(option)
+                ? screen.money(dish.pricePence() + choice.pricePence())
+                : choice.pricePence() == 0 ? "" : "+" + screen.money(choice.pricePence());
+        choices.add((choice.name() + " " + price).strip());
       }
     }
     return String.join(", ", choices);
+  }
+
+  private static boolean isVariants(MenuFileDish.Option option) {
+    return option.kind().equals("VARIANTS");
+  }
+
+  /** A line for each limit and each further price of the dish. */
+  private static List<String> terms(Screen screen, MenuFileDish dish) {
+    List<String> lines = new ArrayList<>();
+    MenuFileDish.Terms terms = dish.terms();
+    if (terms != null) {
+      Stream.of(terms.sectionHours(), terms.hours())
+          .filter(hours -> !hours.isEmpty())
+          .forEach(hours -> lines.add("hours: " + hours));
+      Stream.of(terms.sectionServices(), terms.services())
+          .filter(services -> services.size() == 1)
+          .forEach(services -> lines.add(services.get(0).toLowerCase(Locale.ROOT) + " only"));
+      if (terms.adultsOnly()) {
+        lines.add("adults only");
+      }
+      if (terms.collectionPricePence() != null) {
+        lines.add(screen.money(terms.collectionPricePence()) + " for collection");
+      }
+    }
+    for (MenuFileDish.Option option : dish.options()) {
+      if (option.kind().equals("SHARED")) {
+        lines.add("shared option: " + option.name());
+      }
+      for (MenuFileDish.Choice choice : option.choices()) {
+        if (choice.collectionPricePence() != null) {
+          lines.add(choice.name() + ": " + screen.money(choice.collectionPricePence()) + " for collection");
+        }
+        if (!choice.pricesByVariant().isEmpty()) {
+          StringJoiner prices = new StringJoiner(", ", choice.name() + ": ", "");
+          choice.pricesByVariant().forEach((variant, pence) -> prices.add(variant + " +" + screen.money(pence)));
+          lines.add(prices.toString());
+        }
+      }
+    }
+    return lines;
+  }
+
+  private static void addProposals(List<String> lines, Screen screen, MenuFile answer) {
+    if (answer.proposedHours().isEmpty()) {
+      return;
+    }
+    lines.add("");
+    lines.add(screen.bold("Proposed hours:"));
+    answer.proposedHours().forEach(one -> lines.addAll(screen.wrap(one.section() + ": " + one.hours())));
+    lines.addAll(screen.wrap("These hours apply only if you import with --accept-hours HEADING."));
   }
 
   private static void addLeft(List<String> lines, Screen screen, MenuFile answer) {

@@ -63,11 +63,16 @@ public final class DishSizeDetector {
     return options.stream().map(DishSizeDetector::withoutMadeUpClaims).toList();
   }
 
+  /** Also for variants that an earlier release sent or exported as ordinary choices. */
+  public static Menu.Option withoutAnyMadeUpClaims(Menu.Option option) {
+    return option.map(choice -> isMadeUp(option, choice) ? unstated(choice) : choice);
+  }
+
   private static Menu.Option withoutMadeUpClaims(Menu.Option option) {
     // Variants came after those releases, so somebody has stated what they say.
     return option.hasVariants()
         ? option
-        : option.map(choice -> isMadeUp(option, choice) ? unstated(choice) : choice);
+        : withoutAnyMadeUpClaims(option);
   }
 
   /** Imports went by the name of the choice, and the command line by that of the option. */
@@ -86,7 +91,7 @@ public final class DishSizeDetector {
   }
 
   /** Such as "Large", "12 inch" or "Large (12 inch)", but not "Large with cheese". */
-  static boolean isAmount(String name) {
+  public static boolean isAmount(String name) {
     String text = lower(name).replace('\u201d', '"');
     return BETWEEN_AMOUNTS.matcher(AMOUNT_IN_NAME.matcher(text).replaceAll("")).matches();
   }

@@ -1,11 +1,15 @@
 package grapevine.frontend.api.restaurants;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import grapevine.common.Json;
+import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.ApiCallContext;
 import grapevine.frontend.api.ClusterEndpointWrapper;
 import grapevine.frontend.api.IdempotencyKey;
 import grapevine.frontend.api.PathIds;
 import grapevine.frontend.api.WorkerPool;
+import grapevine.frontend.api.restaurants.ImportedHours.Proposal;
 import grapevine.frontend.http.ApiRequest;
 import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
@@ -26,6 +30,7 @@ import grapevine.ordering.DerivedIds;
 import grapevine.ordering.accounts.Permission;
 import grapevine.ordering.restaurants.RestaurantConfiguration;
 import grapevine.ordering.restaurants.RestaurantEdit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -56,7 +61,8 @@ final class MenuFileApi {
             "prices",
             "replace",
             "sheet",
-            "column")
+            "column",
+            "acceptHours")
         .bind("exportMenu", this::write, "format");
   }
 
@@ -67,13 +73,24 @@ final class MenuFileApi {
       int removed,
       int unchanged,
       List<SkippedRow> left,
-      ImportReport reading) {}
+      ImportReport reading,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Proposal> proposedHours) {}
+
+  /**
+   * A file as it was understood, which is the answer to a dry run.
+   *
+   * @param proposedHours those that the owner has not accepted
+   */
+  record Preview(
+      @JsonUnwrapped MenuImportResult file,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Proposal> proposedHours) {}
 
   /** The options of a menu import. */
-  private record ImportOptions(PriceUnit prices, boolean replaces, ImportOverrides corrections) {
+  private record ImportOptions(PriceUnit prices, boolean replaces, ImportOverrides corrections, List<String> acceptedHours) {
     /** Without corrections it is the text of earlier releases, so a retry may reach either. */
     String asText() {
       String text = "Wanted[prices=" + prices + ", replaces=" + replaces + "]";
+      text = acceptedHours.isEmpty() ? text : text + " " + Json.text(acceptedHours);
       return corrections.equals(ImportOverrides.NONE) ? text : text + " " + corrections;
     }
   }
@@ -82,7 +99,7 @@ final class MenuFileApi {
     QueryParameters parameters = request.parameters();
 
     ImportOptions wanted =
-        new ImportOptions(prices(parameters), parameters.flag("replace"), corrections(parameters));
+        new ImportOptions(prices(parameters), parameters.flag("replace"), corrections(parameters), parameters.all("acceptHours"));
     boolean isDryRun = parameters.flag("dryRun");
     IdempotencyKey key = isDryRun ? IdempotencyKey.ofOrFresh(request) : IdempotencyKey.of(request);
     return calls.answer(
@@ -94,14 +111,39 @@ final class MenuFileApi {
                     kitchen ->
                         reader
                             .run(
-                                () ->
-                                    MenuFileReader.read(
-                                        request.body(), wanted.prices, wanted.corrections))
+                                () -> preview(request.body(), wanted, kitchen, hasTerms(call)))
                             .thenCompose(
                                 file ->
                                     isDryRun
                                         ? CompletableFuture.completedFuture(Reply.json(200, file))
                                         : save(call, kitchen, file, wanted))));
+  }
+
+  private static boolean hasTerms(ApiCallContext call) {
+    return call.level() >= FeatureLevel.SEVENTH;
+  }
+
+  private static Preview preview(
+      byte[] body, ImportOptions wanted, RestaurantConfiguration kitchen, boolean hasTerms) {
+    MenuImportResult read = MenuFileReader.read(body, wanted.prices, wanted.corrections);
+    if (read.refused() != null) {
+      return new Preview(read, List.of());
+    }
+    if (!hasTerms) {
+      if (!wanted.acceptedHours.isEmpty()) {
+        throw ProblemCode.UPGRADE_UNDER_WAY.refused();
+      }
+      return new Preview(PlainDishes.of(read), List.of());
+    }
+    MenuImportResult file = ImportedHours.checked(read);
+    List<Proposal> accepted = new ArrayList<>();
+    for (String heading : wanted.acceptedHours) {
+      accepted.add(
+          ImportedHours.proposal(file.dishes(), heading)
+              .orElseThrow(() -> QueryParameters.refusal("acceptHours must name a heading of the file that has hours in its name. A dry run lists them in proposedHours.")));
+    }
+    List<ImportedDish> dishes = ImportedHours.with(file.dishes(), accepted);
+    return new Preview(file.with(dishes, List.of()), ImportedHours.proposed(dishes, kitchen));
   }
 
   private static PriceUnit prices(QueryParameters parameters) {
@@ -129,8 +171,9 @@ final class MenuFileApi {
   private CompletableFuture<Reply> save(
       ApiCallContext call,
       RestaurantConfiguration kitchen,
-      MenuImportResult file,
+      Preview preview,
       ImportOptions wanted) {
+    MenuImportResult file = preview.file;
     if (file.refused() != null) {
       throw refusal(file.refused().name(), whatToDo(file.refused())).refused();
     }
@@ -145,15 +188,19 @@ final class MenuFileApi {
                 merged.removed(),
                 merged.unchanged(),
                 file.left(),
-                file.reading()));
+                file.reading(),
+ preview.proposedHours));
     if (merged.changesNothing()) {
       return CompletableFuture.completedFuture(done);
     }
     if (merged.dishes().size() > Bounds.MENU_DISHES) {
       throw ProblemCode.MENU_FULL.refused();
     }
+    if (merged.headings().size() > Bounds.LIMITED_HEADINGS) {
+      throw refusal("TOO_LARGE", "At most " + Bounds.LIMITED_HEADINGS + " headings can have their own hours or services.").refused();
+    }
     RestaurantEdit edit =
-        new RestaurantEdit.SetMenu(kitchen.restaurantId(), merged.dishes(), calls.nowMillis());
+        new RestaurantEdit.SetMenu(kitchen.restaurantId(), merged.dishes(), calls.nowMillis(), merged.groups(), merged.headings());
     if (Json.bytes(edit).length > MenuFileReader.BYTES_MAX) {
       throw refusal(FileRejectionReason.TOO_LARGE.name(), whatToDo(FileRejectionReason.TOO_LARGE))
           .refused();
@@ -184,7 +231,7 @@ final class MenuFileApi {
           "Are the prices in pounds or in pence? Send the file again with prices=pounds or"
               + " prices=pence.";
       case NO_PRICE_COLUMN ->
-          "No column with prices was found. Add one, or choose it, like column=price=C.";
+          "The file has no prices that could be found. Add a column Price, or choose the column, like column=price=C.";
       case NOT_A_MENU ->
           "No dishes were found in this file. Upload a table with the columns Name and Price, or choose the columns, like column=name=A.";
       case OTHER_CURRENCY ->
@@ -208,11 +255,11 @@ final class MenuFileApi {
     return calls.answer(
         request,
         call ->
-            kitchen(call, request).thenCompose(kitchen -> reader.run(() -> file(kitchen, format))));
+            kitchen(call, request).thenCompose(kitchen -> reader.run(() -> file(kitchen, format, hasTerms(call)))));
   }
 
-  private static Reply file(RestaurantConfiguration kitchen, String format) {
-    List<ImportedDish> dishes = MenuMerge.toFile(kitchen);
+  private static Reply file(RestaurantConfiguration kitchen, String format, boolean hasTerms) {
+    List<ImportedDish> dishes = MenuToFile.dishes(kitchen, hasTerms);
     Reply file =
         switch (format) {
           case "csv" -> Reply.of(200, "text/csv; charset=utf-8", MenuExport.csv(dishes));

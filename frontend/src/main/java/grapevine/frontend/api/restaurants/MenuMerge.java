@@ -1,9 +1,13 @@
 package grapevine.frontend.api.restaurants;
 
-import grapevine.menus.ImportedChoice;
+import grapevine.menus.DietMarks;
 import grapevine.menus.ImportedDish;
-import grapevine.menus.ImportedOption;
+import grapevine.menus.ImportedTerms;
+import grapevine.ordering.FulfilmentType;
+import grapevine.ordering.restaurants.Availability;
 import grapevine.ordering.restaurants.DishDetails;
+import grapevine.ordering.restaurants.DishRules;
+import grapevine.ordering.restaurants.HeadingRules;
 import grapevine.ordering.restaurants.Menu;
 import grapevine.ordering.restaurants.MenuSorting;
 import grapevine.ordering.restaurants.RestaurantConfiguration;
@@ -19,9 +23,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Merges the dishes from an imported file into a restaurant's menu. An existing dish keeps its id
@@ -40,20 +47,27 @@ final class MenuMerge {
 
   private final Map<String, String> headings = new HashMap<>();
 
+  /** The dishes whose names still have marks like (V), by their names without them. */
+  private final Map<String, List<StaffDishView>> byUnmarkedName = new HashMap<>();
+
   private MenuMerge(RestaurantConfiguration kitchen) {
     this.kitchen = kitchen;
     for (StaffDishView dish : kitchen.dishes()) {
       unnamed.put(dish.id(), dish);
       byName.computeIfAbsent(key(dish.name()), any -> new ArrayList<>()).add(dish);
+      DietMarks marks = DietMarks.in(dish.name());
+      if (!marks.diets().isEmpty()) {
+        byUnmarkedName.computeIfAbsent(key(marks.name()), any -> new ArrayList<>()).add(dish);
+      }
     }
   }
 
   /**
    * The whole menu after the import, and how many dishes of which kind there were.
    *
-   * @param changed also counts the dishes that have only moved
+   * @param changed also counts the dishes that have only moved, or whose heading or shared group changed
    */
-  record Merged(List<MenuDish> dishes, int added, int changed, int removed, int unchanged) {
+  record Merged(List<MenuDish> dishes, List<Menu.Option> groups, List<HeadingRules> headings, int added, int changed, int removed, int unchanged) {
     boolean changesNothing() {
       return added + changed + removed == 0;
     }
@@ -69,7 +83,13 @@ final class MenuMerge {
     if (!replaces) {
       others.stream().filter(StaffDishView::onMenu).forEach(dish -> merge.spelled(dish.category()));
     }
-    List<MenuDish> named = merge.named(file, found);
+    // A meal deal refers to the ids of dishes and variants, which only a first pass tells.
+    OptionMerge options = new OptionMerge(kitchen, file, (deal, part) -> null);
+    List<MenuDish> named = merge.named(file, found, options);
+    if (DealParts.areIn(file)) {
+      options = new OptionMerge(kitchen, file, new DealParts(file, named, others)::find);
+      named = merge.named(file, found, options);
+    }
     Map<String, MenuDish> all = new HashMap<>();
     named.forEach(dish -> all.put(dish.itemId(), dish));
     for (StaffDishView dish : others) {
@@ -79,8 +99,9 @@ final class MenuMerge {
     int added = (int) found.stream().filter(Optional::isEmpty).count();
     int removed = replaces ? (int) others.stream().filter(StaffDishView::onMenu).count() : 0;
     List<MenuDish> dishes = merge.inOrder(named, all);
-    int unchanged = merge.unchanged(dishes);
-    return new Merged(dishes, added, file.size() - added - unchanged, removed, unchanged);
+    List<HeadingRules> rules = merge.headingRules(file, named);
+    int unchanged = merge.unchanged(dishes, options.groups(), rules);
+    return new Merged(dishes, options.groups(), rules, added, file.size() - added - unchanged, removed, unchanged);
   }
 
   /**
@@ -90,9 +111,12 @@ final class MenuMerge {
   private Optional<StaffDishView> find(ImportedDish dish) {
     Optional<StaffDishView> found = Optional.ofNullable(dish.id()).map(unnamed::get);
     if (found.isEmpty()) {
-      List<StaffDishView> alike = byName.getOrDefault(key(dish.name()), List.of());
+      List<StaffDishView> alike = new ArrayList<>(byName.getOrDefault(key(dish.name()), List.of()));
+      byUnmarkedName.getOrDefault(key(dish.name()), List.of()).stream()
+          .filter(each -> dish.diet().containsAll(DietMarks.in(each.name()).diets()))
+          .forEach(alike::add);
       boolean isOnlyOne = dish.section() == null && alike.size() == 1;
-      String heading = MenuSorting.key(dish.section() == null ? NO_HEADING : dish.section());
+      String heading = MenuSorting.key(heading(dish));
       found =
           alike.stream()
               .filter(each -> unnamed.containsKey(each.id()))
@@ -101,6 +125,15 @@ final class MenuMerge {
     }
     found.ifPresent(each -> unnamed.remove(each.id()));
     return found;
+  }
+
+  static String heading(ImportedDish dish) {
+    return dish.section() == null ? NO_HEADING : dish.section();
+  }
+
+  /** Exports of feature level 7 always say whether a dish is for adults, and omit nothing. */
+  static boolean isWhole(ImportedDish dish) {
+    return dish.id() != null && dish.termsOrNone().adultsOnly() != null;
   }
 
   /** Accents count: in some languages they are all that tells two dishes apart. */
@@ -114,10 +147,9 @@ final class MenuMerge {
     return headings.computeIfAbsent(MenuSorting.key(heading), any -> heading);
   }
 
-  private List<MenuDish> named(List<ImportedDish> file, List<Optional<StaffDishView>> found) {
+  private List<MenuDish> named(List<ImportedDish> file, List<Optional<StaffDishView>> found, OptionMerge options) {
     Slug ids =
         new Slug(kitchen.dishes().stream().map(StaffDishView::id).collect(Collectors.toSet()));
-    boolean hasSizes = file.stream().anyMatch(OptionMerge::hasSizes);
     List<MenuDish> named = new ArrayList<>();
     for (int i = 0; i < file.size(); i++) {
       ImportedDish dish = file.get(i);
@@ -126,12 +158,14 @@ final class MenuMerge {
           dish.section() != null
               ? dish.section()
               : before.map(StaffDishView::category).orElse(NO_HEADING);
+      OptionMerge.Options merged = options.of(dish, before);
       named.add(
           new MenuDish(
               before
                   .map(StaffDishView::id)
                   .orElseGet(() -> ids.unique(Slug.plainLetters(dish.name()))),
-              details(dish, spelled(heading), before, OptionMerge.of(dish, before, hasSizes))));
+              details(dish, spelled(heading), before, merged.own())
+.with(merged.groupIds(), rules(dish, before))));
     }
     return named;
   }
@@ -156,7 +190,15 @@ final class MenuMerge {
   }
 
   /** How many of the file's dishes are as they were, and where they were among the old ones. */
-  private int unchanged(List<MenuDish> dishes) {
+  private int unchanged(List<MenuDish> dishes, List<Menu.Option> groups, List<HeadingRules> rules) {
+    Set<Menu.Option> oldGroups = kitchen.optionGroups().stream().map(OptionMerge::asStored).collect(Collectors.toSet());
+    Set<String> changedGroups =
+        groups.stream().filter(group -> !oldGroups.contains(group)).map(Menu.Option::id).collect(Collectors.toSet());
+    Set<String> changedHeadings =
+        rules.stream()
+            .filter(heading -> !kitchen.headings().contains(heading))
+            .map(heading -> MenuSorting.key(heading.name()))
+            .collect(Collectors.toSet());
     List<StaffDishView> before =
         MenuSorting.byHeading(kitchen.dishes(), StaffDishView::category).values().stream()
             .flatMap(List::stream)
@@ -167,7 +209,9 @@ final class MenuMerge {
     for (int i = 0; i < before.size(); i++) {
       StaffDishView dish = before.get(i);
       boolean isSame =
-          after.get(i).equals(new MenuDish(dish.id(), dish.detailsWithOptions().sorted()));
+          after.get(i).equals(new MenuDish(dish.id(), dish.detailsWithOptions().sorted()))
+              && dish.optionGroupIds().stream().noneMatch(changedGroups::contains)
+              && !changedHeadings.contains(MenuSorting.key(dish.category()));
       unchanged += isSame && !unnamed.containsKey(dish.id()) ? 1 : 0;
     }
     return unchanged;
@@ -204,38 +248,62 @@ final class MenuMerge {
     return words.stream().distinct().sorted().toList();
   }
 
-  /** The dishes as a file of our own has them. */
-  static List<ImportedDish> toFile(RestaurantConfiguration kitchen) {
-    return kitchen.dishes().stream().map(MenuMerge::toFile).toList();
+  private static DishRules rules(ImportedDish dish, Optional<StaffDishView> before) {
+    ImportedTerms terms = dish.termsOrNone();
+    DishRules old = DishRules.orNone(before.map(StaffDishView::rules).orElse(null));
+    return new DishRules(
+        availability(terms.hours(), terms.services(), old.availability(), isWhole(dish)),
+        collectionPence(
+            dish,
+            terms.collectionPricePence(),
+            dish.pricePence(),
+            Optional.ofNullable(isWhole(dish) ? null : old.collectionPricePence())),
+        terms.adultsOnly() == null ? old.adultsOnly() : terms.adultsOnly());
   }
 
-  private static ImportedDish toFile(StaffDishView dish) {
-    return new ImportedDish(
-        dish.id(),
-        dish.category(),
-        dish.name(),
-        dish.description(),
-        Math.toIntExact(dish.pricePence()),
-        dish.onMenu(),
-        dish.diet(),
-        Boolean.TRUE.equals(dish.allergensStated()) || !dish.allergens().isEmpty()
-            ? dish.allergens()
-            : null,
-        dish.options().stream().map(MenuMerge::toFile).toList());
+  /** A price list repeats the price where collection costs the same. */
+  static Long collectionPence(ImportedDish dish, Integer stated, long pence, Optional<Long> kept) {
+    if (stated == null) {
+      return kept.orElse(null);
+    }
+    return stated == pence && dish.id() == null ? null : stated.longValue();
   }
 
-  private static ImportedOption toFile(Menu.Option option) {
-    List<ImportedChoice> choices =
-        option.choices().stream()
-            .map(
-                choice ->
-                    new ImportedChoice(
-                        choice.name(),
-                        Math.toIntExact(choice.pricePence()),
-                        choice.onMenu(),
-                        choice.diet(),
-                        choice.allergens()))
-            .toList();
-    return new ImportedOption(option.id(), option.name(), option.min(), option.max(), choices);
+  /**
+   * @param isWhole whether the file removes what it does not state
+   */
+  private static Availability availability(String hours, List<String> services, Availability before, boolean isWhole) {
+    Availability old = before == null ? Availability.ALWAYS : before;
+    Availability kept = isWhole ? Availability.ALWAYS : old;
+    return new Availability(
+        hours == null ? kept.hours() : ImportedHours.parseOr(hours, old.hours()),
+        services == null ? kept.services() : services.stream().map(FulfilmentType::valueOf).toList());
+  }
+
+  /** A heading that loses its rules stays in the list, as {@link Availability#ALWAYS}. */
+  private List<HeadingRules> headingRules(List<ImportedDish> file, List<MenuDish> named) {
+    Map<String, HeadingRules> all = new LinkedHashMap<>();
+    kitchen.headings().forEach(rules -> all.put(MenuSorting.key(rules.name()), rules));
+    List<Integer> places = IntStream.range(0, file.size()).boxed().toList();
+    MenuSorting.byHeading(places, place -> named.get(place).dish().category())
+        .forEach(
+            (key, under) -> {
+              List<ImportedTerms> terms = under.stream().map(file::get).map(ImportedDish::termsOrNone).toList();
+              HeadingRules old = all.get(key);
+              Availability now =
+                  availability(
+                      firstStated(terms, ImportedTerms::sectionHours),
+                      firstStated(terms, ImportedTerms::sectionServices),
+                      old == null ? null : old.availability(),
+                      under.stream().map(file::get).anyMatch(MenuMerge::isWhole));
+              if (old != null || !now.equals(Availability.ALWAYS)) {
+                all.put(key, new HeadingRules(old == null ? named.get(under.get(0)).dish().category() : old.name(), now));
+              }
+            });
+    return List.copyOf(all.values());
+  }
+
+  private static <T> T firstStated(List<ImportedTerms> terms, Function<ImportedTerms, T> field) {
+    return terms.stream().map(field).filter(Objects::nonNull).findFirst().orElse(null);
   }
 }

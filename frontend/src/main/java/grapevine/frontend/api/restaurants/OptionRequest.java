@@ -5,6 +5,7 @@ import static grapevine.frontend.api.restaurants.RestaurantEditErrors.unless;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.restaurants.DishDetails;
+import grapevine.ordering.restaurants.DishSizeDetector;
 import grapevine.ordering.restaurants.MealDeals;
 import grapevine.ordering.restaurants.Menu;
 import grapevine.ordering.restaurants.OptionGroupIds;
@@ -226,7 +227,9 @@ record OptionRequest(
           "Two variants of a dish cannot have the same name.");
       all.add(choice);
     }
-    return new Menu.Option(optionId, checkedName, least, most, all, isVariants);
+    Menu.Option option = new Menu.Option(optionId, checkedName, least, most, all, isVariants);
+    // An old command line keeps a dish's variants without knowing it, and gives them every diet.
+    return isVariants && variants == null ? DishSizeDetector.withoutAnyMadeUpClaims(option) : option;
   }
 
   private static Menu.Choice choice(

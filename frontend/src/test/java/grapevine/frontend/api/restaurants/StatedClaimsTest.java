@@ -79,7 +79,7 @@ class StatedClaimsTest {
         B,Pork sausage,Large,,Grill,3.10
         """);
     JsonNode sizes = grill.dishes().get(0).at("/options/0/choices");
-    assertThat(sizes).hasSize(2).allMatch(size -> !size.has("diet") && !size.has("allergens"));
+    assertThat(sizes).hasSize(2).allMatch(size -> size.path("diet").isEmpty() && !size.has("allergens"));
     assertThat(Claim.of(grill.line("pork-sausage", List.of("size-large")))).isEqualTo(NOTHING);
   }
 
@@ -254,9 +254,11 @@ class StatedClaimsTest {
     String name = dish.path("name").asText();
     assertThat(Claim.of(dish)).as("%s: %s", where, dish).isEqualTo(stated.get(name));
     for (JsonNode choice : choicesOf(dish)) {
+      // Customers see the claims of a dish on each of its sizes that is a variant.
+      boolean isInFull = choice.has("fullPrice") && !dish.has("category");
       assertThat(Claim.of(choice))
           .as("%s: %s", where, dish)
-          .isEqualTo(stated.getOrDefault(name + "/" + choice.path("name").asText(), NOTHING));
+          .isEqualTo(stated.getOrDefault(isInFull ? name : name + "/" + choice.path("name").asText(), NOTHING));
     }
   }
 

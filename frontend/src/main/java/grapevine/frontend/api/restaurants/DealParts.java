@@ -1,0 +1,65 @@
+package grapevine.frontend.api.restaurants;
+
+import grapevine.menus.DietMarks;
+import grapevine.menus.ImportedChoice;
+import grapevine.menus.ImportedDish;
+import grapevine.ordering.restaurants.Menu;
+import grapevine.ordering.restaurants.RestaurantEdit.MenuDish;
+import grapevine.ordering.restaurants.StaffDishView;
+import grapevine.ordering.restaurants.Variants;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Finds the dishes that the meal deals of a menu file name: in the file first, then on the menu. */
+final class DealParts {
+  private final Map<String, MenuDish> byId = new HashMap<>();
+  private final Map<String, MenuDish> byName = new HashMap<>();
+
+  /**
+   * @param named the dishes of the file after the import, in the same order
+   * @param others the dishes that the file does not have
+   */
+  DealParts(List<ImportedDish> file, List<MenuDish> named, Collection<StaffDishView> others) {
+    for (int i = 0; i < file.size(); i++) {
+      add(file.get(i).id(), named.get(i));
+    }
+    others.forEach(dish -> add(dish.id(), new MenuDish(dish.id(), dish.detailsWithOptions())));
+  }
+
+  static boolean areIn(List<ImportedDish> file) {
+    return file.stream()
+        .flatMap(dish -> dish.options().stream())
+        .flatMap(option -> option.choices().stream())
+        .anyMatch(choice -> choice.part() != null);
+  }
+
+  private void add(String id, MenuDish dish) {
+    byId.putIfAbsent(id, dish);
+    byName.putIfAbsent(MenuMerge.key(dish.dish().name()), dish);
+  }
+
+  /**
+   * @throws IllegalArgumentException if there is no such dish or variant
+   */
+  Menu.DishReference find(ImportedDish deal, ImportedChoice.Part part) {
+    MenuDish unmarked = byName.get(MenuMerge.key(DietMarks.in(part.dish()).name()));
+    MenuDish dish = byId.getOrDefault(part.dish(), byName.getOrDefault(MenuMerge.key(part.dish()), unmarked));
+    if (dish == null) {
+      throw new IllegalArgumentException(
+          "the meal deal " + deal.name() + " names the dish " + part.dish() + ", which is neither in the file nor on the menu");
+    }
+    if (part.variant() == null) {
+      return new Menu.DishReference(dish.itemId(), null);
+    }
+    return Variants.of(dish.dish().options()).stream()
+        .filter(variant -> OptionMerge.isSameName(variant.name(), part.variant()))
+        .findFirst()
+        .map(variant -> new Menu.DishReference(dish.itemId(), variant.id()))
+        .orElseThrow(
+            () ->
+                new IllegalArgumentException(
+                    "the meal deal " + deal.name() + " names the variant " + part.variant() + ", which " + dish.dish().name() + " does not have"));
+  }
+}

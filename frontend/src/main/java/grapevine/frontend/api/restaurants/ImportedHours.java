@@ -1,0 +1,170 @@
+package grapevine.frontend.api.restaurants;
+
+import grapevine.frontend.http.RequestRefused;
+import grapevine.menus.ImportedDish;
+import grapevine.menus.ImportedTerms;
+import grapevine.menus.MenuImportResult;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.OpeningHours;
+import grapevine.ordering.restaurants.MenuSorting;
+import grapevine.ordering.restaurants.RestaurantConfiguration;
+import grapevine.ordering.text.WeeklyHoursParser;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Reads the hours of a menu file, which the file's reader passes on as text. Hours in a heading's
+ * name, as in "Lunch (12-2)", are only proposed, because "Wings (8-12)" looks the same.
+ */
+final class ImportedHours {
+  private static final Pattern ASIDE = Pattern.compile("(?i)[()\\[\\]]|\\b(served|available|only)\\b");
+
+  /** Where hours can start in a heading's name: at a day, or at a time that follows no other. */
+  private static final Pattern START =
+      Pattern.compile("(?i)(?<![\\p{L}\\d:.-])(mon|tue|wed|thu|fri|sat|sun|week|daily|noon|\\d)");
+
+  private static final int STARTS_MAX = 4;
+
+  /** Hours that the owner can accept for a heading. */
+  record Proposal(String section, String hours) {}
+
+  /** Each text as it will be shown, so that it is parsed once; null if it cannot be read. */
+  private final Map<String, String> lines = new HashMap<>();
+
+  private final Map<String, String> ofHeadings = new HashMap<>();
+  private final Set<String> unused = new LinkedHashSet<>();
+
+  private ImportedHours() {}
+
+  /** The file with its hours as they were understood. Other hours stay as written, and are reported as unused. */
+  static MenuImportResult checked(MenuImportResult file) {
+    ImportedHours hours = new ImportedHours();
+    return file.with(file.dishes().stream().map(hours::checked).toList(), hours.unused);
+  }
+
+  private ImportedDish checked(ImportedDish dish) {
+    ImportedTerms terms = dish.termsOrNone();
+    String ofHeading = line(terms.sectionHours());
+    if (ofHeading != null) {
+      String first = ofHeadings.computeIfAbsent(MenuSorting.key(MenuMerge.heading(dish)), any -> ofHeading);
+      if (!first.equals(ofHeading)) {
+        unused.add("The section hours " + ofHeading + " differ from those of the section's first dish.");
+      }
+    }
+    return dish.with(
+        dish.options(),
+        terms.withHours(
+            Optional.ofNullable(line(terms.hours())).orElse(terms.hours()),
+            ofHeading == null ? terms.sectionHours() : ofHeading));
+  }
+
+  private String line(String text) {
+    if (text != null && !lines.containsKey(text)) {
+      try {
+        lines.put(text, WeeklyHoursParser.written(parse(text).toTemplate()));
+      } catch (IllegalArgumentException unread) {
+        lines.put(text, null);
+        String start = text.codePoints().limit(Bounds.NAME_CHARS).mapToObj(Character::toString).collect(Collectors.joining());
+        unused.add("The hours \"" + start + "\" were not imported. " + unread.getMessage());
+      }
+    }
+    return lines.get(text);
+  }
+
+  /**
+   * Times without days hold every day, and days without times hold all day.
+   *
+   * @throws IllegalArgumentException with a message for the owner
+   */
+  private static OpeningHours parse(String text) {
+    if (text.length() > Bounds.TEXT_CHARS) {
+      throw new IllegalArgumentException("The text is too long.");
+    }
+    String line = ASIDE.matcher(text).replaceAll(" ").strip();
+    String why = null;
+    for (String meant : List.of(line, "daily " + line, line + " all day")) {
+      try {
+        return new RestaurantSettingsRequest.Hours(meant, null, null).onto(OpeningHours.never());
+      } catch (RequestRefused refused) {
+        boolean lacksDays = why == null || why.startsWith("Some hours have no days");
+        why = lacksDays ? refused.problem().detail() : why;
+      }
+    }
+    throw new IllegalArgumentException(why);
+  }
+
+  /** Hours that cannot be read leave the stored ones, so that a typing error lifts no limit. */
+  static OpeningHours parseOr(String text, OpeningHours stored) {
+    try {
+      return parse(text);
+    } catch (IllegalArgumentException reported) {
+      return stored;
+    }
+  }
+
+  /** For the headings that have hours neither in the file nor on the menu. */
+  static List<Proposal> proposed(List<ImportedDish> dishes, RestaurantConfiguration kitchen) {
+    Set<String> seen = new HashSet<>();
+    kitchen.headings().stream()
+        .filter(rules -> rules.availability().hours() != null)
+        .forEach(rules -> seen.add(MenuSorting.key(rules.name())));
+    dishes.stream()
+        .filter(dish -> dish.termsOrNone().sectionHours() != null)
+        .forEach(dish -> seen.add(MenuSorting.key(MenuMerge.heading(dish))));
+    List<Proposal> proposals = new ArrayList<>();
+    for (ImportedDish dish : dishes) {
+      String heading = MenuMerge.heading(dish);
+      if (heading.length() <= Bounds.NAME_CHARS
+          && proposals.size() < Bounds.LIMITED_HEADINGS
+          && seen.add(MenuSorting.key(heading))) {
+        inName(heading).ifPresent(proposals::add);
+      }
+    }
+    return proposals;
+  }
+
+  /** The hours in the name of this heading of the file, even if the menu already has some. */
+  static Optional<Proposal> proposal(List<ImportedDish> dishes, String heading) {
+    return dishes.stream()
+        .map(MenuMerge::heading)
+        .filter(heading::equalsIgnoreCase)
+        .findFirst()
+        .flatMap(ImportedHours::inName);
+  }
+
+  /** The longest end of the name that has a digit and reads as hours. */
+  private static Optional<Proposal> inName(String heading) {
+    Matcher starts = START.matcher(heading);
+    for (int tried = 0; tried < STARTS_MAX && starts.find(); tried++) {
+      String end = heading.substring(starts.start());
+      String line = end.chars().anyMatch(Character::isDigit) ? new ImportedHours().line(end) : null;
+      if (line != null) {
+        return Optional.of(new Proposal(heading, line));
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** The dishes with these hours for their headings. */
+  static List<ImportedDish> with(List<ImportedDish> dishes, List<Proposal> accepted) {
+    Map<String, String> hours = new HashMap<>();
+    accepted.forEach(proposal -> hours.put(proposal.section, proposal.hours));
+    return dishes.stream()
+        .map(
+            dish -> {
+              ImportedTerms terms = dish.termsOrNone();
+              String ofHeading = hours.getOrDefault(MenuMerge.heading(dish), terms.sectionHours());
+              return dish.with(dish.options(), terms.withHours(terms.hours(), ofHeading));
+            })
+        .toList();
+  }
+}

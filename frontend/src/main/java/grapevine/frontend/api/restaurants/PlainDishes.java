@@ -1,0 +1,68 @@
+package grapevine.frontend.api.restaurants;
+
+import grapevine.menus.ImportedChoice;
+import grapevine.menus.ImportedDish;
+import grapevine.menus.ImportedOption;
+import grapevine.menus.ImportedTerms;
+import grapevine.menus.MenuImportResult;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/** Reduces a menu file to what a cluster below feature level 7 can store, and reports the loss. */
+final class PlainDishes {
+  private static final String LOST =
+      "Hours, services, collection prices, age limits, meal deals, toppings priced by size and the claims of single sizes need an upgrade of all servers. Import the file again afterwards.";
+
+  private PlainDishes() {}
+
+  static MenuImportResult of(MenuImportResult file) {
+    boolean losesAny = file.dishes().stream().anyMatch(PlainDishes::losesAny);
+    return file.with(
+        file.dishes().stream().map(PlainDishes::of).toList(), losesAny ? List.of(LOST) : List.of());
+  }
+
+  private static boolean losesAny(ImportedDish dish) {
+    ImportedTerms terms = dish.termsOrNone();
+    return !(terms.equals(ImportedTerms.NONE) || terms.equals(new ImportedTerms(null, null, null, false, null, null)))
+        || dish.options().stream()
+            .flatMap(option -> option.choices().stream())
+            .anyMatch(it -> it.collectionPricePence() != null || it.pricesByVariant() != null || it.part() != null)
+        || variants(dish).map(it -> Arrays.asList(it.diet(), it.allergens())).distinct().count() > 1;
+  }
+
+  /** The dish gets the allergens of all its variants. */
+  private static ImportedDish of(ImportedDish dish) {
+    List<String> allergens =
+        dish.allergens() == null
+            ? null
+            : Stream.concat(Stream.of(dish.allergens()), variants(dish).map(ImportedChoice::allergens))
+                .filter(Objects::nonNull)
+                .flatMap(List::stream)
+                .distinct()
+                .toList();
+    List<ImportedOption> options =
+        dish.options().stream()
+            .filter(option -> option.choices().stream().allMatch(it -> it.pricesByVariant() == null))
+            .map(PlainDishes::of)
+            .toList();
+    return new ImportedDish(
+        dish.id(), dish.section(), dish.name(), dish.description(), dish.pricePence(), dish.onMenu(), dish.diet(), allergens, options);
+  }
+
+  private static ImportedOption of(ImportedOption option) {
+    boolean isVariants = option.kind() == ImportedOption.Kind.VARIANTS;
+    List<ImportedChoice> choices =
+        option.choices().stream()
+            .map(it -> new ImportedChoice(it.name(), it.pricePence(), it.onMenu(), isVariants ? null : it.diet(), isVariants ? null : it.allergens()))
+            .toList();
+    return new ImportedOption(option.id(), option.name(), option.min(), option.max(), choices);
+  }
+
+  private static Stream<ImportedChoice> variants(ImportedDish dish) {
+    return dish.options().stream()
+        .filter(option -> option.kind() == ImportedOption.Kind.VARIANTS)
+        .flatMap(option -> option.choices().stream());
+  }
+}

@@ -1,0 +1,86 @@
+package grapevine.menus;
+
+import grapevine.menus.PriceColumnName.PriceColumn;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/**
+ * Recognises a table with a price for each dish and variant, whose columns have names like
+ * "Chicken" and "Lamb". Any word can name a variant, so this class lists the words that cannot.
+ */
+final class PriceGrid {
+  private static final Pattern NUTRITION =
+      Pattern.compile(
+          "k?cals?|calories?|kj|energy|fats?|saturate[sd]|carbs?|carbohydrates?|sugars?|proteins?|salt|sodium|fibre|fiber|cholesterol");
+
+  /** Words above the amounts of accounts, stock lists and rotas. */
+  private static final Pattern OTHER_AMOUNT =
+      Pattern.compile(
+          "costs?|profit|margin|markup|gp|vat|tax|sales?|sold|revenue|stock|count|weight|rating|score|rate|fee|discount|offer|trade|wholesale|rrp|old|new|was|now|min|max|average|opening|closing|id|no|number|code|sku|%|#"
+              + "|in|out|takeaway|delivery|collection|pickup|online|week|year|q[1-4]|(mon|tues?|wed(nes)?|thu(rs)?|fri|sat(ur)?|sun)(day)?"
+              + "|jan(uary)?|feb(ruary)?|mar(ch)?|apr(il)?|may|june?|july?|aug(ust)?|sep(tember)?|oct(ober)?|nov(ember)?|dec(ember)?");
+
+  private static final Pattern PRICE_WORDS =
+      Pattern.compile("(?i)\\(?(\\bprices?\\b|£|\\bgbp\\b)\\)?");
+
+  /** What people write in place of a price. */
+  private static final Pattern NO_PRICE =
+      Pattern.compile("(?i)\\P{L}*|n/?a|x|no|none|tbc|poa|mp|free|sold out|.*\\b(ask|market|price|available)\\b.*");
+
+  private PriceGrid() {}
+
+  /** A table of nutrition values has numbers for each dish too. */
+  static boolean isForNutrition(Columns columns) {
+    return columns.names().stream().filter(name -> has(name, NUTRITION)).count() > 1;
+  }
+
+  /** The columns of a grid's prices; empty if the table is no grid. */
+  static List<Integer> columns(Columns columns, ColumnRoleGuesser cells) {
+    List<Integer> grid = new ArrayList<>();
+    for (int column = 0; column < columns.names().size(); column++) {
+      ColumnName name = columns.name(column);
+      PriceColumn known = PriceColumnName.read(column, name);
+      if (known != null && known.size() == null) {
+        return List.of(); // Beside the dish's own price, other amounts may be anything.
+      }
+      if (!name.words().isEmpty()
+          && !has(name, NUTRITION)
+          && !has(name, OTHER_AMOUNT)
+          && name.words().stream().noneMatch(ColumnRoleGuesser::isOfOtherList)
+          && !ParsedPrice.read(name.written()).isNumber()
+          && cells.holdsAmounts(column)) {
+        grid.add(column);
+      }
+    }
+    return grid.size() > 1 && grid.stream().anyMatch(cells::holdsMoney) && !isForNutrition(columns)
+        ? grid
+        : List.of();
+  }
+
+  /** "Chicken" for the column "Chicken (£)". */
+  static String variant(String columnName) {
+    String name = MenuTextCleaner.plain(PRICE_WORDS.matcher(columnName).replaceAll(" "));
+    return name == null ? columnName : name;
+  }
+
+  /** Whether the row gives the price columns other names, as a menu does for its next heading. */
+  static boolean renames(TableRow row, List<Integer> priceColumns) {
+    List<String> cells = priceColumns.stream().map(row::text).filter(Objects::nonNull).toList();
+    return cells.size() > 1
+        && Set.copyOf(cells).size() == cells.size()
+        && cells.stream().allMatch(PriceGrid::isVariant);
+  }
+
+  private static boolean isVariant(String cell) {
+    return ParsedPrice.read(cell).kind() == ParsedPrice.Kind.MISSING
+        ? !NO_PRICE.matcher(MenuTextCleaner.shown(cell)).matches()
+        : PriceColumnName.isSize(cell);
+  }
+
+  private static boolean has(ColumnName name, Pattern word) {
+    return name.words().stream().anyMatch(one -> word.matcher(one).matches());
+  }
+}

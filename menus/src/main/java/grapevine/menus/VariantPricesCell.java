@@ -1,0 +1,43 @@
+package grapevine.menus;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.StringJoiner;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Writes and reads a choice's prices by variant as one cell: "Small=0.70; Large=1.20". A backslash
+ * escapes a semicolon in a name.
+ */
+final class VariantPricesCell {
+  private static final Pattern ENTRY = Pattern.compile("(?s)(?:[^;\\\\]++|\\\\.?)++");
+
+  private VariantPricesCell() {}
+
+  static String written(Map<String, Integer> prices) {
+    StringJoiner cell = new StringJoiner("; ");
+    if (prices != null) {
+      prices.forEach(
+          (name, pence) ->
+              cell.add(name.replaceAll("[\\\\;]", "\\\\$0") + "=" + GrapevineTableFormat.pounds(pence)));
+    }
+    return cell.toString();
+  }
+
+  /** Null if an entry has no name or no clear price. */
+  static Map<String, Integer> read(String cell) {
+    ImportLimits.atMost(ImportLimits.TEXT_CHARS, cell.length());
+    Map<String, Integer> prices = new LinkedHashMap<>();
+    for (Matcher entries = ENTRY.matcher(cell.strip()); entries.find(); ) {
+      String entry = entries.group().strip();
+      int sign = Math.max(entry.lastIndexOf('='), entry.lastIndexOf(':'));
+      Integer pence = ParsedPrice.read(entry.substring(sign + 1)).pence(PriceUnit.POUNDS);
+      if (sign < 1 || pence == null) {
+        return null;
+      }
+      prices.put(entry.substring(0, sign).strip().replaceAll("\\\\([\\\\;])", "$1"), pence);
+    }
+    return prices;
+  }
+}

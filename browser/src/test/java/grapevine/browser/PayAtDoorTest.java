@@ -88,6 +88,9 @@ class PayAtDoorTest {
     customer.run("scrollTo(0, 0)");
     customer.click("#place");
     customer.find("input[name=way]:focus:invalid");
+    customer.awaitTrue(
+        "document.querySelector('[value=ONLINE]').getBoundingClientRect().bottom"
+            + " < document.querySelector('.pay').getBoundingClientRect().top");
     assertThat(Customer.orders(customer, home)).isZero();
     customer.click("input[value=CASH]");
     customer.awaitText("#place", "Cash");

@@ -60,7 +60,7 @@ export function timeForm(restaurantId, chosen, order, changed, leaving) {
         return;
       }
       if (slots.length > 0) {
-        fill(later, button(`Order for ${when(slots[0].at)}`, () => {
+        fill(later, button(`Set the time to ${when(slots[0].at)}`, () => {
           day.input.value = dayOfWanted = date;
           wanted = slots[0].at;
           changed(wanted);

@@ -49,7 +49,9 @@ export function methodChoice(wanted, chosen) {
     explain();
     chosen(value);
   };
-  const option = value => radio(label(value), {name: 'way', value, required: true, checked: value === method(), onchange: () => choose(value)});
+  const option = value => radio(label(value), {name: 'way', value, required: true, checked: value === method(), onchange: () => choose(value),
+    // The browser would scroll only as far as the first method.
+    oninvalid: () => element.scrollIntoView({block: 'center'})});
   element.method = method;
   element.label = () => label(method());
   element.offer = (methods, service) => {

@@ -13,6 +13,7 @@ import {clock, money, plural, when} from '../shared/format.js';
 import {address} from '../shared/router.js';
 import {forget, read, write} from '../shared/store.js';
 import {lineFor} from './dish-dialog.js';
+import {priceText} from './dish-terms.js';
 
 const WAIVED = {BELOW_MINIMUM: 'This is below your minimum order for delivery.', CLOSED: 'You are closed or paused for online orders at this time.'};
 
@@ -46,8 +47,9 @@ function dishes(restaurant, menu) {
   const search = field('Find a dish', {id: 'find-dish', type: 'search', autocomplete: 'off'});
   const list = h('div', {class: 'choosing'});
   const said = h('p', {role: 'status', id: 'added', class: 'small'});
+  const service = restaurant.services?.includes('DELIVERY') === false ? 'COLLECTION' : 'DELIVERY';
   const choose = async dish => {
-    const line = await mayFill(restaurant) && await lineFor(dish);
+    const line = await mayFill(restaurant) && await lineFor(dish, {service, isCollectable: restaurant.services?.includes('COLLECTION')});
     if (line) {
       said.textContent = !areLeft(restaurant.id, dish.id, line.quantity) ? `Not added: only ${plural(dish.portionsLeft, 'portion')} left.`
         : add(restaurant, {...line, heading: headingOf(menu, dish)}) ? `Added ${line.quantity} × ${dish.name}.` : 'Not added: the order has too many items.';
@@ -55,7 +57,7 @@ function dishes(restaurant, menu) {
   };
   const press = dish => {
     const isGone = !dish.inStock || dish.portionsLeft === 0;
-    return button([dish.name, h('span', {class: 'soft'}, isGone ? 'Sold out' : money(dish.pricePence))], () => choose(dish),
+    return button([dish.name, h('span', {class: 'soft'}, isGone ? 'Sold out' : priceText(dish, service))], () => choose(dish),
       {class: 'quiet', disabled: isGone, 'data-dish': dish.id});
   };
   const show = () => {

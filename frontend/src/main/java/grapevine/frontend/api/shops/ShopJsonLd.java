@@ -76,7 +76,7 @@ final class ShopJsonLd {
     putIfStated(dish, "description", item.description());
     offer(dish, item.pricePence())
         .put("availability", SCHEMA + (item.inStock() ? "/InStock" : "/OutOfStock"));
-    boolean isStated = Boolean.TRUE.equals(item.allergensStated()) || !item.allergens().isEmpty();
+    boolean isStated = DishView.statesAllergens(item);
     addClaims(dish, item.diet().isEmpty() ? null : item.diet(), isStated ? item.allergens() : null);
     for (Menu.Option option : item.options()) {
       ObjectNode group = add(dish, "menuAddOn", "MenuSection", option.name());

@@ -90,10 +90,11 @@ final class DelimitedTextReader {
     // People type a space after the comma. Otherwise spaces stay, for our own files keep them.
     Pattern spaceBeforeQuote =
         Pattern.compile("(?m)(^|" + Pattern.quote(String.valueOf(separator)) + ") ++\"(?!\")");
+    boolean hasSpacedNames = text.lines().limit(1).anyMatch(line -> line.contains(separator + " "));
     return CSVFormat.DEFAULT
         .builder()
         .setDelimiter(separator)
-        .setIgnoreSurroundingSpaces(spaceBeforeQuote.matcher(text).find())
+        .setIgnoreSurroundingSpaces(hasSpacedNames || spaceBeforeQuote.matcher(text).find())
         .setIgnoreEmptyLines(false)
         .setTrailingData(true)
         .setLenientEof(true)

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.menus.ImportReport.Kind;
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -151,9 +152,14 @@ final class GloriaFoodReader {
         (size, twin) ->
             prices(twin)
                 .forEach((choice, pence) -> byChoice.computeIfAbsent(choice, any -> new LinkedHashMap<>()).put(size, pence)));
+    Map<String, String> written = new HashMap<>();
+    twins.values().stream()
+        .flatMap(twin -> twin.choices().stream())
+        .forEach(choice -> written.putIfAbsent(MenuTextCleaner.key(choice.name()), choice.name()));
     List<ImportedChoice> choices = new ArrayList<>();
     byChoice.forEach(
-        (choice, prices) -> {
+        (key, prices) -> {
+          String choice = written.get(key);
           if (prices.size() < twins.size()) {
             findings.unused(Kind.OPTION, name + " of " + dish + ": " + choice + ", which some sizes lack", null);
           } else {
@@ -173,9 +179,10 @@ final class GloriaFoodReader {
     return option.max() >= option.choices().size() ? 0 : option.max();
   }
 
+  /** By the {@link MenuTextCleaner#key} of each choice. */
   private static Map<String, Integer> prices(ImportedOption option) {
     Map<String, Integer> prices = new LinkedHashMap<>();
-    option.choices().forEach(choice -> prices.putIfAbsent(choice.name(), choice.pricePence()));
+    option.choices().forEach(choice -> prices.putIfAbsent(MenuTextCleaner.key(choice.name()), choice.pricePence()));
     return prices;
   }
 

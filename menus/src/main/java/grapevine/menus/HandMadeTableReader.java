@@ -1,5 +1,6 @@
 package grapevine.menus;
 
+import grapevine.menus.ImportReport.Kind;
 import grapevine.menus.ImportedDishBuilder.SizeDetails;
 import grapevine.menus.PriceColumnName.PriceColumn;
 import grapevine.menus.SkippedRow.Reason;
@@ -233,7 +234,7 @@ final class HandMadeTableReader {
   private void dishRow(TableRow row) {
     String name = row.text(columns.of(ColumnRole.NAME));
     String size = row.text(columns.of(ColumnRole.SIZE));
-    ImportedDishBuilder known = name == null ? dish : byName.get(Arrays.asList(section, name));
+    ImportedDishBuilder known = name == null ? dish : byName.get(key(name));
     if (known != null && size != null && !sizes.get(known).contains(size)) {
       dish = known;
       table.otherDescription(dish, row.text(columns.of(ColumnRole.DESCRIPTION)), row);
@@ -259,11 +260,17 @@ final class HandMadeTableReader {
       if (prices.size() == 1 || amount.kind() != ParsedPrice.Kind.MISSING) {
         dish.addSize(row.number(), sizeName(size, price.size()), amount, details);
         priced++;
+      } else if (!PriceGrid.isLeftEmpty(row.text(price.column()))) {
+        findings.unused(Kind.VALUE, columns.label(price.column()) + ": " + row.text(price.column()), row.number());
       }
     }
     if (priced == 0) {
       dish.addSize(row.number(), size, ParsedPrice.MISSING);
     }
+  }
+
+  private List<String> key(String name) {
+    return Arrays.asList(MenuTextCleaner.key(section), MenuTextCleaner.key(name));
   }
 
   private static String sizeName(String ofRow, String ofColumn) {
@@ -281,7 +288,7 @@ final class HandMadeTableReader {
     dish.namesOnlySize = isGrid;
     isOff = table.isOff(row);
     dishes.add(dish);
-    byName.put(Arrays.asList(section, dish.name), dish);
+    byName.put(key(dish.name), dish);
     sizes.put(dish, new HashSet<>());
   }
 

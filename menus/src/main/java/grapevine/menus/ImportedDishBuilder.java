@@ -109,7 +109,7 @@ final class ImportedDishBuilder {
   private ImportedDish finished(List<Size> priced, PriceUnit unit) {
     int cheapest = priced.stream().mapToInt(size -> size.price.pence(unit)).min().orElseThrow();
     DietMarks marks = DietMarks.in(name, letters);
-    boolean hasVariants = priced.size() > 1 || (namesOnlySize && priced.get(0).name != null);
+    boolean hasVariants = priced.size() > 1 || ((namesOnlySize || sizes.size() > 1) && priced.get(0).name != null);
     boolean isAnyOn = priced.stream().anyMatch(size -> !size.details.isOff);
     List<Claims> claims = priced.stream().map(size -> claims(size, marks.diets())).toList();
     boolean isBySize = priced.stream().anyMatch(size -> size.details.claims != null);

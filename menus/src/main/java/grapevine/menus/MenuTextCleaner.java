@@ -1,6 +1,7 @@
 package grapevine.menus;
 
 import java.text.Normalizer;
+import java.util.Locale;
 
 /** Cleans up text from an imported file for display on a menu. */
 final class MenuTextCleaner {
@@ -14,6 +15,15 @@ final class MenuTextCleaner {
     ImportLimits.atMost(ImportLimits.TEXT_CHARS, raw.length());
     String folded = folded(HtmlText.read(raw));
     return folded.isEmpty() ? null : Normalizer.normalize(folded, Normalizer.Form.NFC);
+  }
+
+  /** The same for all ways of typing one name, such as "Curries" and "CURRIES."; null stays null. */
+  static String key(String name) {
+    if (name == null) {
+      return null;
+    }
+    String key = Normalizer.normalize(name, Normalizer.Form.NFKC).toLowerCase(Locale.ROOT);
+    return key.endsWith(".") ? key.substring(0, key.length() - 1) : key;
   }
 
   /** Cut to a length that a preview can show; null stays null. */

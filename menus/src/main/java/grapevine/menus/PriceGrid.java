@@ -66,6 +66,11 @@ final class PriceGrid {
     return name == null ? columnName : name;
   }
 
+  /** Whether a cell without a price only says that the dish has no such variant. */
+  static boolean isLeftEmpty(String cell) {
+    return cell == null || cell.matches("(?i)[-–—/x]{1,3}|n/?a");
+  }
+
   /** Whether the row gives the price columns other names, as a menu does for its next heading. */
   static boolean renames(TableRow row, List<Integer> priceColumns) {
     List<String> cells = priceColumns.stream().map(row::text).filter(Objects::nonNull).toList();

@@ -148,6 +148,19 @@ class TakeawayMenusTest {
   }
 
   @Test
+  void slips_of_typing_neither_split_a_dish_nor_lose_a_variant_in_silence() {
+    MenuImportResult rows = read("Course,Dish,Size,Price\nCURRIES,Bhuna,Okra,7.60\nCurries.,bhuna,Goat,9.60");
+    MenuImportResult grid = read("Dish,Okra,Goat\nBhuna,#REF!,9.60\nBalti,7.20,9.20");
+    MenuImportResult lone = read("Dish,Size,Price\nBhuna,Okra,ask\nBhuna,Goat,9.60");
+    MenuImportResult spaced = read("Section, Dish, Price (£), Option, Choice, Adds (£)\nPies, Leek, 4.50, , , ");
+
+    assertThat(dishes(rows)).containsExactly("CURRIES: Bhuna 760");
+    assertThat(unused(grid)).containsExactly("VALUE 2 Okra: #REF!");
+    assertThat(options(lone.dishes().get(0))).containsExactly("VARIANTS Size: Goat 0");
+    assertThat(dishes(spaced)).containsExactly("Pies: Leek 450");
+  }
+
+  @Test
   void starter_and_main_stay_headings() {
     assertThat(dishes(read("Starter,Soup,4.50\nStarter,Pâté,5.50\nMain,Pie,9.50\nMain,Cod,9.00")))
         .containsExactly("Starter: Soup 450", "Starter: Pâté 550", "Main: Pie 950", "Main: Cod 900");
@@ -204,7 +217,7 @@ class TakeawayMenusTest {
           {'name': 'Small', 'price': 0, 'groups': [{'name': 'Toppings (Small)', 'force_max': 2, 'options': [
             {'name': 'Olives', 'price': 0.6}, {'name': 'Basil', 'price': 0.2}]}]},
           {'name': 'Large', 'price': 3, 'groups': [{'name': 'Toppings (Large)', 'force_max': 3, 'options': [
-            {'name': 'Olives', 'price': 1.1}, {'name': 'Basil', 'price': 0.2}, {'name': 'Egg', 'price': 1}]}]}]
+            {'name': 'olives', 'price': 1.1}, {'name': 'Basil', 'price': 0.2}, {'name': 'Egg', 'price': 1}]}]}]
         """;
     MenuImportResult menu =
         json(

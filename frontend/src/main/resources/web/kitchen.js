@@ -25,6 +25,7 @@ import {termsView} from './restaurants/kitchen-terms.js';
 import {vatView} from './restaurants/kitchen-vat.js';
 import {account, get, onSession} from './shared/api.js';
 import {startBanner} from './shared/banner.js';
+import {speakToTheKitchen} from './shared/dish-facts.js';
 import {button, field, h, notice, submitted} from './shared/dom.js';
 import {word} from './shared/format.js';
 import {openingOf} from './shared/opening.js';
@@ -201,6 +202,7 @@ async function allTerms(context) {
   return [title, drivers, terms];
 }
 
+speakToTheKitchen();
 window.addEventListener('hashchange', links);
 onSession(links);
 links();

@@ -97,7 +97,7 @@ class KitchenCardsTest {
     assertThat(style(card + " .dish-name", "font-size")).isGreaterThanOrEqualTo(21);
     assertThat(style(card + " .note", "font-weight")).isGreaterThanOrEqualTo(700);
     assertThat(browser.text(card)).doesNotContain("Allergens not stated\n")
-        .contains("Contains gluten, milk. Allergens not stated for Extra cheese.");
+        .contains("Contains gluten, milk · Allergens not stated for Extra cheese");
     browser.awaitText(".ticket.allergic", "no onions Allergens not stated");
     browser.awaitText(".ticket.allergic .left", "Due ");
     browser.find("[data-column='On the way'] " + Workers.card(out));
@@ -190,6 +190,50 @@ class KitchenCardsTest {
     browser.click("dialog .main");
     browser.awaitGone(card);
     assertThat(browser.complaints()).isEmpty();
+  }
+
+  @Test
+  void a_caller_orders_a_variant_a_shared_choice_and_a_deal_with_a_code() {
+    atShop("POST", "/offers", "{'name':'Leaflet','code':'RING10','reward':{'type':'PERCENT','percent':10}}");
+    Workers.open(browser, "Orders", "Telephone");
+    browser.awaitText(forCaller("Pepperoni"), "from £8.50");
+    addForCaller("Pepperoni", "12 inch", "Extra cheese");
+    addForCaller("Lamb Doner", "Chilli");
+    addForCaller("Match Night", "Chips", "Garlic Bread");
+    browser.type("#caller-name", "Tom");
+    browser.type("#caller-voucher", "ring10", Keys.TAB);
+    // The pizza has its price for collection: 9.50 + 1.00 + 7.50 + 8.00, less a tenth.
+    browser.awaitText("#total", "£23.40");
+    browser.awaitText("#price", "Tell the caller to have ID ready");
+    look("telephone-order");
+    browser.run("scrollTo(0, 0)");
+    look("telephone");
+    browser.resize(Browser.PHONE);
+    look("telephone-phone");
+    browser.click("#place");
+    String order = browser.find("#placed").getDomAttribute("data-order");
+
+    Workers.open(browser, "Orders");
+    browser.click(Workers.press(order, "open"));
+    assertThat(printed(order, "print"))
+        .containsSubsequence("ready at", "CHECK ID", "12 inch", "Chilli", "1 × Garlic Bread");
+    assertThat(printed(order, "print-bag")).contains("£2.60", "£23.40");
+    assertThat(browser.complaints()).isEmpty();
+    work(order, "prepare", "ready", "collect");
+  }
+
+  private static String forCaller(String dish) {
+    return "[data-dish=" + idOf(dish) + "]";
+  }
+
+  private void addForCaller(String dish, String... choices) {
+    browser.click(forCaller(dish));
+    for (String choice : choices) {
+      browser.click("//dialog//label[contains(., '%s')]".formatted(choice));
+    }
+    browser.picture("cards-sheet");
+    browser.click("dialog .actions .main");
+    browser.awaitText("#added", dish);
   }
 
   private double style(String css, String name) {

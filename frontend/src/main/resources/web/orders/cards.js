@@ -3,7 +3,7 @@
 import {toCollect} from '../payments/due.js';
 import {mapLink} from '../places/map.js';
 import {account, newKey, post} from '../shared/api.js';
-import {call, facts} from '../shared/dish-facts.js';
+import {call, lineFacts} from '../shared/dish-facts.js';
 import {button, collapsible, confirmed, field, fill, h, notice, setText, submitted, unlessBusy} from '../shared/dom.js';
 import {addressLines, clock, dishName, ERASED, money, typed, when} from '../shared/format.js';
 import {cooksAt} from '../shared/rights.js';
@@ -208,10 +208,7 @@ function choiceLine({choices, variant, parts = []}, choice) {
 }
 
 /** A line that names no allergen is `blank-facts`, which cards and tickets show only if the customer has mentioned an allergy. */
-function allergensLine({diet, allergens, knownAllergens: known}) {
-  const text = known ? `Contains ${known.contains.join(', ')}. Allergens not stated for ${known.notStatedFor.map(typed).join(', ')}.` : null;
-  return h('p', {class: known || allergens?.length > 0 ? 'allergens' : 'allergens blank-facts'}, facts(diet, allergens, text ?? 'Allergens not stated'));
-}
+const allergensLine = line => h('p', {class: line.knownAllergens || line.allergens?.length > 0 ? 'allergens' : 'allergens blank-facts'}, lineFacts(line));
 
 /** Asks before an order that is paid in cash is completed, because the takings count its money from then on. */
 const hasCash = order => order.payment?.method !== 'CASH' || toCollect(order) === 0

@@ -39,7 +39,7 @@ export function callerForm(services, changed) {
     postcode: text('Postcode', 'postcode', {required: true}),
     line1: text('Address', 'line1', {required: true}),
     line2: text('Flat (optional)', 'line2'),
-    voucher: text('Voucher (optional)', 'voucher'),
+    voucher: text('Offer code (optional)', 'voucher'),
     paymentMethod: select('Payment method', [], '', null, attributes('paymentMethod')),
     note: note('Note for the kitchen (optional)', 'note'),
     doorNote: note('Delivery instructions (optional)', 'doorNote'),

@@ -20,7 +20,7 @@ import {againstChoice} from './customer-needs.js';
 import {favouriteIds, heart} from './customer-restaurants.js';
 import {dishesOf, isSoldOut, photoOf, shopMarkup, termsOf} from './customer-shop.js';
 import {dishDialog, lineFor} from './dish-dialog.js';
-import {entryOf, limitsOf, rulesText, servicesOf} from './dish-terms.js';
+import {entryOf, rulesOf, servicesOf} from './dish-terms.js';
 
 const PATIENCE_MILLIS = 1_000;
 const SHOP_BEFORE = 'grapevine.shop';
@@ -163,7 +163,6 @@ class ShopPage {
   }
 
   dialogOf(dish) {
-    const rulesOf = entry => entry ? rulesText(entry.dish, limitsOf(entry)) : '';
     const entry = entryOf(this.menu, dish.id);
     const services = servicesOf(entry, this.restaurant);
     return {phone: this.profile.phone, photo: photoOf(dish, this.shop), isSoldOut: isSoldOut(dish), service: serviceOf({services}),

@@ -76,3 +76,6 @@ export const limitText = ({line, services} = {}) =>
 
 /** The limits of a dish, and whether it is for adults only. */
 export const rulesText = (dish, limits) => [...limits.map(limitText), dish.rules?.adultsOnly && '18+ only'].filter(Boolean).join(' · ');
+
+/** The same for an entry of the menu, with the limits of its heading; empty without an entry. */
+export const rulesOf = entry => entry ? rulesText(entry.dish, limitsOf(entry)) : '';

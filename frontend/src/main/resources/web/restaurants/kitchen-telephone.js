@@ -7,19 +7,17 @@ import {named, sums} from '../orders/checkout.js';
 import {callerForm} from '../orders/kitchen-caller.js';
 import {printOrder} from '../orders/kitchen-print.js';
 import {ask, get, newKey, post} from '../shared/api.js';
-import {speakToTheKitchen} from '../shared/dish-facts.js';
 import {button, complaint, confirmed, field, fill, h, notice, submitted} from '../shared/dom.js';
 import {clock, money, plural, when} from '../shared/format.js';
 import {address} from '../shared/router.js';
 import {forget, read, write} from '../shared/store.js';
 import {lineFor} from './dish-dialog.js';
-import {priceText} from './dish-terms.js';
+import {entryOf, priceText, rulesOf} from './dish-terms.js';
 
 const WAIVED = {BELOW_MINIMUM: 'This is below your minimum order for delivery.', CLOSED: 'You are closed or paused for online orders at this time.'};
 
 // Apart from the basket that the cook may have as a customer.
 keepBasketAs('caller-basket');
-speakToTheKitchen();
 
 /** What has become of the last order, to be shown once. */
 let outcome = null;
@@ -40,36 +38,42 @@ export async function telephoneView({argument: id, leaving, again}) {
   }
   const [restaurant, menu] = found;
   limitBy(menu);
-  return [h('h1', {}, 'Telephone order'), told, h('div', {class: 'telephone'}, dishes(restaurant, menu), order(restaurant, leaving, redraw))];
+  const form = order(restaurant, leaving, redraw);
+  const list = dishes(restaurant, menu, form.service);
+  form.querySelector('#caller-service').addEventListener('change', list.show);
+  return [h('h1', {}, 'Telephone order'), told, h('div', {class: 'telephone'}, list, form)];
 }
 
-function dishes(restaurant, menu) {
+/** @param service () => the caller's service, whose prices are shown */
+function dishes(restaurant, menu, service) {
   const search = field('Find a dish', {id: 'find-dish', type: 'search', autocomplete: 'off'});
   const list = h('div', {class: 'choosing'});
   const said = h('p', {role: 'status', id: 'added', class: 'small'});
-  const service = restaurant.services?.includes('DELIVERY') === false ? 'COLLECTION' : 'DELIVERY';
-  const choose = async dish => {
-    const line = await mayFill(restaurant) && await lineFor(dish, {service, isCollectable: restaurant.services?.includes('COLLECTION')});
+  const choose = async (dish, rules) => {
+    const line = await mayFill(restaurant) && await lineFor(dish, {service: service(), rules,
+      isCollectable: restaurant.services?.includes('COLLECTION'), rulesOf: choice => rulesOf(choice.dish && entryOf(menu, choice.dish.itemId))});
     if (line) {
       said.textContent = !areLeft(restaurant.id, dish.id, line.quantity) ? `Not added: only ${plural(dish.portionsLeft, 'portion')} left.`
         : add(restaurant, {...line, heading: headingOf(menu, dish)}) ? `Added ${line.quantity} × ${dish.name}.` : 'Not added: the order has too many items.';
     }
   };
-  const press = dish => {
+  const press = (category, dish) => {
+    const rules = rulesOf({category, dish});
     const isGone = !dish.inStock || dish.portionsLeft === 0;
-    return button([dish.name, h('span', {class: 'soft'}, isGone ? 'Sold out' : priceText(dish, service))], () => choose(dish),
+    return button([h('span', {}, dish.name, rules && h('small', {}, rules)), h('span', {class: 'soft'}, isGone ? 'Sold out' : priceText(dish, service()))], () => choose(dish, rules),
       {class: 'quiet', disabled: isGone, 'data-dish': dish.id});
   };
   const show = () => {
     const words = search.input.value.toLowerCase().split(/\s+/);
     const found = menu.categories
-      .map(({name, items}) => [name, items.filter(dish => words.every(word => `${name} ${dish.name}`.toLowerCase().includes(word)))])
+      .map(category => [category, category.items.filter(dish => words.every(word => `${category.name} ${dish.name}`.toLowerCase().includes(word)))])
       .filter(([, items]) => items.length > 0);
-    fill(list, found.map(([name, items]) => [h('h2', {}, name), items.map(press)]), found.length === 0 && h('p', {class: 'soft'}, 'No matching dishes.'));
+    fill(list, found.map(([category, items]) => [h('h2', {}, category.name), items.map(dish => press(category, dish))]),
+      found.length === 0 && h('p', {class: 'soft'}, 'No matching dishes.'));
   };
   search.input.addEventListener('input', show);
   show();
-  return h('section', {class: 'panel', 'aria-label': 'Menu'}, search, list, said);
+  return Object.assign(h('section', {class: 'panel', 'aria-label': 'Menu'}, search, list, said), {show});
 }
 
 function order(restaurant, leaving, redraw) {
@@ -134,7 +138,7 @@ function order(restaurant, leaving, redraw) {
     h('p', {class: 'actions'}, press, button('Start again', clear, {class: 'quiet'})));
   onBasket(show, leaving);
   show();
-  return h('form', {onsubmit: submitted(place)}, all);
+  return Object.assign(h('form', {onsubmit: submitted(place)}, all), {service: () => caller.priced().service});
 }
 
 function shownPrice(restaurantId, {quote, waived}, service) {
@@ -143,6 +147,7 @@ function shownPrice(restaurantId, {quote, waived}, service) {
   return [
     quote.issues.map(issue => issue.code === 'POSTCODE_REQUIRED' ? h('p', {}, 'Enter the postcode to get the price.') : notice('bad', h('p', {}, named(issue)))),
     waived.map(issue => notice('warn', h('p', {}, `${WAIVED[issue.code] ?? issue.detail} You can still take the order.`))),
+    quote.ageConfirmationRequired && notice('info', h('p', {}, 'Some items are for adults only. Tell the caller to have ID ready.')),
     !lacksPostcode && sums(quote, service),
     quote.orderable && h('p', {}, `Expected ${arrival(quote)}.`),
   ];

@@ -10,9 +10,11 @@ import {watch} from './orders/kitchen-watch.js';
 import {talkView} from './orders/talk-view.js';
 import {withCases, withCasesNotice} from './payments/kitchen-cases.js';
 import {photosView} from './photos/kitchen-photos.js';
+import {categoryView} from './restaurants/kitchen-availability.js';
 import {datesView} from './restaurants/kitchen-dates.js';
 import {dishView} from './restaurants/kitchen-dish.js';
 import {driversChoice} from './restaurants/kitchen-drivers.js';
+import {groupsView, groupView} from './restaurants/kitchen-groups.js';
 import {hoursView, pauseView} from './restaurants/kitchen-hours.js';
 import {fileView} from './restaurants/kitchen-menu-file.js';
 import {menuView} from './restaurants/kitchen-menu.js';
@@ -47,8 +49,11 @@ const VIEWS = new Map([
 
   ['menu', {place: 'Menu', tab: 'Dishes', needs: 'COOK', show: menuView}],
   ['dish', {partOf: 'menu', needs: 'MANAGE', show: dishView}],
+  ['category', {partOf: 'menu', needs: 'MANAGE', show: categoryView}],
   ['file', {partOf: 'menu', needs: 'MANAGE', show: fileView}],
   ['photos', {partOf: 'menu', needs: 'MANAGE', show: photosView}],
+  ['groups', {place: 'Menu', tab: 'Option groups', needs: 'COOK', show: groupsView}],
+  ['group', {partOf: 'groups', needs: 'MANAGE', show: groupView}],
 
   ['offers', {place: 'Offers', tab: 'Offers', needs: 'MANAGE', show: offersView}],
   ['offer', {partOf: 'offers', needs: 'MANAGE', show: offerView}],

@@ -165,6 +165,8 @@ class KitchenNewsTest {
     owners("PUT", "/menu/items/" + main + "/stock", "{\"portions\":7}");
     view("menu");
     browser.awaitText("#main", "You have 2 dishes.");
+    browser.awaitText("[data-dish='" + main + "']", "7 left");
+    browser.click("[data-more='" + main + "']");
     assertThat(browser.property("[data-portions='" + main + "']", "value")).isEqualTo("7");
   }
 

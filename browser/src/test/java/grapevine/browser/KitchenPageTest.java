@@ -127,6 +127,7 @@ class KitchenPageTest {
     assertThat(now.path("inStock").asBoolean()).isFalse();
     browser.click("[data-stock='" + id + "']");
     browser.awaitText("#said", "in stock");
+    browser.click("[data-more='" + id + "']");
     browser.click("[data-tomorrow='" + id + "']");
     browser.awaitText("[data-dish='" + id + "']", "Back ");
     browser.click("[data-stock='" + id + "']");

@@ -115,6 +115,7 @@ class OwnerPageTest {
     browser.click("#save-dish");
     browser.awaitText("#dish > .allergens .wrong", "Tick at least one");
     browser.click("#dish > .allergens input[value=none]");
+    browser.click("#options-fold > summary");
     browser.click("#options-add");
     browser.type("[data-option=name]", "Topping");
     browser.type("[data-choice=name]", "Plain");

@@ -1,8 +1,9 @@
 // The allergen and diet fields for a dish or a choice. Allergens are "not stated" (the default), "none" or a list.
 
-import {ALLERGENS, DIETS} from '../shared/dish-facts.js';
+import {ALLERGENS, DIETS, factsText} from '../shared/dish-facts.js';
 import {checkbox, h, radio} from '../shared/dom.js';
 import {word} from '../shared/format.js';
+import {fold, unfold} from './kitchen-form.js';
 
 let questions = 0;
 
@@ -25,16 +26,17 @@ export function allergenQuestion(now, {legend, none, some}) {
     answer('unstated', 'Not stated: customers are told to ask you', now === null),
     answer('none', none, now?.length === 0), answer('some', some, now?.length > 0), which, wrong);
   turn(now === null ? 'unstated' : now.length ? 'some' : 'none');
+  const chosen = () => element.querySelector('input[type=radio]:checked').value;
+  const ticked = () => boxes.filter(each => each.input.checked).map(each => each.input.value);
+  element.stated = () => chosen() === 'none' ? [] : chosen() === 'some' && ticked().length > 0 ? ticked() : null;
   element.read = () => {
-    const chosen = element.querySelector('input[type=radio]:checked').value;
-    const ticked = boxes.filter(each => each.input.checked).map(each => each.input.value);
-    if (chosen === 'some' && ticked.length === 0) {
+    if (chosen() === 'some' && ticked().length === 0) {
       wrong.textContent = 'Tick at least one allergen, or choose a different answer.';
-      element.closest('details')?.setAttribute('open', '');
+      unfold(element);
       boxes[0].input.focus();
       return null;
     }
-    return {allergens: {unstated: null, none: [], some: ticked}[chosen]};
+    return {allergens: element.stated()};
   };
   return element;
 }
@@ -44,5 +46,26 @@ export function dietQuestion(now, legend) {
   const boxes = DIETS.map(each => checkbox(word(each), {value: each, checked: now.includes(each)}));
   const element = h('fieldset', {}, h('legend', {}, legend), h('div', {class: 'ticks'}, boxes));
   element.read = () => boxes.filter(each => each.input.checked).map(each => each.input.value);
+  return element;
+}
+
+/**
+ * What a variant or a choice states besides its name and price, folded away.
+ *
+ * @param words {diet, allergens}: the two questions
+ * @return an element with read(): {diet, allergens, onMenu}, or null after a complaint
+ */
+export function choiceFacts(choice, words) {
+  const diet = dietQuestion(choice.diet ?? [], words.diet);
+  const allergens = allergenQuestion(choice.allergens ?? null, {legend: words.allergens, none: 'None of the 14 allergens', some: 'Contains:'});
+  const isOn = checkbox('On the menu', {checked: choice.onMenu !== false});
+  const gist = () => [!isOn.input.checked && 'Off the menu', factsText(diet.read(), allergens.stated())].filter(Boolean).join(' · ');
+  const element = fold({title: 'Diets and allergens', class: 'choice-facts', gist}, diet, allergens, isOn);
+  element.read = () => {
+    const stated = allergens.read();
+    const suits = diet.read();
+    // No tick is no statement, unless the choice has stated before that it suits no diet.
+    return stated && {diet: suits.length > 0 || choice.diet?.length === 0 ? suits : null, allergens: stated.allergens, onMenu: isOn.input.checked};
+  };
   return element;
 }

@@ -1,72 +1,170 @@
-// The form for adding or editing a dish, including its photo, allergens and options.
+// The form for adding, copying or editing a dish or a meal deal. What a simple dish does not need is folded away. Each part sends
+// back what it was given with its own changes, so that saving drops no field that the form does not show.
 
 import {photoOrNull, picturesOf, setDishPhoto} from '../photos/dish-photos.js';
 import {photoField} from '../photos/upload.js';
 import {penceOf, pounds} from '../shared/amounts.js';
 import {get, post, put} from '../shared/api.js';
 import {allergensOf} from '../shared/dish-facts.js';
-import {field, h} from '../shared/dom.js';
+import {checkbox, field, h, notice, setText} from '../shared/dom.js';
+import {money} from '../shared/format.js';
 import {address, go} from '../shared/router.js';
 import {allergenQuestion, dietQuestion} from './kitchen-allergens.js';
-import {saving} from './kitchen-form.js';
-import {optionsEditor} from './kitchen-options.js';
+import {availabilityFields, availabilityText, headingAvailability} from './kitchen-availability.js';
+import {stepEditor} from './kitchen-deal.js';
+import {complete, fieldsOfRows, fold, growing, saving} from './kitchen-form.js';
+import {distinct, isDeal, isStep, keyOf, menuPath, staffMenu} from './kitchen-menu-parts.js';
+import {optionalPounds, optionEditor, OPTIONS_MAX} from './kitchen-options.js';
+import {variantsEditor} from './kitchen-variants.js';
 
 const NEW = {name: '', description: '', diet: [], allergens: [], allergensStated: false, options: []};
 
+/** The query names the `dish` to edit, one to `copy`, or the `category` of a new one; `deal` starts a meal deal. */
 export async function dishView({argument: id, query, leaving}) {
-  const path = `/v1/restaurants/${encodeURIComponent(id)}/menu/items`;
-  const wanted = query.get('dish');
-  const [all, pictures] = await Promise.all([get(path, {signal: leaving}), wanted && picturesOf(id, leaving)]);
-  const dish = wanted ? await get(`${path}/${encodeURIComponent(wanted)}`, {signal: leaving})
-    : {...NEW, category: all.items[all.items.length - 1]?.category ?? ''};
-  const back = address('menu', id);
+  const [wanted, copied] = [query.get('dish'), query.get('copy')];
+  const [menu, pictures, known] = await Promise.all([staffMenu(id, leaving), wanted && picturesOf(id, leaving),
+    (wanted ?? copied) && get(menuPath(id, 'items', wanted ?? copied), {signal: leaving})]);
+  const asDeal = known ? isDeal(known) : query.has('deal');
+  const category = query.get('category') ?? (asDeal ? menu.items.find(isDeal) : menu.items[menu.items.length - 1])?.category ?? '';
+  const dish = wanted ? known : {...NEW, category, ...known, id: undefined, name: ''};
   const before = wanted ? photoOrNull(pictures.get(wanted)) : null;
   const photo = photoField({restaurantId: id, label: 'Photo (optional)', picture: before});
   // Known after the first save, so that a second one, for the photo's sake, adds no second dish.
   let dishId = wanted;
+  let pressed = null;
+  const andCopy = h('button', {type: 'submit', 'data-do': 'save-and-copy'}, 'Save and copy');
+  const beside = [menu.added + (wanted ? 0 : 1) < menu.addedMax && andCopy, h('a', {class: 'button quiet', href: address('menu', id, {at: known?.id})}, 'Cancel')];
+  const element = form({id, menu, dish, asDeal, photo, beside}, async (edited, key) => {
+    if (!await photo.settled) {
+      photo.settled = Promise.resolve(true);
+      throw new Error('The photo failed to upload, so nothing was saved. Choose a different one, or save again without it.');
+    }
+    if (dishId) {
+      await put(menuPath(id, 'items', dishId), edited, wanted ? {key} : {});
+    } else {
+      dishId = (await post(menuPath(id, 'items'), edited, {key})).id;
+    }
+    if (photo.picture !== before) {
+      await setDishPhoto(id, dishId, photo.picture);
+    }
+    go(pressed === andCopy ? address('dish', id, {copy: dishId}) : address('menu', id, {at: dishId}));
+  });
+  // Safari 15 does not say which button has sent a form.
+  element.addEventListener('click', ({target}) => (pressed = target.closest('[type=submit]') ?? pressed));
+  if (copied) {
+    // The router neither scrolls nor moves the focus if only the query has changed.
+    setTimeout(() => {
+      window.scrollTo(0, 0);
+      element.querySelector('input').focus();
+    });
+  }
   return [
-    h('h1', {}, wanted ? dish.name : 'Add a dish'),
-    form(dish, new Set(all.items.map(each => each.category)), photo, async (edited, key) => {
-      if (!await photo.settled) {
-        photo.settled = Promise.resolve(true);
-        throw new Error('The photo failed to upload, so nothing was saved. Choose a different one, or save again without it.');
-      }
-      if (dishId) {
-        await put(`${path}/${encodeURIComponent(dishId)}`, edited, wanted ? {key} : {});
-      } else {
-        dishId = (await post(path, edited, {key})).id;
-      }
-      if (photo.picture !== before) {
-        await setDishPhoto(id, dishId, photo.picture);
-      }
-      go(back);
-    }),
-    h('p', {}, h('a', {href: back}, 'Back to the menu without saving')),
+    h('h1', {}, wanted ? dish.name : asDeal ? 'Add a meal deal' : 'Add a dish'),
+    copied && notice('info', h('p', {}, `This is a copy of ${known.name}. Give it a name, and check its prices, description and allergens.`)),
+    element,
   ];
 }
 
-function form(dish, headings, photo, save) {
+function form({id, menu, dish, asDeal, photo, beside}, save) {
   const name = field('Name', {id: 'dish-name', value: dish.name, required: true, autocomplete: 'off'});
   const heading = field('Menu category', {id: 'dish-heading', value: dish.category, required: true, list: 'headings', autocomplete: 'off'},
     'A section of your menu, such as Starters or Pizza.');
-  const known = h('datalist', {id: 'headings'}, [...headings].map(value => h('option', {value})));
+  const known = h('datalist', {id: 'headings'}, distinct(menu.items.map(each => each.category)).map(value => h('option', {value})));
   const price = field('Price (£)', {id: 'dish-price', ...pounds(dish.pricePence)});
   const description = field('Description (optional)', {tag: 'textarea', id: 'dish-description', rows: 2, value: dish.description ?? ''});
   const diet = dietQuestion(dish.diet, 'Suitable for');
-  const allergens = allergenQuestion(allergensOf(dish),
-    {legend: 'Allergens', none: 'None of the 14 allergens', some: 'Contains:'});
-  const options = optionsEditor(dish.options);
-  return saving({
-    id: 'dish', label: 'Save dish', save,
-    fields: () => ({'/name': name, '/category': heading, '/pricePence': price, '/description': description}),
+  const allergens = allergenQuestion(allergensOf(dish), {legend: 'Allergens', none: 'None of the 14 allergens', some: 'Contains:'});
+  // A deal has the diets and allergens of its dishes.
+  diet.hidden = allergens.hidden = asDeal && dish.diet.length === 0 && allergensOf(dish) === null;
+  const variants = variantsEditor(dish.options.find(option => option.variants), (before, now) => options.rows().forEach(row => row.rename(before, now)));
+  const options = optionsFold(id, menu, dish, variants.names);
+  const deal = dealFold(menu, dish, asDeal);
+  const rules = rulesFolds(dish.rules);
+  const hasVariants = () => variants.names().length > 0;
+  const place = ({option}) => dish.options.includes(option) ? dish.options.indexOf(option) : option ? dish.options.length : -1;
+  const editors = () => [...hasVariants() ? [variants] : [], ...deal.rows(), ...options.rows()].sort((one, other) => place(one) - place(other));
+  const element = saving({
+    id: 'dish', label: 'Save dish', save, beside,
+    fields: () => ({'/name': name, '/category': heading, '/pricePence': price, '/description': description, ...rules.fields, ...fieldsOfRows('/options', editors())}),
     read() {
       const stated = allergens.read();
-      const chosen = stated && options.read();
-      return chosen && {
-        name: name.input.value.trim(), category: heading.input.value.trim(), pricePence: penceOf(price),
-        description: description.input.value.trim(), diet: diet.read(),
-        allergens: stated.allergens ?? [], allergensStated: stated.allergens !== null, options: chosen,
+      const own = stated && complete(editors().map(editor => editor.read()));
+      const [groupIds, conditions] = [options.groupIds(), rules.read()];
+      // A dish that uses nothing new sends nothing new, so that a front end of an earlier release can save it.
+      return own && {
+        name: name.input.value.trim(), category: heading.input.value.trim(), pricePence: hasVariants() ? undefined : penceOf(price),
+        description: description.input.value.trim(), diet: diet.read(), allergens: stated.allergens ?? [], allergensStated: stated.allergens !== null,
+        options: own.map(option => variants.option ? {variants: false, ...option} : option),
+        optionGroupIds: groupIds.length > 0 || dish.optionGroupIds ? groupIds : undefined,
+        rules: Object.values(conditions).some(value => value !== null) || dish.rules ? conditions : undefined,
       };
     },
-  }, name, heading, known, price, description, photo, diet, allergens, options);
+  }, name, h('div', {class: 'pair'}, heading, price), known, description, asDeal ? deal : variants, diet, allergens, photo, options, asDeal ? variants : deal, rules.folds);
+  const refresh = () => {
+    [price, rules.collection].forEach(each => (each.hidden = each.input.disabled = hasVariants()));
+    const limits = availabilityText(headingAvailability(menu, heading.input.value));
+    setText(rules.inherited, limits && `The limits of the category also apply: ${limits}`);
+    options.refresh();
+  };
+  element.addEventListener('change', refresh);
+  refresh();
+  return element;
+}
+
+/** Ticks for the shared groups, and editors for the dish's own options. */
+function optionsFold(id, menu, dish, sizes) {
+  const had = dish.optionGroupIds ?? [];
+  const ticks = menu.optionGroups.map(group => {
+    const unpriced = h('span', {class: 'facts small warned-of'});
+    const box = checkbox(h('span', {}, group.name, h('span', {class: 'facts soft small'}, group.choices.map(choice => choice.name).join(', ')), unpriced),
+      {checked: had.includes(group.id), 'data-group': group.name});
+    return Object.assign(box, {group, unpriced});
+  });
+  const ticked = () => ticks.filter(box => box.input.checked).map(box => box.group);
+  const own = growing({id: 'options', what: 'option', values: dish.options.filter(option => !option.variants && !isStep(option)),
+    make: option => optionEditor(sizes, option), max: OPTIONS_MAX});
+  const gist = () => [...own.rows().map(row => row.name()), ...ticked().map(group => group.name)].filter(Boolean).join(', ');
+  const element = fold({title: 'Options and extras', id: 'options-fold', open: gist() !== '', gist},
+    ticks.length > 0 ? h('fieldset', {class: 'group-ticks'}, h('legend', {}, 'Shared option groups'), ticks)
+      : h('p', {class: 'hint'}, 'If many dishes have the same option, enter it once under ', h('a', {href: address('groups', id)}, 'Option groups'), '.'),
+    h('p', {class: 'hint'}, 'Options for this dish alone:'), own);
+  return Object.assign(element, {
+    rows: own.rows,
+    groupIds: () => [...new Set([...had.filter(groupId => ticks.every(box => box.group.id !== groupId || box.input.checked)), ...ticked().map(group => group.id)])],
+    refresh() {
+      own.rows().forEach(row => row.refresh());
+      // A group finds its prices by the names of the sizes, so a size that is spelled differently gets none.
+      for (const {group, input, unpriced} of ticks) {
+        const priced = group.choices.flatMap(choice => Object.keys(choice.pricesByVariant ?? {})).map(keyOf);
+        const missing = input.checked && priced.length > 0 ? sizes().filter(size => size && !priced.includes(keyOf(size))) : [];
+        setText(unpriced, missing.length > 0 ? `This group has no prices for ${missing.join(', ')}, so its price for other sizes applies.` : '');
+      }
+    },
+  });
+}
+
+function dealFold(menu, dish, asDeal) {
+  const now = dish.options.filter(isStep);
+  const steps = growing({id: 'steps', what: 'step', values: asDeal && now.length === 0 ? [undefined] : now,
+    make: option => stepEditor(menu.items.filter(each => each.id !== dish.id), option), max: OPTIONS_MAX});
+  return Object.assign(fold({title: 'Meal deal', id: 'deal-fold', open: steps.rows().length > 0, gist: () => steps.rows().map(row => row.name()).filter(Boolean).join(', ')},
+    h('p', {class: 'hint'}, 'Add a step for each part of the deal, such as two pizzas, a side and a drink. Stock, allergens and VAT come from the dishes that you tick.'),
+    steps), {rows: steps.rows});
+}
+
+function rulesFolds(rules = {}) {
+  const availability = availabilityFields(rules.availability);
+  const inherited = h('p', {class: 'hint'});
+  const collection = field('Price for collection (£)', {id: 'dish-collection', ...optionalPounds(rules.collectionPricePence, 'same')},
+    'Leave empty if collection and delivery cost the same.');
+  const adults = checkbox('Adults only: customers confirm that they are 18 or over, and staff check ID', {id: 'dish-adults', checked: rules.adultsOnly});
+  const collectionPence = () => collection.hidden ? null : penceOf(collection);
+  const gist = () => [collectionPence() !== null && `Collection ${money(collectionPence())}`, adults.input.checked && 'Adults only'].filter(Boolean).join(' · ');
+  return {
+    collection, inherited,
+    folds: [fold({title: 'Hours and services', id: 'hours-fold', gist: availability.text}, inherited, availability),
+      fold({title: 'Collection price and age limit', id: 'rules-fold', gist}, collection, adults)],
+    fields: {'/rules/availability/hours': availability.hours, '/rules/collectionPricePence': collection},
+    read: () => ({...rules, availability: availability.read(), collectionPricePence: collectionPence(), adultsOnly: adults.input.checked || null}),
+  };
 }

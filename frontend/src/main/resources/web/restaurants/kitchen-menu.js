@@ -1,123 +1,162 @@
-// The kitchen's menu table: prices, stock, remaining portions and thumbnails. The full form for a dish is in kitchen-dish.js.
+// The kitchen's list of dishes by category, with prices, stock and remaining portions. The full form for a dish is in kitchen-dish.js.
 
 import {batchOf} from '../photos/batch.js';
 import {picturesOf} from '../photos/dish-photos.js';
 import {penceIn, pounds} from '../shared/amounts.js';
 import {get, put} from '../shared/api.js';
 import {allergensOf} from '../shared/dish-facts.js';
-import {button, complaint, fill, h, notice, submitted, unlessBusy} from '../shared/dom.js';
+import {button, field, fill, h, notice, select, submitted, unlessBusy} from '../shared/dom.js';
 import {money, plural} from '../shared/format.js';
 import {momentOf} from '../shared/opening.js';
 import {picture} from '../shared/picture.js';
 import {may} from '../shared/rights.js';
 import {address} from '../shared/router.js';
+import {finds, wordsOf} from '../shared/search-words.js';
+import {availabilityText, headingAvailability} from './kitchen-availability.js';
+import {byName, choiceSwitches, fromPrice, isDeal, isStep, menuPath, reporter, staffMenu, turning, variantsOf} from './kitchen-menu-parts.js';
 import {unratedNotice} from './kitchen-vat.js';
 
-export async function menuView({argument: id, leaving}) {
-  const path = `/v1/restaurants/${encodeURIComponent(id)}/menu/items`;
-  const [dishes, menu, pictures] = await Promise.all([get(path, {signal: leaving}),
-    get(`/v1/restaurants/${encodeURIComponent(id)}/menu`, {signal: leaving}).catch(() => ({categories: []})),
-    picturesOf(id, leaving).catch(() => new Map())]);
+const SHOWN = [
+  ['All dishes', () => true],
+  ['Sold out', dish => !dish.inStock || soldOutChoices(dish).length > 0],
+  ['Off the menu', dish => !dish.onMenu],
+  ['Allergens not stated', dish => lacksAllergens(dish)],
+  ['Meal deals', isDeal],
+];
+
+const soldOutChoices = dish => dish.options.flatMap(option => option.choices).filter(choice => choice.soldOut);
+
+const lacksAllergens = dish => !isDeal(dish) && allergensOf(dish) === null && !(variantsOf(dish).length > 0 && variantsOf(dish).every(each => each.allergens));
+
+export async function menuView({argument: id, query, leaving}) {
+  const [menu, shop, pictures] = await Promise.all([staffMenu(id, leaving),
+    get(menuPath(id), {signal: leaving}).catch(() => ({categories: []})), picturesOf(id, leaving).catch(() => new Map())]);
   // Only the customers' menu says how many portions are left.
-  const portions = new Map(menu.categories.flatMap(category => category.items).map(dish => [dish.id, dish.portionsLeft ?? null]));
-  const said = h('div', {id: 'said', 'aria-live': 'polite'});
+  const portions = new Map(shop.categories.flatMap(category => category.items).map(dish => [dish.id, dish.portionsLeft ?? null]));
   const isManager = may('MANAGE', id);
+  const page = {id, menu, isManager, hasRoom: isManager && menu.added < menu.addedMax, said: reporter()};
   const {unfinished} = batchOf(id);
-  const rows = dishes.items.map(dish => row(`${path}/${encodeURIComponent(dish.id)}`, {...dish, portionsLeft: portions.get(dish.id), picture: pictures.get(dish.id)},
-    said, isManager && address('dish', id, {dish: dish.id})));
+  const rows = menu.items.map(dish => row(page, {...dish, portionsLeft: portions.get(dish.id)}, pictures.get(dish.id)));
+  const sections = [...byName(rows, each => each.dish.category)].map(([name, some]) => section(page, name, some));
+  // After an edit, the owner goes on where the dish is. The view is not on the page yet.
+  setTimeout(() => rows.find(each => each.dish.id === query.get('at'))?.scrollIntoView({block: 'center'}));
   return [
     h('h1', {}, 'Menu'),
-    h('p', {class: 'soft'}, 'Changes apply to new orders. Existing orders keep their prices.'),
-    isManager && h('p', {class: 'actions'}, dishes.added < dishes.addedMax && h('a', {class: 'button main', id: 'new-dish', href: address('dish', id)}, 'Add a dish'),
+    isManager && h('p', {class: 'actions'}, page.hasRoom && h('a', {class: 'button main', id: 'new-dish', href: address('dish', id)}, 'Add a dish'),
+      page.hasRoom && rows.length > 0 && h('a', {class: 'button', id: 'new-deal', href: address('dish', id, {deal: 'new'})}, 'Add a meal deal'),
       h('a', {class: 'button', id: 'from-file', href: address('file', id)}, 'Import menu'),
       rows.length > 0 && h('a', {class: 'button', id: 'add-photos', 'data-icon': 'camera', href: address('photos', id)}, 'Add photos')),
     isManager && unratedNotice(id, leaving),
     isManager && unfinished > 0 && notice('warn', h('p', {}, `${plural(unfinished, 'photo is', 'photos are')} not on the menu yet. `,
       h('a', {href: address('photos', id)}, 'Continue adding photos'))),
-    h('p', {class: 'soft small'}, `You have ${plural(rows.length, 'dish', 'dishes')}.`,
-      isManager && dishes.added >= dishes.addedMax && ` You cannot add more than ${dishes.addedMax} one by one. Import the menu from a file instead.`), said,
-    rows.length === 0 ? notice('info', h('p', {}, 'There are no dishes yet.', isManager && ' Add the first one, or import your menu from a file.')) : h('table', {class: 'dishes'},
-      h('thead', {}, h('tr', {}, ['Dish', 'Price', 'In stock', 'Portions left', 'On the menu'].map(name => h('th', {scope: 'col'}, name)))),
-      h('tbody', {}, rows)),
+    h('p', {class: 'soft small'}, `You have ${plural(rows.length, 'dish', 'dishes')}. Changes apply to new orders.`,
+      isManager && !page.hasRoom && ` You cannot add more than ${menu.addedMax} one by one. Import the menu from a file instead.`), page.said,
+    rows.length === 0 ? notice('info', h('p', {}, 'There are no dishes yet.', isManager && ' Add the first one, or import your menu from a file.'))
+      : searchable(sections),
   ];
 }
 
-/** Runs the work and shows its result, which screen readers read aloud. */
-async function report(said, work, done) {
-  try {
-    await work();
-    fill(said, notice('good', h('p', {}, done)));
-    return true;
-  } catch (problem) {
-    fill(said, complaint(problem));
-    return false;
-  }
+/** The sections under a search field and a filter, which stay in view. */
+function searchable(sections) {
+  const none = h('p', {class: 'none', role: 'status', hidden: true}, 'No dishes match.');
+  const filters = [...SHOWN, ...sections.map(each => [each.name, (dish, within) => within === each])];
+  const narrow = () => {
+    const [typed, [, isWanted]] = [wordsOf(search.input.value), filters[shown.input.value]];
+    for (const each of sections) {
+      each.rows.forEach(one => (one.hidden = !(finds(typed, one.words) && isWanted(one.dish, each))));
+      each.hidden = each.rows.every(one => one.hidden);
+    }
+    none.hidden = sections.some(each => !each.hidden);
+  };
+  const search = field('Search dishes', {id: 'menu-search', type: 'search', placeholder: 'Search dishes', autocomplete: 'off', oninput: narrow});
+  const shown = select('Show', filters.map(([name], index) => [String(index), name]), '0', narrow, {id: 'menu-shown'});
+  search.dataset.icon = 'search';
+  shown.dataset.icon = 'filter';
+  return h('div', {class: 'dishes'}, h('div', {class: 'menu-tools'}, search, shown), sections, none);
 }
 
-/** @param editor the address of the dish's form; false for cooks, who only say what is left */
-function row(path, dish, said, editor) {
-  let now = dish;
-  const name = h('th', {scope: 'row'}, picture(dish.picture, 'small'), editor ? h('a', {href: editor}, dish.name) : dish.name, h('span', {class: 'soft small'}, ` ${dish.category}`),
-    allergensOf(dish) === null && h('span', {class: 'tag warn'}, 'Allergens not stated'));
-  const price = h('input', {'aria-label': `Price of ${dish.name} in pounds`, ...pounds(dish.pricePence), 'data-price': dish.id});
-  const portions = number(`Portions of ${dish.name} left, empty for no limit`, {value: dish.portionsLeft ?? '', step: '1', max: 100000,
-    placeholder: dish.portionsLeft === undefined ? '' : 'any', 'data-portions': dish.id});
-  const save = () => {
-    const pence = penceIn(price.value);
-    return report(said, () => put(path, {pricePence: pence}), `${dish.name} costs ${money(pence)}.`);
-  };
-  const limit = () => {
-    const left = portions.value === '' ? null : Number(portions.value);
-    return report(said, () => put(`${path}/stock`, {portions: left}),
-      left === null ? `${dish.name}: no limit.` : `${dish.name}: ${left} left.`);
-  };
-  const back = h('p', {class: 'soft small'});
-  const switched = async state => {
-    now = await put(`${path}/availability`, state);
-    showStock();
-  };
-  const stock = turning(() => now.inStock, 'In stock', 'Sold out', dish.name, isOn =>
-    report(said, () => switched({inStock: isOn}), `${dish.name} is ${isOn ? 'in stock' : 'sold out'}.`));
-  stock.dataset.stock = dish.id;
-  const tomorrow = button('Sold out until tomorrow', async () => {
-    await report(said, () => switched({inStock: false, until: 'TOMORROW'}), `${dish.name} is sold out until tomorrow's opening.`);
-    stock.show();
-    // The button is hidden now, and must not take the focus with it.
-    stock.focus();
-  }, {class: 'quiet', 'data-tomorrow': dish.id, 'aria-label': `Sold out until tomorrow: ${dish.name}`});
-  const showStock = () => {
-    tomorrow.hidden = !now.inStock;
-    back.textContent = now.backAt ? `Back ${momentOf(now.backAt)}` : '';
-  };
-  showStock();
-  const listed = turning(() => now.onMenu, 'On the menu', 'Off the menu', dish.name, isOn => report(said, async () => {
-    now = await put(path, {onMenu: isOn});
-  }, `${dish.name} is ${isOn ? 'on' : 'off'} the menu.`));
-  return h('tr', {'data-dish': dish.id}, name,
-    h('td', {}, editor ? form(price, 'Save', `the price of ${dish.name}`, save) : money(dish.pricePence)), h('td', {}, stock, ' ', tomorrow, back),
-    h('td', {}, form(portions, 'Set', `how many portions of ${dish.name} are left`, limit)), h('td', {}, editor ? listed : listed.textContent));
+function section({id, menu, isManager, hasRoom}, name, rows) {
+  const limits = availabilityText(headingAvailability(menu, name));
+  const link = (view, icon, text, label) => h('a', {class: 'button quiet', 'data-icon': icon, href: address(view, id, {category: name}), 'aria-label': label}, text);
+  const element = h('section', {class: 'panel'},
+    h('div', {class: 'category-head'}, h('h2', {}, h('bdi', {}, name), ' ', limits && h('span', {class: 'tag'}, limits)),
+      isManager && link('category', 'clock', 'Hours', `Hours and services of ${name}`), hasRoom && link('dish', 'plus', 'Add', `Add a dish to ${name}`)),
+    h('ul', {class: 'plain'}, rows));
+  return Object.assign(element, {name, rows});
 }
 
-const number = (label, attributes) =>
-  h('input', {type: 'number', min: 0, inputmode: 'decimal', 'aria-label': label, ...attributes});
-
-function form(input, label, of, work) {
-  const press = h('button', {type: 'submit', class: 'quiet'}, label, h('span', {class: 'unseen'}, ` ${of}`));
-  return h('form', {onsubmit: submitted(() => unlessBusy(press, work))}, input, press);
-}
-
-/** A switch with a text for on and off. */
-function turning(isOn, on, off, of, work) {
-  const label = h('span', {});
-  const press = button(label, async () => {
-    await work(!isOn());
-    show();
-  }, {class: 'quiet', role: 'switch', 'aria-label': `${on}: ${of}`});
+/** One line for each dish. What is rarely needed is built only when somebody asks for it, because a menu can have hundreds. */
+function row(page, dish, photo) {
+  const {id, isManager, said} = page;
+  const path = menuPath(id, 'items', dish.id);
+  const about = h('p', {class: 'soft small'});
   const show = () => {
-    label.textContent = isOn() ? on : off;
-    press.setAttribute('aria-checked', String(isOn()));
+    fill(about, gist(page, dish));
+    stock.show();
   };
+  const change = (part, body, done) => said.report(async () => {
+    Object.assign(dish, {backAt: undefined}, await put(path + part, body));
+    show();
+  }, done);
+  const stock = turning({isOn: () => dish.inStock, on: 'In stock', off: 'Sold out', label: `In stock: ${dish.name}`},
+    inStock => change('/availability', {inStock}, inStock ? `${dish.name} is in stock.` : `${dish.name} is sold out.`), {'data-stock': dish.id});
+  const rest = h('div', {class: 'dish-rest', hidden: true});
+  const more = button('More', () => {
+    fill(rest, rest.hidden && restOf(page, dish, {path, change, show})).hidden = !rest.hidden;
+    more.setAttribute('aria-expanded', String(!rest.hidden));
+  }, {class: 'quiet', 'data-more': dish.id, 'aria-expanded': 'false', 'aria-label': `More: ${dish.name}`});
   show();
-  press.show = show;
-  return press;
+  const element = h('li', {class: 'dish-line', 'data-dish': dish.id}, picture(photo, 'small'),
+    h('div', {class: 'dish-title'}, h('h3', {}, isManager ? h('a', {href: address('dish', id, {dish: dish.id})}, dish.name) : dish.name), about),
+    h('div', {class: 'dish-controls'}, price(page, dish, change), stock, more), rest);
+  return Object.assign(element, {dish, words: wordsOf([dish.name, dish.category, ...variantsOf(dish).map(each => each.name)].join(' '))});
+}
+
+function gist({menu}, dish) {
+  const groups = menu.optionGroups.filter(group => dish.optionGroupIds?.includes(group.id));
+  const parts = [variantsOf(dish).map(each => each.name).join(', '), ...[...dish.options.filter(each => !each.variants), ...groups].map(each => each.name)];
+  const tag = (text, kind = '') => text && [' ', h('span', {class: `tag ${kind}`}, text)];
+  const {availability, collectionPricePence, adultsOnly} = dish.rules ?? {};
+  return [parts.filter(Boolean).join(' · '), tag(!dish.onMenu && 'Off the menu', 'bad'), tag(dish.backAt && `Back ${momentOf(dish.backAt)}`, 'warn'),
+    soldOutChoices(dish).map(choice => tag(`Sold out: ${choice.name}`, 'bad')), tag(Number.isInteger(dish.portionsLeft) && `${dish.portionsLeft} left`, 'warn'),
+    tag(isDeal(dish) && 'Meal deal', 'good'), tag(adultsOnly && 'Adults only'), tag(availabilityText(availability)),
+    tag(collectionPricePence !== undefined && `Collection ${money(collectionPricePence)}`), tag(lacksAllergens(dish) && 'Allergens not stated', 'warn')];
+}
+
+function price({isManager}, dish, change) {
+  const variants = variantsOf(dish).filter(each => each.onMenu !== false);
+  if (!isManager || variantsOf(dish).length > 0) {
+    return h('span', {class: 'dish-price'}, fromPrice(variants.length > 0 ? variants.map(each => each.fullPrice.pricePence) : [dish.pricePence]));
+  }
+  const input = h('input', {'aria-label': `Price of ${dish.name} in pounds`, ...pounds(dish.pricePence), 'data-price': dish.id});
+  return oneField(input, 'Save', `Save the price of ${dish.name}`, () => penceIn(input.value) === dish.pricePence,
+    () => change('', {pricePence: penceIn(input.value)}, `${dish.name} costs ${money(penceIn(input.value))}.`));
+}
+
+function restOf({id, isManager, hasRoom, said}, dish, {path, change, show}) {
+  const portions = h('input', {type: 'number', min: 0, max: 100000, step: '1', inputmode: 'numeric', value: dish.portionsLeft ?? '',
+    placeholder: dish.portionsLeft === undefined ? '' : 'any', 'data-portions': dish.id});
+  const left = () => portions.value === '' ? null : Number(portions.value);
+  const limit = wanted => said.report(async () => {
+    await put(`${path}/stock`, {portions: wanted});
+    dish.portionsLeft = wanted;
+    show();
+  }, wanted === null ? `${dish.name}: no limit.` : `${dish.name}: ${wanted} left.`);
+  return [
+    h('div', {class: 'actions'},
+      button('Sold out until tomorrow', () => change('/availability', {inStock: false, until: 'TOMORROW'}, `${dish.name} is sold out until tomorrow's opening.`),
+        {class: 'quiet', 'data-tomorrow': dish.id}),
+      isManager && turning({isOn: () => dish.onMenu, on: 'On the menu', off: 'Off the menu', label: `On the menu: ${dish.name}`},
+        onMenu => change('', {onMenu}, onMenu ? `${dish.name} is on the menu.` : `${dish.name} is off the menu.`)),
+      hasRoom && h('a', {class: 'button quiet', href: address('dish', id, {copy: dish.id}), 'data-do': 'copy'}, 'Copy'),
+      oneField(h('label', {}, 'Portions left ', portions), 'Set', `Set how many portions of ${dish.name} are left`, () => left() === dish.portionsLeft, () => limit(left()))),
+    dish.options.filter(option => !isStep(option)).map(option => [h('h4', {}, option.name), choiceSwitches(path, option, said, show)]),
+  ];
+}
+
+/** A form whose button shows only while there is something to save. */
+function oneField(input, text, label, isSaved, save) {
+  const press = h('button', {type: 'submit', class: 'main', 'aria-label': label, hidden: true}, text);
+  const show = () => (press.hidden = isSaved());
+  return h('form', {oninput: show, onsubmit: submitted(() => unlessBusy(press, save).then(show))}, input, press);
 }

@@ -1,62 +1,110 @@
-// The editor for a dish's sizes and options, with the price and allergens of each choice.
+// The editor for one option, of a dish or shared: how many choices a customer makes, and each choice's prices and allergens.
 
 import {penceOf, pounds} from '../shared/amounts.js';
-import {checkbox, field, h} from '../shared/dom.js';
-import {allergenQuestion, dietQuestion} from './kitchen-allergens.js';
-import {growing} from './kitchen-form.js';
+import {checkbox, field, h, select} from '../shared/dom.js';
+import {choiceFacts} from './kitchen-allergens.js';
+import {complete, fieldsOfRows, growing, refuse} from './kitchen-form.js';
+import {distinct, keyOf} from './kitchen-menu-parts.js';
 
-const OPTIONS_MAX = 20;
-const CHOICES_MAX = 100;
+export const OPTIONS_MAX = 20;
+export const CHOICES_MAX = 100;
 
-/** An element with read(): the options as the API takes them, or null after a complaint. */
-export function optionsEditor(options) {
-  const rows = growing({id: 'options', what: 'size or option', values: options, make: optionRow, max: OPTIONS_MAX});
-  const element = h('section', {'aria-labelledby': 'options-title'}, h('h2', {id: 'options-title'}, 'Sizes and options'),
-    h('p', {class: 'hint'}, 'For example, Size (customers must choose one) or Extras (customers can choose any number).'), rows);
-  element.read = () => complete(rows.read());
-  return element;
+/** The usual answers to "how many", each with its [min, max] for a number of choices. */
+const RULES = [['Exactly one', () => [1, 1]], ['One or none', () => [0, 1]], ['Any number, or none', count => [0, count]]];
+
+/** The attributes of a field for money that may stay empty. */
+export const optionalPounds = (pence, placeholder) => ({...pounds(pence), required: false, placeholder});
+
+/** An element with read(count): {min, max} for that many choices, or null after a complaint. */
+export function howMany({min, max, choices}, rules = RULES) {
+  const count = (label, value, from) => field(label, {type: 'number', min: from, max: CHOICES_MAX, inputmode: 'numeric', required: true, value: String(value)});
+  const [least, most] = [count('At least', min, 0), count('At most', max, 1)];
+  const range = h('div', {class: 'pair'}, least, most);
+  const show = () => (range.hidden = least.input.disabled = most.input.disabled = rule.input.value !== '-1');
+  const now = rules.findIndex(([, of]) => String(of(choices.length)) === String([min, max]));
+  const rule = select('Customers choose', [...rules.map(([text], index) => [String(index), text]), ['-1', 'Another number…']], String(now), show, {'data-option': 'rule'});
+  show();
+  return Object.assign(h('div', {}, rule, range), {
+    rule,
+    read(available) {
+      const [from, to] = rules[rule.input.value]?.[1](available) ?? [least, most].map(each => Number(each.input.value));
+      return from > to ? refuse(rule, 'The minimum cannot be more than the maximum.')
+        : from > available ? refuse(rule, `Customers cannot choose ${from} from a list of ${available}.`) : {min: from, max: to};
+    },
+  });
 }
 
-/** Null if one of them is. */
-const complete = list => list.includes(null) ? null : list;
-
-function optionRow(option = {name: '', min: 1, max: 1, choices: [undefined]}) {
-  const name = field('Option name', {value: option.name, required: true, 'data-option': 'name'});
-  const count = (label, value, min) => field(label, {type: 'number', min, max: CHOICES_MAX, inputmode: 'numeric', required: true, value: String(value)});
-  const least = count('Minimum choices', option.min, 0);
-  const most = count('Maximum choices', option.max, 1);
-  const choices = growing({id: null, what: 'choice', values: option.choices, make: choiceRow, max: CHOICES_MAX});
-  const element = h('fieldset', {class: 'option'}, h('legend', {}, 'Size or option'), name,
-    h('div', {class: 'pair'}, least, most), choices);
-  element.read = () => {
-    const [min, max] = [least, most].map(each => Number(each.input.value));
-    const read = complete(choices.read());
-    least.say(min > max ? 'The minimum cannot be more than the maximum.' : read && min > read.length ? 'The minimum cannot be more than the number of choices.' : '');
-    name.say(read?.length === 0 ? 'Add at least one choice.' : '');
-    const wrong = [name, least].find(each => each.input.hasAttribute('aria-invalid'));
-    wrong?.input.focus();
-    return wrong || !read ? null : {...(option.id && {id: option.id}), name: name.input.value.trim(), min, max, choices: read};
+/**
+ * @param sizes () => the names of the variants for which a choice can have its own price
+ * @return an element with `option`; fields(); read(): the option as the API takes it, or null after a complaint; refresh(), for when
+ *     the sizes have changed; and rename(before, now), for when one of them has a new name
+ */
+export function optionEditor(sizes, option = {name: '', min: 1, max: 1, choices: [undefined]}) {
+  const name = field('Option name', {value: option.name, required: true, autocomplete: 'off', 'data-option': 'name'}, 'For example, Heat or Extra toppings.');
+  const count = howMany(option);
+  const hadSizes = option.choices.some(choice => choice?.pricesByVariant);
+  const bySize = checkbox('Prices depend on the size', {checked: hadSizes, 'data-option': 'by-size'});
+  const hint = h('p', {class: 'hint'}, 'Sizes without a price cost what you enter under “Other”. If that is empty, they cost the highest price in the row.');
+  const choices = growing({id: null, what: 'choice', values: option.choices, make: choiceRow, max: CHOICES_MAX, isGrid: true});
+  const refresh = () => {
+    const columns = distinct([...sizes(), ...choices.rows().flatMap(row => row.pricedSizes())].filter(Boolean));
+    bySize.hidden = columns.length === 0;
+    hint.hidden = bySize.hidden || !bySize.input.checked;
+    choices.rows().forEach(row => row.showSizes(hint.hidden ? [] : columns));
   };
-  return element;
+  refresh();
+  return Object.assign(h('div', {class: 'option', onchange: refresh}, h('div', {class: 'pair'}, name, count), bySize, hint, choices), {
+    option, refresh,
+    name: () => name.input.value.trim(),
+    rename: (before, now) => choices.rows().forEach(row => row.rename(before, now)),
+    fields: () => ({'/name': name, '/min': count.rule, ...fieldsOfRows('/choices', choices.rows())}),
+    read() {
+      const read = complete(choices.rows().map(row => row.read(hadSizes)));
+      const range = read && (read.length === 0 ? refuse(name, 'Add at least one choice.') : count.read(read.length));
+      return range && {...option, ...range, name: name.input.value.trim(), choices: read};
+    },
+  });
 }
 
 function choiceRow(choice = {name: '', pricePence: 0}) {
-  const name = field('Choice', {value: choice.name, required: true, 'data-choice': 'name'});
-  const price = field('Extra charge (£)', {...pounds(choice.pricePence), 'data-choice': 'price'});
-  const isOn = checkbox('Available', {checked: choice.onMenu !== false});
-  const diet = dietQuestion(choice.diet ?? [], 'With this choice, the dish is still suitable for');
-  const allergens = allergenQuestion(choice.allergens ?? null,
-    {legend: 'Allergens in this choice', none: 'None of the 14 allergens', some: 'Contains:'});
-  const element = h('div', {class: 'choice-row'}, h('div', {class: 'pair'}, name, price), isOn,
-    h('details', {}, h('summary', {}, 'Diets and allergens', h('span', {class: 'unseen'}, ` of ${choice.name || 'the new choice'}`)), diet, allergens));
-  element.read = () => {
-    const stated = allergens.read();
-    // A choice that says nothing of diets suits none, so an empty list is not sent as a statement.
-    const suits = diet.read();
-    return stated && {
-      ...(choice.id && {id: choice.id}), name: name.input.value.trim(), pricePence: penceOf(price),
-      diet: suits.length ? suits : null, allergens: stated.allergens, onMenu: isOn.input.checked,
-    };
-  };
-  return element;
+  const name = field('Choice', {value: choice.name, required: true, autocomplete: 'off', 'data-choice': 'name'});
+  const price = field('', {...optionalPounds(choice.pricePence || (choice.pricesByVariant && 0), ''), 'data-choice': 'price'});
+  const facts = choiceFacts(choice, {diet: 'With this choice, the dish is still suitable for', allergens: 'Allergens in this choice'});
+  const sizeField = (size, pence) => Object.assign(field(size, {...optionalPounds(pence, ''), 'data-size': size}), {size});
+  // A field outlives its column, so that a slip of the finger loses no prices.
+  const known = new Map(Object.entries(choice.pricesByVariant ?? {}).map(([size, pence]) => [keyOf(size), sizeField(size, pence)]));
+  const cells = h('div', {class: 'cells'}, name, price);
+  let shown = [];
+  const priced = fields => fields.filter(each => penceOf(each) !== null);
+  return Object.assign(h('div', {class: 'choice-row'}, cells, facts), {
+    pricedSizes: () => priced([...known.values()]).map(each => each.size),
+    showSizes(sizes) {
+      const wanted = sizes.map(size => known.set(keyOf(size), known.get(keyOf(size)) ?? sizeField(size)).get(keyOf(size)));
+      // Moving a field would take the focus from it.
+      if (wanted.length !== shown.length || wanted.some((each, index) => each !== shown[index])) {
+        shown.forEach(each => each.remove());
+        price.before(...wanted);
+        shown = wanted;
+      }
+      price.querySelector('label').textContent = shown.length > 0 ? 'Other' : 'Extra charge (£)';
+      price.input.placeholder = shown.length > 0 ? '' : 'free';
+    },
+    rename(before, now) {
+      const old = known.get(keyOf(before));
+      known.delete(keyOf(before));
+      if (old && penceOf(old) !== null) {
+        known.set(keyOf(now), sizeField(now, penceOf(old)));
+      }
+    },
+    fields: () => ({'/name': name, '/pricePence': price}),
+    /** @param hadSizes the API keeps prices by size that a request leaves out */
+    read(hadSizes) {
+      const stated = facts.read();
+      const prices = Object.fromEntries(priced(shown).map(each => [each.size, penceOf(each)]));
+      return stated && {
+        ...choice, ...stated, name: name.input.value.trim(), pricePence: penceOf(price) ?? Math.max(0, ...Object.values(prices)),
+        pricesByVariant: hadSizes || shown.length > 0 ? prices : undefined,
+      };
+    },
+  });
 }

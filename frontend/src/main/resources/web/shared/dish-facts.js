@@ -30,7 +30,7 @@ export const facts = (diet, allergens, unstated = 'Allergens: ask the restaurant
 const warned = (stated, warning) => h('span', {class: 'facts soft small'}, stated, warning && [stated && ' · ', h('span', {class: 'ask'}, warning)]);
 
 /** Only what is stated. Whoever shows this must warn of what is not. */
-const factsText = (diet, allergens) =>
+export const factsText = (diet, allergens) =>
   [diet?.map(word).join(', '), allergens && (allergens.length ? `Contains ${allergens.join(', ')}` : 'None of the 14 allergens')].filter(Boolean).join(' · ');
 
 /** The facts of a quote's or an order's line. An extra that states nothing does not hide the allergens that are known. */

@@ -1,0 +1,46 @@
+// When, and for which services, a dish or a whole category can be ordered.
+
+import {put} from '../shared/api.js';
+import {h, radio} from '../shared/dom.js';
+import {address, go} from '../shared/router.js';
+import {hoursLine} from './hours-line.js';
+import {saving} from './kitchen-form.js';
+import {keyOf, menuPath, staffMenu} from './kitchen-menu-parts.js';
+
+const ONLY = {COLLECTION: 'Collection only', DELIVERY: 'Delivery only'};
+const HOURS = {
+  label: 'Days and hours (optional)', none: 'not available',
+  hint: 'For example, “Mon-Fri 12-2”. Leave empty for whenever you are open. What counts is the time that an order is for.',
+};
+
+/** Empty if there are no limits. */
+export const availabilityText = ({line, services = []} = {}) => [line, ONLY[services[0]]].filter(Boolean).join(' · ');
+
+export const headingAvailability = (menu, name) => menu.headings.find(each => keyOf(each.name) === keyOf(name))?.availability;
+
+/** An element with `hours`, its field; text(); and read(): the availability as the API takes it, or null if there are no limits. */
+export function availabilityFields({line, services = []} = {}) {
+  const hours = hoursLine(line, HOURS);
+  const answers = Object.entries({'': 'Collection and delivery', ...ONLY}).map(([value, label]) =>
+    radio(label, {name: 'services', value, checked: value === (services[0] ?? '')}));
+  const typed = () => ({line: hours.input.value.trim(), services: answers.filter(each => each.input.checked).map(each => each.input.value).filter(Boolean)});
+  const text = () => availabilityText(typed());
+  const element = h('div', {class: 'availability'}, hours, h('fieldset', {}, h('legend', {}, 'Available for'), answers));
+  return Object.assign(element, {hours, text, read: () => text() ? {hours: typed().line, services: typed().services} : null});
+}
+
+export async function categoryView({argument: id, query, leaving}) {
+  const name = query.get('category') ?? '';
+  const menu = await staffMenu(id, leaving);
+  const availability = availabilityFields(headingAvailability(menu, name));
+  const back = address('menu', id, {at: menu.items.find(dish => dish.category === name)?.id});
+  return [h('h1', {}, name), saving({
+    id: 'category', label: 'Save', beside: h('a', {class: 'button quiet', href: back}, 'Cancel'),
+    fields: () => ({'/availability/hours': availability.hours}),
+    read: () => ({name, availability: availability.read()}),
+    async save(wanted, key) {
+      await put(menuPath(id, 'headings'), wanted, {key});
+      go(back);
+    },
+  }, h('h2', {}, 'Hours and services'), h('p', {class: 'hint'}, 'These apply to every dish in this category.'), availability)];
+}

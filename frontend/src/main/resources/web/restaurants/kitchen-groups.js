@@ -1,0 +1,82 @@
+// Option groups that dishes share, such as Heat or Toppings: their list, where cooks mark choices as sold out, and their form.
+
+import {post, put, remove} from '../shared/api.js';
+import {button, confirmed, h, notice, setText, trying} from '../shared/dom.js';
+import {plural} from '../shared/format.js';
+import {may} from '../shared/rights.js';
+import {address, go} from '../shared/router.js';
+import {dishPicker} from './dish-picker.js';
+import {saving} from './kitchen-form.js';
+import {choiceSwitches, menuPath, reporter, staffMenu, variantsOf} from './kitchen-menu-parts.js';
+import {optionEditor} from './kitchen-options.js';
+
+const hasGroup = (dish, groupId) => Boolean(dish.optionGroupIds?.includes(groupId));
+
+export async function groupsView({argument: id, leaving}) {
+  const {items, optionGroups} = await staffMenu(id, leaving);
+  const isManager = may('MANAGE', id);
+  const said = reporter();
+  const card = group => h('li', {class: 'panel', 'data-group': group.name},
+    h('div', {class: 'category-head'}, h('h2', {}, h('bdi', {}, group.name), ' ',
+      h('span', {class: 'tag'}, plural(items.filter(dish => hasGroup(dish, group.id)).length, 'dish', 'dishes'))),
+    isManager && h('a', {class: 'button quiet', href: address('group', id, {group: group.id}), 'aria-label': `Edit ${group.name}`}, 'Edit')),
+    choiceSwitches(menuPath(id, 'option-groups', group.id), group, said));
+  return [
+    h('h1', {}, 'Option groups'),
+    h('p', {class: 'soft'}, 'Many dishes can share a group, such as Heat or Extra toppings. A choice that is sold out here is sold out on all of them.'),
+    isManager && h('p', {class: 'actions'}, h('a', {class: 'button main', id: 'new-group', href: address('group', id)}, 'Add an option group')), said,
+    optionGroups.length === 0 ? h('p', {class: 'none'}, 'There are no option groups yet.') : h('ul', {class: 'plain group-cards'}, optionGroups.map(card)),
+  ];
+}
+
+export async function groupView({argument: id, query, leaving}) {
+  const menu = await staffMenu(id, leaving);
+  const back = address('groups', id);
+  // Known after the first save, so that a second one, for the dishes' sake, adds no second group.
+  let groupId = query.get('group');
+  const group = menu.optionGroups.find(each => each.id === groupId);
+  if (groupId && !group) {
+    return [h('h1', {}, 'Option group not found'), notice('warn', h('p', {}, 'This group has been deleted. ', h('a', {href: back}, 'View all option groups')))];
+  }
+  const entries = menu.items.map(dish => ({dish, category: dish.category, name: dish.name, had: hasGroup(dish, groupId), isChosen: hasGroup(dish, groupId)}));
+  const sizes = () => entries.filter(entry => entry.isChosen).flatMap(entry => variantsOf(entry.dish)).map(variant => variant.name);
+  const option = optionEditor(sizes, group);
+  const progress = h('p', {class: 'hint', role: 'status'});
+  const said = h('div', {});
+  const erase = async () => {
+    if (await confirmed(`Delete ${group.name}?`, 'All dishes will lose this option. You cannot undo this.', 'Delete group', 'Keep it', {noFirst: true})) {
+      await remove(menuPath(id, 'option-groups', groupId));
+      go(back);
+    }
+  };
+  return [h('h1', {}, group?.name ?? 'Add an option group'), saving({
+    id: 'group', label: 'Save group', fields: option.fields, read: option.read,
+    beside: [h('a', {class: 'button quiet', href: back}, 'Cancel'), group && button('Delete', () => trying(said, erase), {class: 'quiet', id: 'delete-group'})],
+    async save(edited, key) {
+      if (groupId) {
+        await put(menuPath(id, 'option-groups', groupId), edited, group ? {key} : {});
+      } else {
+        groupId = (await post(menuPath(id, 'option-groups'), edited, {key})).id;
+      }
+      await attach(id, groupId, entries, progress);
+      go(back);
+    },
+  }, h('h2', {}, 'Which dishes have it?'), h('p', {class: 'hint'}, 'Tick a whole category, or open it to tick single dishes.'),
+  h('div', {onchange: option.refresh}, dishPicker(entries)), h('h2', {}, 'What do customers choose?'), option, progress, said)];
+}
+
+/** Changes the dishes whose tick has changed. After a failure, the next call goes on with those that are left. */
+async function attach(id, groupId, entries, progress) {
+  const changed = entries.filter(entry => entry.isChosen !== entry.had);
+  // Somebody may have given the dishes other groups since the form was opened.
+  const {items} = changed.length > 0 ? await staffMenu(id) : {};
+  for (const [index, entry] of changed.entries()) {
+    setText(progress, `The group is saved. Dishes updated: ${index} of ${changed.length}.`);
+    const {dish, isChosen} = entry;
+    const others = (items.find(each => each.id === dish.id)?.optionGroupIds ?? []).filter(each => each !== groupId);
+    await put(menuPath(id, 'items', dish.id), {optionGroupIds: isChosen ? [...others, groupId] : others}).catch(problem => {
+      throw new Error(`${dish.name}: ${problem.message}`);
+    });
+    entry.had = isChosen;
+  }
+}

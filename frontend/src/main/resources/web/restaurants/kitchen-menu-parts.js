@@ -1,0 +1,91 @@
+// What the views of the owner's menu have in common: reading the menu as its staff see it, and switches for what is in stock.
+
+import {get, put} from '../shared/api.js';
+import {button, complaint, fill, h, notice} from '../shared/dom.js';
+import {money} from '../shared/format.js';
+
+const REPORT_MILLIS = 5_000;
+
+/** The path of something on a restaurant's menu, such as menuPath(id, 'items', dishId). */
+export const menuPath = (id, ...parts) => `/v1/restaurants/${[id, 'menu', ...parts].map(encodeURIComponent).join('/')}`;
+
+/** All dishes as `items`, with `optionGroups` and `headings`, which the API leaves out if there are none. */
+export const staffMenu = async (id, signal) => ({optionGroups: [], headings: [], ...await get(menuPath(id, 'items'), {signal})});
+
+/** Names with the same key mean the same variant or category. */
+export const keyOf = name => name.normalize('NFKC').toLowerCase().replaceAll('&', ' and ').replace(/\s+/g, ' ').replace(/:$/, '').trim();
+
+/** The first of all names that have the same key. */
+export const distinct = names => [...byName(names, name => name)].map(([name]) => name);
+
+/** A map from each name, as it is first spelled, to the things that have it. */
+export function byName(things, nameOf) {
+  const groups = new Map();
+  for (const thing of things) {
+    const key = keyOf(nameOf(thing));
+    groups.set(key, groups.get(key) ?? [nameOf(thing), []]).get(key)[1].push(thing);
+  }
+  return new Map(groups.values());
+}
+
+export const variantsOf = dish => dish.options.find(option => option.variants)?.choices ?? [];
+
+/** Whether the option is a step of a meal deal: its choices stand for dishes. */
+export const isStep = option => !option.variants && option.choices.some(choice => choice.dish);
+
+export const isDeal = dish => dish.options.some(option => isStep(option) && option.min > 0);
+
+/** One price, or the lowest of several. */
+export const fromPrice = all => new Set(all).size > 1 ? `from ${money(Math.min(...all))}` : money(all[0]);
+
+/** A message that floats above a long list, with report(work, done): it runs the work and shows the result. */
+export function reporter() {
+  const said = h('div', {id: 'said', class: 'floating', 'aria-live': 'polite'});
+  let timer = null;
+  said.report = async (work, done) => {
+    try {
+      await work();
+      clearTimeout(timer);
+      fill(said, notice('good', h('p', {}, done)));
+      timer = setTimeout(() => fill(said), REPORT_MILLIS);
+    } catch (problem) {
+      clearTimeout(timer);
+      fill(said, complaint(problem), button('Close', () => fill(said), {class: 'quiet'}));
+    }
+  };
+  return said;
+}
+
+/** A switch with a text for on and off. `show()` draws it again. */
+export function turning({isOn, on, off, label}, work, attributes = {}) {
+  const text = h('span', {});
+  const press = button(text, async () => {
+    await work(!isOn());
+    press.show();
+  }, {class: 'quiet turning', role: 'switch', 'aria-label': label, ...attributes});
+  press.show = () => {
+    text.textContent = isOn() ? on : off;
+    press.setAttribute('aria-checked', String(isOn()));
+  };
+  press.show();
+  return press;
+}
+
+/**
+ * A list of an option's choices with their prices, and a switch for each that marks it as sold out.
+ *
+ * @param path that of the dish or the shared group
+ * @param changed is called after a choice's `soldOut` has changed
+ */
+export function choiceSwitches(path, option, said, changed) {
+  return h('ul', {class: 'plain choice-stock'}, option.choices.filter(choice => choice.onMenu !== false).map(choice => {
+    const prices = choice.fullPrice ? [choice.fullPrice.pricePence] : [choice.pricePence, ...Object.values(choice.pricesByVariant ?? {})];
+    const turn = inStock => said.report(async () => {
+      await put(`${path}/choices/${encodeURIComponent(choice.id)}/availability`, {inStock});
+      choice.soldOut = inStock ? undefined : {};
+      changed?.();
+    }, inStock ? `${choice.name} is in stock.` : `${choice.name} is sold out.`);
+    return h('li', {}, h('span', {}, h('bdi', {}, choice.name), ' ', prices.some(Boolean) && h('span', {class: 'soft small'}, fromPrice(prices))),
+      turning({isOn: () => !choice.soldOut, on: 'In stock', off: 'Sold out', label: `In stock: ${choice.name}`}, turn));
+  }));
+}

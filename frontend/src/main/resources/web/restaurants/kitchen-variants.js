@@ -1,0 +1,55 @@
+// The editor for a dish's variants, such as sizes or main ingredients. Each has its own full price.
+
+import {penceOf, pounds} from '../shared/amounts.js';
+import {field, h} from '../shared/dom.js';
+import {choiceFacts} from './kitchen-allergens.js';
+import {complete, fieldsOfRows, fold, growing} from './kitchen-form.js';
+import {CHOICES_MAX, optionalPounds} from './kitchen-options.js';
+
+/**
+ * @param option the option that holds the variants; undefined if the dish has none
+ * @param renamed (before, now) is called when a variant gets another name
+ * @return an element with names(), and with `option`, fields() and read() as an option's editor has them
+ */
+export function variantsEditor(option, renamed) {
+  const name = field('What do customers choose?', {id: 'variants-name', value: option?.name, required: true, autocomplete: 'off'},
+    'For example, Size or Main ingredient.');
+  const rows = growing({id: 'variants', what: 'variant', values: option?.choices ?? [], make: variant => variantRow(renamed, variant), max: CHOICES_MAX, isGrid: true});
+  const names = () => rows.rows().map(row => row.name());
+  const element = fold({title: 'Sizes or variants', id: 'variants-fold', open: Boolean(option), gist: () => names().filter(Boolean).join(', ')},
+    h('p', {class: 'hint'}, 'Enter each full price, as on your printed menu. Every variant contains the allergens of the dish. '
+      + 'A size such as Large also has its diets. For other variants, such as Prawn, state diets and allergens here.'), rows, name);
+  const show = () => (name.hidden = name.input.disabled = names().length === 0);
+  element.addEventListener('change', show);
+  show();
+  return Object.assign(element, {
+    option, names,
+    fields: () => ({'/name': name, ...fieldsOfRows('/choices', rows.rows())}),
+    read() {
+      const choices = complete(rows.read());
+      return choices && {...option, name: name.input.value.trim(), min: 1, max: 1, variants: true, choices};
+    },
+  });
+}
+
+function variantRow(renamed, variant = {name: ''}) {
+  let before = variant.name;
+  const name = field('Variant', {value: variant.name, required: true, autocomplete: 'off', 'data-variant': 'name', onchange() {
+    if (element.name()) {
+      renamed(before, element.name());
+      before = element.name();
+    }
+  }});
+  const price = field('Price (£)', {...pounds(variant.fullPrice?.pricePence), 'data-variant': 'price'});
+  const collection = field('Collection (£)', {...optionalPounds(variant.fullPrice?.collectionPricePence, 'same'), 'data-variant': 'collection'});
+  const facts = choiceFacts(variant, {diet: 'This variant is suitable for', allergens: 'Allergens in this variant'});
+  const element = h('div', {class: 'variant-row'}, h('div', {class: 'cells'}, name, price, collection), facts);
+  return Object.assign(element, {
+    name: () => name.input.value.trim(),
+    fields: () => ({'/name': name, '/fullPrice/pricePence': price, '/fullPrice/collectionPricePence': collection}),
+    read() {
+      const stated = facts.read();
+      return stated && {...variant, ...stated, name: element.name(), fullPrice: {pricePence: penceOf(price), collectionPricePence: penceOf(collection)}};
+    },
+  });
+}

@@ -10,13 +10,17 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Dimension;
 import org.openqa.selenium.Keys;
 
 /** An owner enters a printed menu with variants, option groups, hours and a meal deal. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class MenuEditorTest {
   @TempDir static Path folder;
 
@@ -35,7 +39,9 @@ class MenuEditorTest {
     owner = Workers.session(home, "Olga");
   }
 
+  /** Comes first, because checking a list of 500 dishes for barriers would take long. */
   @Test
+  @Order(1)
   void pizzas_in_sizes_with_shared_toppings_and_a_family_deal() {
     open(Browser.TABLET, "Sides,Chips,3.00\nSides,Wings,5.00\nDrinks,Cola,1.50");
     browser.click("#new-dish");

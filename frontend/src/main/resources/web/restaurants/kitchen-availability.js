@@ -8,9 +8,12 @@ import {saving} from './kitchen-form.js';
 import {keyOf, menuPath, staffMenu} from './kitchen-menu-parts.js';
 
 const ONLY = {COLLECTION: 'Collection only', DELIVERY: 'Delivery only'};
+const ONLY_TIMES = /^(?:[\d\s:.,–—-]|am|pm|from|to|till|until|and|noon|midnight)+$/i;
 const HOURS = {
-  label: 'Days and hours (optional)', none: 'not available',
-  hint: 'For example, “Mon-Fri 12-2”. Leave empty for whenever you are open. What counts is the time that an order is for.',
+  none: 'not available',
+  hint: 'For example, “12-2” or “Mon-Fri 12-2”. Leave empty for whenever you are open. What counts is the time that an order is for.',
+  // Opening hours need their days, but a lunch menu rarely names any.
+  meant: typed => ONLY_TIMES.test(typed) ? `daily ${typed}` : typed,
 };
 
 /** Empty if there are no limits. */
@@ -26,7 +29,7 @@ export function availabilityFields({line, services = []} = {}) {
   const typed = () => ({line: hours.input.value.trim(), services: answers.filter(each => each.input.checked).map(each => each.input.value).filter(Boolean)});
   const text = () => availabilityText(typed());
   const element = h('div', {class: 'availability'}, hours, h('fieldset', {}, h('legend', {}, 'Available for'), answers));
-  return Object.assign(element, {hours, text, read: () => text() ? {hours: typed().line, services: typed().services} : null});
+  return Object.assign(element, {hours, text, read: () => text() ? {hours: HOURS.meant(typed().line), services: typed().services} : null});
 }
 
 export async function categoryView({argument: id, query, leaving}) {

@@ -21,7 +21,10 @@ export function stepEditor(dishes, option = {name: '', min: 1, max: 1, choices: 
   const rows = () => entries.filter(entry => entry.isChosen).sort((one, other) => place(one) - place(other)).map(entry => (entry.row ??= partRow(entry)));
   const charges = h('ul', {class: 'plain row-grid'});
   const from = fold({title: 'Dishes', class: 'step-fold', open: option.choices.length === 0, gist: () => rows().map(row => row.name()).join(', ')}, dishPicker(entries));
-  const show = () => fill(charges, rows());
+  const show = () => {
+    fill(charges, rows());
+    name.say('');
+  };
   from.addEventListener('change', show);
   show();
   const charged = () => rows().filter(row => row.read().pricePence > 0).map(row => row.name()).join(', ');

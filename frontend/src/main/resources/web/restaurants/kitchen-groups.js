@@ -6,7 +6,7 @@ import {plural} from '../shared/format.js';
 import {may} from '../shared/rights.js';
 import {address, go} from '../shared/router.js';
 import {dishPicker} from './dish-picker.js';
-import {saving} from './kitchen-form.js';
+import {fold, saving} from './kitchen-form.js';
 import {choiceSwitches, menuPath, reporter, staffMenu, variantsOf} from './kitchen-menu-parts.js';
 import {optionEditor} from './kitchen-options.js';
 
@@ -38,9 +38,14 @@ export async function groupView({argument: id, query, leaving}) {
   if (groupId && !group) {
     return [h('h1', {}, 'Option group not found'), notice('warn', h('p', {}, 'This group has been deleted. ', h('a', {href: back}, 'View all option groups')))];
   }
-  const entries = menu.items.map(dish => ({dish, category: dish.category, name: dish.name, had: hasGroup(dish, groupId), isChosen: hasGroup(dish, groupId)}));
+  const categories = new Set(menu.items.filter(dish => dish.onMenu || hasGroup(dish, groupId)).map(dish => dish.category));
+  const entries = menu.items.filter(dish => categories.has(dish.category)).map(dish =>
+    ({dish, category: dish.category, name: dish.name, had: hasGroup(dish, groupId), isChosen: hasGroup(dish, groupId)}));
   const sizes = () => entries.filter(entry => entry.isChosen).flatMap(entry => variantsOf(entry.dish)).map(variant => variant.name);
   const option = optionEditor(sizes, group);
+  const dishes = fold({title: 'Dishes with this group', id: 'group-dishes', open: !group, gist: () => plural(entries.filter(entry => entry.isChosen).length, 'dish', 'dishes')},
+    h('p', {class: 'hint'}, 'Tick a whole category, or open it to tick single dishes.'), dishPicker(entries));
+  dishes.addEventListener('change', option.refresh);
   const progress = h('p', {class: 'hint', role: 'status'});
   const said = h('div', {});
   const erase = async () => {
@@ -61,8 +66,7 @@ export async function groupView({argument: id, query, leaving}) {
       await attach(id, groupId, entries, progress);
       go(back);
     },
-  }, h('h2', {}, 'Which dishes have it?'), h('p', {class: 'hint'}, 'Tick a whole category, or open it to tick single dishes.'),
-  h('div', {onchange: option.refresh}, dishPicker(entries)), h('h2', {}, 'What do customers choose?'), option, progress, said)];
+  }, dishes, option, progress, said)];
 }
 
 /** Changes the dishes whose tick has changed. After a failure, the next call goes on with those that are left. */

@@ -37,7 +37,9 @@ export async function menuView({argument: id, query, leaving}) {
   const page = {id, menu, isManager, hasRoom: isManager && menu.added < menu.addedMax, said: reporter()};
   const {unfinished} = batchOf(id);
   const rows = menu.items.map(dish => row(page, {...dish, portionsLeft: portions.get(dish.id)}, pictures.get(dish.id)));
-  const sections = [...byName(rows, each => each.dish.category)].map(([name, some]) => section(page, name, some));
+  // An import can leave whole categories off the menu. They come last.
+  const isGone = ([, some]) => some.every(each => !each.dish.onMenu);
+  const sections = [...byName(rows, each => each.dish.category)].sort((one, other) => isGone(one) - isGone(other)).map(([name, some]) => section(page, name, some));
   // After an edit, the owner goes on where the dish is. The view is not on the page yet.
   setTimeout(() => rows.find(each => each.dish.id === query.get('at'))?.scrollIntoView({block: 'center'}));
   return [
@@ -129,7 +131,7 @@ function price({isManager}, dish, change) {
     return h('span', {class: 'dish-price'}, fromPrice(variants.length > 0 ? variants.map(each => each.fullPrice.pricePence) : [dish.pricePence]));
   }
   const input = h('input', {'aria-label': `Price of ${dish.name} in pounds`, ...pounds(dish.pricePence), 'data-price': dish.id});
-  return oneField(input, 'Save', `Save the price of ${dish.name}`, () => penceIn(input.value) === dish.pricePence,
+  return oneField(h('label', {class: 'dish-price'}, '£ ', input), 'Save', `Save the price of ${dish.name}`, () => penceIn(input.value) === dish.pricePence,
     () => change('', {pricePence: penceIn(input.value)}, `${dish.name} costs ${money(penceIn(input.value))}.`));
 }
 

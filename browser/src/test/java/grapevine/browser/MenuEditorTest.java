@@ -153,7 +153,7 @@ class MenuEditorTest {
     browser.awaitText("[data-day=mon]", "12:00 to 14:00");
     look("category", "h1");
     browser.click("#save-category");
-    browser.awaitText(".dishes", "12:00-14:00 · Collection only");
+    browser.awaitText(".dishes", "12:00\u201314:00 \u00b7 Collection only");
 
     edit("Lager");
     browser.click("#rules-fold > summary");

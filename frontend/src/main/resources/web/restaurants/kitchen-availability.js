@@ -3,6 +3,7 @@
 import {put} from '../shared/api.js';
 import {h, radio} from '../shared/dom.js';
 import {address, go} from '../shared/router.js';
+import {limitText} from './dish-terms.js';
 import {hoursLine} from './hours-line.js';
 import {saving} from './kitchen-form.js';
 import {keyOf, menuPath, staffMenu} from './kitchen-menu-parts.js';
@@ -16,9 +17,6 @@ const HOURS = {
   meant: typed => ONLY_TIMES.test(typed) ? `daily ${typed}` : typed,
 };
 
-/** Empty if there are no limits. */
-export const availabilityText = ({line, services = []} = {}) => [line, ONLY[services[0]]].filter(Boolean).join(' · ');
-
 export const headingAvailability = (menu, name) => menu.headings.find(each => keyOf(each.name) === keyOf(name))?.availability;
 
 /** An element with `hours`, its field; text(); and read(): the availability as the API takes it, or null if there are no limits. */
@@ -26,8 +24,11 @@ export function availabilityFields({line, services = []} = {}) {
   const hours = hoursLine(line, HOURS);
   const answers = Object.entries({'': 'Collection and delivery', ...ONLY}).map(([value, label]) =>
     radio(label, {name: 'services', value, checked: value === (services[0] ?? '')}));
-  const typed = () => ({line: hours.input.value.trim(), services: answers.filter(each => each.input.checked).map(each => each.input.value).filter(Boolean)});
-  const text = () => availabilityText(typed());
+  const typed = () => {
+    const {value} = answers.find(each => each.input.checked).input;
+    return {line: hours.input.value.trim(), services: value ? [value] : undefined};
+  };
+  const text = () => limitText(typed());
   const element = h('div', {class: 'availability'}, hours, h('fieldset', {}, h('legend', {}, 'Available for'), answers));
   return Object.assign(element, {hours, text, read: () => text() ? {hours: HOURS.meant(typed().line), services: typed().services} : null});
 }

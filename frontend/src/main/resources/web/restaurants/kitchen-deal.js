@@ -3,8 +3,9 @@
 import {penceOf} from '../shared/amounts.js';
 import {field, fill, h} from '../shared/dom.js';
 import {dishPicker} from './dish-picker.js';
+import {variantsOf} from './dish-terms.js';
 import {fieldsOfRows, fold, refuse} from './kitchen-form.js';
-import {isDeal, variantsOf} from './kitchen-menu-parts.js';
+import {isDeal} from './kitchen-menu-parts.js';
 import {CHOICES_MAX, howMany, optionalPounds} from './kitchen-options.js';
 
 const RULES = [['One', () => [1, 1]], ['Two', () => [2, 2]], ['Three', () => [3, 3]], ['Four', () => [4, 4]], ['One or none', () => [0, 1]]];

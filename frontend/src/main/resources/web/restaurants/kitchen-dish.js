@@ -9,8 +9,9 @@ import {allergensOf} from '../shared/dish-facts.js';
 import {checkbox, field, h, notice, setText} from '../shared/dom.js';
 import {money} from '../shared/format.js';
 import {address, go} from '../shared/router.js';
+import {limitText} from './dish-terms.js';
 import {allergenQuestion, dietQuestion} from './kitchen-allergens.js';
-import {availabilityFields, availabilityText, headingAvailability} from './kitchen-availability.js';
+import {availabilityFields, headingAvailability} from './kitchen-availability.js';
 import {stepEditor} from './kitchen-deal.js';
 import {complete, fieldsOfRows, fold, growing, saving} from './kitchen-form.js';
 import {distinct, isDeal, isStep, keyOf, menuPath, staffMenu} from './kitchen-menu-parts.js';
@@ -102,7 +103,7 @@ function form({id, menu, dish, asDeal, photo, beside}, save) {
   }, name, h('div', {class: 'pair'}, heading, price), known, description, asDeal ? deal : variants, diet, allergens, photo, options, asDeal ? variants : deal, rules.folds);
   const refresh = () => {
     [price, rules.collection].forEach(each => (each.hidden = each.input.disabled = hasVariants()));
-    const limits = availabilityText(headingAvailability(menu, heading.input.value));
+    const limits = limitText(headingAvailability(menu, heading.input.value));
     setText(rules.inherited, limits && `The limits of the category also apply: ${limits}`);
     options.refresh();
   };

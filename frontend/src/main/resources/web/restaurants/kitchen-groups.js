@@ -6,8 +6,9 @@ import {plural} from '../shared/format.js';
 import {may} from '../shared/rights.js';
 import {address, go} from '../shared/router.js';
 import {dishPicker} from './dish-picker.js';
+import {variantsOf} from './dish-terms.js';
 import {fold, saving} from './kitchen-form.js';
-import {choiceSwitches, menuPath, reporter, staffMenu, variantsOf} from './kitchen-menu-parts.js';
+import {choiceSwitches, menuPath, reporter, staffMenu} from './kitchen-menu-parts.js';
 import {optionEditor} from './kitchen-options.js';
 
 const hasGroup = (dish, groupId) => Boolean(dish.optionGroupIds?.includes(groupId));

@@ -13,7 +13,8 @@ export const menuPath = (id, ...parts) => `/v1/restaurants/${[id, 'menu', ...par
 export const staffMenu = async (id, signal) => ({optionGroups: [], headings: [], ...await get(menuPath(id, 'items'), {signal})});
 
 /** Names with the same key mean the same variant or category. */
-export const keyOf = name => name.normalize('NFKC').toLowerCase().replaceAll('&', ' and ').replace(/\s+/g, ' ').replace(/:$/, '').trim();
+export const keyOf = name => name.normalize('NFKD').toLowerCase().replace(/[\u0300-\u036f]/g, '')
+  .replaceAll('&', ' and ').replace(/\s+/g, ' ').replace(/:$/, '').trim();
 
 /** The first of all names that have the same key. */
 export const distinct = names => [...byName(names, name => name)].map(([name]) => name);
@@ -27,8 +28,6 @@ export function byName(things, nameOf) {
   }
   return new Map(groups.values());
 }
-
-export const variantsOf = dish => dish.options.find(option => option.variants)?.choices ?? [];
 
 /** Whether the option is a step of a meal deal: its choices stand for dishes. */
 export const isStep = option => !option.variants && option.choices.some(choice => choice.dish);

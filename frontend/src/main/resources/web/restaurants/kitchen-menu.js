@@ -12,8 +12,9 @@ import {picture} from '../shared/picture.js';
 import {may} from '../shared/rights.js';
 import {address} from '../shared/router.js';
 import {finds, wordsOf} from '../shared/search-words.js';
-import {availabilityText, headingAvailability} from './kitchen-availability.js';
-import {byName, choiceSwitches, fromPrice, isDeal, isStep, menuPath, reporter, staffMenu, turning, variantsOf} from './kitchen-menu-parts.js';
+import {limitText, variantsOf} from './dish-terms.js';
+import {headingAvailability} from './kitchen-availability.js';
+import {byName, choiceSwitches, fromPrice, isDeal, isStep, menuPath, reporter, staffMenu, turning} from './kitchen-menu-parts.js';
 import {unratedNotice} from './kitchen-vat.js';
 
 const SHOWN = [
@@ -78,7 +79,7 @@ function searchable(sections) {
 }
 
 function section({id, menu, isManager, hasRoom}, name, rows) {
-  const limits = availabilityText(headingAvailability(menu, name));
+  const limits = limitText(headingAvailability(menu, name));
   const link = (view, icon, text, label) => h('a', {class: 'button quiet', 'data-icon': icon, href: address(view, id, {category: name}), 'aria-label': label}, text);
   const element = h('section', {class: 'panel'},
     h('div', {class: 'category-head'}, h('h2', {}, h('bdi', {}, name), ' ', limits && h('span', {class: 'tag'}, limits)),
@@ -121,7 +122,7 @@ function gist({menu}, dish) {
   const {availability, collectionPricePence, adultsOnly} = dish.rules ?? {};
   return [parts.filter(Boolean).join(' · '), tag(!dish.onMenu && 'Off the menu', 'bad'), tag(dish.backAt && `Back ${momentOf(dish.backAt)}`, 'warn'),
     soldOutChoices(dish).map(choice => tag(`Sold out: ${choice.name}`, 'bad')), tag(Number.isInteger(dish.portionsLeft) && `${dish.portionsLeft} left`, 'warn'),
-    tag(isDeal(dish) && 'Meal deal', 'good'), tag(adultsOnly && 'Adults only'), tag(availabilityText(availability)),
+    tag(isDeal(dish) && 'Meal deal', 'good'), tag(adultsOnly && 'Adults only'), tag(limitText(availability)),
     tag(collectionPricePence !== undefined && `Collection ${money(collectionPricePence)}`), tag(lacksAllergens(dish) && 'Allergens not stated', 'warn')];
 }
 

@@ -9,10 +9,8 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
-import org.openqa.selenium.By;
 import org.openqa.selenium.Dimension;
 import org.openqa.selenium.Keys;
-import org.openqa.selenium.WebElement;
 
 /** An owner creates a restaurant and enters its menu, opening hours and delivery area. */
 class OwnerPageTest {
@@ -122,10 +120,10 @@ class OwnerPageTest {
     browser.click("//button[.='Add a choice']");
     assertThat(browser.focused().getAttribute("data-choice")).isEqualTo("name");
     browser.press("Cheesy", Keys.TAB, "0.80");
-    WebElement cheesy = browser.driver().findElements(By.cssSelector(".choice-row")).get(1);
-    cheesy.findElement(By.cssSelector("summary")).click();
-    cheesy.findElement(By.cssSelector("input[value=some]")).click();
-    cheesy.findElement(By.cssSelector("input[value=milk]")).click();
+    String cheesy = "#options .row-grid > li:nth-child(2) ";
+    browser.click(cheesy + "summary");
+    browser.click(cheesy + "input[value=some]");
+    browser.click(cheesy + "input[value=milk]");
     look("dish");
     browser.click("#save-dish");
   }

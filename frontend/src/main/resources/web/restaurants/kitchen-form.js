@@ -55,6 +55,7 @@ export function unfold(element) {
 /** Says beside a field what is wrong, and takes the user there. Returns null, as read() does after a complaint. */
 export function refuse(field, text) {
   field.say(text);
+  field.input.addEventListener('input', () => field.say(''), {once: true});
   unfold(field);
   field.input.focus();
   return null;

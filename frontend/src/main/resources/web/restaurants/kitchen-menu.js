@@ -82,9 +82,9 @@ function section({id, menu, isManager, hasRoom}, name, rows) {
   const limits = limitText(headingAvailability(menu, name));
   const link = (view, icon, text, label) => h('a', {class: 'button quiet', 'data-icon': icon, href: address(view, id, {category: name}), 'aria-label': label}, text);
   const element = h('section', {class: 'panel'},
-    h('div', {class: 'category-head'}, h('h2', {}, h('bdi', {}, name), ' ', limits && h('span', {class: 'tag'}, limits)),
+    h('div', {class: 'category-head'}, h('h2', {}, h('bdi', {}, name)),
       isManager && link('category', 'clock', 'Hours', `Hours and services of ${name}`), hasRoom && link('dish', 'plus', 'Add', `Add a dish to ${name}`)),
-    h('ul', {class: 'plain'}, rows));
+    limits && h('p', {class: 'soft small', 'data-icon': 'clock'}, limits), h('ul', {class: 'plain'}, rows));
   return Object.assign(element, {name, rows});
 }
 

@@ -4,25 +4,29 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.Hash128;
 import grapevine.common.Json;
-import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.ForcedResult;
-import grapevine.ordering.ForcedStorageSchema;
 import grapevine.ordering.FulfilmentType;
-import grapevine.ordering.accounts.FactReader;
 import grapevine.ordering.orders.PlaceOrder;
-import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.vouchers.VoucherStorageSchema;
+import grapevine.protocol.CallId;
+import grapevine.protocol.LogRecord;
+import grapevine.protocol.MemberId;
 import grapevine.protocol.Payload;
 import grapevine.protocol.Token;
 import grapevine.protocol.Update;
-import grapevine.simulator.check.CompositeProbe;
+import grapevine.protocol.Value;
+import grapevine.simulator.check.Probe;
 import grapevine.simulator.disk.MemoryDisk;
 import grapevine.simulator.world.SeededRandom;
 import grapevine.simulator.world.VirtualTimeScheduler;
 import grapevine.simulator.world.World;
 import grapevine.simulator.world.WorldSettings;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -31,11 +35,24 @@ import org.junit.jupiter.params.provider.CsvSource;
 class OfferRaceTest {
   private static final String OFFER = "offer_last";
 
+  /** What any replica manager has decided, by call id. */
+  private final Map<CallId, Set<ForcedResult>> results = new HashMap<>();
+
+  private final Probe decisions =
+      new Probe() {
+        @Override
+        public void decided(MemberId replica, LogRecord record, Value.Decision decision) {
+          results
+              .computeIfAbsent(record.callId(), any -> new HashSet<>())
+              .add(Json.readOwn(decision.result().bytes(), ForcedResult.class));
+        }
+      };
+
   private final World world =
       new World(
           WorldSettings.of(3),
           MemoryDisk::new,
-          CompositeProbe.all(3, 1),
+          decisions,
           (micros, who, verb, what) -> {},
           new SeededRandom(1));
 
@@ -49,9 +66,7 @@ class OfferRaceTest {
   @CsvSource({"rm1,rm2", "rm2,rm3", "rm3,rm1"})
   void the_side_with_the_majority_gets_it_and_it_is_used_once(String alone, String other) {
     world.startAll();
-    for (int i = 0; i < 30 && !world.isKnownToAll(FeatureLevel.SEVENTH); i++) {
-      runFor(1);
-    }
+    runFor(5);
     Update ann = order("ann");
     Update bob = order("bob");
 
@@ -61,14 +76,14 @@ class OfferRaceTest {
       world.replica(other).force(bob);
       runFor(3);
     }
-    assertThat(world.replica(alone).read(state -> isDecided(ann, state))).contains(false);
+    assertThat(results).containsKey(bob.callId()).doesNotContainKey(ann.callId());
     heal.run();
     runFor(5);
     world.replica(alone).force(ann);
     runFor(3);
 
-    assertThat(world.readAll(state -> result(bob, state))).containsOnly(ForcedResult.DONE);
-    assertThat(world.readAll(state -> result(ann, state)))
+    assertThat(results.get(bob.callId())).containsOnly(ForcedResult.DONE);
+    assertThat(results.get(ann.callId()))
         .containsOnly(new ForcedResult.VoucherUsedUp(OFFER));
     String uses = VoucherStorageSchema.usesKey(OFFER);
     assertThat(
@@ -88,17 +103,6 @@ class OfferRaceTest {
                 1,
                 new Basket.Extras(100, OFFER, null, null, null));
     return new Update(hash.toCallId(), Token.EMPTY, 1, hash.low(), Payload.of(Json.bytes(order)));
-  }
-
-  private static boolean isDecided(Update update, CommittedState state)
-      throws CommittedState.Outdated {
-    return new FactReader(state, false).isDecided(update.callId());
-  }
-
-  private static ForcedResult result(Update update, CommittedState state)
-      throws CommittedState.Outdated {
-    String key = ForcedStorageSchema.decisionKey(update.callId());
-    return state.fact(key, ForcedStorageSchema.DecisionFact.class).orElseThrow().result();
   }
 
   private void runFor(int seconds) {

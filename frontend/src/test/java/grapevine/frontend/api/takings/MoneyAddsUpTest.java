@@ -218,7 +218,12 @@ class MoneyAddsUpTest {
     assertThat(pence.get(0) - pence.get(1) + pence.get(2) + pence.get(3) + pence.get(4))
         .as("%s", priced)
         .isEqualTo(pence.get(5));
-    assertThat(pence.get(1)).isBetween(0L, pence.get(0));
+    // Free delivery stays free, however little food is left. Any other discount is off the food.
+    if (priced.at("/breakdown/offers/0/type").asText().equals("FREE_DELIVERY")) {
+      assertThat(pence.get(1)).isEqualTo(pence.get(2));
+    } else {
+      assertThat(pence.get(1)).isBetween(0L, pence.get(0));
+    }
   }
 
   /** Compares the export of some days with the orders and the takings. Returns its ids. */

@@ -1131,7 +1131,7 @@ paths:
         '415': {$ref: '#/components/responses/NotJson'}
         '422': {$ref: '#/components/responses/EditRefused'}
         '429': {$ref: '#/components/responses/TooMany'}
-        '503': {$ref: '#/components/responses/Unavailable'}
+        '503': {$ref: '#/components/responses/Undecided'}
         '504': {$ref: '#/components/responses/Unknown'}
         '507': {$ref: '#/components/responses/DiskFull'}
         default: {$ref: '#/components/responses/AnyRequest'}
@@ -1182,11 +1182,12 @@ paths:
         '401': {$ref: '#/components/responses/NoAccount'}
         '403': {$ref: '#/components/responses/NotAllowed'}
         '404': {$ref: '#/components/responses/NoSuchDish'}
+        '409': {$ref: '#/components/responses/MenuFull'}
         '413': {$ref: '#/components/responses/TooLarge'}
         '415': {$ref: '#/components/responses/NotJson'}
         '422': {$ref: '#/components/responses/EditRefused'}
         '429': {$ref: '#/components/responses/TooMany'}
-        '503': {$ref: '#/components/responses/Unavailable'}
+        '503': {$ref: '#/components/responses/Undecided'}
         '504': {$ref: '#/components/responses/Unknown'}
         '507': {$ref: '#/components/responses/DiskFull'}
         default: {$ref: '#/components/responses/AnyRequest'}
@@ -1255,9 +1256,9 @@ paths:
         '404': {$ref: '#/components/responses/NoSuchMenuPart'}
         '413': {$ref: '#/components/responses/TooLarge'}
         '415': {$ref: '#/components/responses/NotJson'}
-        '422': {$ref: '#/components/responses/KeyReused'}
+        '422': {$ref: '#/components/responses/EditRefused'}
         '429': {$ref: '#/components/responses/TooMany'}
-        '503': {$ref: '#/components/responses/Unavailable'}
+        '503': {$ref: '#/components/responses/Undecided'}
         '504': {$ref: '#/components/responses/Unknown'}
         '507': {$ref: '#/components/responses/DiskFull'}
         default: {$ref: '#/components/responses/AnyRequest'}
@@ -1311,9 +1312,9 @@ paths:
         '409': {$ref: '#/components/responses/MenuFull'}
         '413': {$ref: '#/components/responses/TooLarge'}
         '415': {$ref: '#/components/responses/NotJson'}
-        '422': {$ref: '#/components/responses/KeyReused'}
+        '422': {$ref: '#/components/responses/EditRefused'}
         '429': {$ref: '#/components/responses/TooMany'}
-        '503': {$ref: '#/components/responses/Unavailable'}
+        '503': {$ref: '#/components/responses/Undecided'}
         '504': {$ref: '#/components/responses/Unknown'}
         '507': {$ref: '#/components/responses/DiskFull'}
         default: {$ref: '#/components/responses/AnyRequest'}
@@ -1345,11 +1346,12 @@ paths:
         '401': {$ref: '#/components/responses/NoAccount'}
         '403': {$ref: '#/components/responses/NotAllowed'}
         '404': {$ref: '#/components/responses/NoSuchMenuPart'}
+        '409': {$ref: '#/components/responses/MenuFull'}
         '413': {$ref: '#/components/responses/TooLarge'}
         '415': {$ref: '#/components/responses/NotJson'}
-        '422': {$ref: '#/components/responses/KeyReused'}
+        '422': {$ref: '#/components/responses/EditRefused'}
         '429': {$ref: '#/components/responses/TooMany'}
-        '503': {$ref: '#/components/responses/Unavailable'}
+        '503': {$ref: '#/components/responses/Undecided'}
         '504': {$ref: '#/components/responses/Unknown'}
         '507': {$ref: '#/components/responses/DiskFull'}
         default: {$ref: '#/components/responses/AnyRequest'}
@@ -1374,7 +1376,7 @@ paths:
         '404': {$ref: '#/components/responses/NoSuchRestaurant'}
         '422': {$ref: '#/components/responses/KeyReused'}
         '429': {$ref: '#/components/responses/TooMany'}
-        '503': {$ref: '#/components/responses/Unavailable'}
+        '503': {$ref: '#/components/responses/Undecided'}
         '504': {$ref: '#/components/responses/Unknown'}
         '507': {$ref: '#/components/responses/DiskFull'}
         default: {$ref: '#/components/responses/AnyRequest'}
@@ -1406,9 +1408,9 @@ paths:
         '404': {$ref: '#/components/responses/NoSuchMenuPart'}
         '413': {$ref: '#/components/responses/TooLarge'}
         '415': {$ref: '#/components/responses/NotJson'}
-        '422': {$ref: '#/components/responses/KeyReused'}
+        '422': {$ref: '#/components/responses/EditRefused'}
         '429': {$ref: '#/components/responses/TooMany'}
-        '503': {$ref: '#/components/responses/Unavailable'}
+        '503': {$ref: '#/components/responses/Undecided'}
         '504': {$ref: '#/components/responses/Unknown'}
         '507': {$ref: '#/components/responses/DiskFull'}
         default: {$ref: '#/components/responses/AnyRequest'}
@@ -1443,9 +1445,9 @@ paths:
         '409': {$ref: '#/components/responses/MenuFull'}
         '413': {$ref: '#/components/responses/TooLarge'}
         '415': {$ref: '#/components/responses/NotJson'}
-        '422': {$ref: '#/components/responses/KeyReused'}
+        '422': {$ref: '#/components/responses/EditRefused'}
         '429': {$ref: '#/components/responses/TooMany'}
-        '503': {$ref: '#/components/responses/Unavailable'}
+        '503': {$ref: '#/components/responses/Undecided'}
         '504': {$ref: '#/components/responses/Unknown'}
         '507': {$ref: '#/components/responses/DiskFull'}
         default: {$ref: '#/components/responses/AnyRequest'}
@@ -6090,7 +6092,7 @@ components:
         {properties: {code: {enum: [VOUCHER_UNKNOWN]}}}]}}}
 
     MenuFull:
-      description: The menu has no room for another dish, option group or heading with rules.
+      description: The menu has no room for another dish, option group or heading with rules, or it would be larger than 3.5 MiB.
       headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
         Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
       content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},

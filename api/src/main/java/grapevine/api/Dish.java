@@ -25,7 +25,7 @@ public final class Dish extends Document {
     return text("name");
   }
 
-  /** The price without options, in pence. */
+  /** The price without options, in pence. For a dish with variants, it is the lowest price. */
   public long pricePence() {
     return number("pricePence");
   }
@@ -64,6 +64,11 @@ public final class Dish extends Document {
       return (int) number("max");
     }
 
+    /** Whether the choices are the dish's variants, such as its sizes. Exactly one is selected. */
+    public boolean isVariants() {
+      return isTrue("variants");
+    }
+
     /** What can be selected. */
     public List<Choice> choices() {
       return list("choices", Choice::new);
@@ -86,7 +91,15 @@ public final class Dish extends Document {
       return text("name");
     }
 
-    /** The surcharge on the dish's price, in pence. */
+    /** Whether the choice can be ordered now. */
+    public boolean isInStock() {
+      return at("soldOut").isMissingNode();
+    }
+
+    /**
+     * The surcharge on the dish's price, in pence. It can depend on the variant and the service, so
+     * only a {@link Quote} has the final price.
+     */
     public long pricePence() {
       return number("pricePence");
     }

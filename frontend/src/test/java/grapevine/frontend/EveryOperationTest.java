@@ -63,6 +63,7 @@ class EveryOperationTest {
     talk();
     beSomebody();
     tellTills();
+    shareOptions();
     mail();
     forget();
     operate();
@@ -198,6 +199,21 @@ class EveryOperationTest {
     delete(
         "/v1/addresses/" + frontEnd.get("/v1/addresses", ada).json().at("/items/0/id").asText(),
         ada);
+  }
+
+  private void shareOptions() {
+    String[] owner = {"Authorization", frontEnd.bearer("owner", Role.RESTAURANT)};
+    String groups = RESTAURANT + "/menu/option-groups";
+    String heat = "{\"name\":\"Heat\",\"choices\":[{\"name\":\"Hot\"}]}";
+    String id = post(groups, heat, owner).text("id");
+    put(groups + "/" + id, heat, owner);
+    put(ITEM, "{\"optionGroupIds\":[\"" + id + "\"]}", owner);
+    String hot = "/choices/" + id + "_hot/availability";
+    put(groups + "/" + id + hot, "{\"inStock\":false}", owner);
+    put(ITEM + hot, "{\"inStock\":true}", owner);
+    done(frontEnd.get(groups, owner));
+    delete(groups + "/" + id, owner);
+    put(RESTAURANT + "/menu/headings", "{\"name\":\"Lunch\"}", owner);
   }
 
   private void runIt() {

@@ -36,6 +36,8 @@ import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.orders.OrderTransition;
 import grapevine.ordering.orders.RefundOrder;
 import grapevine.ordering.payments.PaymentMethod;
+import grapevine.ordering.restaurants.Menu;
+import grapevine.ordering.restaurants.RestaurantEdit;
 import grapevine.ordering.vouchers.IssueVoucher;
 import grapevine.protocol.Token;
 import java.nio.charset.StandardCharsets;
@@ -159,6 +161,9 @@ final class Scene {
           new OneTimeLink(OneTimeLink.Purpose.OWNER, null, null, null, null, null, expiry);
       frontEnd.cluster().force(new IssueLink(OneTimeLink.idOf("secret" + number), link));
     }
+    if (path.contains("{groupId}") || path.contains("{choiceId}")) {
+      shareOptionGroup();
+    }
     if (path.contains("{linkId}")) {
       names.put("linkId", OneTimeLink.idOf("invitation" + number));
       long expiry = frontEnd.nowMillis() + SessionSigner.LIFETIME_MILLIS;
@@ -228,6 +233,18 @@ final class Scene {
               new RefundOrder(
                   orderId, FakeCluster.RESTAURANT, "r", 1, 1, ActorRole.OPERATOR, "Cold", 1));
     }
+  }
+
+  /** Gives the dish a choice of its own and the restaurant a group, whose choice has the same id. */
+  private void shareOptionGroup() {
+    String groupId = "group_" + number;
+    names.put("groupId", groupId);
+    names.put("choiceId", "hot");
+    Menu.Option heat = new Menu.Option(groupId, "Heat", 0, 1, List.of(new Menu.Choice("hot", "Hot", 0)));
+    frontEnd.cluster().make(new RestaurantEdit.SetOptionGroup(FakeCluster.RESTAURANT, groupId, heat, 1));
+    String dish = "/v1/restaurants/" + FakeCluster.RESTAURANT + "/menu/items/" + FakeCluster.ITEM;
+    String options = "{\"options\":[{\"name\":\"Heat\",\"choices\":[{\"id\":\"hot\",\"name\":\"Hot\"}]}]}";
+    frontEnd.put(dish, options, "Authorization", frontEnd.bearer(OWNER, Role.RESTAURANT));
   }
 
   private String mailedSecret(String path) {

@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -126,15 +127,13 @@ public record OpeningHours(
    */
   public static OpeningHours ofTemplate(Map<String, List<List<String>>> template) {
     List<List<Span>> week = new ArrayList<>();
-    for (int day = 0; day < DAYS.size(); day++) {
-      List<Span> spans = new ArrayList<>();
-      for (Map.Entry<String, List<List<String>>> entry : template.entrySet()) {
-        if (HoursParser.days(entry.getKey()).contains(day)) {
-          entry.getValue().forEach(span -> spans.add(span(span.get(0), span.get(1))));
-        }
-      }
-      week.add(spans);
-    }
+    DAYS.forEach(day -> week.add(new ArrayList<>()));
+    template.forEach(
+        (days, written) -> {
+          Set<Integer> named = Set.copyOf(HoursParser.days(days));
+          List<Span> spans = written.stream().map(span -> span(span.get(0), span.get(1))).toList();
+          named.forEach(day -> week.get(day).addAll(spans));
+        });
     return new OpeningHours(week);
   }
 

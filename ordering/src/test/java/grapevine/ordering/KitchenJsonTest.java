@@ -10,8 +10,10 @@ import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.QuoteRequest;
 import grapevine.ordering.orders.ReorderBasket;
 import grapevine.ordering.places.Postcode;
+import grapevine.ordering.restaurants.Availability;
 import grapevine.ordering.restaurants.DeliveryTerms;
 import grapevine.ordering.restaurants.DishDetails;
+import grapevine.ordering.restaurants.DishRules;
 import grapevine.ordering.restaurants.Menu;
 import grapevine.ordering.restaurants.RestaurantConfiguration;
 import grapevine.ordering.restaurants.RestaurantEdit;
@@ -22,6 +24,7 @@ import grapevine.ordering.restaurants.StaffDishView;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Exact JSON of what kitchens and customers say: it is stored for ever. */
@@ -217,6 +220,56 @@ class KitchenJsonTest {
         .isInstanceOf(IllegalArgumentException.class);
     assertThatThrownBy(() -> new RestaurantEdit.EditDish("r", "i", null, 1))
         .isInstanceOf(IllegalArgumentException.class);
+  }
+
+  @Test
+  void the_parts_that_dishes_share_are_written_in_a_fixed_order() {
+    Menu.Choice ham =
+        new Menu.Choice("g_ham", "Ham", 90)
+            .withPricesByVariant(Map.of("Large", 150L, "Family", 200L))
+            .withDish(new Menu.DishReference("ham", null));
+    assertReadsBack(
+        new RestaurantEdit.SetOptionGroup("r", "g", new Menu.Option("g", "Extras", 0, 1, List.of(ham)), 5),
+        """
+        {"op":"set-option-group","restaurantId":"r","groupId":"g","group":{"id":"g","name":"Extras",\
+        "min":0,"max":1,"choices":[{"id":"g_ham","name":"Ham","pricePence":90,"pricesByVariant":\
+        {"Family":200,"Large":150},"dish":{"itemId":"ham"}}]},"atMillis":5}""");
+    assertReadsBack(
+        new RestaurantEdit.SetChoiceAvailability("r", "d-1", "lamb", false, 5, 9L),
+        """
+        {"op":"switch-choice","restaurantId":"r","itemId":"d-1","choiceId":"lamb","inStock":false,\
+        "atMillis":5,"untilMillis":9}""");
+    OpeningHours lunch = OpeningHours.ofTemplate(Map.of("mon", List.of(List.of("12:00", "14:00"))));
+    assertReadsBack(
+        new RestaurantEdit.SetHeadingRules(
+            "r", "Lunch", new Availability(lunch, List.of(FulfilmentType.COLLECTION)), 5),
+        """
+        {"op":"set-heading-rules","restaurantId":"r","heading":"Lunch","availability":{"hours":\
+        {"mon":[["12:00","14:00"]],"tue":[],"wed":[],"thu":[],"fri":[],"sat":[],"sun":[]},\
+        "services":["COLLECTION"],"line":"Mon 12:00-14:00"},"atMillis":5}""");
+  }
+
+  @Test
+  void a_dish_with_variants_is_written_with_the_lowest_price_and_surcharges() {
+    List<Menu.Choice> sizes =
+        List.of(
+            new Menu.Choice("l", "Large", 0).withFullPrice(new Menu.FullPrice(500, 450L)),
+            new Menu.Choice("s", "Small", 0).withFullPrice(new Menu.FullPrice(300, null)));
+    List<Menu.Option> options = List.of(new Menu.Option("size", "Size", 1, 1, sizes, true));
+    DishDetails beer =
+        new DishDetails("Drinks", "Beer", 0, List.of(), List.of(), true, null, null, options)
+            .with(List.of("g"), new DishRules(null, null, true));
+    RestaurantEdit edit = new RestaurantEdit.EditDish("r", "d-1", beer, 5);
+    assertThat(edit.level()).isEqualTo(FeatureLevel.SEVENTH);
+    assertReadsBack(
+        edit,
+        """
+        {"op":"edit-dish","restaurantId":"r","itemId":"d-1","dish":{"category":"Drinks","name":"Beer",\
+        "pricePence":300,"diet":[],"allergens":[],"onMenu":true,"options":[{"id":"size","name":"Size",\
+        "min":1,"max":1,"choices":[{"id":"l","name":"Large","pricePence":200,"fullPrice":\
+        {"pricePence":500,"collectionPricePence":450}},{"id":"s","name":"Small","pricePence":0,\
+        "fullPrice":{"pricePence":300}}],"variants":true}],"optionGroupIds":["g"],"rules":\
+        {"adultsOnly":true}},"atMillis":5}""");
   }
 
   private static void assertReadsBack(Operation operation, String json) {

@@ -79,7 +79,7 @@ record DishQuestions(DialogueContext conversation, Dish item) {
     int number = 0;
     for (Dish.Choice choice : option.choices()) {
       String label = "  %2d  %s".formatted(++number, choice.name());
-      screen.line(screen.bill(label, MenuText.extra(screen, choice)));
+      screen.line(screen.bill(label, MenuText.price(screen, choice, chosen)));
       MenuText.choiceNotes(screen, 6, item, choice).forEach(screen::line);
     }
     List<String> names = option.choices().stream().map(Dish.Choice::name).toList();

@@ -3,6 +3,7 @@ package grapevine.client.json;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import java.util.List;
+import java.util.Map;
 
 /**
  * A dish in a menu response. Customers and the restaurant's owner each receive only some of the
@@ -23,8 +24,23 @@ public record Dish(
     Boolean onMenu,
     Integer portionsLeft,
     String backAt,
-    List<Option> options) {
-  public record Option(String name, int min, int max, List<Choice> choices) {}
+    List<Option> options,
+    Rules rules,
+    List<String> someVariantsContain,
+    boolean outsideHours) {
+  public record Option(String name, int min, int max, List<Choice> choices, boolean variants) {}
+
+  /** The conditions on which a dish is sold. A field is null if it does not apply. */
+  public record Rules(Availability availability, Long collectionPricePence, boolean adultsOnly) {}
+
+  /** When a dish can be ordered. An empty field does not limit it. */
+  public record Availability(String line, List<String> services) {}
+
+  /** What a dish costs as one variant. */
+  public record FullPrice(long pricePence, Long collectionPricePence) {}
+
+  /** Marks a choice that has run out. */
+  public record SoldOut(String backAt) {}
 
   /**
    * One choice of a dish option. {@code diet} and {@code allergens} are null if the restaurant has
@@ -36,10 +52,33 @@ public record Dish(
       long pricePence,
       @JsonSetter(nulls = Nulls.SET) List<String> diet,
       @JsonSetter(nulls = Nulls.SET) List<String> allergens,
-      Boolean onMenu) {
+      Boolean onMenu,
+      FullPrice fullPrice,
+      Map<String, Long> pricesByVariant,
+      SoldOut soldOut) {
+    /** What the choice adds to the price, with the variant that is among the chosen ones. */
+    public long priceWith(List<Choice> chosen) {
+      for (Choice variant : chosen) {
+        for (Map.Entry<String, Long> price : pricesByVariant.entrySet()) {
+          if (variant.fullPrice != null && variant.name.equalsIgnoreCase(price.getKey())) {
+            return price.getValue();
+          }
+        }
+      }
+      return pricePence;
+    }
+
     public boolean isOnMenu() {
       return onMenu == null || onMenu;
     }
+  }
+
+  /** Whether some variant costs more than the dish's price. */
+  public boolean hasDearerVariants() {
+    return options.stream()
+        .filter(Option::variants)
+        .flatMap(option -> option.choices().stream())
+        .anyMatch(variant -> variant.pricePence() > 0);
   }
 
   public boolean isInStock() {

@@ -18,16 +18,33 @@ final class DietText {
 
   static String ofDish(Dish dish) {
     boolean isStated = !dish.allergens().isEmpty() || dish.allergensStated();
-    return joined(dish.diet(), isStated ? allergens(dish.allergens()) : ASK);
+    String always = isStated ? allergens(dish.allergens()) : ASK;
+    if (dish.someVariantsContain().isEmpty()) {
+      return joined(dish.diet(), always);
+    }
+    String some = "some variants contain " + String.join(", ", dish.someVariantsContain());
+    boolean isNoneInAll = isStated && dish.allergens().isEmpty();
+    return joined(dish.diet(), isNoneInAll ? "allergens: " + some : always + "; " + some);
   }
 
   /** A line of a basket or an order: the dish together with its choices. */
   static String ofLine(Bill.Line line) {
+    Bill.KnownAllergens known = line.knownAllergens();
+    if (known != null) {
+      String ask = "; ask the restaurant about " + String.join(", ", known.notStatedFor());
+      return joined(line.diet(), allergens(known.contains()) + ask);
+    }
     return joined(line.diet(), line.allergens() != null ? allergens(line.allergens()) : ASK);
   }
 
   /** What a choice changes; empty if it changes nothing, or states nothing, as most sizes do. */
   static String ofChoice(Dish dish, Dish.Choice choice) {
+    if (choice.fullPrice() != null) {
+      // A variant states its diets and allergens in full.
+      return joined(
+          choice.diet() == null ? List.of() : choice.diet(),
+          choice.allergens() == null ? ASK : allergens(choice.allergens()));
+    }
     if (choice.diet() == null && choice.allergens() == null) {
       return "";
     }

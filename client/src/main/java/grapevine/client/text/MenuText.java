@@ -20,6 +20,7 @@ public final class MenuText {
     for (Menu.Category category : menu.categories()) {
       lines.add("");
       lines.add(screen.bold(category.name()));
+      lines.addAll(screen.indented(DISH_MARGIN, limits(category.availability())));
       for (Dish item : category.items()) {
         lines.addAll(itemLines(screen, item, ++number, withIds));
         lines.addAll(notes(screen, item));
@@ -41,6 +42,9 @@ public final class MenuText {
     if (!withIds && !item.options().isEmpty()) {
       marks.add("options");
     }
+    if (item.outsideHours()) {
+      marks.add("not served now");
+    }
     boolean inStock = item.isInStock();
     if (inStock && item.portionsLeft() != null) {
       marks.add(item.portionsLeft() + " left");
@@ -48,7 +52,8 @@ public final class MenuText {
     if (!marks.isEmpty()) {
       label.append(" (").append(String.join(", ", marks)).append(')');
     }
-    String price = inStock ? screen.money(item.pricePence()) : "sold out";
+    String from = item.hasDearerVariants() ? "from " : "";
+    String price = inStock ? from + screen.money(item.pricePence()) : "sold out";
     String start = "%3d  ".formatted(number);
     return withIds
         ? screen.bill(start, item.id(), label.toString(), price)
@@ -61,12 +66,41 @@ public final class MenuText {
     lines.addAll(screen.indented(DISH_MARGIN, item.description()));
     lines.addAll(screen.indented(DISH_MARGIN, DietText.ofDish(item)));
     lines.addAll(screen.indented(DISH_MARGIN, DietText.ofChoices(item)));
+    lines.addAll(screen.indented(DISH_MARGIN, rules(screen, item)));
     String backAt = item.backAt();
     if (!backAt.isEmpty()) {
       lines.addAll(
           screen.indented(DISH_MARGIN, "Back " + LondonTime.of(backAt, Instant.now()) + "."));
     }
     return lines;
+  }
+
+  private static String rules(Screen screen, Dish item) {
+    Dish.Rules rules = item.rules();
+    if (rules == null) {
+      return "";
+    }
+    String collection =
+        rules.collectionPricePence() == null
+            ? ""
+            : " For collection: %s%s."
+                .formatted(
+                    item.hasDearerVariants() ? "from " : "",
+                    screen.money(rules.collectionPricePence()));
+    return (limits(rules.availability()) + collection + (rules.adultsOnly() ? " Adults only." : ""))
+        .strip();
+  }
+
+  private static String limits(Dish.Availability limits) {
+    if (limits == null) {
+      return "";
+    }
+    String hours = limits.line().isEmpty() ? "" : "Served " + limits.line() + ".";
+    if (limits.services().isEmpty()) {
+      return hours;
+    }
+    boolean isDelivered = limits.services().contains("DELIVERY");
+    return (hours + (isDelivered ? " Delivery only." : " Collection only.")).strip();
   }
 
   static List<String> optionLines(Screen screen, Dish item) {
@@ -77,6 +111,11 @@ public final class MenuText {
         boolean isHad = choice.isOnMenu();
         String name = choice.name() + (isHad ? "" : " (off the menu)");
         lines.addAll(screen.bill("         ", choice.id(), name, extra(screen, choice)));
+        choice
+            .pricesByVariant()
+            .forEach(
+                (variant, pence) ->
+                    lines.addAll(screen.indented(11, "+" + screen.money(pence) + " with " + variant)));
         lines.addAll(choiceNotes(screen, 11, item, choice));
       }
     }
@@ -97,8 +136,19 @@ public final class MenuText {
     return min == 0 ? "up to " + max : "choose " + min + " to " + max;
   }
 
-  public static String extra(Screen screen, Dish.Choice choice) {
-    long pence = choice.pricePence();
+  /** A variant's full price, or what another choice adds to the dish with those chosen so far. */
+  public static String price(Screen screen, Dish.Choice choice, List<Dish.Choice> chosen) {
+    if (choice.soldOut() != null) {
+      return "sold out";
+    }
+    if (choice.fullPrice() != null) {
+      return screen.money(choice.fullPrice().pricePence());
+    }
+    long pence = choice.priceWith(chosen);
     return pence == 0 ? "" : "+" + screen.money(pence);
+  }
+
+  public static String extra(Screen screen, Dish.Choice choice) {
+    return price(screen, choice, List.of());
   }
 }

@@ -49,6 +49,16 @@ class DietTextTest {
     }
   }
 
+  @Test
+  void known_allergens_are_shown_although_an_extra_or_a_variant_differs() {
+    String line = "{'knownAllergens':{'contains':['gluten','milk'],'notStatedFor':['Extra cheese']}}";
+    assertThat(DietText.ofLine(JsonCodec.read(line.replace('\'', '"'), Bill.Line.class)))
+        .isEqualTo("allergens: gluten, milk; ask the restaurant about Extra cheese");
+    String dish = "{'allergensStated':true,'someVariantsContain':['crustaceans']}";
+    assertThat(DietText.ofDish(JsonCodec.read(dish.replace('\'', '"'), Dish.class)))
+        .isEqualTo("allergens: some variants contain crustaceans");
+  }
+
   private static <T> T as(ObjectNode food, Class<T> type) {
     return JsonCodec.read(food.toString(), type);
   }

@@ -35,6 +35,18 @@ class GeneratedBodiesTest {
   }
 
   @Test
+  void dishes_with_variants_and_rules() {
+    drive(
+        """
+        {"category":"Pizzas","name":"Funghi","optionGroupIds":["group_dips"],"rules":{"adultsOnly":true,\
+        "availability":{"hours":"Mon-Fri 12-2","services":["COLLECTION"]}},"options":[{"name":"Size","variants":true,\
+        "choices":[{"name":"10 inch","fullPrice":{"pricePence":800,"collectionPricePence":700}}]},{"name":"Extras",\
+        "choices":[{"name":"Ham","pricesByVariant":{"10 inch":90},"dish":{"itemId":"ham"}}]}]}""",
+        DishRequest.class,
+        request -> request.onto(Optional.empty()));
+  }
+
+  @Test
   void profiles() {
     drive(
         """

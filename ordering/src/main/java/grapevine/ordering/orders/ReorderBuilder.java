@@ -4,9 +4,7 @@ import grapevine.ordering.restaurants.Menu;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * Builds a basket from today's menu that repeats an earlier order. An order stores its dishes'
@@ -14,19 +12,17 @@ import java.util.TreeMap;
  * choice is assigned to the option that has no selection yet.
  */
 public final class ReorderBuilder {
-  private final Map<String, Menu.Item> menu = new TreeMap<>();
+  private final Menu menu;
 
   public ReorderBuilder(Menu today) {
-    for (Menu.Category category : today.categories()) {
-      category.items().forEach(item -> menu.put(item.id(), item));
-    }
+    menu = today;
   }
 
   public ReorderBasket basket(Order order) {
     List<BasketLine> lines = new ArrayList<>();
     List<ReorderBasket.Missing> missing = new ArrayList<>();
     for (QuotedLine line : order.lines()) {
-      Menu.Item item = menu.get(line.itemId());
+      Menu.Item item = menu.find(line.itemId()).map(Menu.Entry::item).orElse(null);
       if (item == null) {
         missing.add(new ReorderBasket.Missing(line.itemId(), line.name(), null));
       } else {

@@ -98,17 +98,28 @@ public final class DietaryInfo {
 
   /**
    * A variant with all that is known of it. It contains the dish's allergens too. A size takes from
-   * the dish what it does not state, but "Chicken" may differ from the dish in unknown ways.
+   * the dish and the other sizes what it does not state, because they are the same food. "Chicken"
+   * may differ from the dish in unknown ways.
    */
   static Menu.Choice inFull(StaffDishView dish, Menu.Choice variant) {
     boolean isSize = DishSizeDetector.isAmount(variant.name());
-    List<String> own = variant.allergens();
+    List<String> own = variant.allergens() == null && isSize ? inSizes(dish) : variant.allergens();
     Set<String> all = new TreeSet<>(dish.allergens());
     boolean addsAllergens = own != null && all.addAll(own);
     boolean isStated = own != null || (isSize && Boolean.TRUE.equals(dish.allergensStated()));
     return variant.withClaims(
         variant.diet() == null && isSize && !addsAllergens ? dish.diet() : variant.diet(),
         isStated ? List.copyOf(all) : null);
+  }
+
+  /** The allergens that any size states; null if no size states its allergens. */
+  private static List<String> inSizes(StaffDishView dish) {
+    List<List<String>> stated =
+        Variants.of(dish.options()).stream()
+            .filter(variant -> variant.allergens() != null && DishSizeDetector.isAmount(variant.name()))
+            .map(Menu.Choice::allergens)
+            .toList();
+    return stated.isEmpty() ? null : stated.stream().flatMap(List::stream).toList();
   }
 
   /**

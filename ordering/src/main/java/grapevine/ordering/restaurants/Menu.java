@@ -32,6 +32,11 @@ public record Menu(String restaurantId, boolean demo, List<Category> categories)
     return MenuIndex.of(categories).find(itemId);
   }
 
+  /** The menu for quotes that waive the hours of dishes and headings. */
+  Menu waivingHours() {
+    return new Menu(restaurantId, demo, MenuIndex.of(categories).waivingHours());
+  }
+
   /** The menu at this time: what had run out can be back, and dishes can be outside their hours. */
   public Menu at(long atMillis) {
     return map((category, item) -> item.at(atMillis, category.availability()));
@@ -68,14 +73,25 @@ public record Menu(String restaurantId, boolean demo, List<Category> categories)
    * A dish and its heading.
    *
    * @param isNameShared whether another dish of the menu has the same name
+   * @param limits those of the heading and of the dish. An order must satisfy all of them
    */
-  public record Entry(Category category, Item item, boolean isNameShared) {
-    /** The limits of the heading and of the dish. An order must satisfy all of them. */
-    public List<Availability> limits() {
-      Availability own = DishRules.orNone(item.rules()).availability();
-      return own == null && category.availability() == null
-          ? List.of()
-          : Stream.of(category.availability(), own).filter(Objects::nonNull).toList();
+  public record Entry(Category category, Item item, boolean isNameShared, List<Availability> limits) {
+    public Entry(Category category, Item item, boolean isNameShared) {
+      this(
+          category,
+          item,
+          isNameShared,
+          Stream.of(category.availability(), DishRules.orNone(item.rules()).availability())
+              .filter(Objects::nonNull)
+              .toList());
+    }
+
+    Entry withoutHours() {
+      return new Entry(
+          category,
+          item,
+          isNameShared,
+          limits.stream().map(limit -> new Availability(null, limit.services())).toList());
     }
   }
 

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * A menu's categories, with an index of their dishes, so that a quote reads only the dishes in its
@@ -14,10 +15,25 @@ import java.util.Optional;
  */
 final class MenuIndex extends AbstractList<Menu.Category> {
   private final List<Menu.Category> categories;
-  private volatile Map<String, Menu.Entry> byId;
+  private final AtomicReference<Map<String, Menu.Entry>> byId;
+  private final boolean waivesHours;
 
   MenuIndex(List<Menu.Category> categories) {
+    this(categories, new AtomicReference<>(), false);
+  }
+
+  private MenuIndex(
+      List<Menu.Category> categories,
+      AtomicReference<Map<String, Menu.Entry>> byId,
+      boolean waivesHours) {
     this.categories = categories;
+    this.byId = byId;
+    this.waivesHours = waivesHours;
+  }
+
+  /** A view that shares this index, and finds dishes without their hours. */
+  MenuIndex waivingHours() {
+    return new MenuIndex(categories, byId, true);
   }
 
   static MenuIndex of(List<Menu.Category> categories) {
@@ -35,12 +51,13 @@ final class MenuIndex extends AbstractList<Menu.Category> {
   }
 
   Optional<Menu.Entry> find(String itemId) {
-    Map<String, Menu.Entry> known = byId;
+    Map<String, Menu.Entry> known = byId.get();
     if (known == null) {
       known = index();
-      byId = known;
+      byId.set(known);
     }
-    return Optional.ofNullable(known.get(itemId));
+    return Optional.ofNullable(known.get(itemId))
+        .map(entry -> waivesHours ? entry.withoutHours() : entry);
   }
 
   private Map<String, Menu.Entry> index() {

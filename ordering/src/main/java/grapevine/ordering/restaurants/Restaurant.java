@@ -88,7 +88,7 @@ public record Restaurant(
    * decides itself.
    */
   public Restaurant onTheTelephone() {
-    return with(terms.withoutMinimum(), OpeningHours.always(), menu, 0, true);
+    return with(terms.withoutMinimum(), OpeningHours.always(), menu.waivingHours(), 0, true);
   }
 
   /** Whether it is a real place whose owner has not told its menu. */

@@ -1,13 +1,19 @@
 package grapevine.simulator.client;
 
 import grapevine.common.Hash128;
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Answer;
 import grapevine.ordering.DerivedIds;
+import grapevine.ordering.OpeningHours;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Query;
+import grapevine.ordering.Rfc3339;
+import grapevine.ordering.restaurants.Availability;
 import grapevine.ordering.restaurants.BuiltInCatalogueSearch;
 import grapevine.ordering.restaurants.DeliveryTerms;
 import grapevine.ordering.restaurants.DishDetails;
+import grapevine.ordering.restaurants.HeadingRules;
+import grapevine.ordering.restaurants.Menu;
 import grapevine.ordering.restaurants.Restaurant;
 import grapevine.ordering.restaurants.RestaurantConfiguration;
 import grapevine.ordering.restaurants.RestaurantEdit;
@@ -23,6 +29,7 @@ import grapevine.simulator.world.World;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -40,6 +47,9 @@ final class KitchenEditWorkload extends Workload {
   private static final String REST = "pause";
   private static final String PROFILE = "profile";
   private static final String MENU = "menu";
+  private static final String GROUP = "group_sauce";
+  private static final String CHOICE = "group_sauce_chilli";
+  private static final String HEADING = "Specials";
 
   /** On every menu that an owner saves as a whole; its price is the number of the edit. */
   private static final String MARKER = "marker";
@@ -92,13 +102,17 @@ final class KitchenEditWorkload extends Workload {
     if (isOver) {
       return;
     }
-    switch (owner.self.random().between(0, owner.isRaised ? 7 : 5)) {
+    int kinds = isAgreed(FeatureLevel.SEVENTH) ? 10 : 7;
+    switch (owner.self.random().between(0, owner.isRaised ? kinds : 5)) {
       case 0 -> set(owner, TERMS, (n, at) -> new RestaurantEdit.SetTerms(RESTAURANT, n, BANDS, at));
       case 1 -> set(owner, REST, (n, at) -> new RestaurantEdit.SetPause(RESTAURANT, n, at));
       case 2 -> add(owner);
       case 3 -> editSome(owner);
       case 6 -> set(owner, PROFILE, KitchenEditWorkload::profile);
       case 7 -> set(owner, MENU, KitchenEditWorkload::menu);
+      case 8 -> set(owner, GROUP, KitchenEditWorkload::group);
+      case 9 -> set(owner, CHOICE, KitchenEditWorkload::soldOut);
+      case 10 -> set(owner, HEADING, KitchenEditWorkload::heading);
       default -> read(owner);
     }
   }
@@ -168,6 +182,28 @@ final class KitchenEditWorkload extends Workload {
     return new RestaurantEdit.SetMenu(RESTAURANT, menu, atMillis);
   }
 
+  private static Operation group(long number, long atMillis) {
+    List<Menu.Choice> choices = List.of(new Menu.Choice(CHOICE, "Chilli", number));
+    return new RestaurantEdit.SetOptionGroup(
+        RESTAURANT, GROUP, new Menu.Option(GROUP, "Sauce", 0, 1, choices), atMillis);
+  }
+
+  /** The number is the second at which the choice is back. */
+  private static Operation soldOut(long number, long atMillis) {
+    return new RestaurantEdit.SetChoiceAvailability(
+        RESTAURANT, null, CHOICE, false, atMillis, 1000 * number);
+  }
+
+  /** The number is the start of the hours, in minutes from the start of the week. */
+  private static Operation heading(long number, long atMillis) {
+    int minute = (int) (number % OpeningHours.MINUTES_A_DAY);
+    List<List<OpeningHours.Span>> week = new ArrayList<>(OpeningHours.never().week());
+    week.set(
+        (int) (number / OpeningHours.MINUTES_A_DAY), List.of(new OpeningHours.Span(minute, minute + 1)));
+    return new RestaurantEdit.SetHeadingRules(
+        RESTAURANT, HEADING, new Availability(new OpeningHours(week), List.of()), atMillis);
+  }
+
   private void editSome(Owner owner) {
     if (owner.knownDishes.isEmpty()) {
       read(owner);
@@ -214,6 +250,26 @@ final class KitchenEditWorkload extends Workload {
     for (String id : shown) {
       requireNewest(reader, id, kitchen.dish(id).orElseThrow().pricePence());
     }
+    requireSharedParts(reader, kitchen);
+  }
+
+  private void requireSharedParts(Owner reader, RestaurantConfiguration kitchen) {
+    Optional<Menu.Choice> choice = kitchen.optionGroup(GROUP).map(group -> group.choices().get(0));
+    requireNewest(reader, GROUP, choice.map(Menu.Choice::pricePence).orElse(0L));
+    if (choice.isPresent()) {
+      Menu.SoldOut soldOut = choice.get().soldOut();
+      requireNewest(reader, CHOICE, soldOut == null ? 0 : Rfc3339.toMillis(soldOut.backAt()) / 1000);
+    }
+    long start = 0;
+    for (HeadingRules rules : kitchen.headings()) {
+      List<List<OpeningHours.Span>> week = rules.availability().hours().week();
+      for (int day = 0; day < week.size(); day++) {
+        for (OpeningHours.Span span : week.get(day)) {
+          start = (long) day * OpeningHours.MINUTES_A_DAY + span.opens();
+        }
+      }
+    }
+    requireNewest(reader, HEADING, start);
   }
 
   /**

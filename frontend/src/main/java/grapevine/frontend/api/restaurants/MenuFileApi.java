@@ -201,6 +201,7 @@ final class MenuFileApi {
     }
     RestaurantEdit edit =
         new RestaurantEdit.SetMenu(kitchen.restaurantId(), merged.dishes(), calls.nowMillis(), merged.groups(), merged.headings());
+    MenuSize.check(kitchen, edit);
     if (Json.bytes(edit).length > MenuFileReader.BYTES_MAX) {
       throw refusal(FileRejectionReason.TOO_LARGE.name(), whatToDo(FileRejectionReason.TOO_LARGE))
           .refused();

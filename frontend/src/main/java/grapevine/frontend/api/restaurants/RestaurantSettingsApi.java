@@ -73,6 +73,7 @@ record RestaurantSettingsApi(ClusterEndpointWrapper calls) {
               DishDetails details = body.within(kitchen, itemId).onto(Optional.empty());
               RestaurantEdit edit =
                   new RestaurantEdit.AddDish(restaurantId, itemId, details, now());
+              MenuSize.check(kitchen, edit);
               return make(call, body, edit);
             })
         .thenApply(
@@ -178,7 +179,12 @@ record RestaurantSettingsApi(ClusterEndpointWrapper calls) {
       ApiCallContext call, Permission needed, Class<T> type, Plan<T> plan) {
     T body = call.body(type);
     return kitchen(call, PathIds.restaurant(call.request()), needed)
-        .thenCompose(kitchen -> make(call, body, plan.of(body, kitchen)));
+        .thenCompose(
+            kitchen -> {
+              RestaurantEdit edit = plan.of(body, kitchen);
+              MenuSize.check(kitchen, edit);
+              return make(call, body, edit);
+            });
   }
 
   /** The restaurant as it is run now. Only those who run it get an answer. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.fake.Basket;
 import grapevine.frontend.fake.FakeCluster;
 import grapevine.frontend.fake.HttpAnswer;
@@ -71,6 +72,7 @@ class RestaurantSettingsApiTest {
 
   @Test
   void a_full_menu_accepts_only_retries() {
+    frontEnd.cluster().hasLevel(FeatureLevel.SIXTH);
     String dish = "{\"category\":\"C\",\"name\":\"N\",\"pricePence\":1}";
     for (int n = 0; n < 300; n++) {
       assertThat(post(ITEMS, "k" + n, dish).status()).isEqualTo(201);

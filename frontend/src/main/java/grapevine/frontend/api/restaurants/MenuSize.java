@@ -1,0 +1,75 @@
+package grapevine.frontend.api.restaurants;
+
+import grapevine.common.Json;
+import grapevine.frontend.http.ProblemCode;
+import grapevine.ordering.restaurants.DishDetails;
+import grapevine.ordering.restaurants.Menu;
+import grapevine.ordering.restaurants.RestaurantConfiguration;
+import grapevine.ordering.restaurants.RestaurantEdit;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Refuses edits that make a menu too large to be sent. Customers get a shared option group once for
+ * each of its dishes, so a small edit can add megabytes to the menu.
+ */
+final class MenuSize {
+  /** A message between processes can have 4 MiB. The rest is for stock and concurrent edits. */
+  private static final long BYTES_MAX = 7 << 19;
+
+  private final Map<String, DishDetails> dishes = new HashMap<>();
+  private final Map<String, Menu.Option> groups = new HashMap<>();
+
+  private MenuSize(RestaurantConfiguration kitchen) {
+    kitchen.dishes().forEach(dish -> dishes.put(dish.id(), dish.detailsWithOptions()));
+    kitchen.optionGroups().forEach(group -> groups.put(group.id(), group));
+  }
+
+  /** An edit that makes the menu smaller is always allowed, so that an owner can mend it. */
+  static void check(RestaurantConfiguration kitchen, RestaurantEdit edit) {
+    MenuSize after = new MenuSize(kitchen);
+    if (!after.apply(edit) || after.groups.isEmpty()) {
+      return;
+    }
+    long bytes = after.bytes();
+    if (bytes > BYTES_MAX && bytes > new MenuSize(kitchen).bytes()) {
+      throw ProblemCode.MENU_FULL.refused(
+          "The menu would be larger than 3.5 MiB. Each shared option group counts once for each of"
+              + " its dishes, so use fewer choices, or give large groups to fewer dishes.");
+    }
+  }
+
+  /** Returns false if the edit changes neither dishes nor groups. */
+  private boolean apply(RestaurantEdit edit) {
+    if (edit instanceof RestaurantEdit.AddDish add) {
+      dishes.put(add.itemId(), add.dish());
+    } else if (edit instanceof RestaurantEdit.EditDish change) {
+      dishes.put(change.itemId(), change.dish());
+    } else if (edit instanceof RestaurantEdit.SetOptionGroup set) {
+      groups.compute(set.groupId(), (id, old) -> set.group());
+    } else if (edit instanceof RestaurantEdit.SetMenu menu) {
+      menu.dishes().forEach(dish -> dishes.put(dish.itemId(), dish.dish()));
+      menu.optionGroups().forEach(group -> groups.put(group.id(), group));
+    } else {
+      return false;
+    }
+    return true;
+  }
+
+  private long bytes() {
+    Map<String, Integer> groupBytes = new HashMap<>();
+    groups.forEach((id, group) -> groupBytes.put(id, Json.bytes(group).length));
+    long shown = 0;
+    long edited = groupBytes.values().stream().mapToLong(Integer::longValue).sum();
+    for (DishDetails dish : dishes.values()) {
+      int own = Json.bytes(dish).length;
+      edited += own;
+      if (dish.onMenu()) {
+        shown += own;
+        shown += dish.optionGroupIds().stream().mapToLong(id -> groupBytes.getOrDefault(id, 0)).sum();
+      }
+    }
+    // Staff get each group once, whether or not a dish has it.
+    return Math.max(shown, edited);
+  }
+}

@@ -1,0 +1,168 @@
+package grapevine.frontend.api.restaurants;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import grapevine.common.Json;
+import grapevine.frontend.fake.HttpAnswer;
+import grapevine.frontend.fake.RunningFrontEnd;
+import grapevine.frontend.fake.Shop;
+import grapevine.ordering.Rfc3339;
+import grapevine.ordering.restaurants.DishDetails;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Over random menus, an order is exactly its quote, or is refused because its quote has issues.
+ * Prices and allergens are also worked out from what the owner entered, without the server's rules.
+ */
+class RandomMenuTest {
+  private static final List<String> VARIANTS = List.of("Small", "Large", "Lamb");
+  private static final List<String> TOTALS =
+      List.of("lines", "subtotalPence", "deliveryFeePence", "serviceFeePence", "totalPence", "vat");
+  private static final String LUNCH = "2026-11-25T13:00:00Z";
+
+  @RegisterExtension final RunningFrontEnd frontEnd = new RunningFrontEnd();
+  private Random random;
+  private Shop shop;
+
+  /** What the owner has entered, and the ids that the server has given to it. */
+  private record Entered(ObjectNode sent, JsonNode stored) {
+    String id() {
+      return stored.path("id").asText();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2, 3})
+  void a_quote_equals_its_order(long seed) {
+    random = new Random(seed);
+    frontEnd.cluster().raiseLevel();
+    frontEnd.setClock(Rfc3339.toMillis("2026-11-24T18:00:00Z"));
+    shop = new Shop(frontEnd);
+    Entered toppings = add("/menu/option-groups", toppings());
+    List<Entered> dishes =
+        IntStream.range(0, 6).mapToObj(n -> add("/menu/items", dish(n, toppings.id()))).toList();
+    shop.put("/menu/headings", "{'name':'Lunch','availability':{'hours':'Mon-Fri 12-2'}}");
+    shop.put("/vat", "{'number':'GB123456789','address':'1 Elvet','rates':[{'of':'ALL_DISHES','percent':20}]}");
+    String soldOut = toppings.stored().at("/choices/0/id").asText();
+    shop.put(
+        "/menu/option-groups/" + toppings.id() + "/choices/" + soldOut + "/availability",
+        "{'inStock':false}");
+
+    int placed = 0;
+    for (int n = 0; n < 25; n++) {
+      placed += order("c" + n, dishes.get(random.nextInt(dishes.size())), toppings) ? 1 : 0;
+    }
+    assertThat(placed).as("orders placed").isBetween(5, 24);
+  }
+
+  private boolean order(String customer, Entered dish, Entered toppings) {
+    boolean isCollected = random.nextBoolean();
+    boolean isForLunch = random.nextInt(4) > 0;
+    ObjectNode basket = shop.basket(dish.id()).put("service", isCollected ? "COLLECTION" : "DELIVERY");
+    basket.put("wantedAt", isForLunch ? LUNCH : null);
+    int quantity = 1 + random.nextInt(3);
+    ArrayNode ids = ((ObjectNode) basket.at("/lines/0")).put("quantity", quantity).putArray("choices");
+
+    JsonNode prices = dish.sent().deepCopy().setAll((ObjectNode) dish.sent().path("rules"));
+    Set<String> allergens = new TreeSet<>();
+    dish.sent().path("allergens").forEach(word -> allergens.add(word.asText()));
+    String variant = "";
+    if (dish.sent().has("options")) {
+      String at = "/options/0/choices/" + random.nextInt(VARIANTS.size());
+      ids.add(dish.stored().at(at + "/id").asText());
+      variant = dish.sent().at(at + "/name").asText();
+      prices = dish.sent().at(at + "/fullPrice");
+      dish.sent().at(at + "/allergens").forEach(word -> allergens.add(word.asText()));
+    }
+    boolean isCheaper = isCollected && prices.has("collectionPricePence");
+    long pence = prices.path(isCheaper ? "collectionPricePence" : "pricePence").asLong();
+    boolean isOrderable =
+        (isForLunch || !dish.sent().path("category").asText().equals("Lunch"))
+            && (isCollected || !dish.sent().path("rules").has("availability"));
+    for (int i = 0; dish.sent().has("optionGroupIds") && i < 3; i++) {
+      if (random.nextInt(i == 0 ? 6 : 2) == 0) {
+        JsonNode topping = toppings.sent().at("/choices/" + i);
+        ids.add(toppings.stored().at("/choices/" + i + "/id").asText());
+        pence += topping.path("pricesByVariant").path(variant).asLong(topping.path("pricePence").asLong());
+        topping.path("allergens").forEach(word -> allergens.add(word.asText()));
+        isOrderable &= i > 0;
+      }
+    }
+
+    JsonNode quote = shop.quote(customer, basket);
+    assertThat(quote.path("subtotalPence").asLong()).as("%s", basket).isEqualTo(quantity * pence);
+    assertThat(quote.path("orderable").asBoolean()).as("%s", quote).isEqualTo(isOrderable);
+    JsonNode line = quote.at("/lines/0");
+    JsonNode shown = line.has("allergens") ? line.path("allergens") : line.at("/knownAllergens/contains");
+    allergens.forEach(word -> assertThat(shown.toString()).contains('"' + word + '"'));
+
+    HttpAnswer order = shop.order(customer, basket);
+    assertThat(order.status()).as("%s", order.json()).isEqualTo(isOrderable ? 201 : 422);
+    if (isOrderable) {
+      TOTALS.forEach(field -> assertThat(order.json().path(field)).as(field).isEqualTo(quote.path(field)));
+    }
+    return isOrderable;
+  }
+
+  private ObjectNode toppings() {
+    ObjectNode group = Json.mapper().createObjectNode().put("name", "Toppings");
+    for (int n = 0; n < 3; n++) {
+      ObjectNode topping = group.withArray("choices").addObject().put("name", "Topping " + n);
+      withAllergens(topping.put("pricePence", random.nextInt(200)));
+      topping.putObject("pricesByVariant").put(VARIANTS.get(n), random.nextInt(300));
+    }
+    return group;
+  }
+
+  private ObjectNode dish(int number, String groupId) {
+    ObjectNode dish = Json.mapper().createObjectNode().put("name", "Dish " + number);
+    withAllergens(dish.put("category", random.nextInt(3) == 0 ? "Lunch" : "Mains"));
+    ObjectNode rules = dish.putObject("rules");
+    if (random.nextInt(4) == 0) {
+      rules.putObject("availability").putArray("services").add("COLLECTION");
+    }
+    if (random.nextInt(4) > 0) {
+      dish.putArray("optionGroupIds").add(groupId);
+    }
+    if (number % 3 == 0) {
+      withPrices(dish, rules);
+      return dish;
+    }
+    ObjectNode option = dish.putArray("options").addObject().put("name", "Kind").put("variants", true);
+    for (String name : VARIANTS) {
+      ObjectNode variant = option.withArray("choices").addObject().put("name", name);
+      withAllergens(variant);
+      ObjectNode price = variant.putObject("fullPrice");
+      withPrices(price, price);
+    }
+    return dish;
+  }
+
+  private void withPrices(ObjectNode usual, ObjectNode collection) {
+    usual.put("pricePence", 300 + random.nextInt(900));
+    if (random.nextBoolean()) {
+      collection.put("collectionPricePence", 300 + random.nextInt(900));
+    }
+  }
+
+  private void withAllergens(ObjectNode food) {
+    if (random.nextBoolean()) {
+      food.putArray("allergens").add(DishDetails.ALLERGENS.get(random.nextInt(DishDetails.ALLERGENS.size())));
+    }
+  }
+
+  private Entered add(String path, ObjectNode sent) {
+    String url = "/v1/restaurants/" + shop.id() + path;
+    return new Entered(sent, Shop.done(shop.post(url, sent.toString(), shop.owner())));
+  }
+}

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.client.endtoend.RunningCluster;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -73,10 +74,10 @@ class OffersPageTest {
     browser.click("[data-heading=Coffee]");
     look("dishes");
     browser.click("dialog .main");
-    browser.awaitText("#offer-terms", "The order must include Coffee.");
+    browser.awaitText("#offer-terms", "Each order with Coffee earns a stamp.");
     browser.awaitText("#counting", "most of the servers are up");
     pictures("tenth");
-    save("Coffee: Every 10th free");
+    save("Coffee: every 10th free");
 
     createOfferWithEveryCondition();
     JsonNode created = offers().get(2);
@@ -133,6 +134,103 @@ class OffersPageTest {
             "From 1 Jan 2099. Limited to 50 orders in all. Once per customer.",
             "Enter the code CLUB-3 at the checkout. Can be combined with other offers.",
             "Used 0 of 50 times.");
+  }
+
+  @Test
+  void a_customer_is_led_to_offers_and_the_owner_sees_what_they_cost() {
+    create(
+        """
+        {"name":"20 % off collection over \u00a320","reward":{"type":"PERCENT","percent":20},
+        "conditions":{"minimumPence":2000,"service":"COLLECTION"}}""");
+    create(
+        """
+        {"name":"Every second coffee <b>free","reward":{"type":"FREE_DISH","dishes":{"headings":["Coffee"]}},
+        "conditions":{"everyNthOrder":2,"dishes":{"headings":["Coffee"]}},"combines":true}""");
+    create(
+        """
+        {"name":"Night in","code":"SOFA","showsCode":true,"reward":{"type":"AMOUNT","pence":100},
+        "conditions":{"service":"DELIVERY"}}""");
+    create("{\"name\":\"Sorry\",\"code\":\"SECRET\",\"reward\":{\"type\":\"AMOUNT\",\"pence\":50}}");
+
+    // The page keeps the server's elements only if its own are the same.
+    browser.beforePages(
+        "addEventListener('readystatechange', () => (window.served ??= document.querySelector('#shop-offers')), true)");
+    visitShop();
+    browser.awaitTrue("window.served?.isConnected === true");
+    assertThat(browser.text("#shop-offers")).contains("<b>free", "SOFA").doesNotContain("Sorry");
+    browser.click("#shop-offers .chip");
+    browser.awaitText("dialog", "Collection only. Minimum spend \u00a320.00.");
+    look("terms");
+    browser.click("dialog .main");
+
+    add("toastie");
+    add("toastie");
+    browser.awaitText(".to-basket", "Add \u00a32.40 for 20 % off when you collect.");
+    look("shop");
+    add("espresso");
+    browser.awaitText(".to-basket", "Collect your order and save \u00a34.00.");
+    browser.click(".to-basket .button");
+    browser.click("[name=service][value=COLLECTION]");
+    browser.awaitText(".sums .saved", "20 % off collection");
+    browser.awaitText(".stamp-card", "You have 0 of 1 stamp. This order earns one.");
+    browser.click("#line-0-less");
+    browser.awaitText(".offer-notes", "Add \u00a38.80 for 20 % off.");
+    browser.click("#line-0-more");
+    browser.type("#voucher", "sofa", Keys.TAB);
+    browser.awaitText("#voucher-wrong", "The code SOFA is only for delivery.");
+    browser.type("#voucher", "secret", Keys.TAB);
+    browser.awaitText(".offer-notes", "another offer saves you as much or more");
+    browser.run("total.scrollIntoView({block: 'center'})");
+    look("checkout");
+    String order = placeAndComplete();
+    browser.awaitText(".sums .saved", "20 % off collection");
+    browser.visit(home + "/receipt#" + order);
+    browser.awaitText("#sums", "20 % off collection");
+    pictures("receipt");
+
+    visitShop();
+    add("scone");
+    browser.awaitText(".basket", "Your stamp card is full. Add your free dish.");
+    pictures("full");
+    add("flat-white");
+    browser.awaitText(".to-basket", "You save \u00a33.20.");
+    browser.awaitText(".basket .saved", "Every second coffee <b>free");
+    pictures("reward");
+
+    Workers.logIn(browser, home + "/kitchen", "Olga");
+    Workers.openMoney(browser, home);
+    browser.awaitText("#offer-costs", "20 % off collection");
+    assertThat(browser.text("#offer-costs")).contains("\u00a34.00").doesNotContain("Other");
+    browser.run("document.getElementById('offer-costs').scrollIntoView({block: 'center'})");
+    pictures("money");
+    Workers.open(browser, "Offers");
+    browser.awaitText("#offers", "It cost \u00a34.00 on 1 order in the last 30 days.");
+    assertThat(browser.complaints()).isEmpty();
+  }
+
+  private static void create(String offer) {
+    Customer.post(api + "/offers", offer, owner);
+    cluster.awaitConvergence();
+  }
+
+  private void visitShop() {
+    browser.visit(home + "/r/" + Customer.RESTAURANT);
+    browser.find(".shop[data-live]");
+  }
+
+  private void add(String dish) {
+    browser.click("[data-do=add][data-on='" + dish + "']");
+  }
+
+  private String placeAndComplete() {
+    browser.type("#deliver-name", "Ada King");
+    browser.type("#deliver-phone", "0191 496 0000");
+    browser.click("#place");
+    String order = Customer.placed(browser);
+    List.of("accept", "prepare", "ready", "collect")
+        .forEach(command -> Workers.move(home, order, command, owner));
+    cluster.awaitConvergence();
+    return order;
   }
 
   private void save(String listed) {

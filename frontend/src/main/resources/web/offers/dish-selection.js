@@ -6,14 +6,13 @@ import {namesOf} from './terms.js';
 /**
  * A field as in dom.js, with read(): {itemIds, headings}, or undefined if nothing is chosen. A choice sends an input event.
  *
- * @param dishes the menu's dishes, each with an id, a name and a category
+ * @param dishes the kitchen's list of dishes
  */
 export function dishSelection(label, id, dishes, first = {}) {
   let chosen = {itemIds: first.itemIds ?? [], headings: first.headings ?? []};
   const element = field(label, {tag: 'button', type: 'button', id, class: 'quiet dish-selection', 'data-icon': 'pot', onclick: async () => {
     chosen = await choose(label, dishes, chosen) ?? chosen;
     show();
-    element.say('');
     element.input.dispatchEvent(new Event('input', {bubbles: true}));
   }});
   const show = () => {
@@ -26,7 +25,8 @@ export function dishSelection(label, id, dishes, first = {}) {
 }
 
 /** Returns null if the owner cancels. The answer leaves out what is no longer on the menu. */
-async function choose(title, dishes, chosen) {
+async function choose(title, all, chosen) {
+  const dishes = all.filter(dish => dish.onMenu || chosen.itemIds.includes(dish.id) || chosen.headings.includes(dish.category));
   const groups = [...new Set(dishes.map(dish => dish.category))].map(name => group(name, dishes.filter(dish => dish.category === name), chosen));
   const search = field('Search the menu', {id: 'dish-search', type: 'search', placeholder: 'Search', autocomplete: 'off',
     oninput: () => groups.forEach(each => each.filter(search.input.value.trim().toLowerCase()))});

@@ -55,7 +55,8 @@ function costOf(offerId, takings) {
   const line = h('p', {class: 'offer-cost'});
   Promise.resolve(takings).then(found => {
     const {orders, discountPence} = found?.offers?.find(each => each.id === offerId) ?? {};
-    fill(line, found && (orders ? `It cost ${money(discountPence)} on ${plural(orders, 'order')} in the last ${COST_DAYS} days.` : `No completed orders in the last ${COST_DAYS} days.`));
+    fill(line, found && (orders ? h('strong', {}, `It cost ${money(discountPence)} on ${plural(orders, 'order')} in the last ${COST_DAYS} days.`)
+      : `No completed orders in the last ${COST_DAYS} days.`));
   });
   return line;
 }

@@ -165,6 +165,7 @@ function form(offer, dishes, save) {
   }, h('div', {}, reward.element, conditions.element, h('h2', {}, 'What it is called'), name),
   h('section', {class: 'offer-preview', 'aria-labelledby': 'previewed'}, h('h2', {id: 'previewed'}, 'What customers read'), h('div', {}, title, terms), counting, guests));
   ['input', 'change'].forEach(type => element.addEventListener(type, update));
+  element.addEventListener('input', ({target}) => Object.values(fields).find(each => each.input === target)?.say(''));
   update();
   return element;
 }

@@ -44,6 +44,6 @@ export function suggestedName({reward, conditions: {service, minimumPence, first
   }[reward.type];
   const order = firstOrder ? 'your first order' : everyNthOrder && !isStampCard ? `every ${ordinal(everyNthOrder)} order`
     : service === 'COLLECTION' ? 'collection' : service && reward.type !== 'FREE_DELIVERY' && 'delivered orders';
-  return [what && `${what}:`, gift, order && (gift.endsWith(' off') ? order : `with ${order}`), minimumPence && `over ${brief(minimumPence)}`]
+  return [what ? `${what}: ${gift.toLowerCase()}` : gift, order && (gift.endsWith(' off') ? order : `with ${order}`), minimumPence && `over ${brief(minimumPence)}`]
     .filter(Boolean).join(' ').slice(0, NAME_MAX);
 }

@@ -1,6 +1,6 @@
 // Describes an offer in sentences. The owner and the customer read the same ones.
 
-import {money, typed} from '../shared/format.js';
+import {money, plural, typed} from '../shared/format.js';
 import {hoursText} from '../shared/opening.js';
 
 const DAY = new Intl.DateTimeFormat('en-GB', {dateStyle: 'medium', timeZone: 'UTC'});
@@ -24,11 +24,14 @@ function rewardSentence({type, percent, pence, count, dishes: selection}, dishes
   switch (type) {
     case 'PERCENT': return all ? `${percent} % off ${all}.` : `${percent} % off all dishes.`;
     case 'AMOUNT': return all ? `${money(pence)} off ${all}.` : `${money(pence)} off the order.`;
-    case 'FREE_DISH': return `Add one portion of ${either} to the basket, and it is free.`;
+    case 'FREE_DISH': return `One portion of ${either} is free when you add it to the basket.`;
     case 'CHEAPEST_FREE': return all ? `Of every ${count} portions of ${all}, the cheapest is free.` : `Of every ${count} dishes, the cheapest is free.`;
     default: return 'Delivery is free.';
   }
 }
+
+const stampSentence = ({everyNthOrder, dishes: selection}, dishes) =>
+  `${selection ? `Each order with ${listed(selection, dishes, EITHER)} earns a stamp.` : 'Each order earns a stamp.'} The reward comes after ${plural(everyNthOrder - 1, 'stamp')}.`;
 
 const datesSentence = ({firstDay, lastDay}) => firstDay && lastDay ? `From ${day(firstDay)} to ${day(lastDay)}.`
   : firstDay ? `From ${day(firstDay)}.` : lastDay && `Until ${day(lastDay)}.`;
@@ -37,13 +40,13 @@ const datesSentence = ({firstDay, lastDay}) => firstDay && lastDay ? `From ${day
 export function offerTerms({code, reward, conditions, hoursLine, combines}, dishes) {
   const {minimumPence, service, firstOrder, everyNthOrder, limit, limitPerCustomer} = conditions;
   return [
+    everyNthOrder && stampSentence(conditions, dishes),
     rewardSentence(reward, dishes),
     reward.maxPence && `Saves up to ${money(reward.maxPence)} an order.`,
     service && (service === 'COLLECTION' ? 'Collection only.' : 'Delivery only.'),
     minimumPence && `Minimum spend ${money(minimumPence)}.`,
-    conditions.dishes && `The order must include ${listed(conditions.dishes, dishes, EITHER)}.`,
+    conditions.dishes && !everyNthOrder && `The order must include ${listed(conditions.dishes, dishes, EITHER)}.`,
     firstOrder && 'First order only.',
-    everyNthOrder && (everyNthOrder === 2 ? 'Applies to every second order.' : `Applies once after every ${everyNthOrder - 1} completed orders.`),
     hoursLine && `Only ${hoursText({line: hoursLine}).replaceAll('\n', '; ')}.`,
     datesSentence(conditions),
     limit && (limit === 1 ? 'Limited to one order in all.' : `Limited to ${limit} orders in all.`),

@@ -1,6 +1,7 @@
 // The basket's lines with what a quote says of them: diets and allergens, which depend on the chosen options, and why a line
 // cannot be ordered.
 
+import {learnOffers} from '../offers/customer-offers.js';
 import {ask, get} from '../shared/api.js';
 import {lineFacts} from '../shared/dish-facts.js';
 import {button, fill, h} from '../shared/dom.js';
@@ -68,10 +69,11 @@ export async function askFacts(basket, signal) {
       {signal, patience: PATIENCE_MILLIS});
     // Issues point at lines by their place, which may have changed meanwhile.
     if (JSON.stringify(linesOf(basketNow())) === JSON.stringify(lines)) {
-      await learnFacts(basket.restaurantId, quote);
+      await Promise.all([learnFacts(basket.restaurantId, quote), learnOffers(quote)]);
     }
   } catch {
-    // The basket works without them.
+    // The basket works without them, but must not promise the savings of its earlier lines.
+    await learnOffers(null);
   }
 }
 

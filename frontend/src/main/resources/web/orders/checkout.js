@@ -2,12 +2,13 @@
 
 import {saveAddressOf, savedAddresses} from '../contacts/addresses.js';
 import {emailField} from '../contacts/email.js';
+import {learnOffers, offerNotes} from '../offers/customer-offers.js';
 import {methodChoice} from '../payments/methods.js';
 import {rememberPostcode, suggested} from '../places/postcode.js';
 import {hoursOfLines} from '../restaurants/dish-terms.js';
 import {ask, get} from '../shared/api.js';
 import {button, checkbox, complaint, field, fill, h, notice, radio, submitted} from '../shared/dom.js';
-import {capital, clock, dishName, money, typed, vatRows, when} from '../shared/format.js';
+import {capital, clock, discountRows, dishName, money, typed, vatRows, when} from '../shared/format.js';
 import {privacyLink} from '../shared/privacy-link.js';
 import {address, go, progress} from '../shared/router.js';
 import {empty} from '../shared/states.js';
@@ -110,7 +111,7 @@ class Checkout {
             h('div', {class: 'segments'}, service('DELIVERY', 'Delivery'), service('COLLECTION', 'Collection')), this.details.where, this.time.element),
           h('fieldset', {class: 'panel'}, h('legend', {}, 'Your details'), this.details.who, this.email, privacyLink()),
           this.age, this.way),
-        h('section', {class: 'panel priced', 'aria-label': 'Price'}, this.extras(), this.price, this.said),
+        h('section', {class: 'panel priced', 'aria-label': 'Price'}, this.extras(), offerNotes(), this.price, this.said),
         h('div', {class: 'pay'}, this.whyNot, this.time.later,
           h('p', {}, h('a', {href: address('menu', this.restaurantId), id: 'back'}, '← Menu'), this.eta), this.placeButton)),
     ];
@@ -143,7 +144,7 @@ class Checkout {
   }
 
   extras() {
-    const voucher = field('Voucher code', {value: this.choice.voucher, autocomplete: 'off', autocapitalize: 'characters', id: 'voucher'});
+    const voucher = field('Offer code', {value: this.choice.voucher, autocomplete: 'off', autocapitalize: 'characters', id: 'voucher'});
     voucher.classList.add('beside');
     voucher.input.addEventListener('change', () => this.choose({voucher: voucher.input.value.trim()}));
     this.voucher = voucher;
@@ -206,6 +207,7 @@ class Checkout {
     } catch (problem) {
       if (turn === this.turn && !this.leaving.aborted) {
         this.quote = null;
+        learnOffers(null);
         this.placeButton.disabled = true;
         this.showWhyNot([{pointer: problem.code?.startsWith('POSTCODE_') ? '/postcode' : '', detail: problem.message}]);
         fill(this.price, complaint(problem),
@@ -225,6 +227,7 @@ class Checkout {
     const isPriced = hasPrice(quote);
     this.showTime();
     learnFacts(this.restaurantId, quote);
+    learnOffers(quote);
     fill(this.price,
       isPriced && before && hasPrice(before) && before.totalPence !== quote.totalPence && h('p', {class: 'small'}, `Was ${money(before.totalPence)}.`),
       priceChanges(quote, this.choice.service).map(text => notice('warn', h('p', {}, text))),
@@ -320,7 +323,7 @@ export function named(issue, voucher) {
   const [, part, index] = issue.pointer.split('/');
   const line = part === 'lines' && basketNow()?.lines[index];
   const subject = line ? dishName(line) : {voucher: voucher ? `Voucher ${typed(voucher)}` : 'Voucher', postcode: 'Postcode'}[part];
-  return subject && !isPassing(issue) ? `${subject}: ${faultOf(issue)}` : issue.detail;
+  return subject && !isPassing(issue) && issue.code !== 'VOUCHER_NOT_APPLICABLE' ? `${subject}: ${faultOf(issue)}` : issue.detail;
 }
 
 function notYetKnown(problem) {
@@ -354,10 +357,10 @@ function feeChange({deliveryFeePence}) {
 
 /** The parts of the price, for a quote or an order. */
 export function sums(priced, service) {
-  const row = (label, pence, sign = '') => [h('dt', {}, label), h('dd', {}, sign + money(pence))];
+  const row = (label, pence) => [h('dt', {}, label), h('dd', {}, money(pence))];
   return h('dl', {class: 'sums'},
     row('Subtotal', priced.subtotalPence),
-    priced.discountPence > 0 && row('Voucher', priced.discountPence, '−'),
+    discountRows(priced).map(([label, pence]) => [h('dt', {class: 'saved'}, label), h('dd', {class: 'saved'}, `−${money(pence)}`)]),
     service === 'DELIVERY' && row('Delivery', priced.deliveryFeePence), priced.serviceFeePence > 0 && row('Service fee', priced.serviceFeePence),
     priced.tipPence > 0 && row('Tip', priced.tipPence),
     h('dt', {class: 'total'}, 'Total'), h('dd', {class: 'total', id: 'total'}, money(priced.totalPence)),

@@ -1,6 +1,7 @@
 // The basket on a shop's page: a panel beside the menu, a bottom bar on phones, and a quantity badge on each dish in the
 // basket.
 
+import {offerLine, savingsAndNotes} from '../offers/customer-offers.js';
 import {askFacts, lineList} from '../orders/basket-lines.js';
 import {basketCount, basketNow, basketPence, onBasket, serviceOf} from '../orders/basket.js';
 import {fill, h, setOrRemove} from '../shared/dom.js';
@@ -22,12 +23,12 @@ export function showBasket(root, restaurant, leaving) {
     fill(root.querySelector('.basket'), h('h2', {tabindex: -1}, title), !basket ? empty('basket', 'Your basket is empty.') : [
       lineList(basket, () => {}),
       h('p', {class: 'row'}, h('strong', {}, 'Subtotal'), h('strong', {}, money(basketPence(basket)))),
-      hint(),
+      savingsAndNotes(), hint(),
       h('p', {class: 'actions'}, h('a', {href: address('checkout'), class: 'button main', id: 'to-checkout'}, 'Checkout')),
     ]);
     root.querySelector('.basket').classList.toggle('unfilled', !basket);
     bar.hidden = !basket;
-    fill(bar, basket && [isHere ? hint() : h('p', {class: 'small'}, title), h('a', {href: address('checkout'), class: 'button main'},
+    fill(bar, basket && [isHere ? [offerLine(), hint()] : h('p', {class: 'small'}, title), h('a', {href: address('checkout'), class: 'button main'},
       h('span', {'data-icon': 'basket'}, h('span', {class: 'unseen'}, 'Items: '), basketCount()), h('span', {}, 'Checkout'), h('span', {}, money(basketPence(basket))))]);
     count(root, isHere ? basket.lines : []);
   };

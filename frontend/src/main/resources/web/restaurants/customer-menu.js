@@ -1,6 +1,7 @@
 // A restaurant's shop page. It reuses the HTML that the server sent, or builds the same elements from the API, and makes them
 // interactive.
 
+import {offersDialog, readOffers} from '../offers/customer-offers.js';
 import {askFacts, profileOf} from '../orders/basket-lines.js';
 import {add, areLeft, basketNow, headingOf, limitBy, mayFill, serviceOf} from '../orders/basket.js';
 import {restaurantOf, slotsOf} from '../orders/checkout-time.js';
@@ -48,8 +49,8 @@ export async function menuView({argument: id, query, leaving}) {
   rememberPostcode(postcode);
   const path = `/v1/restaurants/${encodeURIComponent(id)}`;
   const found = restaurantOf(id);
-  const [restaurant, menu, shop, profile, isOpenLater] = await Promise.all([
-    found, get(`${path}/menu`), shopOf(path), found.then(profileOf), found.then(it => takesOrdersForLater(it, postcode, leaving)),
+  const [restaurant, menu, shop, offers, profile, isOpenLater] = await Promise.all([
+    found, get(`${path}/menu`), shopOf(path), readOffers(id), found.then(profileOf), found.then(it => takesOrdersForLater(it, postcode, leaving)),
     // Facts that came later would move the lines of the basket.
     basketNow() && askFacts(basketNow(), leaving)]);
   if (leaving.aborted) {
@@ -57,14 +58,14 @@ export async function menuView({argument: id, query, leaving}) {
   }
   rememberShop(restaurant, shop);
   limitBy(menu);
-  const {root, taps} = takeOver(shopMarkup({restaurant, profile, menu, shop}));
+  const {root, taps} = takeOver(shopMarkup({restaurant, profile, menu, shop, offers}));
   if (shop.address) {
     showAs(`/r/${shop.address}`);
   }
   if (isOpenLater) {
     root.querySelector('#closed').append(' You can order for later.');
   }
-  const page = new ShopPage(root, {restaurant, profile, menu, shop}, leaving);
+  const page = new ShopPage(root, {restaurant, profile, menu, shop, offers}, leaving);
   page.addCorners(query.get('postcode'));
   page.showTermsAt(postcode);
   // The router shows the page first.
@@ -101,8 +102,8 @@ function takeOver(built) {
 }
 
 class ShopPage {
-  constructor(root, {restaurant, profile, menu, shop}, leaving) {
-    Object.assign(this, {root, restaurant, profile, menu, shop, leaving});
+  constructor(root, {restaurant, profile, menu, shop, offers}, leaving) {
+    Object.assign(this, {root, restaurant, profile, menu, shop, offers, leaving});
     this.said = h('p', {role: 'status', class: 'unseen', id: 'added'});
     if (menu.categories.length > 0) {
       this.headings = new Headings(root, leaving);
@@ -149,6 +150,8 @@ class ShopPage {
       const heading = this.root.querySelector('#about');
       heading.focus({preventScroll: true});
       heading.scrollIntoView();
+    } else if (what === 'offers') {
+      await offersDialog(this.offers, on, dishesOf(this.menu));
     } else if (what === 'filter') {
       await this.filters?.choose();
     } else if (what === 'jump' && on < this.menu.categories.length) {

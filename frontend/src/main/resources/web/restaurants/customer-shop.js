@@ -3,6 +3,7 @@
 // renderers are needed: the server's shows dishes before the scripts have loaded, and this one works with data from any front
 // end. The page cannot fetch the server's HTML instead, because its content security policy forbids parsing markup.
 
+import {offerRow} from '../offers/customer-offers.js';
 import {allergensOf, dishFactsText} from '../shared/dish-facts.js';
 import {h} from '../shared/dom.js';
 import {money, plural, rating, word} from '../shared/format.js';
@@ -19,10 +20,10 @@ export const isSoldOut = dish => !dish.inStock || dish.portionsLeft === 0;
 /** Every object has a "constructor", and a dish may have that id. */
 export const photoOf = ({id}, {pictures}) => typeof pictures?.[id] === 'string' ? pictures[id] : null;
 
-export function shopMarkup({restaurant, profile, menu, shop}) {
+export function shopMarkup({restaurant, profile, menu, shop, offers}) {
   return h('div', {class: 'shop', 'data-restaurant': restaurant.id},
     shop.colour && h('shop-colour', {'data-colour': shop.colour}),
-    head(restaurant, profile, shop),
+    head(restaurant, profile, shop), offerRow(offers),
     h('div', {class: 'menu'},
       h('div', {class: 'menu-list'},
         menu.categories.length > 0 ? tools(menu) : h('p', {class: 'notice'}, 'There are no dishes on the menu yet.'),

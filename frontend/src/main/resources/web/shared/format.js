@@ -97,3 +97,11 @@ export const statusOf = (order, status = order.status) => status === 'EXPIRED' &
 /** The VAT that the total of a quote or an order includes, as [label, pence] for each rate. */
 export const vatRows = ({vat = []}) => vat.filter(share => share.percent !== undefined)
   .map(share => [`Includes VAT at ${share.percent}%`, share.vatPence]);
+
+/** The discounts of a quote, an order or a receipt, as [label, pence]. Orders from before feature level 7 do not name theirs. */
+export function discountRows({discountPence, breakdown, offers = breakdown?.offers}) {
+  if (!offers) {
+    return discountPence > 0 ? [['Discount', discountPence]] : [];
+  }
+  return offers.map(offer => [offer.id === offer.code ? `Voucher ${offer.code}` : typed(offer.name), offer.discountPence]);
+}

@@ -1,7 +1,7 @@
 // Renders a receipt or a credit note for the screen and for printing. It needs receipt.css.
 
 import {button, h} from '../shared/dom.js';
-import {dishName, fullDate, money, statusText, typed} from '../shared/format.js';
+import {discountRows, dishName, fullDate, money, statusText, typed} from '../shared/format.js';
 import {METHOD_LABELS} from './methods.js';
 import {vatTable} from './tables.js';
 
@@ -76,7 +76,7 @@ function goods({lines, seller}) {
 
 const sums = receipt => h('table', {id: 'sums'}, h('tbody', {},
   sum('Subtotal', receipt.subtotalPence),
-  [['Discount', -receipt.discountPence], ['Delivery', receipt.deliveryFeePence], ['Service fee', receipt.serviceFeePence], ['Tip', receipt.tipPence]]
+  [...discountRows(receipt).map(([label, pence]) => [label, -pence]), ['Delivery', receipt.deliveryFeePence], ['Service fee', receipt.serviceFeePence], ['Tip', receipt.tipPence]]
     .filter(([, pence]) => pence !== 0).map(([label, pence]) => sum(label, pence)),
   sum('Total', receipt.totalPence, {class: 'total'})));
 

@@ -2,6 +2,7 @@ package grapevine.frontend.api.shops;
 
 import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.Money;
+import grapevine.ordering.offers.Offer;
 import grapevine.ordering.restaurants.Menu;
 import grapevine.ordering.restaurants.RestaurantProfile;
 import grapevine.ordering.restaurants.RestaurantSummary;
@@ -37,6 +38,7 @@ record MenuView(
     String closed,
     boolean isDemo,
     String unstated,
+    List<Offer> offers,
     List<Category> categories) {
 
   record Term(String value, String label) {}
@@ -75,7 +77,12 @@ record MenuView(
         restaurant.openNow() ? null : closed(restaurant.opensAt(), content.nowMillis()),
         content.menu().demo(),
         unstated(content.menu()),
+        content.offers(),
         categories(content));
+  }
+
+  boolean hasOffers() {
+    return !offers.isEmpty();
   }
 
   boolean hasDishes() {

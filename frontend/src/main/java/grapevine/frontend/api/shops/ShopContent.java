@@ -1,6 +1,10 @@
 package grapevine.frontend.api.shops;
 
+import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.ApiCallContext;
+import grapevine.ordering.BusinessDay;
+import grapevine.ordering.offers.ListRestaurantOffers;
+import grapevine.ordering.offers.Offer;
 import grapevine.ordering.restaurants.Menu;
 import grapevine.ordering.restaurants.RestaurantProfile;
 import grapevine.ordering.restaurants.RestaurantQuery;
@@ -8,6 +12,7 @@ import grapevine.ordering.restaurants.RestaurantSummary;
 import grapevine.ordering.shops.PhotoPaths;
 import grapevine.ordering.shops.Shop;
 import grapevine.ordering.shops.ShopQuery;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -27,6 +32,7 @@ record ShopContent(
     boolean isAlone,
     RestaurantQuery.FoundRestaurant found,
     Menu menu,
+    List<Offer> offers,
     String origin,
     long nowMillis) {
 
@@ -40,16 +46,34 @@ record ShopContent(
         .thenCompose(
             restaurant ->
                 call.ask(new RestaurantQuery.GetMenu(id, now))
-                    .thenApply(
+                    .thenCompose(
                         menu ->
-                            new ShopContent(
-                                shop.shop(),
-                                shop.indexed(),
-                                shop.alone(),
-                                restaurant.answer(),
-                                menu.answer().menu(),
-                                ShopApi.origin(call, shop.publicUrl()),
-                                now - now % MINUTE_MILLIS)));
+                            readOffers(call, id)
+                                .thenApply(
+                                    offers ->
+                                        new ShopContent(
+                                            shop.shop(),
+                                            shop.indexed(),
+                                            shop.alone(),
+                                            restaurant.answer(),
+                                            menu.answer().menu(),
+                                            offers,
+                                            ShopApi.origin(call, shop.publicUrl()),
+                                            now - now % MINUTE_MILLIS))));
+  }
+
+  private static CompletableFuture<List<Offer>> readOffers(ApiCallContext call, String id) {
+    if (call.level() < FeatureLevel.SEVENTH) {
+      return CompletableFuture.completedFuture(List.of());
+    }
+    BusinessDay today = BusinessDay.at(call.nowMillis());
+    return call.ask(new ListRestaurantOffers(id))
+        .thenApply(
+            found ->
+                found.answer().items().stream()
+                    .filter(item -> item.isPublicOn(today))
+                    .map(ListRestaurantOffers.Item::offer)
+                    .toList());
   }
 
   RestaurantSummary restaurant() {

@@ -1,0 +1,124 @@
+// Offers for customers: the row of offers in a shop, and what the basket says about savings, near misses and stamp cards.
+
+import {basketNow, linesOf, serviceOf} from '../orders/basket.js';
+import {ask, get} from '../shared/api.js';
+import {answerOf, fill, h} from '../shared/dom.js';
+import {discountRows, money, plural, typed} from '../shared/format.js';
+import {read} from '../shared/store.js';
+import {offerTerms} from './terms.js';
+
+const PATIENCE_MILLIS = 1_000;
+/** With these reasons a code does not stop the order, so no issue of the quote mentions it. */
+const HARMLESS = ['NOTHING_TO_SAVE', 'BETTER_OFFER'];
+
+/** The offers of the shop that was read last, as {restaurantId, found: a promise}. */
+let listed = null;
+/** What the last quote has said, as {restaurantId, quote, tip}. */
+let known = null;
+let turns = 0;
+
+/** A shop is shown without its offers if they do not arrive. They still apply. */
+export function readOffers(restaurantId) {
+  const found = get(`/v1/restaurants/${encodeURIComponent(restaurantId)}/public-offers`, {patience: PATIENCE_MILLIS}).then(({items}) => items, () => []);
+  listed = {restaurantId, found};
+  return found;
+}
+
+/** The server renders the same elements from menu.html. */
+export const offerRow = offers => offers.length > 0 && h('div', {class: 'chips', id: 'shop-offers', role: 'group', 'aria-label': 'Offers'},
+  offers.map(({id, name, code}) => h('button', {type: 'button', class: 'chip', 'data-icon': 'offer', 'data-do': 'offers', 'data-on': id},
+    h('bdi', {}, name), code && h('code', {}, code))));
+
+/** Shows the terms of all offers, those of the tapped one first. */
+export function offersDialog(offers, firstId, dishes) {
+  const dialog = h('dialog', {class: 'sheet', id: 'offer-list', 'aria-labelledby': 'offers-title'},
+    h('h2', {id: 'offers-title', tabindex: -1, autofocus: true}, 'Offers'),
+    h('ul', {class: 'plain'}, [...offers].sort((one, other) => (other.id === firstId) - (one.id === firstId)).map(offer => h('li', {},
+      h('h3', {'data-icon': 'offer'}, h('bdi', {}, offer.name)), h('p', {}, offerTerms(offer, dishes))))),
+    h('p', {class: 'soft small'}, 'Offers without a code apply automatically. Unless offers can be combined, you get the one that saves you the most.'),
+    h('p', {class: 'actions'}, h('button', {type: 'button', class: 'main', onclick: () => dialog.close()}, 'Close')));
+  return answerOf(dialog);
+}
+
+/** Shows what a quote of the current basket says about offers. With null, it takes back what the last one said. */
+export async function learnOffers(quote) {
+  const turn = ++turns;
+  const basket = basketNow();
+  const tip = quote && basket && await collectionTip(basket, quote).catch(() => null);
+  if (turn === turns) {
+    known = quote && basket && {restaurantId: basket.restaurantId, quote, tip};
+    document.querySelectorAll('[data-offers]').forEach(element => element.update());
+  }
+}
+
+/** A basket starts as a delivery, so its quote says nothing about offers for collection. A second quote does. */
+async function collectionTip(basket, {discountPence}) {
+  if (serviceOf(basket) !== 'DELIVERY' || basket.services?.includes('COLLECTION') === false) {
+    return null;
+  }
+  const {restaurantId} = basket;
+  const offers = await (listed?.restaurantId === restaurantId ? listed.found : readOffers(restaurantId));
+  const ids = offers.filter(offer => !offer.code && offer.conditions.service === 'COLLECTION').map(offer => offer.id);
+  if (ids.length === 0) {
+    return null;
+  }
+  const collected = await ask('/v1/quotes', {restaurantId, service: 'COLLECTION', lines: linesOf(basket), wantedAt: read('checkout')?.wantedAt ?? undefined}, {patience: 0});
+  if (collected.discountPence > discountPence && collected.breakdown.offers.some(offer => ids.includes(offer.id))) {
+    return `Collect your order and save ${money(collected.discountPence)}.`;
+  }
+  const near = collected.offerHints?.find(hint => hint.reason === 'BELOW_MINIMUM' && ids.includes(hint.offerId));
+  if (!near) {
+    return null;
+  }
+  const {type, percent, dishes, maxPence} = near.reward;
+  return type === 'PERCENT' && !dishes && !maxPence ? `Add ${money(near.missingPence)} for ${percent} % off when you collect.`
+    : `Add ${money(near.missingPence)} and collect your order for the offer “${typed(near.name)}”.`;
+}
+
+/** An element that draws itself again after each quote. It leaves the rest of the basket, and so the focus, alone. */
+function following(draw) {
+  const element = h('div', {'data-offers': true, class: 'offer-notes'});
+  element.update = () => fill(element, known && known.restaurantId === basketNow()?.restaurantId && draw(known));
+  return element.update();
+}
+
+const isCard = hint => hint.ordersCounted !== undefined;
+const tipsOf = ({quote: {offerHints = []}, tip}) =>
+  [...offerHints.filter(hint => !isCard(hint) && (!hint.code || HARMLESS.includes(hint.reason))).map(hint => hint.detail), tip].filter(Boolean);
+const cardsOf = ({quote: {offerHints = []}}) => offerHints.filter(isCard);
+const note = text => h('p', {class: 'offer-note', 'data-icon': 'offer'}, text);
+const notes = now => [tipsOf(now).map(note), cardsOf(now).map(stampCard)];
+
+/** For the checkout, whose sums have the savings. */
+export const offerNotes = () => following(notes);
+
+/** For the basket beside the menu. */
+export const savingsAndNotes = () => following(now => [
+  discountRows(now.quote).map(([label, pence]) => h('p', {class: 'saved'}, h('span', {}, label), h('span', {}, `−${money(pence)}`))), notes(now)]);
+
+/** The bar at the bottom of a phone has room for one short note. */
+export const offerLine = () => following(now => {
+  const {discountPence} = now.quote;
+  const card = cardsOf(now).find(hint => hint.reason === 'ORDERS_MISSING' || isFull(hint));
+  const next = card && (isFull(card) || tipsOf(now).length === 0) ? cardText(card) : tipsOf(now)[0];
+  const text = [discountPence > 0 && `You save ${money(discountPence)}.`, next].filter(Boolean).join(' ');
+  return text ? note(text) : null;
+});
+
+const isFull = ({everyNthOrder, ordersCounted}) => ordersCounted === everyNthOrder - 1;
+
+function cardText(hint) {
+  const {reason, detail, everyNthOrder, ordersCounted, missingPence} = hint;
+  const stamps = `You have ${ordersCounted} of ${plural(everyNthOrder - 1, 'stamp')}.`;
+  if (isFull(hint)) {
+    return reason === 'DISH_MISSING' && hint.reward.type === 'FREE_DISH' ? 'Your stamp card is full. Add your free dish.' : `Your stamp card is full. ${detail}`;
+  }
+  return reason === 'ORDERS_MISSING' ? `${stamps} This order earns one.` : reason === 'BELOW_MINIMUM' ? `${stamps} Add ${money(missingPence)} to earn one.` : stamps;
+}
+
+function stampCard(hint) {
+  const stateOf = index => index < hint.ordersCounted ? 'earned' : index === hint.ordersCounted && hint.reason === 'ORDERS_MISSING' ? 'next' : null;
+  return h('div', {class: 'offer-note stamp-card'}, h('strong', {}, h('bdi', {}, hint.name)),
+    h('div', {'aria-hidden': 'true'}, Array.from({length: hint.everyNthOrder - 1}, (_, index) => h('span', {'data-stamp': stateOf(index)})), h('span', {'data-icon': 'star'})),
+    cardText(hint));
+}

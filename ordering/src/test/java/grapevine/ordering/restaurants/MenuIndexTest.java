@@ -36,8 +36,8 @@ class MenuIndexTest {
     List<BasketLine> lines = List.of(new BasketLine(itemId, 1, List.of()));
     QuoteRequest request =
         new QuoteRequest(restaurant.id(), FulfilmentType.COLLECTION, null, lines, null, 0);
-    return new Pricing(catalogue)
-        .quote(restaurant, request, Optional.empty(), BasketAvailability.NONE, Vat.NONE, 0);
+    return Pricing
+        .price(restaurant, request, Optional.empty(), BasketAvailability.NONE, Vat.NONE, 0).quote();
   }
 
   /** Each dish has its own heading, so nothing reaches a dish without being counted. */

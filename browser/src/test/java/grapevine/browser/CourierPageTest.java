@@ -140,7 +140,11 @@ class CourierPageTest {
         "lines":[{"itemId":"%s","quantity":2},{"itemId":"%s","quantity":9}],
         "deliverTo":{"name":"Ada King","line1":"1 North Road","phone":"0191 496 0000"}}\
         """
-            .formatted(Customer.RESTAURANT, Customer.POSTCODE, beer, Workers.dish(home).path("id").asText());
+            .formatted(
+                Customer.RESTAURANT,
+                Customer.POSTCODE,
+                beer,
+                Workers.dish(home).path("id").asText());
     JsonNode placed = Customer.post(home + "/v1/orders", basket, customer);
     String order = placed.path("id").asText();
     long rest = placed.path("totalPence").asLong() - 800;
@@ -162,7 +166,8 @@ class CourierPageTest {
       browser.picture("no-id");
       browser.click(Workers.press(order, "deliver"));
       browser.awaitText("#said", "Delivered");
-      assertThat(Workers.seen(home, order, customer).path("toCollectPence").asLong()).isEqualTo(rest);
+      assertThat(Workers.seen(home, order, customer).path("toCollectPence").asLong())
+          .isEqualTo(rest);
     }
   }
 

@@ -61,7 +61,8 @@ class CustomerCheckoutTest {
     assertThat(browser.isShown(".for-dish, #tip")).as("fields that few need").isFalse();
     browser.awaitText(".how .segments", "Delivery Collection");
     browser.click(".add-note");
-    assertThat(browser.property(".for-dish:focus", "placeholder")).isEqualTo("For example, no onions");
+    assertThat(browser.property(".for-dish:focus", "placeholder"))
+        .isEqualTo("For example, no onions");
   }
 
   @Test

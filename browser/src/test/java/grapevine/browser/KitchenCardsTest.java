@@ -53,9 +53,12 @@ class KitchenCardsTest {
     atShop("PUT", "/drivers", "{'drivers':'OWN'}");
     atShop("PUT", "/payments", "{'methods':['CASH','CARD_AT_DOOR']}");
     atShop(
-        "PUT", "/terms", "{'minimumOrderPence':0,'bands':[{'minimumAmountPence':0,'feePence':200}]}");
+        "PUT",
+        "/terms",
+        "{'minimumOrderPence':0,'bands':[{'minimumAmountPence':0,'feePence':200}]}");
     DISHES.forEach(KitchenCardsTest::addDish);
-    String sauce = "{'name':'Sauce','min':1,'max':1,'choices':[{'name':'Chilli'},{'name':'Garlic'}]}";
+    String sauce =
+        "{'name':'Sauce','min':1,'max':1,'choices':[{'name':'Chilli'},{'name':'Garlic'}]}";
     addDish(
         "{'category':'Kebabs','name':'Lamb Doner','pricePence':750,'optionGroupIds':[%s]}"
             .formatted(atShop("POST", "/menu/option-groups", sauce).path("id")));
@@ -92,11 +95,18 @@ class KitchenCardsTest {
     String card = Workers.card(order);
     assertThat(browser.text(card + " .what").lines())
         .containsSubsequence(
-            "2 × Pepperoni", "12 inch", "Extra cheese", "1 × Lamb Doner", "Chilli", "no onions", "1 × Chips");
+            "2 × Pepperoni",
+            "12 inch",
+            "Extra cheese",
+            "1 × Lamb Doner",
+            "Chilli",
+            "no onions",
+            "1 × Chips");
     assertThat(browser.text(card + " .service")).isEqualTo("Delivery");
     assertThat(style(card + " .dish-name", "font-size")).isGreaterThanOrEqualTo(21);
     assertThat(style(card + " .note", "font-weight")).isGreaterThanOrEqualTo(700);
-    assertThat(browser.text(card)).doesNotContain("Allergens not stated\n")
+    assertThat(browser.text(card))
+        .doesNotContain("Allergens not stated\n")
         .contains("Contains gluten, milk · Allergens not stated for Extra cheese");
     browser.awaitText(".ticket.allergic", "no onions Allergens not stated");
     browser.awaitText(".ticket.allergic .left", "Due ");
@@ -194,7 +204,10 @@ class KitchenCardsTest {
 
   @Test
   void a_caller_orders_a_variant_a_shared_choice_and_a_deal_with_a_code() {
-    atShop("POST", "/offers", "{'name':'Leaflet','code':'RING10','reward':{'type':'PERCENT','percent':10}}");
+    atShop(
+        "POST",
+        "/offers",
+        "{'name':'Leaflet','code':'RING10','reward':{'type':'PERCENT','percent':10}}");
     Workers.open(browser, "Orders", "Telephone");
     browser.awaitText(forCaller("Pepperoni"), "from £8.50");
     addForCaller("Pepperoni", "12 inch", "Extra cheese");

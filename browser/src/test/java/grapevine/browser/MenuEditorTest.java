@@ -256,7 +256,9 @@ class MenuEditorTest {
   }
 
   private static JsonNode dish(String name) {
-    return read("/items").path("items").valueStream()
+    return read("/items")
+        .path("items")
+        .valueStream()
         .filter(dish -> dish.path("name").asText().equals(name))
         .findFirst()
         .orElseThrow();

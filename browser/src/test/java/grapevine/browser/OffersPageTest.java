@@ -62,7 +62,8 @@ class OffersPageTest {
     // The name follows the figures.
     browser.click("[data-template=collection]");
     browser.type("#offer-percent", "15 %");
-    assertThat(browser.property("#offer-name", "value")).isEqualTo("15 % off collection over \u00a320");
+    assertThat(browser.property("#offer-name", "value"))
+        .isEqualTo("15 % off collection over \u00a320");
     assertThat(browser.isShown("#counting")).isFalse();
     pictures("form");
     save("15 % off all dishes. Collection only. Minimum spend \u00a320.00.");
@@ -150,7 +151,8 @@ class OffersPageTest {
         """
         {"name":"Night in","code":"SOFA","showsCode":true,"reward":{"type":"AMOUNT","pence":100},
         "conditions":{"service":"DELIVERY"}}""");
-    create("{\"name\":\"Sorry\",\"code\":\"SECRET\",\"reward\":{\"type\":\"AMOUNT\",\"pence\":50}}");
+    create(
+        "{\"name\":\"Sorry\",\"code\":\"SECRET\",\"reward\":{\"type\":\"AMOUNT\",\"pence\":50}}");
 
     // The page keeps the server's elements only if its own are the same.
     browser.beforePages(

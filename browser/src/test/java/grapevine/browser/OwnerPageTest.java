@@ -167,7 +167,8 @@ class OwnerPageTest {
     browser.click("#save-terms");
     browser.awaitText("#terms-said", "Saved. You now also deliver to DH8.");
     assertThat(seen("/terms").path("districts").toString())
-        .isEqualTo("[{\"outcodes\":[\"DH7\",\"DH8\"],\"feePence\":350,\"minimumOrderPence\":1500}]");
+        .isEqualTo(
+            "[{\"outcodes\":[\"DH7\",\"DH8\"],\"feePence\":350,\"minimumOrderPence\":1500}]");
     assertThat(seen("/terms").path("zones").toString())
         .isEqualTo("[{\"fromMetres\":2500,\"extraFeePence\":100,\"minimumOrderPence\":2000}]");
     assertThat(browser.complaints()).isEmpty();

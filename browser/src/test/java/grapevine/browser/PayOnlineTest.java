@@ -221,7 +221,8 @@ class PayOnlineTest {
   private void goBackWithoutPaying(String order) {
     customer.driver().navigate().back();
     customer.awaitText("#awaiting", "This order has not been sent to the restaurant yet");
-    assertThat(customer.text("#awaiting")).containsPattern("Pay by \\d\\d:\\d\\d or it will expire");
+    assertThat(customer.text("#awaiting"))
+        .containsPattern("Pay by \\d\\d:\\d\\d or it will expire");
     look(customer, "waiting");
     assertThat(customer.url()).endsWith("/#/order/" + order);
     String board = home + "/v1/restaurants/" + Customer.RESTAURANT + "/orders?status=all";

@@ -27,7 +27,7 @@ class ShopMenuTest {
   private static final Dimension TABLET = new Dimension(820, 1180);
 
   /** Lunch is never served while the tests run. */
-  private static final LocalTime LUNCH =
+  private final LocalTime lunchTime =
       LocalTime.now(LONDON).truncatedTo(ChronoUnit.HOURS).plusHours(4);
 
   private static final String FIRST_DISH =
@@ -96,7 +96,8 @@ class ShopMenuTest {
     String groupId = group.path("id").asText();
     IDS.putAll(Map.of("Rice", "rice", "Toppings", groupId));
     for (String dish : DISHES) {
-      String json = Pattern.compile("<(\\w+)>").matcher(dish).replaceAll(name -> IDS.get(name.group(1)));
+      String json =
+          Pattern.compile("<(\\w+)>").matcher(dish).replaceAll(name -> IDS.get(name.group(1)));
       JsonNode added = change("POST", "/menu/items", json);
       IDS.put(added.path("name").asText(), added.path("id").asText());
       added
@@ -112,7 +113,7 @@ class ShopMenuTest {
         "PUT",
         "/menu/headings",
         "{\"name\":\"Lunch\",\"availability\":{\"hours\":{\"mon-sun\":[[\"%s\",\"%s\"]]}}}"
-            .formatted(LUNCH, LUNCH.plusHours(1)));
+            .formatted(lunchTime, lunchTime.plusHours(1)));
     change("PUT", "/profile", "{\"outcodes\":[\"DH1\",\"DH7\"]}");
     change(
         "PUT",
@@ -139,12 +140,14 @@ class ShopMenuTest {
     assertThat(row("Soup"))
         .contains("£5.00", "Some options contain molluscs · Other allergens not stated")
         .doesNotContain("from", "None");
-    assertThat(row("Meal for two")).contains("from £18.00", "Contains nuts").doesNotContain("not stated");
+    assertThat(row("Meal for two"))
+        .contains("from £18.00", "Contains nuts")
+        .doesNotContain("not stated");
     assertThat(row("Feast")).as("it costs more than its parts").contains("not stated");
     assertThat(row("Lager")).contains("18+ only");
     assertThat(row("Milkshake")).contains("Collection only");
     assertThat(row("Thali")).contains("Order for later");
-    assertThat(browser.text(".served")).contains(LUNCH + "–" + LUNCH.plusHours(1));
+    assertThat(browser.text(".served")).contains(lunchTime + "–" + lunchTime.plusHours(1));
     look("shop");
     browser.resize(TABLET);
     look("shop-tablet");
@@ -209,11 +212,11 @@ class ShopMenuTest {
     look("lunch");
     assertThat(browser.find("#first-time").getLocation().y).isLessThan(Browser.PHONE.height);
     browser.click("#first-time");
-    browser.awaitText("#time option:checked", LUNCH.toString());
+    browser.awaitText("#time option:checked", lunchTime.toString());
     assertThat(browser.count("#time option")).as("one hour of quarters").isEqualTo(4);
     JsonNode order = place();
     assertThat(LocalTime.ofInstant(Instant.parse(order.path("wantedAt").asText()), LONDON))
-        .isEqualTo(LUNCH);
+        .isEqualTo(lunchTime);
   }
 
   @Test

@@ -100,7 +100,8 @@ class MenuFileCommandsTest extends ClientTestBase {
          "left":[],"proposedHours":[{"section":"Tea (3-5pm)","hours":"Mon-Sun 15:00-17:00"}]}
         """);
 
-    client.runFirst("dish", "import", "r-1", menu.toString(), "--dry-run", "--accept-hours", "Lunch");
+    client.runFirst(
+        "dish", "import", "r-1", menu.toString(), "--dry-run", "--accept-hours", "Lunch");
 
     assertThat(client.out)
         .contains("Prawn £11.40", "Prawn: contains crustaceans", "collection only", "adults only")

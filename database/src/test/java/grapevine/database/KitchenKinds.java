@@ -180,7 +180,9 @@ final class KitchenKinds {
                 List.of(new RestaurantEdit.MenuDish(some.pick(Universe.DISHES), dish(some))),
                 some.millis(),
                 some.chance(0.5) ? List.of(group(some)) : List.of(),
-                some.chance(0.5) ? List.of(new HeadingRules("Sides", availability(some))) : List.of()));
+                some.chance(0.5)
+                    ? List.of(new HeadingRules("Sides", availability(some)))
+                    : List.of()));
   }
 
   /** Near the postcode of {@link ProviderKinds}, so that a search can find it. */
@@ -201,7 +203,8 @@ final class KitchenKinds {
         isPlaced && some.chance(0.5) ? List.of() : List.of("ZE1"),
         20,
         List.of(),
-        null, null);
+        null,
+        null);
   }
 
   private static String restaurant(Universe some) {

@@ -93,7 +93,8 @@ class OwnRestaurantsTest {
                 List.of(),
                 20,
                 List.of(),
-                null, null),
+                null,
+                null),
             1));
     return id;
   }

@@ -55,7 +55,8 @@ class TakingsTest {
         .containsExactly(
             new Takings.FulfilmentTotal(FulfilmentType.DELIVERY, 1, 900),
             new Takings.FulfilmentTotal(FulfilmentType.COLLECTION, 1, 900));
-    assertThat(day.dishes()).containsExactly(new Takings.Dish(null, "Margherita", null, 2, 1_800, null));
+    assertThat(day.dishes())
+        .containsExactly(new Takings.Dish(null, "Margherita", null, 2, 1_800, null));
     assertThat(takings(DAY.plus(-1), 3).orders()).isEqualTo(4);
   }
 

@@ -235,15 +235,21 @@ final class Scene {
     }
   }
 
-  /** Gives the dish a choice of its own and the restaurant a group, whose choice has the same id. */
+  /**
+   * Gives the dish a choice of its own and the restaurant a group, whose choice has the same id.
+   */
   private void shareOptionGroup() {
     String groupId = "group_" + number;
     names.put("groupId", groupId);
     names.put("choiceId", "hot");
-    Menu.Option heat = new Menu.Option(groupId, "Heat", 0, 1, List.of(new Menu.Choice("hot", "Hot", 0)));
-    frontEnd.cluster().make(new RestaurantEdit.SetOptionGroup(FakeCluster.RESTAURANT, groupId, heat, 1));
+    Menu.Option heat =
+        new Menu.Option(groupId, "Heat", 0, 1, List.of(new Menu.Choice("hot", "Hot", 0)));
+    frontEnd
+        .cluster()
+        .make(new RestaurantEdit.SetOptionGroup(FakeCluster.RESTAURANT, groupId, heat, 1));
     String dish = "/v1/restaurants/" + FakeCluster.RESTAURANT + "/menu/items/" + FakeCluster.ITEM;
-    String options = "{\"options\":[{\"name\":\"Heat\",\"choices\":[{\"id\":\"hot\",\"name\":\"Hot\"}]}]}";
+    String options =
+        "{\"options\":[{\"name\":\"Heat\",\"choices\":[{\"id\":\"hot\",\"name\":\"Hot\"}]}]}";
     frontEnd.put(dish, options, "Authorization", frontEnd.bearer(OWNER, Role.RESTAURANT));
   }
 

@@ -8,8 +8,19 @@ final class AvailabilityParser {
   private static final Set<String> YES = Set.of("y", "yes", "t", "true", "1", "x", "✓", "✔");
   private static final Set<String> NO = Set.of("n", "no", "f", "false", "0", "-1", "✗", "✘");
   private static final Set<String> ON =
-      Set.of("", "on", "on menu", "on sale", "for sale", "available", "in stock", "active", "live",
-          "published", "visible", "enabled");
+      Set.of(
+          "",
+          "on",
+          "on menu",
+          "on sale",
+          "for sale",
+          "available",
+          "in stock",
+          "active",
+          "live",
+          "published",
+          "visible",
+          "enabled");
   private static final Set<String> OFF =
       Set.of(
           "hidden",

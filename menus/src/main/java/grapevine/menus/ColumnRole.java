@@ -28,7 +28,19 @@ public enum ColumnRole {
 
   /** The uses for which an owner can choose the column. */
   static final List<ColumnRole> CHOOSABLE =
-      List.of(NAME, PRICE, HEADING, DESCRIPTION, SIZE, DIET, ALLERGENS, AVAILABLE, HOURS, SERVICES, COLLECTION, ADULTS);
+      List.of(
+          NAME,
+          PRICE,
+          HEADING,
+          DESCRIPTION,
+          SIZE,
+          DIET,
+          ALLERGENS,
+          AVAILABLE,
+          HOURS,
+          SERVICES,
+          COLLECTION,
+          ADULTS);
 
   @JsonValue
   public String word() {

@@ -99,7 +99,8 @@ final class ColumnRoleGuesser {
       } else if (mayBeClaims && count(column, cell -> Allergens.read(cell) != null) == filled) {
         columns.guess(column, ColumnRole.ALLERGENS);
       } else if (holdsNames(column)
-          && count(column, cell -> AvailabilityParser.isYes(cell) || AvailabilityParser.isNo(cell)) < filled) {
+          && count(column, cell -> AvailabilityParser.isYes(cell) || AvailabilityParser.isNo(cell))
+              < filled) {
         texts.add(column);
       }
     }
@@ -146,7 +147,8 @@ final class ColumnRoleGuesser {
   /** Whether it has numbers and few words. A dash or "n/a" is an empty cell. */
   boolean holdsAmounts(int column) {
     int amounts = count(column, cell -> ParsedPrice.read(cell).isNumber());
-    return amounts > 0 && 2 * amounts >= count(column, cell -> hasLetter(cell) && cell.strip().length() > 3);
+    return amounts > 0
+        && 2 * amounts >= count(column, cell -> hasLetter(cell) && cell.strip().length() > 3);
   }
 
   boolean holdsMoney(int column) {

@@ -26,7 +26,8 @@ record ColumnSynonyms(Columns columns) {
       names(
           "description dishdescription itemdescription productdescription menudescription shortdescription longdescription desc details blurb beschreibung descripción descrizione opis");
   private static final List<String> SIZE =
-      names("size portion portionsize variant variation sizename variantname variationname mainingredient");
+      names(
+          "size portion portionsize variant variation sizename variantname variationname mainingredient");
   private static final List<String> STATES =
       names(
           "available isavailable onmenu onthemenu active isactive published visible enabled forsale availableforsale instock status state availability visibility live avail itemavailable isinstock stockstatus isvisible isenabled");

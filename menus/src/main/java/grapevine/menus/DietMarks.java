@@ -9,8 +9,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A name without the diets that a menu prints in brackets beside it, as in "Onion bhaji (VG)". Other
- * marks, such as GF, stay in the name, because the menu has no other place for them.
+ * A name without the diets that a menu prints in brackets beside it, as in "Onion bhaji (VG)".
+ * Other marks, such as GF, stay in the name, because the menu has no other place for them.
  */
 public record DietMarks(String name, List<String> diets) {
   private static final Pattern BRACKETS = Pattern.compile(" ?[(\\[]([^()\\[\\]]{1,40})[)\\]]");

@@ -91,7 +91,8 @@ final class GloriaFoodReader {
     dish.allergens =
         Allergens.read(item.path("extras").path("menu_item_allergens_values"), findings, dish.name);
     String orderTypes = LenientJson.joined(item.path("extras").path("menu_item_order_types"));
-    List<String> services = TermsReader.services(orderTypes, findings, "Order types of " + dish.name, null);
+    List<String> services =
+        TermsReader.services(orderTypes, findings, "Order types of " + dish.name, null);
     // Such a dish is only for guests at a table.
     dish.onMenu &= orderTypes.isEmpty() || services != null;
     dish.terms = new ImportedTerms(null, services, null, null, null, null);
@@ -127,8 +128,13 @@ final class GloriaFoodReader {
       bySize.forEach(
           (size, options) ->
               Stream.concat(
-                      options.stream().filter(other -> nameWithout(size, other).equalsIgnoreCase(nameWithout(firstSize, option))),
-                      options.stream().filter(other -> prices(other).keySet().equals(prices(option).keySet())))
+                      options.stream()
+                          .filter(
+                              other ->
+                                  nameWithout(size, other)
+                                      .equalsIgnoreCase(nameWithout(firstSize, option))),
+                      options.stream()
+                          .filter(other -> prices(other).keySet().equals(prices(option).keySet())))
                   .findFirst()
                   .ifPresent(twin -> twins.put(size, twin)));
       if (twins.size() == bySize.size()) {
@@ -143,7 +149,8 @@ final class GloriaFoodReader {
     return merged;
   }
 
-  private ImportedOption pricedBySize(Map<String, ImportedOption> twins, String firstSize, String dish) {
+  private ImportedOption pricedBySize(
+      Map<String, ImportedOption> twins, String firstSize, String dish) {
     ImportedOption first = twins.get(firstSize);
     boolean hasOneName = twins.values().stream().allMatch(twin -> twin.name().equals(first.name()));
     String name = hasOneName ? first.name() : nameWithout(firstSize, first);
@@ -151,7 +158,11 @@ final class GloriaFoodReader {
     twins.forEach(
         (size, twin) ->
             prices(twin)
-                .forEach((choice, pence) -> byChoice.computeIfAbsent(choice, any -> new LinkedHashMap<>()).put(size, pence)));
+                .forEach(
+                    (choice, pence) ->
+                        byChoice
+                            .computeIfAbsent(choice, any -> new LinkedHashMap<>())
+                            .put(size, pence)));
     Map<String, String> written = new HashMap<>();
     twins.values().stream()
         .flatMap(twin -> twin.choices().stream())
@@ -161,17 +172,31 @@ final class GloriaFoodReader {
         (key, prices) -> {
           String choice = written.get(key);
           if (prices.size() < twins.size()) {
-            findings.unused(Kind.OPTION, name + " of " + dish + ": " + choice + ", which some sizes lack", null);
+            findings.unused(
+                Kind.OPTION,
+                name + " of " + dish + ": " + choice + ", which some sizes lack",
+                null);
           } else {
             boolean differ = Set.copyOf(prices.values()).size() > 1;
             choices.add(
-                new ImportedChoice(choice, prices.get(firstSize), null, null, null, null, differ ? prices : null, null));
+                new ImportedChoice(
+                    choice,
+                    prices.get(firstSize),
+                    null,
+                    null,
+                    null,
+                    null,
+                    differ ? prices : null,
+                    null));
           }
         });
-    if (twins.values().stream().anyMatch(twin -> twin.min() != first.min() || most(twin) != most(first))) {
-      findings.unused(Kind.VALUE, name + " of " + dish + ": another number of choices for some sizes", null);
+    if (twins.values().stream()
+        .anyMatch(twin -> twin.min() != first.min() || most(twin) != most(first))) {
+      findings.unused(
+          Kind.VALUE, name + " of " + dish + ": another number of choices for some sizes", null);
     }
-    return ImportedOptionFactory.of(name, Math.min(first.min(), choices.size()), most(first), choices);
+    return ImportedOptionFactory.of(
+        name, Math.min(first.min(), choices.size()), most(first), choices);
   }
 
   /** 0 if a customer may take every choice. */
@@ -182,7 +207,10 @@ final class GloriaFoodReader {
   /** By the {@link MenuTextCleaner#key} of each choice. */
   private static Map<String, Integer> prices(ImportedOption option) {
     Map<String, Integer> prices = new LinkedHashMap<>();
-    option.choices().forEach(choice -> prices.putIfAbsent(MenuTextCleaner.key(choice.name()), choice.pricePence()));
+    option
+        .choices()
+        .forEach(
+            choice -> prices.putIfAbsent(MenuTextCleaner.key(choice.name()), choice.pricePence()));
     return prices;
   }
 
@@ -190,7 +218,8 @@ final class GloriaFoodReader {
   private static String nameWithout(String size, ImportedOption option) {
     String name =
         MenuTextCleaner.shown(option.name())
-            .replaceAll("(?iu)(?<!\\p{L})" + Pattern.quote(MenuTextCleaner.shown(size)) + "(?!\\p{L})", "")
+            .replaceAll(
+                "(?iu)(?<!\\p{L})" + Pattern.quote(MenuTextCleaner.shown(size)) + "(?!\\p{L})", "")
             .replaceAll("(?i)\\(\\s*\\)|\\(?\\d+ ?(\"|”|inch|cm)\\)?", "")
             .replaceAll("^[\\s:–-]+|(\\s+for)?[\\s:–-]*$", "");
     String plain = MenuTextCleaner.plain(name);

@@ -82,7 +82,8 @@ final class GrapevineJsonReader {
   private static Map<String, Integer> pricesByVariant(JsonNode prices) {
     Map<String, Integer> read = new LinkedHashMap<>();
     for (Map.Entry<String, JsonNode> price : prices.properties()) {
-      read.put(price.getKey(), LenientJson.amount(prices.path(price.getKey())).pence(PriceUnit.PENCE));
+      read.put(
+          price.getKey(), LenientJson.amount(prices.path(price.getKey())).pence(PriceUnit.PENCE));
     }
     return read;
   }
@@ -108,7 +109,9 @@ final class GrapevineJsonReader {
               allergens(choice, findings),
               collectionPence(choice, name, findings),
               byVariant.isEmpty() ? null : byVariant,
-              part == null ? null : new ImportedChoice.Part(part, text(choice.path("part"), "variant"))));
+              part == null
+                  ? null
+                  : new ImportedChoice.Part(part, text(choice.path("part"), "variant"))));
     }
     ImportLimits.atMost(ImportLimits.CHOICES_AN_OPTION, choices.size());
     String name = text(option, "name");

@@ -129,12 +129,14 @@ final class GrapevineTableFormat {
           terms.sectionHours(),
           lower(joined(terms.sectionServices())));
     }
-    boolean isPlain = rows.stream().flatMap(row -> row.stream().skip(FIRST_COLUMNS)).allMatch(String::isEmpty);
+    boolean isPlain =
+        rows.stream().flatMap(row -> row.stream().skip(FIRST_COLUMNS)).allMatch(String::isEmpty);
     rows.add(0, COLUMNS);
     return isPlain ? rows.stream().map(row -> row.subList(0, FIRST_COLUMNS)).toList() : rows;
   }
 
-  private static void addOption(List<List<String>> rows, ImportedOption option, List<ImportedChoice> choices) {
+  private static void addOption(
+      List<List<String>> rows, ImportedOption option, List<ImportedChoice> choices) {
     int first = rows.size();
     for (ImportedChoice choice : choices) {
       List<String> row = emptyRow();
@@ -165,7 +167,10 @@ final class GrapevineTableFormat {
         option.name(),
         Integer.toString(option.min()),
         Integer.toString(option.max()));
-    fill(rows.get(first), COLUMNS.indexOf("Option kind"), lower(Objects.toString(option.kind(), null)));
+    fill(
+        rows.get(first),
+        COLUMNS.indexOf("Option kind"),
+        lower(Objects.toString(option.kind(), null)));
   }
 
   private static List<String> emptyRow() {
@@ -270,7 +275,8 @@ final class GrapevineTableFormat {
   private void endOption() {
     if (optionRow != null) {
       String name = text(optionRow, "Option");
-      ImportedOption.Kind kind = ImportedOption.Kind.read(cell(optionRow, "Option kind"), findings, optionRow.number());
+      ImportedOption.Kind kind =
+          ImportedOption.Kind.read(cell(optionRow, "Option kind"), findings, optionRow.number());
       boolean isVariants = kind == ImportedOption.Kind.VARIANTS;
       options.add(
           new ImportedOption(
@@ -321,7 +327,9 @@ final class GrapevineTableFormat {
     table.columns.take(table.columns.place("Adults only"), ColumnRole.ADULTS);
     Boolean isForAdults = table.terms.isForAdults(row);
     boolean isEmptied =
-        table.columns.have("Adults only") && text(row, "Dish id") != null && cell(row, "Adults only").isBlank();
+        table.columns.have("Adults only")
+            && text(row, "Dish id") != null
+            && cell(row, "Adults only").isBlank();
     return new ImportedTerms(
         text(row, "Hours"),
         services(row, "Services"),
@@ -350,7 +358,9 @@ final class GrapevineTableFormat {
 
   private static ColumnRole use(String column) {
     int place = COLUMNS.indexOf(column);
-    return place < DISH_CELLS ? DISH_USES.get(place) : TERMS_USES.getOrDefault(column, ColumnRole.OPTIONS);
+    return place < DISH_CELLS
+        ? DISH_USES.get(place)
+        : TERMS_USES.getOrDefault(column, ColumnRole.OPTIONS);
   }
 
   /** As written: our own texts need no cleaning, and come back unchanged. */

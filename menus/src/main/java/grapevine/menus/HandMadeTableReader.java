@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -41,7 +42,7 @@ final class HandMadeTableReader {
   private final Map<List<String>, ImportedDishBuilder> byName = new HashMap<>();
 
   /** What the rows of each dish have in the column for sizes. */
-  private final Map<ImportedDishBuilder, Set<String>> sizes = new HashMap<>();
+  private final IdentityHashMap<ImportedDishBuilder, Set<String>> sizes = new IdentityHashMap<>();
 
   private HandMadeTableReader(MenuTable table, TableRow names, PriceUnit answer, boolean isGrid) {
     this.table = table;
@@ -49,7 +50,10 @@ final class HandMadeTableReader {
     this.columns = table.columns;
     this.findings = table.findings;
     this.names = names;
-    this.prices = columns.all(ColumnRole.PRICE).stream().map(column -> priceColumn(column, columns.name(column))).toList();
+    this.prices =
+        columns.all(ColumnRole.PRICE).stream()
+            .map(column -> priceColumn(column, columns.name(column)))
+            .toList();
     this.unit = unit(answer);
     this.isSectionInFirstRows = !hasSameSectionTwice(table.rows);
   }
@@ -69,7 +73,8 @@ final class HandMadeTableReader {
     List<Integer> grid =
         columns.isChosen(ColumnRole.PRICE) ? List.of() : PriceGrid.columns(columns, cells);
     boolean isGrid =
-        grid.stream().anyMatch(column -> PriceColumnName.read(column, columns.name(column)) == null);
+        grid.stream()
+            .anyMatch(column -> PriceColumnName.read(column, columns.name(column)) == null);
     if (names == null) {
       cells.takeAll(columns);
     } else {
@@ -170,7 +175,12 @@ final class HandMadeTableReader {
                 })
             .toList();
     if (filled(row).contains(name)) {
-      alone.add(new TableRow(row.number(), IntStream.rangeClosed(0, name).mapToObj(column -> column == name ? row.cell(name) : "").toList()));
+      alone.add(
+          new TableRow(
+              row.number(),
+              IntStream.rangeClosed(0, name)
+                  .mapToObj(column -> column == name ? row.cell(name) : "")
+                  .toList()));
     }
   }
 
@@ -244,7 +254,8 @@ final class HandMadeTableReader {
     sizes.get(dish).add(size);
     // A row that leaves both name and state empty has the state of the row above.
     if (name != null
-        || columns.all(ColumnRole.AVAILABLE).stream().anyMatch(column -> row.text(column) != null)) {
+        || columns.all(ColumnRole.AVAILABLE).stream()
+            .anyMatch(column -> row.text(column) != null)) {
       isOff = table.isOff(row);
     }
     SizeDetails details = table.size(dish, row, isOff);
@@ -261,7 +272,10 @@ final class HandMadeTableReader {
         dish.addSize(row.number(), sizeName(size, price.size()), amount, details);
         priced++;
       } else if (!PriceGrid.isLeftEmpty(row.text(price.column()))) {
-        findings.unused(Kind.VALUE, columns.label(price.column()) + ": " + row.text(price.column()), row.number());
+        findings.unused(
+            Kind.VALUE,
+            columns.label(price.column()) + ": " + row.text(price.column()),
+            row.number());
       }
     }
     if (priced == 0) {

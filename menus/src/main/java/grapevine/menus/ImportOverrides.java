@@ -43,7 +43,13 @@ public record ImportOverrides(String sheet, Map<ColumnRole, List<String>> column
         throw new IllegalArgumentException("A menu needs a column for the " + use.word() + ".");
       }
       if (ofUse.size() > 1
-          && List.of(ColumnRole.NAME, ColumnRole.HEADING, ColumnRole.DESCRIPTION, ColumnRole.SIZE, ColumnRole.HOURS, ColumnRole.COLLECTION)
+          && List.of(
+                  ColumnRole.NAME,
+                  ColumnRole.HEADING,
+                  ColumnRole.DESCRIPTION,
+                  ColumnRole.SIZE,
+                  ColumnRole.HOURS,
+                  ColumnRole.COLLECTION)
               .contains(use)) {
         throw new IllegalArgumentException("Choose one column for the " + use.word() + ".");
       }

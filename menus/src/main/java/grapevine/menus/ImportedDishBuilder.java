@@ -109,7 +109,8 @@ final class ImportedDishBuilder {
   private ImportedDish finished(List<Size> priced, PriceUnit unit) {
     int cheapest = priced.stream().mapToInt(size -> size.price.pence(unit)).min().orElseThrow();
     DietMarks marks = DietMarks.in(name, letters);
-    boolean hasVariants = priced.size() > 1 || ((namesOnlySize || sizes.size() > 1) && priced.get(0).name != null);
+    boolean hasVariants =
+        priced.size() > 1 || ((namesOnlySize || sizes.size() > 1) && priced.get(0).name != null);
     boolean isAnyOn = priced.stream().anyMatch(size -> !size.details.isOff);
     List<Claims> claims = priced.stream().map(size -> claims(size, marks.diets())).toList();
     boolean isBySize = priced.stream().anyMatch(size -> size.details.claims != null);
@@ -125,7 +126,7 @@ final class ImportedDishBuilder {
             new ImportedChoice(
                 size.name == null ? "Regular" : DietMarks.in(size.name, letters).name(),
                 size.price.pence(unit) - cheapest,
-                isAnyOn && size.details.isOff ? false : null,
+                (isAnyOn && size.details.isOff) ? false : null,
                 own.diet.isEmpty() && !(dietsDiffer && isBySize) ? null : own.diet,
                 own.allergens,
                 size.details.collectionPrice.pence(unit),
@@ -148,7 +149,8 @@ final class ImportedDishBuilder {
         common(claims.stream().map(Claims::diet).toList()),
         common(claims.stream().map(Claims::allergens).toList()),
         List.copyOf(all),
-        terms.withCollectionPrice(hasVariants ? null : priced.get(0).details.collectionPrice.pence(unit)));
+        terms.withCollectionPrice(
+            hasVariants ? null : priced.get(0).details.collectionPrice.pence(unit)));
   }
 
   private Claims claims(Size size, List<String> ofName) {

@@ -125,13 +125,17 @@ final class MarketplaceReader {
       }
       for (JsonNode day : schedule) {
         JsonNode stated = day.path("day_of_week");
-        String name = stated.isInt() ? DAYS.get(Math.floorMod(stated.asInt(), DAYS.size())) : stated.asText();
+        String name =
+            stated.isInt() ? DAYS.get(Math.floorMod(stated.asInt(), DAYS.size())) : stated.asText();
         periods += 1 + day.path("time_periods").size();
         ImportLimits.atMost(ImportLimits.PERIODS, periods);
         for (JsonNode period : day.path("time_periods")) {
           byDay
               .computeIfAbsent(MenuTextCleaner.shown(name), any -> new TreeSet<>())
-              .add(clock(either(period, "start_time", "start")) + "-" + clock(either(period, "end_time", "end")));
+              .add(
+                  clock(either(period, "start_time", "start"))
+                      + "-"
+                      + clock(either(period, "end_time", "end")));
         }
       }
     }
@@ -166,7 +170,8 @@ final class MarketplaceReader {
     return file.path("menu").isObject() ? file.path("menu") : file;
   }
 
-  private ImportedDishBuilder dish(JsonNode category, JsonNode item, boolean isShown, String hours) {
+  private ImportedDishBuilder dish(
+      JsonNode category, JsonNode item, boolean isShown, String hours) {
     ImportedDishBuilder dish = new ImportedDishBuilder(null);
     dish.name = name(item);
     dish.section = name(category);
@@ -186,7 +191,8 @@ final class MarketplaceReader {
         item.has("contains_alcohol")
             ? item.path("contains_alcohol")
             : info.path("classifications").path("alcoholic_items");
-    dish.terms = new ImportedTerms(null, null, null, alcohol.asBoolean() ? true : null, hours, null);
+    dish.terms =
+        new ImportedTerms(null, null, null, alcohol.asBoolean() ? true : null, hours, null);
     dish.options = options(item);
     return dish;
   }

@@ -34,7 +34,8 @@ public record MenuImportResult(
    */
   public MenuImportResult with(List<ImportedDish> others, Collection<String> unusedValues) {
     List<ImportReport.UnusedContent> unused = new ArrayList<>(reading.unused());
-    unusedValues.forEach(value -> unused.add(new ImportReport.UnusedContent(ImportReport.Kind.VALUE, value, null)));
+    unusedValues.forEach(
+        value -> unused.add(new ImportReport.UnusedContent(ImportReport.Kind.VALUE, value, null)));
     int shown = Math.min(unused.size(), ImportLimits.UNUSED);
     return new MenuImportResult(
         others,

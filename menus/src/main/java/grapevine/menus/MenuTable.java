@@ -107,7 +107,12 @@ final class MenuTable {
     if (claims.isFilled(row) && !row.number().equals(dish.row)) {
       own = claims.of(dish, row);
       if (own.allergens() != null && dish.allergens != null) {
-        own = new Claims(own.diet(), Stream.concat(dish.allergens.stream(), own.allergens().stream()).distinct().toList());
+        own =
+            new Claims(
+                own.diet(),
+                Stream.concat(dish.allergens.stream(), own.allergens().stream())
+                    .distinct()
+                    .toList());
       }
     }
     return new SizeDetails(own, false, collectionPrice(row));

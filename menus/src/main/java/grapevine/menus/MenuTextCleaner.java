@@ -17,7 +17,9 @@ final class MenuTextCleaner {
     return folded.isEmpty() ? null : Normalizer.normalize(folded, Normalizer.Form.NFC);
   }
 
-  /** The same for all ways of typing one name, such as "Curries" and "CURRIES."; null stays null. */
+  /**
+   * The same for all ways of typing one name, such as "Curries" and "CURRIES."; null stays null.
+   */
   static String key(String name) {
     if (name == null) {
       return null;

@@ -28,7 +28,8 @@ final class PriceGrid {
 
   /** What people write in place of a price. */
   private static final Pattern NO_PRICE =
-      Pattern.compile("(?i)\\P{L}*|n/?a|x|no|none|tbc|poa|mp|free|sold out|.*\\b(ask|market|price|available)\\b.*");
+      Pattern.compile(
+          "(?i)\\P{L}*|n/?a|x|no|none|tbc|poa|mp|free|sold out|.*\\b(ask|market|price|available)\\b.*");
 
   private PriceGrid() {}
 

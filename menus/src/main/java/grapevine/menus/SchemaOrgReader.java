@@ -145,7 +145,10 @@ final class SchemaOrgReader {
     if (offers.size() > 1 && named.size() == offers.size()) {
       for (JsonNode offer : offers) {
         dish.addSize(
-            null, offerName(offer), price(offer), new SizeDetails(null, !isAvailable(offer), ParsedPrice.MISSING));
+            null,
+            offerName(offer),
+            price(offer),
+            new SizeDetails(null, !isAvailable(offer), ParsedPrice.MISSING));
       }
     } else {
       dish.addSize(null, null, onlyPrice(offers));
@@ -171,7 +174,9 @@ final class SchemaOrgReader {
 
   /** Such as "Half" or "6 pieces". A number without a unit is a least order, and no portion. */
   private static String portion(JsonNode quantity) {
-    String name = MenuTextCleaner.plain(LenientJson.raw(quantity.isObject() ? quantity.path("name") : quantity));
+    String name =
+        MenuTextCleaner.plain(
+            LenientJson.raw(quantity.isObject() ? quantity.path("name") : quantity));
     if (name != null) {
       return name;
     }

@@ -55,7 +55,9 @@ final class SharedOptions {
     return option.kind() == ImportedOption.Kind.SHARED;
   }
 
-  /** Adds the dishes of a format in which every option can be shared. Those of several dishes are. */
+  /**
+   * Adds the dishes of a format in which every option can be shared. Those of several dishes are.
+   */
   static void addTo(List<ImportedDishBuilder> dishes, ImportCollector findings, PriceUnit unit) {
     Map<ImportedOption, Integer> uses = new HashMap<>();
     long choices = 0;

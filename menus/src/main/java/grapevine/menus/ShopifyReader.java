@@ -42,7 +42,11 @@ final class ShopifyReader {
         table.findings.unused(row); // one more picture
         continue;
       }
-      dish.addSize(row.number(), properties.values(), table.price(row, PRICE), table.sizeOfProduct(dish, row));
+      dish.addSize(
+          row.number(),
+          properties.values(),
+          table.price(row, PRICE),
+          table.sizeOfProduct(dish, row));
     }
     dishes.values().forEach(dish -> dish.addTo(table.findings, PriceUnit.POUNDS));
   }

@@ -15,14 +15,18 @@ import java.util.regex.Pattern;
 final class TermsReader {
   private static final String COLLECTION = "collection|collect|pickup";
   private static final Pattern HOURS =
-      Pattern.compile("(serving|service|available|availability|menu)?(hours|times)(available|served)?|served|whenserved");
+      Pattern.compile(
+          "(serving|service|available|availability|menu)?(hours|times)(available|served)?|served|whenserved");
   private static final Pattern SERVICES =
       Pattern.compile("services?|ordertypes?|availablefor|fulfill?ment");
   private static final Pattern ONE_SERVICE =
-      Pattern.compile("(?:available|price)?(?:for)?(delivery|" + COLLECTION + ")(?:enabled|available|price)?");
+      Pattern.compile(
+          "(?:available|price)?(?:for)?(delivery|" + COLLECTION + ")(?:enabled|available|price)?");
   private static final Pattern ADULTS =
-      Pattern.compile("adultsonly|(over)?18s?(only|plus)?|age(restricted|restriction|check|limit)|(contains|is)?alcohol(ic)?");
-  private static final List<String> BOTH = List.of(ImportedTerms.DELIVERY, ImportedTerms.COLLECTION);
+      Pattern.compile(
+          "adultsonly|(over)?18s?(only|plus)?|age(restricted|restriction|check|limit)|(contains|is)?alcohol(ic)?");
+  private static final List<String> BOTH =
+      List.of(ImportedTerms.DELIVERY, ImportedTerms.COLLECTION);
 
   private final Columns columns;
   private final List<TableRow> rows;
@@ -52,7 +56,12 @@ final class TermsReader {
       }
     }
     // Tills give every dish the same answer unless the owner has changed it.
-    serviceMarks.keySet().removeIf(column -> !holds(column, AvailabilityParser::isYes) || !holds(column, AvailabilityParser::isNo));
+    serviceMarks
+        .keySet()
+        .removeIf(
+            column ->
+                !holds(column, AvailabilityParser::isYes)
+                    || !holds(column, AvailabilityParser::isNo));
     serviceMarks.keySet().forEach(column -> columns.take(column, ColumnRole.SERVICES));
   }
 

@@ -20,7 +20,8 @@ final class VariantPricesCell {
     if (prices != null) {
       prices.forEach(
           (name, pence) ->
-              cell.add(name.replaceAll("[\\\\;]", "\\\\$0") + "=" + GrapevineTableFormat.pounds(pence)));
+              cell.add(
+                  name.replaceAll("[\\\\;]", "\\\\$0") + "=" + GrapevineTableFormat.pounds(pence)));
     }
     return cell.toString();
   }

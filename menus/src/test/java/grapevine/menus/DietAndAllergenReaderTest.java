@@ -153,7 +153,8 @@ class DietAndAllergenReaderTest {
           assertThat(Allergens.read(size.allergens))
               .as(file)
               .isNotNull()
-              .isSubsetOf(variant(dish, size).map(ImportedChoice::allergens).orElse(dish.allergens()))
+              .isSubsetOf(
+                  variant(dish, size).map(ImportedChoice::allergens).orElse(dish.allergens()))
               .containsAll(dish.allergens());
         }
         variant(dish, size).ifPresent(variant -> check(variant, size, file));
@@ -162,7 +163,10 @@ class DietAndAllergenReaderTest {
     List<ImportedChoice> others =
         dish.options().stream()
             .flatMap(option -> option.choices().stream())
-            .filter(choice -> sizes.stream().noneMatch(size -> variant(dish, size).equals(Optional.of(choice))))
+            .filter(
+                choice ->
+                    sizes.stream()
+                        .noneMatch(size -> variant(dish, size).equals(Optional.of(choice))))
             .toList();
     assertThat(Json.text(others)).as(file).doesNotContain("\"diet\"", "\"allergens\"");
   }

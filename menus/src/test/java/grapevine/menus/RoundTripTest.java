@@ -103,10 +103,13 @@ class RoundTripTest {
             d,Saag,8.00,group_heat,Heat,Fiery,0,shared,
             """);
 
-    assertThat(menu.dishes()).extracting(ImportedDish::options).containsOnly(menu.dishes().get(0).options());
+    assertThat(menu.dishes())
+        .extracting(ImportedDish::options)
+        .containsOnly(menu.dishes().get(0).options());
     assertThat(TestImports.options(menu.dishes().get(3)))
         .containsExactly("SHARED Heat: Mild 0, Hot 20 {Half=10, Full=20}");
-    assertThat(TestImports.unused(menu)).containsExactly("OPTION Heat of Saag, which differs from its first listing");
+    assertThat(TestImports.unused(menu))
+        .containsExactly("OPTION Heat of Saag, which differs from its first listing");
   }
 
   private static ImportedDish dish(String name, String description) {
@@ -175,7 +178,7 @@ class RoundTripTest {
           some(DIETS),
           maybe(() -> some(ALLERGENS)),
           several(3, this::option),
- hasTerms ? terms() : null);
+          hasTerms ? terms() : null);
     }
 
     private ImportedOption option() {
@@ -188,7 +191,7 @@ class RoundTripTest {
           random.nextInt(3),
           random.nextInt(9),
           several(4, this::choice),
- maybeNew(() -> Kind.VARIANTS));
+          maybeNew(() -> Kind.VARIANTS));
     }
 
     private ImportedChoice choice() {

@@ -45,7 +45,8 @@ class TakeawayMenusTest {
         "Our curries\n\nItem,Paneer price,Chicken price,Fish price"
       })
   void a_grid_has_a_variant_for_each_filled_cell(String names) {
-    MenuImportResult menu = read(names + "\nBalti,7.20,8.20,9.70\nRezala,,8.60,9.90\nMoilee,-,n/a,11\n");
+    MenuImportResult menu =
+        read(names + "\nBalti,7.20,8.20,9.70\nRezala,,8.60,9.90\nMoilee,-,n/a,11\n");
 
     assertThat(dishes(menu)).containsExactly("Balti 720", "Rezala 860", "Moilee 1100");
     assertThat(menu.dishes().stream().flatMap(dish -> options(dish).stream()))
@@ -59,11 +60,13 @@ class TakeawayMenusTest {
   @Test
   void a_grid_may_name_other_variants_under_its_next_heading() {
     MenuImportResult menu =
-        read("Dish,Tofu (VG),Duck,Allergens\nChow mein,6.20,8.20,soya\nRice,Pork,Beef\nFried rice,5.50,5.90,\n");
+        read(
+            "Dish,Tofu (VG),Duck,Allergens\nChow mein,6.20,8.20,soya\nRice,Pork,Beef\nFried rice,5.50,5.90,\n");
 
     assertThat(dishes(menu)).containsExactly("Chow mein 620", "Rice: Fried rice 550");
     assertThat(menu.dishes().get(0).allergens()).containsExactly("soya");
-    assertThat(options(menu.dishes().get(0))).containsExactly("VARIANTS Choice: Tofu 0 [vegan], Duck 200");
+    assertThat(options(menu.dishes().get(0)))
+        .containsExactly("VARIANTS Choice: Tofu 0 [vegan], Duck 200");
     assertThat(options(menu.dishes().get(1))).containsExactly("VARIANTS Choice: Pork 0, Beef 40");
   }
 
@@ -108,15 +111,19 @@ class TakeawayMenusTest {
             "Henry V pie (N) []",
             "Pizza []",
             "Pizza (VG) [vegan]");
-    assertThat(read("V = vegan\nDish;Price\nDal (V);4.20").dishes().get(0).diet()).containsExactly("vegan");
+    assertThat(read("V = vegan\nDish;Price\nDal (V);4.20").dishes().get(0).diet())
+        .containsExactly("vegan");
     assertThat(dishes(json("[{'name': 'Dal (VG)', 'price': 4.2}]"))).containsExactly("Dal 420");
   }
 
   @Test
   void f_is_off_the_menu_and_an_unknown_state_is_reported() {
-    MenuImportResult menu = read("Dish,Price,is_available\nA,4.10,T\nB,4.20,F\nC,4.30,f\nD,4.40,soon");
+    MenuImportResult menu =
+        read("Dish,Price,is_available\nA,4.10,T\nB,4.20,F\nC,4.30,f\nD,4.40,soon");
 
-    assertThat(menu.dishes()).extracting(ImportedDish::onMenu).containsExactly(true, false, false, true);
+    assertThat(menu.dishes())
+        .extracting(ImportedDish::onMenu)
+        .containsExactly(true, false, false, true);
     assertThat(unused(menu)).containsExactly("VALUE 5 is_available: soon");
     assertThat(read("Dish,Price,Sold out\nA,4.10,T\nB,4.20,F\nC,4.30,sold out").dishes())
         .extracting(ImportedDish::onMenu)
@@ -134,7 +141,10 @@ class TakeawayMenusTest {
   void sizes_are_found_without_column_names(String file) {
     MenuImportResult menu = read(file);
 
-    assertThat(dishes(menu)).startsWith("Funghi 750").isSubsetOf("Funghi 750", "Tonno 800").doesNotHaveDuplicates();
+    assertThat(dishes(menu))
+        .startsWith("Funghi 750")
+        .isSubsetOf("Funghi 750", "Tonno 800")
+        .doesNotHaveDuplicates();
     assertThat(menu.dishes().get(0).description()).isEqualTo("Mushrooms");
     assertThat(options(menu.dishes().get(0))).containsExactly("VARIANTS Size: SMALL 0, LARGE 200");
   }
@@ -142,17 +152,21 @@ class TakeawayMenusTest {
   @Test
   void a_size_that_adds_allergens_hides_none_of_its_product() {
     MenuImportResult menu =
-        read("Handle,Title,Option1 Value,Variant Price,Allergens\npie,Pie,Small,4.00,milk\npie,,Large,6.00,nuts");
+        read(
+            "Handle,Title,Option1 Value,Variant Price,Allergens\npie,Pie,Small,4.00,milk\npie,,Large,6.00,nuts");
 
-    assertThat(options(menu.dishes().get(0))).containsExactly("VARIANTS Size: Small 0 [milk], Large 200 [milk, nuts]");
+    assertThat(options(menu.dishes().get(0)))
+        .containsExactly("VARIANTS Size: Small 0 [milk], Large 200 [milk, nuts]");
   }
 
   @Test
   void slips_of_typing_neither_split_a_dish_nor_lose_a_variant_in_silence() {
-    MenuImportResult rows = read("Course,Dish,Size,Price\nCURRIES,Bhuna,Okra,7.60\nCurries.,bhuna,Goat,9.60");
+    MenuImportResult rows =
+        read("Course,Dish,Size,Price\nCURRIES,Bhuna,Okra,7.60\nCurries.,bhuna,Goat,9.60");
     MenuImportResult grid = read("Dish,Okra,Goat\nBhuna,#REF!,9.60\nBalti,7.20,9.20");
     MenuImportResult lone = read("Dish,Size,Price\nBhuna,Okra,ask\nBhuna,Goat,9.60");
-    MenuImportResult spaced = read("Section, Dish, Price (£), Option, Choice, Adds (£)\nPies, Leek, 4.50, , , ");
+    MenuImportResult spaced =
+        read("Section, Dish, Price (£), Option, Choice, Adds (£)\nPies, Leek, 4.50, , , ");
 
     assertThat(dishes(rows)).containsExactly("CURRIES: Bhuna 760");
     assertThat(unused(grid)).containsExactly("VALUE 2 Okra: #REF!");
@@ -163,7 +177,8 @@ class TakeawayMenusTest {
   @Test
   void starter_and_main_stay_headings() {
     assertThat(dishes(read("Starter,Soup,4.50\nStarter,Pâté,5.50\nMain,Pie,9.50\nMain,Cod,9.00")))
-        .containsExactly("Starter: Soup 450", "Starter: Pâté 550", "Main: Pie 950", "Main: Cod 900");
+        .containsExactly(
+            "Starter: Soup 450", "Starter: Pâté 550", "Main: Pie 950", "Main: Cod 900");
   }
 
   @Test
@@ -177,7 +192,8 @@ class TakeawayMenusTest {
               {'price': '9.50', 'eligibleQuantity': 'Bucket', 'availability': 'SoldOut'}]}
             """);
 
-    assertThat(options(menu.dishes().get(0))).containsExactly("VARIANTS Size: Snack 0, 12 pieces 300, Bucket 500 false");
+    assertThat(options(menu.dishes().get(0)))
+        .containsExactly("VARIANTS Size: Snack 0, 12 pieces 300, Bucket 500 false");
   }
 
   @Test
@@ -196,13 +212,15 @@ class TakeawayMenusTest {
         .containsExactly(
             new ImportedTerms("Mon-Fri 12-2", List.of("COLLECTION"), 750, null, null, null),
             new ImportedTerms(null, List.of("DELIVERY", "COLLECTION"), null, true, null, null));
-    assertThat(options(menu.dishes().get(1))).containsExactly("VARIANTS Size: Half 0 220, Pint 200");
+    assertThat(options(menu.dishes().get(1)))
+        .containsExactly("VARIANTS Size: Half 0 220, Pint 200");
     assertThat(unused(menu)).containsExactly("VALUE 3 Service: bar");
   }
 
   @Test
   void a_till_limits_a_service_only_if_its_dishes_differ() {
-    String file = "Item Name,Variation Name,Price,Delivery Enabled,Contains Alcohol\nAle,,4.00,N,Y\nPie,,5.00,%s,N";
+    String file =
+        "Item Name,Variation Name,Price,Delivery Enabled,Contains Alcohol\nAle,,4.00,N,Y\nPie,,5.00,%s,N";
 
     assertThat(read(file.replace("%s", "Y")).dishes().get(0).terms())
         .isEqualTo(new ImportedTerms(null, List.of("COLLECTION"), null, true, null, null));
@@ -239,7 +257,9 @@ class TakeawayMenusTest {
     assertThat(menu.dishes().get(0).options()).isSubsetOf(menu.dishes().get(1).options());
     assertThat(menu.dishes().get(1).terms().services()).containsExactly("COLLECTION");
     assertThat(unused(menu))
-        .contains("OPTION Toppings of Tonno: Egg, which some sizes lack", "VALUE Set these hours after the import: Pizza");
+        .contains(
+            "OPTION Toppings of Tonno: Egg, which some sizes lack",
+            "VALUE Set these hours after the import: Pizza");
   }
 
   @Test
@@ -262,6 +282,7 @@ class TakeawayMenusTest {
         .containsExactly(
             new ImportedTerms(null, null, null, true, null, null),
             new ImportedTerms(null, null, null, null, "mon 12:00-14:00", null));
-    assertThat(options(menu.dishes().get(1))).containsExactly("Drink: Ale 50 Part[dish=Ale, variant=null]");
+    assertThat(options(menu.dishes().get(1)))
+        .containsExactly("Drink: Ale 50 Part[dish=Ale, variant=null]");
   }
 }

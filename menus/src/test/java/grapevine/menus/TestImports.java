@@ -48,12 +48,22 @@ final class TestImports {
             option ->
                 (option.kind() == null ? "" : option.kind() + " ")
                     + option.name()
-                    + option.choices().stream().map(TestImports::choice).collect(Collectors.joining(", ", ": ", "")))
+                    + option.choices().stream()
+                        .map(TestImports::choice)
+                        .collect(Collectors.joining(", ", ": ", "")))
         .toList();
   }
 
   private static String choice(ImportedChoice it) {
-    return Stream.of(it.name(), it.pricePence(), it.onMenu(), it.diet(), it.allergens(), it.collectionPricePence(), it.pricesByVariant(), it.part())
+    return Stream.of(
+            it.name(),
+            it.pricePence(),
+            it.onMenu(),
+            it.diet(),
+            it.allergens(),
+            it.collectionPricePence(),
+            it.pricesByVariant(),
+            it.part())
         .filter(Objects::nonNull)
         .map(Object::toString)
         .collect(Collectors.joining(" "));

@@ -38,7 +38,8 @@ import org.junit.jupiter.api.Test;
 /** The exact JSON of API responses. Clients depend on it, so any change must show here. */
 class AnswerJsonTest {
   private static final Quote QUOTE =
-      new Quote(List.of(LINE), 1700, 0, 250, 50, 0, 2000, true, List.of(), null, null, null, null, null);
+      new Quote(
+          List.of(LINE), 1700, 0, 250, 50, 0, 2000, true, List.of(), null, null, null, null, null);
 
   @Test
   void a_dish_says_how_many_are_left_only_when_they_are_limited() {
@@ -118,11 +119,11 @@ class AnswerJsonTest {
             new OrderQuery.Quoted(
                 QUOTE, new PaymentTerms(List.of(PaymentMethod.CASH), "acct_1", true), null),
             new OrderQuery.PreparedOrder(
-                order(), HASH, QUOTE, "R", false, null, null, null, null, null, null, null, null, null, null,
-                null),
+                order(), HASH, QUOTE, "R", false, null, null, null, null, null, null, null, null,
+                null, null, null),
             new OrderQuery.PreparedOrder(
-                null, null, QUOTE, "R", false, null, null, null, null, null, null, null, null, null, null,
-                null),
+                null, null, QUOTE, "R", false, null, null, null, null, null, null, null, null, null,
+                null, null),
             new OrderQuery.FoundOrder(
                 order(),
                 OrderStatus.PLACED,
@@ -143,7 +144,9 @@ class AnswerJsonTest {
                 null,
                 PaymentTerms.NONE,
                 true,
-                null, null, null),
+                null,
+                null,
+                null),
             new AccountQuery.FoundName(NameKind.ACCOUNT, "Ann", null),
             new DeliveryQuery.FoundClaim(
                 "o-1", FulfilmentType.DELIVERY, OrderStatus.READY, "c", null),

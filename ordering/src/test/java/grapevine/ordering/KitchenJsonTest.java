@@ -48,7 +48,8 @@ class KitchenJsonTest {
           List.of(),
           20,
           List.of(),
-          null, null);
+          null,
+          null);
   private static final String DISH =
       "{\"category\":\"Sweet\",\"name\":\"Halwa\",\"pricePence\":390,\"diet\":[\"vegan\"],"
           + "\"allergens\":[\"nuts\"],\"onMenu\":true}";
@@ -229,7 +230,8 @@ class KitchenJsonTest {
             .withPricesByVariant(Map.of("Large", 150L, "Family", 200L))
             .withDish(new Menu.DishReference("ham", null));
     assertReadsBack(
-        new RestaurantEdit.SetOptionGroup("r", "g", new Menu.Option("g", "Extras", 0, 1, List.of(ham)), 5),
+        new RestaurantEdit.SetOptionGroup(
+            "r", "g", new Menu.Option("g", "Extras", 0, 1, List.of(ham)), 5),
         """
         {"op":"set-option-group","restaurantId":"r","groupId":"g","group":{"id":"g","name":"Extras",\
         "min":0,"max":1,"choices":[{"id":"g_ham","name":"Ham","pricePence":90,"pricesByVariant":\

@@ -261,7 +261,8 @@ class VocabularyJsonTest {
     OfferConditions few =
         new OfferConditions(2000L, null, null, null, "2027-01-31", null, null, 50, 1);
     assertReadsBack(
-        new SetOffer("r", "o", new Offer("o", "Two", "TWO", second, few, null, true, false, true), 5),
+        new SetOffer(
+            "r", "o", new Offer("o", "Two", "TWO", second, few, null, true, false, true), 5),
         Operation.class,
         """
         {"op":"set-offer","restaurantId":"r","offerId":"o","offer":{"id":"o","name":"Two",\

@@ -150,7 +150,8 @@ final class SyntheticCountry {
             List.of(),
             PREPARATION_MINUTES,
             List.of(),
-            null, null);
+            null,
+            null);
     List<MenuDish> menu = new ArrayList<>();
     for (int i = 20 + random.nextInt(41); i > 0; i--) {
       long pence = 395 + 50L * random.nextInt(24);

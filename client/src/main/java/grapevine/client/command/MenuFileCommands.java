@@ -64,7 +64,8 @@ final class MenuFileCommands {
       @Option(
               names = "--accept-hours",
               paramLabel = "HEADING",
-              description = "Sell a heading only at the hours in its name, as --dry-run proposes. Repeatable.")
+              description =
+                  "Sell a heading only at the hours in its name, as --dry-run proposes. Repeatable.")
           List<String> headings,
       @Mixin ApiWriteMixin call) {
     List<String> chosen = columns == null ? List.of() : columns;
@@ -96,7 +97,8 @@ final class MenuFileCommands {
     if (prices != null && !prices.matches("pounds|pence")) {
       throw new UsageException("--prices must be pounds or pence");
     }
-    String form = "(?i)(name|price|heading|description|size|diet|allergens|available|hours|services|collection|adults) *=.+";
+    String form =
+        "(?i)(name|price|heading|description|size|diet|allergens|available|hours|services|collection|adults) *=.+";
     if (!columns.stream().allMatch(column -> column.matches(form))) {
       throw new UsageException("--column must be like name=B, price=Takeaway or diet=none");
     }

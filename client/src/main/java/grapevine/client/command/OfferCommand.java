@@ -93,7 +93,13 @@ final class OfferCommand {
       @Mixin ApiWriteMixin call) {
     NewOffer offer =
         new NewOffer(
-            name, code, reward.reward(), conditions.conditions(), conditions.hours, combines, showsCode);
+            name,
+            code,
+            reward.reward(),
+            conditions.conditions(),
+            conditions.hours,
+            combines,
+            showsCode);
     call.confirm(
         Request.post(OFFERS, restaurant.id()).withJson(JsonCodec.write(offer)),
         answer -> "Added: " + answer.as(Offer.class).id());
@@ -226,7 +232,10 @@ final class OfferCommand {
     @Option(names = "--first-order", description = "Only a customer's first order.")
     private boolean isFirstOrder;
 
-    @Option(names = "--every", paramLabel = "N", description = "Only every Nth order of a customer.")
+    @Option(
+        names = "--every",
+        paramLabel = "N",
+        description = "Only every Nth order of a customer.")
     private Integer every;
 
     @Option(names = "--limit", paramLabel = "N", description = "Uses by all customers together.")

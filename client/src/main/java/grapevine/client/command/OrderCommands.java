@@ -75,8 +75,9 @@ final class OrderCommands {
     }
     Supplier<OrderRequest> order =
         () ->
-            basket.request(
-                to.deliverTo(), to.note(), to.doorNote(), to.expectedTotalPence(), pay.method())
+            basket
+                .request(
+                    to.deliverTo(), to.note(), to.doorNote(), to.expectedTotalPence(), pay.method())
                 .withAgeConfirmed(to.isAgeConfirmed());
     call.run(
         api ->

@@ -161,7 +161,10 @@ public final class MenuFileText {
     // "No allergens" in all variants together would mislead if one of them contains some.
     boolean isInVariants =
         dish.options().stream()
-            .anyMatch(option -> isVariants(option) && option.choices().stream().allMatch(it -> it.allergens() != null));
+            .anyMatch(
+                option ->
+                    isVariants(option)
+                        && option.choices().stream().allMatch(it -> it.allergens() != null));
     List<String> allergens = isInVariants ? null : dish.allergens();
     List<String> all = new ArrayList<>(List.of(claims(dish.diet(), allergens)));
     for (MenuFileDish.Option option : dish.options()) {
@@ -225,11 +228,17 @@ public final class MenuFileText {
       }
       for (MenuFileDish.Choice choice : option.choices()) {
         if (choice.collectionPricePence() != null) {
-          lines.add(choice.name() + ": " + screen.money(choice.collectionPricePence()) + " for collection");
+          lines.add(
+              choice.name()
+                  + ": "
+                  + screen.money(choice.collectionPricePence())
+                  + " for collection");
         }
         if (!choice.pricesByVariant().isEmpty()) {
           StringJoiner prices = new StringJoiner(", ", choice.name() + ": ", "");
-          choice.pricesByVariant().forEach((variant, pence) -> prices.add(variant + " +" + screen.money(pence)));
+          choice
+              .pricesByVariant()
+              .forEach((variant, pence) -> prices.add(variant + " +" + screen.money(pence)));
           lines.add(prices.toString());
         }
       }
@@ -243,7 +252,9 @@ public final class MenuFileText {
     }
     lines.add("");
     lines.add(screen.bold("Proposed hours:"));
-    answer.proposedHours().forEach(one -> lines.addAll(screen.wrap(one.section() + ": " + one.hours())));
+    answer
+        .proposedHours()
+        .forEach(one -> lines.addAll(screen.wrap(one.section() + ": " + one.hours())));
     lines.addAll(screen.wrap("These hours apply only if you import with --accept-hours HEADING."));
   }
 

@@ -115,7 +115,8 @@ public final class MenuText {
             .pricesByVariant()
             .forEach(
                 (variant, pence) ->
-                    lines.addAll(screen.indented(11, "+" + screen.money(pence) + " with " + variant)));
+                    lines.addAll(
+                        screen.indented(11, "+" + screen.money(pence) + " with " + variant)));
         lines.addAll(choiceNotes(screen, 11, item, choice));
       }
     }

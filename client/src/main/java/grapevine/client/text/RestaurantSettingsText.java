@@ -19,7 +19,10 @@ public final class RestaurantSettingsText {
       Integer lastOrdersMinutes) {}
 
   public record DeliveryTerms(
-      long minimumOrderPence, List<FeeBand> bands, List<DistanceZone> zones, Long radiusMetres,
+      long minimumOrderPence,
+      List<FeeBand> bands,
+      List<DistanceZone> zones,
+      Long radiusMetres,
       List<DistrictFee> districts) {}
 
   public record DistrictFee(List<String> outcodes, long feePence, long minimumOrderPence) {}

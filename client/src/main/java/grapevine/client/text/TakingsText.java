@@ -59,7 +59,8 @@ public final class TakingsText {
 
   private record ByService(String service, int orders, long totalPence) {}
 
-  private record DishSales(String name, String heading, String quantity, long totalPence, Long inDeals) {}
+  private record DishSales(
+      String name, String heading, String quantity, long totalPence, Long inDeals) {}
 
   private TakingsText() {}
 
@@ -226,7 +227,9 @@ public final class TakingsText {
     for (DishSales dish : dishes) {
       table.row(
           OrderText.dish(dish.name(), dish.heading()),
-          dish.inDeals() == null ? dish.quantity() : dish.quantity() + " + " + dish.inDeals() + " in deals",
+          dish.inDeals() == null
+              ? dish.quantity()
+              : dish.quantity() + " + " + dish.inDeals() + " in deals",
           screen.money(dish.totalPence()));
     }
     return table.lines(screen.width());

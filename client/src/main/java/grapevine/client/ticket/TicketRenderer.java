@@ -211,7 +211,10 @@ public final class TicketRenderer {
     for (Bill.Line line : order.lines()) {
       PrintedDish dish =
           new PrintedDish(
-              labels.name(line), labels.choices(line), line.note().toString(), allergens(order, line));
+              labels.name(line),
+              labels.choices(line),
+              line.note().toString(),
+              allergens(order, line));
       dishes.merge(dish, line.quantity(), Integer::sum);
     }
     return dishes;

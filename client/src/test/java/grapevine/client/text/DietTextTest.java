@@ -51,7 +51,8 @@ class DietTextTest {
 
   @Test
   void known_allergens_are_shown_although_an_extra_or_a_variant_differs() {
-    String line = "{'knownAllergens':{'contains':['gluten','milk'],'notStatedFor':['Extra cheese']}}";
+    String line =
+        "{'knownAllergens':{'contains':['gluten','milk'],'notStatedFor':['Extra cheese']}}";
     assertThat(DietText.ofLine(JsonCodec.read(line.replace('\'', '"'), Bill.Line.class)))
         .isEqualTo("allergens: gluten, milk; ask the restaurant about Extra cheese");
     String dish = "{'allergensStated':true,'someVariantsContain':['crustaceans']}";

@@ -114,7 +114,13 @@ class TicketRendererTest {
         order("Ada", "Ring", line(1, "Pie") + "," + line(1, "Tea") + "," + line(3, "Bun"));
     assertThat(text(forKitchen(tickets, now, before)))
         .containsSubsequence(
-            "CHANGED", "NOW 1 x Pie (was 2)", "    Hot", "1 x Tea", "    Hot", "ADDED: 3 x Bun", "    Hot");
+            "CHANGED",
+            "NOW 1 x Pie (was 2)",
+            "    Hot",
+            "1 x Tea",
+            "    Hot",
+            "ADDED: 3 x Bun",
+            "    Hot");
     assertThat(text(forKitchen(tickets, before, now)))
         .contains("NOW 0 x Bun (was 3)", "NOW 2 x Pie (was 1)");
     assertThat(text(forKitchen(tickets, now, now))).contains("AGAIN").doesNotContain("CHANGED");
@@ -246,8 +252,10 @@ class TicketRendererTest {
         .containsSubsequence(
             "1 x [dish 1] ??",
             "1 x [dish 2] ??",
-            "1 x Rice", "    [choice 1] ?",
-            "1 x Rice", "    [choice 2] ?");
+            "1 x Rice",
+            "    [choice 1] ?",
+            "1 x Rice",
+            "    [choice 2] ?");
   }
 
   @Test

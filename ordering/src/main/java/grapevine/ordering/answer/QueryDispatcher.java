@@ -121,8 +121,7 @@ record QueryDispatcher(
     }
     if (query instanceof OrderQuery<?> asked) {
       BasketQueryHandler baskets =
-          new BasketQueryHandler(
-              committed, restaurants, facts, vouchers, reader, orders, places);
+          new BasketQueryHandler(committed, restaurants, facts, vouchers, reader, orders, places);
       return new OrderQueryDispatcher(committed, baskets, orders, lists, facts, takings::looks)
           .answer(asked);
     }

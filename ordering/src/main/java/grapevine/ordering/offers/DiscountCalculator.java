@@ -23,13 +23,12 @@ public final class DiscountCalculator {
   private long foodLeft;
   private long deliveryLeft;
 
-  private DiscountCalculator(List<OfferBasket.Line> lines, long deliveryFeePence, boolean keepsShares) {
+  private DiscountCalculator(
+      List<OfferBasket.Line> lines, long deliveryFeePence, boolean keepsShares) {
     this.lines = lines;
     this.keepsShares = keepsShares;
     lineLeft =
-        lines.stream()
-            .mapToLong(line -> Money.times(line.unitPence(), line.quantity()))
-            .toArray();
+        lines.stream().mapToLong(line -> Money.times(line.unitPence(), line.quantity())).toArray();
     foodLeft = Money.sum(lineLeft);
     deliveryLeft = deliveryFeePence;
   }

@@ -10,7 +10,8 @@ import java.util.List;
  * Lists all offers of a restaurant, oldest first, with their secret codes. The front end checks the
  * caller's permissions. Needs feature level 7.
  */
-public record ListRestaurantOffers(String restaurantId) implements Query<ListRestaurantOffers.FoundRestaurantOffers> {
+public record ListRestaurantOffers(String restaurantId)
+    implements Query<ListRestaurantOffers.FoundRestaurantOffers> {
   public ListRestaurantOffers {
     Bounds.required("restaurantId", restaurantId, Bounds.ID_CHARS);
   }

@@ -116,8 +116,7 @@ public final class OfferChooser {
   }
 
   private static long worthAlone(Offer offer, OfferBasket basket) {
-    return AppliedOffer.totalPence(
-        basket.discounts(List.of(AppliedOffer.atMost(offer, basket))));
+    return AppliedOffer.totalPence(basket.discounts(List.of(AppliedOffer.atMost(offer, basket))));
   }
 
   private List<AppliedOffer> best() {

@@ -99,7 +99,8 @@ public record OfferHint(
               offer.conditions().everyNthOrder(),
               quoted);
       case NOTHING_TO_SAVE -> subject + " takes nothing off this order.";
-      case BETTER_OFFER -> subject + " is not used, because another offer saves you as much or more.";
+      case BETTER_OFFER ->
+          subject + " is not used, because another offer saves you as much or more.";
       case NO_MAJORITY ->
           subject + " cannot be applied at the moment. Order without it, or try again later.";
     };

@@ -15,7 +15,8 @@ import java.util.Map;
  * What a {@link PriceBreakdown} depends on, apart from the {@link Prices}.
  *
  * @param dishes the rates by the index of the order line; a dish without a stated rate is missing
- * @param parts the rates of each meal deal's parts by the index of its line; null where none is stated
+ * @param parts the rates of each meal deal's parts by the index of its line; null where none is
+ *     stated
  * @param delivery null if no rate is stated for the delivery fee
  * @param service the same for the service fee
  * @param feesFollowFood whether a fee without a rate is split between the food's rates
@@ -30,7 +31,8 @@ record AppliedRates(
     TaxRate service,
     boolean feesFollowFood,
     boolean isFreeDelivery) {
-  static final AppliedRates NONE = new AppliedRates(Map.of(), List.of(), Map.of(), null, null, false, false);
+  static final AppliedRates NONE =
+      new AppliedRates(Map.of(), List.of(), Map.of(), null, null, false, false);
 
   /**
    * The only voucher for free delivery that levels 1 to 6 had. Their orders kept only its code. A
@@ -48,13 +50,13 @@ record AppliedRates(
    * @param day the business day that the order is for
    */
   static AppliedRates of(
-      Vat settings,
-      BusinessDay day,
-      List<QuotedLine> lines,
-      List<List<Menu.Choice>> choices) {
+      Vat settings, BusinessDay day, List<QuotedLine> lines, List<List<Menu.Choice>> choices) {
     Map<String, Long> ordered = new HashMap<>();
     lines.forEach(line -> line.addPortionsTo(ordered));
-    Vat vat = settings.number() == null ? Vat.NONE : settings.only(ordered.keySet(), (a, b) -> true).on(day);
+    Vat vat =
+        settings.number() == null
+            ? Vat.NONE
+            : settings.only(ordered.keySet(), (a, b) -> true).on(day);
     List<Option> options = new ArrayList<>();
     Map<Integer, List<TaxRate>> parts = new HashMap<>();
     for (int i = 0; i < lines.size(); i++) {

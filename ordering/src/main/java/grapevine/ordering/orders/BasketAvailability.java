@@ -79,7 +79,8 @@ public record BasketAvailability(
   }
 
   /**
-   * Adds up the portions of each dish, also in meal deals. The first line that exceeds the portions left gets an issue.
+   * Adds up the portions of each dish, also in meal deals. The first line that exceeds the portions
+   * left gets an issue.
    */
   void check(QuoteRequest request, Menu menu, List<QuoteIssue> issues) {
     TreeMap<String, Long> ordered = new TreeMap<>();
@@ -91,7 +92,8 @@ public record BasketAvailability(
           long before = ordered.getOrDefault(itemId, 0L);
           long now = ordered.merge(itemId, (long) line.quantity(), Long::sum);
           if (before <= left && now > left) {
-            Optional<Menu.Entry> part = itemId.equals(line.itemId()) ? Optional.empty() : menu.find(itemId);
+            Optional<Menu.Entry> part =
+                itemId.equals(line.itemId()) ? Optional.empty() : menu.find(itemId);
             issues.add(soldOut("/lines/" + i + "/itemId", left, part.map(it -> it.item().name())));
           }
         }

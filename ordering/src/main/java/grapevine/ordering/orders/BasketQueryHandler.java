@@ -86,7 +86,9 @@ public record BasketQueryHandler(
         new OrderQuery.Quoted(
             basket.quote,
             PaymentTerms.of(request.restaurantId(), facts),
-            fallback(basket, restaurant.get(), request, get.atMillis()).map(PricedBasket::quote).orElse(null));
+            fallback(basket, restaurant.get(), request, get.atMillis())
+                .map(PricedBasket::quote)
+                .orElse(null));
     return awaiting(quoted, request, restaurant, get.atMillis());
   }
 
@@ -228,7 +230,8 @@ public record BasketQueryHandler(
   private Optional<PricedBasket> fallback(
       PricedBasket basket, Restaurant restaurant, QuoteRequest request, long atMillis)
       throws CommittedState.Outdated {
-    return basket.countsUses() && basket.counted().stream().anyMatch(it -> it.offer().code() == null)
+    return basket.countsUses()
+            && basket.counted().stream().anyMatch(it -> it.offer().code() == null)
         ? Optional.of(shownBasket(restaurant, request, basket.limits.withoutMajority(), atMillis))
             .filter(plain -> !plain.countsUses())
         : Optional.empty();
@@ -273,7 +276,8 @@ public record BasketQueryHandler(
       return shownBasket(restaurant, request, limits, atMillis);
     }
     PricedBasket left = shownBasket(restaurant, request, limits.withVoucherLeft(), atMillis);
-    return new PricedBasket(left.quote.with(BasketAvailability.VOUCHER_USED_UP), left.offers, limits);
+    return new PricedBasket(
+        left.quote.with(BasketAvailability.VOUCHER_USED_UP), left.offers, limits);
   }
 
   private PricedBasket shownBasket(

@@ -38,7 +38,8 @@ final class ChoiceCheck {
                 Code.CHOICE_REPEATED, pointer + "/" + i, "each choice can be selected only once"));
       }
     }
-    variant = Variants.of(item.options()).stream().filter(it -> chosen.contains(it.id())).findFirst();
+    variant =
+        Variants.of(item.options()).stream().filter(it -> chosen.contains(it.id())).findFirst();
     Set<String> unmatched = new TreeSet<>(chosen);
     for (Menu.Option option : item.options()) {
       checkOption(option, choiceIds, chosen, unmatched);
@@ -83,7 +84,8 @@ final class ChoiceCheck {
         .anyMatch(choice -> choice.dish() != null && choice.id().equals(choiceId));
   }
 
-  private void checkOption(Menu.Option option, List<String> choiceIds, Set<String> chosen, Set<String> unmatched) {
+  private void checkOption(
+      Menu.Option option, List<String> choiceIds, Set<String> chosen, Set<String> unmatched) {
     int count = 0;
     for (Menu.Choice choice : option.choices()) {
       if (chosen.contains(choice.id())) {

@@ -89,9 +89,10 @@ final class ChosenParts {
     long[] shares = PriceBreakdownCalculator.splitDeal(pence, sellingPence);
     for (int i = 0; i < parts.size(); i++) {
       Menu.Item dish = parts.get(i).item();
-      Boolean adultsOnly = isAdultsOnly(dish) && !isAdultsOnly(item) ? true : null;
+      Boolean adultsOnly = (isAdultsOnly(dish) && !isAdultsOnly(item)) ? true : null;
       quoted.add(
-          new QuotedLine.Part(dish.id(), dish.name(), choices.get(i).name(), shares[i], adultsOnly, null));
+          new QuotedLine.Part(
+              dish.id(), dish.name(), choices.get(i).name(), shares[i], adultsOnly, null));
     }
     isOnlyParts =
         isDeal

@@ -219,7 +219,8 @@ public record Order(
   /**
    * The same order when the kitchen has taken dishes off. Its offers apply to what is left, even
    * below their minimum, and never give more than before. Below level 7, the discount is at most
-   * the price of the dishes that are left. Fees and tip stay as agreed, but nobody pays for an order without food.
+   * the price of the dishes that are left. Fees and tip stay as agreed, but nobody pays for an
+   * order without food.
    *
    * @param left the quantities that are left, by the line's place
    */
@@ -261,7 +262,8 @@ public record Order(
     if (compactBreakdown != null && !compactBreakdown.lines().isEmpty()) {
       AppliedRates rates = AppliedRates.of(compactBreakdown, lines);
       copy.compactBreakdown =
-          PriceBreakdownCalculator.calculate(compactBreakdown.currency(), copy.order(), rates, kept);
+          PriceBreakdownCalculator.calculate(
+              compactBreakdown.currency(), copy.order(), rates, kept);
     } else if (compactBreakdown != null) {
       copy.compactBreakdown = new PriceBreakdown(compactBreakdown.currency(), List.of(), kept);
     }

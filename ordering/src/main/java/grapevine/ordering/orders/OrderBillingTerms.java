@@ -18,7 +18,12 @@ import grapevine.ordering.restaurants.Vat;
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record OrderBillingTerms(
-    PaymentMethod method, String account, String returnUrl, Vat vat, PriceBreakdown breakdown, OfferClaims claims) {
+    PaymentMethod method,
+    String account,
+    String returnUrl,
+    Vat vat,
+    PriceBreakdown breakdown,
+    OfferClaims claims) {
 
   /** The terms of an order below feature level 7. */
   public OrderBillingTerms(PaymentMethod method, String account, String returnUrl, Vat vat) {

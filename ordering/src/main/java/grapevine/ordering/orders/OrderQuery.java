@@ -119,8 +119,22 @@ public sealed interface OrderQuery<A extends Answer> extends Query<A> {
     /** The order at the price of its fallback, as a causal update. */
     public PreparedOrder withoutMajority() {
       return new PreparedOrder(
-          existing, existingRequestHash, fallback.quote, restaurantName, false, null, voucher,
-          pickUp, drivers, district, vat, payment, announced, personal, fallback.claims, null);
+          existing,
+          existingRequestHash,
+          fallback.quote,
+          restaurantName,
+          false,
+          null,
+          voucher,
+          pickUp,
+          drivers,
+          district,
+          vat,
+          payment,
+          announced,
+          personal,
+          fallback.claims,
+          null);
     }
   }
 

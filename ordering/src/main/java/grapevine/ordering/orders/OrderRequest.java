@@ -62,7 +62,20 @@ public record OrderRequest(
       String wantedAt,
       String doorNote,
       PaymentMethod paymentMethod) {
-    this(restaurantId, service, postcode, lines, voucher, tipPence, deliverTo, note, expectedTotalPence, wantedAt, doorNote, paymentMethod, null);
+    this(
+        restaurantId,
+        service,
+        postcode,
+        lines,
+        voucher,
+        tipPence,
+        deliverTo,
+        note,
+        expectedTotalPence,
+        wantedAt,
+        doorNote,
+        paymentMethod,
+        null);
   }
 
   @JsonCreator
@@ -98,7 +111,20 @@ public record OrderRequest(
   }
 
   public OrderRequest withAgeConfirmed(boolean isConfirmed) {
-    return new OrderRequest(restaurantId, service, postcode, lines, voucher, tipPence, deliverTo, note, expectedTotalPence, wantedAt, doorNote, paymentMethod, isConfirmed);
+    return new OrderRequest(
+        restaurantId,
+        service,
+        postcode,
+        lines,
+        voucher,
+        tipPence,
+        deliverTo,
+        note,
+        expectedTotalPence,
+        wantedAt,
+        doorNote,
+        paymentMethod,
+        isConfirmed);
   }
 
   /** {@code deliverTo} as it is sent: only a delivery needs an address. */

@@ -24,8 +24,8 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Prices a basket. The price depends only on the arguments. A basket
- * with problems is not an error: it gets a price for its valid lines, and a list of the problems.
+ * Prices a basket. The price depends only on the arguments. A basket with problems is not an error:
+ * it gets a price for its valid lines, and a list of the problems.
  */
 public final class Pricing {
   private Pricing() {}
@@ -182,10 +182,15 @@ public final class Pricing {
     choices.check(line.choices());
     long unit = Money.sum(item.pricePence(), choices.pence());
     long linePence = Money.times(unit, line.quantity());
-    ChosenParts parts = new ChosenParts(restaurant.menu(), item, choices.chosen(), occasion.service());
+    ChosenParts parts =
+        new ChosenParts(restaurant.menu(), item, choices.chosen(), occasion.service());
     parts.forEach(
         (choice, dish) ->
-            checkAvailability(dish, occasion, pointer + "/choices/" + line.choices().indexOf(choice.id()), issues));
+            checkAvailability(
+                dish,
+                occasion,
+                pointer + "/choices/" + line.choices().indexOf(choice.id()),
+                issues));
     DietaryInfo.Allergens allergens = parts.allergens();
     // Nobody must rely on what was invented for a real place.
     boolean isReal = !restaurant.hasInventedMenu();

@@ -51,7 +51,8 @@ public record Quote(
   }
 
   public Quote payableBy(List<PaymentMethod> methods) {
-    return with(issues, methods.isEmpty() ? null : List.copyOf(methods), breakdown, vat, offerHints);
+    return with(
+        issues, methods.isEmpty() ? null : List.copyOf(methods), breakdown, vat, offerHints);
   }
 
   Quote with(PriceBreakdown compact, List<OfferHint> hints) {

@@ -42,9 +42,12 @@ public record QuotedLine(
     @JsonView(FeatureLevel.Fifth.class) @JsonInclude(JsonInclude.Include.NON_NULL) Integer ordered,
     @JsonView(FeatureLevel.Sixth.class) @JsonInclude(JsonInclude.Include.NON_NULL) String heading,
     @JsonView(FeatureLevel.Seventh.class) @JsonInclude(JsonInclude.Include.NON_NULL) String variant,
-    @JsonView(FeatureLevel.Seventh.class) @JsonInclude(JsonInclude.Include.NON_NULL) DietaryInfo.Allergens knownAllergens,
-    @JsonView(FeatureLevel.Seventh.class) @JsonInclude(JsonInclude.Include.NON_NULL) Boolean adultsOnly,
-    @JsonView(FeatureLevel.Seventh.class) @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Part> parts) {
+    @JsonView(FeatureLevel.Seventh.class) @JsonInclude(JsonInclude.Include.NON_NULL)
+        DietaryInfo.Allergens knownAllergens,
+    @JsonView(FeatureLevel.Seventh.class) @JsonInclude(JsonInclude.Include.NON_NULL)
+        Boolean adultsOnly,
+    @JsonView(FeatureLevel.Seventh.class) @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        List<Part> parts) {
 
   /**
    * A dish in a meal deal.
@@ -56,7 +59,12 @@ public record QuotedLine(
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record Part(
-      String itemId, String name, String choice, long sharePence, Boolean adultsOnly, Boolean removed) {}
+      String itemId,
+      String name,
+      String choice,
+      long sharePence,
+      Boolean adultsOnly,
+      Boolean removed) {}
 
   public QuotedLine {
     choices = Bounds.list("choices", choices, Bounds.CHOICES);
@@ -78,8 +86,22 @@ public record QuotedLine(
       String note,
       Integer ordered,
       String heading) {
-    this(itemId, name, quantity, unitPricePence, linePence, choices, diet, allergens, note, ordered,
-        heading, null, null, null, List.of());
+    this(
+        itemId,
+        name,
+        quantity,
+        unitPricePence,
+        linePence,
+        choices,
+        diet,
+        allergens,
+        note,
+        ordered,
+        heading,
+        null,
+        null,
+        null,
+        List.of());
   }
 
   /** A line without diets and allergens. */
@@ -120,8 +142,21 @@ public record QuotedLine(
       return withLeft(0);
     }
     return new QuotedLine(
-        itemId, name, quantity, unit, Money.times(unit, quantity), chosen, diet, allergens, note,
-        ordered, heading, variant, knownAllergens, null, after);
+        itemId,
+        name,
+        quantity,
+        unit,
+        Money.times(unit, quantity),
+        chosen,
+        diet,
+        allergens,
+        note,
+        ordered,
+        heading,
+        variant,
+        knownAllergens,
+        null,
+        after);
   }
 
   boolean wasShortened() {
@@ -142,8 +177,21 @@ public record QuotedLine(
 
   private QuotedLine with(int count, long pence, String text, Integer first) {
     return new QuotedLine(
-        itemId, name, count, unitPricePence, pence, choices, diet, allergens, text, first, heading,
-        variant, knownAllergens, adultsOnly, parts);
+        itemId,
+        name,
+        count,
+        unitPricePence,
+        pence,
+        choices,
+        diet,
+        allergens,
+        text,
+        first,
+        heading,
+        variant,
+        knownAllergens,
+        adultsOnly,
+        parts);
   }
 
   int level() {

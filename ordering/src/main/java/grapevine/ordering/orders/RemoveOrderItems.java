@@ -6,8 +6,9 @@ import grapevine.ordering.Bounds;
 import java.util.List;
 
 /**
- * Removes dishes from an order: those that have run out, or those for adults only. If several updates remove dishes from one order, the
- * smallest quantity of each line wins, so their sequence does not matter.
+ * Removes dishes from an order: those that have run out, or those for adults only. If several
+ * updates remove dishes from one order, the smallest quantity of each line wins, so their sequence
+ * does not matter.
  *
  * @param reason null, and then not written, if none was given
  * @param byOperator true if an operator corrects a completed order; else null, and not written
@@ -41,7 +42,11 @@ public record RemoveOrderItems(
 
   /** Removes the given quantities only. */
   public RemoveOrderItems(
-      String orderId, List<RemainingQuantity> lines, String reason, long atMillis, Boolean byOperator) {
+      String orderId,
+      List<RemainingQuantity> lines,
+      String reason,
+      long atMillis,
+      Boolean byOperator) {
     this(orderId, lines, reason, atMillis, byOperator, null);
   }
 
@@ -52,7 +57,8 @@ public record RemoveOrderItems(
   }
 
   public static RemoveOrderItems failedIdCheck(String orderId, ActorRole by, long atMillis) {
-    return new RemoveOrderItems(orderId, List.of(), "No proof of age was shown", atMillis, null, by);
+    return new RemoveOrderItems(
+        orderId, List.of(), "No proof of age was shown", atMillis, null, by);
   }
 
   @Override

@@ -45,8 +45,7 @@ public final class ReorderBuilder {
     for (String name : names) {
       Optional<String> id = choice(item, name, ids);
       id.ifPresentOrElse(
-          ids::add,
-          () -> missing.add(new ReorderBasket.Missing(item.id(), item.name(), name)));
+          ids::add, () -> missing.add(new ReorderBasket.Missing(item.id(), item.name(), name)));
     }
     return ids;
   }
@@ -54,7 +53,10 @@ public final class ReorderBuilder {
   private static Optional<String> choice(Menu.Item item, String name, List<String> taken) {
     Optional<String> spare = Optional.empty();
     for (Menu.Option option : item.options()) {
-      long count = option.choices().stream().mapToLong(each -> Collections.frequency(taken, each.id())).sum();
+      long count =
+          option.choices().stream()
+              .mapToLong(each -> Collections.frequency(taken, each.id()))
+              .sum();
       for (Menu.Choice choice : option.choices()) {
         boolean isFree = choice.dish() != null || !taken.contains(choice.id());
         if (choice.name().equals(name) && isFree && count < option.max()) {

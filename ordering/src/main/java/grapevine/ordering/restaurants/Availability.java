@@ -31,7 +31,8 @@ public record Availability(
 
   public Availability {
     List<FulfilmentType> named = Bounds.list("services", services, Bounds.DISH_WORDS);
-    List<FulfilmentType> known = Stream.of(FulfilmentType.values()).filter(named::contains).toList();
+    List<FulfilmentType> known =
+        Stream.of(FulfilmentType.values()).filter(named::contains).toList();
     services = known.size() == FulfilmentType.values().length ? List.of() : known;
   }
 

@@ -116,7 +116,8 @@ public final class DietaryInfo {
   private static List<String> inSizes(StaffDishView dish) {
     List<List<String>> stated =
         Variants.of(dish.options()).stream()
-            .filter(variant -> variant.allergens() != null && DishSizeDetector.isAmount(variant.name()))
+            .filter(
+                variant -> variant.allergens() != null && DishSizeDetector.isAmount(variant.name()))
             .map(Menu.Choice::allergens)
             .toList();
     return stated.isEmpty() ? null : stated.stream().flatMap(List::stream).toList();

@@ -77,7 +77,8 @@ public record DishDetails(
       }
       options = options.stream().map(option -> option.map(it -> it.withSoldOut(null))).toList();
       options = Variants.withFullPrices(options, pricePence);
-      pricePence = Variants.lowest(Variants.of(options), FulfilmentType.DELIVERY).orElse(pricePence);
+      pricePence =
+          Variants.lowest(Variants.of(options), FulfilmentType.DELIVERY).orElse(pricePence);
       options = Variants.withSurcharges(options, pricePence, FulfilmentType.DELIVERY);
     }
   }
@@ -93,14 +94,34 @@ public record DishDetails(
       String description,
       Boolean allergensStated,
       List<Menu.Option> options) {
-    this(category, name, pricePence, diet, allergens, onMenu, description, allergensStated, options,
-        List.of(), null);
+    this(
+        category,
+        name,
+        pricePence,
+        diet,
+        allergens,
+        onMenu,
+        description,
+        allergensStated,
+        options,
+        List.of(),
+        null);
   }
 
   /** The same dish with these shared option groups and rules. */
   public DishDetails with(List<String> groupIds, DishRules newRules) {
-    return new DishDetails(category, name, pricePence, diet, allergens, onMenu, description,
-        allergensStated, options, groupIds, newRules);
+    return new DishDetails(
+        category,
+        name,
+        pricePence,
+        diet,
+        allergens,
+        onMenu,
+        description,
+        allergensStated,
+        options,
+        groupIds,
+        newRules);
   }
 
   /** The same dish with its diets and allergens in alphabetical order, to be compared. */

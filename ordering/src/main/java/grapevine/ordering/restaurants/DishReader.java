@@ -35,7 +35,12 @@ record DishReader(CommittedState committed, LastWriteRegisters registers, String
    * @param added how many were added one by one, and are not part of a menu saved since then
    * @param isOwnMenu whether a saved menu has replaced what was invented
    */
-  record Dishes(List<StaffDishView> all, int added, boolean isOwnMenu, List<Menu.Option> optionGroups, List<HeadingRules> headings) {}
+  record Dishes(
+      List<StaffDishView> all,
+      int added,
+      boolean isOwnMenu,
+      List<Menu.Option> optionGroups,
+      List<HeadingRules> headings) {}
 
   Dishes read(List<StaffDishView> builtIn) throws CommittedState.Outdated {
     Optional<ValueWithRow<RestaurantEdit.SetMenu>> saved =
@@ -68,12 +73,13 @@ record DishReader(CommittedState committed, LastWriteRegisters registers, String
       StaffDishView edited = edited(dishes.get(i), menu, edits.newest(id));
       dishes.set(i, switches.newest(id).map(last -> switched(edited, last.value())).orElse(edited));
     }
-    Dishes read = new Dishes(
-        MenuSorting.afterEdits(unedited, dishes),
-        dishes.size() - inMenu,
-        saved.isPresent() && !isAnyClaimInvented(dishes, builtIn),
-        List.of(),
-        List.of());
+    Dishes read =
+        new Dishes(
+            MenuSorting.afterEdits(unedited, dishes),
+            dishes.size() - inMenu,
+            saved.isPresent() && !isAnyClaimInvented(dishes, builtIn),
+            List.of(),
+            List.of());
     return new MenuPartReader(committed, restaurantId, saved).addTo(read);
   }
 

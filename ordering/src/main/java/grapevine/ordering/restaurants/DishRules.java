@@ -4,7 +4,8 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.ordering.Bounds;
 
 /**
- * The conditions on which a dish is sold. Each field is null, and not written, if it does not apply.
+ * The conditions on which a dish is sold. Each field is null, and not written, if it does not
+ * apply.
  *
  * @param availability applies in addition to that of the dish's heading
  * @param collectionPricePence the price for collection. Variants have their own, and customers see

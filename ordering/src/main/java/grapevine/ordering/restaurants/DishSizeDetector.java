@@ -51,8 +51,11 @@ public final class DishSizeDetector {
         && (choice.allergens() == null || choice.allergens().isEmpty())
         && isAmount(choice.name())
         && item.options().stream()
-            .anyMatch(option -> isSizeOf(item.name(), option)
-                && option.choices().stream().anyMatch(each -> each.id().equals(choice.id())));
+            .anyMatch(
+                option ->
+                    isSizeOf(item.name(), option)
+                        && option.choices().stream()
+                            .anyMatch(each -> each.id().equals(choice.id())));
   }
 
   /**
@@ -70,9 +73,7 @@ public final class DishSizeDetector {
 
   private static Menu.Option withoutMadeUpClaims(Menu.Option option) {
     // Variants came after those releases, so somebody has stated what they say.
-    return option.hasVariants()
-        ? option
-        : withoutAnyMadeUpClaims(option);
+    return option.hasVariants() ? option : withoutAnyMadeUpClaims(option);
   }
 
   /** Imports went by the name of the choice, and the command line by that of the option. */

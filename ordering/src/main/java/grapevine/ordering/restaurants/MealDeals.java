@@ -38,7 +38,8 @@ public final class MealDeals {
     /** What the part costs on its own. */
     public long pence(FulfilmentType service) {
       Menu.Item dish = item().pricedFor(service);
-      return dish.pricePence() + Variants.chosen(dish, variant).map(Menu.Choice::pricePence).orElse(0L);
+      return dish.pricePence()
+          + Variants.chosen(dish, variant).map(Menu.Choice::pricePence).orElse(0L);
     }
 
     public List<String> diet() {
@@ -80,7 +81,9 @@ public final class MealDeals {
     for (Menu.Option option : menu.find(itemId).map(it -> it.item().options()).orElse(List.of())) {
       for (Menu.Choice choice : option.choices()) {
         if (choice.dish() != null) {
-          choiceIds.stream().filter(choice.id()::equals).forEach(any -> ids.add(choice.dish().itemId()));
+          choiceIds.stream()
+              .filter(choice.id()::equals)
+              .forEach(any -> ids.add(choice.dish().itemId()));
         }
       }
     }
@@ -90,10 +93,12 @@ public final class MealDeals {
   /** The menu as customers see it, with each deal as in {@link #resolved}. */
   static Menu shown(Menu menu, long atMillis) {
     return menu.map(
-        (category, item) -> {
-          Menu.Item deal = resolved(menu, item, atMillis);
-          return deal == item ? item : withAllergensOfParts(menu, deal);
-        });
+        (category, item) ->
+            isDeal(item) ? withAllergensOfParts(menu, resolved(menu, item, atMillis)) : item);
+  }
+
+  private static boolean isDeal(Menu.Item item) {
+    return item.options().stream().anyMatch(Menu.Option::namesDishes);
   }
 
   /**
@@ -102,7 +107,7 @@ public final class MealDeals {
    * out. Any other dish stays the same object.
    */
   public static Menu.Item resolved(Menu menu, Menu.Item item, long atMillis) {
-    if (item.options().stream().noneMatch(Menu.Option::namesDishes)) {
+    if (!isDeal(item)) {
       return item;
     }
     List<Menu.Option> options = new ArrayList<>();
@@ -117,7 +122,8 @@ public final class MealDeals {
       }
       options.add(option.withChoices(choices));
     }
-    return item.with(options, item.allergens(), item.someVariantsContain(), item.allergensStated()).at(atMillis);
+    return item.with(options, item.allergens(), item.someVariantsContain(), item.allergensStated())
+        .at(atMillis);
   }
 
   private static Menu.Choice like(Part part, Menu.Choice choice, long atMillis) {
@@ -152,7 +158,9 @@ public final class MealDeals {
         deal.options(), List.copyOf(always), List.copyOf(sometimes), statesAllergens(menu, deal));
   }
 
-  /** Whether the allergens are stated for every dish that the deal may have, and for the rest of it. */
+  /**
+   * Whether the allergens are stated for every dish that the deal may have, and for the rest of it.
+   */
   private static boolean statesAllergens(Menu menu, Menu.Item deal) {
     List<Menu.Option> required = deal.options().stream().filter(it -> it.min() > 0).toList();
     List<Menu.Choice> choices = required.stream().flatMap(it -> it.choices().stream()).toList();

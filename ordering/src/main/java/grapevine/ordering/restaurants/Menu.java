@@ -75,7 +75,8 @@ public record Menu(String restaurantId, boolean demo, List<Category> categories)
    * @param isNameShared whether another dish of the menu has the same name
    * @param limits those of the heading and of the dish. An order must satisfy all of them
    */
-  public record Entry(Category category, Item item, boolean isNameShared, List<Availability> limits) {
+  public record Entry(
+      Category category, Item item, boolean isNameShared, List<Availability> limits) {
     public Entry(Category category, Item item, boolean isNameShared) {
       this(
           category,
@@ -100,7 +101,11 @@ public record Menu(String restaurantId, boolean demo, List<Category> categories)
    *
    * @param availability null if the heading does not limit its dishes
    */
-  public record Category(String name, List<Item> items, @JsonView(FeatureLevel.Seventh.class) @JsonInclude(JsonInclude.Include.NON_NULL) Availability availability) {
+  public record Category(
+      String name,
+      List<Item> items,
+      @JsonView(FeatureLevel.Seventh.class) @JsonInclude(JsonInclude.Include.NON_NULL)
+          Availability availability) {
     public Category {
       items = List.copyOf(items);
       availability = Availability.orNull(availability);
@@ -139,9 +144,12 @@ public record Menu(String restaurantId, boolean demo, List<Category> categories)
       @JsonView(FeatureLevel.Fifth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
           Boolean allergensStated,
       @JsonInclude(JsonInclude.Include.NON_NULL) String backAt,
-      @JsonView(FeatureLevel.Seventh.class) @JsonInclude(JsonInclude.Include.NON_NULL) DishRules rules,
-      @JsonView(FeatureLevel.Seventh.class) @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> someVariantsContain,
-      @JsonView(FeatureLevel.Seventh.class) @JsonInclude(JsonInclude.Include.NON_NULL) Boolean outsideHours) {
+      @JsonView(FeatureLevel.Seventh.class) @JsonInclude(JsonInclude.Include.NON_NULL)
+          DishRules rules,
+      @JsonView(FeatureLevel.Seventh.class) @JsonInclude(JsonInclude.Include.NON_EMPTY)
+          List<String> someVariantsContain,
+      @JsonView(FeatureLevel.Seventh.class) @JsonInclude(JsonInclude.Include.NON_NULL)
+          Boolean outsideHours) {
     public Item {
       diet = List.copyOf(diet);
       allergens = List.copyOf(allergens);
@@ -164,8 +172,21 @@ public record Menu(String restaurantId, boolean demo, List<Category> categories)
         String description,
         Boolean allergensStated,
         String backAt) {
-      this(id, name, pricePence, diet, allergens, inStock, portionsLeft, options, description,
-          allergensStated, backAt, null, List.of(), null);
+      this(
+          id,
+          name,
+          pricePence,
+          diet,
+          allergens,
+          inStock,
+          portionsLeft,
+          options,
+          description,
+          allergensStated,
+          backAt,
+          null,
+          List.of(),
+          null);
     }
 
     /** The same dish while only so many portions are left. */
@@ -200,7 +221,8 @@ public record Menu(String restaurantId, boolean demo, List<Category> categories)
       Availability own = DishRules.orNone(rules).availability();
       Item now = at(atMillis);
       boolean isServed =
-          (own == null || own.covers(atMillis)) && (ofHeading == null || ofHeading.covers(atMillis));
+          (own == null || own.covers(atMillis))
+              && (ofHeading == null || ofHeading.covers(atMillis));
       return isServed
           ? now
           : now.with(pricePence, now.options, now.inStock, portionsLeft, now.backAt, true);
@@ -218,8 +240,21 @@ public record Menu(String restaurantId, boolean demo, List<Category> categories)
 
     /** The meal deal with what it takes from other dishes. */
     Item with(List<Option> offered, List<String> inAll, List<String> inSome, Boolean isStated) {
-      return new Item(id, name, pricePence, diet, inAll, inStock, portionsLeft, offered, description,
-          isStated, backAt, rules, inSome, outsideHours);
+      return new Item(
+          id,
+          name,
+          pricePence,
+          diet,
+          inAll,
+          inStock,
+          portionsLeft,
+          offered,
+          description,
+          isStated,
+          backAt,
+          rules,
+          inSome,
+          outsideHours);
     }
 
     private Item with(
@@ -229,19 +264,39 @@ public record Menu(String restaurantId, boolean demo, List<Category> categories)
         Integer portions,
         String back,
         Boolean isOutsideHours) {
-      return new Item(id, name, pence, diet, allergens, isInStock, portions, offered, description,
-          allergensStated, back, rules, someVariantsContain, isOutsideHours);
+      return new Item(
+          id,
+          name,
+          pence,
+          diet,
+          allergens,
+          isInStock,
+          portions,
+          offered,
+          description,
+          allergensStated,
+          back,
+          rules,
+          someVariantsContain,
+          isOutsideHours);
     }
   }
 
   /**
    * A group of choices for a dish. The customer must pick from {@code min} to {@code max} different
-   * choices; only a choice that stands for a dish can be repeated. A shared option group is an option too; see {@link OptionGroupIds}.
+   * choices; only a choice that stands for a dish can be repeated. A shared option group is an
+   * option too; see {@link OptionGroupIds}.
    *
    * @param variants true if the choices are the dish's {@link Variants}; else null, and not written
    */
   public record Option(
-      String id, String name, int min, int max, List<Choice> choices, @JsonView(FeatureLevel.Seventh.class) @JsonInclude(JsonInclude.Include.NON_NULL) Boolean variants) {
+      String id,
+      String name,
+      int min,
+      int max,
+      List<Choice> choices,
+      @JsonView(FeatureLevel.Seventh.class) @JsonInclude(JsonInclude.Include.NON_NULL)
+          Boolean variants) {
     public Option {
       Bounds.required("id", id, Bounds.ID_CHARS);
       Bounds.required("name", name, Bounds.NAME_CHARS);
@@ -335,10 +390,14 @@ public record Menu(String restaurantId, boolean demo, List<Category> categories)
       @JsonView(FeatureLevel.Fifth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
           List<String> allergens,
       @JsonInclude(JsonInclude.Include.NON_NULL) Boolean onMenu,
-      @JsonView(FeatureLevel.Seventh.class) @JsonInclude(JsonInclude.Include.NON_NULL) FullPrice fullPrice,
-      @JsonView(FeatureLevel.Seventh.class) @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Long> pricesByVariant,
-      @JsonView(FeatureLevel.Seventh.class) @JsonInclude(JsonInclude.Include.NON_NULL) DishReference dish,
-      @JsonView(FeatureLevel.Seventh.class) @JsonInclude(JsonInclude.Include.NON_NULL) SoldOut soldOut) {
+      @JsonView(FeatureLevel.Seventh.class) @JsonInclude(JsonInclude.Include.NON_NULL)
+          FullPrice fullPrice,
+      @JsonView(FeatureLevel.Seventh.class) @JsonInclude(JsonInclude.Include.NON_EMPTY)
+          Map<String, Long> pricesByVariant,
+      @JsonView(FeatureLevel.Seventh.class) @JsonInclude(JsonInclude.Include.NON_NULL)
+          DishReference dish,
+      @JsonView(FeatureLevel.Seventh.class) @JsonInclude(JsonInclude.Include.NON_NULL)
+          SoldOut soldOut) {
     public Choice {
       Bounds.required("id", id, Bounds.ID_CHARS);
       Bounds.required("name", name, Bounds.NAME_CHARS);
@@ -370,7 +429,10 @@ public record Menu(String restaurantId, boolean demo, List<Category> categories)
         return Map.of();
       }
       Bounds.texts(
-          "pricesByVariant", List.copyOf(prices.keySet()), Bounds.OPTION_CHOICES, Bounds.NAME_CHARS);
+          "pricesByVariant",
+          List.copyOf(prices.keySet()),
+          Bounds.OPTION_CHOICES,
+          Bounds.NAME_CHARS);
       Bounds.list("pricesByVariant", new ArrayList<>(prices.values()), Bounds.OPTION_CHOICES)
           .forEach(pence -> Bounds.pence("pricesByVariant", pence));
       return Collections.unmodifiableMap(new TreeMap<>(prices));
@@ -398,29 +460,62 @@ public record Menu(String restaurantId, boolean demo, List<Category> categories)
     public Choice withPrice(long pence) {
       return pence == pricePence
           ? this
-          : new Choice(id, name, pence, diet, allergens, onMenu, fullPrice, pricesByVariant, dish, soldOut);
+          : new Choice(
+              id, name, pence, diet, allergens, onMenu, fullPrice, pricesByVariant, dish, soldOut);
     }
 
     public Choice withClaims(List<String> diets, List<String> contained) {
-      return new Choice(id, name, pricePence, diets, contained, onMenu, fullPrice, pricesByVariant, dish, soldOut);
+      return new Choice(
+          id,
+          name,
+          pricePence,
+          diets,
+          contained,
+          onMenu,
+          fullPrice,
+          pricesByVariant,
+          dish,
+          soldOut);
     }
 
     public Choice withFullPrice(FullPrice price) {
-      return new Choice(id, name, pricePence, diet, allergens, onMenu, price, pricesByVariant, dish, soldOut);
+      return new Choice(
+          id, name, pricePence, diet, allergens, onMenu, price, pricesByVariant, dish, soldOut);
     }
 
     public Choice withPricesByVariant(Map<String, Long> prices) {
-      return new Choice(id, name, pricePence, diet, allergens, onMenu, fullPrice, prices, dish, soldOut);
+      return new Choice(
+          id, name, pricePence, diet, allergens, onMenu, fullPrice, prices, dish, soldOut);
     }
 
     public Choice withDish(DishReference named) {
-      return new Choice(id, name, pricePence, diet, allergens, onMenu, fullPrice, pricesByVariant, named, soldOut);
+      return new Choice(
+          id,
+          name,
+          pricePence,
+          diet,
+          allergens,
+          onMenu,
+          fullPrice,
+          pricesByVariant,
+          named,
+          soldOut);
     }
 
     public Choice withSoldOut(SoldOut state) {
       return Objects.equals(state, soldOut)
           ? this
-          : new Choice(id, name, pricePence, diet, allergens, onMenu, fullPrice, pricesByVariant, dish, state);
+          : new Choice(
+              id,
+              name,
+              pricePence,
+              diet,
+              allergens,
+              onMenu,
+              fullPrice,
+              pricesByVariant,
+              dish,
+              state);
     }
 
     boolean isOnMenu() {
@@ -437,7 +532,8 @@ public record Menu(String restaurantId, boolean demo, List<Category> categories)
    *
    * @param collectionPricePence null if collection costs the same
    */
-  public record FullPrice(long pricePence, @JsonInclude(JsonInclude.Include.NON_NULL) Long collectionPricePence) {
+  public record FullPrice(
+      long pricePence, @JsonInclude(JsonInclude.Include.NON_NULL) Long collectionPricePence) {
     public FullPrice {
       Bounds.pence("pricePence", pricePence);
       if (collectionPricePence != null) {
@@ -456,7 +552,8 @@ public record Menu(String restaurantId, boolean demo, List<Category> categories)
    *
    * @param variantId the id of one of that dish's variants; null if it has none
    */
-  public record DishReference(String itemId, @JsonInclude(JsonInclude.Include.NON_NULL) String variantId) {
+  public record DishReference(
+      String itemId, @JsonInclude(JsonInclude.Include.NON_NULL) String variantId) {
     public DishReference {
       Bounds.required("itemId", itemId, Bounds.ID_CHARS);
       Bounds.optional("variantId", variantId, Bounds.ID_CHARS);

@@ -80,7 +80,8 @@ record MenuPartReader(
   private List<HeadingRules> headings() throws CommittedState.Outdated {
     Map<String, HeadingRules> headings = new TreeMap<>();
     saved.ifPresent(
-        menu -> menu.value().headings().forEach(it -> headings.put(MenuSorting.key(it.name()), it)));
+        menu ->
+            menu.value().headings().forEach(it -> headings.put(MenuSorting.key(it.name()), it)));
     newest(RestaurantEdit.SetHeadingRules.class, edit -> MenuSorting.key(edit.heading()))
         .forEach(
             (key, edit) -> {

@@ -129,7 +129,8 @@ public record Restaurant(
             List.of(),
             preparationMinutes,
             List.of(),
-            null, null);
+            null,
+            null);
   }
 
   /**

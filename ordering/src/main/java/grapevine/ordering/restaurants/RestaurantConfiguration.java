@@ -32,8 +32,10 @@ public record RestaurantConfiguration(
     @JsonView(FeatureLevel.Fifth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
         RestaurantProfile profile,
     @JsonInclude(JsonInclude.Include.NON_NULL) Boolean listed,
-    @JsonView(FeatureLevel.Seventh.class) @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Menu.Option> optionGroups,
-    @JsonView(FeatureLevel.Seventh.class) @JsonInclude(JsonInclude.Include.NON_EMPTY) List<HeadingRules> headings) {
+    @JsonView(FeatureLevel.Seventh.class) @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        List<Menu.Option> optionGroups,
+    @JsonView(FeatureLevel.Seventh.class) @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        List<HeadingRules> headings) {
   public RestaurantConfiguration {
     dishes = List.copyOf(dishes);
     listed = Boolean.FALSE.equals(listed) ? false : null;
@@ -51,7 +53,16 @@ public record RestaurantConfiguration(
       DeliveryTerms terms,
       RestaurantProfile profile,
       Boolean listed) {
-    this(restaurantId, dishes, added, hours, pausedUntilMillis, terms, profile, listed, List.of(),
+    this(
+        restaurantId,
+        dishes,
+        added,
+        hours,
+        pausedUntilMillis,
+        terms,
+        profile,
+        listed,
+        List.of(),
         List.of());
   }
 

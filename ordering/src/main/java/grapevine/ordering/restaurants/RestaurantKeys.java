@@ -66,7 +66,8 @@ public final class RestaurantKeys {
       Class<? extends Operation> type,
       OperationKind kind,
       Function<IndexedFields, String> part) {
-    return ofPart(op, type, kind, part, (restaurantId, id) -> kind.register(restaurantId + "/" + id))
+    return ofPart(
+            op, type, kind, part, (restaurantId, id) -> kind.register(restaurantId + "/" + id))
         .since(FeatureLevel.SEVENTH);
   }
 

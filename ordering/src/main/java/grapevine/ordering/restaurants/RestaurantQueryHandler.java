@@ -145,7 +145,8 @@ public record RestaurantQueryHandler(
     }
     StockFact stock = StockStorageSchema.stockOf(get.restaurantId(), facts);
     return new RestaurantQuery.FoundMenu(
-        MealDeals.shown(stock.applyTo(run.get().restaurant().menu().at(get.atMillis())), get.atMillis()));
+        MealDeals.shown(
+            stock.applyTo(run.get().restaurant().menu().at(get.atMillis())), get.atMillis()));
   }
 
   private Answer restaurant(RestaurantQuery.GetRestaurant get) throws CommittedState.Outdated {
@@ -164,7 +165,12 @@ public record RestaurantQueryHandler(
       throws CommittedState.Outdated {
     Restaurant restaurant = run.restaurant();
     return RestaurantSearch.summary(
-        restaurant, restaurant.possibleTerms(), reviews.rating(restaurant.id()), null, atMillis, false);
+        restaurant,
+        restaurant.possibleTerms(),
+        reviews.rating(restaurant.id()),
+        null,
+        atMillis,
+        false);
   }
 
   private Answer kitchen(RestaurantQuery.GetKitchen get) throws CommittedState.Outdated {

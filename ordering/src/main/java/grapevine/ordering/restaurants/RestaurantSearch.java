@@ -86,7 +86,8 @@ public record RestaurantSearch(BuiltInCatalogue catalogue) {
    * @param metres null if it is not known
    * @param rating only read if it decides the order
    */
-  private record Found(RestaurantSearchEntry card, DeliveryTerms terms, Integer metres, Rating rating) {
+  private record Found(
+      RestaurantSearchEntry card, DeliveryTerms terms, Integer metres, Rating rating) {
     String id() {
       return card.id();
     }
@@ -113,7 +114,12 @@ public record RestaurantSearch(BuiltInCatalogue catalogue) {
    * @param terms those that can apply; the summary shows the lowest fee and the lowest minimum
    */
   static RestaurantSummary summary(
-      Restaurant restaurant, List<DeliveryTerms> terms, Rating rating, Integer metres, long atMillis, boolean isDegraded) {
+      Restaurant restaurant,
+      List<DeliveryTerms> terms,
+      Rating rating,
+      Integer metres,
+      long atMillis,
+      boolean isDegraded) {
     long fee = Long.MAX_VALUE;
     long minimum = Long.MAX_VALUE;
     for (DeliveryTerms each : terms) {
@@ -222,8 +228,7 @@ public record RestaurantSearch(BuiltInCatalogue catalogue) {
     return switch (sort) {
       case DISTANCE -> byDistance;
       case FEE ->
-          Comparator.<Found>comparingLong(
-                  found -> found.terms.smallestOrderFeePence(found.metres))
+          Comparator.<Found>comparingLong(found -> found.terms.smallestOrderFeePence(found.metres))
               .thenComparing(byDistance);
       case RATING ->
           Comparator.<Found>comparingDouble(

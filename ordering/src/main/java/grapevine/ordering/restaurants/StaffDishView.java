@@ -32,8 +32,10 @@ public record StaffDishView(
     @JsonView(FeatureLevel.Fifth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
         Boolean allergensStated,
     @JsonInclude(JsonInclude.Include.NON_NULL) String backAt,
-    @JsonView(FeatureLevel.Seventh.class) @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> optionGroupIds,
-    @JsonView(FeatureLevel.Seventh.class) @JsonInclude(JsonInclude.Include.NON_NULL) DishRules rules) {
+    @JsonView(FeatureLevel.Seventh.class) @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        List<String> optionGroupIds,
+    @JsonView(FeatureLevel.Seventh.class) @JsonInclude(JsonInclude.Include.NON_NULL)
+        DishRules rules) {
   public StaffDishView {
     diet = List.copyOf(diet);
     allergens = List.copyOf(allergens);
@@ -129,8 +131,21 @@ public record StaffDishView(
 
   private StaffDishView with(
       boolean isInStock, String until, List<Menu.Option> own, List<String> groupIds) {
-    return new StaffDishView(id, category, name, pricePence, diet, allergens, onMenu, isInStock, own,
-        description, allergensStated, until, groupIds, rules);
+    return new StaffDishView(
+        id,
+        category,
+        name,
+        pricePence,
+        diet,
+        allergens,
+        onMenu,
+        isInStock,
+        own,
+        description,
+        allergensStated,
+        until,
+        groupIds,
+        rules);
   }
 
   /**
@@ -145,7 +160,9 @@ public record StaffDishView(
                 optionGroupIds.stream().map(groups::get).filter(Objects::nonNull))
             .toList();
     // Nobody can order a dish whose required choices are off the menu.
-    boolean hasChoices = shown.stream().allMatch(option -> option.choices().size() >= option.min() || option.namesDishes());
+    boolean hasChoices =
+        shown.stream()
+            .allMatch(option -> option.choices().size() >= option.min() || option.namesDishes());
     shown = Variants.map(shown, variant -> DietaryInfo.inFull(this, variant));
     List<Menu.Choice> variants = Variants.of(shown);
     long pence = Variants.lowest(variants, FulfilmentType.DELIVERY).orElse(pricePence);
@@ -168,7 +185,8 @@ public record StaffDishView(
   }
 
   private DishRules rulesWith(List<Menu.Choice> variants) {
-    boolean differs = variants.stream().anyMatch(it -> it.fullPrice().collectionPricePence() != null);
+    boolean differs =
+        variants.stream().anyMatch(it -> it.fullPrice().collectionPricePence() != null);
     return DishRules.orNone(rules)
         .withCollectionPrice(
             differs ? Variants.lowest(variants, FulfilmentType.COLLECTION).orElseThrow() : null);

@@ -36,8 +36,11 @@ public final class Variants {
   }
 
   /** The options with each variant changed. */
-  public static List<Menu.Option> map(List<Menu.Option> options, UnaryOperator<Menu.Choice> change) {
-    return options.stream().map(option -> option.hasVariants() ? option.map(change) : option).toList();
+  public static List<Menu.Option> map(
+      List<Menu.Option> options, UnaryOperator<Menu.Choice> change) {
+    return options.stream()
+        .map(option -> option.hasVariants() ? option.map(change) : option)
+        .toList();
   }
 
   /** Gives a full price to each variant that states only its surcharge. */

@@ -74,7 +74,8 @@ public record Receipt(
   /**
    * @param heading as in {@link QuotedLine}
    * @param vatPercent null if none is stated
-   * @param options those that have a rate of their own, and the parts of a meal deal; their prices are part of {@code linePence}
+   * @param options those that have a rate of their own, and the parts of a meal deal; their prices
+   *     are part of {@code linePence}
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record Line(
@@ -149,7 +150,9 @@ public record Receipt(
       QuotedLine line = order.lines().get(dish.line());
       List<Option> options =
           breakdown.lines().stream()
-              .filter(option -> hasRates && option.kind() != dish.kind() && dish.line().equals(option.line()))
+              .filter(
+                  option ->
+                      hasRates && option.kind() != dish.kind() && dish.line().equals(option.line()))
               .filter(option -> option.amountPence() > 0)
               .map(option -> new Option(option.name(), option.amountPence(), option.rate()))
               .toList();
@@ -234,7 +237,8 @@ public record Receipt(
 
   private static void explainVat(Order order, PriceBreakdown breakdown, List<String> notes) {
     notes.add("Prices include VAT at the rates that the restaurant has stated.");
-    if (order.offers().size() > 1 || order.offers().stream().anyMatch(it -> it.linePence() != null)) {
+    if (order.offers().size() > 1
+        || order.offers().stream().anyMatch(it -> it.linePence() != null)) {
       notes.add("Each discount is taken off what its offer is for, in proportion to the prices.");
     } else if (order.discountPence() > 0) {
       notes.add(

@@ -105,7 +105,8 @@ public record Takings(
       @JsonView(FeatureLevel.Sixth.class) @JsonInclude(JsonInclude.Include.NON_NULL) String heading,
       long quantity,
       long totalPence,
-      @JsonView(FeatureLevel.Seventh.class) @JsonInclude(JsonInclude.Include.NON_NULL) Long inDeals) {
+      @JsonView(FeatureLevel.Seventh.class) @JsonInclude(JsonInclude.Include.NON_NULL)
+          Long inDeals) {
     /** The texts are shared, because the takings of many days are remembered. */
     private static Dish of(QuotedLine line) {
       return new Dish(
@@ -246,9 +247,7 @@ public record Takings(
       if (order.service() == FulfilmentType.DELIVERY && order.courier() != null) {
         ledger.add(new LedgerReport.Deliveries(order.courier(), null, 1, order.tipPence()));
       }
-      order.lines().stream()
-          .filter(line -> line.quantity() > 0)
-          .forEach(this::count);
+      order.lines().stream().filter(line -> line.quantity() > 0).forEach(this::count);
     }
 
     private void count(QuotedLine line) {

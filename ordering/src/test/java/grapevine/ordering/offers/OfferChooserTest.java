@@ -88,7 +88,9 @@ class OfferChooserTest {
         List.of(
             new OfferCandidate(limited, null, new VoucherUsageLimit(5, null), null),
             offer("open", percent(10), 0, false));
-    assertThat(choose(offers, LARGE).applied()).extracting(AppliedOffer::id).containsExactly("open");
+    assertThat(choose(offers, LARGE).applied())
+        .extracting(AppliedOffer::id)
+        .containsExactly("open");
   }
 
   @Test
@@ -103,7 +105,8 @@ class OfferChooserTest {
                 .map(it -> new Offer("o", "O", "CODE", percent(5), it, null, false, false, true))
                 .map(offer -> choose(List.of(new OfferCandidate(offer, null, null, null)), LARGE))
                 .map(choice -> choice.hints().get(0).reason()))
-        .containsExactly(Reason.OTHER_SERVICE, Reason.DISH_MISSING, Reason.NOT_STARTED, Reason.ENDED);
+        .containsExactly(
+            Reason.OTHER_SERVICE, Reason.DISH_MISSING, Reason.NOT_STARTED, Reason.ENDED);
   }
 
   private static OfferConditions conditions(

@@ -50,7 +50,8 @@ class PriceBreakdownTest {
       Amounts amounts = withDeals(amounts(random, isFreeDelivery), random);
       AppliedRates rates = rates(random, amounts, isFreeDelivery);
       PriceBreakdown stored = PriceBreakdownCalculator.calculate("GBP", amounts, rates).compact();
-      Order order = order(amounts, null, new OrderBillingTerms(null, null, null, null, stored, null));
+      Order order =
+          order(amounts, null, new OrderBillingTerms(null, null, null, null, stored, null));
 
       for (int round = 0; round < 4; round++) {
         assertAddsUp(order, seed);
@@ -71,7 +72,8 @@ class PriceBreakdownTest {
           plain.lines.stream()
               .map(it -> new OfferBasket.Line(it.itemId(), "", it.unitPricePence(), it.quantity()))
               .toList();
-      OfferBasket basket = new OfferBasket(lines, FulfilmentType.DELIVERY, plain.deliveryFeePence, 0);
+      OfferBasket basket =
+          new OfferBasket(lines, FulfilmentType.DELIVERY, plain.deliveryFeePence, 0);
       List<AppliedOffer> offers = OfferChooser.choose(candidates(random), basket).applied();
       Amounts amounts =
           new Amounts(
@@ -83,7 +85,8 @@ class PriceBreakdownTest {
       AppliedRates rates = random.nextBoolean() ? AppliedRates.NONE : rates(random, amounts, false);
       PriceBreakdown quoted = PriceBreakdownCalculator.calculate("GBP", amounts, rates, offers);
       PriceBreakdown stored = Json.readOwn(Json.bytes(quoted.compact()), PriceBreakdown.class);
-      Order order = order(amounts, null, new OrderBillingTerms(null, null, null, null, stored, null));
+      Order order =
+          order(amounts, null, new OrderBillingTerms(null, null, null, null, stored, null));
       assertThat(order.breakdown()).as("seed %d equals its quote", seed).isEqualTo(quoted);
 
       for (int round = 0; round < 4; round++) {
@@ -102,9 +105,11 @@ class PriceBreakdownTest {
   private static List<OfferCandidate> candidates(Random random) {
     List<OfferCandidate> candidates = new ArrayList<>();
     for (int count = 1 + random.nextInt(5); count > 0; count--) {
-      Reward.Type type = Reward.Type.values()[random.nextInt(Reward.Type.values().length)];
+      List<Reward.Type> types = List.of(Reward.Type.values());
+      Reward.Type type = types.get(random.nextInt(types.size()));
       boolean hasDishes =
-          type == Reward.Type.FREE_DISH || (type != Reward.Type.FREE_DELIVERY && random.nextBoolean());
+          type == Reward.Type.FREE_DISH
+              || (type != Reward.Type.FREE_DELIVERY && random.nextBoolean());
       List<String> dishes = random.ints(2, 1, 5).mapToObj(n -> "d" + n).toList();
       Reward reward =
           new Reward(
@@ -115,7 +120,8 @@ class PriceBreakdownTest {
               random.nextInt(4) == 0 ? 1 + pence(random) : null,
               hasDishes ? new DishSelection(dishes, null) : null);
       Offer offer =
-          new Offer("o" + count, "Offer", null, reward, null, null, random.nextInt(3) > 0, false, true);
+          new Offer(
+              "o" + count, "Offer", null, reward, null, null, random.nextInt(3) > 0, false, true);
       candidates.add(new OfferCandidate(offer, null, null, null));
     }
     return candidates;
@@ -287,13 +293,29 @@ class PriceBreakdownTest {
 
   private static QuotedLine deal(QuotedLine line, Random random) {
     List<QuotedLine.Part> parts = new ArrayList<>();
-    for (long share : PriceBreakdownCalculator.splitDeal(line.unitPricePence(), sellingPrices(random))) {
-      parts.add(new QuotedLine.Part("p", "Part", "Part", share, random.nextInt(3) == 0 ? true : null, null));
+    for (long share :
+        PriceBreakdownCalculator.splitDeal(line.unitPricePence(), sellingPrices(random))) {
+      parts.add(
+          new QuotedLine.Part(
+              "p", "Part", "Part", share, random.nextInt(3) == 0 ? true : null, null));
     }
     Boolean adultsOnly = parts.stream().anyMatch(part -> part.adultsOnly() != null) ? true : null;
     return new QuotedLine(
-        line.itemId(), "Deal", line.quantity(), line.unitPricePence(), line.linePence(), List.of(),
-        null, null, null, null, null, null, null, adultsOnly, parts);
+        line.itemId(),
+        "Deal",
+        line.quantity(),
+        line.unitPricePence(),
+        line.linePence(),
+        List.of(),
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        adultsOnly,
+        parts);
   }
 
   private static long[] sellingPrices(Random random) {
@@ -313,7 +335,9 @@ class PriceBreakdownTest {
       dishes.compute(i, (line, none) -> random.nextInt(8) == 0 ? null : rate(random));
       long unitLeft = amounts.lines.get(i).unitPricePence();
       for (QuotedLine.Part part : amounts.lines.get(i).parts()) {
-        parts.computeIfAbsent(i, any -> new ArrayList<>()).add(random.nextInt(8) == 0 ? null : rate(random));
+        parts
+            .computeIfAbsent(i, any -> new ArrayList<>())
+            .add(random.nextInt(8) == 0 ? null : rate(random));
         unitLeft -= part.sharePence();
       }
       while (unitLeft > 0 && random.nextInt(3) == 0) {

@@ -30,7 +30,6 @@ class PricingTest {
   private static final String INDIAN = "dh1-3le-indian";
   private static final BasketLine CHANA = line("chana-masala", 2, "heat-hot");
 
-
   @Test
   void a_good_basket_is_priced_to_the_penny() {
     Quote quote = quote(delivery("DH1 3LE", null, 100, CHANA, line("pilau-rice", 1)));
@@ -253,12 +252,13 @@ class PricingTest {
             .map(terms -> new OfferCandidate(Offer.ofVoucher(terms), null, null, null))
             .toList();
     return Pricing.price(
-        restaurant(request.restaurantId()),
-        request,
-        place,
-        BasketAvailability.NONE.with(voucher),
-        Vat.NONE,
-        atMillis).quote();
+            restaurant(request.restaurantId()),
+            request,
+            place,
+            BasketAvailability.NONE.with(voucher),
+            Vat.NONE,
+            atMillis)
+        .quote();
   }
 
   private static Restaurant restaurant(String id) {

@@ -36,13 +36,15 @@ class MenuIndexTest {
     List<BasketLine> lines = List.of(new BasketLine(itemId, 1, List.of()));
     QuoteRequest request =
         new QuoteRequest(restaurant.id(), FulfilmentType.COLLECTION, null, lines, null, 0);
-    return Pricing
-        .price(restaurant, request, Optional.empty(), BasketAvailability.NONE, Vat.NONE, 0).quote();
+    return Pricing.price(
+            restaurant, request, Optional.empty(), BasketAvailability.NONE, Vat.NONE, 0)
+        .quote();
   }
 
   /** Each dish has its own heading, so nothing reaches a dish without being counted. */
   private Restaurant withDishes(int count) {
-    List<Menu.Category> headings = IntStream.range(0, count).mapToObj(MenuIndexTest::heading).toList();
+    List<Menu.Category> headings =
+        IntStream.range(0, count).mapToObj(MenuIndexTest::heading).toList();
     List<Menu.Category> counted =
         new AbstractList<>() {
           @Override
@@ -75,7 +77,17 @@ class MenuIndexTest {
   private static Menu.Category heading(int number) {
     Menu.Item dish =
         new Menu.Item(
-            "dish-" + number, "Dish " + number, number, List.of(), List.of(), true, null, List.of(), null, true, null);
+            "dish-" + number,
+            "Dish " + number,
+            number,
+            List.of(),
+            List.of(),
+            true,
+            null,
+            List.of(),
+            null,
+            true,
+            null);
     return new Menu.Category("Heading " + number, List.of(dish));
   }
 }

@@ -50,6 +50,7 @@ class NearbyPostcodeGroupTest {
             outcodes,
             20,
             List.of(),
-            null, null));
+            null,
+            null));
   }
 }

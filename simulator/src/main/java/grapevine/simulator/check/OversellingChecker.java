@@ -18,9 +18,9 @@ import java.util.TreeMap;
 
 /**
  * Checks that nothing is oversold (invariant 31), for a restaurant with one limited dish, one
- * voucher or offer, and one 15-minute time slot. The checker keeps its own counts along the forced sequence:
- * an order's reservation must succeed exactly when enough is left. Only an order that can no longer
- * be cancelled may push a count past its limit.
+ * voucher or offer, and one 15-minute time slot. The checker keeps its own counts along the forced
+ * sequence: an order's reservation must succeed exactly when enough is left. Only an order that can
+ * no longer be cancelled may push a count past its limit.
  */
 public final class OversellingChecker implements Probe {
   public static final String NAME = "reservations";

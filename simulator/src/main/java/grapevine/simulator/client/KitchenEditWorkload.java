@@ -169,7 +169,8 @@ final class KitchenEditWorkload extends Workload {
             List.of(),
             builtIn.preparationMinutes(),
             List.of(),
-            null, null),
+            null,
+            null),
         atMillis);
   }
 
@@ -199,7 +200,8 @@ final class KitchenEditWorkload extends Workload {
     int minute = (int) (number % OpeningHours.MINUTES_A_DAY);
     List<List<OpeningHours.Span>> week = new ArrayList<>(OpeningHours.never().week());
     week.set(
-        (int) (number / OpeningHours.MINUTES_A_DAY), List.of(new OpeningHours.Span(minute, minute + 1)));
+        (int) (number / OpeningHours.MINUTES_A_DAY),
+        List.of(new OpeningHours.Span(minute, minute + 1)));
     return new RestaurantEdit.SetHeadingRules(
         RESTAURANT, HEADING, new Availability(new OpeningHours(week), List.of()), atMillis);
   }
@@ -258,7 +260,8 @@ final class KitchenEditWorkload extends Workload {
     requireNewest(reader, GROUP, choice.map(Menu.Choice::pricePence).orElse(0L));
     if (choice.isPresent()) {
       Menu.SoldOut soldOut = choice.get().soldOut();
-      requireNewest(reader, CHOICE, soldOut == null ? 0 : Rfc3339.toMillis(soldOut.backAt()) / 1000);
+      requireNewest(
+          reader, CHOICE, soldOut == null ? 0 : Rfc3339.toMillis(soldOut.backAt()) / 1000);
     }
     long start = 0;
     for (HeadingRules rules : kitchen.headings()) {

@@ -48,11 +48,11 @@ import java.util.TreeSet;
 
 /**
  * Generates competing orders, to test that nothing is oversold (invariant 31). Customers compete
- * for a few pies, a voucher or an offer, and the capacity of one 15-minute slot, and cancel while a slow cook
- * starts their orders. Replica managers release the stock, voucher uses and slots that cancelled
- * orders had reserved. {@link OversellingChecker} checks each decision. This class checks that the
- * reservation counts follow the decisions, and that the final counts match what the orders really
- * reserve.
+ * for a few pies, a voucher or an offer, and the capacity of one 15-minute slot, and cancel while a
+ * slow cook starts their orders. Replica managers release the stock, voucher uses and slots that
+ * cancelled orders had reserved. {@link OversellingChecker} checks each decision. This class checks
+ * that the reservation counts follow the decisions, and that the final counts match what the orders
+ * really reserve.
  */
 public final class ReservationWorkload extends Workload {
   private static final String RESTAURANT = "pantry";

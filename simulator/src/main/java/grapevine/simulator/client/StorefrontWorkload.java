@@ -94,7 +94,8 @@ final class StorefrontWorkload extends Workload {
         List.of(district),
         20,
         List.of(),
-        null, null);
+        null,
+        null);
   }
 
   private void answerReview(SequentialClient manager, Consumer<Boolean> whenDone) {

@@ -83,12 +83,12 @@ class OfferRaceTest {
     runFor(3);
 
     assertThat(results.get(bob.callId())).containsOnly(ForcedResult.DONE);
-    assertThat(results.get(ann.callId()))
-        .containsOnly(new ForcedResult.VoucherUsedUp(OFFER));
+    assertThat(results.get(ann.callId())).containsOnly(new ForcedResult.VoucherUsedUp(OFFER));
     String uses = VoucherStorageSchema.usesKey(OFFER);
     assertThat(
             world.readAll(
-                state -> state.fact(uses, VoucherStorageSchema.UsesFact.class).orElseThrow().uses()))
+                state ->
+                    state.fact(uses, VoucherStorageSchema.UsesFact.class).orElseThrow().uses()))
         .containsExactly(1, 1, 1);
   }
 

@@ -2,8 +2,8 @@ package grapevine.frontend.api.orders;
 
 import grapevine.frontend.api.ApiCallContext;
 import grapevine.frontend.api.ApiCallContext.QueryResult;
-import grapevine.frontend.api.JsonBody.NoFields;
 import grapevine.frontend.api.JsonBody;
+import grapevine.frontend.api.JsonBody.NoFields;
 import grapevine.frontend.api.ReadRetry;
 import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;

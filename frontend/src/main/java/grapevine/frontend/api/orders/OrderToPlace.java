@@ -148,7 +148,8 @@ record OrderToPlace(
     if (method == PaymentMethod.ONLINE) {
       // The query tells the order's page that the browser comes back from the provider.
       String page = origin + "/#/order/" + orderId() + "?from=payment";
-      return new OrderBillingTerms(method, prepared.payment().account(), page, vat, breakdown, prepared.claims());
+      return new OrderBillingTerms(
+          method, prepared.payment().account(), page, vat, breakdown, prepared.claims());
     }
     return method == null && vat == null && breakdown == null
         ? null

@@ -20,8 +20,8 @@ import grapevine.ordering.orders.OrderRequest;
 import grapevine.ordering.orders.OrderResponse;
 import grapevine.ordering.orders.PlaceOrder;
 import grapevine.ordering.orders.Quote;
-import grapevine.ordering.orders.QuoteIssue.Code;
 import grapevine.ordering.orders.QuoteIssue;
+import grapevine.ordering.orders.QuoteIssue.Code;
 import grapevine.ordering.payments.PaymentMethod;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -169,7 +169,10 @@ public record PlaceOrderApi(
         : update(call, placement, prepared);
   }
 
-  /** Whether the order can be placed with the price, payment method and confirmation that its request has. */
+  /**
+   * Whether the order can be placed with the price, payment method and confirmation that its
+   * request has.
+   */
   private boolean isAsAsked(OrderToPlace placement, OrderQuery.PreparedOrder prepared) {
     PaymentMethod method = placement.request().paymentMethod();
     return isPriceAgreed(placement.request(), prepared.quote())

@@ -31,7 +31,10 @@ record QuoteApi(ClusterEndpointWrapper calls, OpenDataQueries openData, QuoteCac
     OrderValidation.requirePostcode(basket.postcode());
     return call.whenOn(basket.level())
         .thenCompose(ready -> ask(call, basket))
-        .thenCompose(quoted -> reachable(call, quoted).thenCompose(quote -> payable(call, basket, quote, quoted.payment())))
+        .thenCompose(
+            quoted ->
+                reachable(call, quoted)
+                    .thenCompose(quote -> payable(call, basket, quote, quoted.payment())))
         .thenApply(quote -> Reply.json(200, quote));
   }
 
@@ -47,11 +50,7 @@ record QuoteApi(ClusterEndpointWrapper calls, OpenDataQueries openData, QuoteCac
       ApiCallContext call, QuoteRequest basket, Quote quote, PaymentTerms payment) {
     List<PaymentMethod> possible =
         AvailablePaymentMethods.of(
-                payment,
-                quote,
-                basket.wantedAtMillis(),
-                calls.nowMillis(),
-                calls.isPlayground())
+                payment, quote, basket.wantedAtMillis(), calls.nowMillis(), calls.isPlayground())
             .possible();
     return possible.contains(PaymentMethod.ONLINE)
         ? call.isMajorityHeard()

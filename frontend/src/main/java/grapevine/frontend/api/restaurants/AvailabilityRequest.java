@@ -23,11 +23,14 @@ record AvailabilityRequest(Object hours, String line, List<FulfilmentType> servi
         services.stream().allMatch(Objects::nonNull),
         pointer + "/services",
         "The allowed values are: DELIVERY, COLLECTION.");
-    return new Availability(sent.parsedHours(pointer + "/hours"), services.stream().distinct().toList());
+    return new Availability(
+        sent.parsedHours(pointer + "/hours"), services.stream().distinct().toList());
   }
 
   private OpeningHours parsedHours(String pointer) {
-    if (hours == null || hours.equals(Map.of()) || (hours instanceof String text && text.isBlank())) {
+    if (hours == null
+        || hours.equals(Map.of())
+        || (hours instanceof String text && text.isBlank())) {
       return null;
     }
     OpeningHours parsed = new RestaurantSettingsRequest.Hours(hours, null, null).parsed(pointer);

@@ -12,7 +12,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Finds the dishes that the meal deals of a menu file name: in the file first, then on the menu. */
+/**
+ * Finds the dishes that the meal deals of a menu file name: in the file first, then on the menu.
+ */
 final class DealParts {
   private final Map<String, MenuDish> byId = new HashMap<>();
   private final Map<String, MenuDish> byName = new HashMap<>();
@@ -45,10 +47,15 @@ final class DealParts {
    */
   Menu.DishReference find(ImportedDish deal, ImportedChoice.Part part) {
     MenuDish unmarked = byName.get(MenuMerge.key(DietMarks.in(part.dish()).name()));
-    MenuDish dish = byId.getOrDefault(part.dish(), byName.getOrDefault(MenuMerge.key(part.dish()), unmarked));
+    MenuDish dish =
+        byId.getOrDefault(part.dish(), byName.getOrDefault(MenuMerge.key(part.dish()), unmarked));
     if (dish == null) {
       throw new IllegalArgumentException(
-          "the meal deal " + deal.name() + " names the dish " + part.dish() + ", which is neither in the file nor on the menu");
+          "the meal deal "
+              + deal.name()
+              + " names the dish "
+              + part.dish()
+              + ", which is neither in the file nor on the menu");
     }
     if (part.variant() == null) {
       return new Menu.DishReference(dish.itemId(), null);
@@ -60,6 +67,12 @@ final class DealParts {
         .orElseThrow(
             () ->
                 new IllegalArgumentException(
-                    "the meal deal " + deal.name() + " names the variant " + part.variant() + ", which " + dish.dish().name() + " does not have"));
+                    "the meal deal "
+                        + deal.name()
+                        + " names the variant "
+                        + part.variant()
+                        + ", which "
+                        + dish.dish().name()
+                        + " does not have"));
   }
 }

@@ -60,7 +60,8 @@ public record DishRequest(
     List<Menu.Choice> variants = offered == null ? List.of() : Variants.of(offered);
     boolean isPricedByVariants =
         options != null && options.stream().anyMatch(OptionRequest::statesAllFullPrices);
-    Optional<Long> priceNow = isPricedByVariants ? Optional.of(0L) : now.map(StaffDishView::pricePence);
+    Optional<Long> priceNow =
+        isPricedByVariants ? Optional.of(0L) : now.map(StaffDishView::pricePence);
     long pence = price("/pricePence", pricePence, priceNow);
     if (!variants.isEmpty()) {
       offered = OptionRequest.withFullPrices(offered, options, pence);
@@ -129,8 +130,17 @@ public record DishRequest(
             .findFirst()
             .orElse(category);
     return new DishRequest(
-        heading, name, description, pricePence, diet, allergens, allergensStated, onMenu, options,
-        optionGroupIds, rules);
+        heading,
+        name,
+        description,
+        pricePence,
+        diet,
+        allergens,
+        allergensStated,
+        onMenu,
+        options,
+        optionGroupIds,
+        rules);
   }
 
   /**

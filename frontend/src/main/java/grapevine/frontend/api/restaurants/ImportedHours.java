@@ -26,7 +26,8 @@ import java.util.stream.Collectors;
  * name, as in "Lunch (12-2)", are only proposed, because "Wings (8-12)" looks the same.
  */
 final class ImportedHours {
-  private static final Pattern ASIDE = Pattern.compile("(?i)[()\\[\\]]|\\b(served|available|only)\\b");
+  private static final Pattern ASIDE =
+      Pattern.compile("(?i)[()\\[\\]]|\\b(served|available|only)\\b");
 
   /** Where hours can start in a heading's name: at a day, or at a time that follows no other. */
   private static final Pattern START =
@@ -45,7 +46,10 @@ final class ImportedHours {
 
   private ImportedHours() {}
 
-  /** The file with its hours as they were understood. Other hours stay as written, and are reported as unused. */
+  /**
+   * The file with its hours as they were understood. Other hours stay as written, and are reported
+   * as unused.
+   */
   static MenuImportResult checked(MenuImportResult file) {
     ImportedHours hours = new ImportedHours();
     return file.with(file.dishes().stream().map(hours::checked).toList(), hours.unused);
@@ -55,9 +59,11 @@ final class ImportedHours {
     ImportedTerms terms = dish.termsOrNone();
     String ofHeading = line(terms.sectionHours());
     if (ofHeading != null) {
-      String first = ofHeadings.computeIfAbsent(MenuSorting.key(MenuMerge.heading(dish)), any -> ofHeading);
+      String first =
+          ofHeadings.computeIfAbsent(MenuSorting.key(MenuMerge.heading(dish)), any -> ofHeading);
       if (!first.equals(ofHeading)) {
-        unused.add("The section hours " + ofHeading + " differ from those of the section's first dish.");
+        unused.add(
+            "The section hours " + ofHeading + " differ from those of the section's first dish.");
       }
     }
     return dish.with(
@@ -73,7 +79,11 @@ final class ImportedHours {
         lines.put(text, WeeklyHoursParser.written(parse(text).toTemplate()));
       } catch (IllegalArgumentException unread) {
         lines.put(text, null);
-        String start = text.codePoints().limit(Bounds.NAME_CHARS).mapToObj(Character::toString).collect(Collectors.joining());
+        String start =
+            text.codePoints()
+                .limit(Bounds.NAME_CHARS)
+                .mapToObj(Character::toString)
+                .collect(Collectors.joining());
         unused.add("The hours \"" + start + "\" were not imported. " + unread.getMessage());
       }
     }

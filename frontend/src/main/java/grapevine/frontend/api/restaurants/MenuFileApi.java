@@ -86,7 +86,8 @@ final class MenuFileApi {
       @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Proposal> proposedHours) {}
 
   /** The options of a menu import. */
-  private record ImportOptions(PriceUnit prices, boolean replaces, ImportOverrides corrections, List<String> acceptedHours) {
+  private record ImportOptions(
+      PriceUnit prices, boolean replaces, ImportOverrides corrections, List<String> acceptedHours) {
     /** Without corrections it is the text of earlier releases, so a retry may reach either. */
     String asText() {
       String text = "Wanted[prices=" + prices + ", replaces=" + replaces + "]";
@@ -99,7 +100,11 @@ final class MenuFileApi {
     QueryParameters parameters = request.parameters();
 
     ImportOptions wanted =
-        new ImportOptions(prices(parameters), parameters.flag("replace"), corrections(parameters), parameters.all("acceptHours"));
+        new ImportOptions(
+            prices(parameters),
+            parameters.flag("replace"),
+            corrections(parameters),
+            parameters.all("acceptHours"));
     boolean isDryRun = parameters.flag("dryRun");
     IdempotencyKey key = isDryRun ? IdempotencyKey.ofOrFresh(request) : IdempotencyKey.of(request);
     return calls.answer(
@@ -110,8 +115,7 @@ final class MenuFileApi {
                 .thenCompose(
                     kitchen ->
                         reader
-                            .run(
-                                () -> preview(request.body(), wanted, kitchen, hasTerms(call)))
+                            .run(() -> preview(request.body(), wanted, kitchen, hasTerms(call)))
                             .thenCompose(
                                 file ->
                                     isDryRun
@@ -140,7 +144,10 @@ final class MenuFileApi {
     for (String heading : wanted.acceptedHours) {
       accepted.add(
           ImportedHours.proposal(file.dishes(), heading)
-              .orElseThrow(() -> QueryParameters.refusal("acceptHours must name a heading of the file that has hours in its name. A dry run lists them in proposedHours.")));
+              .orElseThrow(
+                  () ->
+                      QueryParameters.refusal(
+                          "acceptHours must name a heading of the file that has hours in its name. A dry run lists them in proposedHours.")));
     }
     List<ImportedDish> dishes = ImportedHours.with(file.dishes(), accepted);
     return new Preview(file.with(dishes, List.of()), ImportedHours.proposed(dishes, kitchen));
@@ -169,10 +176,7 @@ final class MenuFileApi {
   }
 
   private CompletableFuture<Reply> save(
-      ApiCallContext call,
-      RestaurantConfiguration kitchen,
-      Preview preview,
-      ImportOptions wanted) {
+      ApiCallContext call, RestaurantConfiguration kitchen, Preview preview, ImportOptions wanted) {
     MenuImportResult file = preview.file;
     if (file.refused() != null) {
       throw refusal(file.refused().name(), whatToDo(file.refused())).refused();
@@ -189,7 +193,7 @@ final class MenuFileApi {
                 merged.unchanged(),
                 file.left(),
                 file.reading(),
- preview.proposedHours));
+                preview.proposedHours));
     if (merged.changesNothing()) {
       return CompletableFuture.completedFuture(done);
     }
@@ -197,10 +201,20 @@ final class MenuFileApi {
       throw ProblemCode.MENU_FULL.refused();
     }
     if (merged.headings().size() > Bounds.LIMITED_HEADINGS) {
-      throw refusal("TOO_LARGE", "At most " + Bounds.LIMITED_HEADINGS + " headings can have their own hours or services.").refused();
+      throw refusal(
+              "TOO_LARGE",
+              "At most "
+                  + Bounds.LIMITED_HEADINGS
+                  + " headings can have their own hours or services.")
+          .refused();
     }
     RestaurantEdit edit =
-        new RestaurantEdit.SetMenu(kitchen.restaurantId(), merged.dishes(), calls.nowMillis(), merged.groups(), merged.headings());
+        new RestaurantEdit.SetMenu(
+            kitchen.restaurantId(),
+            merged.dishes(),
+            calls.nowMillis(),
+            merged.groups(),
+            merged.headings());
     MenuSize.check(kitchen, edit);
     if (Json.bytes(edit).length > MenuFileReader.BYTES_MAX) {
       throw refusal(FileRejectionReason.TOO_LARGE.name(), whatToDo(FileRejectionReason.TOO_LARGE))
@@ -256,7 +270,8 @@ final class MenuFileApi {
     return calls.answer(
         request,
         call ->
-            kitchen(call, request).thenCompose(kitchen -> reader.run(() -> file(kitchen, format, hasTerms(call)))));
+            kitchen(call, request)
+                .thenCompose(kitchen -> reader.run(() -> file(kitchen, format, hasTerms(call)))));
   }
 
   private static Reply file(RestaurantConfiguration kitchen, String format, boolean hasTerms) {

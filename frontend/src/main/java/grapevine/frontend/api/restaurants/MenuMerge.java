@@ -65,9 +65,17 @@ final class MenuMerge {
   /**
    * The whole menu after the import, and how many dishes of which kind there were.
    *
-   * @param changed also counts the dishes that have only moved, or whose heading or shared group changed
+   * @param changed also counts the dishes that have only moved, or whose heading or shared group
+   *     changed
    */
-  record Merged(List<MenuDish> dishes, List<Menu.Option> groups, List<HeadingRules> headings, int added, int changed, int removed, int unchanged) {
+  record Merged(
+      List<MenuDish> dishes,
+      List<Menu.Option> groups,
+      List<HeadingRules> headings,
+      int added,
+      int changed,
+      int removed,
+      int unchanged) {
     boolean changesNothing() {
       return added + changed + removed == 0;
     }
@@ -101,7 +109,14 @@ final class MenuMerge {
     List<MenuDish> dishes = merge.inOrder(named, all);
     List<HeadingRules> rules = merge.headingRules(file, named);
     int unchanged = merge.unchanged(dishes, options.groups(), rules);
-    return new Merged(dishes, options.groups(), rules, added, file.size() - added - unchanged, removed, unchanged);
+    return new Merged(
+        dishes,
+        options.groups(),
+        rules,
+        added,
+        file.size() - added - unchanged,
+        removed,
+        unchanged);
   }
 
   /**
@@ -147,7 +162,8 @@ final class MenuMerge {
     return headings.computeIfAbsent(MenuSorting.key(heading), any -> heading);
   }
 
-  private List<MenuDish> named(List<ImportedDish> file, List<Optional<StaffDishView>> found, OptionMerge options) {
+  private List<MenuDish> named(
+      List<ImportedDish> file, List<Optional<StaffDishView>> found, OptionMerge options) {
     Slug ids =
         new Slug(kitchen.dishes().stream().map(StaffDishView::id).collect(Collectors.toSet()));
     List<MenuDish> named = new ArrayList<>();
@@ -165,7 +181,7 @@ final class MenuMerge {
                   .map(StaffDishView::id)
                   .orElseGet(() -> ids.unique(Slug.plainLetters(dish.name()))),
               details(dish, spelled(heading), before, merged.own())
-.with(merged.groupIds(), rules(dish, before))));
+                  .with(merged.groupIds(), rules(dish, before))));
     }
     return named;
   }
@@ -191,9 +207,13 @@ final class MenuMerge {
 
   /** How many of the file's dishes are as they were, and where they were among the old ones. */
   private int unchanged(List<MenuDish> dishes, List<Menu.Option> groups, List<HeadingRules> rules) {
-    Set<Menu.Option> oldGroups = kitchen.optionGroups().stream().map(OptionMerge::asStored).collect(Collectors.toSet());
+    Set<Menu.Option> oldGroups =
+        kitchen.optionGroups().stream().map(OptionMerge::asStored).collect(Collectors.toSet());
     Set<String> changedGroups =
-        groups.stream().filter(group -> !oldGroups.contains(group)).map(Menu.Option::id).collect(Collectors.toSet());
+        groups.stream()
+            .filter(group -> !oldGroups.contains(group))
+            .map(Menu.Option::id)
+            .collect(Collectors.toSet());
     Set<String> changedHeadings =
         rules.stream()
             .filter(heading -> !kitchen.headings().contains(heading))
@@ -272,12 +292,15 @@ final class MenuMerge {
   /**
    * @param isWhole whether the file removes what it does not state
    */
-  private static Availability availability(String hours, List<String> services, Availability before, boolean isWhole) {
+  private static Availability availability(
+      String hours, List<String> services, Availability before, boolean isWhole) {
     Availability old = before == null ? Availability.ALWAYS : before;
     Availability kept = isWhole ? Availability.ALWAYS : old;
     return new Availability(
         hours == null ? kept.hours() : ImportedHours.parseOr(hours, old.hours()),
-        services == null ? kept.services() : services.stream().map(FulfilmentType::valueOf).toList());
+        services == null
+            ? kept.services()
+            : services.stream().map(FulfilmentType::valueOf).toList());
   }
 
   /** A heading that loses its rules stays in the list, as {@link Availability#ALWAYS}. */
@@ -288,7 +311,8 @@ final class MenuMerge {
     MenuSorting.byHeading(places, place -> named.get(place).dish().category())
         .forEach(
             (key, under) -> {
-              List<ImportedTerms> terms = under.stream().map(file::get).map(ImportedDish::termsOrNone).toList();
+              List<ImportedTerms> terms =
+                  under.stream().map(file::get).map(ImportedDish::termsOrNone).toList();
               HeadingRules old = all.get(key);
               Availability now =
                   availability(
@@ -297,7 +321,10 @@ final class MenuMerge {
                       old == null ? null : old.availability(),
                       under.stream().map(file::get).anyMatch(MenuMerge::isWhole));
               if (old != null || !now.equals(Availability.ALWAYS)) {
-                all.put(key, new HeadingRules(old == null ? named.get(under.get(0)).dish().category() : old.name(), now));
+                all.put(
+                    key,
+                    new HeadingRules(
+                        old == null ? named.get(under.get(0)).dish().category() : old.name(), now));
               }
             });
     return List.copyOf(all.values());

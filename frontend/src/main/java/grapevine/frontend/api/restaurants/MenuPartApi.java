@@ -96,7 +96,8 @@ record MenuPartApi(ClusterEndpointWrapper calls) {
                     : RestaurantSettingsApi.make(
                         call,
                         List.of(),
-                        new RestaurantEdit.SetOptionGroup(restaurantId, id, null, call.nowMillis())))
+                        new RestaurantEdit.SetOptionGroup(
+                            restaurantId, id, null, call.nowMillis())))
         .thenApply(MenuPartApi::groups);
   }
 
@@ -167,7 +168,8 @@ record MenuPartApi(ClusterEndpointWrapper calls) {
               return new RestaurantEdit.SetHeadingRules(
                   kitchen.restaurantId(), name, rules, call.nowMillis());
             })
-        .thenApply(kitchen -> Reply.json(200, new Parts(kitchen.restaurantId(), kitchen.headings())));
+        .thenApply(
+            kitchen -> Reply.json(200, new Parts(kitchen.restaurantId(), kitchen.headings())));
   }
 
   private static void requireRoomForHeading(RestaurantConfiguration kitchen, String key) {

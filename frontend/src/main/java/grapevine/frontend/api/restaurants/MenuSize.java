@@ -66,7 +66,8 @@ final class MenuSize {
       edited += own;
       if (dish.onMenu()) {
         shown += own;
-        shown += dish.optionGroupIds().stream().mapToLong(id -> groupBytes.getOrDefault(id, 0)).sum();
+        shown +=
+            dish.optionGroupIds().stream().mapToLong(id -> groupBytes.getOrDefault(id, 0)).sum();
       }
     }
     // Staff get each group once, whether or not a dish has it.

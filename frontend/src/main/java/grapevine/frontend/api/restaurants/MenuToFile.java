@@ -20,7 +20,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** Converts a restaurant's menu to the dishes of a Grapevine export. {@link MenuMerge} reverses it. */
+/**
+ * Converts a restaurant's menu to the dishes of a Grapevine export. {@link MenuMerge} reverses it.
+ */
 final class MenuToFile {
   private final RestaurantConfiguration kitchen;
   private final Map<String, Availability> headings = new HashMap<>();
@@ -29,7 +31,9 @@ final class MenuToFile {
 
   private MenuToFile(RestaurantConfiguration kitchen) {
     this.kitchen = kitchen;
-    kitchen.headings().forEach(rules -> headings.put(MenuSorting.key(rules.name()), rules.availability()));
+    kitchen
+        .headings()
+        .forEach(rules -> headings.put(MenuSorting.key(rules.name()), rules.availability()));
     kitchen.dishes().forEach(dish -> byId.put(dish.id(), dish));
   }
 
@@ -47,8 +51,13 @@ final class MenuToFile {
       options.add(option(option, option.hasVariants() ? ImportedOption.Kind.VARIANTS : null));
     }
     for (String id : dish.optionGroupIds()) {
-      kitchen.optionGroup(id)
-          .ifPresent(group -> options.add(groups.computeIfAbsent(id, any -> option(group, ImportedOption.Kind.SHARED))));
+      kitchen
+          .optionGroup(id)
+          .ifPresent(
+              group ->
+                  options.add(
+                      groups.computeIfAbsent(
+                          id, any -> option(group, ImportedOption.Kind.SHARED))));
     }
     return new ImportedDish(
         dish.id(),
@@ -68,7 +77,8 @@ final class MenuToFile {
   private ImportedTerms terms(StaffDishView dish) {
     DishRules rules = DishRules.orNone(dish.rules());
     Availability own = Objects.requireNonNullElse(rules.availability(), Availability.ALWAYS);
-    Availability ofHeading = headings.getOrDefault(MenuSorting.key(dish.category()), Availability.ALWAYS);
+    Availability ofHeading =
+        headings.getOrDefault(MenuSorting.key(dish.category()), Availability.ALWAYS);
     return new ImportedTerms(
         own.line(),
         services(own),
@@ -85,8 +95,13 @@ final class MenuToFile {
   }
 
   private ImportedOption option(Menu.Option option, ImportedOption.Kind kind) {
-    List<ImportedChoice> choices = option.choices().stream().filter(choice -> !hasLostVariant(choice)).map(this::choice).toList();
-    return new ImportedOption(option.id(), option.name(), option.min(), option.max(), choices, kind);
+    List<ImportedChoice> choices =
+        option.choices().stream()
+            .filter(choice -> !hasLostVariant(choice))
+            .map(this::choice)
+            .toList();
+    return new ImportedOption(
+        option.id(), option.name(), option.min(), option.max(), choices, kind);
   }
 
   private ImportedChoice choice(Menu.Choice choice) {
@@ -100,12 +115,16 @@ final class MenuToFile {
         choice.allergens(),
         choice.fullPrice() == null ? null : pence(choice.fullPrice().collectionPricePence()),
         byVariant.isEmpty() ? null : byVariant,
-        choice.dish() == null ? null : new ImportedChoice.Part(choice.dish().itemId(), variantName(choice.dish())));
+        choice.dish() == null
+            ? null
+            : new ImportedChoice.Part(choice.dish().itemId(), variantName(choice.dish())));
   }
 
   /** Customers no longer see such a choice of a meal deal, and an import would refuse it. */
   private boolean hasLostVariant(Menu.Choice choice) {
-    return choice.dish() != null && choice.dish().variantId() != null && variantName(choice.dish()) == null;
+    return choice.dish() != null
+        && choice.dish().variantId() != null
+        && variantName(choice.dish()) == null;
   }
 
   /** A file has no ids of choices. Null if there is no such variant. */

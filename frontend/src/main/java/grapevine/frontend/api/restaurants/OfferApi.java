@@ -122,7 +122,9 @@ record OfferApi(ClusterEndpointWrapper calls) {
         .thenCompose(free -> write(call, now, body, offerId, offer))
         // A concurrent request may have deleted the offer.
         .thenApply(
-            after -> after.shown(after.find(offerId).orElse(new ListRestaurantOffers.Item(offer, 0)), call));
+            after ->
+                after.shown(
+                    after.find(offerId).orElse(new ListRestaurantOffers.Item(offer, 0)), call));
   }
 
   private static void requireOnMenu(

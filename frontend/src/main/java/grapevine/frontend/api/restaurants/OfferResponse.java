@@ -36,7 +36,8 @@ public record OfferResponse(
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> notOnMenu) {
 
   /** The offers that a shop lists at this time. */
-  public static List<OfferResponse> forCustomers(ListRestaurantOffers.FoundRestaurantOffers found, long nowMillis) {
+  public static List<OfferResponse> forCustomers(
+      ListRestaurantOffers.FoundRestaurantOffers found, long nowMillis) {
     BusinessDay today = BusinessDay.at(nowMillis);
     return found.items().stream()
         .filter(item -> item.isPublicOn(today))
@@ -44,7 +45,8 @@ public record OfferResponse(
         .toList();
   }
 
-  static OfferResponse forOwner(ListRestaurantOffers.Item item, List<StaffDishView> menu, long nowMillis) {
+  static OfferResponse forOwner(
+      ListRestaurantOffers.Item item, List<StaffDishView> menu, long nowMillis) {
     Offer offer = item.offer();
     return of(
         offer,
@@ -67,7 +69,8 @@ public record OfferResponse(
                 .filter(id -> menu.stream().noneMatch(dish -> dish.id().equals(id))),
             dishes.headings().stream()
                 .filter(
-                    name -> menu.stream().noneMatch(dish -> name.equalsIgnoreCase(dish.category()))));
+                    name ->
+                        menu.stream().noneMatch(dish -> name.equalsIgnoreCase(dish.category()))));
   }
 
   private static OfferResponse of(

@@ -84,7 +84,10 @@ final class OptionMerge {
     List<String> kept =
         before.map(StaffDishView::optionGroupIds).orElse(List.of()).stream()
             .filter(groups::containsKey)
-            .filter(id -> shared.contains(id) || !(MenuMerge.isWhole(dish) || names(dish, groups.get(id))))
+            .filter(
+                id ->
+                    shared.contains(id)
+                        || !(MenuMerge.isWhole(dish) || names(dish, groups.get(id))))
             .toList();
     return new Options(
         own(dish, own, before.map(StaffDishView::options).orElse(List.of())),
@@ -95,7 +98,9 @@ final class OptionMerge {
     return dish.options().stream().anyMatch(each -> isSameName(each.name(), option.name()));
   }
 
-  /** Empty if the restaurant has no room for another group, so that each dish keeps its own copy. */
+  /**
+   * Empty if the restaurant has no room for another group, so that each dish keeps its own copy.
+   */
   private Optional<String> group(ImportedDish dish, ImportedOption option) {
     Optional<Menu.Option> before =
         take(unnamedGroups, each -> each.id().equals(option.id()))
@@ -103,13 +108,19 @@ final class OptionMerge {
     if (option.choices().isEmpty()) {
       return Optional.of(
           before
-              .orElseThrow(() -> new IllegalArgumentException("the shared option " + option.name() + " has no choices"))
+              .orElseThrow(
+                  () ->
+                      new IllegalArgumentException(
+                          "the shared option " + option.name() + " has no choices"))
               .id());
     }
     if (before.isEmpty() && groups.size() >= Bounds.OPTION_GROUPS) {
       return Optional.empty();
     }
-    String id = before.map(Menu.Option::id).orElseGet(() -> OptionGroupIds.group(option.name(), groups.keySet()));
+    String id =
+        before
+            .map(Menu.Option::id)
+            .orElseGet(() -> OptionGroupIds.group(option.name(), groups.keySet()));
     Set<String> taken = choiceIds(before.stream().toList());
     UnaryOperator<String> newId =
         name -> {
@@ -117,15 +128,24 @@ final class OptionMerge {
           taken.add(fresh);
           return fresh;
         };
-    groups.put(id, new Menu.Option(id, option.name(), option.min(), option.max(), choices(dish, option, before, false, newId)));
+    groups.put(
+        id,
+        new Menu.Option(
+            id,
+            option.name(),
+            option.min(),
+            option.max(),
+            choices(dish, option, before, false, newId)));
     return Optional.of(id);
   }
 
-  private List<Menu.Option> own(ImportedDish dish, List<ImportedOption> options, List<Menu.Option> old) {
+  private List<Menu.Option> own(
+      ImportedDish dish, List<ImportedOption> options, List<Menu.Option> old) {
     List<Menu.Option> unnamed = new ArrayList<>(old);
     Slug optionIds = new Slug(old.stream().map(Menu.Option::id).collect(Collectors.toSet()));
     Slug choiceIds = new Slug(choiceIds(old));
-    boolean saysVariants = MenuMerge.isWhole(dish) || options.stream().anyMatch(OptionMerge::isVariants);
+    boolean saysVariants =
+        MenuMerge.isWhole(dish) || options.stream().anyMatch(OptionMerge::isVariants);
     Map<String, Menu.Option> all = new LinkedHashMap<>();
     for (ImportedOption option : options) {
       Optional<Menu.Option> before =
@@ -139,9 +159,13 @@ final class OptionMerge {
       boolean isVariants =
           saysVariants
               ? isVariants(option)
-              : option.min() == 1 && option.max() == 1 && before.filter(Menu.Option::hasVariants).isPresent();
-      List<Menu.Choice> choices = choices(dish, option, before, isVariants, name -> choiceIds.unique(id + "-" + name));
-      Menu.Option merged = new Menu.Option(id, option.name(), option.min(), option.max(), choices, isVariants);
+              : option.min() == 1
+                  && option.max() == 1
+                  && before.filter(Menu.Option::hasVariants).isPresent();
+      List<Menu.Choice> choices =
+          choices(dish, option, before, isVariants, name -> choiceIds.unique(id + "-" + name));
+      Menu.Option merged =
+          new Menu.Option(id, option.name(), option.min(), option.max(), choices, isVariants);
       all.put(id, saysVariants ? merged : DishSizeDetector.withoutAnyMadeUpClaims(merged));
     }
     List<String> named = List.copyOf(all.keySet());
@@ -172,7 +196,9 @@ final class OptionMerge {
     return choice.fullPrice() == null
         ? choice
         : choice.withFullPrice(
-            new Menu.FullPrice(dish.pricePence() + choice.pricePence(), choice.fullPrice().collectionPricePence()));
+            new Menu.FullPrice(
+                dish.pricePence() + choice.pricePence(),
+                choice.fullPrice().collectionPricePence()));
   }
 
   private List<Menu.Choice> choices(
@@ -188,7 +214,8 @@ final class OptionMerge {
       String id = was.map(Menu.Choice::id).orElseGet(() -> newId.apply(choice.name()));
       Menu.Choice plain = choice(id, choice, dish.id() != null ? Optional.empty() : was);
       Optional<Menu.Choice> kept = MenuMerge.isWhole(dish) ? Optional.empty() : was;
-      choices.add(isVariants ? variant(plain, dish, choice, kept) : extra(plain, dish, choice, kept));
+      choices.add(
+          isVariants ? variant(plain, dish, choice, kept) : extra(plain, dish, choice, kept));
     }
     return choices;
   }
@@ -210,7 +237,10 @@ final class OptionMerge {
     long pence = dish.pricePence() + plain.pricePence();
     Long collection =
         MenuMerge.collectionPence(
-            dish, choice.collectionPricePence(), pence, kept.map(Menu.Choice::fullPrice).map(Menu.FullPrice::collectionPricePence));
+            dish,
+            choice.collectionPricePence(),
+            pence,
+            kept.map(Menu.Choice::fullPrice).map(Menu.FullPrice::collectionPricePence));
     // A size takes its claims from its dish, so that a later edit of the dish holds for it too.
     boolean repeatsDish =
         dish.id() == null
@@ -229,13 +259,17 @@ final class OptionMerge {
     Map<String, Long> prices = new TreeMap<>();
     if (choice.pricesByVariant() == null) {
       // They would hide a price that the file changes.
-      kept.filter(was -> was.pricePence() == plain.pricePence()).ifPresent(was -> prices.putAll(was.pricesByVariant()));
+      kept.filter(was -> was.pricePence() == plain.pricePence())
+          .ifPresent(was -> prices.putAll(was.pricesByVariant()));
     } else {
       choice.pricesByVariant().forEach((variant, pence) -> prices.put(variant, pence.longValue()));
     }
     return plain
         .withPricesByVariant(prices)
-        .withDish(choice.part() == null ? kept.map(Menu.Choice::dish).orElse(null) : parts.apply(dish, choice.part()));
+        .withDish(
+            choice.part() == null
+                ? kept.map(Menu.Choice::dish).orElse(null)
+                : parts.apply(dish, choice.part()));
   }
 
   private static Set<String> choiceIds(List<Menu.Option> options) {

@@ -34,7 +34,12 @@ import java.util.stream.Collectors;
  * @param id left out for a new option; so is a choice's
  */
 record OptionRequest(
-    String id, String name, Integer min, Integer max, List<Choice> choices, @JsonInclude(JsonInclude.Include.NON_NULL) Boolean variants) {
+    String id,
+    String name,
+    Integer min,
+    Integer max,
+    List<Choice> choices,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Boolean variants) {
 
   /**
    * @param soldOut ignored, so that a client can send back what it has read
@@ -58,7 +63,8 @@ record OptionRequest(
           RestaurantEditErrors.pence(pointer + "/pricePence", pricePence),
           collectionPricePence == null
               ? null
-              : RestaurantEditErrors.pence(pointer + "/collectionPricePence", collectionPricePence));
+              : RestaurantEditErrors.pence(
+                  pointer + "/collectionPricePence", collectionPricePence));
     }
   }
 
@@ -136,7 +142,8 @@ record OptionRequest(
         "/variants",
         "Variants belong to one dish, so a shared option group cannot hold them.");
     List<Menu.Choice> old = now.map(Menu.Option::choices).orElse(List.of());
-    Set<String> taken = old.stream().map(Menu.Choice::id).collect(Collectors.toCollection(HashSet::new));
+    Set<String> taken =
+        old.stream().map(Menu.Choice::id).collect(Collectors.toCollection(HashSet::new));
     Set<String> unclaimed = new HashSet<>(taken);
     Set<String> unnamed = new HashSet<>(taken);
     if (choices != null) {
@@ -165,11 +172,14 @@ record OptionRequest(
    *
    * @param dealId null for a shared option group
    */
-  void requireDishes(String pointer, RestaurantConfiguration kitchen, String dealId, List<Menu.Option> now) {
+  void requireDishes(
+      String pointer, RestaurantConfiguration kitchen, String dealId, List<Menu.Option> now) {
     for (int i = 0; choices != null && i < choices.size(); i++) {
       Menu.DishReference named = choices.get(i) == null ? null : choices.get(i).dish;
       if (named == null
-          || now.stream().flatMap(old -> old.choices().stream()).anyMatch(old -> named.equals(old.dish()))) {
+          || now.stream()
+              .flatMap(old -> old.choices().stream())
+              .anyMatch(old -> named.equals(old.dish()))) {
         continue;
       }
       String at = pointer + "/choices/" + i + "/dish";
@@ -201,13 +211,17 @@ record OptionRequest(
         !sent.isEmpty() && sent.size() <= Bounds.OPTION_CHOICES,
         pointer + "/choices",
         "An option needs 1 to " + Bounds.OPTION_CHOICES + " choices.");
-    boolean isVariants = variants == null ? now.filter(Menu.Option::hasVariants).isPresent() : variants;
+    boolean isVariants =
+        variants == null ? now.filter(Menu.Option::hasVariants).isPresent() : variants;
     int least = Objects.requireNonNullElse(min, isVariants ? 1 : 0);
     int most = Objects.requireNonNullElse(max, isVariants ? 1 : sent.size());
     // A dish can be chosen more than once, as often as a basket line has room for.
     boolean hasDishes = sent.stream().anyMatch(choice -> choice != null && choice.dish != null);
     unless(
-        least >= 0 && least <= most && most >= 1 && least <= (hasDishes ? Bounds.CHOICES : sent.size()),
+        least >= 0
+            && least <= most
+            && most >= 1
+            && least <= (hasDishes ? Bounds.CHOICES : sent.size()),
         pointer + "/min",
         "min must be from 0 to max, and at most the number of choices. max must be at least 1.");
     unless(
@@ -229,7 +243,9 @@ record OptionRequest(
     }
     Menu.Option option = new Menu.Option(optionId, checkedName, least, most, all, isVariants);
     // An old command line keeps a dish's variants without knowing it, and gives them every diet.
-    return isVariants && variants == null ? DishSizeDetector.withoutAnyMadeUpClaims(option) : option;
+    return isVariants && variants == null
+        ? DishSizeDetector.withoutAnyMadeUpClaims(option)
+        : option;
   }
 
   private static Menu.Choice choice(

@@ -25,11 +25,17 @@ final class PlainDishes {
 
   private static boolean losesAny(ImportedDish dish) {
     ImportedTerms terms = dish.termsOrNone();
-    return !(terms.equals(ImportedTerms.NONE) || terms.equals(new ImportedTerms(null, null, null, false, null, null)))
+    return !(terms.equals(ImportedTerms.NONE)
+            || terms.equals(new ImportedTerms(null, null, null, false, null, null)))
         || dish.options().stream()
             .flatMap(option -> option.choices().stream())
-            .anyMatch(it -> it.collectionPricePence() != null || it.pricesByVariant() != null || it.part() != null)
-        || variants(dish).map(it -> Arrays.asList(it.diet(), it.allergens())).distinct().count() > 1;
+            .anyMatch(
+                it ->
+                    it.collectionPricePence() != null
+                        || it.pricesByVariant() != null
+                        || it.part() != null)
+        || variants(dish).map(it -> Arrays.asList(it.diet(), it.allergens())).distinct().count()
+            > 1;
   }
 
   /** The dish gets the allergens of all its variants. */
@@ -37,25 +43,42 @@ final class PlainDishes {
     List<String> allergens =
         dish.allergens() == null
             ? null
-            : Stream.concat(Stream.of(dish.allergens()), variants(dish).map(ImportedChoice::allergens))
+            : Stream.concat(
+                    Stream.of(dish.allergens()), variants(dish).map(ImportedChoice::allergens))
                 .filter(Objects::nonNull)
                 .flatMap(List::stream)
                 .distinct()
                 .toList();
     List<ImportedOption> options =
         dish.options().stream()
-            .filter(option -> option.choices().stream().allMatch(it -> it.pricesByVariant() == null))
+            .filter(
+                option -> option.choices().stream().allMatch(it -> it.pricesByVariant() == null))
             .map(PlainDishes::of)
             .toList();
     return new ImportedDish(
-        dish.id(), dish.section(), dish.name(), dish.description(), dish.pricePence(), dish.onMenu(), dish.diet(), allergens, options);
+        dish.id(),
+        dish.section(),
+        dish.name(),
+        dish.description(),
+        dish.pricePence(),
+        dish.onMenu(),
+        dish.diet(),
+        allergens,
+        options);
   }
 
   private static ImportedOption of(ImportedOption option) {
     boolean isVariants = option.kind() == ImportedOption.Kind.VARIANTS;
     List<ImportedChoice> choices =
         option.choices().stream()
-            .map(it -> new ImportedChoice(it.name(), it.pricePence(), it.onMenu(), isVariants ? null : it.diet(), isVariants ? null : it.allergens()))
+            .map(
+                it ->
+                    new ImportedChoice(
+                        it.name(),
+                        it.pricePence(),
+                        it.onMenu(),
+                        isVariants ? null : it.diet(),
+                        isVariants ? null : it.allergens()))
             .toList();
     return new ImportedOption(option.id(), option.name(), option.min(), option.max(), choices);
   }

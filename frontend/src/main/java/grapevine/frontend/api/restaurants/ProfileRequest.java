@@ -181,8 +181,7 @@ public record ProfileRequest(
   }
 
   /** Each text may name several districts. */
-  static List<String> districts(
-      String pointer, List<String> sent, Optional<List<String>> now) {
+  static List<String> districts(String pointer, List<String> sent, Optional<List<String>> now) {
     if (sent == null) {
       return now.orElse(List.of());
     }

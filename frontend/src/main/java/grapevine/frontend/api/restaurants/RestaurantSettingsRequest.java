@@ -192,7 +192,8 @@ public final class RestaurantSettingsRequest {
   /** A {@link DistrictFee} whose districts are as people type them. */
   record TypedDistrictFee(List<String> outcodes, Long feePence, Long minimumOrderPence) {
     DistrictFee read(String pointer) {
-      List<String> read = ProfileRequest.districts(pointer + "/outcodes", outcodes, Optional.empty());
+      List<String> read =
+          ProfileRequest.districts(pointer + "/outcodes", outcodes, Optional.empty());
       unless(!read.isEmpty(), pointer + "/outcodes", "Enter at least one district, like LS6.");
       RestaurantEditErrors.pence(pointer + "/feePence", feePence);
       RestaurantEditErrors.pence(pointer + "/minimumOrderPence", minimumOrderPence);
@@ -204,7 +205,10 @@ public final class RestaurantSettingsRequest {
    * @param zones fees and minimum by distance; left out if they stay as they are
    * @param districts the same by postcode district
    */
-  record Terms(Long minimumOrderPence, List<Band> bands, List<Zone> zones,
+  record Terms(
+      Long minimumOrderPence,
+      List<Band> bands,
+      List<Zone> zones,
       @JsonInclude(JsonInclude.Include.NON_NULL) List<TypedDistrictFee> districts) {
 
     List<DistrictFee> toDistricts(List<DistrictFee> now) {
@@ -214,7 +218,9 @@ public final class RestaurantSettingsRequest {
       unless(
           districts.size() <= Bounds.DISTRICT_FEES,
           "/districts",
-          "There can be at most " + Bounds.DISTRICT_FEES + " district fees. One fee can list several districts.");
+          "There can be at most "
+              + Bounds.DISTRICT_FEES
+              + " district fees. One fee can list several districts.");
       List<DistrictFee> fees = new ArrayList<>();
       Set<String> priced = new HashSet<>();
       for (TypedDistrictFee typed : districts) {
@@ -222,11 +228,17 @@ public final class RestaurantSettingsRequest {
         unless(typed != null, pointer, "A district fee needs outcodes, a fee and a minimum order.");
         DistrictFee fee = typed.read(pointer);
         for (String outcode : fee.outcodes()) {
-          unless(priced.add(outcode), pointer + "/outcodes", outcode + " already has a fee. List each district once.");
+          unless(
+              priced.add(outcode),
+              pointer + "/outcodes",
+              outcode + " already has a fee. List each district once.");
         }
         fees.add(fee);
       }
-      unless(priced.size() <= Bounds.OUTCODES, "/districts", "Enter at most " + Bounds.OUTCODES + " districts.");
+      unless(
+          priced.size() <= Bounds.OUTCODES,
+          "/districts",
+          "Enter at most " + Bounds.OUTCODES + " districts.");
       return fees;
     }
 

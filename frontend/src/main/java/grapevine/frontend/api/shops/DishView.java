@@ -161,6 +161,8 @@ record DishView(
     List<Menu.Choice> variants = Variants.of(item.options());
     return DishDetails.DIETS.stream()
         .filter(diet -> !DietaryInfo.suits(item.diet(), diet))
-        .filter(diet -> variants.stream().anyMatch(it -> it.diet() != null && it.diet().contains(diet)));
+        .filter(
+            diet ->
+                variants.stream().anyMatch(it -> it.diet() != null && it.diet().contains(diet)));
   }
 }

@@ -117,7 +117,8 @@ record MenuView(
         fee > 0
             ? new Term((isFlat ? "" : "From ") + Money.pounds(fee), "delivery")
             : new Term("Free", isFlat ? "delivery" : "delivery nearby"),
-        new Term(minimum > 0 ? (isFlat ? "" : "From ") + Money.pounds(minimum) : "No", "minimum order"));
+        new Term(
+            minimum > 0 ? (isFlat ? "" : "From ") + Money.pounds(minimum) : "No", "minimum order"));
   }
 
   private static String until(ShopContent content) {

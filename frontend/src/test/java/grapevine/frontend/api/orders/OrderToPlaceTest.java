@@ -62,6 +62,7 @@ class OrderToPlaceTest {
 
   private static OrderQuery.PreparedOrder prepared(Quote quote) {
     return new OrderQuery.PreparedOrder(
-        null, null, quote, "R", false, null, null, null, null, null, null, null, null, null, null, null);
+        null, null, quote, "R", false, null, null, null, null, null, null, null, null, null, null,
+        null);
   }
 }

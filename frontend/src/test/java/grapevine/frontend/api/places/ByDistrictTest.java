@@ -106,8 +106,10 @@ class ByDistrictTest {
     assertThat(shop.get("").path("deliveryFeePence").asInt()).isEqualTo(200);
     assertThat(shop.get("").path("feeByDistance").asBoolean()).isTrue();
 
-    shop.put("/terms", "{'minimumOrderPence':0,'bands':[{'minimumAmountPence':0,'feePence':0},"
-        + "{'minimumAmountPence':600,'feePence':300}]}");
+    shop.put(
+        "/terms",
+        "{'minimumOrderPence':0,'bands':[{'minimumAmountPence':0,'feePence':0},"
+            + "{'minimumAmountPence':600,'feePence':300}]}");
     assertThat(fee(shop, pie, "PA1 1AB")).as("a band never raises it").isEqualTo(200);
     assertThat(shop.quote("ann", delivery(shop, pie, "PA3 2AB")).path("deliveryFeePence").asInt())
         .isEqualTo(300);
@@ -119,7 +121,8 @@ class ByDistrictTest {
   @Test
   void district_fees_that_are_unclear_are_refused_with_the_cause() {
     Shop shop = new Shop(frontEnd, "PA1 1AA");
-    HttpAnswer twice = change(shop, "/terms", districtFees(district("PA1-3", 1, 0), district("PA2", 2, 0)));
+    HttpAnswer twice =
+        change(shop, "/terms", districtFees(district("PA1-3", 1, 0), district("PA2", 2, 0)));
     assertThat(twice.text("pointer")).isEqualTo("/districts/1/outcodes");
     assertThat(twice.text("detail")).startsWith("PA2 already has a fee");
     assertThat(change(shop, "/terms", districtFees(district(" ", 1, 0))).text("detail"))
@@ -140,7 +143,13 @@ class ByDistrictTest {
   }
 
   private static String district(String typed, int fee, int minimum) {
-    return "{'outcodes':['" + typed + "'],'feePence':" + fee + ",'minimumOrderPence':" + minimum + "}";
+    return "{'outcodes':['"
+        + typed
+        + "'],'feePence':"
+        + fee
+        + ",'minimumOrderPence':"
+        + minimum
+        + "}";
   }
 
   @Test

@@ -49,8 +49,13 @@ class MenuFileTermsTest {
 
   @BeforeEach
   void open() {
-    owner = new String[] {"Authorization", frontEnd.bearer("a-" + UUID.randomUUID(), Role.RESTAURANT)};
-    menu = frontEnd.post("/v1/restaurants", "{\"name\":\"Ann's\",\"postcode\":\"DH1 3LE\"}", once()).header("Location") + "/menu";
+    owner =
+        new String[] {"Authorization", frontEnd.bearer("a-" + UUID.randomUUID(), Role.RESTAURANT)};
+    menu =
+        frontEnd
+                .post("/v1/restaurants", "{\"name\":\"Ann's\",\"postcode\":\"DH1 3LE\"}", once())
+                .header("Location")
+            + "/menu";
   }
 
   @Test
@@ -63,10 +68,12 @@ class MenuFileTermsTest {
     assertThat(dish.path("allergens")).isEmpty();
     assertThat(dish.path("someVariantsContain")).hasToString("[\"crustaceans\"]");
     assertThat(place.line("bhuna", List.of("size-okra")).path("allergens")).hasToString("[]");
-    assertThat(place.line("bhuna", List.of("size-prawn")).path("allergens")).hasToString("[\"crustaceans\"]");
+    assertThat(place.line("bhuna", List.of("size-prawn")).path("allergens"))
+        .hasToString("[\"crustaceans\"]");
 
     place.imports("Name,Price\nBhuna,8.00");
-    assertThat(place.dishes().get(0).at("/options/0/choices/1/fullPrice/pricePence").asInt()).isEqualTo(1180);
+    assertThat(place.dishes().get(0).at("/options/0/choices/1/fullPrice/pricePence").asInt())
+        .isEqualTo(1180);
   }
 
   @Test
@@ -76,7 +83,8 @@ class MenuFileTermsTest {
     JsonNode done = importing("", CURRIES);
 
     assertThat(done.at("/reading/unused/0/name").asText()).contains("upgrade");
-    assertThat(frontEnd.get(menu).json().at("/categories/0/items/0/allergens")).hasToString("[\"crustaceans\"]");
+    assertThat(frontEnd.get(menu).json().at("/categories/0/items/0/allergens"))
+        .hasToString("[\"crustaceans\"]");
     assertThat(exported().toString()).doesNotContain("terms", "kind");
   }
 
@@ -87,17 +95,27 @@ class MenuFileTermsTest {
     importing("", LUNCH);
     assertThat(frontEnd.get(menu).json().at("/categories/0").has("availability")).isFalse();
 
-    assertThat(importing("?acceptHours=Lunch%20(12-2)", LUNCH).path("changed").asInt()).isEqualTo(1);
+    assertThat(importing("?acceptHours=Lunch%20(12-2)", LUNCH).path("changed").asInt())
+        .isEqualTo(1);
 
     assertThat(importing("", LUNCH).has("proposedHours")).isFalse();
-    assertThat(frontEnd.get(menu).json().at("/categories/0/availability/line").asText()).isEqualTo("Mon-Sun 12:00-14:00");
-    assertThat(frontEnd.file(menu + "/import?acceptHours=Tea", LUNCH, once()).refusal()).isEqualTo("400 PARAMETER_INVALID");
+    assertThat(frontEnd.get(menu).json().at("/categories/0/availability/line").asText())
+        .isEqualTo("Mon-Sun 12:00-14:00");
+    assertThat(frontEnd.file(menu + "/import?acceptHours=Tea", LUNCH, once()).refusal())
+        .isEqualTo("400 PARAMETER_INVALID");
   }
 
   @Test
   void only_headings_that_end_in_hours_get_a_proposal() {
     String file =
-        Stream.of("Set lunch Mon-Fri 12-2:30pm", "Sunday roast (served Sun 12-4)", "Breakfast 8am to 11am", "Pizzas (10-12 inch)", "Platters (2-4)", "Sunday roast", "Meal for 2")
+        Stream.of(
+                "Set lunch Mon-Fri 12-2:30pm",
+                "Sunday roast (served Sun 12-4)",
+                "Breakfast 8am to 11am",
+                "Pizzas (10-12 inch)",
+                "Platters (2-4)",
+                "Sunday roast",
+                "Meal for 2")
             .collect(Collectors.joining(",Pie,5.00\n", "Category,Name,Price\n", ",Pie,5.00"));
 
     assertThat(importing("?dryRun=true", file).path("proposedHours").findValuesAsText("hours"))
@@ -110,13 +128,17 @@ class MenuFileTermsTest {
 
     JsonNode done = importing("", "Name,Price,Hours\nRoast,9.00,lunchtime");
 
-    assertThat(done.at("/reading/unused/0/name").asText()).contains("\"lunchtime\" were not imported");
+    assertThat(done.at("/reading/unused/0/name").asText())
+        .contains("\"lunchtime\" were not imported");
     assertThat(exported().at("/dishes/0/terms/hours").asText()).isEqualTo("Sun 00:00-00:00");
   }
 
   @Test
   void a_dish_that_was_imported_with_its_mark_is_not_added_again() {
-    frontEnd.post(menu + "/items", "{\"category\":\"Menu\",\"name\":\"Dal (VG)\",\"pricePence\":400}", once());
+    frontEnd.post(
+        menu + "/items",
+        "{\"category\":\"Menu\",\"name\":\"Dal (VG)\",\"pricePence\":400}",
+        once());
 
     assertThat(importing("", "Name,Price\nDal (VG),4.00").path("added").asInt()).isZero();
     assertThat(exported().at("/dishes/0/name").asText()).isEqualTo("Dal");
@@ -124,22 +146,31 @@ class MenuFileTermsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"csv", "json", "xlsx"})
-  void an_export_changes_nothing_and_gives_another_restaurant_the_same_menu(String format) throws IOException {
+  void an_export_changes_nothing_and_gives_another_restaurant_the_same_menu(String format)
+      throws IOException {
     assertThat(importing("", WHOLE).at("/reading/unused")).isEmpty();
     JsonNode first = exported();
     JsonNode shown = frontEnd.get(menu).json().path("categories");
     assertThat(shown.at("/0/items/1/options/0/id").asText()).isEqualTo("group_toppings");
-    assertThat(shown.at("/0/items/0/options/1/choices/0/pricesByVariant/Large").asInt()).isEqualTo(110);
+    assertThat(shown.at("/0/items/0/options/1/choices/0/pricesByVariant/Large").asInt())
+        .isEqualTo(110);
     assertThat(shown.at("/0/items/0/rules/collectionPricePence").asInt()).isEqualTo(650);
     assertThat(shown.at("/1/items/0/rules/adultsOnly").asBoolean()).isTrue();
     assertThat(shown.at("/2/availability/services/0").asText()).isEqualTo("COLLECTION");
-    assertThat(shown.at("/2/items/0/options/0/choices/0/dish")).hasToString("{\"itemId\":\"funghi\",\"variantId\":\"size-large\"}");
+    assertThat(shown.at("/2/items/0/options/0/choices/0/dish"))
+        .hasToString("{\"itemId\":\"funghi\",\"variantId\":\"size-large\"}");
     byte[] file;
     try (Response answer = frontEnd.stream(menu + "/export?format=" + format, owner)) {
       file = answer.body().bytes();
     }
 
-    assertThat(frontEnd.file(menu + "/import?replace=true", file, once()).json().path("unchanged").asInt()).isEqualTo(4);
+    assertThat(
+            frontEnd
+                .file(menu + "/import?replace=true", file, once())
+                .json()
+                .path("unchanged")
+                .asInt())
+        .isEqualTo(4);
     open();
     assertThat(frontEnd.file(menu + "/import", file, once()).status()).isEqualTo(200);
 
@@ -162,7 +193,11 @@ class MenuFileTermsTest {
     importing("", released);
     assertThat(exported()).isEqualTo(before);
 
-    importing("", WHOLE.replace("Fri Sat 5pm-11pm,collection,,yes", ",,,").replace("daily 0:00-0:00,collection", ","));
+    importing(
+        "",
+        WHOLE
+            .replace("Fri Sat 5pm-11pm,collection,,yes", ",,,")
+            .replace("daily 0:00-0:00,collection", ","));
     assertThat(exported().at("/dishes/2/terms")).hasToString("{\"adultsOnly\":false}");
     assertThat(exported().at("/dishes/3/terms")).hasToString("{\"adultsOnly\":false}");
   }
@@ -171,13 +206,16 @@ class MenuFileTermsTest {
   void a_new_price_of_a_shared_choice_changes_all_its_dishes() {
     importing("", WHOLE);
 
-    assertThat(importing("", WHOLE.replace("Large=1.10", "Large=1.30")).path("changed").asInt()).isEqualTo(2);
-    assertThat(exported().at("/dishes/1/options/0/choices/0/pricesByVariant/Large").asInt()).isEqualTo(130);
+    assertThat(importing("", WHOLE.replace("Large=1.10", "Large=1.30")).path("changed").asInt())
+        .isEqualTo(2);
+    assertThat(exported().at("/dishes/1/options/0/choices/0/pricesByVariant/Large").asInt())
+        .isEqualTo(130);
   }
 
   @Test
   void a_deal_that_names_an_unknown_variant_is_refused() {
-    HttpAnswer refused = frontEnd.file(menu + "/import", WHOLE.replace("p1,Large", "p1,Huge"), once());
+    HttpAnswer refused =
+        frontEnd.file(menu + "/import", WHOLE.replace("p1,Large", "p1,Huge"), once());
 
     assertThat(refused.refusal()).isEqualTo("422 MENU_FILE_REFUSED");
     assertThat(refused.text("detail")).contains("Pizza and ale", "Huge");

@@ -99,18 +99,24 @@ class OfferApiTest {
     shop.issueVoucher("LUCKY", 100, 1, 1);
     create(amount("Mine", "'code':'OAK-1'"));
     Map.of(
-            amount("A", "'code':'oak1'"), "409 VOUCHER_TAKEN /code",
-            amount("A", "'code':'lucky'"), "409 VOUCHER_TAKEN /code",
-            amount("A", "'code':'x'"), "400 FIELD_INVALID /code",
-            amount("A", "'hours':'whenever'"), "422 EDIT_INVALID /hours",
-            amount("A", "'conditions':{'lastDay':'soon'}"), "400 FIELD_INVALID /conditions/lastDay",
+            amount("A", "'code':'oak1'"),
+            "409 VOUCHER_TAKEN /code",
+            amount("A", "'code':'lucky'"),
+            "409 VOUCHER_TAKEN /code",
+            amount("A", "'code':'x'"),
+            "400 FIELD_INVALID /code",
+            amount("A", "'hours':'whenever'"),
+            "422 EDIT_INVALID /hours",
+            amount("A", "'conditions':{'lastDay':'soon'}"),
+            "400 FIELD_INVALID /conditions/lastDay",
             amount("A", "'conditions':{'dishes':{'headings':['Pizza']}}"),
-                "422 EDIT_INVALID /conditions/dishes",
+            "422 EDIT_INVALID /conditions/dishes",
             "{'name':'A','reward':{'type':'PERCENT','percent':120}}",
-                "400 FIELD_INVALID /reward/percent",
+            "400 FIELD_INVALID /reward/percent",
             "{'name':'A','reward':{'type':'PERCENT','percent':12.5}}",
-                "400 FIELD_INVALID /reward/percent",
-            "{'name':'A','reward':{'type':'FREE_DISH'}}", "400 FIELD_INVALID /reward/dishes")
+            "400 FIELD_INVALID /reward/percent",
+            "{'name':'A','reward':{'type':'FREE_DISH'}}",
+            "400 FIELD_INVALID /reward/dishes")
         .forEach(
             (body, expected) -> {
               HttpAnswer refused = post(body);
@@ -242,7 +248,9 @@ class OfferApiTest {
     create(TWENTY_OFF);
     ObjectNode basket = shop.basket(curry, curry, curry);
     JsonNode quote =
-        done(frontEnd.post("/v1/telephone-orders/quotes", basket.toString(), "Authorization", shop.owner()));
+        done(
+            frontEnd.post(
+                "/v1/telephone-orders/quotes", basket.toString(), "Authorization", shop.owner()));
     basket.set("expectedTotalPence", quote.at("/quote/totalPence"));
     basket.putObject("deliverTo").put("name", "Cy").put("phone", "07700 900123");
     assertThat(offers(done(shop.post("/v1/telephone-orders", basket.toString(), shop.owner()))))

@@ -144,7 +144,8 @@ class OwnRestaurantTest {
     assertThat(put(id, "/profile", "{}").json().has(field)).isFalse();
     put(id, "/profile", "{\"customerPhoneOptional\":true}");
     assertThat(put(id, "/profile", "{\"phone\":\"0191 1\"}").text(field)).isEqualTo("true");
-    assertThat(put(id, "/profile", "{\"customerPhoneOptional\":false}").json().has(field)).isFalse();
+    assertThat(put(id, "/profile", "{\"customerPhoneOptional\":false}").json().has(field))
+        .isFalse();
   }
 
   private String open() {

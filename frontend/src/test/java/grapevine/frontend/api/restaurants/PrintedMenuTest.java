@@ -94,7 +94,8 @@ class PrintedMenuTest {
 
   @Test
   void a_size_that_states_nothing_hides_no_allergen_of_another_size() {
-    String pizza = add("/menu/items", PIZZA.replace("'10 inch',", "'10 inch','allergens':['soya'],"));
+    String pizza =
+        add("/menu/items", PIZZA.replace("'10 inch',", "'10 inch','allergens':['soya'],"));
     assertThat(json(line(basket(pizza, "size-12-inch")).path("allergens")))
         .isEqualTo("['gluten','milk','soya']");
   }
@@ -120,14 +121,23 @@ class PrintedMenuTest {
   void an_edit_by_a_released_client_keeps_what_that_client_does_not_know() {
     String pizza = add("/menu/items", PIZZA);
     String path = "/menu/items/" + pizza;
-    shop.put(path, "{'rules':{'adultsOnly':true},'optionGroupIds':['" + add("/menu/option-groups", HEAT) + "']}");
+    shop.put(
+        path,
+        "{'rules':{'adultsOnly':true},'optionGroupIds':['"
+            + add("/menu/option-groups", HEAT)
+            + "']}");
     JsonNode before = shop.get(path);
     JsonNode options = before.path("options").deepCopy();
     options.forEach(option -> ((ObjectNode) option).remove("variants"));
-    options.findParents("pricePence").forEach(it -> ((ObjectNode) it).remove(List.of("fullPrice", "pricesByVariant")));
+    options
+        .findParents("pricePence")
+        .forEach(it -> ((ObjectNode) it).remove(List.of("fullPrice", "pricesByVariant")));
     assertThat(shop.put(path, "{'options':" + options + "}")).isEqualTo(before);
     assertThat(shop.put(path, "{'options':" + before.path("options") + "}")).isEqualTo(before);
-    assertThat(shop.put(path, "{'pricePence':900}").at("/options/0/choices/1/fullPrice/pricePence").asInt())
+    assertThat(
+            shop.put(path, "{'pricePence':900}")
+                .at("/options/0/choices/1/fullPrice/pricePence")
+                .asInt())
         .isEqualTo(1150);
   }
 
@@ -135,11 +145,14 @@ class PrintedMenuTest {
   void a_shared_group_is_edited_sold_out_and_deleted_for_all_its_dishes() {
     String heat = add("/menu/option-groups", HEAT);
     String group = "/menu/option-groups/" + heat;
-    List<String> dishes = List.of(shop.addDish("Curries", "Dal", 600), shop.addDish("Curries", "Saag", 600));
+    List<String> dishes =
+        List.of(shop.addDish("Curries", "Dal", 600), shop.addDish("Curries", "Saag", 600));
     dishes.forEach(id -> shop.put("/menu/items/" + id, "{'optionGroupIds':['" + heat + "']}"));
     String hot = heat + "_hot";
 
-    shop.put(group + "/choices/" + hot + "/availability", "{'inStock':false,'until':'2026-11-24T20:00:00Z'}");
+    shop.put(
+        group + "/choices/" + hot + "/availability",
+        "{'inStock':false,'until':'2026-11-24T20:00:00Z'}");
     shop.put(group, HEAT.replace("50", "80"));
     for (String id : dishes) {
       assertThat(price(basket(id, hot))).isEqualTo(680);
@@ -147,11 +160,15 @@ class PrintedMenuTest {
       assertThat(issues(basket(id, hot).put("wantedAt", "2026-11-24T21:00:00Z"))).isEmpty();
       assertThat(issues(basket(id, heat + "_mild"))).isEmpty();
     }
-    shop.put("/menu/items/" + dishes.get(1) + "/choices/" + heat + "_mild/availability", "{'inStock':false}");
+    shop.put(
+        "/menu/items/" + dishes.get(1) + "/choices/" + heat + "_mild/availability",
+        "{'inStock':false}");
     assertThat(firstDish("").path("inStock").asBoolean()).isFalse();
     assertThat(firstDish("?wantedAt=2026-11-24T21:00:00Z").path("inStock").asBoolean()).isTrue();
 
-    Shop.done(frontEnd.send(frontEnd.request(url(group), "Authorization", shop.owner()).delete().build()));
+    Shop.done(
+        frontEnd.send(
+            frontEnd.request(url(group), "Authorization", shop.owner()).delete().build()));
     assertThat(issues(basket(dishes.get(0)))).isEmpty();
     assertThat(shop.get("/menu/items/" + dishes.get(0)).has("optionGroupIds")).isFalse();
   }
@@ -183,8 +200,14 @@ class PrintedMenuTest {
     assertThat(firstDish("?wantedAt=" + noon).has("outsideHours")).isFalse();
 
     JsonNode byTelephone =
-        Shop.done(frontEnd.post("/v1/telephone-orders/quotes", basket(thali).toString(), "Authorization", shop.owner()));
-    assertThat(byTelephone.path("waived").findValuesAsText("code")).containsExactly("ITEM_OUTSIDE_HOURS");
+        Shop.done(
+            frontEnd.post(
+                "/v1/telephone-orders/quotes",
+                basket(thali).toString(),
+                "Authorization",
+                shop.owner()));
+    assertThat(byTelephone.path("waived").findValuesAsText("code"))
+        .containsExactly("ITEM_OUTSIDE_HOURS");
 
     assertThat(shop.put("/menu/headings", "{'name':'Lunch:'}").path("items")).isEmpty();
     assertThat(issues(basket(thali))).isEmpty();
@@ -193,11 +216,13 @@ class PrintedMenuTest {
   @Test
   void a_saved_menu_carries_groups_and_headings_and_newer_edits_win() {
     String heat = add("/menu/option-groups", HEAT);
-    Menu.Option saved = new Menu.Option(heat, "Spice", 0, 1, List.of(new Menu.Choice("c", "Hot", 0)));
+    Menu.Option saved =
+        new Menu.Option(heat, "Spice", 0, 1, List.of(new Menu.Choice("c", "Hot", 0)));
     Availability collected = new Availability(null, List.of(FulfilmentType.COLLECTION));
     save(1, List.of(saved), List.of(new HeadingRules("Curries", collected)));
     assertThat(firstDish("").at("/options/0/name").asText()).isEqualTo("Spice");
-    assertThat(json(shop.get("/menu").at("/categories/0/availability"))).isEqualTo("{'services':['COLLECTION']}");
+    assertThat(json(shop.get("/menu").at("/categories/0/availability")))
+        .isEqualTo("{'services':['COLLECTION']}");
 
     shop.put("/menu/option-groups/" + heat, HEAT);
     shop.put("/menu/headings", "{'name':'Curries'}");
@@ -209,13 +234,18 @@ class PrintedMenuTest {
   void a_menu_has_room_for_1000_dishes_and_200_groups_and_headings() {
     List<Menu.Option> groups =
         IntStream.range(0, Bounds.OPTION_GROUPS)
-            .mapToObj(n -> new Menu.Option("group_" + n, "G", 0, 1, List.of(new Menu.Choice("c" + n, "C", 0))))
+            .mapToObj(
+                n ->
+                    new Menu.Option(
+                        "group_" + n, "G", 0, 1, List.of(new Menu.Choice("c" + n, "C", 0))))
             .toList();
     Availability collected = new Availability(null, List.of(FulfilmentType.COLLECTION));
     save(
         500,
         groups,
-        IntStream.range(0, Bounds.LIMITED_HEADINGS).mapToObj(n -> new HeadingRules("H" + n, collected)).toList());
+        IntStream.range(0, Bounds.LIMITED_HEADINGS)
+            .mapToObj(n -> new HeadingRules("H" + n, collected))
+            .toList());
     assertThat(shop.get("/menu/items").path("addedMax").asInt()).isEqualTo(500);
     assertThat(post("/menu/option-groups", HEAT).refusal()).isEqualTo("409 MENU_FULL");
     String heading = "{'name':'More','availability':{'services':['DELIVERY']}}";
@@ -223,7 +253,8 @@ class PrintedMenuTest {
     assertThat(put("/menu/headings", heading.replace("More", "H7")).status()).isEqualTo(200);
 
     String choices = ("{'name':'" + "x".repeat(100) + "'},").repeat(99) + "{'name':'y'}";
-    HttpAnswer huge = put("/menu/option-groups/group_0", "{'name':'G','choices':[" + choices + "]}");
+    HttpAnswer huge =
+        put("/menu/option-groups/group_0", "{'name':'G','choices':[" + choices + "]}");
     assertThat(huge.refusal()).isEqualTo("409 MENU_FULL");
     assertThat(huge.text("detail")).contains("3.5 MiB");
   }
@@ -250,12 +281,17 @@ class PrintedMenuTest {
   @Test
   void nothing_new_is_written_during_an_upgrade() {
     String pie =
-        add("/menu/items", "{'category':'Pies','name':'Pie','pricePence':600,'allergens':['gluten'],"
-            + "'options':[{'name':'Side','choices':[{'name':'Peas'}]}]}");
+        add(
+            "/menu/items",
+            "{'category':'Pies','name':'Pie','pricePence':600,'allergens':['gluten'],"
+                + "'options':[{'name':'Side','choices':[{'name':'Peas'}]}]}");
     frontEnd.cluster().hasLevel(FeatureLevel.SIXTH);
     assertThat(post("/menu/option-groups", HEAT).refusal()).isEqualTo("503 UPGRADE_UNDER_WAY");
     assertThat(post("/menu/items", CURRY).refusal()).isEqualTo("503 UPGRADE_UNDER_WAY");
-    assertThat(Shop.done(shop.order("ann", basket(pie, "side-peas"))).at("/lines/0").has("knownAllergens"))
+    assertThat(
+            Shop.done(shop.order("ann", basket(pie, "side-peas")))
+                .at("/lines/0")
+                .has("knownAllergens"))
         .isFalse();
   }
 
@@ -265,7 +301,9 @@ class PrintedMenuTest {
         new DishDetails("Curries", "Dal", 600, List.of(), List.of(), true, null, null, List.of())
             .with(List.of(groups.get(0).id()), null);
     List<RestaurantEdit.MenuDish> all =
-        IntStream.range(0, dishes).mapToObj(n -> new RestaurantEdit.MenuDish("dal-" + n, dal)).toList();
+        IntStream.range(0, dishes)
+            .mapToObj(n -> new RestaurantEdit.MenuDish("dal-" + n, dal))
+            .toList();
     frontEnd.cluster().make(new RestaurantEdit.SetMenu(shop.id(), all, 1, groups, headings));
   }
 

@@ -52,7 +52,9 @@ class RandomMenuTest {
     List<Entered> dishes =
         IntStream.range(0, 6).mapToObj(n -> add("/menu/items", dish(n, toppings.id()))).toList();
     shop.put("/menu/headings", "{'name':'Lunch','availability':{'hours':'Mon-Fri 12-2'}}");
-    shop.put("/vat", "{'number':'GB123456789','address':'1 Elvet','rates':[{'of':'ALL_DISHES','percent':20}]}");
+    shop.put(
+        "/vat",
+        "{'number':'GB123456789','address':'1 Elvet','rates':[{'of':'ALL_DISHES','percent':20}]}");
     String soldOut = toppings.stored().at("/choices/0/id").asText();
     shop.put(
         "/menu/option-groups/" + toppings.id() + "/choices/" + soldOut + "/availability",
@@ -68,10 +70,12 @@ class RandomMenuTest {
   private boolean order(String customer, Entered dish, Entered toppings) {
     boolean isCollected = random.nextBoolean();
     boolean isForLunch = random.nextInt(4) > 0;
-    ObjectNode basket = shop.basket(dish.id()).put("service", isCollected ? "COLLECTION" : "DELIVERY");
+    ObjectNode basket =
+        shop.basket(dish.id()).put("service", isCollected ? "COLLECTION" : "DELIVERY");
     basket.put("wantedAt", isForLunch ? LUNCH : null);
     int quantity = 1 + random.nextInt(3);
-    ArrayNode ids = ((ObjectNode) basket.at("/lines/0")).put("quantity", quantity).putArray("choices");
+    ArrayNode ids =
+        ((ObjectNode) basket.at("/lines/0")).put("quantity", quantity).putArray("choices");
 
     JsonNode prices = dish.sent().deepCopy().setAll((ObjectNode) dish.sent().path("rules"));
     Set<String> allergens = new TreeSet<>();
@@ -93,7 +97,11 @@ class RandomMenuTest {
       if (random.nextInt(i == 0 ? 6 : 2) == 0) {
         JsonNode topping = toppings.sent().at("/choices/" + i);
         ids.add(toppings.stored().at("/choices/" + i + "/id").asText());
-        pence += topping.path("pricesByVariant").path(variant).asLong(topping.path("pricePence").asLong());
+        pence +=
+            topping
+                .path("pricesByVariant")
+                .path(variant)
+                .asLong(topping.path("pricePence").asLong());
         topping.path("allergens").forEach(word -> allergens.add(word.asText()));
         isOrderable &= i > 0;
       }
@@ -103,13 +111,15 @@ class RandomMenuTest {
     assertThat(quote.path("subtotalPence").asLong()).as("%s", basket).isEqualTo(quantity * pence);
     assertThat(quote.path("orderable").asBoolean()).as("%s", quote).isEqualTo(isOrderable);
     JsonNode line = quote.at("/lines/0");
-    JsonNode shown = line.has("allergens") ? line.path("allergens") : line.at("/knownAllergens/contains");
+    JsonNode shown =
+        line.has("allergens") ? line.path("allergens") : line.at("/knownAllergens/contains");
     allergens.forEach(word -> assertThat(shown.toString()).contains('"' + word + '"'));
 
     HttpAnswer order = shop.order(customer, basket);
     assertThat(order.status()).as("%s", order.json()).isEqualTo(isOrderable ? 201 : 422);
     if (isOrderable) {
-      TOTALS.forEach(field -> assertThat(order.json().path(field)).as(field).isEqualTo(quote.path(field)));
+      TOTALS.forEach(
+          field -> assertThat(order.json().path(field)).as(field).isEqualTo(quote.path(field)));
     }
     return isOrderable;
   }
@@ -138,7 +148,8 @@ class RandomMenuTest {
       withPrices(dish, rules);
       return dish;
     }
-    ObjectNode option = dish.putArray("options").addObject().put("name", "Kind").put("variants", true);
+    ObjectNode option =
+        dish.putArray("options").addObject().put("name", "Kind").put("variants", true);
     for (String name : VARIANTS) {
       ObjectNode variant = option.withArray("choices").addObject().put("name", name);
       withAllergens(variant);
@@ -157,7 +168,8 @@ class RandomMenuTest {
 
   private void withAllergens(ObjectNode food) {
     if (random.nextBoolean()) {
-      food.putArray("allergens").add(DishDetails.ALLERGENS.get(random.nextInt(DishDetails.ALLERGENS.size())));
+      food.putArray("allergens")
+          .add(DishDetails.ALLERGENS.get(random.nextInt(DishDetails.ALLERGENS.size())));
     }
   }
 

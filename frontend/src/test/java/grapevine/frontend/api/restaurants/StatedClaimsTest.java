@@ -79,7 +79,9 @@ class StatedClaimsTest {
         B,Pork sausage,Large,,Grill,3.10
         """);
     JsonNode sizes = grill.dishes().get(0).at("/options/0/choices");
-    assertThat(sizes).hasSize(2).allMatch(size -> size.path("diet").isEmpty() && !size.has("allergens"));
+    assertThat(sizes)
+        .hasSize(2)
+        .allMatch(size -> size.path("diet").isEmpty() && !size.has("allergens"));
     assertThat(Claim.of(grill.line("pork-sausage", List.of("size-large")))).isEqualTo(NOTHING);
   }
 
@@ -258,7 +260,9 @@ class StatedClaimsTest {
       boolean isInFull = choice.has("fullPrice") && !dish.has("category");
       assertThat(Claim.of(choice))
           .as("%s: %s", where, dish)
-          .isEqualTo(stated.getOrDefault(isInFull ? name : name + "/" + choice.path("name").asText(), NOTHING));
+          .isEqualTo(
+              stated.getOrDefault(
+                  isInFull ? name : name + "/" + choice.path("name").asText(), NOTHING));
     }
   }
 

@@ -45,7 +45,8 @@ class MealDealApiTest {
     beer = dish("Drinks", "Beer", 400, "'allergens':['sulphites'],'rules':{'adultsOnly':true}");
     String drinks = choice("Cola", cola, 0) + "," + choice("Beer", beer, 150);
     String main = option("Main", 1, choice("Sandwich", sandwich, 0));
-    deal = dish("Deals", "Lunch", 450, "'options':[" + main + "," + option("Drink", 1, drinks) + "]");
+    deal =
+        dish("Deals", "Lunch", 450, "'options':[" + main + "," + option("Drink", 1, drinks) + "]");
     shop.put(
         "/vat",
         "{'number':'123456789','address':'1 Elvet','rates':[{'of':'HEADING','which':'Drinks','percent':20},{'of':'HEADING','which':'Cold','percent':0}]}");
@@ -65,7 +66,13 @@ class MealDealApiTest {
     assertThat(receipt.path("kind").asText()).isEqualTo("VAT_RECEIPT");
     assertThat(rows(receipt.at("/lines/0/options"), "name", "pence", "vatPercent"))
         .containsExactly("Sandwich 600 0", "Cola 300 20");
-    assertThat(rows(shop.get("/takings" + DAY).path("dishes"), "name", "quantity", "inDeals", "totalPence"))
+    assertThat(
+            rows(
+                shop.get("/takings" + DAY).path("dishes"),
+                "name",
+                "quantity",
+                "inDeals",
+                "totalPence"))
         .containsExactlyInAnyOrder("Lunch 2 - 900", "Sandwich 0 2 0", "Cola 0 2 0");
     assertThat(shown(deal).path("allergens")).hasToString("[\"gluten\"]");
     assertThat(shown(deal).path("someVariantsContain")).hasToString("[\"sulphites\"]");
@@ -74,7 +81,11 @@ class MealDealApiTest {
   @Test
   void a_meal_that_names_only_its_drink_keeps_the_rest_of_its_price_and_claims_nothing() {
     String meal =
-        dish("Hot", "Burger meal", 900, "'options':[" + option("Drink", 1, choice("Cola", cola, 0)) + "]");
+        dish(
+            "Hot",
+            "Burger meal",
+            900,
+            "'options':[" + option("Drink", 1, choice("Cola", cola, 0)) + "]");
 
     JsonNode quote = shop.quote("ann", basket(meal, 1, "Cola"));
 
@@ -86,7 +97,11 @@ class MealDealApiTest {
   @Test
   void a_deal_takes_the_same_dish_twice_from_its_stock() {
     String two =
-        dish("Deals", "Any two", 700, "'options':[" + option("Two", 2, choice("Sandwich", sandwich, 0)) + "]");
+        dish(
+            "Deals",
+            "Any two",
+            700,
+            "'options':[" + option("Two", 2, choice("Sandwich", sandwich, 0)) + "]");
     shop.put("/menu/items/" + sandwich + "/stock", "{'portions':3}");
     ObjectNode basket = basket(two, 1, "Sandwich", "Sandwich");
 
@@ -97,7 +112,8 @@ class MealDealApiTest {
     assertThat(shown(sandwich).path("portionsLeft").asInt()).isEqualTo(1);
     assertThat(rows(shop.quote("bob", basket).path("issues"), "code", "detail"))
         .containsExactly("SOLD_OUT only 1 left of Sandwich");
-    JsonNode again = done(Person.account(frontEnd, "ann", Role.CUSTOMER).get(path(order) + "/basket"));
+    JsonNode again =
+        done(Person.account(frontEnd, "ann", Role.CUSTOMER).get(path(order) + "/basket"));
     assertThat(again.findValue("choices")).hasSize(2);
 
     done(shop.order("bob", shop.basket(sandwich)));
@@ -131,7 +147,11 @@ class MealDealApiTest {
   void a_deal_cannot_name_an_unknown_dish_or_a_deal() {
     for (String wrong : List.of("nothing", deal)) {
       HttpAnswer answer =
-          added("Deals", "Wrong", 100, "'options':[" + option("Main", 1, choice("It", wrong, 0)) + "]");
+          added(
+              "Deals",
+              "Wrong",
+              100,
+              "'options':[" + option("Main", 1, choice("It", wrong, 0)) + "]");
       assertThat(answer.text("pointer")).isEqualTo("/options/0/choices/0/dish");
     }
   }
@@ -152,7 +172,9 @@ class MealDealApiTest {
 
     ObjectNode call = shop.basket(beer);
     call.putObject("deliverTo").put("name", "Ann").put("phone", "07700 900123");
-    assertThat(done(shop.post("/v1/telephone-orders", call.toString(), shop.owner())).has("checkId")).isTrue();
+    assertThat(
+            done(shop.post("/v1/telephone-orders", call.toString(), shop.owner())).has("checkId"))
+        .isTrue();
   }
 
   @Test
@@ -167,13 +189,15 @@ class MealDealApiTest {
     assertThat(driver.post(failed, "{}").refusal()).isEqualTo("409 ILLEGAL_MOVE");
     shop.work(id(order), "prepare", "ready");
     driver.work(id(order), "pick-up");
-    assertThat(done(driver.get(path(order))).at("/checkId/restToCollectPence").asLong()).isEqualTo(rest);
+    assertThat(done(driver.get(path(order))).at("/checkId/restToCollectPence").asLong())
+        .isEqualTo(rest);
 
     JsonNode after = done(driver.post(failed, "{}"));
 
     assertThat(after.path("toCollectPence").asLong()).isEqualTo(rest);
     assertThat(after.has("checkId")).isFalse();
-    assertThat(rows(after.path("lines"), "name", "quantity", "linePence")).containsExactly("Lunch 2 600", "Beer 0 0");
+    assertThat(rows(after.path("lines"), "name", "quantity", "linePence"))
+        .containsExactly("Lunch 2 600", "Beer 0 0");
     assertThat(after.at("/lines/0/choices")).hasToString("[\"Sandwich\"]");
     assertThat(rows(done(driver.post(failed, "{}")).path("events"), "status", "by"))
         .containsOnlyOnce("SHORTENED courier");
@@ -248,16 +272,41 @@ class MealDealApiTest {
   }
 
   private HttpAnswer added(String heading, String name, int pence, String more) {
-    String dish = "{'category':'" + heading + "','name':'" + name + "','pricePence':" + pence + "," + more + "}";
+    String dish =
+        "{'category':'"
+            + heading
+            + "','name':'"
+            + name
+            + "','pricePence':"
+            + pence
+            + ","
+            + more
+            + "}";
     return owner().post("/v1/restaurants/" + shop.id() + "/menu/items", dish);
   }
 
   private static String option(String name, int count, String choices) {
-    return "{'name':'" + name + "','min':" + count + ",'max':" + count + ",'choices':[" + choices + "]}";
+    return "{'name':'"
+        + name
+        + "','min':"
+        + count
+        + ",'max':"
+        + count
+        + ",'choices':["
+        + choices
+        + "]}";
   }
 
   private static String choice(String name, String itemId, int pence) {
-    return "{'id':'" + name + "','name':'" + name + "','pricePence':" + pence + ",'dish':{'itemId':'" + itemId + "'}}";
+    return "{'id':'"
+        + name
+        + "','name':'"
+        + name
+        + "','pricePence':"
+        + pence
+        + ",'dish':{'itemId':'"
+        + itemId
+        + "'}}";
   }
 
   private Person owner() {

@@ -27,8 +27,7 @@ class ShopMenuTest {
   private static final Dimension TABLET = new Dimension(820, 1180);
 
   /** Lunch is never served while the tests run. */
-  private final LocalTime lunchTime =
-      LocalTime.now(LONDON).truncatedTo(ChronoUnit.HOURS).plusHours(4);
+  private static LocalTime lunchTime;
 
   private static final String FIRST_DISH =
       """
@@ -89,6 +88,7 @@ class ShopMenuTest {
 
   @BeforeAll
   static void serve() {
+    lunchTime = LocalTime.now(LONDON).truncatedTo(ChronoUnit.HOURS).plusHours(4);
     Workers.owner(cluster.frontEnd(1), "Ann");
     ann = Workers.session(cluster.frontEnd(1), "Ann");
     change("POST", "/menu/import?replace=true", FIRST_DISH);

@@ -1,7 +1,7 @@
 // A field for choosing some dishes and whole headings of the menu.
 
 import {answerOf, checkbox, field, h} from '../shared/dom.js';
-import {namesOf} from './terms.js';
+import {namesOf} from '../shared/offer-terms.js';
 
 /**
  * A field as in dom.js, with read(): {itemIds, headings}, or undefined if nothing is chosen. A choice sends an input event.

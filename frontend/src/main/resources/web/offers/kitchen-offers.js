@@ -11,7 +11,7 @@ import {plusDays} from '../takings/periods.js';
 import {voucherRow} from '../vouchers/vouchers.js';
 import {countsUses} from './offer-form.js';
 import {TEMPLATES} from './templates.js';
-import {offerTerms} from './terms.js';
+import {offerTerms} from '../shared/offer-terms.js';
 
 const COST_DAYS = 30;
 const WEEKDAYS = ['sun', 'mon', 'tue', 'wed', 'thu', 'fri', 'sat'];

@@ -8,7 +8,7 @@ import {checkbox, field, h, notice, select, setText} from '../shared/dom.js';
 import {address, go} from '../shared/router.js';
 import {dishSelection} from './dish-selection.js';
 import {suggestedName, TEMPLATES} from './templates.js';
-import {offerTerms} from './terms.js';
+import {offerTerms} from '../shared/offer-terms.js';
 
 const USES_MAX = 1_000_000;
 const AMOUNTS = {minPence: 1, maxPence: 10_000_000};

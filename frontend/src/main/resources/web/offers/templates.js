@@ -1,7 +1,7 @@
 // What a new offer can start from, and the name that the form suggests for it.
 
 import {money} from '../shared/format.js';
-import {namesOf} from './terms.js';
+import {namesOf} from '../shared/offer-terms.js';
 
 const NAME_MAX = 100;
 const NAMED_DISHES_MAX = 2;

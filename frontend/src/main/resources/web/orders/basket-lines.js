@@ -1,7 +1,7 @@
 // The basket's lines with what a quote says of them: diets and allergens, which depend on the chosen options, and why a line
 // cannot be ordered.
 
-import {learnOffers} from '../offers/customer-offers.js';
+import {learnOffers} from './customer-offers.js';
 import {ask, get} from '../shared/api.js';
 import {lineFacts} from '../shared/dish-facts.js';
 import {button, fill, h} from '../shared/dom.js';

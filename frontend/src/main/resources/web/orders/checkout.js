@@ -2,7 +2,7 @@
 
 import {saveAddressOf, savedAddresses} from '../contacts/addresses.js';
 import {emailField} from '../contacts/email.js';
-import {learnOffers, offerNotes} from '../offers/customer-offers.js';
+import {learnOffers, offerNotes} from './customer-offers.js';
 import {methodChoice} from '../payments/methods.js';
 import {rememberPostcode, suggested} from '../places/postcode.js';
 import {hoursOfLines} from '../restaurants/dish-terms.js';

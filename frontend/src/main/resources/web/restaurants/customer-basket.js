@@ -1,7 +1,7 @@
 // The basket on a shop's page: a panel beside the menu, a bottom bar on phones, and a quantity badge on each dish in the
 // basket.
 
-import {offerLine, savingsAndNotes} from '../offers/customer-offers.js';
+import {offerLine, savingsAndNotes} from '../orders/customer-offers.js';
 import {askFacts, lineList} from '../orders/basket-lines.js';
 import {basketCount, basketNow, basketPence, onBasket, serviceOf} from '../orders/basket.js';
 import {fill, h, setOrRemove} from '../shared/dom.js';

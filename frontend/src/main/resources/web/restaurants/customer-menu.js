@@ -1,7 +1,7 @@
 // A restaurant's shop page. It reuses the HTML that the server sent, or builds the same elements from the API, and makes them
 // interactive.
 
-import {offersDialog, readOffers} from '../offers/customer-offers.js';
+import {offersDialog, readOffers} from '../orders/customer-offers.js';
 import {askFacts, profileOf} from '../orders/basket-lines.js';
 import {add, areLeft, basketNow, headingOf, limitBy, mayFill, serviceOf} from '../orders/basket.js';
 import {restaurantOf, slotsOf} from '../orders/checkout-time.js';

@@ -3,7 +3,7 @@
 // renderers are needed: the server's shows dishes before the scripts have loaded, and this one works with data from any front
 // end. The page cannot fetch the server's HTML instead, because its content security policy forbids parsing markup.
 
-import {offerRow} from '../offers/customer-offers.js';
+import {offerRow} from '../orders/customer-offers.js';
 import {allergensOf, dishFactsText} from '../shared/dish-facts.js';
 import {h} from '../shared/dom.js';
 import {money, plural, rating, word} from '../shared/format.js';

@@ -67,6 +67,7 @@ class WebPagesTest {
           Map.entry("vouchers", Set.of("restaurants")),
           Map.entry("webhooks", Set.of("restaurants")),
           Map.entry("takings", Set.of("orders", "payments", "restaurants")),
+          Map.entry("offers", Set.of("restaurants", "takings", "vouchers")),
           Map.entry("erasure", Set.of()),
           Map.entry("office", Set.of("erasure", "contacts", "orders", "restaurants", "payments")),
           Map.entry("diagram", Set.of()),

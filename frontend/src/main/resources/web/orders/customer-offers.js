@@ -1,11 +1,11 @@
 // Offers for customers: the row of offers in a shop, and what the basket says about savings, near misses and stamp cards.
 
-import {basketNow, linesOf, serviceOf} from '../orders/basket.js';
+import {basketNow, linesOf, serviceOf} from './basket.js';
 import {ask, get} from '../shared/api.js';
 import {answerOf, fill, h} from '../shared/dom.js';
 import {discountRows, money, plural, typed} from '../shared/format.js';
 import {read} from '../shared/store.js';
-import {offerTerms} from './terms.js';
+import {offerTerms} from '../shared/offer-terms.js';
 
 const PATIENCE_MILLIS = 1_000;
 /** With these reasons a code does not stop the order, so no issue of the quote mentions it. */

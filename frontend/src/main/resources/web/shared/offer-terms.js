@@ -1,7 +1,7 @@
 // Describes an offer in sentences. The owner and the customer read the same ones.
 
-import {money, plural, typed} from '../shared/format.js';
-import {hoursText} from '../shared/opening.js';
+import {money, plural, typed} from './format.js';
+import {hoursText} from './opening.js';
 
 const DAY = new Intl.DateTimeFormat('en-GB', {dateStyle: 'medium', timeZone: 'UTC'});
 const EITHER = new Intl.ListFormat('en-GB', {type: 'disjunction'});

@@ -114,7 +114,7 @@ class OffersAreTakenTest {
     Shop.done(shop.order("ann", basket));
     JsonNode again = shop.quote("ann", basket);
     assertThat(again.path("discountPence").asInt()).isZero();
-    assertThat(again.findValuesAsText("code")).containsExactly("VOUCHER_USED_UP");
+    assertThat(again.path("issues").findValuesAsText("code")).containsExactly("VOUCHER_USED_UP");
     assertThat(shop.quote("bob", basket).path("discountPence").asInt()).isEqualTo(200);
     assertThat(shop.order("ann", basket).refusal()).isEqualTo("409 VOUCHER_USED_UP");
   }

@@ -56,9 +56,14 @@ public record BasketAvailability(
             .toList());
   }
 
-  /** Whether another customer could get another price. */
+  /**
+   * Whether another customer could get another price. Vouchers do not count: an order that uses one
+   * up is decided anyway, and front ends below level 6 cannot read the field for this.
+   */
   boolean isPersonal() {
-    return offers.stream().anyMatch(it -> it.offer().conditions().dependOnCustomer());
+    return offers.stream()
+        .map(OfferCandidate::offer)
+        .anyMatch(offer -> !offer.cameFromVoucher() && offer.conditions().dependOnCustomer());
   }
 
   public BasketAvailability with(List<OfferCandidate> others) {

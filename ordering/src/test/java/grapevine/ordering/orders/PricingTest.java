@@ -63,6 +63,16 @@ class PricingTest {
     assertThat(quote(delivery("DH1 3LE", "WELCOME10", 0, CHANA)).breakdown().lines()).isEmpty();
   }
 
+  /** Front ends below level 6 cannot read an answer that says that it is personal. */
+  @Test
+  void a_voucher_for_each_customer_makes_no_price_personal() {
+    Offer once = Offer.ofVoucher(BuiltInCatalogue.load().voucher("WELCOME10").orElseThrow());
+    List<OfferCandidate> offers = List.of(new OfferCandidate(once, null, null, null));
+
+    assertThat(once.conditions().limitPerCustomer()).isOne();
+    assertThat(BasketAvailability.NONE.with(offers).isPersonal()).isFalse();
+  }
+
   @Test
   void collection_has_no_fee_no_minimum_and_no_postcode() {
     Quote quote = quote(collection(line("poppadoms-and-pickles", 1)));

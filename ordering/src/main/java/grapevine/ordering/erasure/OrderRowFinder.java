@@ -15,7 +15,6 @@ import grapevine.ordering.state.Redaction;
 import grapevine.ordering.vouchers.VoucherCodeNormalizer;
 import grapevine.ordering.vouchers.VoucherStorageSchema;
 import grapevine.protocol.MemberId;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -39,12 +38,12 @@ final class OrderRowFinder {
                 OrderStorageSchema.reservationKey(id),
                 Payment.key(id)));
     List<OperationRow> events = new ArrayList<>();
-    boolean isTold = mentions(order, "announced");
+    boolean isTold = order.mentions("announced");
     for (OperationRow event :
         state.ofSubject(IndexKeys.ofOrder(order.callId()), OperationKind.ORDER_EVENT)) {
-      isTold |= mentions(event, "start-telling");
+      isTold |= event.mentions("start-telling");
       // Two orders can have the same first half of their call ids.
-      if (Redaction.changes(event) && mentions(event, id)) {
+      if (Redaction.changes(event) && event.mentions(id)) {
         events.add(event);
         if (event.dot().origin().equals(MemberId.FORCED)) {
           facts.add(ForcedStorageSchema.decisionKey(event.callId()));
@@ -56,7 +55,7 @@ final class OrderRowFinder {
       lists.add(PersonalRowFinder.factsOf(id, state));
     }
     Optional<PlaceOrder> call =
-        !order.isErased() && mentions(order, "byTelephone")
+        !order.isErased() && order.mentions("byTelephone")
             ? order.as(PlaceOrder.class).filter(placed -> placed.byTelephone() != null)
             : Optional.empty();
     // A caller's id is made from the phone number.
@@ -77,9 +76,5 @@ final class OrderRowFinder {
     // The events come last, because their decisions are found through them.
     rows.addAll(events);
     return rows;
-  }
-
-  private static boolean mentions(OperationRow row, String text) {
-    return new String(row.body().bytes(), StandardCharsets.ISO_8859_1).contains(text);
   }
 }

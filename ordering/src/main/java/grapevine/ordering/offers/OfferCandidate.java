@@ -19,11 +19,18 @@ public record OfferCandidate(
    *
    * @param number how often the customer has had the reward
    * @param stamps the completed orders on this card; at most n - 1
+   * @param open the orders on this card that may still be completed
    */
-  public record StampCard(int number, int stamps) {}
+  public record StampCard(int number, int stamps, int open) {}
 
   public OfferCandidate barredBy(OfferHint.Reason reason) {
     return new OfferCandidate(offer, reason, limit, card);
+  }
+
+  /** The card on which a new order counts: the next one, if earlier orders fill this one. */
+  int cardToStamp() {
+    boolean hasRoom = card.stamps + card.open < offer.conditions().everyNthOrder() - 1;
+    return hasRoom ? card.number : card.number + 1;
   }
 
   boolean lacksStamps() {

@@ -208,8 +208,7 @@ public final class OfferChooser {
           && !applied.contains(verdict.offer().id())
           && verdict.reason != Reason.BELOW_MINIMUM
           && unmetCondition(candidate, basket) == null) {
-        stamps.put(
-            verdict.offer().id(), candidate.card().number() + (candidate.lacksStamps() ? 0 : 1));
+        stamps.put(verdict.offer().id(), candidate.cardToStamp());
       }
     }
     return stamps;

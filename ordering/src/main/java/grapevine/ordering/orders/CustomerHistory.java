@@ -2,28 +2,33 @@ package grapevine.ordering.orders;
 
 import grapevine.ordering.IndexKeys;
 import grapevine.ordering.OperationKind;
+import grapevine.ordering.offers.Offer;
+import grapevine.ordering.offers.OfferCandidate;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.state.OperationRow;
 import grapevine.ordering.state.RowIndex;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
 /**
- * A customer's earlier orders at one restaurant, as far as offers ask for them. Nothing is read
- * before the first question. Not thread-safe.
+ * A customer's earlier orders at one restaurant, newest first. They are read only as far as a
+ * question needs them. Not thread-safe.
  */
 final class CustomerHistory {
-  /** Of the customer's newest orders at all restaurants. */
-  private static final int ORDERS_MAX = 200;
+  /** Of the customer's newest orders at all restaurants: one a day for more than ten years. */
+  private static final int ORDERS_MAX = 5_000;
+
+  private static final int PAGE_ROWS = 100;
 
   private final OrderReader orders;
   private final String customerId;
   private final String restaurantId;
-  private List<Placed> placed;
-
-  private record Placed(OperationRow row, PlaceOrder order) {}
+  private final List<OperationRow> rows = new ArrayList<>();
+  private ListCursor after = ListCursor.START;
+  private int unread = ORDERS_MAX;
 
   CustomerHistory(OrderReader orders, String customerId, String restaurantId) {
     this.orders = orders;
@@ -33,42 +38,69 @@ final class CustomerHistory {
 
   /** An order that ended without being completed does not count. */
   boolean hasOrdered() throws CommittedState.Outdated {
-    for (Placed earlier : placed()) {
-      if (status(earlier).filter(status -> !status.isLost()).isPresent()) {
+    for (int i = 0; hasRow(i); i++) {
+      if (statusUnlessLost(rows.get(i)).isPresent()) {
         return true;
       }
     }
     return false;
   }
 
-  /** The completed orders on one card of an offer for every nth order. */
-  int stamps(String offerId, int card) throws CommittedState.Outdated {
+  /** One card of an offer for every nth order. */
+  OfferCandidate.StampCard card(Offer offer, int number) throws CommittedState.Outdated {
+    int full = offer.conditions().everyNthOrder() - 1;
     int stamps = 0;
-    for (Placed earlier : placed()) {
-      if (Objects.equals(earlier.order.offerClaims().stamps().get(offerId), card)
-          && status(earlier).equals(Optional.of(OrderStatus.COMPLETED))) {
-        stamps++;
+    int open = 0;
+    for (int i = 0; stamps < full && hasRow(i); i++) {
+      Integer card = cardOf(rows.get(i), offer.id());
+      // The orders of two consecutive cards can be mixed, but no older ones are among them.
+      Optional<OrderStatus> status =
+          card != null && (card == number || card < number - 1)
+              ? statusUnlessLost(rows.get(i))
+              : Optional.empty();
+      boolean isCompleted = status.equals(Optional.of(OrderStatus.COMPLETED));
+      if (status.isPresent() && card == number) {
+        stamps += isCompleted ? 1 : 0;
+        open += isCompleted ? 0 : 1;
+      } else if (isCompleted) {
+        break;
       }
     }
-    return stamps;
+    return new OfferCandidate.StampCard(number, stamps, open);
   }
 
-  private Optional<OrderStatus> status(Placed earlier) throws CommittedState.Outdated {
-    return orders.of(earlier.row, Optional.of(customerId)).map(OrderReader.Found::exactStatus);
+  /** Null if the order does not count for the offer. Most such orders need not be parsed. */
+  private static Integer cardOf(OperationRow row, String offerId) {
+    return row.mentions(offerId)
+        ? row.as(PlaceOrder.class).map(it -> it.offerClaims().stamps().get(offerId)).orElse(null)
+        : null;
   }
 
-  private List<Placed> placed() throws CommittedState.Outdated {
-    if (placed == null) {
-      long key = IndexKeys.ofCustomer(customerId);
-      placed =
+  private Optional<OrderStatus> statusUnlessLost(OperationRow row) throws CommittedState.Outdated {
+    return orders
+        .of(row, Optional.of(customerId))
+        // Two restaurants can have the same fingerprint.
+        .filter(found -> found.placed().restaurantId().equals(restaurantId))
+        .map(OrderReader.Found::exactStatus)
+        .filter(status -> !status.isLost());
+  }
+
+  private boolean hasRow(int index) throws CommittedState.Outdated {
+    while (index >= rows.size() && unread > 0) {
+      long customer = IndexKeys.ofCustomer(customerId);
+      Long restaurant = IndexKeys.ofRestaurant(restaurantId);
+      List<OperationRow> page =
           orders
               .committed()
-              .newest(RowIndex.SUBJECT, key, OperationKind.ORDER, ListCursor.START, ORDERS_MAX)
-              .stream()
-              .flatMap(row -> row.as(PlaceOrder.class).map(it -> new Placed(row, it)).stream())
-              .filter(earlier -> earlier.order.restaurantId().equals(restaurantId))
-              .toList();
+              .newest(RowIndex.SUBJECT, customer, OperationKind.ORDER, after, PAGE_ROWS);
+      for (OperationRow row : page) {
+        after = ListCursor.at(row);
+        if (Objects.equals(row.indexEntry().audience(), restaurant)) {
+          rows.add(row);
+        }
+      }
+      unread = page.size() < PAGE_ROWS ? 0 : unread - PAGE_ROWS;
     }
-    return placed;
+    return index < rows.size();
   }
 }

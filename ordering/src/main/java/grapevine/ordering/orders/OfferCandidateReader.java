@@ -64,13 +64,12 @@ record OfferCandidateReader(OfferReader offers, VoucherReader vouchers, OrderRea
       return counted;
     }
     int card = vouchers.uses(VoucherStorageSchema.usesKey(offer.id(), customerId));
-    int stamps = Math.min(history.stamps(offer.id(), card), conditions.everyNthOrder() - 1);
     // Of two orders that show the same full card, the forced sequence refuses the second.
     return new OfferCandidate(
         offer,
         null,
         new VoucherUsageLimit(conditions.limit(), card + 1),
-        new OfferCandidate.StampCard(card, stamps));
+        history.card(offer, card));
   }
 
   private Optional<OfferCandidate> voucher(QuoteRequest basket, String customerId)

@@ -63,6 +63,11 @@ public record OperationRow(
     }
   }
 
+  /** Whether the body has this ASCII text anywhere. That is much quicker than parsing it. */
+  public boolean mentions(String text) {
+    return new String(body.bytes(), StandardCharsets.ISO_8859_1).contains(text);
+  }
+
   /** Whether {@link Redaction} has made this row of an operation. */
   public boolean isErased() {
     return requestHash == ErasedValues.REQUEST_HASH;

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -190,6 +191,47 @@ class OfferApiTest {
     assertThat(orderAsQuoted("ann", shop.basket(coffee)).path("totalPence").asInt()).isZero();
     assertThat(ordersCounted("ann")).isZero();
     assertThat(ordersCounted("bob")).isZero();
+  }
+
+  @Test
+  void orders_that_are_open_together_lose_no_stamp() {
+    createThirdCoffee();
+    complete(orderAsQuoted("ann", shop.basket(coffee)));
+    JsonNode second = orderAsQuoted("ann", shop.basket(coffee));
+    JsonNode third = orderAsQuoted("ann", shop.basket(coffee));
+    complete(second);
+    complete(third);
+
+    assertThat(offers(orderAsQuoted("ann", shop.basket(coffee)))).containsExactly("Third coffee");
+    assertThat(ordersCounted("ann")).isOne();
+  }
+
+  @Test
+  void a_regular_gets_the_reward_card_after_card() {
+    createThirdCoffee();
+    for (int n = 1; n <= 12; n++) {
+      frontEnd.skipMillis(60_000);
+      JsonNode order = orderAsQuoted("ann", shop.basket(coffee));
+      assertThat(offers(order)).as("order %d", n).hasSize(n % 3 == 0 ? 1 : 0);
+      complete(order);
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  void many_orders_elsewhere_take_no_stamp_away_and_make_nobody_a_new_customer() {
+    createThirdCoffee();
+    complete(orderAsQuoted("ann", shop.basket(coffee)));
+    create(amount("Welcome", "'conditions':{'firstOrder':true}"));
+    shop.setClock("2027-01-05T12:30:00Z");
+    Shop other = new Shop(frontEnd);
+    ObjectNode pie = other.basket(other.addDish("Pies", "Pie", 500));
+    for (int n = 0; n < 201; n++) {
+      done(other.order("ann", pie));
+    }
+
+    assertThat(offers(shop.quote("ann", shop.basket(coffee)))).isEmpty();
+    assertThat(ordersCounted("ann")).isOne();
   }
 
   @Test

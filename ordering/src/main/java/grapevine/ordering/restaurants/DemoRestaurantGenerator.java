@@ -48,7 +48,8 @@ final class DemoRestaurantGenerator {
     categoriesByCuisine.forEach(
         (cuisine, categories) ->
             unstatedByCuisine.put(
-                cuisine, categories.stream().map(DemoRestaurantGenerator::unstated).toList()));
+                cuisine,
+                MenuIndex.of(categories.stream().map(DemoRestaurantGenerator::unstated).toList())));
   }
 
   /** {@code index} is the postcode's position in the file. It gives neighbours different names. */
@@ -184,7 +185,8 @@ final class DemoRestaurantGenerator {
     }
     List<Menu.Category> categories = new ArrayList<>();
     byCategory.forEach((name, items) -> categories.add(new Menu.Category(name, items)));
-    return List.copyOf(categories);
+    // All restaurants of a cuisine share the index, because some are made anew for each quote.
+    return MenuIndex.of(categories);
   }
 
   private static Menu.Item item(MenusFile.Dish dish) {

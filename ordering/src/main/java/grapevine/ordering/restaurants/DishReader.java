@@ -1,6 +1,5 @@
 package grapevine.ordering.restaurants;
 
-import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.OperationKind;
 import grapevine.ordering.OperationTypes;
@@ -108,7 +107,8 @@ record DishReader(CommittedState committed, LastWriteRegisters registers, String
             RestaurantKeys.dishesOf(restaurantId),
             RestaurantEdit.AddDish.KIND,
             ListCursor.START,
-            committed.level() < FeatureLevel.SEVENTH ? Bounds.DISHES_ADDED : Bounds.MENU_DISHES)) {
+            // Not by the feature level, on which a cached menu must not depend.
+            Bounds.MENU_DISHES)) {
       row.as(RestaurantEdit.AddDish.class)
           // Two restaurants can have the same fingerprint.
           .filter(facts -> facts.restaurantId().equals(restaurantId))

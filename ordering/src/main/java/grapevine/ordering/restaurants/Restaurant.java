@@ -241,10 +241,6 @@ public record Restaurant(
     return hours.isOpenAt(from) ? Optional.of(from) : hours.nextOpening(from);
   }
 
-  public Optional<Menu.Item> item(String itemId) {
-    return menu.find(itemId).map(Menu.Entry::item);
-  }
-
   /** The terms that a customer can get whose postcode is not known yet. Never empty. */
   List<DeliveryTerms> possibleTerms() {
     if (terms.districts().isEmpty()) {

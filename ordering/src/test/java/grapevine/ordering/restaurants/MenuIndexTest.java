@@ -32,6 +32,26 @@ class MenuIndexTest {
     assertThat(headingsRead).isZero();
   }
 
+  /** Those of a provider's postcode are made anew for each quote. */
+  @Test
+  void made_up_restaurants_of_one_cuisine_share_their_index() {
+    List<Menu.Entry> found =
+        catalogue.restaurantIds().stream()
+            .filter(id -> id.endsWith("-indian"))
+            .limit(2)
+            .map(
+                id ->
+                    catalogue
+                        .restaurant(id)
+                        .orElseThrow()
+                        .menu()
+                        .find("chana-masala")
+                        .orElseThrow())
+            .toList();
+
+    assertThat(found.get(0)).isSameAs(found.get(1));
+  }
+
   private Quote quote(Restaurant restaurant, String itemId) {
     List<BasketLine> lines = List.of(new BasketLine(itemId, 1, List.of()));
     QuoteRequest request =

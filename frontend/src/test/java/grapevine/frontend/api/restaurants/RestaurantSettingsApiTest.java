@@ -4,12 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import grapevine.common.Hash128;
 import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.fake.Basket;
 import grapevine.frontend.fake.FakeCluster;
 import grapevine.frontend.fake.HttpAnswer;
 import grapevine.frontend.fake.RunningFrontEnd;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.accounts.Role;
+import grapevine.ordering.restaurants.DishDetails;
+import grapevine.ordering.restaurants.RestaurantEdit;
+import grapevine.protocol.CallId;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -80,6 +87,38 @@ class RestaurantSettingsApiTest {
     assertThat(post(ITEMS, "one more", dish).refusal()).isEqualTo("400 IDEMPOTENCY_KEY_INVALID");
     assertThat(post(ITEMS, "one-more", dish).refusal()).isEqualTo("409 MENU_FULL");
     assertThat(post(ITEMS, "k7", dish).status()).isEqualTo(201);
+  }
+
+  @Test
+  void from_level_7_on_a_menu_is_full_at_a_thousand_dishes() {
+    frontEnd.cluster().raiseLevel();
+    addDishes(Bounds.MENU_DISHES - 2);
+    String dish = "{\"category\":\"C\",\"name\":\"N\",\"pricePence\":1}";
+
+    assertThat(post(ITEMS, "last", dish).status()).isEqualTo(201);
+    assertThat(post(ITEMS, "one-more", dish).refusal()).isEqualTo("409 MENU_FULL");
+    assertThat(post(ITEMS, "last", dish).status()).isEqualTo(201);
+  }
+
+  /** A dish can reach a replica manager before the feature level does, and menus are cached. */
+  @Test
+  void a_menu_loses_no_dish_that_arrives_before_level_7() {
+    frontEnd.cluster().hasLevel(FeatureLevel.SIXTH);
+    addDishes(Bounds.DISHES_ADDED + 1);
+
+    assertThat(frontEnd.get(ITEMS, owner).json().path("added").asInt())
+        .isEqualTo(Bounds.DISHES_ADDED + 1);
+  }
+
+  private void addDishes(int count) {
+    DishDetails dish = new DishDetails("C", "N", 1, List.of(), List.of(), true, null, null, null);
+    for (int n = 0; n < count; n++) {
+      CallId call = new CallId(n + 1, n + 1);
+      String id = DerivedIds.dishId(Hash128.of(call));
+      frontEnd
+          .cluster()
+          .make(call, new RestaurantEdit.AddDish(FakeCluster.RESTAURANT, id, dish, 1));
+    }
   }
 
   @Test

@@ -88,6 +88,7 @@ final class MarkedPeople {
         "/v1/vouchers",
         "{'code':'ONCE','discountPence':100,'limit':9,'limitPerCustomer':1}",
         operator);
+    offerDiscounts();
     hireDriver();
     String[] before = guest("g-before");
     orderAndReview(before, "");
@@ -103,7 +104,7 @@ final class MarkedPeople {
     done("PUT", "/v1/favourites/vine", "{}", guest);
     orderAndReview(guest, "");
 
-    for (String more : List.of(",'voucher':'ONCE'", "")) {
+    for (String more : List.of(",'voucher':'ONCE'", ",'voucher':'OWN'")) {
       callersOrder = done("POST", "/v1/telephone-orders", order(more), cook).text("id");
       done("POST", "/v1/orders/" + callersOrder + "/cancel", "{'reason':'@MARK rang'}", cook);
     }
@@ -114,6 +115,18 @@ final class MarkedPeople {
     done("PUT", VINE + "/owner", "{'account':'vine'}", operator);
     done("DELETE", "/v1/accounts/Owner @MARK", null, operator);
     runJob(outbox::run);
+  }
+
+  /** Orders then hold uses and stamps of the restaurant's offers. */
+  private void offerDiscounts() {
+    String offer = "{'name':'Off','reward':{'type':'AMOUNT','pence':10},'combines':true,%s}";
+    for (String terms :
+        List.of(
+            "'code':'OWN','conditions':{'limitPerCustomer':1}",
+            "'conditions':{'firstOrder':true}",
+            "'conditions':{'everyNthOrder':5}")) {
+      done("POST", VINE + "/offers", offer.formatted(terms), cook);
+    }
   }
 
   private void hireDriver() {

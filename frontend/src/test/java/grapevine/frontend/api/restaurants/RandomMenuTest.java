@@ -27,7 +27,21 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RandomMenuTest {
   private static final List<String> VARIANTS = List.of("Small", "Large", "Lamb");
   private static final List<String> TOTALS =
-      List.of("lines", "subtotalPence", "deliveryFeePence", "serviceFeePence", "totalPence", "vat");
+      List.of(
+          "lines",
+          "subtotalPence",
+          "deliveryFeePence",
+          "serviceFeePence",
+          "totalPence",
+          "vat",
+          "breakdown");
+  private static final List<String> REWARDS =
+      List.of(
+          "'type':'PERCENT','percent':15",
+          "'type':'PERCENT','percent':33,'dishes':{'headings':['Deals']}",
+          "'type':'AMOUNT','pence':700",
+          "'type':'FREE_DISH','dishes':{'headings':['Deals']}",
+          "'type':'CHEAPEST_FREE','count':3");
   private static final String LUNCH = "2026-11-25T13:00:00Z";
 
   @RegisterExtension final RunningFrontEnd frontEnd = new RunningFrontEnd();
@@ -60,11 +74,83 @@ class RandomMenuTest {
         "/menu/option-groups/" + toppings.id() + "/choices/" + soldOut + "/availability",
         "{'inStock':false}");
 
+    List<String> deals = List.of(deal(dishes), deal(dishes));
+
     int placed = 0;
     for (int n = 0; n < 25; n++) {
       placed += order("c" + n, dishes.get(random.nextInt(dishes.size())), toppings) ? 1 : 0;
     }
     assertThat(placed).as("orders placed").isBetween(5, 24);
+
+    for (String reward : REWARDS) {
+      addOffer(reward);
+    }
+    for (int n = 0; n < 8; n++) {
+      orderAndShorten("d" + n, deals);
+    }
+  }
+
+  /** Two of three dishes, or of their variants. */
+  private String deal(List<Entered> dishes) {
+    ObjectNode deal = Json.mapper().createObjectNode().put("name", "Deal").put("category", "Deals");
+    deal.put("pricePence", 500 + random.nextInt(1_500));
+    ObjectNode option = deal.putArray("options").addObject().put("name", "Two");
+    option.put("min", 2).put("max", 2);
+    for (int n = 0; n < 3; n++) {
+      Entered dish = dishes.get(random.nextInt(dishes.size()));
+      ObjectNode choice = option.withArray("choices").addObject().put("id", "part-" + n);
+      choice.put("name", "Part " + n).put("pricePence", random.nextInt(100));
+      JsonNode variant = dish.stored().at("/options/0/choices/" + n + "/id");
+      choice.putObject("dish").put("itemId", dish.id()).put("variantId", variant.textValue());
+    }
+    return add("/menu/items", deal).id();
+  }
+
+  private void addOffer(String reward) {
+    String offer =
+        "{'name':'Offer','reward':{%s},'combines':%b,'conditions':{'minimumPence':%d,'firstOrder':%b}}"
+            .formatted(reward, random.nextBoolean(), random.nextInt(3_000), random.nextBoolean());
+    String url = "/v1/restaurants/" + shop.id() + "/offers";
+    Shop.done(shop.post(url, offer.replace('\'', '"'), shop.owner()));
+  }
+
+  private void orderAndShorten(String customer, List<String> deals) {
+    ObjectNode basket = shop.basket(deals.toArray(String[]::new)).put("wantedAt", LUNCH);
+    for (JsonNode line : basket.path("lines")) {
+      ArrayNode ids =
+          ((ObjectNode) line).put("quantity", 1 + random.nextInt(3)).putArray("choices");
+      ids.add("part-" + random.nextInt(3)).add("part-" + random.nextInt(3));
+    }
+    JsonNode quote = shop.quote(customer, basket);
+    JsonNode order = Shop.done(shop.order(customer, basket));
+    assertSameTotals(order, quote);
+    assertAddsUp(order);
+
+    String id = order.path("id").asText();
+    shop.work(id, "accept");
+    int left = random.nextInt(order.at("/lines/0/quantity").asInt());
+    String fewer = "{\"lines\":[{\"line\":0,\"quantity\":" + left + "}]}";
+    JsonNode after = Shop.done(shop.post("/v1/orders/" + id + "/shorten", fewer, shop.owner()));
+    assertAddsUp(after);
+    assertThat(after.path("totalPence").asLong()).isBetween(0L, order.path("totalPence").asLong());
+  }
+
+  private static void assertSameTotals(JsonNode order, JsonNode quote) {
+    TOTALS.forEach(field -> assertThat(order.path(field)).as(field).isEqualTo(quote.path(field)));
+  }
+
+  /** No line is negative, and the lines have the order's discount and total. */
+  private static void assertAddsUp(JsonNode order) {
+    long amounts = 0;
+    long discounts = 0;
+    for (JsonNode line : order.at("/breakdown/lines")) {
+      long amount = line.path("amountPence").asLong();
+      assertThat(line.path("discountPence").asLong()).as("%s", order).isBetween(0L, amount);
+      amounts += amount;
+      discounts += line.path("discountPence").asLong();
+    }
+    assertThat(discounts).as("%s", order).isEqualTo(order.path("discountPence").asLong());
+    assertThat(amounts - discounts).as("%s", order).isEqualTo(order.path("totalPence").asLong());
   }
 
   private boolean order(String customer, Entered dish, Entered toppings) {
@@ -118,8 +204,7 @@ class RandomMenuTest {
     HttpAnswer order = shop.order(customer, basket);
     assertThat(order.status()).as("%s", order.json()).isEqualTo(isOrderable ? 201 : 422);
     if (isOrderable) {
-      TOTALS.forEach(
-          field -> assertThat(order.json().path(field)).as(field).isEqualTo(quote.path(field)));
+      assertSameTotals(order.json(), quote);
     }
     return isOrderable;
   }

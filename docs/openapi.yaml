@@ -6816,7 +6816,9 @@ components:
     DishReference:
       description: >-
         The dish of the menu that a choice of a meal deal stands for. It cannot be a deal itself. The choice has that dish's stock, hours, services,
-        allergens, diets, age limit and VAT rate, and a basket can repeat it. Customers do not see the choice while the dish is off the menu
+        allergens, diets, age limit and VAT rate, and a basket can repeat it. Customers do not see the choice while the dish is off the menu.
+        A deal does not ask for the dish's required options, so the choice has the allergens of all their choices. A choice that is named like its dish, as
+        in "Cola" or "Cola (Large)", follows when the dish or the variant is renamed with `updateDish`
       type: object
       additionalProperties: false
       required: [itemId]
@@ -8199,7 +8201,7 @@ components:
         lastDay: {type: [string, 'null'], format: date, description: The last business day that the order may be for}
         firstOrder: {type: [boolean, 'null'], description: Only a customer's first order at the restaurant gets the reward}
         everyNthOrder: {type: [integer, 'null'], minimum: 2, maximum: 50,
-          description: "10 rewards the order after nine completed orders that met the other conditions. Only the customer's newest 200 orders are
+          description: "10 rewards the order after nine completed orders that met the other conditions. Only the customer's newest 5,000 orders are
             searched. Such an offer cannot have a code"}
         limit: {type: [integer, 'null'], minimum: 1, maximum: 1000000, description: 'Uses by all customers together, counted from when a limit is set'}
         limitPerCustomer: {type: [integer, 'null'], minimum: 1, maximum: 1000000}

@@ -43,11 +43,22 @@ public final class MealDeals {
     }
 
     public List<String> diet() {
-      return DietaryInfo.diet(item(), variant);
+      return DietaryInfo.diet(item(), possibleChoices());
     }
 
     public DietaryInfo.Allergens allergens() {
-      return DietaryInfo.allergens(item(), variant);
+      return DietaryInfo.allergens(item(), possibleChoices());
+    }
+
+    /** A deal does not ask for a part's required options, so the kitchen may use any choice. */
+    private List<Menu.Choice> possibleChoices() {
+      List<Menu.Choice> possible = new ArrayList<>(variant);
+      for (Menu.Option option : item().options()) {
+        if (option.min() > 0 && (variant.isEmpty() || !option.hasVariants())) {
+          possible.addAll(option.choices());
+        }
+      }
+      return possible;
     }
   }
 
@@ -94,10 +105,10 @@ public final class MealDeals {
   static Menu shown(Menu menu, long atMillis) {
     return menu.map(
         (category, item) ->
-            isDeal(item) ? withAllergensOfParts(menu, resolved(menu, item, atMillis)) : item);
+            namesDishes(item) ? withAllergensOfParts(menu, resolved(menu, item, atMillis)) : item);
   }
 
-  private static boolean isDeal(Menu.Item item) {
+  private static boolean namesDishes(Menu.Item item) {
     return item.options().stream().anyMatch(Menu.Option::namesDishes);
   }
 
@@ -107,7 +118,7 @@ public final class MealDeals {
    * out. Any other dish stays the same object.
    */
   public static Menu.Item resolved(Menu menu, Menu.Item item, long atMillis) {
-    if (!isDeal(item)) {
+    if (!namesDishes(item)) {
       return item;
     }
     List<Menu.Option> options = new ArrayList<>();

@@ -457,6 +457,20 @@ public record Menu(String restaurantId, boolean demo, List<Category> categories)
       return pricePence > 0 || pricesByVariant.values().stream().anyMatch(pence -> pence > 0);
     }
 
+    Choice withName(String other) {
+      return new Choice(
+          id,
+          other,
+          pricePence,
+          diet,
+          allergens,
+          onMenu,
+          fullPrice,
+          pricesByVariant,
+          dish,
+          soldOut);
+    }
+
     public Choice withPrice(long pence) {
       return pence == pricePence
           ? this

@@ -3,14 +3,19 @@ package grapevine.frontend.api.restaurants;
 import grapevine.menus.DietMarks;
 import grapevine.menus.ImportedChoice;
 import grapevine.menus.ImportedDish;
+import grapevine.menus.ImportedOption;
+import grapevine.ordering.restaurants.MealDeals;
 import grapevine.ordering.restaurants.Menu;
 import grapevine.ordering.restaurants.RestaurantEdit.MenuDish;
 import grapevine.ordering.restaurants.StaffDishView;
 import grapevine.ordering.restaurants.Variants;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Finds the dishes that the meal deals of a menu file name: in the file first, then on the menu.
@@ -19,6 +24,11 @@ final class DealParts {
   private final Map<String, MenuDish> byId = new HashMap<>();
   private final Map<String, MenuDish> byName = new HashMap<>();
 
+  /** The ids of the file's meal deals, which do not name their dishes yet. */
+  private final Set<String> deals = new HashSet<>();
+
+  private final Set<String> warnings = new LinkedHashSet<>();
+
   /**
    * @param named the dishes of the file after the import, in the same order
    * @param others the dishes that the file does not have
@@ -26,15 +36,24 @@ final class DealParts {
   DealParts(List<ImportedDish> file, List<MenuDish> named, Collection<StaffDishView> others) {
     for (int i = 0; i < file.size(); i++) {
       add(file.get(i).id(), named.get(i));
+      if (file.get(i).options().stream().anyMatch(it -> it.min() > 0 && namesDishes(it))) {
+        deals.add(named.get(i).itemId());
+      }
     }
     others.forEach(dish -> add(dish.id(), new MenuDish(dish.id(), dish.detailsWithOptions())));
   }
 
   static boolean areIn(List<ImportedDish> file) {
-    return file.stream()
-        .flatMap(dish -> dish.options().stream())
-        .flatMap(option -> option.choices().stream())
-        .anyMatch(choice -> choice.part() != null);
+    return file.stream().flatMap(dish -> dish.options().stream()).anyMatch(DealParts::namesDishes);
+  }
+
+  private static boolean namesDishes(ImportedOption option) {
+    return option.choices().stream().anyMatch(choice -> choice.part() != null);
+  }
+
+  /** What the owner must mend in the deals. Other services allow it, so no file is refused. */
+  List<String> warnings() {
+    return List.copyOf(warnings);
   }
 
   private void add(String id, MenuDish dish) {
@@ -57,10 +76,20 @@ final class DealParts {
               + part.dish()
               + ", which is neither in the file nor on the menu");
     }
+    List<Menu.Option> options = dish.dish().options();
+    if (deals.contains(dish.itemId()) || MealDeals.isDeal(options)) {
+      warnings.add(
+          "The meal deal %s cannot contain the meal deal %s, so customers do not see that choice."
+              .formatted(deal.name(), dish.dish().name()));
+    } else if (part.variant() == null && !Variants.of(options).isEmpty()) {
+      warnings.add(
+          "The meal deal %s names no variant of %s, so the kitchen is not told which one to make."
+              .formatted(deal.name(), dish.dish().name()));
+    }
     if (part.variant() == null) {
       return new Menu.DishReference(dish.itemId(), null);
     }
-    return Variants.of(dish.dish().options()).stream()
+    return Variants.of(options).stream()
         .filter(variant -> OptionMerge.isSameName(variant.name(), part.variant()))
         .findFirst()
         .map(variant -> new Menu.DishReference(dish.itemId(), variant.id()))

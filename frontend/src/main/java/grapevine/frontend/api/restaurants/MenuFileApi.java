@@ -192,7 +192,7 @@ final class MenuFileApi {
                 merged.removed(),
                 merged.unchanged(),
                 file.left(),
-                file.reading(),
+                file.with(file.dishes(), merged.warnings()).reading(),
                 preview.proposedHours));
     if (merged.changesNothing()) {
       return CompletableFuture.completedFuture(done);

@@ -75,7 +75,8 @@ final class MenuMerge {
       int added,
       int changed,
       int removed,
-      int unchanged) {
+      int unchanged,
+      List<String> warnings) {
     boolean changesNothing() {
       return added + changed + removed == 0;
     }
@@ -94,9 +95,12 @@ final class MenuMerge {
     // A meal deal refers to the ids of dishes and variants, which only a first pass tells.
     OptionMerge options = new OptionMerge(kitchen, file, (deal, part) -> null);
     List<MenuDish> named = merge.named(file, found, options);
+    List<String> warnings = List.of();
     if (DealParts.areIn(file)) {
-      options = new OptionMerge(kitchen, file, new DealParts(file, named, others)::find);
+      DealParts parts = new DealParts(file, named, others);
+      options = new OptionMerge(kitchen, file, parts::find);
       named = merge.named(file, found, options);
+      warnings = parts.warnings();
     }
     Map<String, MenuDish> all = new HashMap<>();
     named.forEach(dish -> all.put(dish.itemId(), dish));
@@ -116,7 +120,8 @@ final class MenuMerge {
         added,
         file.size() - added - unchanged,
         removed,
-        unchanged);
+        unchanged,
+        warnings);
   }
 
   /**

@@ -213,21 +213,6 @@ record OptionRequest(
         "An option needs 1 to " + Bounds.OPTION_CHOICES + " choices.");
     boolean isVariants =
         variants == null ? now.filter(Menu.Option::hasVariants).isPresent() : variants;
-    int least = Objects.requireNonNullElse(min, isVariants ? 1 : 0);
-    int most = Objects.requireNonNullElse(max, isVariants ? 1 : sent.size());
-    // A dish can be chosen more than once, as often as a basket line has room for.
-    boolean hasDishes = sent.stream().anyMatch(choice -> choice != null && choice.dish != null);
-    unless(
-        least >= 0
-            && least <= most
-            && most >= 1
-            && least <= (hasDishes ? Bounds.CHOICES : sent.size()),
-        pointer + "/min",
-        "min must be from 0 to max, and at most the number of choices. max must be at least 1.");
-    unless(
-        !isVariants || (least == 1 && most == 1),
-        pointer + "/min",
-        "A customer chooses exactly one variant, so min and max must be 1.");
     List<Menu.Choice> old = now.map(Menu.Option::choices).orElse(List.of());
     Set<String> names = new HashSet<>();
     List<Menu.Choice> all = new ArrayList<>();
@@ -241,6 +226,21 @@ record OptionRequest(
           "Two variants of a dish cannot have the same name.");
       all.add(choice);
     }
+    int least = Objects.requireNonNullElse(min, isVariants ? 1 : 0);
+    int most = Objects.requireNonNullElse(max, isVariants ? 1 : sent.size());
+    // A dish can be chosen more than once, as often as a basket line has room for.
+    boolean hasDishes = all.stream().anyMatch(choice -> choice.dish() != null);
+    unless(
+        least >= 0
+            && least <= most
+            && most >= 1
+            && least <= (hasDishes ? Bounds.CHOICES : sent.size()),
+        pointer + "/min",
+        "min must be from 0 to max, and at most the number of choices. max must be at least 1.");
+    unless(
+        !isVariants || (least == 1 && most == 1),
+        pointer + "/min",
+        "A customer chooses exactly one variant, so min and max must be 1.");
     Menu.Option option = new Menu.Option(optionId, checkedName, least, most, all, isVariants);
     // An old command line keeps a dish's variants without knowing it, and gives them every diet.
     return isVariants && variants == null

@@ -15,6 +15,7 @@ import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.accounts.Permission;
 import grapevine.ordering.restaurants.DishDetails;
+import grapevine.ordering.restaurants.DishRenaming;
 import grapevine.ordering.restaurants.RestaurantConfiguration;
 import grapevine.ordering.restaurants.RestaurantEdit;
 import grapevine.ordering.restaurants.RestaurantQuery;
@@ -83,16 +84,41 @@ record RestaurantSettingsApi(ClusterEndpointWrapper calls) {
   }
 
   private CompletableFuture<Reply> editDish(ApiCallContext call) {
-    return set(
-        call,
-        Permission.MANAGE,
-        DishRequest.class,
-        (body, kitchen) -> {
-          StaffDishView dish = dish(call.request(), kitchen);
-          DishDetails details = body.within(kitchen, dish.id()).onto(Optional.of(dish));
-          return new RestaurantEdit.EditDish(kitchen.restaurantId(), dish.id(), details, now());
-        },
-        kitchen -> dish(call.request(), kitchen));
+    DishRequest body = call.body(DishRequest.class);
+    return kitchen(call, PathIds.restaurant(call.request()), Permission.MANAGE)
+        .thenCompose(
+            kitchen -> {
+              StaffDishView dish = dish(call.request(), kitchen);
+              DishDetails details = body.within(kitchen, dish.id()).onto(Optional.of(dish));
+              RestaurantEdit edit =
+                  new RestaurantEdit.EditDish(kitchen.restaurantId(), dish.id(), details, now());
+              MenuSize.check(kitchen, edit);
+              return make(call, body, edit)
+                  .thenCompose(after -> renameInDeals(call, body, dish, after));
+            })
+        .thenApply(dish -> Reply.json(200, dish));
+  }
+
+  /** Returns the edited dish. */
+  private CompletableFuture<StaffDishView> renameInDeals(
+      ApiCallContext call,
+      DishRequest body,
+      StaffDishView before,
+      RestaurantConfiguration kitchen) {
+    StaffDishView after = requireDish(kitchen, before.id());
+    CompletableFuture<?> done = CompletableFuture.completedFuture(null);
+    for (Map.Entry<String, RestaurantEdit> edit :
+        new DishRenaming(before, after).edits(kitchen, now()).entrySet()) {
+      done =
+          done.thenCompose(
+              last ->
+                  call.update(
+                      call.callIdOfStep(edit.getKey()), call.requestHash(body), edit.getValue()));
+    }
+    return done.thenApply(last -> after)
+        // The dish is edited, so "nothing was changed" would be wrong.
+        .exceptionallyCompose(
+            failure -> CompletableFuture.failedFuture(ProblemCode.OUTCOME_UNKNOWN.refused()));
   }
 
   private CompletableFuture<Reply> switchDish(ApiCallContext call) {

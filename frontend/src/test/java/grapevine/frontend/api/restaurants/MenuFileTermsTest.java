@@ -221,6 +221,20 @@ class MenuFileTermsTest {
     assertThat(refused.text("detail")).contains("Pizza and ale", "Huge");
   }
 
+  @Test
+  void a_deal_in_a_deal_and_a_dish_without_its_variant_are_reported() {
+    String feast = "p5,Deals,Feast,20.00,a,Deal,1,1,Both,0,,,,p4,,,,,,,\n";
+
+    JsonNode done = importing("", WHOLE.replace("p1,Large", "p1,") + feast);
+
+    assertThat(done.at("/reading/unused").findValuesAsText("name"))
+        .filteredOn(note -> note.contains("meal deal"))
+        .satisfiesExactly(
+            note -> assertThat(note).contains("Pizza and ale", "no variant of Funghi"),
+            note ->
+                assertThat(note).contains("Feast", "cannot contain the meal deal Pizza and ale"));
+  }
+
   private JsonNode importing(String query, String file) {
     HttpAnswer done = frontEnd.file(menu + "/import" + query, file, once());
     assertThat(done.status()).as(done.json().toString()).isEqualTo(200);

@@ -157,6 +157,48 @@ class MealDealApiTest {
   }
 
   @Test
+  void a_deal_shows_the_allergens_of_what_the_kitchen_must_choose_for_its_dish() {
+    ObjectNode basket = basket(deal, 1, "Sandwich", "Cola");
+    String choices =
+        "'choices':[{'name':'Cheese','allergens':['milk'],'diet':['vegetarian']},{'name':'Tuna','allergens':['fish']}]";
+    for (String kind : List.of("'min':1,'max':1", "'variants':true")) {
+      shop.put(
+          "/menu/items/" + sandwich,
+          "{'options':[{'name':'Filling'," + kind + "," + choices + "}]}");
+
+      JsonNode line = shop.quote("ann", basket).at("/lines/0");
+      assertThat(line.path("allergens")).as(kind).hasToString("[\"fish\",\"gluten\",\"milk\"]");
+      assertThat(line.path("diet")).as(kind).isEmpty();
+    }
+  }
+
+  @Test
+  void a_renamed_dish_has_its_new_name_in_deals_and_groups_that_had_the_old_one() {
+    String group = option("Drink", 1, choice("Cola", cola, 0) + "," + choice("Pop", cola, 0));
+    done(owner().post("/v1/restaurants/" + shop.id() + "/menu/option-groups", group));
+
+    shop.put("/menu/items/" + cola, "{'name':'Lemonade'}");
+
+    JsonNode line = shop.quote("ann", basket(deal, 1, "Sandwich", "Cola")).at("/lines/0");
+    assertThat(line.path("choices")).hasToString("[\"Sandwich\",\"Lemonade\"]");
+    assertThat(rows(shop.get("/menu/option-groups").at("/items/0/choices"), "name"))
+        .containsExactly("Lemonade", "Pop");
+  }
+
+  @Test
+  void a_released_client_can_save_a_deal_that_repeats_its_only_dish() {
+    String two =
+        dish("Deals", "Two", 700, "'options':[" + option("Two", 2, choice("Cola", cola, 0)) + "]");
+
+    JsonNode saved =
+        shop.put(
+            "/menu/items/" + two,
+            "{'options':[" + option("Two", 2, "{'id':'cola','name':'Cola'}") + "]}");
+
+    assertThat(saved.at("/options/0/choices/0/dish/itemId").asText()).isEqualTo(cola);
+  }
+
+  @Test
   void a_customer_must_confirm_the_age_but_a_caller_need_not() {
     ObjectNode basket = basket(deal, 1, "Sandwich", "Beer");
     JsonNode quote = shop.quote("ann", basket);

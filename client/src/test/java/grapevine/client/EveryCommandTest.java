@@ -36,13 +36,14 @@ class EveryCommandTest {
           "grapevine dish",
           "grapevine favourite",
           "grapevine restaurant",
+          "grapevine offer",
           "grapevine message",
           "grapevine notice");
 
   /** Commands that call no front end: groups, local commands and calls to a replica manager. */
   private static final Pattern WITHOUT_FRONT_END =
       Pattern.compile(
-          "grapevine( (account|dish|favourite|restaurant|message|notice|demo|completion|credential|cluster .+))?");
+          "grapevine( (account|dish|favourite|restaurant|offer|message|notice|demo|completion|credential|cluster .+))?");
 
   private static final CommandLine ROOT = RootCommand.commandLine(new RootCommand(null));
   private static final Map<String, CommandLine> BY_NAME =

@@ -3379,7 +3379,7 @@ paths:
         '507': {$ref: '#/components/responses/DiskFull'}
         default: {$ref: '#/components/responses/AnyRequest'}
   '/v1/restaurants/{restaurantId}/offers/{offerId}':
-    parameters: [{$ref: '#/components/parameters/RestaurantId'}, {name: offerId, in: path, required: true, schema: {$ref: '#/components/schemas/Id'}, example: offer_1},
+    parameters: [{$ref: '#/components/parameters/RestaurantId'}, {name: offerId, in: path, required: true, schema: {$ref: '#/components/schemas/Id'}},
       {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     put:
       operationId: replaceOffer

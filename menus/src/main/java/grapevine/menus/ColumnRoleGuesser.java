@@ -151,6 +151,20 @@ final class ColumnRoleGuesser {
         && 2 * amounts >= count(column, cell -> hasLetter(cell) && cell.strip().length() > 3);
   }
 
+  /** Whether most of its amounts are in rows that have none in the other columns. */
+  boolean holdsAmountsInsteadOf(int column, List<Integer> others) {
+    List<TableRow> priced = rows.stream().filter(row -> hasAmount(row, column)).toList();
+    long alone =
+        priced.stream()
+            .filter(row -> others.stream().noneMatch(other -> hasAmount(row, other)))
+            .count();
+    return 2 * alone > priced.size();
+  }
+
+  private static boolean hasAmount(TableRow row, int column) {
+    return !row.cell(column).isBlank() && ParsedPrice.read(row.cell(column)).isNumber();
+  }
+
   boolean holdsMoney(int column) {
     return count(column, cell -> ParsedPrice.read(cell).isMoney()) > 0;
   }

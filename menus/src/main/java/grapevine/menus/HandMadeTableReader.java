@@ -298,7 +298,7 @@ final class HandMadeTableReader {
     dish.name = row.text(columns.of(ColumnRole.NAME));
     dish.section = section;
     dish.description = row.text(columns.of(ColumnRole.DESCRIPTION));
-    dish.sizesName = isGrid ? "Choice" : null;
+    dish.sizesName = isGrid ? "Choose one" : null;
     dish.namesOnlySize = isGrid;
     isOff = table.isOff(row);
     dishes.add(dish);

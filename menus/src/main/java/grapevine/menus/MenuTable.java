@@ -170,8 +170,10 @@ final class MenuTable {
   /**
    * The end of the reading: tells the findings what each column was taken for, and which were not
    * used.
+   *
+   * @param expectsEmptyColumns true for our own export, which has columns that few menus need
    */
-  void account() {
+  void account(boolean expectsEmptyColumns) {
     List<ImportReport.Column> described = new ArrayList<>();
     String[] examples = examples();
     for (int column = 0; column < examples.length; column++) {
@@ -180,7 +182,7 @@ final class MenuTable {
         continue;
       }
       described.add(one);
-      if (one.use() == null) {
+      if (one.use() == null && !(expectsEmptyColumns && one.example() == null)) {
         findings.unused(
             one.example() == null ? Kind.EMPTY_COLUMN : Kind.COLUMN, columns.label(column), null);
         modifierSets(column);

@@ -38,21 +38,29 @@ final class PriceGrid {
     return columns.names().stream().filter(name -> has(name, NUTRITION)).count() > 1;
   }
 
-  /** The columns of a grid's prices; empty if the table is no grid. */
+  /**
+   * The columns of a grid's prices; empty if the table is no grid. Beside a dish's own price, other
+   * amounts may be anything, so a grid's amounts must stand in the rows that have no such price.
+   */
   static List<Integer> columns(Columns columns, ColumnRoleGuesser cells) {
+    List<Integer> ownPrices = new ArrayList<>();
+    for (int column = 0; column < columns.names().size(); column++) {
+      PriceColumn known = PriceColumnName.read(column, columns.name(column));
+      if (known != null && known.size() == null && ownPrices.size() < ImportLimits.COLUMNS_A_USE) {
+        ownPrices.add(column);
+      }
+    }
     List<Integer> grid = new ArrayList<>();
     for (int column = 0; column < columns.names().size(); column++) {
       ColumnName name = columns.name(column);
-      PriceColumn known = PriceColumnName.read(column, name);
-      if (known != null && known.size() == null) {
-        return List.of(); // Beside the dish's own price, other amounts may be anything.
-      }
       if (!name.words().isEmpty()
+          && !ownPrices.contains(column)
           && !has(name, NUTRITION)
           && !has(name, OTHER_AMOUNT)
           && name.words().stream().noneMatch(ColumnRoleGuesser::isOfOtherList)
           && !ParsedPrice.read(name.written()).isNumber()
-          && cells.holdsAmounts(column)) {
+          && cells.holdsAmounts(column)
+          && cells.holdsAmountsInsteadOf(column, ownPrices)) {
         grid.add(column);
       }
     }

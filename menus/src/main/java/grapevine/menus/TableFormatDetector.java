@@ -147,7 +147,7 @@ record TableFormatDetector(
       // Our own export of an empty menu has no dishes.
       refusal = findings.isEmpty() && !form.equals(OWN) ? FileRejectionReason.NOT_A_MENU : null;
     }
-    table.account();
+    table.account(OWN.equals(form));
     return refusal == null ? findings.inOrder() : findings.refused(refusal);
   }
 }

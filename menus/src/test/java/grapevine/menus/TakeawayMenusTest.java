@@ -51,10 +51,35 @@ class TakeawayMenusTest {
     assertThat(dishes(menu)).containsExactly("Balti 720", "Rezala 860", "Moilee 1100");
     assertThat(menu.dishes().stream().flatMap(dish -> options(dish).stream()))
         .containsExactly(
-            "VARIANTS Choice: Paneer 0, Chicken 100, Fish 250",
-            "VARIANTS Choice: Chicken 0, Fish 130",
-            "VARIANTS Choice: Fish 0");
+            "VARIANTS Choose one: Paneer 0, Chicken 100, Fish 250",
+            "VARIANTS Choose one: Chicken 0, Fish 130",
+            "VARIANTS Choose one: Fish 0");
     assertThat(columns(menu)).contains("B price?", "C price?", "D price?");
+  }
+
+  @Test
+  void a_grid_may_stand_beside_a_price_for_the_dishes_without_variants() {
+    MenuImportResult menu =
+        read(
+            """
+            Section,Dish,Chicken,Lamb,Vegetable,Price,Allergens
+            Curries,Korma,£8.95,£9.95,£7.50,,"Milk, Nuts"
+            ,Madras,£8.50,-,£7.25,,None
+            Sides,Naan,,,,£2.75,Gluten
+            ,Poppadom,-,-,-,80p,None
+            """);
+
+    assertThat(dishes(menu))
+        .containsExactly(
+            "Curries: Korma 750", "Curries: Madras 725", "Sides: Naan 275", "Sides: Poppadom 80");
+    assertThat(menu.dishes().stream().flatMap(dish -> options(dish).stream()))
+        .containsExactly(
+            "VARIANTS Choose one: Chicken 145, Lamb 245, Vegetable 0",
+            "VARIANTS Choose one: Chicken 125, Vegetable 0");
+    assertThat(menu.dishes().get(2).allergens()).containsExactly("gluten");
+    assertThat(unused(menu)).isEmpty();
+    assertThat(unused(read("Dish,Price,Packing,Labour\nNaan,2.75,0.10,0.40\nRice,3.00,0.20,0.30")))
+        .containsExactly("COLUMN Packing", "COLUMN Labour");
   }
 
   @Test
@@ -66,8 +91,9 @@ class TakeawayMenusTest {
     assertThat(dishes(menu)).containsExactly("Chow mein 620", "Rice: Fried rice 550");
     assertThat(menu.dishes().get(0).allergens()).containsExactly("soya");
     assertThat(options(menu.dishes().get(0)))
-        .containsExactly("VARIANTS Choice: Tofu 0 [vegan], Duck 200");
-    assertThat(options(menu.dishes().get(1))).containsExactly("VARIANTS Choice: Pork 0, Beef 40");
+        .containsExactly("VARIANTS Choose one: Tofu 0 [vegan], Duck 200");
+    assertThat(options(menu.dishes().get(1)))
+        .containsExactly("VARIANTS Choose one: Pork 0, Beef 40");
   }
 
   @ParameterizedTest

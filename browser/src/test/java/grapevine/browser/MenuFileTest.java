@@ -97,14 +97,15 @@ class MenuFileTest {
         "takeaway.csv",
         """
         Dish,Section,Price (£),Allergens,Option,Option kind,Choice,Adds (£),Choice allergens,Adds by variant,Adults only,Services,Collection price (£)
-        Bhuna,Lunch (12-2),7.60,none,Main,variants,Okra,0,none,,,,
+        Bhuna,Lunch (12-2),7.60,mustard,Main,variants,Okra,0,none,,,,
         ,,,,,,Prawn,3.80,crustaceans,,,,
         ,,,,Extras,shared,Egg,0.50,eggs,Okra=0.50; Prawn=0.70,,,
         Dosa (large),Lunch (12-2),6.50,mustard,Extras,shared,,,,,,,5.90
         Lager,Drinks,4.00,gluten,,,,,,,yes,collection,
         """);
     browser.awaitText("#understood", "from £7.60");
-    browser.awaitText("#understood", "Prawn £11.40 Contains crustaceans");
+    browser.awaitText("#understood", "Okra £7.60 Contains mustard");
+    browser.awaitText("#understood", "Prawn £11.40 Contains crustaceans, mustard");
     browser.awaitText("#understood", "Adults only");
     browser.awaitText("#shared-options", "Prawn + £0.70");
     browser.awaitText("#proposed-hours", "Mon-Sun 12:00-14:00");

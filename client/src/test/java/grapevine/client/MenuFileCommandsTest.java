@@ -90,6 +90,19 @@ class MenuFileCommandsTest extends ClientTestBase {
   }
 
   @Test
+  void a_variant_is_shown_with_the_allergens_of_its_dish() {
+    client.respond(
+        """
+        {"dishes":[{"name":"Korma","pricePence":895,"allergens":["milk","nuts"],"options":[
+          {"name":"Meat","kind":"VARIANTS","choices":[{"name":"Chicken","pricePence":0,"allergens":[]}]}]}],"left":[]}
+        """);
+
+    client.runFirst("dish", "import", "r-1", menu.toString(), "--dry-run");
+
+    assertThat(client.out).contains("Chicken: contains milk, nuts").doesNotContain("no allergens");
+  }
+
+  @Test
   void people_see_variants_limits_and_proposed_hours_and_can_accept_them() throws Exception {
     client.respond(
         """

@@ -135,7 +135,11 @@ function extraText(dish, choice, variant) {
 
 export const soldOutText = ({backAt}) => backAt ? `Sold out, back ${momentOf(backAt)}` : 'Sold out';
 
-function rule({min, max, choices}) {
+function rule({name, min, max, choices}) {
+  // An imported price grid has this name, which the rule would only repeat.
+  if (name === 'Choose one' && min === 1 && max === 1) {
+    return 'required';
+  }
   if (min > 0) {
     return min === max ? `choose ${min}` : `choose ${min} to ${max}`;
   }

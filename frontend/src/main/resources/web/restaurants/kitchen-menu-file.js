@@ -1,7 +1,7 @@
 // Imports a menu from a file, with a preview before anything is saved. Also exports the menu as a file.
 
 import {ask, get, post, withQuery} from '../shared/api.js';
-import {facts} from '../shared/dish-facts.js';
+import {facts, factsText, warned} from '../shared/dish-facts.js';
 import {button, checkbox, complaint, field, fill, h, notice, radio, saveAs, select, trying} from '../shared/dom.js';
 import {money, plural} from '../shared/format.js';
 import {address, progress} from '../shared/router.js';
@@ -202,7 +202,7 @@ function menuTable(dishes) {
 }
 
 const tag = text => text && [' ', h('span', {class: 'tag'}, text)];
-const limits = (hours, services) => [tag(hours), tag(services?.length === 1 && ONLY[services[0]])];
+const limits = (hours, services) => [tag(hours?.replaceAll('00:00-00:00', 'all day')), tag(services?.length === 1 && ONLY[services[0]])];
 const forCollection = (pence, collection) => collection !== undefined && collection !== pence && `${money(collection)} for collection`;
 
 function row(dish) {
@@ -224,8 +224,13 @@ function row(dish) {
 
 function variantLine(dish, {name, pricePence, collectionPricePence, onMenu, diet, allergens}, showsAllergens) {
   const pence = dish.pricePence + pricePence;
+  // A variant contains the allergens of its dish too.
+  const known = [...new Set([...dish.allergens ?? [], ...allergens ?? []])].sort();
+  const claims = !showsAllergens ? facts(diet, null, false)
+    : allergens ? facts(diet, known)
+      : known.length > 0 ? warned(factsText(diet, known), 'Other allergens not stated') : facts(diet, null, 'Allergens not stated');
   return h('p', {class: 'small'}, `${name} ${money(pence)}`, tag(onMenu === false && 'Off the menu'), tag(forCollection(pence, collectionPricePence)),
-    ' ', facts(diet, allergens, showsAllergens && 'Allergens not stated'));
+    ' ', claims);
 }
 
 const choices = (option, label) => h('p', {class: 'small'}, label, option.choices.map(priced).join(', '));

@@ -169,7 +169,10 @@ public final class MenuFileText {
     List<String> all = new ArrayList<>(List.of(claims(dish.diet(), allergens)));
     for (MenuFileDish.Option option : dish.options()) {
       for (MenuFileDish.Choice choice : option.choices()) {
-        String stated = claims(choice.diet(), choice.allergens());
+        String stated =
+            claims(
+                choice.diet(),
+                isVariants(option) ? allergensOfVariant(dish, choice) : choice.allergens());
         if (!stated.isEmpty()) {
           all.add(choice.name() + ": " + stated);
         }
@@ -184,6 +187,16 @@ public final class MenuFileText {
       claims.add(allergens.isEmpty() ? "no allergens" : "contains " + String.join(", ", allergens));
     }
     return String.join(", ", claims);
+  }
+
+  /** A variant contains the allergens of its dish too. Null if the variant states none. */
+  private static List<String> allergensOfVariant(MenuFileDish dish, MenuFileDish.Choice variant) {
+    return variant.allergens() == null || dish.allergens() == null
+        ? variant.allergens()
+        : Stream.concat(dish.allergens().stream(), variant.allergens().stream())
+            .distinct()
+            .sorted()
+            .toList();
   }
 
   private static String choices(Screen screen, MenuFileDish dish) {

@@ -115,7 +115,10 @@ final class MenuFileApi {
                 .thenCompose(
                     kitchen ->
                         reader
-                            .run(() -> preview(request.body(), wanted, kitchen, hasTerms(call)))
+                            .run(
+                                () ->
+                                    preview(
+                                        request.body(), wanted, kitchen, hasTerms(call), isDryRun))
                             .thenCompose(
                                 file ->
                                     isDryRun
@@ -128,7 +131,11 @@ final class MenuFileApi {
   }
 
   private static Preview preview(
-      byte[] body, ImportOptions wanted, RestaurantConfiguration kitchen, boolean hasTerms) {
+      byte[] body,
+      ImportOptions wanted,
+      RestaurantConfiguration kitchen,
+      boolean hasTerms,
+      boolean isDryRun) {
     MenuImportResult read = MenuFileReader.read(body, wanted.prices, wanted.corrections);
     if (read.refused() != null) {
       return new Preview(read, List.of());
@@ -150,7 +157,20 @@ final class MenuFileApi {
                           "acceptHours must name a heading of the file that has hours in its name. A dry run lists them in proposedHours.")));
     }
     List<ImportedDish> dishes = ImportedHours.with(file.dishes(), accepted);
-    return new Preview(file.with(dishes, List.of()), ImportedHours.proposed(dishes, kitchen));
+    return new Preview(
+        file.with(dishes, isDryRun ? warnings(kitchen, dishes, wanted.replaces) : List.of()),
+        ImportedHours.proposed(dishes, kitchen));
+  }
+
+  /** What saving the dishes would report, or why it would be refused. */
+  private static List<String> warnings(
+      RestaurantConfiguration kitchen, List<ImportedDish> dishes, boolean replaces) {
+    try {
+      return MenuMerge.of(kitchen, dishes, replaces).warnings();
+    } catch (IllegalArgumentException invalid) {
+      return List.of(
+          "The file cannot be saved, because a dish is not valid: " + invalid.getMessage() + ".");
+    }
   }
 
   private static PriceUnit prices(QueryParameters parameters) {
@@ -192,7 +212,7 @@ final class MenuFileApi {
                 merged.removed(),
                 merged.unchanged(),
                 file.left(),
-                file.with(file.dishes(), merged.warnings()).reading(),
+                file.with(file.dishes(), hasTerms(call) ? merged.warnings() : List.of()).reading(),
                 preview.proposedHours));
     if (merged.changesNothing()) {
       return CompletableFuture.completedFuture(done);

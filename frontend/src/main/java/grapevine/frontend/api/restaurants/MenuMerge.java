@@ -27,6 +27,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -37,6 +39,9 @@ import java.util.stream.IntStream;
  */
 final class MenuMerge {
   private static final String NO_HEADING = "Menu";
+  private static final Pattern AGE_LIMIT =
+      Pattern.compile(
+          "(?i)\\b(over[ -]?18(['’]?s)?\\b(?![ -](hours?|days?|months?))|18 ?\\+|18s? (and|or) over|adults only|challenge 25)");
 
   private final RestaurantConfiguration kitchen;
 
@@ -95,13 +100,14 @@ final class MenuMerge {
     // A meal deal refers to the ids of dishes and variants, which only a first pass tells.
     OptionMerge options = new OptionMerge(kitchen, file, (deal, part) -> null);
     List<MenuDish> named = merge.named(file, found, options);
-    List<String> warnings = List.of();
+    List<String> warnings = new ArrayList<>();
     if (DealParts.areIn(file)) {
       DealParts parts = new DealParts(file, named, others);
       options = new OptionMerge(kitchen, file, parts::find);
       named = merge.named(file, found, options);
-      warnings = parts.warnings();
+      warnings.addAll(parts.warnings());
     }
+    warnings.addAll(unmarkedAgeLimits(file, named));
     Map<String, MenuDish> all = new HashMap<>();
     named.forEach(dish -> all.put(dish.itemId(), dish));
     for (StaffDishView dish : others) {
@@ -122,6 +128,26 @@ final class MenuMerge {
         removed,
         unchanged,
         warnings);
+  }
+
+  /** A dish's text is only a hint, so the owner decides. A file that says yes or no has decided. */
+  private static List<String> unmarkedAgeLimits(List<ImportedDish> file, List<MenuDish> named) {
+    List<String> warnings = new ArrayList<>();
+    for (int i = 0; i < file.size(); i++) {
+      ImportedDish dish = file.get(i);
+      Matcher limit =
+          AGE_LIMIT.matcher(
+              String.join(
+                  "\n", heading(dish), dish.name(), Objects.toString(dish.description(), "")));
+      if (dish.termsOrNone().adultsOnly() == null
+          && !Boolean.TRUE.equals(DishRules.orNone(named.get(i).dish().rules()).adultsOnly())
+          && limit.find()) {
+        warnings.add(
+            "The file says \"%s\" of %s, but the dish is not marked for adults only. Edit the dish after the import, or add a column \"Adults only\"."
+                .formatted(limit.group(), dish.name()));
+      }
+    }
+    return warnings;
   }
 
   /**

@@ -164,13 +164,9 @@ class MenuFileTermsTest {
       file = answer.body().bytes();
     }
 
-    assertThat(
-            frontEnd
-                .file(menu + "/import?replace=true", file, once())
-                .json()
-                .path("unchanged")
-                .asInt())
-        .isEqualTo(4);
+    JsonNode again = frontEnd.file(menu + "/import?replace=true", file, once()).json();
+    assertThat(again.path("unchanged").asInt()).isEqualTo(4);
+    assertThat(again.at("/reading/unused")).isEmpty();
     open();
     assertThat(frontEnd.file(menu + "/import", file, once()).status()).isEqualTo(200);
 
@@ -219,13 +215,33 @@ class MenuFileTermsTest {
 
     assertThat(refused.refusal()).isEqualTo("422 MENU_FILE_REFUSED");
     assertThat(refused.text("detail")).contains("Pizza and ale", "Huge");
+    assertThat(
+            importing("?dryRun=true", WHOLE.replace("p1,Large", "p1,Huge"))
+                .at("/reading/unused/0/name")
+                .asText())
+        .contains("cannot be saved", "Huge");
   }
 
   @Test
-  void a_deal_in_a_deal_and_a_dish_without_its_variant_are_reported() {
+  void an_age_limit_in_a_description_is_pointed_out_until_the_dish_is_marked() {
+    String file =
+        "Name,Description,Price\nLager,Over 18s only,4.95\nRibs,Smoked over 18 hours,9.00";
+
+    assertThat(importing("?dryRun=true", file).at("/reading/unused").findValuesAsText("name"))
+        .singleElement()
+        .asString()
+        .contains("Over 18s", "Lager", "not marked for adults only");
+
+    importing("", "Name,Price,Adults only\nLager,4.95,yes");
+    assertThat(importing("?dryRun=true", file).at("/reading/unused")).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "?dryRun=true"})
+  void a_deal_in_a_deal_and_a_dish_without_its_variant_are_reported(String query) {
     String feast = "p5,Deals,Feast,20.00,a,Deal,1,1,Both,0,,,,p4,,,,,,,\n";
 
-    JsonNode done = importing("", WHOLE.replace("p1,Large", "p1,") + feast);
+    JsonNode done = importing(query, WHOLE.replace("p1,Large", "p1,") + feast);
 
     assertThat(done.at("/reading/unused").findValuesAsText("name"))
         .filteredOn(note -> note.contains("meal deal"))

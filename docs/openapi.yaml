@@ -1577,7 +1577,7 @@ paths:
         unless they alone tell two dishes apart. An option of several dishes in a GloriaFood, Uber Eats or Deliveroo menu becomes a shared group, and
         GloriaFood's groups for each size become one option that is priced by size. GloriaFood's hours are reported, not imported. Hours that cannot
         be read are reported, and leave the stored hours as they are. Below level 7, a dish gets the allergens of all its sizes, and `reading.unused`
-        says what was left out.
+        says what was left out. From level 7 it also names faulty meal deals, and dishes whose text has an age limit but which are not for adults only.
       security: [{session: []}]
       parameters:
         - {$ref: '#/components/parameters/OptionalKey'}
@@ -1779,7 +1779,14 @@ paths:
         required: true
         content:
           application/json:
-            schema: {type: object, additionalProperties: false, required: [line], properties: {line: {type: string, minLength: 1, maxLength: 1000}}}
+            schema:
+              type: object
+              additionalProperties: false
+              required: [line]
+              properties:
+                line: {type: string, minLength: 1, maxLength: 1000}
+                limit: {type: boolean, default: false,
+                  description: 'Parse the line as the hours of a dish, a heading or an offer. There, times without days hold every day, and days without times hold all day'}
             example: {line: 'Tue-Sun 5pm-10:30pm, Fri Sat till 11pm'}
       responses:
         '200':
@@ -6845,7 +6852,7 @@ components:
       additionalProperties: false
       properties:
         hours: {type: [object, string, 'null'], additionalProperties: true,
-          description: "Written like a restaurant's opening hours, such as 'Mon-Fri 12-2'. Absent or empty if only the opening hours apply"}
+          description: "Written like a restaurant's opening hours, such as 'Mon-Fri 12-2', or as only days or only times. Absent or empty if only the opening hours apply"}
         line: {type: [string, 'null'], description: 'Ignored, so that you can send back what you have read'}
         services: {type: [array, 'null'], items: {enum: [DELIVERY, COLLECTION]}, description: Absent or empty for all services}
     DishRules:
@@ -8215,7 +8222,7 @@ components:
         reward: {$ref: '#/components/schemas/Reward'}
         conditions: {anyOf: [{$ref: '#/components/schemas/OfferConditions'}, {type: 'null'}]}
         hours: {anyOf: [{$ref: '#/components/schemas/HoursRequest/properties/hours'}, {type: 'null'}],
-          description: 'When the offer applies, judged by the time that the order is for. Absent for always'}
+          description: 'When the offer applies, judged by the time that the order is for. A line may have only days or only times. Absent for always'}
         combines: {type: [boolean, 'null'], default: false, description: 'Whether the offer applies on top of others. Of the offers that do not combine, only the best applies'}
         showsCode: {type: [boolean, 'null'], default: false, description: Whether the shop lists the offer with its code}
         active: {type: [boolean, 'null'], default: true, description: False pauses the offer}

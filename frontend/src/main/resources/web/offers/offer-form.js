@@ -92,7 +92,7 @@ function conditionsPart({code: firstCode, showsCode, hoursLine: line, reward, co
   const code = field('Code', {id: 'offer-code', value: firstCode, required: true, maxlength: 40, autocomplete: 'off', autocapitalize: 'characters'},
     '3 to 32 letters, digits and dashes, such as PIZZA-5.');
   const shows = checkbox('Show the code in the shop', {id: 'offer-shows', checked: showsCode});
-  const hours = hoursLine(line, {hint: 'For example, “Mon-Thu 5pm-10pm”. What counts is the time that the order is for.', none: 'no offer'});
+  const hours = hoursLine(line, {hint: 'For example, “Tuesday” or “Mon-Thu 5pm-10pm”. What counts is the time that the order is for.', none: 'no offer', limit: true});
   hours.input.required = true;
   const [firstDay, lastDay] = [['First day', 'firstDay'], ['Last day', 'lastDay']].map(([label, key]) => field(label, {id: `offer-${key}`, type: 'date', value: conditions[key]}));
   const limit = numberField('Total uses', 'offer-limit', conditions.limit, 1, USES_MAX, {required: false});

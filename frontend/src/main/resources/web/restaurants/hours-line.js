@@ -11,16 +11,16 @@ const OPENING_HINT = 'For example, “Tue-Sun 5pm-10:30pm, Fri Sat till 11pm” 
  * A field as in dom.js. Its value can be sent as `hours`.
  *
  * @param none what the preview says for a day without hours
- * @param meant turns what is typed into the line to send
+ * @param limit true for the hours of a dish, a category or an offer, which need only days or only times
  */
-export function hoursLine(line = '', {hint = OPENING_HINT, none = 'closed', meant = typed => typed} = {}) {
+export function hoursLine(line = '', {hint = OPENING_HINT, none = 'closed', limit} = {}) {
   const element = field('Days and hours', {id: 'hours-line', value: line, maxlength: 1000, autocomplete: 'off', autocapitalize: 'off', spellcheck: 'false'}, hint);
   // The table is always there, so that the button below does not move under a finger.
   const reading = h('div', {id: 'hours-read', 'aria-live': 'polite'}, table(null));
   let timer = null;
   const read = async () => {
     const typed = element.input.value;
-    const {hours, issue} = typed.trim() ? await ask('/v1/hours/reading', {line: meant(typed)}).catch(problem => ({issue: problem.message})) : {};
+    const {hours, issue} = typed.trim() ? await ask('/v1/hours/reading', {line: typed, limit}).catch(problem => ({issue: problem.message})) : {};
     if (typed === element.input.value) {
       element.say(issue);
       fill(reading, table(hours, none));

@@ -9,12 +9,10 @@ import {saving} from './kitchen-form.js';
 import {keyOf, menuPath, staffMenu} from './kitchen-menu-parts.js';
 
 const ONLY = {COLLECTION: 'Collection only', DELIVERY: 'Delivery only'};
-const ONLY_TIMES = /^(?:[\d\s:.,–—-]|am|pm|from|to|till|until|and|noon|midnight)+$/i;
 const HOURS = {
   none: 'not available',
-  hint: 'For example, “12-2” or “Mon-Fri 12-2”. Leave empty for whenever you are open. What counts is the time that an order is for.',
-  // Opening hours need their days, but a lunch menu rarely names any.
-  meant: typed => ONLY_TIMES.test(typed) ? `daily ${typed}` : typed,
+  hint: 'For example, “12-2”, “Sunday” or “Mon-Fri 12-2”. Leave empty for whenever you are open. What counts is the time that an order is for.',
+  limit: true,
 };
 
 export const headingAvailability = (menu, name) => menu.headings.find(each => keyOf(each.name) === keyOf(name))?.availability;
@@ -30,7 +28,7 @@ export function availabilityFields({line, services = []} = {}) {
   };
   const text = () => limitText(typed());
   const element = h('div', {class: 'availability'}, hours, h('fieldset', {}, h('legend', {}, 'Available for'), answers));
-  return Object.assign(element, {hours, text, read: () => text() ? {hours: HOURS.meant(typed().line), services: typed().services} : null});
+  return Object.assign(element, {hours, text, read: () => text() ? {hours: typed().line, services: typed().services} : null});
 }
 
 export async function categoryView({argument: id, query, leaving}) {

@@ -42,6 +42,7 @@ public final class WeeklyHoursParser {
 
   private static final Pattern FILLING =
       Pattern.compile("^(?:[ ,:.(-]|(?:open|from|and)\\b)+|(?:[ ,:.()]|\\b(?:open|on|at|and))+$");
+  private static final Pattern ASIDE = Pattern.compile("(?i)\\b(?:served|available|only)\\b");
   private static final Pattern TILL = Pattern.compile("(?:" + HoursParser.TILL + ") (.+)");
   private static final Pattern KNOWN =
       Pattern.compile(
@@ -58,7 +59,12 @@ public final class WeeklyHoursParser {
 
   private final Map<Integer, Day> week = new TreeMap<>();
 
-  private WeeklyHoursParser() {}
+  /** What days without hours mean; empty if they are refused. */
+  private final String unstatedHours;
+
+  private WeeklyHoursParser(String unstatedHours) {
+    this.unstatedHours = unstatedHours;
+  }
 
   /**
    * The spans of all seven days, in the API's form.
@@ -66,10 +72,22 @@ public final class WeeklyHoursParser {
    * @throws IllegalArgumentException with a message for the person who typed it
    */
   public static Map<String, List<List<String>>> read(String typed) {
-    String text = HoursParser.lowerCase(typed);
-    WeeklyHoursParser read = new WeeklyHoursParser();
+    return new WeeklyHoursParser("").weekOf(HoursParser.lowerCase(typed));
+  }
+
+  /**
+   * Like {@link #read}, for hours that limit a dish, a heading or an offer within the opening
+   * hours. Times without days hold every day, and days without times hold all day.
+   */
+  public static Map<String, List<List<String>>> readLimit(String typed) {
+    String text = HoursParser.lowerCase(ASIDE.matcher(typed).replaceAll(" ")).strip();
+    boolean lacksDays = !bare(text).isEmpty() && !DAYS.matcher(text).find();
+    return new WeeklyHoursParser("all day").weekOf(lacksDays ? "daily " + text : text);
+  }
+
+  private Map<String, List<List<String>>> weekOf(String text) {
     try {
-      read.addAll(text);
+      addAll(text);
     } catch (IllegalArgumentException e) {
       // A word that is not known explains more than what went wrong because of it.
       Matcher unknown = WORD.matcher(KNOWN.matcher(text).replaceAll(" "));
@@ -77,12 +95,12 @@ public final class WeeklyHoursParser {
           ? new IllegalArgumentException(HoursParser.cannotRead(unknown.group()) + EXAMPLE, e)
           : e;
     }
-    if (read.week.isEmpty()) {
+    if (week.isEmpty()) {
       throw new IllegalArgumentException("Say on which days you open, and when. " + EXAMPLE);
     }
     Map<String, List<List<String>>> all = new LinkedHashMap<>();
     for (int day = 0; day < HoursParser.DAYS.size(); day++) {
-      all.put(HoursParser.DAYS.get(day), read.spans(day));
+      all.put(HoursParser.DAYS.get(day), spans(day));
     }
     return all;
   }
@@ -138,7 +156,8 @@ public final class WeeklyHoursParser {
     for (int i = 0; i < days.size(); i++) {
       SortedSet<Integer> named = days(days.get(i).group(1));
       named.removeAll(days(Objects.toString(days.get(i).group(2), "")));
-      set(named, hours.get(areDaysFirst ? i + 1 : i));
+      String stated = hours.get(areDaysFirst ? i + 1 : i);
+      set(named, stated.isEmpty() ? unstatedHours : stated);
     }
   }
 
@@ -163,6 +182,9 @@ public final class WeeklyHoursParser {
         week.put(day, new Day(spans, days.size()));
       }
     } catch (IllegalArgumentException e) {
+      if (days.size() == HoursParser.DAYS.size()) {
+        throw e; // A list of all days would not help to find the mistake.
+      }
       throw new IllegalArgumentException(
           days.stream().map(WeeklyHoursParser::name).collect(Collectors.joining(", "))
               + ": "

@@ -77,6 +77,32 @@ class WeeklyHoursParserTest {
         .withMessageContaining(message);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          Tuesday | Tue 00:00-00:00
+          Only on Tuesdays | Tue 00:00-00:00
+          weekends only | Sat-Sun 00:00-00:00
+          every day except Monday | Tue-Sun 00:00-00:00
+          Mon-Fri 12-2; Sun | Mon-Fri 12:00-14:00; Sun 00:00-00:00
+          12-2 | Mon-Sun 12:00-14:00
+          served from 9 to 11:30am | Mon-Sun 09:00-11:30
+          5-11pm closed Mon | Tue-Sun 17:00-23:00
+          24/7 | Mon-Sun 00:00-00:00
+          """)
+  void a_limit_needs_only_its_days_or_only_its_times(String typed, String meant) {
+    assertThat(WeeklyHoursParser.written(WeeklyHoursParser.readLimit(typed))).isEqualTo(meant);
+  }
+
+  @Test
+  void a_question_about_the_whole_week_lists_no_days() {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> WeeklyHoursParser.readLimit("9-11:30"))
+        .withMessage("Are these times before or after noon? Write 09:00-11:30 or 09:00-23:30.");
+  }
+
   @Test
   void the_longest_line_of_days_is_answered_too() {
     assertThat(WeeklyHoursParser.read("mon ".repeat(245) + "12-2").get("mon")).hasSize(1);

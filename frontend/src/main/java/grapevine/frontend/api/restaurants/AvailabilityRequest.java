@@ -33,7 +33,7 @@ record AvailabilityRequest(Object hours, String line, List<FulfilmentType> servi
         || (hours instanceof String text && text.isBlank())) {
       return null;
     }
-    OpeningHours parsed = new RestaurantSettingsRequest.Hours(hours, null, null).parsed(pointer);
+    OpeningHours parsed = RestaurantSettingsRequest.Hours.limit(pointer, hours);
     RestaurantEditErrors.unless(
         !parsed.equals(OpeningHours.never()),
         pointer,

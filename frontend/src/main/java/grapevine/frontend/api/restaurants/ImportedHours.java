@@ -26,8 +26,7 @@ import java.util.stream.Collectors;
  * name, as in "Lunch (12-2)", are only proposed, because "Wings (8-12)" looks the same.
  */
 final class ImportedHours {
-  private static final Pattern ASIDE =
-      Pattern.compile("(?i)[()\\[\\]]|\\b(served|available|only)\\b");
+  private static final Pattern BRACKET = Pattern.compile("[()\\[\\]]");
 
   /** Where hours can start in a heading's name: at a day, or at a time that follows no other. */
   private static final Pattern START =
@@ -91,25 +90,17 @@ final class ImportedHours {
   }
 
   /**
-   * Times without days hold every day, and days without times hold all day.
-   *
    * @throws IllegalArgumentException with a message for the owner
    */
   private static OpeningHours parse(String text) {
     if (text.length() > Bounds.TEXT_CHARS) {
       throw new IllegalArgumentException("The text is too long.");
     }
-    String line = ASIDE.matcher(text).replaceAll(" ").strip();
-    String why = null;
-    for (String meant : List.of(line, "daily " + line, line + " all day")) {
-      try {
-        return new RestaurantSettingsRequest.Hours(meant, null, null).onto(OpeningHours.never());
-      } catch (RequestRefused refused) {
-        boolean lacksDays = why == null || why.startsWith("Some hours have no days");
-        why = lacksDays ? refused.problem().detail() : why;
-      }
+    try {
+      return RestaurantSettingsRequest.Hours.limit("/hours", BRACKET.matcher(text).replaceAll(" "));
+    } catch (RequestRefused refused) {
+      throw new IllegalArgumentException(refused.problem().detail(), refused);
     }
-    throw new IllegalArgumentException(why);
   }
 
   /** Hours that cannot be read leave the stored ones, so that a typing error lifts no limit. */

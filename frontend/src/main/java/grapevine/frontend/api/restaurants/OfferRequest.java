@@ -1,6 +1,5 @@
 package grapevine.frontend.api.restaurants;
 
-import grapevine.ordering.OpeningHours;
 import grapevine.ordering.offers.Offer;
 import grapevine.ordering.offers.OfferConditions;
 import grapevine.ordering.offers.Reward;
@@ -37,9 +36,7 @@ record OfferRequest(
         code,
         reward,
         conditions,
-        hours == null
-            ? null
-            : new RestaurantSettingsRequest.Hours(hours, null, null).onto(OpeningHours.never()),
+        hours == null ? null : RestaurantSettingsRequest.Hours.limit("/hours", hours),
         Boolean.TRUE.equals(combines),
         Boolean.TRUE.equals(showsCode),
         !Boolean.FALSE.equals(active));

@@ -21,7 +21,10 @@ record OpeningHoursParserApi(ClusterEndpointWrapper calls) {
     router.bind("parseOpeningHours", calls.endpoint(OpeningHoursParserApi::answer));
   }
 
-  record ParseRequest(String line) {
+  /**
+   * @param limit true for the hours of a dish, a heading or an offer
+   */
+  record ParseRequest(String line, Boolean limit) {
     ParseRequest {
       Bounds.required("line", line, Bounds.TEXT_CHARS);
     }
@@ -34,17 +37,17 @@ record OpeningHoursParserApi(ClusterEndpointWrapper calls) {
   private record ParseResult(Map<String, List<List<String>>> hours, String issue) {}
 
   private static CompletableFuture<Reply> answer(ApiCallContext call) {
-    return CompletableFuture.completedFuture(
-        Reply.json(200, read(call.body(ParseRequest.class).line())));
+    return CompletableFuture.completedFuture(Reply.json(200, read(call.body(ParseRequest.class))));
   }
 
-  private static ParseResult read(String line) {
+  private static ParseResult read(ParseRequest sent) {
     try {
-      return new ParseResult(
-          new RestaurantSettingsRequest.Hours(line, null, null)
-              .onto(OpeningHours.never())
-              .toTemplate(),
-          null);
+      OpeningHours hours =
+          Boolean.TRUE.equals(sent.limit)
+              ? RestaurantSettingsRequest.Hours.limit("/line", sent.line)
+              : new RestaurantSettingsRequest.Hours(sent.line, null, null)
+                  .onto(OpeningHours.never());
+      return new ParseResult(hours.toTemplate(), null);
     } catch (RequestRefused refused) {
       return new ParseResult(null, refused.problem().detail());
     }

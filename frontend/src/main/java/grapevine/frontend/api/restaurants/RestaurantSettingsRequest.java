@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** The bodies of requests that change a restaurant's settings, and their validation. */
@@ -68,7 +69,9 @@ public final class RestaurantSettingsRequest {
           last >= 0 && last <= Bounds.LAST_ORDERS_MINUTES,
           "/lastOrdersMinutes",
           "This value must be from 0 to " + Bounds.LAST_ORDERS_MINUTES + " minutes.");
-      return read(DATES, () -> parsed(HOURS).with(special, last == 0 ? null : last));
+      return read(
+          DATES,
+          () -> parsed(HOURS, WeeklyHoursParser::read).with(special, last == 0 ? null : last));
     }
 
     private static int lastOrders(OpeningHours now) {
@@ -90,8 +93,14 @@ public final class RestaurantSettingsRequest {
       return template;
     }
 
-    OpeningHours parsed(String pointer) {
-      OpeningHours parsed = read(pointer, () -> OpeningHours.ofTemplate(week(pointer)));
+    /** The hours of a dish, a heading or an offer; see {@link WeeklyHoursParser#readLimit}. */
+    static OpeningHours limit(String pointer, Object hours) {
+      return new Hours(hours, null, null).parsed(pointer, WeeklyHoursParser::readLimit);
+    }
+
+    private OpeningHours parsed(
+        String pointer, Function<String, Map<String, List<List<String>>>> lineParser) {
+      OpeningHours parsed = read(pointer, () -> OpeningHours.ofTemplate(week(pointer, lineParser)));
       for (List<OpeningHours.Span> day : parsed.week()) {
         unless(
             day.size() <= Bounds.SPANS_A_DAY,
@@ -106,9 +115,10 @@ public final class RestaurantSettingsRequest {
       return parsed;
     }
 
-    private Map<String, List<List<String>>> week(String pointer) {
+    private Map<String, List<List<String>>> week(
+        String pointer, Function<String, Map<String, List<List<String>>>> lineParser) {
       if (hours instanceof String line) {
-        return WeeklyHoursParser.read(Bounds.optional("The line", line, Bounds.TEXT_CHARS));
+        return lineParser.apply(Bounds.optional("The line", line, Bounds.TEXT_CHARS));
       }
       unless(
           hours instanceof Map<?, ?> days && !days.isEmpty(),

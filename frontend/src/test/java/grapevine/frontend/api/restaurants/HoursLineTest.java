@@ -28,6 +28,20 @@ class HoursLineTest {
   }
 
   @Test
+  void a_day_alone_is_all_day_for_a_heading_but_not_for_opening_hours() {
+    Shop shop = new Shop(frontEnd);
+    JsonNode shown =
+        Shop.done(frontEnd.post("/v1/hours/reading", "{\"line\":\"Tuesday\",\"limit\":true}"));
+
+    assertThat(shown.at("/hours/tue")).hasToString("[[\"00:00\",\"00:00\"]]");
+    assertThat(
+            shop.put("/menu/headings", "{'name':'Lunch','availability':{'hours':'Tuesday'}}")
+                .toString())
+        .contains("Tue 00:00-00:00");
+    assertThat(reading("Tuesday").path("issue").asText()).contains("The hours are missing");
+  }
+
+  @Test
   void a_line_that_cannot_be_saved_gets_the_same_message_in_both() {
     Shop shop = new Shop(frontEnd);
     for (String line : List.of("Mon 5-10", "Fri 6pm-3am; Sat 2am-5am")) {

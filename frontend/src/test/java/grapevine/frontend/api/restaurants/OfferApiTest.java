@@ -137,7 +137,7 @@ class OfferApiTest {
 
   @Test
   void a_code_says_why_it_does_not_apply_at_the_time_that_the_order_is_for() {
-    create(amount("Tea time", "'code':'TEA-TIME','hours':'Mon 3pm-5pm'"));
+    create(amount("Tea time", "'code':'TEA-TIME','hours':'Mon 3pm-5pm; Thursday'"));
     ObjectNode basket = shop.basket(curry).put("voucher", "teatime");
     JsonNode now = shop.quote("ann", basket);
     assertThat(now.at("/issues/0/code").asText()).isEqualTo("VOUCHER_NOT_APPLICABLE");

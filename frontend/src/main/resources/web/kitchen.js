@@ -64,7 +64,7 @@ const VIEWS = new Map([
   ['vat', {place: 'Money', tab: 'VAT', needs: 'MANAGE', show: vatView}],
 
   ['hours', {place: 'Settings', tab: 'Hours', needs: 'COOK', show: allHours}],
-  ['terms', {place: 'Settings', tab: 'Delivery', needs: 'MANAGE', show: allTerms}],
+  ['terms', {place: 'Settings', tab: 'Delivery', needs: 'MANAGE', show: context => termsView(context, driversChoice(context))}],
   ['shop', {place: 'Settings', tab: 'Shop', needs: 'MANAGE', show: shopView}],
   ['profile', {place: 'Settings', tab: 'Profile', needs: 'MANAGE', show: profileView}],
   ['staff', {place: 'Settings', tab: 'Staff', needs: 'OWN', show: staffView}],
@@ -200,11 +200,6 @@ async function allHours(context) {
     h('a', {href: address('payments', context.argument)}, 'how customers pay'), '. If you are VAT registered, ',
     h('a', {href: address('vat', context.argument)}, 'enter your VAT number and rates'), '. ',
     h('a', {href: address('shop', context.argument)}, 'Your shop'), ' has the link to share with customers.')), week, dates];
-}
-
-async function allTerms(context) {
-  const [[title, ...terms], drivers] = await Promise.all([termsView(context), driversChoice(context)]);
-  return [title, drivers, terms];
 }
 
 speakToTheKitchen();

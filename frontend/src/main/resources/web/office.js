@@ -58,11 +58,12 @@ async function loginView({again, leaving}) {
 
 async function todayView({again, leaving}) {
   const [setUp, settings] = await Promise.all([unfinished(leaving), get('/v1/settings', {signal: leaving})]);
+  const isSingle = settings.business === 'ONE_RESTAURANT';
   return [
     h('h1', {}, 'Office'), whoIsIn(again), setUp, !settings.demo && retentionHint(settings), moneyNotices(leaving), searchBox(),
     h('p', {class: 'actions'}, button('Refresh', again, {class: 'quiet', id: 'again'}),
       h('span', {class: 'soft'}, `As of ${clock(Date.now())}. This page does not update automatically.`)),
-    h('div', {class: 'columns'}, stuckOrders(leaving), settings.business !== 'ONE_RESTAURANT' && couriers(['WAITING'], leaving)),
+    h('div', {class: 'columns'}, await stuckOrders(isSingle, leaving), !isSingle && couriers(['WAITING'], leaving)),
   ];
 }
 

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.client.endtoend.RunningCluster;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
+import org.openqa.selenium.Rectangle;
 
 /** A cook of a pizza and kebab shop reads its cards and tickets, and works through them. */
 class KitchenCardsTest {
@@ -84,6 +88,55 @@ class KitchenCardsTest {
   }
 
   @Test
+  void lanes_spread_over_empty_ones_and_the_first_card_stays_in_place() {
+    Workers.clearBoard(home, id, owner);
+    browser.awaitGone(".ticket");
+    String pizza = line(2, "Pepperoni", "", "12 inch", "Extra cheese");
+    String first = order("COLLECTION", "", pizza);
+    Rectangle alone = browser.find(Workers.card(first)).getRect();
+    String second = order("COLLECTION", "", pizza);
+    assertThat(browser.find(Workers.card(second)).getRect().y).isEqualTo(alone.y);
+    assertThat(browser.find(Workers.card(first)).getRect()).isEqualTo(alone);
+    browser.picture("cards-wide-new");
+
+    work(first, "accept");
+    work(second, "accept");
+    int top = browser.find("[data-column=Accepted] " + Workers.card(second)).getRect().y;
+    assertThat(browser.find(Workers.card(first)).getRect().y).isEqualTo(top);
+    browser.picture("cards-wide-cooking");
+    work(first, "cancel");
+    work(second, "cancel");
+  }
+
+  @Test
+  void an_early_delivery_says_when_drivers_see_it_and_a_till_says_why_it_is_over() {
+    String unstated =
+        "{'restaurantId':'%s','service':'%s','postcode':'DH1 3LE','lines':[%s],%s"
+            + "'deliverTo':{'name':'Tom','line1':'1 North Road'}}";
+    String chips = line(1, "Chips", "");
+    Instant wanted = Instant.now().plus(Duration.ofHours(5)).truncatedTo(ChronoUnit.HOURS);
+    String later = unstated.formatted(id, "DELIVERY", chips, "'wantedAt':'" + wanted + "',");
+    String early = send("POST", "/v1/telephone-orders", later).path("id").asText();
+    work(early, "prepare", "ready");
+    browser.awaitText(
+        "[data-column=Ready] " + Workers.card(early), "Drivers will see this order from");
+    browser.picture("cards-early");
+    work(early, "cancel");
+
+    String now = unstated.formatted(id, "COLLECTION", chips, "");
+    work(
+        send("POST", "/v1/telephone-orders", now).path("id").asText(),
+        "prepare",
+        "ready",
+        "collect");
+    Workers.open(browser, "Money");
+    browser.awaitText("#no-method", "£2.50");
+    browser.awaitText("#cash-up-panel", "£2.50 was paid with no method recorded.");
+    browser.picture("cards-money");
+    assertThat(browser.complaints()).isEmpty();
+  }
+
+  @Test
   void a_card_has_a_large_line_for_each_dish_with_its_changes_below_it() {
     String pizza = line(2, "Pepperoni", "", "12 inch", "Extra cheese");
     String doner = line(1, "Lamb Doner", "no onions", "Chilli");
@@ -105,9 +158,7 @@ class KitchenCardsTest {
     assertThat(browser.text(card + " .service")).isEqualTo("Delivery");
     assertThat(style(card + " .dish-name", "font-size")).isGreaterThanOrEqualTo(21);
     assertThat(style(card + " .note", "font-weight")).isGreaterThanOrEqualTo(700);
-    assertThat(browser.text(card))
-        .doesNotContain("Allergens not stated\n")
-        .contains("Contains gluten, milk · Allergens not stated for Extra cheese");
+    assertThat(browser.text(card)).doesNotContain("not stated").contains("Contains gluten, milk");
     browser.awaitText(".ticket.allergic", "no onions Allergens not stated");
     browser.awaitText(".ticket.allergic .left", "Due ");
     browser.find("[data-column='On the way'] " + Workers.card(out));
@@ -120,6 +171,8 @@ class KitchenCardsTest {
     browser.resize(Browser.TABLET);
 
     browser.click(Workers.press(order, "open"));
+    browser.awaitText(
+        "[data-opened]", "Contains gluten, milk · Allergens not stated for Extra cheese");
     look("opened");
     assertThat(printed(order, "print").lines())
         .containsSubsequence("2 × Pepperoni", "12 inch", "1 × Lamb Doner", "no onions");
@@ -151,6 +204,23 @@ class KitchenCardsTest {
     browser.awaitText("#orders " + Workers.card(order), "1 × Chips");
     assertThat(browser.text("#orders")).doesNotContain("0 ×");
     assertThat(browser.complaints()).isEmpty();
+  }
+
+  @Test
+  void a_restaurant_for_collection_only_sees_nothing_of_deliveries() {
+    Workers.clearBoard(home, id, owner);
+    String profile = "{'name':'Forno Rosso','postcode':'DH1 3LE','outcodes':['DH1'],'delivery':%b}";
+    atShop("PUT", "/profile", profile.formatted(false));
+    try {
+      Workers.open(browser, "Settings", "Delivery");
+      browser.awaitText("#main", "You offer collection only.");
+      look("collection-only");
+      Workers.open(browser, "Orders");
+      browser.awaitText("#live", "Live");
+      assertThat(browser.text(".lanes")).contains("Ready").doesNotContain("On the way");
+    } finally {
+      atShop("PUT", "/profile", profile.formatted(true));
+    }
   }
 
   @Test
@@ -210,7 +280,12 @@ class KitchenCardsTest {
         "{'name':'Leaflet','code':'RING10','reward':{'type':'PERCENT','percent':10}}");
     Workers.open(browser, "Orders", "Telephone");
     browser.awaitText(forCaller("Pepperoni"), "from £8.50");
+    // Another screen marks a dish as sold out while this page is open.
+    String lager = "/menu/items/" + idOf("Lager").asText() + "/availability";
+    atShop("PUT", lager, "{'inStock':false}");
     addForCaller("Pepperoni", "12 inch", "Extra cheese");
+    browser.awaitText(forCaller("Lager"), "Sold out");
+    atShop("PUT", lager, "{'inStock':true}");
     addForCaller("Lamb Doner", "Chilli");
     addForCaller("Match Night", "Chips", "Garlic Bread");
     browser.type("#caller-name", "Tom");
@@ -220,7 +295,13 @@ class KitchenCardsTest {
     browser.awaitText("#price", "Tell the caller to have ID ready");
     look("telephone-order");
     browser.run("scrollTo(0, 0)");
+    browser.awaitText("#to-pay", "£23.40");
+    browser.awaitTrue(
+        "document.querySelector('#place').getBoundingClientRect().bottom <= innerHeight");
     look("telephone");
+    browser.find("#caller-paymentMethod:invalid");
+    browser.click("#caller-paymentMethod option[value=CARD_AT_DOOR]");
+    browser.awaitText("#caller-paymentMethod", "Card at the counter");
     browser.resize(Browser.PHONE);
     look("telephone-phone");
     browser.click("#place");

@@ -93,6 +93,7 @@ class KitchenDayTest {
     browser.awaitText("#price", "below your minimum");
 
     look("telephone");
+    browser.click("#caller-paymentMethod option[value=CASH]");
     browser.click("#place");
     browser.awaitText("#placed", "has been accepted");
     assertThat(browser.property("#caller-name", "value")).isEmpty();
@@ -116,6 +117,7 @@ class KitchenDayTest {
     Workers.addForCaller(browser, home);
     browser.awaitText(".basket", Customer.CHOICES);
     browser.type("#caller-name", "Tom");
+    browser.click("#caller-paymentMethod option[value=CASH]");
     browser.click("#place");
     browser.click("//button[.='Print kitchen ticket']");
     browser.await(".printout");
@@ -152,6 +154,7 @@ class KitchenDayTest {
     assertThat(browser.text("#price")).as("a fee of nothing").doesNotContain("Service");
     look("telephone-phone");
     browser.run(LOSE_AN_ANSWER);
+    browser.click("#caller-paymentMethod option[value=CASH]");
     browser.click("#place");
     browser.awaitTrue("window.isSent === true");
     browser.driver().navigate().refresh();

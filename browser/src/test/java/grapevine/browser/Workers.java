@@ -110,7 +110,11 @@ final class Workers {
 
   /** Cancels all open orders, so that a test begins with an empty board. */
   static void clearBoard(String frontEnd, String[] owner) {
-    String inbox = frontEnd + "/v1/restaurants/" + Customer.RESTAURANT + "/orders";
+    clearBoard(frontEnd, Customer.RESTAURANT, owner);
+  }
+
+  static void clearBoard(String frontEnd, String restaurantId, String[] owner) {
+    String inbox = frontEnd + "/v1/restaurants/" + restaurantId + "/orders";
     Customer.send("GET", inbox, "", owner)
         .path("items")
         .forEach(

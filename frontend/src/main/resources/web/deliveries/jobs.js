@@ -144,7 +144,8 @@ const CLOSE_METRES = 100;
 
 const pickUp = metres => `Pick up ${metres < CLOSE_METRES ? 'close by' : `about ${distance(metres)} away`}`;
 
-const dishes = order => plural(order.lines.reduce((sum, line) => sum + line.quantity, 0), 'dish', 'dishes');
+/** A driver checks the bag, which holds each part of a meal deal. */
+const dishes = order => plural(order.lines.reduce((sum, {quantity, parts = []}) => sum + quantity * (parts.filter(part => !part.removed).length || 1), 0), 'dish', 'dishes');
 
 /** The kitchen's estimate, which means nothing once the food is ready. */
 const readyAt = order => order.readyAt && ['ACCEPTED', 'PREPARING'].includes(order.status) && `, ready at ${when(order.readyAt)}`;

@@ -10,16 +10,29 @@ import {addressLines, clock, ERASED, isOver, money, statusOf, when} from '../sha
 import {address} from '../shared/router.js';
 import {ringing, saying, sought} from './parts.js';
 
+/** The reason, the title, and the hints for the operator of a marketplace and for the owner of a single restaurant. */
 const STUCK = [
-  ['UNANSWERED', 'Unanswered', 'Waiting for three minutes or more. Ring the restaurant, and pause it if nobody answers.'],
-  ['NO_COURIER', 'Ready without a driver', 'Ring the restaurant: it can assign one of its own drivers or deliver the order itself.'],
-  ['LATE', 'Late', 'Past the estimated time shown to the customer. Ring the restaurant, then update the customer.'],
+  ['UNANSWERED', 'Unanswered', 'Waiting for three minutes or more. Ring the restaurant, and pause it if nobody answers.',
+    'Waiting for three minutes or more. Accept or reject them in the kitchen.'],
+  ['NO_COURIER', 'Ready without a driver', 'Ring the restaurant: it can assign one of its own drivers or deliver the order itself.',
+    'In the kitchen, assign a driver or deliver the order yourself.'],
+  ['LATE', 'Late', 'Past the estimated time shown to the customer. Ring the restaurant, then update the customer.',
+    'Past the estimated time shown to the customer. Let the customer know.'],
 ];
 
-export const stuckOrders = leaving => STUCK.map(([reason, title, hint]) => sought({
-  id: reason.toLowerCase(), title, hint, kind: 'stuck', query: {reason}, what: 'open order', none: 'None.', leaving,
-  card: orderCard(leaving), later: (one, other) => one.placedAt.localeCompare(other.placedAt),
-}));
+export async function stuckOrders(isSingle, leaving) {
+  const hasDrivers = !isSingle || await delivers(leaving).catch(() => true);
+  return STUCK.filter(([reason]) => hasDrivers || reason !== 'NO_COURIER').map(([reason, title, forOperator, forOwner]) => sought({
+    id: reason.toLowerCase(), title, hint: isSingle ? forOwner : forOperator, kind: 'stuck', query: {reason}, what: 'open order', none: 'None.', leaving,
+    card: orderCard(leaving), later: (one, other) => one.placedAt.localeCompare(other.placedAt),
+  }));
+}
+
+/** False only if the operator owns one restaurant, and it offers collection only. */
+async function delivers(signal) {
+  const {restaurants} = await get('/v1/sessions', {signal});
+  return restaurants.length !== 1 || (await get(`/v1/restaurants/${encodeURIComponent(restaurants[0])}/profile`, {signal})).delivery;
+}
 
 /**
  * Returns what makes the cards of one list. They ask for each restaurant's phone once.

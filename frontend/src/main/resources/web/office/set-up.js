@@ -115,8 +115,9 @@ async function hours({id}, signal) {
       if (methods.length > 0) {
         await put(`${path}/payments`, {methods});
       }
+      // A single restaurant has no public couriers, even if it starts to deliver only later.
+      await put(`${path}/drivers`, {drivers: 'OWN'});
       if (delivery) {
-        await put(`${path}/drivers`, {drivers: 'OWN'});
         await saveTerms(path, {minimumOrderPence, bands: [{...first, feePence}, ...others], districts});
       }
       // The hours come last, because they show that this step is done.
@@ -138,6 +139,7 @@ export const fileStep = async ({argument: id, leaving}) => [h('h1', {}, 'Import 
 
 async function firstOrder({id}, signal) {
   const [shown, {postcode}, vat] = await Promise.all(['', '/profile', '/vat'].map(part => get(pathOf(id) + part, {signal})));
+  const delivers = shown.services.includes('DELIVERY');
   const inKitchen = (view, label) => h('a', {href: `/kitchen${address(view, id)}`, target: '_blank', id: `to-${view}`}, label);
   return [h('h1', {}, `${typed(shown.name)} is ready`),
     !shown.openNow && notice('info', h('p', {}, `${openingOf(shown)}. Until then, customers can only order for later. You can `, inKitchen('hours', 'change the hours'), '.')),
@@ -146,8 +148,8 @@ async function firstOrder({id}, signal) {
     h('div', {class: 'panel editor'}, h('h2', {}, 'Try it out'), h('p', {}, 'Place a first order. Each link opens a new tab.'), h('ol', {},
       h('li', {}, inKitchen('inbox', 'Open your kitchen'), ', and leave it open. It sounds an alert for every order.'),
       h('li', {}, h('a', {href: `/${address('menu', id, {postcode})}`, target: '_blank', id: 'to-order'}, 'Order as a customer'), '.'),
-      h('li', {}, 'In the kitchen, accept the order and cook it. Then assign a driver or deliver it yourself.')),
-    h('p', {}, 'Then ', inKitchen('staff', 'invite your drivers and cooks'), ', and ', inKitchen('menu', 'add the rest of your menu'), '.'),
+      h('li', {}, 'In the kitchen, accept the order and cook it. ', delivers ? 'Then assign a driver or deliver it yourself.' : 'Then mark it as collected.')),
+    h('p', {}, 'Then ', inKitchen('staff', delivers ? 'invite your drivers and cooks' : 'invite your staff'), ', and ', inKitchen('menu', 'add the rest of your menu'), '.'),
     h('p', {}, inKitchen('shop', 'Your shop'), ' has the link and QR code to share with customers. Add your logo and a cover photo there.')),
     h('p', {}, h('a', {class: 'button', href: '#/'}, 'Go to the office'))];
 }

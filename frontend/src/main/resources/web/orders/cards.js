@@ -12,6 +12,8 @@ import {idCheckForm} from './id-check.js';
 const MINUTE_MILLIS = 60_000;
 /** Longer than cooking and delivering usually take. */
 const EARLY_MILLIS = 90 * MINUTE_MILLIS;
+/** OrderTiming.ANSWER_MILLIS_MAX: a scheduled order is released this long before cooking has to start. */
+const ANSWER_MINUTES = 10;
 
 /**
  * @param make (order) => {element, show(order)}
@@ -161,6 +163,12 @@ export function deliverTo(order) {
   ];
 }
 
+/** When drivers are offered a scheduled order, however early it is ready. Null if they see it already. */
+function offeredAt({wantedAt, arrival}) {
+  const millis = wantedAt && arrival ? Date.parse(wantedAt) - (arrival.preparationMinutes + arrival.travelMinutes + ANSWER_MINUTES) * MINUTE_MILLIS : 0;
+  return millis > Date.now() ? new Date(millis).toISOString() : null;
+}
+
 /** Who comes for a delivery, or when it has left. Empty if there is nothing to say. */
 export function courierOf(order) {
   const name = order.courierName ? typed(order.courierName) : null;
@@ -172,7 +180,9 @@ export function courierOf(order) {
     return '';
   }
   if (!order.courier) {
-    return order.drivers === 'OWN' ? 'No driver yet' : 'No courier yet';
+    const nobody = order.drivers === 'OWN' ? 'No driver yet' : 'No courier yet';
+    const from = offeredAt(order);
+    return from ? `${nobody}. Drivers will see this order from ${when(from)}` : nobody;
   }
   return isInHouse(order) ? `${name ?? 'Your driver'} is delivering` : `${name ?? 'A courier'} is picking up`;
 }

@@ -28,6 +28,8 @@ export function shortening(order, command) {
   };
   const form = h('form', {class: 'reason', hidden: true, onsubmit: submitted(() => unlessBusy(form, submit)), oninput: () => isDone || soldOut.offer(changed())},
     h('p', {}, isDone ? `How many of each did the customer get? ${refundAdvice(order)}` : 'How many of each can you still make? The customer can cancel afterwards.'),
+    !isDone && order.lines.some(line => line.parts?.length > 0) && h('p', {class: 'hint'},
+      'A meal deal can only be removed whole. If one part has run out, agree a swap with the customer, or refund that part once the order is completed.'),
     h('div', {class: 'pair'}, left), soldOut, why,
   h('p', {class: 'actions'}, h('button', {type: 'submit', class: 'main'}, 'Remove items'), button('Back', () => turn(false), {class: 'quiet'})));
   const {open, turn} = collapsible(isDone ? 'Remove missing items' : 'Item unavailable', 'shorten', form, left[0].input);

@@ -22,7 +22,10 @@ export function startAlarm(element) {
   const line = h('div', {id: 'calling', 'aria-live': 'assertive'});
   const ask = h('div', {id: 'alarm'});
   const warning = h('div', {role: 'alert'});
-  fill(element, h('div', {class: 'foot'}, warning, line), ask);
+  const foot = h('div', {class: 'foot'}, warning, line);
+  fill(element, foot, ask);
+  // Buttons that stick to the bottom of the screen stay above the alarm.
+  new ResizeObserver(() => document.documentElement.style.setProperty('--foot', `${foot.offsetHeight}px`)).observe(foot);
   startReadiness(ask, warning);
   const show = () => {
     fill(line, message());

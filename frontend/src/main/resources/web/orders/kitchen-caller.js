@@ -1,6 +1,6 @@
 // The form for a telephone customer's details. Its contents are saved, because a new order may interrupt the cook.
 
-import {atTheDoor, METHOD_LABELS} from '../payments/methods.js';
+import {atTheDoor, methodLabel} from '../payments/methods.js';
 import {field, h, select} from '../shared/dom.js';
 import {clock} from '../shared/format.js';
 import {read, write} from '../shared/store.js';
@@ -40,7 +40,7 @@ export function callerForm(services, changed) {
     line1: text('Address', 'line1', {required: true}),
     line2: text('Flat (optional)', 'line2'),
     voucher: text('Offer code (optional)', 'voucher'),
-    paymentMethod: select('Payment method', [], '', null, attributes('paymentMethod')),
+    paymentMethod: select('Payment method', [], '', null, {...attributes('paymentMethod'), required: true}),
     note: note('Note for the kitchen (optional)', 'note'),
     doorNote: note('Delivery instructions (optional)', 'doorNote'),
   };
@@ -68,10 +68,11 @@ export function callerForm(services, changed) {
   const offerMethods = methods => {
     const ways = atTheDoor(methods);
     const {input} = fields.paymentMethod;
-    // The cook may not have asked, so no way is chosen for the caller.
-    const choices = ['', ...ways];
-    if ([...input.options].map(option => option.value).join() !== choices.join()) {
-      input.replaceChildren(...choices.map(way => h('option', {value: way, selected: way === read('caller', {}).paymentMethod}, METHOD_LABELS[way] ?? 'Not asked')));
+    // The cook has to ask, because the takings cannot count an order without a method as cash or card.
+    const choices = ways.length > 1 ? ['', ...ways] : ways;
+    const label = way => way ? methodLabel(way, value('service')) : 'Cash or card?';
+    if ([...input.options].map(option => option.text).join() !== choices.map(label).join()) {
+      input.replaceChildren(...choices.map(way => h('option', {value: way, selected: way === read('caller', {}).paymentMethod}, label(way))));
     }
     showIf(ways.length > 0, 'paymentMethod');
   };

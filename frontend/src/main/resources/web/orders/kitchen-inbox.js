@@ -40,6 +40,7 @@ export async function inboxView({argument: id, leaving}) {
   const [fresh, accepted, preparing, ready, out] = columns;
   const lane = (name, ...own) => h('div', {class: `lane ${name}`}, own.map(each => each.section));
   const lanes = h('div', {class: 'lanes'}, lane('fresh', fresh), lane('cooking', accepted, preparing), lane('leaving', ready, out));
+  const spread = spreading(lanes);
   const {isSoldOut, ask: askStock} = soldOutDishes(path, leaving, () => [...board.all(), ...later.all()].forEach(each => each.mark()));
   const open = order => {
     opened = openOrder(order, settings().minutes);
@@ -67,6 +68,8 @@ export async function inboxView({argument: id, leaving}) {
     // The cards keep their size until the rush is over, so that no button moves under a hand.
     const waiting = fresh.list.childElementCount;
     lanes.classList.toggle('crowded', waiting > (lanes.classList.contains('crowded') ? 0 : ROOMY_MAX));
+    spread();
+    out.section.hidden = restaurant.services?.includes('DELIVERY') === false && out.list.childElementCount === 0;
     // Only a board that has its orders can say that there are none.
     setOrRemove(fresh.list, 'data-none', now?.orders && 'No new orders. They will appear here automatically.');
     if (now?.orders) {
@@ -89,6 +92,21 @@ export async function inboxView({argument: id, leaving}) {
     !isWorker && notice('info', h('p', {}, 'You are viewing as an operator. Only the owner and staff can accept orders.')),
     lost.element, lanes, later.element, isWorker && kitchenPush(id),
   ];
+}
+
+/**
+ * Returns a function that lets a lane spread over the empty lanes to its right. A lane starts to spread only when it gets its second
+ * card, and new orders stay spread until one is left. The first card has the same place either way, so no card moves under a hand.
+ */
+function spreading(lanes) {
+  let before = {fresh: 0, cooking: 0};
+  return () => {
+    const [fresh, cooking, leaving] = [...lanes.children].map(lane => lane.querySelectorAll('.ticket').length);
+    const {classList} = lanes;
+    classList.toggle('wide-fresh', fresh > 1 && (classList.contains('wide-fresh') || (before.fresh <= 1 && cooking + leaving === 0)));
+    classList.toggle('wide-cooking', cooking > 1 && leaving === 0 && (classList.contains('wide-cooking') || before.cooking <= 1));
+    before = {fresh, cooking};
+  };
 }
 
 /** Follows which dishes are switched off, which another screen may do. Returns {isSoldOut(itemId), ask()}. */

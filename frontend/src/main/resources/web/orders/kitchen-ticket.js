@@ -61,6 +61,7 @@ export function ticket(first, board) {
     const ready = dueAt(now);
     const isLate = ready !== null && Date.parse(ready) + MINUTE_MILLIS < Date.now();
     setText(time, left !== null ? timeLeft(left) : isLate ? `Late: due ${when(ready)}` : ready ? `Due ${when(ready)}` : '');
+    setText(courier, courierOf(now));
     element.classList.toggle('urgent', left !== null && left < WARN_MILLIS);
     element.classList.toggle('late', isLate);
   };
@@ -82,7 +83,6 @@ export function ticket(first, board) {
       element.classList.toggle('new', isNew);
       box.hidden = !isNew || !isWorker;
       fill(what, linesOf(order));
-      courier.textContent = courierOf(order);
       courier.classList.toggle('claimed', Boolean(order.courier));
       delivery?.show(order);
       mark();

@@ -7,6 +7,8 @@ import {read, write} from '../shared/store.js';
 export const METHOD_LABELS = {CASH: 'Cash', CARD_AT_DOOR: 'Card at the door', ONLINE: 'Card online'};
 const HOW = {CASH: 'in cash', CARD_AT_DOOR: 'by card'};
 
+export const methodLabel = (method, service) => method === 'CARD_AT_DOOR' && service === 'COLLECTION' ? 'Card at the counter' : METHOD_LABELS[method];
+
 export const atTheDoor = methods => methods.filter(method => method !== 'ONLINE');
 
 export const where = service => service === 'DELIVERY' ? 'at the door' : 'on collection';
@@ -37,7 +39,7 @@ export function methodChoice(wanted, chosen) {
   const words = h('div', {'aria-live': 'polite'});
   let offered = {methods: [], service: ''};
   const method = () => [wanted, read('paymentMethod'), !offered.methods.includes('ONLINE') && offered.methods[0]].find(each => offered.methods.includes(each));
-  const label = value => value === 'CARD_AT_DOOR' && offered.service === 'COLLECTION' ? 'Card at the counter' : METHOD_LABELS[value];
+  const label = value => methodLabel(value, offered.service);
   const explain = () => fill(words,
     wanted === 'ONLINE' && method() !== 'ONLINE' && notice('warn', h('p', {id: 'not-online'}, 'This order cannot be paid online.')),
     (method() || offered.methods.length === 0) && h('p', {class: 'small', id: 'how-to-pay'}, method() === 'ONLINE'

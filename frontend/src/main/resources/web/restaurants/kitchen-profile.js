@@ -119,7 +119,7 @@ function reach(profile) {
   const show = ({latitude, postcode}) => {
     unplaced.hidden = latitude !== undefined;
     unplaced.textContent = `We could not locate ${postcode}, so distances cannot be measured. `
-      + 'Ask an operator to turn on postcode look-ups, then save your profile again.';
+      + 'Postcode look-ups must be turned on in the office, under Settings. Then save your profile again.';
   };
   show(profile);
   const minutes = field('Preparation time in minutes', {id: 'preparation', type: 'number', min: 0, max: 240, inputmode: 'numeric',

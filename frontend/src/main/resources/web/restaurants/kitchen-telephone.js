@@ -7,13 +7,14 @@ import {named, sums} from '../orders/checkout.js';
 import {callerForm} from '../orders/kitchen-caller.js';
 import {printOrder} from '../orders/kitchen-print.js';
 import {ask, get, newKey, post} from '../shared/api.js';
-import {button, complaint, confirmed, field, fill, h, notice, submitted} from '../shared/dom.js';
+import {button, complaint, confirmed, every, field, fill, h, notice, submitted} from '../shared/dom.js';
 import {clock, money, plural, when} from '../shared/format.js';
 import {address} from '../shared/router.js';
 import {forget, read, write} from '../shared/store.js';
 import {lineFor} from './dish-dialog.js';
 import {entryOf, priceText, rulesOf} from './dish-terms.js';
 
+const MINUTE_MILLIS = 60_000;
 const WAIVED = {BELOW_MINIMUM: 'This is below your minimum order for delivery.', CLOSED: 'You are closed or paused for online orders at this time.'};
 
 // Apart from the basket that the cook may have as a customer.
@@ -39,17 +40,36 @@ export async function telephoneView({argument: id, leaving, again}) {
   const [restaurant, menu] = found;
   limitBy(menu);
   const form = order(restaurant, leaving, redraw);
-  const list = dishes(restaurant, menu, form.service);
+  const list = dishes(restaurant, menu, form.service, leaving);
   form.querySelector('#caller-service').addEventListener('change', list.show);
   return [h('h1', {}, 'Telephone order'), told, h('div', {class: 'telephone'}, list, form)];
 }
 
 /** @param service () => the caller's service, whose prices are shown */
-function dishes(restaurant, menu, service) {
+function dishes(restaurant, firstMenu, service, leaving) {
+  let menu = firstMenu;
   const search = field('Find a dish', {id: 'find-dish', type: 'search', autocomplete: 'off'});
   const list = h('div', {class: 'choosing'});
   const said = h('p', {role: 'status', id: 'added', class: 'small'});
-  const choose = async (dish, rules) => {
+  // The page stays open all evening, while other screens mark things as sold out.
+  const refresh = async () => {
+    const newer = await get(`/v1/restaurants/${encodeURIComponent(restaurant.id)}/menu`, {signal: leaving, patience: 0}).catch(() => menu);
+    if (JSON.stringify(newer) !== JSON.stringify(menu)) {
+      menu = newer;
+      limitBy(menu);
+      show();
+    }
+  };
+  every(MINUTE_MILLIS, refresh, leaving);
+  const choose = async (listed, rules) => {
+    // The cook is about to read the choices out to the caller.
+    if (listed.options.length > 0) {
+      await refresh();
+    }
+    if (leaving.aborted) {
+      return;
+    }
+    const dish = entryOf(menu, listed.id)?.dish ?? listed;
     const line = await mayFill(restaurant) && await lineFor(dish, {service: service(), rules,
       isCollectable: restaurant.services?.includes('COLLECTION'), rulesOf: choice => rulesOf(choice.dish && entryOf(menu, choice.dish.itemId))});
     if (line) {
@@ -81,6 +101,7 @@ function order(restaurant, leaving, redraw) {
   const price = h('div', {id: 'price', 'aria-live': 'polite'});
   const said = h('div', {id: 'said'});
   const press = h('button', {type: 'submit', class: 'main', id: 'place'}, 'Place order');
+  const total = h('strong', {id: 'to-pay'});
   const basket = () => basketNow()?.restaurantId === restaurant.id ? basketNow() : {lines: []};
   const request = () => ({restaurantId: restaurant.id, lines: linesOf(basket()), ...caller.priced()});
   let totalPence = null;
@@ -89,10 +110,12 @@ function order(restaurant, leaving, redraw) {
     const mine = ++turn;
     // Until the new price is shown, the cook has told the caller none.
     totalPence = null;
+    total.textContent = '';
     try {
       const priced = basket().lines.length > 0 && await ask('/v1/telephone-orders/quotes', request(), {signal: leaving});
       if (mine === turn) {
         totalPence = priced && priced.quote.orderable ? priced.quote.totalPence : null;
+        total.textContent = totalPence === null ? '' : money(totalPence);
         priced && caller.offerMethods(priced.quote.paymentMethods ?? []);
         fill(price, priced && shownPrice(restaurant.id, priced, caller.priced().service));
       }
@@ -126,6 +149,7 @@ function order(restaurant, leaving, redraw) {
     const wrong = caller.fieldOf(problem.document?.pointer);
     wrong?.say(problem.message);
     (wrong?.input ?? press).focus();
+    (wrong ?? said).scrollIntoView({block: 'center'});
     quote();
   };
   const clear = async () => {
@@ -135,7 +159,7 @@ function order(restaurant, leaving, redraw) {
     }
   };
   const all = h('fieldset', {class: 'bare'}, lines, caller.element, price, said,
-    h('p', {class: 'actions'}, press, button('Start again', clear, {class: 'quiet'})));
+    h('p', {class: 'actions placing'}, press, button('Start again', clear, {class: 'quiet'}), total));
   onBasket(show, leaving);
   show();
   return Object.assign(h('form', {onsubmit: submitted(place)}, all), {service: () => caller.priced().service});

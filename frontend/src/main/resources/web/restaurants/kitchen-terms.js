@@ -3,14 +3,19 @@
 import {penceOf, pounds} from '../shared/amounts.js';
 import {get} from '../shared/api.js';
 import {field, h, notice} from '../shared/dom.js';
+import {address} from '../shared/router.js';
 import {districtFees, saveTerms} from './kitchen-district-fees.js';
 import {growing, saving} from './kitchen-form.js';
 
 const ROWS_MAX = 10;
 
-export async function termsView({argument: id, leaving}) {
+/** @param drivers the promise of the form that comes above the fees */
+export async function termsView({argument: id, leaving}, drivers) {
   const restaurant = `/v1/restaurants/${encodeURIComponent(id)}`;
   const [terms, profile] = await Promise.all([get(`${restaurant}/terms`, {signal: leaving}), get(`${restaurant}/profile`, {signal: leaving})]);
+  if (profile.delivery === false) {
+    return [h('h1', {}, 'Delivery'), h('p', {class: 'panel'}, 'You offer collection only. ', h('a', {href: address('profile', id)}, 'Turn on delivery in your profile'), '.')];
+  }
   const minimum = field('Minimum order (£)', {id: 'minimum', ...pounds(terms.minimumOrderPence)});
   const [first, ...others] = terms.bands;
   const fee = field('Delivery fee (£)', {id: 'fee', ...pounds(first.feePence)});
@@ -18,7 +23,7 @@ export async function termsView({argument: id, leaving}) {
   const bands = growing({id: 'bands', what: 'fee for larger orders', values: others, make: band, max: ROWS_MAX - 1});
   const zones = growing({id: 'zones', what: 'distance', values: terms.zones ?? [], make: zone, max: ROWS_MAX});
   return [
-    h('h1', {}, 'Delivery'),
+    h('h1', {}, 'Delivery'), await drivers,
     saving({
       id: 'terms', label: 'Save',
       fields: () => ({'/minimumOrderPence': minimum, ...districts.fields()}),

@@ -27,7 +27,7 @@ export const allergensOf = dish => (dish.allergensStated ?? dish.allergens.lengt
  */
 export const facts = (diet, allergens, unstated = 'Allergens: ask the restaurant') => warned(factsText(diet, allergens), !allergens && unstated);
 
-export const warned = (stated, warning) => h('span', {class: 'facts soft small'}, stated, warning && [stated && ' · ', h('span', {class: 'ask'}, warning)]);
+export const warned = (stated, warning) => h('span', {class: 'facts soft small'}, stated, warning && h('span', {class: 'caveat'}, stated && ' · ', h('span', {class: 'ask'}, warning)));
 
 /** Only what is stated. Whoever shows this must warn of what is not. */
 export const factsText = (diet, allergens) =>

@@ -42,7 +42,7 @@ function linkOf(shop, about) {
   return [
     h('h2', {}, 'Share your shop'), link,
     isThisMachine(new URL(shop.url).hostname) && notice('warn', h('p', {},
-      'This link and its QR code only work on this computer. Before you print them, an operator must enter the public address in the office, under Settings.')),
+      'This link and its QR code only work on this computer. Before you print them, the public address must be entered in the office, under Settings.')),
     h('p', {class: 'actions'}, copy, h('a', {class: 'button', id: 'to-shop', href: `/r/${shop.address}`, target: '_blank'}, 'Open your shop'), said),
     qrCode(shop),
     h('p', {class: 'actions'}, printButtons(shop, about),

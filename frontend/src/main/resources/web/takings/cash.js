@@ -7,6 +7,7 @@ import {newKey, post} from '../shared/api.js';
 import {button, confirmed, field, h, notice, trying} from '../shared/dom.js';
 import {money, plural, when} from '../shared/format.js';
 import {address} from '../shared/router.js';
+import {paidBy} from './methods.js';
 import {shortDay} from './periods.js';
 import {tableRow} from './tables.js';
 
@@ -96,6 +97,10 @@ function handInControls(driver, index, {path, day, changed}) {
 
 const differenceText = pence => pence === 0 ? 'The till is correct.' : `The till is ${money(Math.abs(pence))} ${pence < 0 ? 'short' : 'over'}.`;
 
+/** Explains a till that is over. */
+const noMethodHint = ledger => paidBy(ledger, 'AT_DOOR') > 0
+  && `${money(paidBy(ledger, 'AT_DOOR'))} was paid with no method recorded. If any of it was cash at the counter, the till will be over by that much.`;
+
 export function cashUpPanel(ledger, day) {
   const expectedPence = ledger.cashInTillPence;
   const {cashedUpAt, countedCashPence} = ledger.days[0] ?? {};
@@ -103,6 +108,7 @@ export function cashUpPanel(ledger, day) {
   return h('section', {class: 'panel', id: 'cash-up-panel'},
     h('h2', {id: 'cash-up-title', tabindex: -1}, 'Cash up ', cashedUpAt && h('span', {class: 'tag good'}, `Done ${when(cashedUpAt)}`)),
     h('table', {}, h('tbody', {}, tableRow('Expected in the till', [expectedPence]), isCounted && tableRow('Counted', [countedCashPence]))),
+    noMethodHint(ledger) && h('p', {class: 'hint'}, noMethodHint(ledger)),
     isCounted && h('p', {class: `difference ${countedCashPence === expectedPence ? 'good' : 'bad'}`}, differenceText(countedCashPence - expectedPence)),
     cashedUpAt ? h('p', {class: 'hint'}, 'The totals of this day are final. Later changes count as adjustments on the next open day.')
       : cashUpForm(expectedPence, day));
@@ -118,7 +124,7 @@ function cashUpForm(expectedPence, {path, day, read, changed}) {
     const {takings, entries} = await read();
     const owedPence = owedByDrivers(driversOf(takings, entries));
     const question = [`The till should have ${money(takings.ledger.cashInTillPence)}.`, differs(takings.ledger.cashInTillPence) || 'You have not entered a count.',
-      owedPence > 0 && `Drivers still owe ${money(owedPence)}.`, takings.open > 0 && `${plural(takings.open, 'order is', 'orders are')} still open.`,
+      noMethodHint(takings.ledger), owedPence > 0 && `Drivers still owe ${money(owedPence)}.`, takings.open > 0 && `${plural(takings.open, 'order is', 'orders are')} still open.`,
       'Cashing up makes the totals of this day final, and cannot be undone. Later changes count on the next open day.'].filter(Boolean).join(' ');
     if (await confirmed(`Cash up ${shortDay(day)}?`, question, 'Cash up', 'Not yet', {noFirst: true})) {
       await post(`${path}/cash-ups`, body, {key});

@@ -45,7 +45,7 @@ function quickBooksFields(days) {
     ['vatAccount', 'VAT account', day => day.rates.some(each => each.taxPence !== 0)],
     ['tipsAccount', 'Tips account', day => day.tipPence !== 0],
     ['cashAccount', 'Cash account', paid('CASH')],
-    ['cardAccount', 'Account for cards at the door', paid('CARD_AT_DOOR')],
+    ['cardAccount', 'Account for cards in person', paid('CARD_AT_DOOR')],
     ['doorAccount', 'Account for payments with no method recorded', paid('AT_DOOR')],
     ['onlineAccount', 'Account for online payments', paid('ONLINE')],
     ['outstandingAccount', 'Account for disputes, unpaid orders and refunds owed', day => day.outstandingPence !== 0],

@@ -2,6 +2,7 @@
 
 import {settings} from '../orders/kitchen-accept.js';
 import {openOrder} from '../orders/kitchen-order.js';
+import {methodLabel} from '../payments/methods.js';
 import {isRefundable, refundsInBrief} from '../payments/refunds.js';
 import {get, withQuery} from '../shared/api.js';
 import {button, field, fill, h, submitted, trying} from '../shared/dom.js';
@@ -12,7 +13,6 @@ import {may, mayRefund} from '../shared/rights.js';
 import {address, progress} from '../shared/router.js';
 
 const ORDERS_AT_ONCE = 10;
-const METHODS = {CASH: 'Cash', CARD_AT_DOOR: 'Card at the door', ONLINE: 'Online'};
 
 export function historyView({argument: id, leaving}) {
   const path = `/v1/restaurants/${encodeURIComponent(id)}`;
@@ -84,7 +84,7 @@ function row(first, changed) {
 
 const brief = order => [
   h('p', {}, h('bdi', {}, order.erased ? ERASED : order.deliverTo?.name ?? 'No name'),
-    [when(order.placedAt), statusText(order.status), METHODS[order.payment?.method], refundsInBrief(order), order.byTelephone && 'By telephone']
+    [when(order.placedAt), statusText(order.status), methodLabel(order.payment?.method, order.service), refundsInBrief(order), order.byTelephone && 'By telephone']
       .filter(Boolean).map(text => ` · ${text}`).join('')),
   h('p', {class: 'soft small'}, order.lines.filter(line => line.quantity > 0).map(line => `${line.quantity} × ${dishName(line)}`).join(', ')),
 ];

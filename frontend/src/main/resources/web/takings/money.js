@@ -14,7 +14,7 @@ import {dayChart, hourChart} from './chart.js';
 import {downloadsPanel} from './downloads.js';
 import {adjustmentRows, adjustmentsNotice, allEntries, entriesPanel, kindsLabel} from './entries.js';
 import {ordersOf} from './history.js';
-import {METHOD_LABELS} from './methods.js';
+import {METHOD_LABELS, paidBy} from './methods.js';
 import {faultOf, periodChooser, periodIn, periodName, plusDays, shortDay} from './periods.js';
 import {amount, tableHead, tableRow, vatTable} from './tables.js';
 
@@ -94,7 +94,7 @@ function sections({takings, entries, debts}, orders, {id, path, period, leaving,
 }
 
 function headline({orders, open, totalPence, money: received, ledger}, period, drivers) {
-  const paid = way => ledger.ways.find(each => each.way === way)?.pence ?? 0;
+  const paid = way => paidBy(ledger, way);
   const tile = (label, pence, id) => h('div', {id}, h('dt', {}, label), h('dd', {}, amount(pence)));
   return h('section', {class: 'panel headline'},
     h('div', {}, h('h2', {}, received ? 'Net takings' : 'Completed orders'),
@@ -103,7 +103,8 @@ function headline({orders, open, totalPence, money: received, ledger}, period, d
       h('p', {}, plural(orders, 'completed order'), open > 0 && `, ${plural(open, 'order')} still open`),
       h('p', {class: 'soft small'}, received && 'After refunds, including VAT and tips. ', 'A day ends at 04:00 UK time.')),
     ledger && h('dl', {}, tile(period.from === period.to ? 'Cash in the till' : 'Cash into the till', ledger.cashInTillPence, 'till'),
-      tile('Owed by drivers', owedByDrivers(drivers), 'owed'), tile('Card and online', paid('CARD_AT_DOOR') + paid('ONLINE')), tile('VAT', ledger.totals.taxPence)));
+      drivers.length > 0 && tile('Owed by drivers', owedByDrivers(drivers), 'owed'), tile('Card and online', paid('CARD_AT_DOOR') + paid('ONLINE')),
+      paid('AT_DOOR') !== 0 && tile('Method not recorded', paid('AT_DOOR'), 'no-method'), tile('VAT', ledger.totals.taxPence)));
 }
 
 const warnings = ({underWayPence, owedPence, overpaidPence, unpaidPence}) => h('div', {id: 'refunds'},
@@ -114,9 +115,15 @@ const warnings = ({underWayPence, owedPence, overpaidPence, unpaidPence}) => h('
 
 const TOTAL = {class: 'total'};
 
-const vatPanel = totals => panel('VAT by rate',
-  vatTable(totals, tableRow('Total', [totals.rates.reduce((pence, {netPence}) => pence + netPence, 0), totals.taxPence, totals.grossPence], TOTAL)),
-  totals.unratedPence !== 0 && h('p', {class: 'hint'}, 'Some sales had no VAT rate when they were ordered, so no VAT is counted for them.'));
+/** Tips and sales without a rate have no net amount. They follow a subtotal, so that each row adds up across. */
+function vatPanel(totals) {
+  const netPence = totals.rates.reduce((pence, rate) => pence + rate.netPence, 0);
+  const isAllRated = totals.unratedPence === 0 && totals.tipPence === 0;
+  const rated = tableRow(isAllRated ? 'Total' : 'Total with a rate', [netPence, totals.taxPence, netPence + totals.taxPence], TOTAL);
+  return panel('VAT by rate',
+    vatTable(totals, (isAllRated || totals.rates.length > 1) && rated, !isAllRated && tableRow('Total', ['', '', totals.grossPence], TOTAL)),
+    totals.unratedPence !== 0 && h('p', {class: 'hint'}, 'Some sales had no VAT rate when they were ordered, so no VAT is counted for them.'));
+}
 
 const group = (id, title, ...rows) => h('tbody', {id}, h('tr', {}, h('th', {scope: 'rowgroup', colspan: 2}, title)), rows);
 

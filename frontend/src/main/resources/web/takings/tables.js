@@ -14,7 +14,7 @@ export const tableHead = (first, ...others) =>
   h('thead', {}, h('tr', {}, h('th', {}, first), others.map(title => h('th', {class: 'figure'}, title))));
 
 /** Gross, net and VAT for each rate. A tip is outside VAT, which differs from having no stated rate. */
-export const vatTable = ({rates, unratedPence, tipPence}, ...moreRows) => h('table', {id: 'vat'}, tableHead('VAT rate', 'Net', 'VAT', 'Gross'),
-  h('tbody', {}, rates.map(each => tableRow(`${each.rate}%`, [each.netPence, each.taxPence, each.grossPence])),
+export const vatTable = ({rates, unratedPence, tipPence}, ratedTotal = null, total = null) => h('table', {id: 'vat'}, tableHead('VAT rate', 'Net', 'VAT', 'Gross'),
+  h('tbody', {}, rates.map(each => tableRow(`${each.rate}%`, [each.netPence, each.taxPence, each.grossPence])), ratedTotal,
     [['Not stated', unratedPence], ['Tips, outside VAT', tipPence]].map(([label, pence]) => pence !== 0 && tableRow(label, ['', '', pence])),
-    moreRows));
+    total));

@@ -1451,6 +1451,44 @@ paths:
         '504': {$ref: '#/components/responses/Unknown'}
         '507': {$ref: '#/components/responses/DiskFull'}
         default: {$ref: '#/components/responses/AnyRequest'}
+  '/v1/restaurants/{restaurantId}/menu/arrangement':
+    parameters: [{$ref: '#/components/parameters/RestaurantId'},
+      {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    put:
+      operationId: arrangeMenu
+      tags: [kitchen]
+      summary: Sort and rename headings, and sort their dishes (owner, managers, operators)
+      x-roles: [its-owner, its-manager, OPERATOR]
+      description: >-
+        Each heading is found by its dishes, and keeps its hours and services. Headings and dishes that are left out follow those that are listed.
+        Offers name headings by their text, so replace those that name a renamed one. Like an import, this saves the whole menu, which can have up to 200 headings.
+      security: [{session: []}]
+      parameters: [{$ref: '#/components/parameters/OptionalKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/ArrangementRequest'}
+            example: {headings: [{name: House favourites, itemIds: [chana]}]}
+      responses:
+        '200':
+          description: All headings that have rules.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Headings'}}}
+        '400': {$ref: '#/components/responses/BadPut'}
+        '401': {$ref: '#/components/responses/NoAccount'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoSuchRestaurant'}
+        '409': {$ref: '#/components/responses/MenuFull'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
+        '422': {$ref: '#/components/responses/EditRefused'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
   '/v1/restaurants/{restaurantId}/profile':
     parameters: [{$ref: '#/components/parameters/RestaurantId'}, {$ref: '#/components/parameters/CausalToken'},
       {$ref: '#/components/parameters/Trace'}]
@@ -6879,6 +6917,20 @@ components:
       properties:
         restaurantId: {$ref: '#/components/schemas/Id'}
         items: {type: array, items: {$ref: '#/components/schemas/Option'}}
+    ArrangementRequest:
+      type: object
+      additionalProperties: false
+      required: [headings]
+      properties:
+        headings:
+          type: array
+          items:
+            type: object
+            additionalProperties: false
+            required: [name, itemIds]
+            properties:
+              name: {$ref: '#/components/schemas/ShortText'}
+              itemIds: {type: array, minItems: 1, items: {$ref: '#/components/schemas/Id'}, description: Dishes that are under one heading now}
     HeadingRequest:
       type: object
       additionalProperties: false

@@ -10,6 +10,7 @@ import {watch} from './orders/kitchen-watch.js';
 import {talkView} from './orders/talk-view.js';
 import {withCases, withCasesNotice} from './payments/kitchen-cases.js';
 import {photosView} from './photos/kitchen-photos.js';
+import {arrangeView} from './restaurants/kitchen-arrange.js';
 import {categoryView} from './restaurants/kitchen-availability.js';
 import {datesView} from './restaurants/kitchen-dates.js';
 import {dishView} from './restaurants/kitchen-dish.js';
@@ -49,6 +50,7 @@ const VIEWS = new Map([
 
   ['menu', {place: 'Menu', tab: 'Dishes', needs: 'COOK', show: menuView}],
   ['dish', {partOf: 'menu', needs: 'MANAGE', show: dishView}],
+  ['arrange', {partOf: 'menu', needs: 'MANAGE', show: arrangeView}],
   ['category', {partOf: 'menu', needs: 'MANAGE', show: categoryView}],
   ['file', {partOf: 'menu', needs: 'MANAGE', show: fileView}],
   ['photos', {partOf: 'menu', needs: 'MANAGE', show: photosView}],

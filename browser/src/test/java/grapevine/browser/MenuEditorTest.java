@@ -75,11 +75,45 @@ class MenuEditorTest {
     assertThat(steps.at("/1/choices").findValuesAsText("pricePence")).containsExactly("0", "150");
     savingChangesNothing("Family deal");
 
+    assertThat(olives.path("allergens")).hasToString("[]");
+    assertThat(olives.path("diet")).hasSize(4);
+    aDealNeedsNoVatRate();
+    sortAndRename();
+
     edit("Funghi");
     addVariant("14 inch", "14", "");
     browser.awaitText(".group-ticks", "This group has no prices for 14 inch");
     assertThat(browser.complaints()).isEmpty();
     aCookRunsOutOfOlives();
+  }
+
+  private void aDealNeedsNoVatRate() {
+    browser.visit(home + "/kitchen#/vat/" + Customer.RESTAURANT);
+    browser.find("[data-heading=Pizzas]");
+    assertThat(browser.count("[data-heading=Deals]")).isZero();
+    browser.visit(home + "/kitchen#/menu/" + Customer.RESTAURANT);
+  }
+
+  private void sortAndRename() {
+    String offers = home + "/v1/restaurants/" + Customer.RESTAURANT + "/offers";
+    String offer =
+        """
+        {"name":"Tenth off","reward":{"type":"PERCENT","percent":10,
+        "dishes":{"headings":["Pizzas"]}}}""";
+    Customer.post(
+        offers, offer, owner[0], owner[1], "Idempotency-Key", UUID.randomUUID().toString());
+    browser.click("#arrange");
+    browser.type("[data-category=Pizzas] input", "Pizze");
+    browser.click("[aria-label='Move Drinks down']");
+    browser.click("[data-category=Pizzas] summary");
+    browser.click("[aria-label='Move Funghi up']");
+    look("arrange", "[data-category=Sides]");
+    browser.click("#save-arrangement");
+    browser.awaitText(".dishes", "Pizze");
+    assertThat(read("").path("categories").valueStream().map(it -> it.at("/items/0/name").asText()))
+        .containsExactly("Chips", "Funghi", "Cola", "Family deal");
+    assertThat(Customer.send("GET", offers, "", owner).at("/items/0/reward/dishes/headings"))
+        .hasToString("[\"Pizze\"]");
   }
 
   private void addToppings() {
@@ -92,8 +126,10 @@ class MenuEditorTest {
     browser.type("[data-choice=name]", "Olives", Keys.TAB);
     browser.press("80p", Keys.TAB, "1.2");
     browser.click("//button[.='Add a choice']");
-    browser.press("Ham", Keys.TAB, "1", Keys.TAB, "1.50");
-    look("group", "[data-category=Pizzas]");
+    browser.press("Chilli", Keys.TAB, "1", Keys.TAB, "1.50");
+    browser.awaitText("[data-option=unstated]", "not stated for Olives, Chilli");
+    look("group", "[data-option=name]");
+    browser.click("[data-option=neutral]");
     browser.click("#save-group");
     browser.awaitText("[data-group=Toppings]", "2 dishes");
   }
@@ -133,7 +169,11 @@ class MenuEditorTest {
     browser.click(row("Funghi") + "//*[@data-more]");
     browser.click("[aria-label='In stock: 10 inch']");
     browser.awaitText(".dishes", "Sold out: 10 inch");
+    browser.picture("editor-on-all-dishes");
+    browser.click("#on-all-dishes");
+    browser.awaitText("#said", "10 inch is sold out on all 2 dishes");
     look("list-of-cooks", ".dish-rest:not([hidden])");
+    assertThat(dish("Margherita").at("/options/0/choices/0").has("soldOut")).isTrue();
     assertThat(read("/option-groups").at("/items/0/choices/0").has("soldOut")).isTrue();
     assertThat(dish("Funghi").at("/options/0/choices/0").has("soldOut")).isTrue();
   }
@@ -156,7 +196,7 @@ class MenuEditorTest {
     browser.awaitText(".dishes", "12:00\u201314:00 \u00b7 Collection only");
 
     edit("Lager");
-    browser.click("#rules-fold > summary");
+    browser.click("#collection-fold > summary");
     browser.type("#dish-collection", "3.5");
     browser.click("#dish-adults");
     browser.click("#hours-fold > summary");

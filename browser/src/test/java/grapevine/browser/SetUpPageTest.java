@@ -55,6 +55,11 @@ class SetUpPageTest {
     browser.type("#dish-name", "Leek pie");
     browser.type("#dish-heading", "Pies");
     browser.type("#dish-price", "6.50");
+    browser.click("#variants-fold > summary");
+    browser.click("#variants-add");
+    browser.awaitTrue("getComputedStyle(document.querySelector('.cells')).display === 'flex'");
+    look("dish");
+    browser.click("[aria-label='Remove this variant']");
     browser.click("#save-dish");
     browser.awaitText("h1", "Hyde <b>Pies is ready");
     readTheMenuFrom(files.resolve("menu.csv"), fromFile);
@@ -74,6 +79,7 @@ class SetUpPageTest {
         .filteredOn(complaint -> !complaint.contains("/v1/postcodes/"))
         .satisfiesExactly(
             hours -> assertThat(hours).contains("/hours", "422"),
+            vat -> assertThat(vat).contains("/vat", "422"),
             used -> assertThat(used).contains("/v1/links/look"));
   }
 
@@ -103,7 +109,11 @@ class SetUpPageTest {
     browser.find("#hours-line:focus[aria-invalid]");
     browser.type("#hours-line", "Mon-Sun 00:00-00:00");
     browser.awaitText("#hours-read", "all day");
+    browser.type("#vat-number", "GB 12");
+    browser.click("#save-hours");
+    browser.find("#vat-number[aria-invalid], #vat-address[aria-invalid]");
     look("hours");
+    browser.type("#vat-number", " ");
     browser.click("#save-hours");
   }
 

@@ -71,6 +71,12 @@ class ShopMenuTest {
           {"name":"Prawn Korma","pricePence":200,"dish":{"itemId":"<Korma>","variantId":"<Prawn>"}}]},
           {"name":"Side","min":1,"max":1,"choices":[{"name":"Rice","dish":{"itemId":"rice"}}]}]}""",
           """
+          {"category":"Deals","name":"Supper","pricePence":800,"options":[{"name":"Curry","min":1,"max":1,
+          "choices":[{"name":"Vegetable curry","dish":{"itemId":"<Korma>","variantId":"<Vegetable>"}}]}]}""",
+          """
+          {"category":"Deals","name":"Banquet","pricePence":900,"options":[{"name":"Side","min":1,"max":1,
+          "choices":[{"name":"Rice","dish":{"itemId":"rice"}}]}]}""",
+          """
           {"category":"Deals","name":"Feast","pricePence":3000,"options":[{"name":"Curry","min":1,"max":1,
           "choices":[{"name":"Chicken Korma","dish":{"itemId":"<Korma>","variantId":"<Chicken>"}}]}]}""");
 
@@ -161,6 +167,10 @@ class ShopMenuTest {
     filterBy("vegetarian");
     assertThat(allowed("Korma")).isEqualTo(List.of("Vegetable"));
     assertThat(browser.text(".menu-list")).doesNotContain("Soup");
+    assertThat(browser.text(".menu-list"))
+        .as("a deal that costs more than its dishes has other food too")
+        .contains("Supper")
+        .doesNotContain("Banquet", "Meal for two");
     filterBy("nuts");
     assertThat(browser.text(".menu-list")).contains("Margherita").doesNotContain("Korma");
   }

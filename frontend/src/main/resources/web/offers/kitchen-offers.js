@@ -1,5 +1,6 @@
 // The owner's Offers place: the restaurant's offers and vouchers, and the templates for a new offer.
 
+import {servicesOffered} from '../restaurants/kitchen-menu-parts.js';
 import {get, put, remove, withQuery} from '../shared/api.js';
 import {button, confirmed, fill, h, notice, trying} from '../shared/dom.js';
 import {clock, money, plural, typed} from '../shared/format.js';
@@ -20,13 +21,13 @@ const STATUSES = {ACTIVE: ['good', 'Running now'], PAUSED: ['warn', 'Paused'], N
 export async function offersView({argument: id, query, leaving}) {
   const path = `/v1/restaurants/${encodeURIComponent(id)}`;
   const read = (part, parameters = {}) => get(withQuery(`${path}/${part}`, parameters), {signal: leaving});
-  const [offers, dishes, vouchers] = await Promise.all([read('offers').catch(unlessUpgrading), read('menu/items'), read('vouchers')]);
+  const [offers, dishes, vouchers, {delivery}] = await Promise.all([read('offers').catch(unlessUpgrading), read('menu/items'), read('vouchers'), servicesOffered(id, leaving)]);
   const all = [...offers?.items ?? []].reverse().concat(vouchers.items);
   // The list does not wait for the takings, and works without them.
   const takings = offers && all.length > 0 && read('takings', {from: plusDays(today(), 1 - COST_DAYS), to: today()}).catch(() => null);
   const row = each => each.reward ? offerRow(each, costOf(each.id, takings), {id, path: `${path}/offers`, dishes: dishes.items}) : voucherRow(each, costOf(each.code, takings));
   const saved = offers?.items.find(each => each.id === query.get('saved'));
-  const starters = offers ? templates(id, all.length === 0) : notice('info', h('p', {}, 'You can create offers as soon as the update of the service has finished.'));
+  const starters = offers ? templates(id, all.length === 0, delivery) : notice('info', h('p', {}, 'You can create offers as soon as the update of the service has finished.'));
   return [
     h('div', {class: 'row offers-head'}, h('h1', {}, 'Offers'),
       offers && all.length > 0 && button('New offer', () => starters.querySelector('h2').focus(), {class: 'main', id: 'new-offer', 'data-icon': 'plus'})),
@@ -43,10 +44,10 @@ function unlessUpgrading(problem) {
   return null;
 }
 
-const templates = (id, isFirst) => h('section', {'aria-labelledby': 'templates'},
+const templates = (id, isFirst, delivers) => h('section', {'aria-labelledby': 'templates'},
   h('h2', {id: 'templates', tabindex: -1}, isFirst ? 'Create your first offer' : 'New offer'),
   h('p', {class: 'soft'}, 'Start with the closest one. You can change everything in it.'),
-  h('ul', {class: 'plain templates'}, [...TEMPLATES].map(([template, each]) => h('li', {},
+  h('ul', {class: 'plain templates'}, [...TEMPLATES].filter(([template]) => delivers || template !== 'delivery').map(([template, each]) => h('li', {},
     h('a', {class: 'panel', href: address('offer', id, {template}), 'data-template': template},
       icon(each.icon), h('strong', {}, each.title), h('span', {class: 'soft small'}, each.about))))));
 

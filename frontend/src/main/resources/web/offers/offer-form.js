@@ -2,6 +2,7 @@
 
 import {hoursLine} from '../restaurants/hours-line.js';
 import {saving} from '../restaurants/kitchen-form.js';
+import {servicesOffered} from '../restaurants/kitchen-menu-parts.js';
 import {penceOf, pounds} from '../shared/amounts.js';
 import {get, post, put} from '../shared/api.js';
 import {checkbox, field, h, notice, select, setText} from '../shared/dom.js';
@@ -20,14 +21,19 @@ export const countsUses = ({firstOrder, everyNthOrder, limit, limitPerCustomer})
 export async function offerView({argument: id, query, leaving}) {
   const path = `/v1/restaurants/${encodeURIComponent(id)}`;
   const [offers, dishes] = await Promise.all(['offers', 'menu/items'].map(async part => (await get(`${path}/${part}`, {signal: leaving})).items));
+  const {delivery} = await servicesOffered(id, leaving);
   const offerId = query.get('offer');
   const offer = offerId ? offers.find(each => each.id === offerId) : (TEMPLATES.get(query.get('template')) ?? TEMPLATES.get('collection')).offer;
   const save = async (wanted, key) => {
     const saved = await (offerId ? put(`${path}/offers/${encodeURIComponent(offerId)}`, wanted) : post(`${path}/offers`, wanted, {key}));
     leaving.aborted || go(address('offers', id, {saved: saved.id}), {replace: true});
   };
+  const element = offer && form(offer, dishes, save);
+  if (!delivery) {
+    element?.querySelectorAll('option[value=FREE_DELIVERY]:not(:checked), option[value=DELIVERY]:not(:checked)').forEach(option => option.remove());
+  }
   return [h('p', {}, h('a', {href: address('offers', id)}, '← Offers')), h('h1', {}, offerId ? 'Edit offer' : 'New offer'),
-    offer ? form(offer, dishes, save) : notice('warn', h('p', {}, 'This offer has been deleted.'))];
+    element ?? notice('warn', h('p', {}, 'This offer has been deleted.'))];
 }
 
 const numberField = (label, id, value, min, max, {hint, required = true} = {}) =>

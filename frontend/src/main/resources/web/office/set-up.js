@@ -7,6 +7,7 @@ import {saving} from '../restaurants/kitchen-form.js';
 import {fileReading} from '../restaurants/kitchen-menu-file.js';
 import {methodsField} from '../restaurants/kitchen-payments.js';
 import {openingForm} from '../restaurants/kitchen-profile.js';
+import {unratedDishes} from '../restaurants/kitchen-vat.js';
 import {penceOf, pounds} from '../shared/amounts.js';
 import {account, get, put} from '../shared/api.js';
 import {field, h, notice} from '../shared/dom.js';
@@ -99,19 +100,25 @@ function restaurant({known}) {
 
 async function hours({id}, signal) {
   const path = pathOf(id);
-  const [{delivery}, terms, payments] = await Promise.all(['profile', 'terms', 'payments'].map(part => get(`${path}/${part}`, {signal})));
+  const [{delivery}, terms, payments, vat] = await Promise.all(['profile', 'terms', 'payments', 'vat'].map(part => get(`${path}/${part}`, {signal})));
   const ways = methodsField(payments, true);
   const line = hoursLine();
   line.input.required = true;
   const fee = field('Delivery fee (£)', {id: 'fee', ...pounds()}, '0 for free delivery.');
   const minimum = field('Minimum order (£)', {id: 'minimum', ...pounds(terms.minimumOrderPence)});
   const byDistrict = districtFees(terms);
+  const vatAddress = Object.assign(field('Address on receipts', {id: 'vat-address', value: vat.address ?? '', maxlength: 500}), {hidden: true});
+  const vatNumber = field('VAT number', {id: 'vat-number', value: vat.number ?? '', autocomplete: 'off',
+    oninput: () => (vatAddress.hidden = Boolean(vat.profileAddress))}, 'Leave blank if you are not VAT registered. Orders placed without it get no VAT receipt.');
   const [first, ...others] = terms.bands;
   return [h('h1', {}, delivery ? 'Hours and delivery' : 'Opening hours'), saving({
-    id: 'hours', label: 'Continue', fields: () => ({'/hours': line, '/minimumOrderPence': minimum, ...byDistrict.fields()}),
+    id: 'hours', label: 'Continue', fields: () => ({'/hours': line, '/minimumOrderPence': minimum, '/number': vatNumber, '/address': vatAddress, ...byDistrict.fields()}),
     read: () => ways.read() && {...ways.read(), line: line.input.value, feePence: penceOf(fee), minimumOrderPence: penceOf(minimum),
-      districts: byDistrict.read()},
-    save: async ({methods, line: week, feePence, minimumOrderPence, districts}) => {
+      districts: byDistrict.read(), registration: {number: vatNumber.input.value.trim(), address: vatAddress.input.value}},
+    save: async ({methods, line: week, feePence, minimumOrderPence, districts, registration}) => {
+      if (registration.number !== (vat.number ?? '')) {
+        await put(`${path}/vat`, registration);
+      }
       if (methods.length > 0) {
         await put(`${path}/payments`, {methods});
       }
@@ -124,7 +131,8 @@ async function hours({id}, signal) {
       await put(`${path}/hours`, {hours: week});
       onward();
     },
-  }, line, delivery && [h('h2', {}, 'Delivery'), h('div', {class: 'pair'}, fee, minimum), byDistrict], h('h2', {}, 'How customers pay'), ways)];
+  }, line, delivery && [h('h2', {}, 'Delivery'), h('div', {class: 'pair'}, fee, minimum), byDistrict], h('h2', {}, 'How customers pay'), ways,
+  h('h2', {}, 'VAT'), vatNumber, vatAddress)];
 }
 
 function dishes({id}) {
@@ -140,9 +148,11 @@ export const fileStep = async ({argument: id, leaving}) => [h('h1', {}, 'Import 
 async function firstOrder({id}, signal) {
   const [shown, {postcode}, vat] = await Promise.all(['', '/profile', '/vat'].map(part => get(pathOf(id) + part, {signal})));
   const delivers = shown.services.includes('DELIVERY');
+  const unrated = await unratedDishes(id, vat, signal);
   const inKitchen = (view, label) => h('a', {href: `/kitchen${address(view, id)}`, target: '_blank', id: `to-${view}`}, label);
   return [h('h1', {}, `${typed(shown.name)} is ready`),
     !shown.openNow && notice('info', h('p', {}, `${openingOf(shown)}. Until then, customers can only order for later. You can `, inKitchen('hours', 'change the hours'), '.')),
+    unrated.length > 0 && notice('warn', h('p', {}, 'Your dishes need VAT rates before you take orders. ', inKitchen('vat', 'Set VAT rates'))),
     !vat.number && h('div', {class: 'panel editor'}, h('h2', {}, 'Are you VAT registered?'),
       h('p', {}, 'If you are, ', inKitchen('vat', 'enter your VAT number and rates'), ' before you take orders. Orders placed before that get no VAT receipt.')),
     h('div', {class: 'panel editor'}, h('h2', {}, 'Try it out'), h('p', {}, 'Place a first order. Each link opens a new tab.'), h('ol', {},

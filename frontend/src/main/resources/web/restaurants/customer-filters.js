@@ -12,6 +12,7 @@ export class MenuFilters {
   /** @param changed called after dishes were hidden or shown at the customer's wish */
   constructor(root, menu, changed) {
     this.root = root;
+    this.menu = menu;
     this.changed = changed;
     this.search = root.querySelector('#dish-search');
     const rows = new Map([...root.querySelectorAll('.dish')].map(row => [row.dataset.dish, row]));
@@ -53,7 +54,7 @@ export class MenuFilters {
     const match = [finds, findsNearly].find(way => this.dishes.some(({words}) => way(wanted, words)));
     const hidden = new Map();
     for (const {dish, row, words} of this.dishes) {
-      const why = match?.(wanted, words) ? againstDish(dish, needs) : NOT_FOUND;
+      const why = match?.(wanted, words) ? againstDish(dish, needs, this.menu) : NOT_FOUND;
       row.hidden = why !== null;
       if (why) {
         hidden.set(why.many, {...why, count: 1 + (hidden.get(why.many)?.count ?? 0)});

@@ -45,6 +45,26 @@ export function priceText(dish, service) {
   return Math.max(...totals((a, b) => b - a)) > lowest ? `from ${money(lowest)}` : money(lowest);
 }
 
+/**
+ * Whether a meal deal consists only of the dishes that its steps name. As in a quote, a deal that can cost more than those is taken
+ * to contain something else too.
+ *
+ * @param dishOf (id) => a dish of the menu, or undefined
+ */
+export function isOnlyParts(deal, dishOf) {
+  const steps = deal.options.filter(option => option.min > 0 || option.choices.some(choice => choice.dish));
+  const worth = ({dish: named, pricePence}, service) => {
+    const part = named && dishOf(named.itemId);
+    return part ? basePence(part, variantsOf(part).find(variant => variant.id === named.variantId), service) - pricePence : -Infinity;
+  };
+  const leastWorth = (step, service) => {
+    const least = Math.min(...step.choices.map(choice => worth(choice, service)));
+    return least * (least < 0 ? step.max : step.min);
+  };
+  return steps.some(step => step.min > 0 && step.choices.length > 0)
+    && SERVICES.every(service => basePence(deal, null, service) <= steps.reduce((sum, step) => sum + leastWorth(step, service), 0));
+}
+
 /** The dish with this id and its heading, as {category, dish}; undefined if the menu has none. */
 export function entryOf(menu, itemId) {
   const category = menu.categories.find(({items}) => items.some(dish => dish.id === itemId));

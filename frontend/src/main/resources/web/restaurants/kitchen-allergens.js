@@ -1,9 +1,12 @@
 // The allergen and diet fields for a dish or a choice. Allergens are "not stated" (the default), "none" or a list.
 
 import {ALLERGENS, DIETS, factsText} from '../shared/dish-facts.js';
-import {checkbox, h, radio} from '../shared/dom.js';
+import {checkbox, h, radio, setText} from '../shared/dom.js';
 import {word} from '../shared/format.js';
 import {fold, unfold} from './kitchen-form.js';
+
+export const NO_ALLERGENS = 'None of the 14 allergens';
+export const NO_EXTRA_ALLERGENS = 'No extra allergens';
 
 let questions = 0;
 
@@ -29,6 +32,10 @@ export function allergenQuestion(now, {legend, none, some}) {
   const chosen = () => element.querySelector('input[type=radio]:checked').value;
   const ticked = () => boxes.filter(each => each.input.checked).map(each => each.input.value);
   element.stated = () => chosen() === 'none' ? [] : chosen() === 'some' && ticked().length > 0 ? ticked() : null;
+  element.choose = value => {
+    element.querySelector(`[type=radio][value=${value}]`).checked = true;
+    turn(value);
+  };
   element.read = () => {
     if (chosen() === 'some' && ticked().length === 0) {
       wrong.textContent = 'Tick at least one allergen, or choose a different answer.';
@@ -45,6 +52,7 @@ export function allergenQuestion(now, {legend, none, some}) {
 export function dietQuestion(now, legend) {
   const boxes = DIETS.map(each => checkbox(word(each), {value: each, checked: now.includes(each)}));
   const element = h('fieldset', {}, h('legend', {}, legend), h('div', {class: 'ticks'}, boxes));
+  element.tickAll = isTicked => boxes.forEach(each => (each.input.checked = isTicked));
   element.read = () => boxes.filter(each => each.input.checked).map(each => each.input.value);
   return element;
 }
@@ -53,14 +61,27 @@ export function dietQuestion(now, legend) {
  * What a variant or a choice states besides its name and price, folded away.
  *
  * @param words {diet, allergens}: the two questions
- * @return an element with read(): {diet, allergens, onMenu}, or null after a complaint
+ * @return an element with read(): {diet, allergens, onMenu}, or null after a complaint. A choice is neutral if it adds no allergens and suits every diet
  */
 export function choiceFacts(choice, words) {
   const diet = dietQuestion(choice.diet ?? [], words.diet);
-  const allergens = allergenQuestion(choice.allergens ?? null, {legend: words.allergens, none: 'None of the 14 allergens', some: 'Contains:'});
+  const none = h('span', {}, NO_EXTRA_ALLERGENS);
+  const allergens = allergenQuestion(choice.allergens ?? null, {legend: words.allergens, none, some: 'Contains:'});
   const isOn = checkbox('On the menu', {checked: choice.onMenu !== false});
-  const gist = () => [!isOn.input.checked && 'Off the menu', factsText(diet.read(), allergens.stated())].filter(Boolean).join(' · ');
+  const gist = () => [!isOn.input.checked && 'Off the menu', factsText(diet.read()),
+    allergens.stated()?.length === 0 ? none.textContent : factsText(null, allergens.stated())].filter(Boolean).join(' · ');
   const element = fold({title: 'Diets and allergens', class: 'choice-facts', gist}, diet, allergens, isOn);
+  element.isBlank = () => allergens.stated() === null && diet.read().length === 0;
+  element.isNeutral = () => allergens.stated()?.length === 0 && diet.read().length === DIETS.length;
+  element.setNeutral = isNeutral => {
+    diet.tickAll(isNeutral);
+    allergens.choose(isNeutral ? 'none' : 'unstated');
+    element.showGist();
+  };
+  element.nameNone = text => {
+    setText(none, text);
+    element.showGist();
+  };
   element.read = () => {
     const stated = allergens.read();
     const suits = diet.read();

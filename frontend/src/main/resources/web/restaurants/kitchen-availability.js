@@ -6,7 +6,7 @@ import {address, go} from '../shared/router.js';
 import {limitText} from './dish-terms.js';
 import {hoursLine} from './hours-line.js';
 import {saving} from './kitchen-form.js';
-import {keyOf, menuPath, staffMenu} from './kitchen-menu-parts.js';
+import {keyOf, menuPath, servicesOffered, staffMenu} from './kitchen-menu-parts.js';
 
 const ONLY = {COLLECTION: 'Collection only', DELIVERY: 'Delivery only'};
 const HOURS = {
@@ -18,7 +18,7 @@ const HOURS = {
 export const headingAvailability = (menu, name) => menu.headings.find(each => keyOf(each.name) === keyOf(name))?.availability;
 
 /** An element with `hours`, its field; text(); and read(): the availability as the API takes it, or null if there are no limits. */
-export function availabilityFields({line, services = []} = {}) {
+export function availabilityFields(hasBothServices, {line, services = []} = {}) {
   const hours = hoursLine(line, HOURS);
   const answers = Object.entries({'': 'Collection and delivery', ...ONLY}).map(([value, label]) =>
     radio(label, {name: 'services', value, checked: value === (services[0] ?? '')}));
@@ -27,14 +27,14 @@ export function availabilityFields({line, services = []} = {}) {
     return {line: hours.input.value.trim(), services: value ? [value] : undefined};
   };
   const text = () => limitText(typed());
-  const element = h('div', {class: 'availability'}, hours, h('fieldset', {}, h('legend', {}, 'Available for'), answers));
+  const element = h('div', {class: 'availability'}, hours, h('fieldset', {hidden: !hasBothServices && services.length === 0}, h('legend', {}, 'Available for'), answers));
   return Object.assign(element, {hours, text, read: () => text() ? {hours: typed().line, services: typed().services} : null});
 }
 
 export async function categoryView({argument: id, query, leaving}) {
   const name = query.get('category') ?? '';
-  const menu = await staffMenu(id, leaving);
-  const availability = availabilityFields(headingAvailability(menu, name));
+  const [menu, {delivery, collection}] = await Promise.all([staffMenu(id, leaving), servicesOffered(id, leaving)]);
+  const availability = availabilityFields(delivery && collection, headingAvailability(menu, name));
   const back = address('menu', id, {at: menu.items.find(dish => dish.category === name)?.id});
   return [h('h1', {}, name), saving({
     id: 'category', label: 'Save', beside: h('a', {class: 'button quiet', href: back}, 'Cancel'),

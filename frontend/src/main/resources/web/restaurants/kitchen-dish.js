@@ -5,16 +5,16 @@ import {photoOrNull, picturesOf, setDishPhoto} from '../photos/dish-photos.js';
 import {photoField} from '../photos/upload.js';
 import {penceOf, pounds} from '../shared/amounts.js';
 import {get, post, put} from '../shared/api.js';
-import {allergensOf} from '../shared/dish-facts.js';
+import {allergensOf, factsText} from '../shared/dish-facts.js';
 import {checkbox, field, h, notice, setText} from '../shared/dom.js';
 import {money} from '../shared/format.js';
 import {address, go} from '../shared/router.js';
 import {limitText} from './dish-terms.js';
-import {allergenQuestion, dietQuestion} from './kitchen-allergens.js';
+import {allergenQuestion, dietQuestion, NO_ALLERGENS, NO_EXTRA_ALLERGENS} from './kitchen-allergens.js';
 import {availabilityFields, headingAvailability} from './kitchen-availability.js';
 import {stepEditor} from './kitchen-deal.js';
 import {complete, fieldsOfRows, fold, growing, saving} from './kitchen-form.js';
-import {distinct, isDeal, isStep, keyOf, menuPath, staffMenu} from './kitchen-menu-parts.js';
+import {distinct, isDeal, isStep, keyOf, menuPath, servicesOffered, staffMenu} from './kitchen-menu-parts.js';
 import {optionalPounds, optionEditor, OPTIONS_MAX} from './kitchen-options.js';
 import {variantsEditor} from './kitchen-variants.js';
 
@@ -23,7 +23,7 @@ const NEW = {name: '', description: '', diet: [], allergens: [], allergensStated
 /** The query names the `dish` to edit, one to `copy`, or the `category` of a new one; `deal` starts a meal deal. */
 export async function dishView({argument: id, query, leaving}) {
   const [wanted, copied] = [query.get('dish'), query.get('copy')];
-  const [menu, pictures, known] = await Promise.all([staffMenu(id, leaving), wanted && picturesOf(id, leaving),
+  const [menu, {delivery, collection}, pictures, known] = await Promise.all([staffMenu(id, leaving), servicesOffered(id, leaving), wanted && picturesOf(id, leaving),
     (wanted ?? copied) && get(menuPath(id, 'items', wanted ?? copied), {signal: leaving})]);
   const asDeal = known ? isDeal(known) : query.has('deal');
   const category = query.get('category') ?? (asDeal ? menu.items.find(isDeal) : menu.items[menu.items.length - 1])?.category ?? '';
@@ -35,7 +35,7 @@ export async function dishView({argument: id, query, leaving}) {
   let pressed = null;
   const andCopy = h('button', {type: 'submit', 'data-do': 'save-and-copy'}, 'Save and copy');
   const beside = [menu.added + (wanted ? 0 : 1) < menu.addedMax && andCopy, h('a', {class: 'button quiet', href: address('menu', id, {at: known?.id})}, 'Cancel')];
-  const element = form({id, menu, dish, asDeal, photo, beside}, async (edited, key) => {
+  const element = form({menu, dish, asDeal, photo, beside, hasBothServices: delivery && collection}, async (edited, key) => {
     if (!await photo.settled) {
       photo.settled = Promise.resolve(true);
       throw new Error('The photo failed to upload, so nothing was saved. Choose a different one, or save again without it.');
@@ -66,7 +66,7 @@ export async function dishView({argument: id, query, leaving}) {
   ];
 }
 
-function form({id, menu, dish, asDeal, photo, beside}, save) {
+function form({menu, dish, asDeal, photo, beside, hasBothServices}, save) {
   const name = field('Name', {id: 'dish-name', value: dish.name, required: true, autocomplete: 'off'});
   const heading = field('Menu category', {id: 'dish-heading', value: dish.category, required: true, list: 'headings', autocomplete: 'off'},
     'A section of your menu, such as Starters or Pizza.');
@@ -74,13 +74,14 @@ function form({id, menu, dish, asDeal, photo, beside}, save) {
   const price = field('Price (£)', {id: 'dish-price', ...pounds(dish.pricePence)});
   const description = field('Description (optional)', {tag: 'textarea', id: 'dish-description', rows: 2, value: dish.description ?? ''});
   const diet = dietQuestion(dish.diet, 'Suitable for');
-  const allergens = allergenQuestion(allergensOf(dish), {legend: 'Allergens', none: 'None of the 14 allergens', some: 'Contains:'});
-  // A deal has the diets and allergens of its dishes.
-  diet.hidden = allergens.hidden = asDeal && dish.diet.length === 0 && allergensOf(dish) === null;
-  const variants = variantsEditor(dish.options.find(option => option.variants), (before, now) => options.rows().forEach(row => row.rename(before, now)));
-  const options = optionsFold(id, menu, dish, variants.names);
+  const allergens = allergenQuestion(allergensOf(dish), {legend: 'Allergens', none: asDeal ? NO_EXTRA_ALLERGENS : NO_ALLERGENS, some: 'Contains:'});
+  const facts = asDeal ? fold({title: 'Other food in the deal', id: 'other-food', gist: () => factsText(diet.read(), allergens.stated())},
+    h('p', {class: 'hint'}, 'Only for food that no step lists, such as a dip. A deal that costs more than its dishes is taken to have such food.'), diet, allergens)
+    : [diet, allergens];
+  const variants = variantsEditor(dish.options.find(option => option.variants), (before, now) => options.rows().forEach(row => row.rename(before, now)), hasBothServices);
+  const options = optionsFold(menu, dish, variants.names);
   const deal = dealFold(menu, dish, asDeal);
-  const rules = rulesFolds(dish.rules);
+  const rules = rulesFields(hasBothServices, dish.rules);
   const hasVariants = () => variants.names().length > 0;
   const place = ({option}) => dish.options.includes(option) ? dish.options.indexOf(option) : option ? dish.options.length : -1;
   const editors = () => [...hasVariants() ? [variants] : [], ...deal.rows(), ...options.rows()].sort((one, other) => place(one) - place(other));
@@ -100,9 +101,11 @@ function form({id, menu, dish, asDeal, photo, beside}, save) {
         rules: Object.values(conditions).some(value => value !== null) || dish.rules ? conditions : undefined,
       };
     },
-  }, name, h('div', {class: 'pair'}, heading, price), known, description, asDeal ? deal : variants, diet, allergens, photo, options, asDeal ? variants : deal, rules.folds);
+  }, name, h('div', {class: 'pair'}, heading, price), known, description, asDeal ? deal : variants, facts, rules.adults, photo, options, asDeal ? variants : deal, rules.folds);
   const refresh = () => {
     [price, rules.collection].forEach(each => (each.hidden = each.input.disabled = hasVariants()));
+    rules.collectionFold.hidden = hasVariants() || (!hasBothServices && dish.rules?.collectionPricePence === undefined);
+    variants.refresh(allergens.stated()?.length > 0);
     const limits = limitText(headingAvailability(menu, heading.input.value));
     setText(rules.inherited, limits && `The limits of the category also apply: ${limits}`);
     options.refresh();
@@ -113,7 +116,7 @@ function form({id, menu, dish, asDeal, photo, beside}, save) {
 }
 
 /** Ticks for the shared groups, and editors for the dish's own options. */
-function optionsFold(id, menu, dish, sizes) {
+function optionsFold(menu, dish, sizes) {
   const had = dish.optionGroupIds ?? [];
   const ticks = menu.optionGroups.map(group => {
     const unpriced = h('span', {class: 'facts small warned-of'});
@@ -127,7 +130,7 @@ function optionsFold(id, menu, dish, sizes) {
   const gist = () => [...own.rows().map(row => row.name()), ...ticked().map(group => group.name)].filter(Boolean).join(', ');
   const element = fold({title: 'Options and extras', id: 'options-fold', open: gist() !== '', gist},
     ticks.length > 0 ? h('fieldset', {class: 'group-ticks'}, h('legend', {}, 'Shared option groups'), ticks)
-      : h('p', {class: 'hint'}, 'If many dishes have the same option, enter it once under ', h('a', {href: address('groups', id)}, 'Option groups'), '.'),
+      : h('p', {class: 'hint'}, 'If many dishes have the same option, save this dish first. Then enter the option once in your kitchen, under Menu > Option groups.'),
     h('p', {class: 'hint'}, 'Options for this dish alone:'), own);
   return Object.assign(element, {
     rows: own.rows,
@@ -153,18 +156,17 @@ function dealFold(menu, dish, asDeal) {
     steps), {rows: steps.rows});
 }
 
-function rulesFolds(rules = {}) {
-  const availability = availabilityFields(rules.availability);
+function rulesFields(hasBothServices, rules = {}) {
+  const availability = availabilityFields(hasBothServices, rules.availability);
   const inherited = h('p', {class: 'hint'});
   const collection = field('Price for collection (£)', {id: 'dish-collection', ...optionalPounds(rules.collectionPricePence, 'same')},
     'Leave empty if collection and delivery cost the same.');
   const adults = checkbox('Adults only: customers confirm that they are 18 or over, and staff check ID', {id: 'dish-adults', checked: rules.adultsOnly});
   const collectionPence = () => collection.hidden ? null : penceOf(collection);
-  const gist = () => [collectionPence() !== null && `Collection ${money(collectionPence())}`, adults.input.checked && 'Adults only'].filter(Boolean).join(' · ');
+  const collectionFold = fold({title: 'Collection price', id: 'collection-fold', gist: () => collectionPence() !== null && money(collectionPence())}, collection);
   return {
-    collection, inherited,
-    folds: [fold({title: 'Hours and services', id: 'hours-fold', gist: availability.text}, inherited, availability),
-      fold({title: 'Collection price and age limit', id: 'rules-fold', gist}, collection, adults)],
+    collection, collectionFold, inherited, adults,
+    folds: [fold({title: 'Hours and services', id: 'hours-fold', gist: availability.text}, inherited, availability), collectionFold],
     fields: {'/rules/availability/hours': availability.hours, '/rules/collectionPricePence': collection},
     read: () => ({...rules, availability: availability.read(), collectionPricePence: collectionPence(), adultsOnly: adults.input.checked || null}),
   };

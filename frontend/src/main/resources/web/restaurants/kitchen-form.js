@@ -77,7 +77,7 @@ export function fold({title, gist, ...attributes}, ...content) {
   const words = h('span', {class: 'soft small'});
   const show = () => setText(words, gist() || '');
   show();
-  return h('details', {class: 'fold', ...attributes, onchange: show, ontoggle: show}, h('summary', {}, h('span', {}, title), ' ', words), content);
+  return Object.assign(h('details', {class: 'fold', ...attributes, onchange: show, ontoggle: show}, h('summary', {}, h('span', {}, title), ' ', words), content), {showGist: show});
 }
 
 /**

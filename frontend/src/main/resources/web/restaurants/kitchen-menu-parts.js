@@ -12,6 +12,9 @@ export const menuPath = (id, ...parts) => `/v1/restaurants/${[id, 'menu', ...par
 /** All dishes as `items`, with `optionGroups` and `headings`, which the API leaves out if there are none. */
 export const staffMenu = async (id, signal) => ({optionGroups: [], headings: [], ...await get(menuPath(id, 'items'), {signal})});
 
+/** Which services the restaurant offers, as {delivery, collection}. In doubt both, so that a form hides nothing. */
+export const servicesOffered = (id, signal) => get(`/v1/restaurants/${encodeURIComponent(id)}/profile`, {signal}).catch(() => ({delivery: true, collection: true}));
+
 /** Names with the same key mean the same variant or category. */
 export const keyOf = name => name.normalize('NFKD').toLowerCase().replace(/[\u0300-\u036f]/g, '')
   .replaceAll('&', ' and ').replace(/\s+/g, ' ').replace(/:$/, '').trim();
@@ -37,19 +40,20 @@ export const isDeal = dish => dish.options.some(option => isStep(option) && opti
 /** One price, or the lowest of several. */
 export const fromPrice = all => new Set(all).size > 1 ? `from ${money(Math.min(...all))}` : money(all[0]);
 
-/** A message that floats above a long list, with report(work, done): it runs the work and shows the result. */
+/** A message that floats above a long list, with report(work, done, next): it runs the work, and shows the result and a button for a next step, if any. */
 export function reporter() {
   const said = h('div', {id: 'said', class: 'floating', 'aria-live': 'polite'});
   let timer = null;
-  said.report = async (work, done) => {
+  const close = () => button('Close', () => fill(said), {class: 'quiet'});
+  said.report = async (work, done, next) => {
     try {
       await work();
       clearTimeout(timer);
-      fill(said, notice('good', h('p', {}, done)));
-      timer = setTimeout(() => fill(said), REPORT_MILLIS);
+      fill(said, notice('good', h('p', {}, done), next && h('p', {}, next, ' ', close())));
+      timer = next ? null : setTimeout(() => fill(said), REPORT_MILLIS);
     } catch (problem) {
       clearTimeout(timer);
-      fill(said, complaint(problem), button('Close', () => fill(said), {class: 'quiet'}));
+      fill(said, complaint(problem), close());
     }
   };
   return said;
@@ -70,20 +74,25 @@ export function turning({isOn, on, off, label}, work, attributes = {}) {
   return press;
 }
 
+export async function switchChoice(path, choice, inStock) {
+  await put(`${path}/choices/${encodeURIComponent(choice.id)}/availability`, {inStock});
+  choice.soldOut = inStock ? undefined : {};
+}
+
 /**
  * A list of an option's choices with their prices, and a switch for each that marks it as sold out.
  *
  * @param path that of the dish or the shared group
  * @param changed is called after a choice's `soldOut` has changed
+ * @param next (choice, inStock) => a button to offer after a switch, or nothing
  */
-export function choiceSwitches(path, option, said, changed) {
+export function choiceSwitches(path, option, said, changed, next) {
   return h('ul', {class: 'plain choice-stock'}, option.choices.filter(choice => choice.onMenu !== false).map(choice => {
     const prices = choice.fullPrice ? [choice.fullPrice.pricePence] : [choice.pricePence, ...Object.values(choice.pricesByVariant ?? {})];
     const turn = inStock => said.report(async () => {
-      await put(`${path}/choices/${encodeURIComponent(choice.id)}/availability`, {inStock});
-      choice.soldOut = inStock ? undefined : {};
+      await switchChoice(path, choice, inStock);
       changed?.();
-    }, inStock ? `${choice.name} is in stock.` : `${choice.name} is sold out.`);
+    }, inStock ? `${choice.name} is in stock.` : `${choice.name} is sold out.`, next?.(choice, inStock));
     return h('li', {}, h('span', {}, h('bdi', {}, choice.name), ' ', prices.some(Boolean) && h('span', {class: 'soft small'}, fromPrice(prices))),
       turning({isOn: () => !choice.soldOut, on: 'In stock', off: 'Sold out', label: `In stock: ${choice.name}`}, turn));
   }));

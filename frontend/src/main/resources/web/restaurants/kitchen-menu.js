@@ -14,7 +14,7 @@ import {address} from '../shared/router.js';
 import {finds, wordsOf} from '../shared/search-words.js';
 import {limitText, variantsOf} from './dish-terms.js';
 import {headingAvailability} from './kitchen-availability.js';
-import {byName, choiceSwitches, fromPrice, isDeal, isStep, menuPath, reporter, staffMenu, turning} from './kitchen-menu-parts.js';
+import {byName, choiceSwitches, fromPrice, isDeal, isStep, keyOf, menuPath, reporter, staffMenu, switchChoice, turning} from './kitchen-menu-parts.js';
 import {unratedNotice} from './kitchen-vat.js';
 
 const SHOWN = [
@@ -35,7 +35,7 @@ export async function menuView({argument: id, query, leaving}) {
   // Only the customers' menu says how many portions are left.
   const portions = new Map(shop.categories.flatMap(category => category.items).map(dish => [dish.id, dish.portionsLeft ?? null]));
   const isManager = may('MANAGE', id);
-  const page = {id, menu, isManager, hasRoom: isManager && menu.added < menu.addedMax, said: reporter()};
+  const page = {id, menu, isManager, hasRoom: isManager && menu.added < menu.addedMax, said: reporter(), rows: () => rows};
   const {unfinished} = batchOf(id);
   const rows = menu.items.map(dish => row(page, {...dish, portionsLeft: portions.get(dish.id)}, pictures.get(dish.id)));
   // An import can leave whole categories off the menu. They come last.
@@ -47,6 +47,7 @@ export async function menuView({argument: id, query, leaving}) {
     h('h1', {}, 'Menu'),
     isManager && h('p', {class: 'actions'}, page.hasRoom && h('a', {class: 'button main', id: 'new-dish', href: address('dish', id)}, 'Add a dish'),
       page.hasRoom && rows.length > 0 && h('a', {class: 'button', id: 'new-deal', href: address('dish', id, {deal: 'new'})}, 'Add a meal deal'),
+      rows.length > 1 && h('a', {class: 'button', id: 'arrange', href: address('arrange', id)}, 'Sort and rename'),
       h('a', {class: 'button', id: 'from-file', href: address('file', id)}, 'Import menu'),
       rows.length > 0 && h('a', {class: 'button', id: 'add-photos', 'data-icon': 'camera', href: address('photos', id)}, 'Add photos')),
     isManager && unratedNotice(id, leaving),
@@ -95,7 +96,7 @@ function row(page, dish, photo) {
   const about = h('p', {class: 'soft small'});
   const show = () => {
     fill(about, gist(page, dish));
-    stock.show();
+    element.querySelectorAll('.turning').forEach(each => each.show());
   };
   const change = (part, body, done) => said.report(async () => {
     Object.assign(dish, {backAt: undefined}, await put(path + part, body));
@@ -108,11 +109,11 @@ function row(page, dish, photo) {
     fill(rest, rest.hidden && restOf(page, dish, {path, change, show})).hidden = !rest.hidden;
     more.setAttribute('aria-expanded', String(!rest.hidden));
   }, {class: 'quiet', 'data-more': dish.id, 'aria-expanded': 'false', 'aria-label': `More: ${dish.name}`});
-  show();
   const element = h('li', {class: 'dish-line', 'data-dish': dish.id}, picture(photo, 'small'),
     h('div', {class: 'dish-title'}, h('h3', {}, isManager ? h('a', {href: address('dish', id, {dish: dish.id})}, dish.name) : dish.name), about),
     h('div', {class: 'dish-controls'}, price(page, dish, change), stock, more), rest);
-  return Object.assign(element, {dish, words: wordsOf([dish.name, dish.category, ...variantsOf(dish).map(each => each.name)].join(' '))});
+  show();
+  return Object.assign(element, {dish, show, words: wordsOf([dish.name, dish.category, ...variantsOf(dish).map(each => each.name)].join(' '))});
 }
 
 function gist({menu}, dish) {
@@ -136,7 +137,8 @@ function price({isManager}, dish, change) {
     () => change('', {pricePence: penceIn(input.value)}, `${dish.name} costs ${money(penceIn(input.value))}.`));
 }
 
-function restOf({id, isManager, hasRoom, said}, dish, {path, change, show}) {
+function restOf(page, dish, {path, change, show}) {
+  const {id, isManager, hasRoom, said} = page;
   const portions = h('input', {type: 'number', min: 0, max: 100000, step: '1', inputmode: 'numeric', value: dish.portionsLeft ?? '',
     placeholder: dish.portionsLeft === undefined ? '' : 'any', 'data-portions': dish.id});
   const left = () => portions.value === '' ? null : Number(portions.value);
@@ -153,8 +155,23 @@ function restOf({id, isManager, hasRoom, said}, dish, {path, change, show}) {
         onMenu => change('', {onMenu}, onMenu ? `${dish.name} is on the menu.` : `${dish.name} is off the menu.`)),
       hasRoom && h('a', {class: 'button quiet', href: address('dish', id, {copy: dish.id}), 'data-do': 'copy'}, 'Copy'),
       oneField(h('label', {}, 'Portions left ', portions), 'Set', `Set how many portions of ${dish.name} are left`, () => left() === dish.portionsLeft, () => limit(left()))),
-    dish.options.filter(option => !isStep(option)).map(option => [h('h4', {}, option.name), choiceSwitches(path, option, said, show)]),
+    dish.options.filter(option => !isStep(option)).map(option => [h('h4', {}, option.name),
+      choiceSwitches(path, option, said, show, (choice, inStock) => onAllDishes(page, choice, inStock))]),
   ];
+}
+
+/** Lamb runs out for every curry at once. Returns a button that switches all choices of this name, or nothing if no other needs it. */
+function onAllDishes({id, rows, said}, choice, inStock) {
+  const alike = rows().flatMap(line => line.dish.options.filter(option => !isStep(option)).flatMap(option => option.choices)
+    .filter(each => line.dish.onMenu && each.onMenu !== false && keyOf(each.name) === keyOf(choice.name)).map(each => ({line, each})));
+  const left = () => alike.filter(({each}) => each !== choice && Boolean(each.soldOut) === inStock);
+  const count = new Set(alike.map(({line}) => line)).size;
+  return count > 1 && left().length > 0 && button(inStock ? `In stock on all ${count} dishes` : `Sold out on all ${count} dishes`, () => said.report(async () => {
+    for (const {line, each} of left()) {
+      await switchChoice(menuPath(id, 'items', line.dish.id), each, inStock);
+      line.show();
+    }
+  }, inStock ? `${choice.name} is in stock on all ${count} dishes.` : `${choice.name} is sold out on all ${count} dishes.`), {class: 'main', id: 'on-all-dishes'});
 }
 
 /** A form whose button shows only while there is something to save. */

@@ -1,7 +1,7 @@
 // The editor for one option, of a dish or shared: how many choices a customer makes, and each choice's prices and allergens.
 
 import {penceOf, pounds} from '../shared/amounts.js';
-import {checkbox, field, h, select} from '../shared/dom.js';
+import {checkbox, field, h, select, setText} from '../shared/dom.js';
 import {choiceFacts} from './kitchen-allergens.js';
 import {complete, fieldsOfRows, growing, refuse} from './kitchen-form.js';
 import {distinct, keyOf} from './kitchen-menu-parts.js';
@@ -46,14 +46,24 @@ export function optionEditor(sizes, option = {name: '', min: 1, max: 1, choices:
   const bySize = checkbox('Prices depend on the size', {checked: hadSizes, 'data-option': 'by-size'});
   const hint = h('p', {class: 'hint'}, 'Sizes without a price cost what you enter under “Other”. If that is empty, they cost the highest price in the row.');
   const choices = growing({id: null, what: 'choice', values: option.choices, make: choiceRow, max: CHOICES_MAX, isGrid: true});
+  const facts = () => choices.rows().map(row => row.facts);
+  const neutral = checkbox('These choices add no allergens and change no diet', {'data-option': 'neutral',
+    onchange: () => facts().forEach(each => each.setNeutral(neutral.input.checked))});
+  const unstated = h('p', {class: 'small warned-of', 'data-option': 'unstated'});
   const refresh = () => {
+    // The tick never overwrites what a choice states, and does not cover a choice that is added later.
+    neutral.hidden = !facts().every(each => each.isBlank() || each.isNeutral());
+    neutral.input.checked = facts().length > 0 && facts().every(each => each.isNeutral());
+    const blank = choices.rows().filter(row => row.facts.isBlank()).map(row => row.name()).filter(Boolean);
+    setText(unstated, blank.length === 0 ? '' : `Diets and allergens are not stated for ${blank.join(', ')}. `
+      + 'Customers are told to ask you, and diet and allergy filters hide every dish that needs such a choice.');
     const columns = distinct([...sizes(), ...choices.rows().flatMap(row => row.pricedSizes())].filter(Boolean));
     bySize.hidden = columns.length === 0;
     hint.hidden = bySize.hidden || !bySize.input.checked;
     choices.rows().forEach(row => row.showSizes(hint.hidden ? [] : columns));
   };
   refresh();
-  return Object.assign(h('div', {class: 'option', onchange: refresh}, h('div', {class: 'pair'}, name, count), bySize, hint, choices), {
+  return Object.assign(h('div', {class: 'option', onchange: refresh}, h('div', {class: 'pair'}, name, count), bySize, hint, choices, neutral, unstated), {
     option, refresh,
     name: () => name.input.value.trim(),
     rename: (before, now) => choices.rows().forEach(row => row.rename(before, now)),
@@ -77,6 +87,8 @@ function choiceRow(choice = {name: '', pricePence: 0}) {
   let shown = [];
   const priced = fields => fields.filter(each => penceOf(each) !== null);
   return Object.assign(h('div', {class: 'choice-row'}, cells, facts), {
+    facts,
+    name: () => name.input.value.trim(),
     pricedSizes: () => priced([...known.values()]).map(each => each.size),
     showSizes(sizes) {
       const wanted = sizes.map(size => known.set(keyOf(size), known.get(keyOf(size)) ?? sizeField(size)).get(keyOf(size)));

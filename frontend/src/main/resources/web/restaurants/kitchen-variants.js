@@ -2,28 +2,32 @@
 
 import {penceOf, pounds} from '../shared/amounts.js';
 import {field, h} from '../shared/dom.js';
-import {choiceFacts} from './kitchen-allergens.js';
+import {choiceFacts, NO_ALLERGENS, NO_EXTRA_ALLERGENS} from './kitchen-allergens.js';
 import {complete, fieldsOfRows, fold, growing} from './kitchen-form.js';
 import {CHOICES_MAX, optionalPounds} from './kitchen-options.js';
 
 /**
  * @param option the option that holds the variants; undefined if the dish has none
  * @param renamed (before, now) is called when a variant gets another name
- * @return an element with names(), and with `option`, fields() and read() as an option's editor has them
+ * @param hasBothServices whether collection can have a price of its own
+ * @return an element with names() and refresh(dishHasAllergens), and with `option`, fields() and read() as an option's editor has them
  */
-export function variantsEditor(option, renamed) {
+export function variantsEditor(option, renamed, hasBothServices) {
   const name = field('What do customers choose?', {id: 'variants-name', value: option?.name, required: true, autocomplete: 'off'},
     'For example, Size or Main ingredient.');
-  const rows = growing({id: 'variants', what: 'variant', values: option?.choices ?? [], make: variant => variantRow(renamed, variant), max: CHOICES_MAX, isGrid: true});
+  const byService = hasBothServices || Boolean(option?.choices.some(variant => variant.fullPrice?.collectionPricePence !== undefined));
+  const rows = growing({id: 'variants', what: 'variant', values: option?.choices ?? [], make: variant => variantRow(renamed, byService, variant), max: CHOICES_MAX, isGrid: true});
   const names = () => rows.rows().map(row => row.name());
   const element = fold({title: 'Sizes or variants', id: 'variants-fold', open: Boolean(option), gist: () => names().filter(Boolean).join(', ')},
-    h('p', {class: 'hint'}, 'Enter each full price, as on your printed menu. Every variant contains the allergens of the dish. '
-      + 'A size such as Large also has its diets. For other variants, such as Prawn, state diets and allergens here.'), rows, name);
+    h('p', {class: 'hint'}, 'Enter each full price, as on your printed menu. Sizes share the diets and allergens of the dish. '
+      + 'For a variant such as Prawn, state which diets it suits and which allergens it adds.'), rows, name);
   const show = () => (name.hidden = name.input.disabled = names().length === 0);
   element.addEventListener('change', show);
   show();
   return Object.assign(element, {
     option, names,
+    // If the dish states no allergens, the variant's answer is all that customers are told.
+    refresh: dishHasAllergens => rows.rows().forEach(row => row.nameNone(dishHasAllergens ? NO_EXTRA_ALLERGENS : NO_ALLERGENS)),
     fields: () => ({'/name': name, ...fieldsOfRows('/choices', rows.rows())}),
     read() {
       const choices = complete(rows.read());
@@ -32,7 +36,7 @@ export function variantsEditor(option, renamed) {
   });
 }
 
-function variantRow(renamed, variant = {name: ''}) {
+function variantRow(renamed, byService, variant = {name: ''}) {
   let before = variant.name;
   const name = field('Variant', {value: variant.name, required: true, autocomplete: 'off', 'data-variant': 'name', onchange() {
     if (element.name()) {
@@ -43,9 +47,10 @@ function variantRow(renamed, variant = {name: ''}) {
   const price = field('Price (£)', {...pounds(variant.fullPrice?.pricePence), 'data-variant': 'price'});
   const collection = field('Collection (£)', {...optionalPounds(variant.fullPrice?.collectionPricePence, 'same'), 'data-variant': 'collection'});
   const facts = choiceFacts(variant, {diet: 'This variant is suitable for', allergens: 'Allergens in this variant'});
-  const element = h('div', {class: 'variant-row'}, h('div', {class: 'cells'}, name, price, collection), facts);
+  const element = h('div', {class: 'variant-row'}, h('div', {class: 'cells'}, name, price, byService && collection), facts);
   return Object.assign(element, {
     name: () => name.input.value.trim(),
+    nameNone: facts.nameNone,
     fields: () => ({'/name': name, '/fullPrice/pricePence': price, '/fullPrice/collectionPricePence': collection}),
     read() {
       const stated = facts.read();

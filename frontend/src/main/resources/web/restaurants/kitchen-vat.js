@@ -4,7 +4,9 @@ import {get, put} from '../shared/api.js';
 import {button, checkbox, field, fill, h, notice, select} from '../shared/dom.js';
 import {plural, typed} from '../shared/format.js';
 import {address as addressOf} from '../shared/router.js';
+import {isOnlyParts} from './dish-terms.js';
 import {saving} from './kitchen-form.js';
+import {servicesOffered, staffMenu} from './kitchen-menu-parts.js';
 
 const NONE = '';
 const MIXED = 'mixed';
@@ -27,22 +29,23 @@ function grouped(items, nameOf) {
 
 export async function vatView({argument: id, leaving}) {
   const path = `/v1/restaurants/${encodeURIComponent(id)}/vat`;
-  const now = await get(path, {signal: leaving});
+  const [stated, menu, {delivery}] = await Promise.all([get(path, {signal: leaving}), staffMenu(id, leaving), servicesOffered(id, leaving)]);
+  const now = withoutDeals(stated, menu);
   const number = field('VAT number', {id: 'vat-number', value: now.number ?? '', autocomplete: 'off'},
     'For example, GB 123 4567 89. Leave blank if you are not VAT registered, and receipts will show no VAT.');
   const name = field('Name on receipts', {id: 'vat-name', value: now.name ?? '', maxlength: 100},
     'Only needed if your registered name differs from the restaurant name.');
   const address = field('Address on receipts', {id: 'vat-address', value: now.address ?? '', maxlength: 500},
     now.profileAddress ? `Only needed if your registered address differs from ${typed(now.profileAddress)}.` : 'Receipts with a VAT number need an address, and your profile has none.');
-  let form = new RatesForm(now);
+  let form = new RatesForm(now, delivery);
   const rates = h('div', {}, form.element);
   return [h('h1', {}, 'VAT'), saving({
     id: 'vat', label: 'Save VAT',
     fields: () => ({'/number': number, '/name': name, '/address': address, '/rates/0/firstDay': form.firstDay}),
     read: () => form.checkFirstDay() ? {number: number.input.value, name: name.input.value, address: address.input.value, ...form.read()} : null,
     save: async (wanted, key) => {
-      const saved = await put(path, wanted, {key});
-      form = new RatesForm(saved);
+      const saved = withoutDeals(await put(path, wanted, {key}), menu);
+      form = new RatesForm(saved, delivery);
       fill(rates, form.element);
       number.input.value = saved.number ?? '';
       const day = wanted.rates[0]?.firstDay;
@@ -52,12 +55,22 @@ export async function vatView({argument: id, leaving}) {
   }, number, name, address, rates)];
 }
 
+/** Leaves out the meal deals that need no rate, because their whole price has the rates of their dishes. */
+function withoutDeals(settings, {items}) {
+  const dishes = new Map(items.map(dish => [dish.id, dish]));
+  const needsNone = ({id, percent, options}) => percent === undefined && !options && dishes.has(id) && isOnlyParts(dishes.get(id), part => dishes.get(part));
+  return {...settings, dishes: settings.dishes.filter(dish => !needsNone(dish))};
+}
+
 const unrated = ({number, dishes}) => number ? dishes.filter(dish => dish.percent === undefined) : [];
+
+/** The dishes that need a rate and have none. */
+export const unratedDishes = async (id, settings, signal) => unrated(settings).length === 0 ? [] : unrated(withoutDeals(settings, await staffMenu(id, signal)));
 
 /** Warns other views of dishes without a rate. It stays empty if the settings cannot be read, so that it holds up no view. */
 export function unratedNotice(id, signal) {
   const element = h('div', {id: 'unrated'});
-  get(`/v1/restaurants/${encodeURIComponent(id)}/vat`, {signal}).then(unrated, () => []).then(dishes => fill(element, dishes.length > 0
+  get(`/v1/restaurants/${encodeURIComponent(id)}/vat`, {signal}).then(settings => unratedDishes(id, settings, signal)).catch(() => []).then(dishes => fill(element, dishes.length > 0
     && notice('warn', h('p', {}, `No VAT rate is set for ${someOf(dishes.map(dish => dish.name))}. `,
       'No VAT is counted for such a dish, and its order gets no VAT receipt. ', h('a', {href: addressOf('vat', id)}, 'Set VAT rates')))));
   return element;
@@ -75,7 +88,7 @@ const rowsOf = ({dishes, deliveryPercent, servicePercent}) => [
 
 /** The rates as they are on the chosen first day. Only edits are sent, so that a colleague's changes stay. */
 class RatesForm {
-  constructor(settings) {
+  constructor(settings, delivers) {
     this.rows = rowsOf(settings);
     this.planned = settings.changes ?? [];
     this.offered = new Set([...USUAL_RATES, ...[...this.rows, ...this.planned].map(row => valueOf(row.percent))]);
@@ -88,11 +101,11 @@ class RatesForm {
     const ofKind = kind => this.rows.filter(row => row.of === kind);
     this.element = h('div', {}, h('h2', {}, 'Rates'),
       missing.length > 0 && notice('warn', h('p', {id: 'vat-missing'}, `No rate is set for ${someOf(missing)}. An order with such a dish gets no VAT receipt.`)),
-      h('p', {class: 'hint'}, 'Your prices include VAT. A dish that you add later has no rate until you set one here.'),
+      h('p', {class: 'hint'}, 'Your prices include VAT. A dish that you add later has no rate until you set one here. A meal deal has the rates of its dishes, and needs its own only for what it costs beyond them.'),
       this.otherRate(), this.dishes(ofKind('DISH')), this.options(ofKind('OPTION')),
       h('fieldset', {}, h('legend', {}, 'Fees'),
         h('p', {class: 'hint'}, 'A fee that follows the food is split between the rates of the ordered food, in proportion to its prices. Tips have no VAT.'),
-        this.list('Delivery fee', ofKind('DELIVERY'), {id: 'vat-delivery'}), this.list('Service fee', ofKind('SERVICE_FEE'), {id: 'vat-service'})),
+        delivers && this.list('Delivery fee', ofKind('DELIVERY'), {id: 'vat-delivery'}), this.list('Service fee', ofKind('SERVICE_FEE'), {id: 'vat-service'})),
       this.firstDay, this.plannedChanges());
     this.showChoices();
   }

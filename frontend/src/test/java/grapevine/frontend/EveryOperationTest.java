@@ -213,6 +213,7 @@ class EveryOperationTest {
     put(ITEM + hot, "{\"inStock\":true}", owner);
     done(frontEnd.get(groups, owner));
     delete(groups + "/" + id, owner);
+    put(RESTAURANT + "/menu/arrangement", "{\"headings\":[]}", owner);
     put(RESTAURANT + "/menu/headings", "{\"name\":\"Lunch\"}", owner);
   }
 

@@ -126,17 +126,24 @@ public record DishDetails(
 
   /** The same dish with its diets and allergens in alphabetical order, to be compared. */
   public DishDetails sorted() {
-    return with(diet.stream().sorted().toList(), allergens.stream().sorted().toList(), onMenu);
+    return with(
+        category, diet.stream().sorted().toList(), allergens.stream().sorted().toList(), onMenu);
+  }
+
+  /** The same dish under another heading. */
+  public DishDetails under(String heading) {
+    return with(heading, diet, allergens, onMenu);
   }
 
   /** The same dish when it cannot be ordered at the moment. */
   public DishDetails offMenu() {
-    return with(diet, allergens, false);
+    return with(category, diet, allergens, false);
   }
 
-  private DishDetails with(List<String> newDiet, List<String> newAllergens, boolean newOnMenu) {
+  private DishDetails with(
+      String heading, List<String> newDiet, List<String> newAllergens, boolean newOnMenu) {
     return new DishDetails(
-        category,
+        heading,
         name,
         pricePence,
         newDiet,

@@ -23,7 +23,7 @@ import java.util.function.Function;
 
 /**
  * Lets a restaurant's staff and operators manage the parts of its menu that dishes share: option
- * groups, the hours and services of headings, and which choices are sold out.
+ * groups, the order, names, hours and services of headings, and which choices are sold out.
  */
 record MenuPartApi(ClusterEndpointWrapper calls) {
 
@@ -41,6 +41,7 @@ record MenuPartApi(ClusterEndpointWrapper calls) {
         .bind("deleteOptionGroup", calls.repeatableWrite(MenuPartApi::deleteGroup))
         .bind("setGroupChoiceAvailability", calls.repeatableWrite(MenuPartApi::switchGroupChoice))
         .bind("setDishChoiceAvailability", calls.repeatableWrite(MenuPartApi::switchDishChoice))
+        .bind("arrangeMenu", calls.repeatableWrite(MenuPartApi::arrange))
         .bind("setHeadingRules", calls.repeatableWrite(MenuPartApi::setHeading));
   }
 
@@ -168,6 +169,16 @@ record MenuPartApi(ClusterEndpointWrapper calls) {
               return new RestaurantEdit.SetHeadingRules(
                   kitchen.restaurantId(), name, rules, call.nowMillis());
             })
+        .thenApply(
+            kitchen -> Reply.json(200, new Parts(kitchen.restaurantId(), kitchen.headings())));
+  }
+
+  private static CompletableFuture<Reply> arrange(ApiCallContext call) {
+    return RestaurantSettingsApi.change(
+            call,
+            Permission.MANAGE,
+            ArrangementRequest.class,
+            (body, kitchen) -> body.onto(kitchen, call.nowMillis()))
         .thenApply(
             kitchen -> Reply.json(200, new Parts(kitchen.restaurantId(), kitchen.headings())));
   }

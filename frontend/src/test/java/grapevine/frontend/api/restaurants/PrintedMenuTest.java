@@ -214,6 +214,38 @@ class PrintedMenuTest {
   }
 
   @Test
+  void a_renamed_heading_keeps_its_hours_and_its_dishes_keep_everything_else() {
+    String heat = add("/menu/option-groups", HEAT);
+    String korma = add("/menu/items", CURRY);
+    String thali = shop.addDish("Lunch", "Thali", 700);
+    String dal = shop.addDish("Lunch", "Dal", 600);
+    shop.put("/menu/items/" + korma, "{'optionGroupIds':['" + heat + "']}");
+    shop.put("/menu/items/" + korma + "/choices/main-lamb/availability", "{'inStock':false}");
+    shop.put("/menu/headings", "{'name':'Lunch','availability':{'hours':'Mon-Fri 12-2'}}");
+    JsonNode before = shop.get("/menu/items/" + korma);
+    String one = "{'headings':[{'name':'%s','itemIds':['%s']}]}";
+    String swapped =
+        "{'headings':[{'name':'Curries','itemIds':['%s']},{'name':'Lunch','itemIds':['%s']}]}";
+
+    assertThat(put("/menu/arrangement", one.formatted("CURRIES", dal)).refusal())
+        .isEqualTo("422 EDIT_INVALID");
+    assertThat(put("/menu/arrangement", one.formatted("Midday", dal + "','" + korma)).refusal())
+        .isEqualTo("422 EDIT_INVALID");
+    for (int times = 0; times < 2; times++) {
+      assertThat(
+              shop.put("/menu/arrangement", swapped.formatted(dal, korma)).findValuesAsText("name"))
+          .containsExactly("Curries");
+    }
+    assertThat(shop.get("/menu").at("/categories/0/items").findValuesAsText("id"))
+        .containsExactly(dal, thali);
+    assertThat(issues(basket(thali))).containsExactly("ITEM_OUTSIDE_HOURS");
+    assertThat(shop.get("/menu/items/" + korma))
+        .isEqualTo(before.<ObjectNode>deepCopy().put("category", "Lunch"));
+    shop.put("/menu/items/" + korma + "/choices/main-lamb/availability", "{'inStock':true}");
+    assertThat(issues(basket(korma, "main-lamb", heat + "_mild"))).isEmpty();
+  }
+
+  @Test
   void a_saved_menu_carries_groups_and_headings_and_newer_edits_win() {
     String heat = add("/menu/option-groups", HEAT);
     Menu.Option saved =

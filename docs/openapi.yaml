@@ -3403,7 +3403,7 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/OfferRequest'}
-            example: {name: 20 % off collection, reward: {type: PERCENT, percent: 20}, conditions: {minimumPence: 2000, service: COLLECTION}}
+            example: {name: 20% off collection, reward: {type: PERCENT, percent: 20}, conditions: {minimumPence: 2000, service: COLLECTION}}
       responses:
         '201':
           description: The offer.
@@ -3439,7 +3439,7 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/OfferRequest'}
-            example: {name: 20 % off collection, reward: {type: PERCENT, percent: 20}, conditions: {minimumPence: 2000, service: COLLECTION}}
+            example: {name: 20% off collection, reward: {type: PERCENT, percent: 20}, conditions: {minimumPence: 2000, service: COLLECTION}}
       responses:
         '200':
           description: The offer.

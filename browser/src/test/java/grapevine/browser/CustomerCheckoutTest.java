@@ -96,15 +96,17 @@ class CustomerCheckoutTest {
 
     browser.type("#deliver-postcode", "NE1 7RU");
     browser.awaitText("#deliver-postcode-wrong", "does not deliver to");
-    browser.awaitText("#why-not", "does not deliver to");
+    browser.awaitText("#why-not", "Check your postcode");
+    assertThat(browser.text("main")).containsOnlyOnce("does not deliver to");
     browser.picture("checkout-outside");
     assertThat(browser.barriers()).isEmpty();
     browser.type("#deliver-postcode", Customer.POSTCODE);
     browser.find("#place:enabled");
     assertThat(browser.isShown("#why-not, [aria-invalid]")).isFalse();
     browser.type("#voucher", "NOSUCH", Keys.TAB);
-    browser.awaitText("#voucher-wrong", "No such voucher");
-    browser.awaitText("#why-not", "no such voucher");
+    browser.awaitText("#voucher-wrong", "This code is not valid here.");
+    browser.click("#why-not a");
+    browser.find("#voucher:focus");
   }
 
   @Test

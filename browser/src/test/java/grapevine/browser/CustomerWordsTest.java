@@ -48,10 +48,10 @@ class CustomerWordsTest {
     browser.click("#day option:nth-child(2)");
     browser.awaitText("#time", "Enter postcode");
     browser.type("#deliver-postcode", "DH");
-    browser.awaitText(".quote .notice.bad", "like DH1 3LE");
+    browser.awaitText("#deliver-postcode-wrong", "like DH1 3LE");
     browser.type("#deliver-postcode", Customer.POSTCODE);
     browser.find("#place:enabled");
-    assertThat(browser.text(".quote")).doesNotContain("like DH1 3LE");
+    assertThat(browser.text("main")).doesNotContain("like DH1 3LE");
   }
 
   @Test

@@ -74,7 +74,7 @@ class KitchenDayTest {
         owner);
     cluster.awaitConvergence();
     view("vouchers");
-    browser.awaitText("[data-voucher=RING-1]", "Used 0 of 5");
+    browser.awaitText("[data-voucher=RING-1]", "Uses: 0 of 5");
 
     view("telephone");
     browser.click("[data-dish='" + Workers.dish(home).path("id").asText() + "']");
@@ -102,7 +102,7 @@ class KitchenDayTest {
     browser.awaitText(".ticket:not(.new)", "By telephone");
     browser.awaitText(".ticket", "Ada <b>");
     view("vouchers");
-    browser.awaitText("[data-voucher=RING-1]", "Used 1 of 5");
+    browser.awaitText("[data-voucher=RING-1]", "Uses: 1 of 5");
     browser.click("[data-do=end]");
     browser.click("dialog .main");
     browser.awaitText("[data-voucher=RING-1]", "Inactive");

@@ -94,7 +94,7 @@ class MenuFiltersTest {
     browser.type("#dish-search", "suop");
     browser.awaitText("#shown", "No exact match for \u201csuop\u201d. Showing similar results.");
     browser.type("#dish-search", "soup");
-    browser.awaitText("#shown", "4 of 5 dishes hidden: 4 do not match your search.");
+    browser.awaitText("#shown", "4 of 5 dishes hidden: they do not match your search.");
     assertThat(browser.text(".jump")).isEqualTo("Savoury");
     browser.click("#clear-search");
     assertThat(shown()).isEqualTo("creme-brulee sorbet soup pizza chips");
@@ -112,7 +112,9 @@ class MenuFiltersTest {
     browser.awaitText(
         "#shown",
         "3 of 5 dishes hidden: 1 contains milk; 1 has no allergen information;"
-            + " 1 has too few options marked as suitable.");
+            + " 1 has no suitable option available.");
+    assertKept("with a filter");
+    assertThat(shown()).as("after a reload").isEqualTo("sorbet pizza");
     browser.picture("filtered");
     browser.click("[data-do=add][data-on=pizza]");
     browser.awaitText("dialog", "it has no allergen information");
@@ -129,7 +131,7 @@ class MenuFiltersTest {
     browser.click("dialog input[value=vegetarian]");
     browser.click("#filters-done");
     assertThat(shown()).isEqualTo("creme-brulee sorbet pizza");
-    browser.awaitText("#shown", "1 is not marked vegetarian");
+    browser.awaitText("#shown", "not marked vegetarian");
     browser.click("#clear-filters");
     assertThat(shown()).isEqualTo("creme-brulee sorbet soup pizza chips");
   }
@@ -188,6 +190,9 @@ class MenuFiltersTest {
   @Test
   void the_server_and_the_script_build_the_same_markup() {
     assertKept("open");
+    assertThat(browser.text("[data-dish=chips]"))
+        .contains("Some options contain milk \u00b7 Vegan option")
+        .doesNotContain("None");
     browser.picture("no-photos");
     browser.awaitText("#reach", "Delivers within ");
     assertThat(browser.text("#terms")).doesNotContain("From");

@@ -141,9 +141,9 @@ class NothingHiddenTest {
       Customer.send("PUT", stock, "{\"portions\":1}", owner);
       browser.click("#to-checkout");
       browser.type("#voucher", "NOSUCH", Keys.TAB);
-      browser.awaitText(".quote", "no such voucher");
-      assertThat(browser.text(".quote").replaceAll("\\p{Cf}", ""))
-          .contains(name + ": only 1 left", "Voucher NOSUCH: no such voucher");
+      browser.awaitText("#voucher-wrong", "This code is not valid here.");
+      browser.awaitText(".line.faulty", "Only 1 left");
+      assertThat(browser.text(".line.faulty")).contains(name);
     } finally {
       Customer.send("PUT", stock, "{\"portions\":null}", owner);
     }

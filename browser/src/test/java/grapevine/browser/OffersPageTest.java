@@ -63,10 +63,10 @@ class OffersPageTest {
     browser.click("[data-template=collection]");
     browser.type("#offer-percent", "15 %");
     assertThat(browser.property("#offer-name", "value"))
-        .isEqualTo("15 % off collection over \u00a320");
+        .isEqualTo("15% off collection over \u00a320");
     assertThat(browser.isShown("#counting")).isFalse();
     pictures("form");
-    save("15 % off all dishes. Collection only. Minimum spend \u00a320.00.");
+    save("15% off all dishes. Collection only. Minimum spend \u00a320.00.");
 
     browser.click("[data-template=tenth]");
     browser.click("#save-offer");
@@ -76,7 +76,7 @@ class OffersPageTest {
     look("dishes");
     browser.click("dialog .main");
     browser.awaitText("#offer-terms", "Each order with Coffee earns a stamp.");
-    browser.awaitText("#counting", "most of the servers are up");
+    browser.awaitText("#counting", "can still order without the offer");
     pictures("tenth");
     save("Coffee: every 10th free");
 
@@ -130,18 +130,19 @@ class OffersPageTest {
     save("Lunch <i>club");
     assertThat(browser.text("#offers li").replace("\u2060", ""))
         .contains(
-            "Of every 3 dishes, the cheapest is free. Saves up to \u00a35.00 an order.",
+            "Buy any 3 dishes, and the cheapest is free. Its extras are free too.",
+            "Saves up to \u00a35.00 an order.",
             "The order must include Soup <b>. First order only. Only Mon-Fri 12:00\u201314:00.",
             "From 1 Jan 2099. Limited to 50 orders in all. Once per customer.",
             "Enter the code CLUB-3 at the checkout. Can be combined with other offers.",
-            "Used 0 of 50 times.");
+            "Uses: 0 of 50.");
   }
 
   @Test
   void a_customer_is_led_to_offers_and_the_owner_sees_what_they_cost() {
     create(
         """
-        {"name":"20 % off collection over \u00a320","reward":{"type":"PERCENT","percent":20},
+        {"name":"20% off collection over \u00a320","reward":{"type":"PERCENT","percent":20},
         "conditions":{"minimumPence":2000,"service":"COLLECTION"}}""");
     create(
         """
@@ -167,16 +168,16 @@ class OffersPageTest {
 
     add("toastie");
     add("toastie");
-    browser.awaitText(".to-basket", "Add \u00a32.40 for 20 % off when you collect.");
+    browser.awaitText(".to-basket", "Add \u00a32.40 for 20% off when you collect.");
     look("shop");
     add("espresso");
     browser.awaitText(".to-basket", "Collect your order and save \u00a34.00.");
     browser.click(".to-basket .button");
     browser.click("[name=service][value=COLLECTION]");
-    browser.awaitText(".sums .saved", "20 % off collection");
+    browser.awaitText(".sums .saved", "20% off collection");
     browser.awaitText(".stamp-card", "You have 0 of 1 stamp. This order earns one.");
     browser.click("#line-0-less");
-    browser.awaitText(".offer-notes", "Add \u00a38.80 for 20 % off.");
+    browser.awaitText(".offer-notes", "Add \u00a38.80 for 20% off.");
     browser.click("#line-0-more");
     browser.type("#voucher", "sofa", Keys.TAB);
     browser.awaitText("#voucher-wrong", "The code SOFA is only for delivery.");
@@ -185,29 +186,54 @@ class OffersPageTest {
     browser.run("total.scrollIntoView({block: 'center'})");
     look("checkout");
     String order = placeAndComplete();
-    browser.awaitText(".sums .saved", "20 % off collection");
+    browser.awaitText(".sums .saved", "20% off collection");
     browser.visit(home + "/receipt#" + order);
-    browser.awaitText("#sums", "20 % off collection");
+    browser.awaitText("#sums", "20% off collection");
     pictures("receipt");
 
     visitShop();
+    browser.awaitText("#shop-offers .chip:first-child", "Your next dish from Coffee is free");
     add("scone");
-    browser.awaitText(".basket", "Your stamp card is full. Add your free dish.");
+    browser.awaitText(".basket", "Your stamp card is full. Add your free dish from Coffee.");
     pictures("full");
     add("flat-white");
     browser.awaitText(".to-basket", "You save \u00a33.20.");
+    browser.awaitText(".to-basket .button", "\u00a32.90");
     browser.awaitText(".basket .saved", "Every second coffee <b>free");
     pictures("reward");
 
     Workers.logIn(browser, home + "/kitchen", "Olga");
     Workers.openMoney(browser, home);
-    browser.awaitText("#offer-costs", "20 % off collection");
+    browser.awaitText("#offer-costs", "20% off collection");
     assertThat(browser.text("#offer-costs")).contains("\u00a34.00").doesNotContain("Other");
     browser.run("document.getElementById('offer-costs').scrollIntoView({block: 'center'})");
     pictures("money");
     Workers.open(browser, "Offers");
     browser.awaitText("#offers", "It cost \u00a34.00 on 1 order in the last 30 days.");
     assertThat(browser.complaints()).isEmpty();
+  }
+
+  @Test
+  void an_order_that_loses_its_free_dish_says_why_the_total_stays() {
+    create("{\"name\":\"Two for one\",\"reward\":{\"type\":\"CHEAPEST_FREE\",\"count\":2}}");
+    create("{\"name\":\"No fee\",\"reward\":{\"type\":\"FREE_DELIVERY\"},\"combines\":true}");
+    visitShop();
+    add("toastie");
+    browser.click("[data-do=add][data-on^=soup]");
+    browser.click(".to-basket .button");
+    browser.type("#deliver-postcode", Customer.POSTCODE);
+    browser.awaitText(".sums", "Two for one \u2212\u00a35.50 Delivery \u00a31.99 No fee");
+    Customer.sayWhere(browser);
+    browser.click("#place:enabled");
+    String order = Customer.placed(browser);
+    Workers.move(home, order, "accept", owner);
+    Customer.post(
+        home + "/v1/orders/" + order + "/shorten",
+        "{\"lines\":[{\"line\":1,\"quantity\":0}],\"reason\":\"None left\"}",
+        owner);
+    browser.awaitText("#offers-left", "so the total may stay the same.");
+    browser.run("total.scrollIntoView({block: 'center'})");
+    browser.picture("offers-shortened");
   }
 
   private static void create(String offer) {

@@ -90,11 +90,14 @@ class ReceiptPageTest {
         const {get} = await import('/assets/shared/api.js');
         const {receiptPaper} = await import('/assets/takings/receipt-paper.js');
         const lines = [{name: 'Box', choices: ['Can'], quantity: 1, linePence: 770, vatPercent: 0,
-          options: [{name: 'Can', pence: 120, vatPercent: 20}]}];
+          options: [{name: 'Can', pence: 120, vatPercent: 20}]},
+          {name: 'Deal', choices: ['Pie'], quantity: 1, linePence: 500, options: [{name: 'Pie', pence: 500, vatPercent: 0}]}];
         document.querySelector('.receipt').replaceWith(receiptPaper({...await get('/v1/orders/%s/receipt'), lines}));
         """
             .formatted(order));
     browser.awaitText("#goods", "1 \u00d7 Box 0% \u00a36.50 with Can 20% \u00a31.20");
+    browser.awaitText("#goods", "1 \u00d7 Deal \u00a35.00 with Pie (\u00a35.00) 0%");
+    browser.picture("receipt-deal");
   }
 
   /** An operator takes one dish off. The driver still hands in all that was collected. */

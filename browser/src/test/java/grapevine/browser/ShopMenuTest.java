@@ -100,7 +100,8 @@ class ShopMenuTest {
     change("POST", "/menu/import?replace=true", FIRST_DISH);
     JsonNode group = change("POST", "/menu/option-groups", TOPPINGS);
     String groupId = group.path("id").asText();
-    IDS.putAll(Map.of("Rice", "rice", "Toppings", groupId));
+    IDS.putAll(
+        Map.of("Rice", "rice", "Toppings", groupId, "Ham", group.at("/choices/2/id").asText()));
     for (String dish : DISHES) {
       String json =
           Pattern.compile("<(\\w+)>").matcher(dish).replaceAll(name -> IDS.get(name.group(1)));
@@ -153,7 +154,7 @@ class ShopMenuTest {
     assertThat(row("Lager")).contains("18+ only");
     assertThat(row("Milkshake")).contains("Collection only");
     assertThat(row("Thali")).contains("Order for later");
-    assertThat(browser.text(".served")).contains(lunchTime + "–" + lunchTime.plusHours(1));
+    assertThat(browser.text(".served")).startsWith(lunchTime + "–" + lunchTime.plusHours(1));
     look("shop");
     browser.resize(TABLET);
     look("shop-tablet");
@@ -214,12 +215,66 @@ class ShopMenuTest {
   }
 
   @Test
+  void a_choice_that_sells_out_is_said_once_and_leaves_its_dish_in_the_basket() {
+    // The price of a dish with limited stock is never cached.
+    String stock = "/menu/items/" + IDS.get("Margherita") + "/stock";
+    change("PUT", stock, "{\"portions\":9}");
+    open("Margherita");
+    List.of("14 inch", "Olives", "Ham").forEach(this::choose);
+    browser.click("dialog .main");
+    toCheckout();
+    Customer.sayWhere(browser);
+    browser.find("#place:enabled");
+    String ham =
+        "/menu/option-groups/%s/choices/%s/availability"
+            .formatted(IDS.get("Toppings"), IDS.get("Ham"));
+    change("PUT", ham, "{\"inStock\":false}");
+    try {
+      browser.click("#place:enabled");
+      browser.awaitText(".fault button", "Remove Ham");
+      browser.awaitText("#said", "not placed");
+      assertThat(browser.text("main")).containsOnlyOnce("Ham is sold out");
+      browser.click("#why-not a");
+      browser.picture("menu-sold-out-choice");
+      browser.click(".fault button:focus");
+      browser.awaitText(".sums", "Subtotal £13.50");
+      assertThat(browser.text("main"))
+          .contains("14 inch, Olives")
+          .doesNotContain("Ham", "not placed");
+    } finally {
+      change("PUT", ham, "{\"inStock\":true}");
+      change("PUT", stock, "{\"portions\":null}");
+    }
+  }
+
+  @Test
+  void a_variant_that_sells_out_is_chosen_again() {
+    open("Korma");
+    choose("Vegetable");
+    browser.click("dialog .main");
+    String vegetable =
+        "/menu/items/%s/choices/%s/availability".formatted(IDS.get("Korma"), IDS.get("Vegetable"));
+    change("PUT", vegetable, "{\"inStock\":false}");
+    try {
+      toCheckout();
+      browser.click(".fault [data-do=change]");
+      browser.find(choice("Vegetable") + "[input[@disabled]]");
+      choose("Chicken");
+      browser.click("dialog .main");
+      browser.awaitText(".sums", "Subtotal £9.50");
+    } finally {
+      change("PUT", vegetable, "{\"inStock\":true}");
+    }
+  }
+
+  @Test
   void lunch_is_ordered_for_later() {
     add("Thali");
     toCheckout();
     browser.find("#first-time");
     assertThat(browser.text("#time")).doesNotContain("ASAP");
     look("lunch");
+    assertThat(browser.text("main")).containsOnlyOnce("is served only");
     assertThat(browser.find("#first-time").getLocation().y).isLessThan(Browser.PHONE.height);
     browser.click("#first-time");
     browser.awaitText("#time option:checked", lunchTime.toString());

@@ -87,7 +87,7 @@ function detailed(name, details, frames) {
     'Records executed': String(details.executed),
     Calls: `${rate(frames, name, it => it.callsAnswered.updates + it.callsAnswered.forced)} updates/s, ${rate(frames, name, it => it.callsAnswered.queries)} queries/s`
       + (details.callsRefused + details.callsTooLate > 0 ? `, ${details.callsRefused + details.callsTooLate} refused` : ''),
-    Latency: details.p95Micros === null ? 'no calls in the last minute' : `95 % within ${(details.p95Micros / 1000).toFixed(1)} ms`,
+    Latency: details.p95Micros === null ? 'no calls in the last minute' : `95% within ${(details.p95Micros / 1000).toFixed(1)} ms`,
     Gossip: `${plural(sent, 'message')} sent with ${plural(records, 'record')}${lost}`,
     'Second disk': details.degraded ? 'its newest records are only on its own disk' : 'every record it serves is on two disks',
     'Open data': details.providers.every(it => it.state === 'OFFLINE') ? 'not used'

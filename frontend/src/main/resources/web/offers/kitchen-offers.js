@@ -10,7 +10,6 @@ import {address} from '../shared/router.js';
 import {icon} from '../shared/states.js';
 import {plusDays} from '../takings/periods.js';
 import {voucherRow} from '../vouchers/vouchers.js';
-import {countsUses} from './offer-form.js';
 import {TEMPLATES} from './templates.js';
 import {offerTerms} from '../shared/offer-terms.js';
 
@@ -96,8 +95,7 @@ function offerRow(first, cost, {id, path, dishes}) {
       h('div', {class: 'row'}, h('h3', {}, h('bdi', {}, name)), h('span', {class: `tag ${look}`}, state)),
       h('p', {}, offerTerms(offer, dishes)),
       offer.notOnMenu && notice('warn', h('p', {}, 'A dish or heading of this offer is no longer on your menu. Edit the offer and choose its dishes again.')),
-      h('p', {class: 'soft small'}, [used !== undefined && `Used ${used} of ${plural(conditions.limit, 'time')}.`, code && !offer.showsCode && 'Not shown in the shop.',
-        countsUses(conditions) && 'Works only while most of the servers are up.'].filter(Boolean).join(' ')),
+      h('p', {class: 'soft small'}, [used !== undefined && `Uses: ${used} of ${conditions.limit}.`, code && !offer.showsCode && 'Not shown in the shop.'].filter(Boolean).join(' ')),
       cost, fill(said),
       h('p', {class: 'actions'}, h('a', {class: 'button', href: address('offer', id, {offer: offer.id}), ...action('Edit', 'edit')}, 'Edit'),
         status !== 'ENDED' && button(switchLabel, () => turn(!active), {class: 'quiet', ...action(switchLabel, 'pause')}),

@@ -16,7 +16,7 @@ const AMOUNTS = {minPence: 1, maxPence: 10_000_000};
 const REWARDS = [['PERCENT', 'A percentage off'], ['AMOUNT', 'An amount off'], ['FREE_DELIVERY', 'Free delivery'], ['FREE_DISH', 'A free dish'],
   ['CHEAPEST_FREE', 'The cheapest of several free']];
 
-export const countsUses = ({firstOrder, everyNthOrder, limit, limitPerCustomer}) => Boolean(firstOrder || everyNthOrder || limit || limitPerCustomer);
+const countsUses = ({firstOrder, everyNthOrder, limit, limitPerCustomer}) => Boolean(firstOrder || everyNthOrder || limit || limitPerCustomer);
 
 export async function offerView({argument: id, query, leaving}) {
   const path = `/v1/restaurants/${encodeURIComponent(id)}`;
@@ -142,7 +142,7 @@ function form(offer, dishes, save) {
   const name = field('Name', {id: 'offer-name', value: offer.name, maxlength: 100, autocomplete: 'off', oninput: () => (isNamed = name.input.value !== '')},
     'Customers read it in the shop, in the basket and on the receipt.');
   const [title, terms] = [h('strong', {'data-icon': 'offer'}), h('p', {id: 'offer-terms'})];
-  const counting = notice('info', h('p', {id: 'counting'}, 'This offer counts its uses, so it works only while most of the servers are up. At other times, customers can still order without it.'));
+  const counting = notice('info', h('p', {id: 'counting'}, 'This offer counts its uses. If a technical fault stops the counting, customers can still order without the offer.'));
   const guests = h('p', {class: 'hint'}, 'Somebody who orders without an account counts as a new customer in each browser.');
   const read = () => ({reward: reward.read(), ...conditions.read(), active: offer.active ?? true});
   const unchosen = () => [reward, conditions].map(part => part.selection).find(each => !each.input.disabled && !each.read());

@@ -9,7 +9,7 @@ const ORDINALS = new Intl.PluralRules('en-GB', {type: 'ordinal'});
 
 /** An empty selection or code is one that the owner has yet to fill in. */
 export const TEMPLATES = new Map([
-  ['collection', {icon: 'bag', title: `20 % off collection over ${brief(2000)}`, about: 'Brings customers to your counter.',
+  ['collection', {icon: 'bag', title: `20% off collection over ${brief(2000)}`, about: 'Brings customers to your counter.',
     offer: {reward: {type: 'PERCENT', percent: 20}, conditions: {minimumPence: 2000, service: 'COLLECTION'}}}],
   ['tenth', {icon: 'star', title: 'Every tenth coffee free', about: 'A stamp card for any dish.',
     offer: {reward: {type: 'FREE_DISH', dishes: {}}, conditions: {everyNthOrder: 10, dishes: {}}}}],
@@ -36,7 +36,7 @@ export function suggestedName({reward, conditions: {service, minimumPence, first
   const what = names.length > NAMED_DISHES_MAX ? 'Selected dishes' : names.join(', ');
   const isStampCard = reward.type === 'FREE_DISH' && Boolean(everyNthOrder);
   const gift = {
-    PERCENT: `${reward.percent} % off`,
+    PERCENT: `${reward.percent}% off`,
     AMOUNT: `${brief(reward.pence)} off`,
     FREE_DELIVERY: 'Free delivery',
     FREE_DISH: isStampCard ? `Every ${ordinal(everyNthOrder)} free` : 'One free',

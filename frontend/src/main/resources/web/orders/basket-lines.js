@@ -2,12 +2,15 @@
 // cannot be ordered.
 
 import {learnOffers} from './customer-offers.js';
+import {againstChoice} from '../restaurants/customer-needs.js';
+import {dishDialog} from '../restaurants/dish-dialog.js';
+import {entryOf, lineOf} from '../restaurants/dish-terms.js';
 import {ask, get} from '../shared/api.js';
-import {lineFacts} from '../shared/dish-facts.js';
+import {lineFacts, needs} from '../shared/dish-facts.js';
 import {button, fill, h} from '../shared/dom.js';
 import {capital, dishName, money} from '../shared/format.js';
 import {read} from '../shared/store.js';
-import {amount, basketNow, linePence, linesOf, serviceOf, setNote, setQuantity} from './basket.js';
+import {amount, basketNow, changeLine, linePence, linesOf, menuOf, serviceOf, setNote, setQuantity} from './basket.js';
 
 const PATIENCE_MILLIS = 1_000;
 /** Another time or service ends these issues, so their lines need not go. Their details name the dish. */
@@ -91,12 +94,23 @@ function lineRow(basket, line, index, changed, isCheckout) {
   const stated = h('span', {class: 'line-facts'});
   const price = h('span');
   const why = h('strong', {class: 'small'});
-  const remove = button('Remove', () => {
-    setQuantity(index, 0);
+  const done = () => {
     changed();
     document.querySelector('.basket h2')?.focus();
+  };
+  const remove = button('Remove', () => {
+    setQuantity(index, 0);
+    done();
   }, {class: 'quiet', 'data-do': 'remove', 'aria-label': `Remove ${dishName(line)}`});
-  const fault = h('p', {class: 'fault'}, why, remove);
+  const fault = h('p', {class: 'fault'}, why);
+  let remedied = null;
+  const offerRemedy = async ({code, pointer}) => {
+    // The same issue keeps its button, which may have the focus.
+    if (remedied !== code + pointer) {
+      remedied = code + pointer;
+      fill(fault, why, code === 'CHOICE_SOLD_OUT' && await choiceButton(basket, index, line.choices[pointer.split('/')[4]], done) || remove);
+    }
+  };
   const row = h('li', {class: 'line editable', 'data-line': key},
     h('div', {}, h('strong', {}, dishName(line)), ' ', line.choiceNames.length > 0 && h('span', {class: 'small'}, line.choiceNames.join(', ')), stated,
       isCheckout && noteOf(line, index)),
@@ -107,11 +121,41 @@ function lineRow(basket, line, index, changed, isCheckout) {
     fill(stated, quoted && lineFacts(quoted, phone));
     price.textContent = money((isCheckout && quoted ? quoted.unitPricePence : linePence(line, serviceOf(basket))) * line.quantity);
     fault.hidden = !issue;
+    if (issue) {
+      offerRemedy(issue);
+    }
     why.textContent = issue ? capital(faultOf(issue)) : '';
     row.classList.toggle('faulty', Boolean(issue) && !isPassing(issue));
   };
   row.update();
   return row;
+}
+
+/** Takes a sold-out choice off its dish, or asks for another if the dish needs one. Null if the menu does not arrive. */
+async function choiceButton(basket, index, goneId, done) {
+  const {itemId, choices, quantity} = basket.lines[index];
+  const menu = await menuOf(basket.restaurantId);
+  const dish = menu && entryOf(menu, itemId)?.dish;
+  if (!dish) {
+    return null;
+  }
+  const find = id => dish.options.flatMap(option => option.choices).find(choice => choice.id === id);
+  const [gone, kept] = [find(goneId), choices.filter(id => id !== goneId).map(find)];
+  const option = dish.options.find(each => each.choices.includes(gone));
+  const isSpare = option && kept.every(Boolean) && kept.filter(choice => option.choices.includes(choice)).length >= option.min;
+  const choose = async () => {
+    // The menu that was read before does not know what has sold out since.
+    const now = await get(`/v1/restaurants/${encodeURIComponent(basket.restaurantId)}/menu`, {patience: 0}).then(fresh => entryOf(fresh, itemId)?.dish, () => null) ?? dish;
+    const chosen = await dishDialog(now, {service: serviceOf(basket), against: (group, choice) => againstChoice(now, group, choice, needs)?.one});
+    return chosen && {...chosen, quantity: chosen.quantity > 1 ? chosen.quantity : quantity};
+  };
+  return button(isSpare ? `Remove ${gone.name}` : 'Choose again', async () => {
+    const line = isSpare ? lineOf(dish, kept, quantity) : await choose();
+    if (line) {
+      changeLine(index, line);
+      done();
+    }
+  }, {class: 'quiet', 'data-do': 'change'});
 }
 
 export const isPassing = ({code}) => PASSING.includes(code);

@@ -128,6 +128,15 @@ export function setQuantity(index, quantity) {
   keep(basket);
 }
 
+/** Gives a line other choices. It keeps its note. */
+export function changeLine(index, line) {
+  const basket = basketNow();
+  if (basket?.lines[index]?.itemId === line.itemId) {
+    Object.assign(basket.lines[index], line);
+    keep(basket);
+  }
+}
+
 /** Keeps what the kitchen should know about one dish. Nothing is drawn again, because the customer may type on. */
 export function setNote(index, note) {
   const basket = basketNow();

@@ -8,7 +8,7 @@ import {rememberPostcode, suggested} from '../places/postcode.js';
 import {hoursOfLines} from '../restaurants/dish-terms.js';
 import {ask, get} from '../shared/api.js';
 import {button, checkbox, complaint, field, fill, h, notice, radio, submitted} from '../shared/dom.js';
-import {capital, clock, discountRows, dishName, money, typed, vatRows, when} from '../shared/format.js';
+import {capital, chargeRows, clock, dishName, money, vatRows, when} from '../shared/format.js';
 import {privacyLink} from '../shared/privacy-link.js';
 import {address, go, progress} from '../shared/router.js';
 import {empty} from '../shared/states.js';
@@ -61,7 +61,7 @@ class Checkout {
     this.price = h('div', {class: 'quote', 'aria-live': 'polite'});
     this.said = h('div', {'aria-live': 'assertive', id: 'said'});
     this.placeButton = h('button', {type: 'submit', class: 'main', id: 'place', disabled: true, 'aria-describedby': 'why-not'}, 'Place order');
-    this.whyNot = h('p', {id: 'why-not', class: 'small', hidden: true});
+    this.whyNot = h('p', {id: 'why-not', class: 'small', role: 'status', hidden: true});
     this.details = deliveryForm(this.choice.service, () => {
       this.refresh();
       this.time.refresh();
@@ -138,6 +138,7 @@ class Checkout {
       this.again();
       return;
     }
+    this.refusal?.remove();
     this.showLines();
     this.refresh();
     this.time.refresh();
@@ -158,6 +159,7 @@ class Checkout {
 
   choose(change) {
     this.keep(change);
+    this.refusal?.remove();
     this.details.service(this.choice.service);
     if (change.service) {
       this.time.refresh();
@@ -209,8 +211,9 @@ class Checkout {
         this.quote = null;
         learnOffers(null);
         this.placeButton.disabled = true;
-        this.showWhyNot([{pointer: problem.code?.startsWith('POSTCODE_') ? '/postcode' : '', detail: problem.message}]);
-        fill(this.price, complaint(problem),
+        const isPostcode = problem.code?.startsWith('POSTCODE_');
+        this.showWhyNot([{pointer: isPostcode ? '/postcode' : '', detail: problem.message}]);
+        fill(this.price, !isPostcode && complaint(problem),
           suggested(problem, postcode => this.details.correct(postcode)), h('p', {}, button('Try again', () => this.refresh())));
       }
     } finally {
@@ -233,8 +236,9 @@ class Checkout {
       priceChanges(quote, this.choice.service).map(text => notice('warn', h('p', {}, text))),
       isPriced && this.choice.service === 'DELIVERY' && feeChange(quote),
       // Nobody has made a mistake by not having typed yet.
-      quote.issues.map(issue => issue.code === 'POSTCODE_REQUIRED'
-        ? h('p', {id: 'needs-postcode'}, 'Enter your postcode to see the total including delivery.') : notice('bad', h('p', {}, capital(named(issue, this.choice.voucher))))),
+      !isPriced && h('p', {id: 'needs-postcode'}, 'Enter your postcode to see the total including delivery.'),
+      // The first mistake stands beside the button.
+      mistakesIn(quote.issues).slice(1).filter(issue => !isSaidAtCause(issue)).map(issue => notice('bad', h('p', {}, capital(issue.detail)))),
       isPriced && sums(quote, this.choice.service));
     this.way.offer(quote.paymentMethods ?? [], this.choice.service);
     // Disabled too, because a required box would block the form even while hidden.
@@ -247,15 +251,16 @@ class Checkout {
     this.showButton();
   }
 
-  /** On a phone the price is out of view, so the reason also stands beside the button, and at its field. */
+  /** A mistake is explained once, at its line or field. That may be out of view, so a link beside the button leads there. */
   showWhyNot(issues) {
-    const mistakes = issues.filter(({code}) => code !== 'POSTCODE_REQUIRED');
-    const at = part => capital(mistakes.find(({pointer}) => pointer === part)?.detail ?? '');
-    this.details.sayAtPostcode(at('/postcode'));
-    this.voucher.say(at('/voucher'));
+    const mistakes = mistakesIn(issues);
+    const at = part => mistakes.find(({pointer}) => pointer === part);
+    this.details.sayAtPostcode(capital(at('/postcode')?.detail ?? ''));
+    this.voucher.say(at('/voucher') && codeFault(at('/voucher'), this.quote));
+    const [first] = mistakes;
     this.whyNot.hidden = issues.length === 0;
-    this.whyNot.classList.toggle('wrong', !mistakes.every(isPassing));
-    this.whyNot.textContent = this.whyNot.hidden ? '' : mistakes.length > 0 ? capital(named(mistakes[0], this.choice.voucher)) : 'Enter your postcode to order.';
+    this.whyNot.classList.toggle('wrong', Boolean(first) && !isPassing(first));
+    fill(this.whyNot, issues.length > 0 && (!first ? 'Enter your postcode to order.' : isSaidAtCause(first) ? linkToCause(first) : capital(first.detail)));
   }
 
   showButton() {
@@ -306,7 +311,9 @@ class Checkout {
       this.refresh();
     }
     this.time.refresh();
-    fill(this.said, refusal(problem));
+    // The next quote shows the other issues at their causes.
+    this.refusal = refusal(problem, ({code}) => code === 'AGE_NOT_CONFIRMED');
+    fill(this.said, this.refusal);
   }
 }
 
@@ -318,11 +325,32 @@ function showPlaced(order) {
 /** The fee for a delivery depends on where it goes. */
 const hasPrice = quote => !quote.issues.some(({code}) => code === 'POSTCODE_REQUIRED');
 
+const mistakesIn = issues => issues.filter(({code}) => code !== 'POSTCODE_REQUIRED');
+
+const isSaidAtCause = ({pointer}) => /^\/(lines\/\d|voucher$|postcode$)/.test(pointer);
+
+function linkToCause({code, pointer}) {
+  const [, part, index] = pointer.split('/');
+  const [text, selector] = code === 'ITEM_OUTSIDE_HOURS' ? ['Choose a time when your dishes are served', '#time']
+    : part === 'lines' ? ['Check your basket', `.basket .line:nth-child(${Number(index) + 1}) .fault button`]
+      : part === 'voucher' ? ['Check or clear the offer code', '#voucher'] : ['Check your postcode', '#deliver-postcode'];
+  return h('a', {href: address('checkout'), onclick: event => {
+    event.preventDefault();
+    const cause = document.querySelector(selector);
+    cause?.focus({preventScroll: true});
+    cause?.scrollIntoView({block: 'center'});
+  }}, text);
+}
+
+/** The issue's own words speak of a voucher, and are no whole sentence. */
+const codeFault = ({code, detail}, {offerHints}) => code === 'VOUCHER_USED_UP' ? 'This code is used up.'
+  : offerHints?.find(hint => hint.code)?.detail ?? (code === 'VOUCHER_UNKNOWN' ? 'This code is not valid here. Check its spelling.' : capital(detail));
+
 /** An issue with the dish or the field that it points at. Its own words often name neither. */
-export function named(issue, voucher) {
+export function named(issue) {
   const [, part, index] = issue.pointer.split('/');
   const line = part === 'lines' && basketNow()?.lines[index];
-  const subject = line ? dishName(line) : {voucher: voucher ? `Voucher ${typed(voucher)}` : 'Voucher', postcode: 'Postcode'}[part];
+  const subject = line ? dishName(line) : {voucher: 'Offer code', postcode: 'Postcode'}[part];
   return subject && !isPassing(issue) && issue.code !== 'VOUCHER_NOT_APPLICABLE' ? `${subject}: ${faultOf(issue)}` : issue.detail;
 }
 
@@ -332,10 +360,10 @@ function notYetKnown(problem) {
     h('p', {class: 'soft small'}, problem.message));
 }
 
-function refusal(problem) {
+function refusal(problem, isListed = () => true) {
   return notice('bad',
     h('p', {}, problem.message),
-    (problem.document?.issues ?? []).map(issue => h('p', {}, named(issue, read('checkout', {}).voucher))),
+    (problem.document?.issues ?? []).filter(isListed).map(issue => h('p', {}, named(issue))),
     problem.wasOpen && h('p', {}, 'An earlier attempt may have gone through. ', h('a', {href: address('orders')}, 'Check your orders'), ' before you order again.'));
 }
 
@@ -360,9 +388,8 @@ export function sums(priced, service) {
   const row = (label, pence) => [h('dt', {}, label), h('dd', {}, money(pence))];
   return h('dl', {class: 'sums'},
     row('Subtotal', priced.subtotalPence),
-    discountRows(priced).map(([label, pence]) => [h('dt', {class: 'saved'}, label), h('dd', {class: 'saved'}, `−${money(pence)}`)]),
-    service === 'DELIVERY' && row('Delivery', priced.deliveryFeePence), priced.serviceFeePence > 0 && row('Service fee', priced.serviceFeePence),
-    priced.tipPence > 0 && row('Tip', priced.tipPence),
+    chargeRows(priced, service === 'DELIVERY').map(([label, pence]) =>
+      pence < 0 ? [h('dt', {class: 'saved'}, label), h('dd', {class: 'saved'}, `−${money(-pence)}`)] : row(label, pence)),
     h('dt', {class: 'total'}, 'Total'), h('dd', {class: 'total', id: 'total'}, money(priced.totalPence)),
     vatRows(priced).map(([label, pence]) => row(label, pence)));
 }

@@ -1,11 +1,11 @@
 // Offers for customers: the row of offers in a shop, and what the basket says about savings, near misses and stamp cards.
 
-import {basketNow, linesOf, serviceOf} from './basket.js';
+import {basketNow, basketPence, linesOf, serviceOf} from './basket.js';
 import {ask, get} from '../shared/api.js';
 import {answerOf, fill, h} from '../shared/dom.js';
 import {discountRows, money, plural, typed} from '../shared/format.js';
 import {read} from '../shared/store.js';
-import {offerTerms} from '../shared/offer-terms.js';
+import {EITHER, offerTerms} from '../shared/offer-terms.js';
 
 const PATIENCE_MILLIS = 1_000;
 /** With these reasons a code does not stop the order, so no issue of the quote mentions it. */
@@ -24,10 +24,27 @@ export function readOffers(restaurantId) {
   return found;
 }
 
+const offersOf = restaurantId => listed?.restaurantId === restaurantId ? listed.found : readOffers(restaurantId);
+
 /** The server renders the same elements from menu.html. */
 export const offerRow = offers => offers.length > 0 && h('div', {class: 'chips', id: 'shop-offers', role: 'group', 'aria-label': 'Offers'},
   offers.map(({id, name, code}) => h('button', {type: 'button', class: 'chip', 'data-icon': 'offer', 'data-do': 'offers', 'data-on': id},
     h('bdi', {}, name), code && h('code', {}, code))));
+
+/** Tells a regular of a full stamp card before the basket has a dish, and drops the offers for a first order. */
+export async function greetRegular(root, restaurant, offers, signal) {
+  const quote = offers.some(offer => offer.conditions.everyNthOrder)
+    && await ask('/v1/quotes', {restaurantId: restaurant.id, service: serviceOf(restaurant), lines: []}, {signal, patience: 0}).catch(() => null);
+  const cards = quote ? cardsOf({quote}) : [];
+  const chipOf = id => root.querySelector(`#shop-offers [data-on="${CSS.escape(id)}"]`);
+  for (const card of cards.filter(each => isFull(each) && chipOf(each.offerId))) {
+    const from = freeHeadings(card);
+    root.querySelector('#shop-offers').prepend(fill(chipOf(card.offerId), from ? `Your next dish from ${from} is free` : 'Your stamp card is full'));
+  }
+  if (cards.some(card => card.ordersCounted > 0)) {
+    offers.filter(offer => offer.conditions.firstOrder).forEach(offer => chipOf(offer.id)?.remove());
+  }
+}
 
 /** Shows the terms of all offers, those of the tapped one first. */
 export function offersDialog(offers, firstId, dishes) {
@@ -57,7 +74,7 @@ async function collectionTip(basket, {discountPence}) {
     return null;
   }
   const {restaurantId} = basket;
-  const offers = await (listed?.restaurantId === restaurantId ? listed.found : readOffers(restaurantId));
+  const offers = await offersOf(restaurantId);
   const ids = offers.filter(offer => !offer.code && offer.conditions.service === 'COLLECTION').map(offer => offer.id);
   if (ids.length === 0) {
     return null;
@@ -71,14 +88,14 @@ async function collectionTip(basket, {discountPence}) {
     return null;
   }
   const {type, percent, dishes, maxPence} = near.reward;
-  return type === 'PERCENT' && !dishes && !maxPence ? `Add ${money(near.missingPence)} for ${percent} % off when you collect.`
+  return type === 'PERCENT' && !dishes && !maxPence ? `Add ${money(near.missingPence)} for ${percent}% off when you collect.`
     : `Add ${money(near.missingPence)} and collect your order for the offer “${typed(near.name)}”.`;
 }
 
 /** An element that draws itself again after each quote. It leaves the rest of the basket, and so the focus, alone. */
-function following(draw) {
-  const element = h('div', {'data-offers': true, class: 'offer-notes'});
-  element.update = () => fill(element, known && known.restaurantId === basketNow()?.restaurantId && draw(known));
+function following(draw, element = h('div', {class: 'offer-notes'}), otherwise = null) {
+  element.dataset.offers = '';
+  element.update = () => fill(element, known && known.restaurantId === basketNow()?.restaurantId ? draw(known) : otherwise);
   return element.update();
 }
 
@@ -96,6 +113,27 @@ export const offerNotes = () => following(notes);
 export const savingsAndNotes = () => following(now => [
   discountRows(now.quote).map(([label, pence]) => h('p', {class: 'saved'}, h('span', {}, label), h('span', {}, `−${money(pence)}`))), notes(now)]);
 
+/** What the basket's dishes cost after their discounts. A quote of the basket as it was before takes nothing off. */
+export function foodPrice(basket) {
+  const pence = basketPence(basket);
+  const off = quote => discountRows(quote).reduce((sum, [, saved, type]) => sum + (type === 'FREE_DELIVERY' ? 0 : saved), 0);
+  return following(({quote}) => money(quote.subtotalPence === pence ? pence - off(quote) : pence), h('span'), money(pence));
+}
+
+/** Explains the discounts of an order that has lost dishes. The order does not name an offer that has ended, so the shop's offers are read. */
+export function offersAfterRemoval(order) {
+  if (!order.lines.some(line => line.ordered > line.quantity || line.parts?.some(part => part.removed))) {
+    return null;
+  }
+  const givesDish = type => ['FREE_DISH', 'CHEAPEST_FREE'].includes(type);
+  const element = h('p', {class: 'small', id: 'offers-left'}, order.discountPence > 0 && 'You keep your discount on what is left, even below a minimum spend. ');
+  if (!discountRows(order).some(([, , type]) => givesDish(type))) {
+    offersOf(order.restaurantId).then(offers => offers.some(offer => givesDish(offer.reward.type))
+      && element.append('An offer with a free dish ends when its dishes are removed, so the total may stay the same.'));
+  }
+  return element;
+}
+
 /** The bar at the bottom of a phone has room for one short note. */
 export const offerLine = () => following(now => {
   const {discountPence} = now.quote;
@@ -107,13 +145,19 @@ export const offerLine = () => following(now => {
 
 const isFull = ({everyNthOrder, ordersCounted}) => ordersCounted === everyNthOrder - 1;
 
+/** The headings from which a free dish comes; null if the reward is another, or names single dishes. */
+const freeHeadings = ({reward: {type, dishes}}) => type === 'FREE_DISH' && !dishes.itemIds?.length ? EITHER.format(dishes.headings.map(typed)) : null;
+
 function cardText(hint) {
   const {reason, detail, everyNthOrder, ordersCounted, missingPence} = hint;
   const stamps = `You have ${ordersCounted} of ${plural(everyNthOrder - 1, 'stamp')}.`;
+  const deals = reason === 'DISH_MISSING' && known.quote.lines.some(line => line.parts?.length > 0) ? ' Dishes in a meal deal do not count.' : '';
   if (isFull(hint)) {
-    return reason === 'DISH_MISSING' && hint.reward.type === 'FREE_DISH' ? 'Your stamp card is full. Add your free dish.' : `Your stamp card is full. ${detail}`;
+    const from = freeHeadings(hint);
+    const next = reason !== 'DISH_MISSING' || hint.reward.type !== 'FREE_DISH' ? detail : from ? `Add your free dish from ${from}.` : 'Add your free dish.';
+    return `Your stamp card is full. ${next}${deals}`;
   }
-  return reason === 'ORDERS_MISSING' ? `${stamps} This order earns one.` : reason === 'BELOW_MINIMUM' ? `${stamps} Add ${money(missingPence)} to earn one.` : stamps;
+  return reason === 'ORDERS_MISSING' ? `${stamps} This order earns one.` : reason === 'BELOW_MINIMUM' ? `${stamps} Add ${money(missingPence)} to earn one.` : stamps + deals;
 }
 
 function stampCard(hint) {

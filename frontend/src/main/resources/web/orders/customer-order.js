@@ -16,6 +16,7 @@ import {address, failure} from '../shared/router.js';
 import {follow} from '../shared/stream-lists.js';
 import {profileOf} from './basket-lines.js';
 import {sums} from './checkout.js';
+import {offersAfterRemoval} from './customer-offers.js';
 import {reorder} from './customer-orders.js';
 import {justPlaced} from './placing.js';
 import {stepsOf} from './steps.js';
@@ -216,7 +217,7 @@ function receipt(order, phone) {
         line.ordered > line.quantity && h('strong', {class: 'small'}, ` (you ordered ${line.ordered})`), line.note && h('span', {class: 'small'}, ' ', h('bdi', {}, line.note)),
         h('span', {class: 'line-facts'}, lineFacts(line, phone))),
       h('span', {}, money(line.linePence))))),
-    sums(order, order.service),
+    sums(order, order.service), offersAfterRemoval(order),
     order.erased ? h('p', {class: 'small'}, ERASED) : to && h('p', {class: 'small'}, order.service === 'DELIVERY' ? ['To ', parts(to.name, ...addressLines(to), order.postcode)] : ['For ', parts(to.name)]),
     order.note && h('p', {class: 'small typed'}, order.doorNote === undefined ? 'Note: ' : 'For the kitchen: ', h('bdi', {}, order.note)),
     order.doorNote ? h('p', {class: 'small typed'}, 'Delivery instructions: ', h('bdi', {}, order.doorNote)) : null,

@@ -3,7 +3,7 @@
 
 import {dueText} from '../payments/due.js';
 import {h, parts} from '../shared/dom.js';
-import {addressLines, clock, discountRows, ERASED, isOver, money, vatRows} from '../shared/format.js';
+import {addressLines, chargeRows, clock, ERASED, isOver, money, vatRows} from '../shared/format.js';
 import {read, write} from '../shared/store.js';
 import {doorNoteOf, dueAt, isInHouse, linesLeft, linesOf, takenOff, withChoices} from './cards.js';
 
@@ -75,8 +75,7 @@ function bag(order) {
     doorNoteOf(order),
     isNoteForBag(order) && order.note && h('p', {class: 'typed'}, order.note),
     h('table', {}, h('tbody', {}, linesLeft(order).map(line => amount(dish(line), line.linePence)),
-      [...discountRows(order).map(([label, pence]) => [label, -pence]), ['Delivery', order.deliveryFeePence], ['Service fee', order.serviceFeePence], ['Tip', order.tipPence]]
-        .filter(([, pence]) => pence !== 0).map(([label, pence]) => amount(label, pence)),
+      chargeRows(order).map(([label, pence]) => amount(label, pence)),
       amount(h('strong', {}, 'Total'), order.totalPence),
       vatRows(order).map(([label, pence]) => amount(label, pence)))),
     takenOff(order) && h('p', {class: 'warned'}, takenOff(order)),

@@ -1,7 +1,7 @@
 // The basket on a shop's page: a panel beside the menu, a bottom bar on phones, and a quantity badge on each dish in the
 // basket.
 
-import {offerLine, savingsAndNotes} from '../orders/customer-offers.js';
+import {foodPrice, offerLine, savingsAndNotes} from '../orders/customer-offers.js';
 import {askFacts, lineList} from '../orders/basket-lines.js';
 import {basketCount, basketNow, basketPence, onBasket, serviceOf} from '../orders/basket.js';
 import {fill, h, setOrRemove} from '../shared/dom.js';
@@ -29,7 +29,7 @@ export function showBasket(root, restaurant, leaving) {
     root.querySelector('.basket').classList.toggle('unfilled', !basket);
     bar.hidden = !basket;
     fill(bar, basket && [isHere ? [offerLine(), hint()] : h('p', {class: 'small'}, title), h('a', {href: address('checkout'), class: 'button main'},
-      h('span', {'data-icon': 'basket'}, h('span', {class: 'unseen'}, 'Items: '), basketCount()), h('span', {}, 'Checkout'), h('span', {}, money(basketPence(basket))))]);
+      h('span', {'data-icon': 'basket'}, h('span', {class: 'unseen'}, 'Items: '), basketCount()), h('span', {}, 'Checkout'), foodPrice(basket))]);
     count(root, isHere ? basket.lines : []);
   };
   onBasket(() => {

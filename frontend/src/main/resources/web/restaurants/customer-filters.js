@@ -1,6 +1,6 @@
 // The menu's search box and its dietary and allergen filters. They hide dishes, and report how many are hidden and why.
 
-import {ALLERGENS, DIETS, needs} from '../shared/dish-facts.js';
+import {ALLERGENS, DIETS, keepNeeds, needs} from '../shared/dish-facts.js';
 import {answerOf, fill, h, setOrRemove} from '../shared/dom.js';
 import {plural, typed, word} from '../shared/format.js';
 import {finds, findsNearly, wordsOf} from '../shared/search-words.js';
@@ -45,6 +45,7 @@ export class MenuFilters {
   }
 
   change() {
+    keepNeeds();
     this.apply();
     this.changed();
   }
@@ -80,12 +81,14 @@ export class MenuFilters {
       button.focus({preventScroll: true});
     }}, label);
     const sought = `“${typed(this.search.value.trim())}”`;
+    // A single reason need not repeat the number.
+    const reasonText = why => why.count === 1 ? `${reasons.length > 1 ? 1 : 'it'} ${why.one}` : `${reasons.length > 1 ? why.count : 'they'} ${why.many}`;
     const isNear = match === findsNearly;
     fill(this.root.querySelector('#shown'), all > 0 && (reasons.length > 0 || isNear) && [
       h('p', {}, !match && h('strong', {}, `Nothing found for ${sought}.`),
         isNear && h('strong', {}, `No exact match for ${sought}. Showing similar results. `),
         match && reasons.length > 0 ? [h('strong', {}, `${all - this.shown} of ${plural(all, 'dish', 'dishes')} hidden: `),
-          `${reasons.map(why => `${why.count} ${why.count === 1 ? why.one : why.many}`).join('; ')}.`] : null),
+          `${reasons.map(reasonText).join('; ')}.`] : null),
       // Two buttons, so that nobody loses the filter for an allergy together with a search.
       this.search.value !== '' && clear('Clear search', 'clear-search', () => (this.search.value = '')),
       count > 0 && clear('Clear filters', 'clear-filters', () => Object.values(needs).forEach(chosen => chosen.clear())),

@@ -1,7 +1,7 @@
 // A restaurant's shop page. It reuses the HTML that the server sent, or builds the same elements from the API, and makes them
 // interactive.
 
-import {offersDialog, readOffers} from '../orders/customer-offers.js';
+import {greetRegular, offersDialog, readOffers} from '../orders/customer-offers.js';
 import {askFacts, profileOf} from '../orders/basket-lines.js';
 import {add, areLeft, basketNow, headingOf, limitBy, mayFill, serviceOf} from '../orders/basket.js';
 import {restaurantOf, slotsOf} from '../orders/checkout-time.js';
@@ -68,6 +68,7 @@ export async function menuView({argument: id, query, leaving}) {
   const page = new ShopPage(root, {restaurant, profile, menu, shop, offers}, leaving);
   page.addCorners(query.get('postcode'));
   page.showTermsAt(postcode);
+  greetRegular(root, restaurant, offers, leaving);
   // The router shows the page first.
   setTimeout(() => page.repeat(taps));
   return root;

@@ -5,11 +5,11 @@ import {allergensOf, suitsDiet} from '../shared/dish-facts.js';
 import {isSameFood} from './customer-sizes.js';
 import {entryOf, isOnlyParts, variantsOf} from './dish-terms.js';
 
-const BY_CHOICES = {one: 'has too few options marked as suitable', many: 'have too few options marked as suitable'};
+const BY_CHOICES = {one: 'has no suitable option available', many: 'have no suitable option available'};
 
 /** Why a dish does not suit, in words for one dish and for many; null if it can be ordered so that it does. */
 export function againstDish(dish, needs, menu) {
-  const suits = option => choice => !againstChoice(dish, option, choice, needs);
+  const suits = option => choice => !choice.soldOut && !againstChoice(dish, option, choice, needs);
   // A meal deal can have the same dish several times.
   const lacksChoices = option => option.choices.filter(suits(option)).reduce((sum, choice) => sum + (choice.dish ? option.min : 1), 0) < option.min;
   const whyNot = isJudgedByParts(dish, menu) ? null : against(dish.diet, allergensOf(dish), needs);

@@ -90,9 +90,9 @@ export function hoursOfLines(menu, lines) {
   return entries.filter(Boolean).flatMap(limitsOf).filter(limit => limit.hours).map(limit => ({week: limit.hours}));
 }
 
-/** Such as "Mon–Fri 12:00–14:00 · Collection only"; empty without limits. */
+/** Such as "Mon–Fri 12:00–14:00 · Collection only"; empty without limits. Daily hours name no days, because the restaurant may close on some. */
 export const limitText = ({line, services} = {}) =>
-  [line?.replaceAll('-', '–'), services && (services.includes('DELIVERY') ? 'Delivery only' : 'Collection only')].filter(Boolean).join(' · ');
+  [line?.replace(/^Mon-Sun /, '').replaceAll('-', '–'), services && (services.includes('DELIVERY') ? 'Delivery only' : 'Collection only')].filter(Boolean).join(' · ');
 
 /** The limits of a dish, and whether it is for adults only. */
 export const rulesText = (dish, limits) => [...limits.map(limitText), dish.rules?.adultsOnly && '18+ only'].filter(Boolean).join(' · ');

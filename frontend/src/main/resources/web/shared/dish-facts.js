@@ -29,9 +29,12 @@ export const facts = (diet, allergens, unstated = 'Allergens: ask the restaurant
 
 export const warned = (stated, warning) => h('span', {class: 'facts soft small'}, stated, warning && h('span', {class: 'caveat'}, stated && ' · ', h('span', {class: 'ask'}, warning)));
 
+/** "Vegan" says "vegetarian" too. */
+const dietText = diet => diet.filter(each => each !== 'vegetarian' || !diet.includes('vegan')).map(word).join(', ');
+
 /** Only what is stated. Whoever shows this must warn of what is not. */
 export const factsText = (diet, allergens) =>
-  [diet?.map(word).join(', '), allergens && (allergens.length ? `Contains ${allergens.join(', ')}` : 'None of the 14 allergens')].filter(Boolean).join(' · ');
+  [diet && dietText(diet), allergens && (allergens.length ? `Contains ${allergens.join(', ')}` : 'None of the 14 allergens')].filter(Boolean).join(' · ');
 
 /** The facts of a quote's or an order's line. An extra that states nothing does not hide the allergens that are known. */
 export function lineFacts({diet, allergens, knownAllergens: known}, phone) {
@@ -42,14 +45,18 @@ export function lineFacts({diet, allergens, knownAllergens: known}, phone) {
   return warned(factsText(diet, known.contains), isInKitchen ? `Allergens not stated for ${names}` : [`Ask the restaurant about ${names}`, phone && [': ', call(phone)]]);
 }
 
-/** What holds for all variants of a dish on a menu, and what holds for only some. */
+/** What holds for all variants and required choices of a dish on a menu, and what holds for only some. */
 export function dishFactsText(dish) {
-  const some = dish.someVariantsContain ?? [];
+  const required = dish.options.filter(option => option.min > 0 && !option.variants).map(option => option.choices.filter(choice => !choice.dish)).filter(choices => choices.length > 0);
+  const some = [...new Set([...dish.someVariantsContain ?? [], ...required.flat().flatMap(choice => choice.allergens ?? [])])].filter(each => !dish.allergens.includes(each)).sort();
   const isStated = allergensOf(dish) !== null;
   const variants = dish.options.find(option => option.variants)?.choices ?? [];
-  const diets = DIETS.filter(diet => !suitsDiet(dish.diet, diet) && variants.some(variant => variant.diet?.includes(diet)));
+  // A choice that states no diet counts against one only if it adds an allergen.
+  const keeps = diet => choice => choice.diet ? suitsDiet(choice.diet, diet) : !choice.allergens?.length;
+  const always = DIETS.filter(diet => suitsDiet(dish.diet, diet) && required.flat().every(keeps(diet)));
+  const diets = DIETS.filter(diet => !always.includes(diet) && [dish, ...variants].some(each => each.diet?.includes(diet)) && required.every(choices => choices.some(keeps(diet))));
   return [
-    factsText(dish.diet, dish.allergens.length > 0 || (isStated && some.length === 0) ? dish.allergens : null),
+    factsText(always, dish.allergens.length > 0 || (isStated && some.length === 0) ? dish.allergens : null),
     some.length > 0 && `Some options contain ${some.join(', ')}`,
     !isStated && dish.allergens.length + some.length > 0 && 'Other allergens not stated',
     ...diets.map(diet => `${word(diet)} option`),
@@ -69,7 +76,7 @@ export function added(dish, choice) {
   }
   const {allergens} = choice;
   const diet = (choice.diet ?? []).filter(each => suitsDiet(dish.diet, each));
-  return h('span', {class: 'facts soft small'}, diet.length > 0 && `${diet.map(word).join(', ')} · `,
+  return h('span', {class: 'facts soft small'}, diet.length > 0 && `${dietText(diet)} · `,
     !allergens ? (isInKitchen ? 'allergens not stated' : 'allergens: ask the restaurant')
       : allergens.length ? `adds ${allergens.join(', ')}` : 'adds no allergens');
 }
@@ -87,5 +94,24 @@ export const call = phone => h(dial(phone) ? 'a' : 'span', {href: dial(phone)}, 
 /** Tells customers to ask, and where if the restaurant has given its number. */
 export const askBy = phone => isInKitchen ? 'Allergens not stated' : ['Allergens: ask the restaurant', phone && [', ', call(phone)]];
 
-/** What the customer filters menus by. It lasts as long as the page, and is not stored, because it tells of health and faith. */
-export const needs = {diets: new Set(), avoided: new Set()};
+const NEEDS = 'grapevine.needs';
+
+/** What the customer filters menus by. It tells of health and faith, so it lasts only as long as the tab. */
+export const needs = keptNeeds();
+
+function keptNeeds() {
+  try {
+    const {diets, avoided} = JSON.parse(sessionStorage.getItem(NEEDS)) ?? {};
+    return {diets: new Set(diets), avoided: new Set(avoided)};
+  } catch {
+    return {diets: new Set(), avoided: new Set()};
+  }
+}
+
+export function keepNeeds() {
+  try {
+    sessionStorage.setItem(NEEDS, JSON.stringify({diets: [...needs.diets], avoided: [...needs.avoided]}));
+  } catch {
+    // Storage is not allowed, so the filters last as long as the page.
+  }
+}

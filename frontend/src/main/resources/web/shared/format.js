@@ -98,10 +98,17 @@ export const statusOf = (order, status = order.status) => status === 'EXPIRED' &
 export const vatRows = ({vat = []}) => vat.filter(share => share.percent !== undefined)
   .map(share => [`Includes VAT at ${share.percent}%`, share.vatPence]);
 
-/** The discounts of a quote, an order or a receipt, as [label, pence]. Orders from before feature level 7 do not name theirs. */
+/** The discounts of a quote, an order or a receipt, as [label, pence, type]. Orders from before feature level 7 do not name theirs. */
 export function discountRows({discountPence, breakdown, offers = breakdown?.offers}) {
   if (!offers) {
     return discountPence > 0 ? [['Discount', discountPence]] : [];
   }
-  return offers.map(offer => [offer.id === offer.code ? `Voucher ${offer.code}` : typed(offer.name), offer.discountPence]);
+  return offers.map(offer => [offer.id === offer.code ? `Voucher ${offer.code}` : typed(offer.name), offer.discountPence, offer.type]);
+}
+
+/** The rows between subtotal and total, as [label, pence]. A discount is negative, and follows what it is taken off. */
+export function chargeRows(priced, showsDelivery = priced.deliveryFeePence !== 0) {
+  const off = isDelivery => discountRows(priced).filter(([, , type]) => (type === 'FREE_DELIVERY') === isDelivery).map(([label, pence]) => [label, -pence]);
+  return [...off(false), showsDelivery && ['Delivery', priced.deliveryFeePence], ...off(true),
+    priced.serviceFeePence > 0 && ['Service fee', priced.serviceFeePence], priced.tipPence > 0 && ['Tip', priced.tipPence]].filter(Boolean);
 }

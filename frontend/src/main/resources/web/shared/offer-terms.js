@@ -4,7 +4,7 @@ import {money, plural, typed} from './format.js';
 import {hoursText} from './opening.js';
 
 const DAY = new Intl.DateTimeFormat('en-GB', {dateStyle: 'medium', timeZone: 'UTC'});
-const EITHER = new Intl.ListFormat('en-GB', {type: 'disjunction'});
+export const EITHER = new Intl.ListFormat('en-GB', {type: 'disjunction'});
 const ALL = new Intl.ListFormat('en-GB');
 
 const day = date => DAY.format(Date.parse(date));
@@ -22,10 +22,12 @@ function rewardSentence({type, percent, pence, count, dishes: selection}, dishes
   const all = selection && listed(selection, dishes, ALL);
   const either = selection && listed(selection, dishes, EITHER);
   switch (type) {
-    case 'PERCENT': return all ? `${percent} % off ${all}.` : `${percent} % off all dishes.`;
+    case 'PERCENT': return all ? `${percent}% off ${all}.` : `${percent}% off all dishes.`;
     case 'AMOUNT': return all ? `${money(pence)} off ${all}.` : `${money(pence)} off the order.`;
-    case 'FREE_DISH': return `One portion of ${either} is free when you add it to the basket.`;
-    case 'CHEAPEST_FREE': return all ? `Of every ${count} portions of ${all}, the cheapest is free.` : `Of every ${count} dishes, the cheapest is free.`;
+    case 'FREE_DISH': return selection.headings?.length > 0 ? `One dish from ${either} is free when you add it to the basket. Its extras are free too.`
+      : `One ${either} is free when you add it to the basket. Its extras are free too.`;
+    case 'CHEAPEST_FREE': return all ? `Buy any ${count} from ${all}, and the cheapest is free. Its extras are free too.`
+      : `Buy any ${count} dishes, and the cheapest is free. Its extras are free too.`;
     default: return 'Delivery is free.';
   }
 }

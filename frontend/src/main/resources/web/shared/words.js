@@ -11,7 +11,7 @@ const WORDS = {
   ORDER_UNKNOWN: 'We could not find this order. If you placed it in another browser, log in with the same account in both. Orders whose data has been erased are no longer shown.',
   PRICE_CHANGED: 'The price has changed, so your order was not placed. Check the new price, and order again if you agree.',
   SOLD_OUT: 'There are not enough portions left, so your order was not placed. Update your basket and try again.',
-  VOUCHER_USED_UP: 'This voucher has reached its usage limit, so your order was not placed. Remove the voucher and try again.',
+  VOUCHER_USED_UP: 'Your order was not placed. Check the offer code.',
   NOT_ORDERABLE: 'There is a problem with your basket, so your order was not placed.',
   TOO_LATE_TO_CANCEL: 'The kitchen has already started, so you can no longer cancel here. Send the restaurant a message.',
   FAVOURITES_FULL: 'You can save up to 100 favourites. Remove one first.',

@@ -1,7 +1,7 @@
 // Renders a receipt or a credit note for the screen and for printing. It needs receipt.css.
 
 import {button, h} from '../shared/dom.js';
-import {discountRows, dishName, fullDate, money, statusText, typed} from '../shared/format.js';
+import {chargeRows, dishName, fullDate, money, statusText, typed} from '../shared/format.js';
 import {METHOD_LABELS} from './methods.js';
 import {vatTable} from './tables.js';
 
@@ -17,12 +17,17 @@ const sum = (label, pence, attributes) => h('tr', attributes, h('th', {scope: 'r
 
 const dishText = line => `${line.quantity} × ${dishName(line)}${line.choices.length > 0 ? ` (${line.choices.map(typed).join(', ')})` : ''}`;
 
-/** An option with a rate of its own, or a part of a meal deal, gets a row, and takes its price out of the dish's row. */
+/**
+ * An option with a rate of its own gets a row, and takes its price out of the dish's row. A meal deal keeps its price, and its parts
+ * name their shares outside the column, so that the column adds up.
+ */
 function rowsOf({options = [], ...line}) {
   const choices = line.choices.filter(choice => !options.some(({name}) => name === choice));
   const own = options.reduce((left, {pence}) => left - pence, line.linePence);
-  return [{name: dishText({...line, choices}), vatPercent: line.vatPercent, pence: own, isHeading: own === 0 && options.length > 0},
-    ...options.map(option => ({...option, name: `with ${typed(option.name)}`}))];
+  const name = dishText({...line, choices});
+  return own === 0 && options.length > 0
+    ? [{name, pence: line.linePence, isHeading: true}, ...options.map(part => ({name: `with ${typed(part.name)} (${money(part.pence)})`, vatPercent: part.vatPercent}))]
+    : [{name, vatPercent: line.vatPercent, pence: own}, ...options.map(option => ({...option, name: `with ${typed(option.name)}`}))];
 }
 
 export function receiptPaper(receipt, heading = 'h1') {
@@ -71,13 +76,12 @@ function goods({lines, seller}) {
   return h('table', {id: 'goods'},
     h('thead', {}, h('tr', {}, h('th', {}, 'Dish'), hasVat && figure('VAT rate', 'th'), figure('Price', 'th'))),
     h('tbody', {}, lines.flatMap(rowsOf).map(row => h('tr', {}, h('td', {}, row.name), hasVat && figure(row.isHeading ? '' : rate(row.vatPercent)),
-      figure(row.isHeading ? '' : money(row.pence))))));
+      figure(row.pence === undefined ? '' : money(row.pence))))));
 }
 
 const sums = receipt => h('table', {id: 'sums'}, h('tbody', {},
   sum('Subtotal', receipt.subtotalPence),
-  [...discountRows(receipt).map(([label, pence]) => [label, -pence]), ['Delivery', receipt.deliveryFeePence], ['Service fee', receipt.serviceFeePence], ['Tip', receipt.tipPence]]
-    .filter(([, pence]) => pence !== 0).map(([label, pence]) => sum(label, pence)),
+  chargeRows(receipt).map(([label, pence]) => sum(label, pence)),
   sum('Total', receipt.totalPence, {class: 'total'})));
 
 /** The API has one share for the tip and all that has no rate. */

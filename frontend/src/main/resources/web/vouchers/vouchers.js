@@ -4,7 +4,7 @@ import {saving} from '../restaurants/kitchen-form.js';
 import {penceOf, pounds} from '../shared/amounts.js';
 import {get, post, remove, withQuery} from '../shared/api.js';
 import {button, complaint, confirmed, field, fill, h, submitted, trying} from '../shared/dom.js';
-import {money, plural} from '../shared/format.js';
+import {money} from '../shared/format.js';
 import {paged} from '../shared/paged.js';
 
 const ALL = '/v1/vouchers';
@@ -72,7 +72,7 @@ export function voucherRow(first, more) {
   const show = ({code, discountPence, used, limit, limitPerCustomer, ended}) => fill(element,
     h('div', {class: 'row'}, h('h3', {}, `${code}: ${money(discountPence)} off`),
       ended || used >= limit ? h('span', {class: 'tag'}, ended ? 'Inactive' : 'Used up') : h('span', {class: 'tag good'}, 'Running now')),
-    h('p', {}, `Used ${used} of ${plural(limit, 'time')}`, limitPerCustomer && `, at most ${limitPerCustomer} per customer`, '.'),
+    h('p', {}, `Uses: ${used} of ${limit}`, limitPerCustomer && `, at most ${limitPerCustomer} per customer`, '.'),
     more, !ended && [said, h('p', {class: 'actions'}, button('Deactivate', end, {class: 'quiet', 'data-do': 'end', 'aria-label': `Deactivate ${code}`}))]);
   return show(first);
 }

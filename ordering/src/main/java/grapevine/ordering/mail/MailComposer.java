@@ -5,6 +5,7 @@ import grapevine.ordering.cluster.Settings;
 import grapevine.ordering.notifications.Notification;
 import grapevine.ordering.notifications.NotificationType;
 import grapevine.ordering.offers.AppliedOffer;
+import grapevine.ordering.offers.Reward;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.orders.VatShare;
@@ -155,14 +156,18 @@ record MailComposer(Action action, Settings settings, Recipient to, MailTokensAn
       rows.add("");
     }
     rows.add(row("Dishes", receipt.subtotalPence()));
+    List<String> offDelivery = new ArrayList<>();
     if (quotes && !receipt.offers().isEmpty()) {
       for (AppliedOffer offer : receipt.offers()) {
-        rows.add(row("Discount (" + TextCleaner.plain(offer.name()) + ")", -offer.discountPence()));
+        List<String> place = offer.type() == Reward.Type.FREE_DELIVERY ? offDelivery : rows;
+        place.add(
+            row("Discount (" + TextCleaner.plain(offer.name()) + ")", -offer.discountPence()));
       }
     } else {
       addIfAny(rows, "Discount", -receipt.discountPence());
     }
     addIfAny(rows, "Delivery", receipt.deliveryFeePence());
+    rows.addAll(offDelivery);
     addIfAny(rows, "Service fee", receipt.serviceFeePence());
     addIfAny(rows, "Tip", receipt.tipPence());
     rows.add(row("Total", receipt.totalPence()));

@@ -87,10 +87,7 @@ public record OfferHint(
               : subject + " is only for collection.";
       case DISH_MISSING -> subject + " needs a dish that your basket does not have.";
       case BELOW_MINIMUM -> "Add " + Money.pounds(missing) + " for " + rewardOf(offer) + ".";
-      case REWARD_DISH_MISSING ->
-          offer.reward().type() == Reward.Type.FREE_DISH
-              ? "Add your free dish to the basket for the offer " + quoted + "."
-              : "Add " + missing + " more of the dishes in the offer " + quoted + ".";
+      case REWARD_DISH_MISSING -> dishesWanted(offer.reward(), missing, quoted);
       case ORDERS_MISSING ->
           String.format(
               Locale.ROOT,
@@ -106,6 +103,21 @@ public record OfferHint(
     };
   }
 
+  /** A hint knows the names of headings, but only the ids of dishes. */
+  private static String dishesWanted(Reward reward, long missing, String offerName) {
+    DishSelection dishes = reward.dishes();
+    boolean isFree = reward.type() == Reward.Type.FREE_DISH;
+    if (dishes == null || !dishes.itemIds().isEmpty()) {
+      return isFree
+          ? "Add your free dish to the basket for the offer " + offerName + "."
+          : "The offer " + offerName + " needs " + missing + " more of its dishes.";
+    }
+    String headings = String.join(" or ", dishes.headings());
+    return isFree
+        ? "Add your free dish from " + headings + " for the offer " + offerName + "."
+        : "Add " + missing + " more from " + headings + " for the offer " + offerName + ".";
+  }
+
   private static String rewardOf(Offer offer) {
     Reward reward = offer.reward();
     String byName = "the offer \"" + offer.name() + "\"";
@@ -114,7 +126,7 @@ public record OfferHint(
     }
     String cap = reward.maxPence() == null ? "" : ", up to " + Money.pounds(reward.maxPence());
     return switch (reward.type()) {
-      case PERCENT -> reward.percent() + " % off" + cap;
+      case PERCENT -> reward.percent() + "% off" + cap;
       case AMOUNT -> Money.pounds(reward.pence()) + " off" + cap;
       case FREE_DELIVERY -> "free delivery" + cap;
       case FREE_DISH, CHEAPEST_FREE -> byName;

@@ -78,7 +78,7 @@ class OfferChooserTest {
             offer("better", percent(20), 2000, false));
     assertThat(choose(offers, LARGE).hints())
         .extracting(OfferHint::detail)
-        .containsExactly("Add £8.00 for 20 % off.");
+        .containsExactly("Add £8.00 for 20% off.");
   }
 
   @Test

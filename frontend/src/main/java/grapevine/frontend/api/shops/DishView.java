@@ -69,7 +69,9 @@ record DishView(
     }
     String only = limit.offers(FulfilmentType.DELIVERY) ? "Delivery only" : "Collection only";
     return PageFormats.dotted(
-        Objects.requireNonNullElse(limit.line(), "").replace('-', '\u2013'),
+        Objects.requireNonNullElse(limit.line(), "")
+            .replaceFirst("^Mon-Sun ", "")
+            .replace('-', '\u2013'),
         limit.services().isEmpty() ? "" : only);
   }
 
@@ -139,30 +141,70 @@ record DishView(
         : portions + (portions == 1 ? " portion" : " portions") + " left";
   }
 
-  /** What holds for all variants, and what holds for only some. */
+  /** What holds for all variants and required choices, and what holds for only some. */
   private static String facts(Menu.Item item) {
     List<String> all = item.allergens();
-    List<String> some = item.someVariantsContain();
+    List<Menu.Choice> required = required(item).flatMap(List::stream).toList();
+    List<String> some =
+        Stream.concat(
+                item.someVariantsContain().stream(),
+                required.stream()
+                    .map(Menu.Choice::allergens)
+                    .filter(Objects::nonNull)
+                    .flatMap(List::stream))
+            .filter(allergen -> !all.contains(allergen))
+            .distinct()
+            .sorted()
+            .toList();
+    List<String> always =
+        DishDetails.DIETS.stream()
+            .filter(diet -> DietaryInfo.suits(item.diet(), diet))
+            .filter(diet -> required.stream().allMatch(choice -> keeps(choice, diet)))
+            .toList();
     boolean isAnyKnown = !all.isEmpty() || !some.isEmpty();
     boolean isStated = statesAllergens(item);
     return PageFormats.dotted(
-        PageFormats.words(item.diet()),
+        PageFormats.words(
+            always.stream()
+                .filter(diet -> !diet.equals("vegetarian") || !always.contains("vegan"))
+                .toList()),
         all.isEmpty() ? "" : "Contains " + String.join(", ", all),
         isStated && !isAnyKnown ? "None of the 14 allergens" : "",
         some.isEmpty() ? "" : "Some options contain " + String.join(", ", some),
         !isStated && isAnyKnown ? "Other allergens not stated" : "",
         PageFormats.dotted(
-            dietsOfSome(item)
+            possibleDiets(item)
+                .filter(diet -> !always.contains(diet))
                 .map(diet -> PageFormats.words(List.of(diet)) + " option")
                 .toArray(String[]::new)));
   }
 
-  private static Stream<String> dietsOfSome(Menu.Item item) {
+  private static Stream<String> possibleDiets(Menu.Item item) {
     List<Menu.Choice> variants = Variants.of(item.options());
     return DishDetails.DIETS.stream()
-        .filter(diet -> !DietaryInfo.suits(item.diet(), diet))
         .filter(
             diet ->
-                variants.stream().anyMatch(it -> it.diet() != null && it.diet().contains(diet)));
+                item.diet().contains(diet)
+                    || variants.stream()
+                        .anyMatch(it -> it.diet() != null && it.diet().contains(diet)))
+        .filter(
+            diet ->
+                required(item)
+                    .allMatch(choices -> choices.stream().anyMatch(it -> keeps(it, diet))));
+  }
+
+  /** The choices of each required option. The dish itself states its variants and parts. */
+  private static Stream<List<Menu.Choice>> required(Menu.Item item) {
+    return item.options().stream()
+        .filter(option -> option.min() > 0 && !option.hasVariants())
+        .map(option -> option.choices().stream().filter(it -> it.dish() == null).toList())
+        .filter(choices -> !choices.isEmpty());
+  }
+
+  /** A choice that states no diet counts against one only if it adds an allergen. */
+  private static boolean keeps(Menu.Choice choice, String diet) {
+    return choice.diet() == null
+        ? choice.allergens() == null || choice.allergens().isEmpty()
+        : DietaryInfo.suits(choice.diet(), diet);
   }
 }

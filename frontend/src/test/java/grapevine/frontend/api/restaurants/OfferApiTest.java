@@ -27,7 +27,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Owners edit offers, and customers get them. */
 class OfferApiTest {
   private static final String TWENTY_OFF =
-      "{'name':'20 % off collection','reward':{'type':'PERCENT','percent':20},"
+      "{'name':'20% off collection','reward':{'type':'PERCENT','percent':20},"
           + "'conditions':{'minimumPence':2000,'service':'COLLECTION'}}";
   private static final String[] COMPLETE = {"accept", "prepare", "ready", "collect"};
 
@@ -54,12 +54,12 @@ class OfferApiTest {
     frontEnd.cluster().loseMajority();
     create(TWENTY_OFF);
     JsonNode hint = shop.quote("ann", shop.basket(curry, curry)).at("/offerHints/0");
-    assertThat(hint.path("detail").asText()).isEqualTo("Add £2.40 for 20 % off.");
+    assertThat(hint.path("detail").asText()).isEqualTo("Add £2.40 for 20% off.");
     assertThat(hint.path("missingPence").asInt()).isEqualTo(240);
 
     JsonNode order = orderAsQuoted("ann", shop.basket(curry, curry, naan));
     assertThat(order.path("discountPence").asInt()).isEqualTo(412);
-    assertThat(offers(order)).containsExactly("20 % off collection");
+    assertThat(offers(order)).containsExactly("20% off collection");
   }
 
   @Test
@@ -72,7 +72,7 @@ class OfferApiTest {
     create(amount("Future", "'conditions':{'firstDay':'2027-01-05'}"));
 
     JsonNode shown = done(frontEnd.get("/v1/restaurants/" + shop.id() + "/public-offers"));
-    assertThat(shown.findValuesAsText("name")).containsExactly("20 % off collection", "Shown");
+    assertThat(shown.findValuesAsText("name")).containsExactly("20% off collection", "Shown");
     assertThat(shown.findValuesAsText("code")).containsExactly("OAK-1");
     assertThat(shop.get("/offers").findValuesAsText("status"))
         .containsExactly("ACTIVE", "ACTIVE", "ACTIVE", "PAUSED", "ENDED", "NOT_STARTED");
@@ -156,7 +156,7 @@ class OfferApiTest {
     assertThat(shop.quote("ann", large).at("/offerHints/0/reason").asText())
         .isEqualTo("BETTER_OFFER");
     frontEnd.cluster().loseMajority();
-    assertThat(offers(orderAsQuoted("ann", large))).containsExactly("20 % off collection");
+    assertThat(offers(orderAsQuoted("ann", large))).containsExactly("20% off collection");
     frontEnd.cluster().regainMajority();
 
     create(freeDish("Free naan", "Breads", "'combines':true"));
@@ -296,7 +296,7 @@ class OfferApiTest {
     basket.set("expectedTotalPence", quote.at("/quote/totalPence"));
     basket.putObject("deliverTo").put("name", "Cy").put("phone", "07700 900123");
     assertThat(offers(done(shop.post("/v1/telephone-orders", basket.toString(), shop.owner()))))
-        .containsExactly("20 % off collection");
+        .containsExactly("20% off collection");
   }
 
   @Test
@@ -313,10 +313,10 @@ class OfferApiTest {
     JsonNode receipt =
         done(frontEnd.get("/v1/orders/" + id + "/receipt", "Authorization", shop.owner()));
     assertThat(receipt.path("offers").findValuesAsText("name"))
-        .containsExactly("20 % off collection");
+        .containsExactly("20% off collection");
     assertThat(receipt.path("totalPence").asInt()).isEqualTo(1760 - 352);
     JsonNode costs = shop.get("/takings").path("offers");
-    assertThat(costs.findValuesAsText("name")).containsExactly("20 % off collection", "Free naan");
+    assertThat(costs.findValuesAsText("name")).containsExactly("20% off collection", "Free naan");
     assertThat(costs.findValuesAsText("discountPence")).containsExactly("352", "300");
   }
 

@@ -7018,7 +7018,8 @@ components:
         restaurantId: {$ref: '#/components/schemas/Id'}
         items: {type: array, items: {$ref: '#/components/schemas/KitchenDish'}}
         added: {type: integer, minimum: 0, description: How many dishes the restaurant has added so far}
-        addedMax: {type: integer, minimum: 0}
+        addedMax: {type: integer, minimum: 0, description: How many dishes can be added to any menu. A small menu has room for more}
+        roomLeft: {type: integer, minimum: 0, description: How many more dishes can be added to this menu}
         optionGroups: {type: array, items: {$ref: '#/components/schemas/Option'}}
         headings: {type: array, items: {$ref: '#/components/schemas/HeadingRules'}, description: The headings that have rules}
     Availability:

@@ -34,7 +34,7 @@ export async function dishView({argument: id, query, leaving}) {
   let dishId = wanted;
   let pressed = null;
   const andCopy = h('button', {type: 'submit', 'data-do': 'save-and-copy'}, 'Save and copy');
-  const beside = [menu.added + (wanted ? 0 : 1) < menu.addedMax && andCopy, h('a', {class: 'button quiet', href: address('menu', id, {at: known?.id})}, 'Cancel')];
+  const beside = [menu.roomLeft > (wanted ? 0 : 1) && andCopy, h('a', {class: 'button quiet', href: address('menu', id, {at: known?.id})}, 'Cancel')];
   const element = form({menu, dish, asDeal, photo, beside, hasBothServices: delivery && collection}, async (edited, key) => {
     if (!await photo.settled) {
       photo.settled = Promise.resolve(true);

@@ -35,7 +35,7 @@ export async function menuView({argument: id, query, leaving}) {
   // Only the customers' menu says how many portions are left.
   const portions = new Map(shop.categories.flatMap(category => category.items).map(dish => [dish.id, dish.portionsLeft ?? null]));
   const isManager = may('MANAGE', id);
-  const page = {id, menu, isManager, hasRoom: isManager && menu.added < menu.addedMax, said: reporter(), rows: () => rows};
+  const page = {id, menu, isManager, hasRoom: isManager && menu.roomLeft > 0, said: reporter(), rows: () => rows};
   const {unfinished} = batchOf(id);
   const rows = menu.items.map(dish => row(page, {...dish, portionsLeft: portions.get(dish.id)}, pictures.get(dish.id)));
   // An import can leave whole categories off the menu. They come last.
@@ -54,7 +54,7 @@ export async function menuView({argument: id, query, leaving}) {
     isManager && unfinished > 0 && notice('warn', h('p', {}, `${plural(unfinished, 'photo is', 'photos are')} not on the menu yet. `,
       h('a', {href: address('photos', id)}, 'Continue adding photos'))),
     h('p', {class: 'soft small'}, `You have ${plural(rows.length, 'dish', 'dishes')}. Changes apply to new orders.`,
-      isManager && !page.hasRoom && ` You cannot add more than ${menu.addedMax} one by one. Import the menu from a file instead.`), page.said,
+      isManager && !page.hasRoom && ' You cannot add more dishes one by one. Import the menu from a file instead.'), page.said,
     rows.length === 0 ? notice('info', h('p', {}, 'There are no dishes yet.', isManager && ' Add the first one, or import your menu from a file.'))
       : searchable(sections),
   ];

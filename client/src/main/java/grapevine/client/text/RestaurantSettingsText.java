@@ -57,16 +57,15 @@ public final class RestaurantSettingsText {
   }
 
   public static List<String> dishes(Screen screen, ApiResponse answer) {
-    record Dishes(List<Dish> items, int added, int addedMax) {}
+    // Older front ends do not say roomLeft.
+    record Dishes(List<Dish> items, int added, int addedMax, int roomLeft) {}
     Dishes all = answer.as(Dishes.class);
     List<String> lines = new ArrayList<>();
     all.items().forEach(dish -> lines.addAll(dish(screen, dish)));
     lines.add("");
     lines.add("Dishes: " + all.items().size() + ".");
-    int addedMax = all.addedMax();
-    if (all.added() >= addedMax) {
-      lines.addAll(
-          screen.wrap("You cannot add more than " + addedMax + " one by one. Use dish import."));
+    if (all.added() >= all.addedMax() && all.roomLeft() == 0) {
+      lines.addAll(screen.wrap("You cannot add more dishes one by one. Use dish import."));
     }
     return lines;
   }

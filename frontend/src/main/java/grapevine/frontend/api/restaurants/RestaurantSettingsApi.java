@@ -68,7 +68,7 @@ record RestaurantSettingsApi(ClusterEndpointWrapper calls) {
         .thenCompose(
             kitchen -> {
               // A retry must succeed even if the menu is full by now.
-              if (kitchen.dish(itemId).isEmpty() && kitchen.added() >= addedMax(call, kitchen)) {
+              if (kitchen.dish(itemId).isEmpty() && roomLeft(call, kitchen) == 0) {
                 throw ProblemCode.MENU_FULL.refused();
               }
               DishDetails details = body.within(kitchen, itemId).onto(Optional.empty());
@@ -260,18 +260,20 @@ record RestaurantSettingsApi(ClusterEndpointWrapper calls) {
         .thenApply(kitchen -> Reply.json(200, dishes(call, kitchen)));
   }
 
-  private static int addedMax(ApiCallContext call, RestaurantConfiguration kitchen) {
-    int room = Bounds.MENU_DISHES - (kitchen.dishes().size() - kitchen.added());
+  /** How many more dishes the owner can add one by one. */
+  private static int roomLeft(ApiCallContext call, RestaurantConfiguration kitchen) {
+    int inAnyMenu = Math.max(0, Bounds.DISHES_ADDED - kitchen.added());
     return call.level() < FeatureLevel.SEVENTH
-        ? Bounds.DISHES_ADDED
-        : Math.max(Bounds.DISHES_ADDED, room);
+        ? inAnyMenu
+        : Math.max(inAnyMenu, Bounds.MENU_DISHES - kitchen.dishes().size());
   }
 
   private static Map<String, Object> dishes(ApiCallContext call, RestaurantConfiguration kitchen) {
     Map<String, Object> shown = of(kitchen);
     shown.put("items", kitchen.dishes());
     shown.put("added", kitchen.added());
-    shown.put("addedMax", addedMax(call, kitchen));
+    shown.put("addedMax", Bounds.DISHES_ADDED);
+    shown.put("roomLeft", roomLeft(call, kitchen));
     shown.put("optionGroups", kitchen.optionGroups());
     shown.put("headings", kitchen.headings());
     return shown;

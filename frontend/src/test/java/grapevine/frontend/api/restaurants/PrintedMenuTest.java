@@ -278,7 +278,7 @@ class PrintedMenuTest {
         IntStream.range(0, Bounds.LIMITED_HEADINGS)
             .mapToObj(n -> new HeadingRules("H" + n, collected))
             .toList());
-    assertThat(shop.get("/menu/items").path("addedMax").asInt()).isEqualTo(500);
+    assertThat(shop.get("/menu/items").path("roomLeft").asInt()).isEqualTo(500);
     assertThat(post("/menu/option-groups", HEAT).refusal()).isEqualTo("409 MENU_FULL");
     String heading = "{'name':'More','availability':{'services':['DELIVERY']}}";
     assertThat(put("/menu/headings", heading).refusal()).isEqualTo("409 MENU_FULL");

@@ -6862,7 +6862,7 @@ components:
       description: >-
         The dish of the menu that a choice of a meal deal stands for. It cannot be a deal itself. The choice has that dish's stock, hours, services,
         allergens, diets, age limit and VAT rate, and a basket can repeat it. Customers do not see the choice while the dish is off the menu.
-        A deal does not ask for the dish's required options, so the choice has the allergens of all their choices. A choice that is named like its dish, as
+        The dish's own options are not copied: look the dish up, and send its choices as `BasketLine` describes. A choice that is named like its dish, as
         in "Cola" or "Cola (Large)", follows when the dish or the variant is renamed with `updateDish`
       type: object
       additionalProperties: false
@@ -7269,7 +7269,15 @@ components:
       properties:
         itemId: {$ref: '#/components/schemas/Id'}
         quantity: {type: integer, description: From 1 to 99. The quote reports any other value as an issue.}
-        choices: {type: [array, 'null'], maxItems: 30, items: {$ref: '#/components/schemas/Id'}}
+        choices:
+          type: [array, 'null']
+          maxItems: 30
+          items: {$ref: '#/components/schemas/Id'}
+          description: >-
+            The ids of the choices. A part of a meal deal takes the options of its own dish, apart from a variant that the deal names and choices that
+            stand for further dishes. Send such a choice as the part's index in this list, a slash and the choice's id: `["pizza", "pizza", "1/olives"]`
+            puts olives on the second pizza. It costs its price for the part's variant on top of the deal, at the part's VAT rate. If a required one is
+            missing, the quote has the issue CHOICES_TOO_FEW, which names the option and the part
         note: {type: [string, 'null'], maxLength: 200, description: 'A note for the kitchen, such as "no onions"'}
     QuoteRequest:
       type: object
@@ -7368,7 +7376,7 @@ components:
         quantity: {type: integer, minimum: 0, maximum: 99}
         unitPricePence: {$ref: '#/components/schemas/Pence', description: 'The price of one portion, including the choices'}
         linePence: {$ref: '#/components/schemas/Pence'}
-        choices: {type: array, maxItems: 30, items: {type: string}, description: 'Names of the choices'}
+        choices: {type: array, maxItems: 30, items: {type: string}, description: 'Names of the choices. A part of a meal deal includes its own, as in "Latte + Oat milk"'}
         diet: {type: array, items: {type: string}, description: 'The diets that the dish suits with these choices'}
         allergens: {type: array, items: {type: string},
           description: 'The allergens of the dish and its choices. If this field is absent, see `knownAllergens` and ask the restaurant'}
@@ -7400,7 +7408,8 @@ components:
               itemId: {$ref: '#/components/schemas/Id'}
               name: {type: string, description: The dish's name}
               choice: {type: string, description: The name of the choice that stands for the dish}
-              sharePence: {$ref: '#/components/schemas/Pence', description: Its share of unitPricePence}
+              choices: {type: array, maxItems: 30, items: {type: string}, description: The names of the dish's own choices. Absent if there are none}
+              sharePence: {$ref: '#/components/schemas/Pence', description: 'Its share of unitPricePence, plus the price of its own choices'}
               adultsOnly: {const: true, description: 'Present if the part is for adults only, unless the whole deal is'}
               removed: {const: true, description: 'Present after a failed ID check. The part is then not among the choices, and its share is 0'}
     QuoteIssue:

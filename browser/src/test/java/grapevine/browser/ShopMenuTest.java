@@ -77,6 +77,14 @@ class ShopMenuTest {
           {"category":"Deals","name":"Banquet","pricePence":900,"options":[{"name":"Side","min":1,"max":1,
           "choices":[{"name":"Rice","dish":{"itemId":"rice"}}]}]}""",
           """
+          {"category":"Drinks","name":"Latte","pricePence":300,"diet":["vegan"],"allergens":[],"allergensStated":true,
+          "options":[{"name":"Milk","min":1,"max":1,"choices":[{"name":"Whole milk","diet":["vegetarian"],"allergens":["milk"]},
+          {"name":"Soya milk","pricePence":40,"diet":["vegan"],"allergens":["soya"]}]}]}""",
+          """
+          {"category":"Deals","name":"Pizza night","pricePence":2000,"options":[
+          {"name":"Pizzas","min":2,"max":2,"choices":[{"name":"Large Margherita","dish":{"itemId":"<Margherita>","variantId":"<14 inch>"}}]},
+          {"name":"Coffee","min":1,"max":1,"choices":[{"name":"Latte","dish":{"itemId":"<Latte>"}}]}]}""",
+          """
           {"category":"Deals","name":"Feast","pricePence":3000,"options":[{"name":"Curry","min":1,"max":1,
           "choices":[{"name":"Chicken Korma","dish":{"itemId":"<Korma>","variantId":"<Chicken>"}}]}]}""");
 
@@ -104,7 +112,7 @@ class ShopMenuTest {
         Map.of("Rice", "rice", "Toppings", groupId, "Ham", group.at("/choices/2/id").asText()));
     for (String dish : DISHES) {
       String json =
-          Pattern.compile("<(\\w+)>").matcher(dish).replaceAll(name -> IDS.get(name.group(1)));
+          Pattern.compile("<([\\w ]+)>").matcher(dish).replaceAll(name -> IDS.get(name.group(1)));
       JsonNode added = change("POST", "/menu/items", json);
       IDS.put(added.path("name").asText(), added.path("id").asText());
       added
@@ -319,6 +327,52 @@ class ShopMenuTest {
     look("tracking");
     browser.click("#reorder");
     browser.awaitText(".sums", "Subtotal £26.00");
+  }
+
+  @Test
+  void a_deal_asks_for_the_options_of_each_portion() {
+    open("Pizza night");
+    browser.awaitText("dialog", "Latte Vegetarian · Some options contain milk, soya");
+    browser.find(".portion [value$=anchovies]:disabled");
+    browser.click(".portion:nth-child(2) [value$=olives]");
+    browser.awaitText("dialog .main", "£21.50");
+    look("deal-toppings");
+    browser.click("dialog .main");
+    browser.awaitText("dialog .notice", "Milk: choose 1.");
+    look("deal-milk");
+    browser.click(".portion [value$=soya-milk]");
+    browser.click("dialog .main");
+    toCheckout();
+    String chosen = "Large Margherita, Large Margherita + Olives, Latte + Soya milk";
+    browser.awaitText(".basket .line", chosen + " Vegetarian · Contains gluten, milk, soya");
+    Customer.sayWhere(browser);
+    assertThat(place().path("subtotalPence").asLong()).isEqualTo(2_190);
+    browser.click("#reorder");
+    browser.awaitText(".basket .line", chosen);
+    browser.awaitText(".sums", "Subtotal £21.90");
+    Workers.logIn(browser, cluster.frontEnd(1) + "/kitchen", "Ann");
+    browser.click("#restaurants a");
+    browser.awaitText("main", "1 × Large Margherita Olives 1 × Latte Soya milk");
+    browser.picture("menu-deal-card");
+  }
+
+  @Test
+  void a_topping_that_sells_out_leaves_its_deal_in_the_basket() {
+    open("Pizza night");
+    List.of("Olives", "Ham", "Soya milk").forEach(this::choose);
+    browser.click("dialog .main");
+    String ham =
+        "/menu/option-groups/%s/choices/%s/availability"
+            .formatted(IDS.get("Toppings"), IDS.get("Ham"));
+    change("PUT", ham, "{\"inStock\":false}");
+    try {
+      toCheckout();
+      browser.awaitText(".fault button", "Remove Ham");
+      browser.click(".fault button");
+      browser.awaitText(".sums", "Subtotal £21.90");
+    } finally {
+      change("PUT", ham, "{\"inStock\":true}");
+    }
   }
 
   @Test

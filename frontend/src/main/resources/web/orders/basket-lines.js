@@ -4,7 +4,7 @@
 import {learnOffers} from './customer-offers.js';
 import {againstChoice} from '../restaurants/customer-needs.js';
 import {dishDialog} from '../restaurants/dish-dialog.js';
-import {entryOf, lineOf} from '../restaurants/dish-terms.js';
+import {choicesOf, chosenOf, entryOf, lineOf, partOf} from '../restaurants/dish-terms.js';
 import {ask, get} from '../shared/api.js';
 import {lineFacts, needs} from '../shared/dish-facts.js';
 import {button, fill, h} from '../shared/dom.js';
@@ -139,18 +139,25 @@ async function choiceButton(basket, index, goneId, done) {
   if (!dish) {
     return null;
   }
-  const find = id => dish.options.flatMap(option => option.choices).find(choice => choice.id === id);
-  const [gone, kept] = [find(goneId), choices.filter(id => id !== goneId).map(find)];
-  const option = dish.options.find(each => each.choices.includes(gone));
-  const isSpare = option && kept.every(Boolean) && kept.filter(choice => option.choices.includes(choice)).length >= option.min;
+  const find = (of, id) => choicesOf(of).find(choice => choice.id === id);
+  const lineWith = ids => lineOf(dish, chosenOf(menu, dish, ids), quantity);
+  // The choice can be that of a meal deal's part.
+  const [, prefix = '', partIndex] = /^((\d+)\/)/.exec(goneId) ?? [];
+  const owner = prefix ? partOf(menu, find(dish, choices[partIndex]) ?? {}) : dish;
+  const gone = owner && find(owner, goneId?.slice(prefix.length));
+  const kept = choices.map(id => id === goneId ? null : id);
+  const option = owner?.options.find(each => each.choices.includes(gone));
+  const isSpare = option && lineWith(choices).choices.length === choices.length
+    && kept.filter(id => option.choices.some(choice => prefix + choice.id === id)).length >= option.min;
   const choose = async () => {
     // The menu that was read before does not know what has sold out since.
-    const now = await get(`/v1/restaurants/${encodeURIComponent(basket.restaurantId)}/menu`, {patience: 0}).then(fresh => entryOf(fresh, itemId)?.dish, () => null) ?? dish;
-    const chosen = await dishDialog(now, {service: serviceOf(basket), against: (group, choice) => againstChoice(now, group, choice, needs)?.one});
+    const fresh = await get(`/v1/restaurants/${encodeURIComponent(basket.restaurantId)}/menu`, {patience: 0}).catch(() => menu);
+    const chosen = await dishDialog(entryOf(fresh, itemId)?.dish ?? dish,
+      {service: serviceOf(basket), menu: fresh, against: (of, group, choice) => againstChoice(of, group, choice, needs)?.one});
     return chosen && {...chosen, quantity: chosen.quantity > 1 ? chosen.quantity : quantity};
   };
   return button(isSpare ? `Remove ${gone.name}` : 'Choose again', async () => {
-    const line = isSpare ? lineOf(dish, kept, quantity) : await choose();
+    const line = isSpare ? lineWith(kept) : await choose();
     if (line) {
       changeLine(index, line);
       done();

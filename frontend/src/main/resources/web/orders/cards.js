@@ -5,7 +5,7 @@ import {mapLink} from '../places/map.js';
 import {account, newKey, post} from '../shared/api.js';
 import {call, lineFacts} from '../shared/dish-facts.js';
 import {button, collapsible, confirmed, field, fill, h, notice, setText, submitted, unlessBusy} from '../shared/dom.js';
-import {addressLines, clock, dishName, ERASED, money, typed, when} from '../shared/format.js';
+import {addressLines, clock, dishName, ERASED, money, partLabel, typed, when} from '../shared/format.js';
 import {cooksAt} from '../shared/rights.js';
 import {idCheckForm} from './id-check.js';
 
@@ -210,11 +210,13 @@ const dishLine = line => h('li', {},
 const adultsMark = () => [' ', h('span', {class: 'adults'}, '18+')];
 
 /** A meal deal can have one dish several times, and its choice need not name the dish. */
-function choiceLine({choices, variant, parts = []}, choice) {
-  const part = parts.find(each => each.choice === choice);
-  const count = choices.filter(each => each === choice).length;
+function choiceLine({choices, variant, parts = []}, label) {
+  const part = parts.find(each => partLabel(each) === label);
+  const count = choices.filter(each => each === label).length;
+  const choice = part?.choice ?? label;
   const name = part && !choice.includes(part.name) ? `${typed(part.name)} (${typed(choice)})` : typed(choice);
-  return h('li', {class: (Boolean(part) || choice === variant) && 'key-choice'}, part || count > 1 ? `${count} × ${name}` : name, part?.adultsOnly && adultsMark());
+  return h('li', {class: (Boolean(part) || choice === variant) && 'key-choice'}, part || count > 1 ? `${count} × ${name}` : name, part?.adultsOnly && adultsMark(),
+    part?.choices && h('ul', {class: 'plain of-part'}, part.choices.map(own => h('li', {}, typed(own)))));
 }
 
 /** A line that names no allergen is `blank-facts`, which cards and tickets show only if the customer has mentioned an allergy. */

@@ -2,7 +2,7 @@
 
 import {receiptLink} from '../payments/refunds.js';
 import {briefPaymentStatus} from '../payments/payment-status.js';
-import {lineOf} from '../restaurants/dish-terms.js';
+import {chosenOf, lineOf} from '../restaurants/dish-terms.js';
 import {account, get, withQuery} from '../shared/api.js';
 import {button, complaint, fill, h, notice} from '../shared/dom.js';
 import {dishName, isOver, money, statusOf, when} from '../shared/format.js';
@@ -87,7 +87,5 @@ function repriced(order, lines) {
 
 function lineAgain({itemId, quantity, choices, note}, dishes, menu) {
   const dish = dishes.get(itemId);
-  // A meal deal can have the same choice several times.
-  const chosen = dish.options.flatMap(option => option.choices).flatMap(choice => (choices ?? []).filter(id => id === choice.id).map(() => choice));
-  return {...lineOf(dish, chosen, quantity), heading: headingOf(menu, dish), note};
+  return {...lineOf(dish, chosenOf(menu, dish, choices ?? []), quantity), heading: headingOf(menu, dish), note};
 }

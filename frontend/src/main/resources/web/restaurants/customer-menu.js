@@ -170,8 +170,8 @@ class ShopPage {
     const entry = entryOf(this.menu, dish.id);
     const services = servicesOf(entry, this.restaurant);
     return {phone: this.profile.phone, photo: photoOf(dish, this.shop), isSoldOut: isSoldOut(dish), service: serviceOf({services}),
-      isCollectable: services.includes('COLLECTION'), rules: rulesOf(entry), rulesOf: choice => rulesOf(choice.dish && entryOf(this.menu, choice.dish.itemId)),
-      against: (option, choice) => againstChoice(dish, option, choice, needs)?.one};
+      isCollectable: services.includes('COLLECTION'), rules: rulesOf(entry), menu: this.menu,
+      against: (owner, option, choice) => againstChoice(owner, option, choice, needs)?.one};
   }
 
   put(dish, line) {

@@ -1,7 +1,7 @@
 // What a dish costs with its choices, and when it can be had. Pricing.java decides both; this file lets the pages say so before
 // there is a quote. DishView.java writes the same texts for the shop that the server renders.
 
-import {money} from '../shared/format.js';
+import {money, partLabel} from '../shared/format.js';
 import {wordsOf} from '../shared/search-words.js';
 
 const SERVICES = ['DELIVERY', 'COLLECTION'];
@@ -22,14 +22,45 @@ export function choicePence({pricePence, pricesByVariant = {}}, variant) {
   return (prices.find(([name]) => name === variant.name) ?? prices.find(([name]) => folded(name) === folded(variant.name)))?.[1] ?? pricePence;
 }
 
-export function unitPence(dish, choices, service) {
-  const variant = choices.find(choice => variantsOf(dish).includes(choice));
-  return choices.filter(choice => choice !== variant).reduce((sum, choice) => sum + choicePence(choice, variant), basePence(dish, variant, service));
+/** The variant among these choices; undefined if there is none. */
+export const variantIn = (dish, choices) => choices.find(choice => variantsOf(dish).some(({id}) => id === choice.id));
+
+/** The dish that a choice of a meal deal stands for, with the options that the deal asks for; see MealDeals.Part.asked(). */
+export function partOf(menu, choice) {
+  const dish = choice.dish && entryOf(menu, choice.dish.itemId)?.dish;
+  if (!dish) {
+    return null;
+  }
+  const variant = variantsOf(dish).find(({id}) => id === choice.dish.variantId);
+  const priced = each => variant ? {...each, pricePence: choicePence(each, variant), pricesByVariant: {}} : each;
+  const options = dish.options.filter(option => !(variant && option.variants))
+    .map(option => ({...option, choices: option.choices.filter(each => !each.dish).map(priced)}));
+  return {...dish, diet: choice.diet ?? [], options: options.filter(option => option.choices.length > 0)};
 }
 
-/** A line for the basket; see basket.js. */
+/** @param choices each portion of a deal's part can have `part`, from partOf(), and `own`, the choices for that dish */
+export function unitPence(dish, choices, service) {
+  const variant = variantIn(dish, choices);
+  const ownPence = ({part, own}) => part ? unitPence(part, own, service) - basePence(part, null, service) : 0;
+  return choices.reduce((sum, choice) => sum + (choice === variant ? 0 : choicePence(choice, variant)) + ownPence(choice), basePence(dish, variant, service));
+}
+
+export const choicesOf = ({options}) => options.flatMap(option => option.choices);
+
+/** The choices with these ids of a basket line, as lineOf() takes them. A meal deal can have the same choice several times. */
+export function chosenOf(menu, dish, ids) {
+  const portion = (choice, index) => {
+    const part = partOf(menu, choice);
+    return part ? {...choice, part, own: choicesOf(part).filter(({id}) => ids.includes(`${index}/${id}`))} : choice;
+  };
+  return choicesOf(dish).flatMap(choice => ids.flatMap((id, index) => id === choice.id ? [portion(choice, index)] : []));
+}
+
+/** A line for the basket; see basket.js. The id of a part's own choice begins with the part's index. */
 export const lineOf = (dish, choices, quantity) => ({
-  itemId: dish.id, name: dish.name, choices: choices.map(choice => choice.id), choiceNames: choices.map(choice => choice.name),
+  itemId: dish.id, name: dish.name,
+  choices: [...choices.map(choice => choice.id), ...choices.flatMap(({own = []}, index) => own.map(({id}) => `${index}/${id}`))],
+  choiceNames: choices.map(({name, own}) => partLabel({choice: name, choices: own?.map(each => each.name)})),
   unitPence: unitPence(dish, choices, 'DELIVERY'), collectionPence: unitPence(dish, choices, 'COLLECTION'), quantity});
 
 /** The lowest price with the choices that are required, such as "from £8.50" if other such choices cost more. */

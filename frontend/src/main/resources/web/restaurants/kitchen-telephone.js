@@ -71,7 +71,7 @@ function dishes(restaurant, firstMenu, service, leaving) {
     }
     const dish = entryOf(menu, listed.id)?.dish ?? listed;
     const line = await mayFill(restaurant) && await lineFor(dish, {service: service(), rules,
-      isCollectable: restaurant.services?.includes('COLLECTION'), rulesOf: choice => rulesOf(choice.dish && entryOf(menu, choice.dish.itemId))});
+      isCollectable: restaurant.services?.includes('COLLECTION'), menu});
     if (line) {
       said.textContent = !areLeft(restaurant.id, dish.id, line.quantity) ? `Not added: only ${plural(dish.portionsLeft, 'portion')} left.`
         : add(restaurant, {...line, heading: headingOf(menu, dish)}) ? `Added ${line.quantity} × ${dish.name}.` : 'Not added: the order has too many items.';

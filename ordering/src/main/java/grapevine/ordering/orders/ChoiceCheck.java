@@ -10,10 +10,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 
 /**
  * Checks the choices of one basket line against the options of its dish, and adds up the prices of
  * the valid ones. Each instance of the check can be used only once.
+ *
+ * <p>In a meal deal, the id {@code 2/olives} is the choice {@code olives} for the part at index 2
+ * of the line's choices. So each portion of a part has its own choices, and its own check.
  */
 final class ChoiceCheck {
   private final Menu.Item item;
@@ -23,16 +27,51 @@ final class ChoiceCheck {
   private Optional<Menu.Choice> variant = Optional.empty();
   private long pence;
 
+  /** Follows an option's name in the issues of a part. */
+  private String forPart = "";
+
   ChoiceCheck(Menu.Item item, String pointer, List<QuoteIssue> issues) {
     this.item = item;
     this.pointer = pointer;
     this.issues = issues;
   }
 
-  void check(List<String> choiceIds) {
+  /** What the ids of a part's own choices begin with. */
+  static String prefix(int partIndex) {
+    return partIndex + "/";
+  }
+
+  /** Checks all choices but the parts' own. */
+  void check(List<String> sent) {
+    List<String> own = new ArrayList<>(sent);
+    own.replaceAll(id -> id.indexOf('/') >= 0 && isOfPart(id, sent) ? null : id);
+    checkOwn(own);
+  }
+
+  /** Checks the choices of the part at this index, which the deal offers under this name. */
+  ChoiceCheck checkPart(Menu.Item dish, String name, List<String> sent, int index) {
+    String prefix = prefix(index);
+    List<String> own = new ArrayList<>(sent);
+    own.replaceAll(id -> id.startsWith(prefix) ? id.substring(prefix.length()) : null);
+    ChoiceCheck part = new ChoiceCheck(dish, pointer, issues);
+    part.forPart = " for " + name;
+    part.checkOwn(own);
+    return part;
+  }
+
+  private boolean isOfPart(String id, List<String> sent) {
+    return IntStream.range(0, sent.size())
+        .anyMatch(i -> id.startsWith(prefix(i)) && isDish(sent.get(i)));
+  }
+
+  /**
+   * @param choiceIds null in place of those that belong to another check, so that pointers hold
+   */
+  private void checkOwn(List<String> choiceIds) {
     Set<String> chosen = new TreeSet<>();
     for (int i = 0; i < choiceIds.size(); i++) {
-      if (!chosen.add(choiceIds.get(i)) && !isDish(choiceIds.get(i))) {
+      String id = choiceIds.get(i);
+      if (id != null && !chosen.add(id) && !isDish(id)) {
         issues.add(
             new QuoteIssue(
                 Code.CHOICE_REPEATED, pointer + "/" + i, "each choice can be selected only once"));
@@ -45,7 +84,7 @@ final class ChoiceCheck {
       checkOption(option, choiceIds, chosen, unmatched);
     }
     for (int i = 0; i < choiceIds.size(); i++) {
-      if (unmatched.remove(choiceIds.get(i))) {
+      if (choiceIds.get(i) != null && unmatched.remove(choiceIds.get(i))) {
         String detail = "not a choice of " + item.name();
         issues.add(new QuoteIssue(Code.CHOICE_UNKNOWN, pointer + "/" + i, detail));
       }
@@ -99,11 +138,11 @@ final class ChoiceCheck {
       }
     }
     if (count < option.min()) {
-      String detail = option.name() + ": choose at least " + option.min();
+      String detail = option.name() + forPart + ": choose at least " + option.min();
       issues.add(new QuoteIssue(Code.CHOICES_TOO_FEW, pointer, detail));
     }
     if (count > option.max()) {
-      String detail = option.name() + ": choose at most " + option.max();
+      String detail = option.name() + forPart + ": choose at most " + option.max();
       issues.add(new QuoteIssue(Code.CHOICES_TOO_MANY, pointer, detail));
     }
   }

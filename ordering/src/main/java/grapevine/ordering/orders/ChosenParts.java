@@ -7,18 +7,34 @@ import grapevine.ordering.restaurants.DishRules;
 import grapevine.ordering.restaurants.MealDeals;
 import grapevine.ordering.restaurants.Menu;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.BiConsumer;
+import java.util.function.ObjIntConsumer;
 
-/** The other dishes that the choices of one basket line stand for. Most lines have none. */
+/**
+ * The other dishes that the choices of one basket line stand for, each with its own choices. Most
+ * lines have none.
+ */
 final class ChosenParts {
+  /**
+   * One portion of a part.
+   *
+   * @param choice with the diets and allergens of this portion
+   * @param index its place among the basket line's choices
+   * @param own the check of the portion's own choices
+   */
+  private record Portion(Menu.Choice choice, int index, MealDeals.Part part, ChoiceCheck own) {
+    DietaryInfo.Allergens allergens() {
+      return part.allergens(own.chosen());
+    }
+  }
+
   private final Menu.Item item;
-  private final List<Menu.Choice> chosen;
-  private final List<Menu.Choice> choices = new ArrayList<>();
-  private final List<MealDeals.Part> parts = new ArrayList<>();
+  private final List<Menu.Choice> chosen = new ArrayList<>();
+  private final List<Portion> parts = new ArrayList<>();
   private final List<QuotedLine.Part> quoted = new ArrayList<>();
 
   /** Whether the parts are the whole deal, so that the deal needs no claims of its own. */
@@ -26,29 +42,69 @@ final class ChosenParts {
 
   /**
    * @param item {@link MealDeals#resolved}, and priced for the service
+   * @param check has checked the ids that were sent
    */
-  ChosenParts(Menu menu, Menu.Item item, List<Menu.Choice> chosen, FulfilmentType service) {
+  ChosenParts(
+      Menu menu,
+      Menu.Item item,
+      ChoiceCheck check,
+      List<String> sent,
+      FulfilmentType service,
+      long atMillis) {
     this.item = item;
-    this.chosen = chosen;
-    for (Menu.Choice choice : chosen) {
-      if (choice.dish() != null) {
-        choices.add(choice);
-        parts.add(MealDeals.partOf(menu, choice).orElseThrow());
+    for (Menu.Choice choice : check.chosen()) {
+      if (choice.dish() == null) {
+        chosen.add(choice);
+        continue;
       }
+      MealDeals.Part part = MealDeals.partOf(menu, choice).orElseThrow();
+      int index = nextIndex(choice, sent);
+      Menu.Item asked = part.asked().at(atMillis).pricedFor(service);
+      ChoiceCheck own = check.checkPart(asked, choice.name(), sent, index);
+      DietaryInfo.Allergens allergens = part.allergens(own.chosen());
+      boolean isDishStated = own.names().containsAll(allergens.notStatedFor());
+      Menu.Choice claimed =
+          choice.withClaims(part.diet(own.chosen()), isDishStated ? allergens.contains() : null);
+      chosen.add(claimed);
+      parts.add(new Portion(claimed, index, part, own));
     }
     if (!parts.isEmpty()) {
       price(service);
     }
   }
 
+  /** The portions of one choice follow each other, in the order in which they were sent. */
+  private int nextIndex(Menu.Choice choice, List<String> sent) {
+    Portion last = parts.isEmpty() ? null : parts.get(parts.size() - 1);
+    int from = last != null && last.choice.id().equals(choice.id()) ? last.index + 1 : 0;
+    return from + sent.subList(from, sent.size()).indexOf(choice.id());
+  }
+
   List<QuotedLine.Part> quoted() {
     return quoted;
   }
 
-  void forEach(BiConsumer<Menu.Choice, Menu.Entry> action) {
-    for (int i = 0; i < parts.size(); i++) {
-      action.accept(choices.get(i), parts.get(i).entry());
+  /** The names of the line's choices. That of a part includes the part's own choices. */
+  List<String> names() {
+    Iterator<QuotedLine.Part> next = quoted.iterator();
+    List<String> names = new ArrayList<>();
+    chosen.forEach(
+        choice -> names.add(choice.dish() == null ? choice.name() : next.next().label()));
+    return names;
+  }
+
+  /** What the parts' own choices add to the price of the deal. */
+  long extrasPence() {
+    long pence = 0;
+    for (Portion portion : parts) {
+      pence = Money.sum(pence, portion.own.pence());
     }
+    return pence;
+  }
+
+  /** Each part's dish, with its place among the basket line's choices. */
+  void forEach(ObjIntConsumer<Menu.Entry> action) {
+    parts.forEach(portion -> action.accept(portion.part.entry(), portion.index));
   }
 
   boolean hasAdultsOnly() {
@@ -57,7 +113,7 @@ final class ChosenParts {
 
   List<String> diet() {
     return isOnlyParts && item.diet().isEmpty() && item.allergens().isEmpty()
-        ? DietaryInfo.suited(parts.get(0).diet(), chosen)
+        ? DietaryInfo.suited(parts.get(0).choice.diet(), chosen)
         : DietaryInfo.diet(item, chosen);
   }
 
@@ -68,8 +124,14 @@ final class ChosenParts {
       return own;
     }
     Set<String> contains = new TreeSet<>(own.contains());
-    parts.forEach(part -> contains.addAll(part.allergens().contains()));
     List<String> notStatedFor = new ArrayList<>(own.notStatedFor());
+    for (Portion portion : parts) {
+      DietaryInfo.Allergens ofPart = portion.allergens();
+      contains.addAll(ofPart.contains());
+      ofPart.notStatedFor().stream()
+          .filter(portion.own.names()::contains)
+          .forEach(notStatedFor::add);
+    }
     if (isOnlyParts && !Boolean.TRUE.equals(item.allergensStated())) {
       notStatedFor.remove(item.name());
     }
@@ -83,16 +145,23 @@ final class ChosenParts {
     long pence = isDeal ? item.pricePence() : 0;
     long[] sellingPence = new long[parts.size()];
     for (int i = 0; i < parts.size(); i++) {
-      pence = Money.sum(pence, choices.get(i).pricePence());
-      sellingPence[i] = parts.get(i).pence(service);
+      pence = Money.sum(pence, parts.get(i).choice.pricePence());
+      sellingPence[i] = parts.get(i).part.pence(service);
     }
     long[] shares = PriceBreakdownCalculator.splitDeal(pence, sellingPence);
     for (int i = 0; i < parts.size(); i++) {
-      Menu.Item dish = parts.get(i).item();
+      Portion portion = parts.get(i);
+      Menu.Item dish = portion.part.item();
       Boolean adultsOnly = (isAdultsOnly(dish) && !isAdultsOnly(item)) ? true : null;
       quoted.add(
           new QuotedLine.Part(
-              dish.id(), dish.name(), choices.get(i).name(), shares[i], adultsOnly, null));
+              dish.id(),
+              dish.name(),
+              portion.choice.name(),
+              portion.own.names(),
+              Money.sum(shares[i], portion.own.pence()),
+              adultsOnly,
+              null));
     }
     isOnlyParts =
         isDeal

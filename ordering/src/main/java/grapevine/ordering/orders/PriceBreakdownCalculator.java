@@ -74,7 +74,7 @@ final class PriceBreakdownCalculator {
         QuotedLine.Part part = line.parts().get(p);
         long pence = Money.times(part.sharePence(), line.quantity());
         dish.amountPence -= pence;
-        food.add(new Draft(Kind.PART, i, part.choice(), pence, rates.ofPart(i, p)));
+        food.add(new Draft(Kind.PART, i, part.label(), pence, rates.ofPart(i, p)));
       }
       for (AppliedRates.Option option : rates.options()) {
         if (option.line() == i) {

@@ -180,17 +180,18 @@ public final class Pricing {
     }
     ChoiceCheck choices = new ChoiceCheck(item, pointer + "/choices", issues);
     choices.check(line.choices());
-    long unit = Money.sum(item.pricePence(), choices.pence());
-    long linePence = Money.times(unit, line.quantity());
     ChosenParts parts =
-        new ChosenParts(restaurant.menu(), item, choices.chosen(), occasion.service());
+        new ChosenParts(
+            restaurant.menu(),
+            item,
+            choices,
+            line.choices(),
+            occasion.service(),
+            occasion.cookAtMillis());
     parts.forEach(
-        (choice, dish) ->
-            checkAvailability(
-                dish,
-                occasion,
-                pointer + "/choices/" + line.choices().indexOf(choice.id()),
-                issues));
+        (dish, index) -> checkAvailability(dish, occasion, pointer + "/choices/" + index, issues));
+    long unit = Money.sum(item.pricePence(), choices.pence(), parts.extrasPence());
+    long linePence = Money.times(unit, line.quantity());
     DietaryInfo.Allergens allergens = parts.allergens();
     // Nobody must rely on what was invented for a real place.
     boolean isReal = !restaurant.hasInventedMenu();
@@ -203,7 +204,7 @@ public final class Pricing {
             line.quantity(),
             unit,
             linePence,
-            choices.names(),
+            parts.names(),
             parts.diet(),
             isReal && isComplete ? allergens.contains() : null,
             line.note(),

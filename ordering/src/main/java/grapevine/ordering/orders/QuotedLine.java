@@ -53,7 +53,8 @@ public record QuotedLine(
    * A dish in a meal deal.
    *
    * @param choice the name of the choice that stands for the dish
-   * @param sharePence its share of the line's unit price
+   * @param choices the names of the dish's own choices; empty, and not written, if there are none
+   * @param sharePence its share of the line's unit price, with the price of its own choices
    * @param adultsOnly true if a failed ID check removes this part from the line; else null
    * @param removed true after that has happened; else null
    */
@@ -62,9 +63,22 @@ public record QuotedLine(
       String itemId,
       String name,
       String choice,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> choices,
       long sharePence,
       Boolean adultsOnly,
-      Boolean removed) {}
+      Boolean removed) {
+    public Part {
+      choices = Bounds.list("choices", choices, Bounds.CHOICES);
+    }
+
+    /**
+     * The part among the line's choices, such as "Latte + Oat milk". So a reader that knows nothing
+     * of parts shows their choices too.
+     */
+    String label() {
+      return choices.isEmpty() ? choice : choice + " + " + String.join(" + ", choices);
+    }
+  }
 
   public QuotedLine {
     choices = Bounds.list("choices", choices, Bounds.CHOICES);
@@ -134,8 +148,8 @@ public record QuotedLine(
         after.add(part);
       } else {
         unit -= part.sharePence;
-        chosen.remove(part.choice);
-        after.add(new Part(part.itemId, part.name, part.choice, 0, true, true));
+        chosen.remove(part.label());
+        after.add(new Part(part.itemId, part.name, part.choice, part.choices, 0, true, true));
       }
     }
     if (after.equals(parts) || unit == 0) {

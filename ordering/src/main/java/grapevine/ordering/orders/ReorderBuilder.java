@@ -1,10 +1,12 @@
 package grapevine.ordering.orders;
 
+import grapevine.ordering.restaurants.MealDeals;
 import grapevine.ordering.restaurants.Menu;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Builds a basket from today's menu that repeats an earlier order. An order stores its dishes'
@@ -28,9 +30,7 @@ public final class ReorderBuilder {
       } else {
         // The customer wanted all of them, even if some had run out.
         int quantity = line.ordered() == null ? line.quantity() : line.ordered();
-        lines.add(
-            new BasketLine(
-                item.id(), quantity, choices(item, line.choices(), missing), line.note()));
+        lines.add(new BasketLine(item.id(), quantity, choices(item, line, missing), line.note()));
       }
     }
     String postcode = order.postcode() == null ? null : order.postcode().text();
@@ -39,19 +39,40 @@ public final class ReorderBuilder {
     return new ReorderBasket(order.id(), request, missing);
   }
 
-  private static List<String> choices(
-      Menu.Item item, List<String> names, List<ReorderBasket.Missing> missing) {
+  /** A meal deal also gets back the parts that a failed ID check has removed. */
+  private List<String> choices(
+      Menu.Item item, QuotedLine line, List<ReorderBasket.Missing> missing) {
+    Consumer<String> gone =
+        name -> missing.add(new ReorderBasket.Missing(item.id(), item.name(), name));
+    List<QuotedLine.Part> parts = new ArrayList<>(line.parts());
+    List<String> names = new ArrayList<>(line.choices());
+    parts.stream().filter(part -> part.removed() != null).forEach(part -> names.add(part.label()));
     List<String> ids = new ArrayList<>();
     for (String name : names) {
-      Optional<String> id = choice(item, name, ids);
-      id.ifPresentOrElse(
-          ids::add, () -> missing.add(new ReorderBasket.Missing(item.id(), item.name(), name)));
+      Optional<QuotedLine.Part> part =
+          parts.stream().filter(it -> it.label().equals(name)).findFirst();
+      part.ifPresent(parts::remove);
+      Optional<Menu.Choice> choice =
+          choice(item, part.map(QuotedLine.Part::choice).orElse(name), ids);
+      if (choice.isEmpty()) {
+        gone.accept(name);
+        continue;
+      }
+      String prefix = ChoiceCheck.prefix(ids.size());
+      ids.add(choice.get().id());
+      Optional<Menu.Item> dish = MealDeals.partOf(menu, choice.get()).map(MealDeals.Part::asked);
+      List<String> own = new ArrayList<>();
+      for (String inner : part.map(QuotedLine.Part::choices).orElse(List.of())) {
+        dish.flatMap(it -> choice(it, inner, own))
+            .ifPresentOrElse(it -> own.add(it.id()), () -> gone.accept(inner));
+      }
+      own.forEach(id -> ids.add(prefix + id));
     }
     return ids;
   }
 
-  private static Optional<String> choice(Menu.Item item, String name, List<String> taken) {
-    Optional<String> spare = Optional.empty();
+  private static Optional<Menu.Choice> choice(Menu.Item item, String name, List<String> taken) {
+    Optional<Menu.Choice> spare = Optional.empty();
     for (Menu.Option option : item.options()) {
       long count =
           option.choices().stream()
@@ -61,9 +82,9 @@ public final class ReorderBuilder {
         boolean isFree = choice.dish() != null || !taken.contains(choice.id());
         if (choice.name().equals(name) && isFree && count < option.max()) {
           if (count < option.min()) {
-            return Optional.of(choice.id());
+            return Optional.of(choice);
           }
-          spare = spare.isEmpty() ? Optional.of(choice.id()) : spare;
+          spare = spare.isEmpty() ? Optional.of(choice) : spare;
         }
       }
     }

@@ -42,23 +42,55 @@ public final class MealDeals {
           + Variants.chosen(dish, variant).map(Menu.Choice::pricePence).orElse(0L);
     }
 
-    public List<String> diet() {
-      return DietaryInfo.diet(item(), possibleChoices());
-    }
-
-    public DietaryInfo.Allergens allergens() {
-      return DietaryInfo.allergens(item(), possibleChoices());
-    }
-
-    /** A deal does not ask for a part's required options, so the kitchen may use any choice. */
-    private List<Menu.Choice> possibleChoices() {
-      List<Menu.Choice> possible = new ArrayList<>(variant);
+    /**
+     * The dish with the options that a deal asks for, priced for the named variant. Choices that
+     * stand for further dishes are left out, so that parts have no parts.
+     */
+    public Menu.Item asked() {
+      List<Menu.Option> options = new ArrayList<>();
       for (Menu.Option option : item().options()) {
-        if (option.min() > 0 && (variant.isEmpty() || !option.hasVariants())) {
-          possible.addAll(option.choices());
+        if (variant.isEmpty() || !option.hasVariants()) {
+          options.add(
+              option.withChoices(
+                  option.choices().stream()
+                      .filter(choice -> choice.dish() == null)
+                      .map(
+                          it ->
+                              variant.isEmpty()
+                                  ? it
+                                  : it.withPrice(it.priceWith(variant.get(0).name())))
+                      .toList()));
         }
       }
-      return possible;
+      return item()
+          .with(
+              options, item().allergens(), item().someVariantsContain(), item().allergensStated());
+    }
+
+    /** The diets of the part with these of its own choices. */
+    public List<String> diet(List<Menu.Choice> chosen) {
+      return DietaryInfo.diet(item(), withVariant(chosen));
+    }
+
+    public DietaryInfo.Allergens allergens(List<Menu.Choice> chosen) {
+      return DietaryInfo.allergens(item(), withVariant(chosen));
+    }
+
+    /** Until a variant is named or chosen, the part can be any of them. */
+    private List<Menu.Choice> withVariant(List<Menu.Choice> chosen) {
+      boolean isOpen = variant.isEmpty() && Variants.chosen(item(), chosen).isEmpty();
+      return Stream.concat(
+              (isOpen ? Variants.of(item().options()) : variant).stream(), chosen.stream())
+          .toList();
+    }
+
+    /** The allergens that the choices of its required options can add. */
+    private List<String> inRequiredOptions() {
+      return item().options().stream()
+          .filter(option -> option.min() > 0 && !option.hasVariants())
+          .flatMap(option -> option.choices().stream())
+          .flatMap(choice -> Stream.ofNullable(choice.allergens()).flatMap(List::stream))
+          .toList();
     }
   }
 
@@ -138,9 +170,10 @@ public final class MealDeals {
   }
 
   private static Menu.Choice like(Part part, Menu.Choice choice, long atMillis) {
-    DietaryInfo.Allergens allergens = part.allergens();
+    DietaryInfo.Allergens allergens = part.allergens(List.of());
     return choice
-        .withClaims(part.diet(), allergens.notStatedFor().isEmpty() ? allergens.contains() : null)
+        .withClaims(
+            part.diet(List.of()), allergens.notStatedFor().isEmpty() ? allergens.contains() : null)
         .withSoldOut(choice.soldOut() != null ? choice.soldOut() : part.soldOutAt(atMillis));
   }
 
@@ -155,10 +188,13 @@ public final class MealDeals {
                 .map(
                     choice ->
                         partOf(menu, choice)
-                            .map(part -> part.allergens().contains())
+                            .map(part -> part.allergens(List.of()).contains())
                             .orElse(Objects.requireNonNullElse(choice.allergens(), List.of())))
                 .toList();
         known.forEach(sometimes::addAll);
+        for (Menu.Choice choice : option.choices()) {
+          partOf(menu, choice).ifPresent(part -> sometimes.addAll(part.inRequiredOptions()));
+        }
         known.get(0).stream()
             .filter(allergen -> known.stream().allMatch(each -> each.contains(allergen)))
             .forEach(always::add);

@@ -297,7 +297,7 @@ class PriceBreakdownTest {
         PriceBreakdownCalculator.splitDeal(line.unitPricePence(), sellingPrices(random))) {
       parts.add(
           new QuotedLine.Part(
-              "p", "Part", "Part", share, random.nextInt(3) == 0 ? true : null, null));
+              "p", "Part", "Part", List.of(), share, random.nextInt(3) == 0 ? true : null, null));
     }
     Boolean adultsOnly = parts.stream().anyMatch(part -> part.adultsOnly() != null) ? true : null;
     return new QuotedLine(

@@ -11,6 +11,7 @@ import grapevine.frontend.fake.RunningFrontEnd;
 import grapevine.frontend.fake.Shop;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.restaurants.DishDetails;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
@@ -55,6 +56,9 @@ class RandomMenuTest {
     }
   }
 
+  /** A meal deal, and the dish of each of its choices. */
+  private record Deal(Entered entered, List<Entered> parts) {}
+
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3})
   void a_quote_equals_its_order(long seed) {
@@ -74,7 +78,7 @@ class RandomMenuTest {
         "/menu/option-groups/" + toppings.id() + "/choices/" + soldOut + "/availability",
         "{'inStock':false}");
 
-    List<String> deals = List.of(deal(dishes), deal(dishes));
+    List<Deal> deals = List.of(deal(dishes), deal(dishes));
 
     int placed = 0;
     for (int n = 0; n < 25; n++) {
@@ -86,24 +90,26 @@ class RandomMenuTest {
       addOffer(reward);
     }
     for (int n = 0; n < 8; n++) {
-      orderAndShorten("d" + n, deals);
+      orderAndShorten("d" + n, deals, toppings);
     }
   }
 
   /** Two of three dishes, or of their variants. */
-  private String deal(List<Entered> dishes) {
+  private Deal deal(List<Entered> dishes) {
+    List<Entered> parts = new ArrayList<>();
     ObjectNode deal = Json.mapper().createObjectNode().put("name", "Deal").put("category", "Deals");
     deal.put("pricePence", 500 + random.nextInt(1_500));
     ObjectNode option = deal.putArray("options").addObject().put("name", "Two");
     option.put("min", 2).put("max", 2);
     for (int n = 0; n < 3; n++) {
       Entered dish = dishes.get(random.nextInt(dishes.size()));
+      parts.add(dish);
       ObjectNode choice = option.withArray("choices").addObject().put("id", "part-" + n);
       choice.put("name", "Part " + n).put("pricePence", random.nextInt(100));
       JsonNode variant = dish.stored().at("/options/0/choices/" + n + "/id");
       choice.putObject("dish").put("itemId", dish.id()).put("variantId", variant.textValue());
     }
-    return add("/menu/items", deal).id();
+    return new Deal(add("/menu/items", deal), parts);
   }
 
   private void addOffer(String reward) {
@@ -114,14 +120,45 @@ class RandomMenuTest {
     Shop.done(shop.post(url, offer.replace('\'', '"'), shop.owner()));
   }
 
-  private void orderAndShorten(String customer, List<String> deals) {
-    ObjectNode basket = shop.basket(deals.toArray(String[]::new)).put("wantedAt", LUNCH);
-    for (JsonNode line : basket.path("lines")) {
-      ArrayNode ids =
-          ((ObjectNode) line).put("quantity", 1 + random.nextInt(3)).putArray("choices");
-      ids.add("part-" + random.nextInt(3)).add("part-" + random.nextInt(3));
+  /** Adds two parts with random toppings, and returns what one portion of the deal then costs. */
+  private long chooseParts(Deal deal, Entered toppings, ArrayNode ids) {
+    long pence = deal.entered().sent().path("pricePence").asLong();
+    for (int portion = 0; portion < 2; portion++) {
+      int n = random.nextInt(3);
+      int index = ids.size();
+      ids.add("part-" + n);
+      pence += deal.entered().sent().at("/options/0/choices/" + n + "/pricePence").asLong();
+      JsonNode dish = deal.parts().get(n).sent();
+      String variant = dish.has("options") ? VARIANTS.get(n) : "";
+      for (int i = 1; dish.has("optionGroupIds") && i < 3; i++) {
+        if (random.nextBoolean()) {
+          ids.add(index + "/" + toppings.stored().at("/choices/" + i + "/id").asText());
+          pence += toppingPence(toppings.sent().at("/choices/" + i), variant);
+        }
+      }
+    }
+    return pence;
+  }
+
+  private static long toppingPence(JsonNode topping, String variant) {
+    return topping
+        .path("pricesByVariant")
+        .path(variant)
+        .asLong(topping.path("pricePence").asLong());
+  }
+
+  private void orderAndShorten(String customer, List<Deal> deals, Entered toppings) {
+    ObjectNode basket =
+        shop.basket(deals.stream().map(deal -> deal.entered().id()).toArray(String[]::new))
+            .put("wantedAt", LUNCH);
+    long pence = 0;
+    for (int i = 0; i < deals.size(); i++) {
+      int quantity = 1 + random.nextInt(3);
+      ObjectNode line = ((ObjectNode) basket.at("/lines/" + i)).put("quantity", quantity);
+      pence += quantity * chooseParts(deals.get(i), toppings, line.putArray("choices"));
     }
     JsonNode quote = shop.quote(customer, basket);
+    assertThat(quote.path("subtotalPence").asLong()).as("%s", basket).isEqualTo(pence);
     JsonNode order = Shop.done(shop.order(customer, basket));
     assertSameTotals(order, quote);
     assertAddsUp(order);
@@ -183,11 +220,7 @@ class RandomMenuTest {
       if (random.nextInt(i == 0 ? 6 : 2) == 0) {
         JsonNode topping = toppings.sent().at("/choices/" + i);
         ids.add(toppings.stored().at("/choices/" + i + "/id").asText());
-        pence +=
-            topping
-                .path("pricesByVariant")
-                .path(variant)
-                .asLong(topping.path("pricePence").asLong());
+        pence += toppingPence(topping, variant);
         topping.path("allergens").forEach(word -> allergens.add(word.asText()));
         isOrderable &= i > 0;
       }

@@ -157,19 +157,106 @@ class MealDealApiTest {
   }
 
   @Test
-  void a_deal_shows_the_allergens_of_what_the_kitchen_must_choose_for_its_dish() {
-    ObjectNode basket = basket(deal, 1, "Sandwich", "Cola");
+  void a_deal_asks_for_the_required_options_of_its_dish_and_has_their_allergens() {
     String choices =
-        "'choices':[{'name':'Cheese','allergens':['milk'],'diet':['vegetarian']},{'name':'Tuna','allergens':['fish']}]";
+        "'choices':[{'id':'cheese','name':'Cheese','allergens':['milk'],'diet':['vegetarian']},{'id':'tuna','name':'Tuna','allergens':['fish']}]";
     for (String kind : List.of("'min':1,'max':1", "'variants':true")) {
       shop.put(
           "/menu/items/" + sandwich,
           "{'options':[{'name':'Filling'," + kind + "," + choices + "}]}");
 
-      JsonNode line = shop.quote("ann", basket).at("/lines/0");
-      assertThat(line.path("allergens")).as(kind).hasToString("[\"fish\",\"gluten\",\"milk\"]");
-      assertThat(line.path("diet")).as(kind).isEmpty();
+      assertThat(
+              rows(
+                  shop.quote("ann", basket(deal, 1, "Sandwich", "Cola")).path("issues"),
+                  "code",
+                  "detail"))
+          .containsExactly("CHOICES_TOO_FEW Filling for Sandwich: choose at least 1");
+      assertThat(shown(deal).path("allergens") + " " + shown(deal).path("someVariantsContain"))
+          .contains("fish", "milk");
+      JsonNode tuna =
+          shop.quote("ann", basket(deal, 1, "Cola", "Sandwich", "1/tuna")).at("/lines/0");
+      assertThat(tuna.path("allergens")).as(kind).hasToString("[\"fish\",\"gluten\"]");
+      assertThat(tuna.path("diet")).as(kind).isEmpty();
+      JsonNode cheese =
+          shop.quote("ann", basket(deal, 1, "Sandwich", "Cola", "0/cheese")).at("/lines/0");
+      assertThat(cheese.path("allergens")).as(kind).hasToString("[\"gluten\",\"milk\"]");
+      assertThat(cheese.path("diet")).as(kind).hasToString("[\"vegetarian\"]");
     }
+  }
+
+  @Test
+  void each_portion_has_its_own_extras_on_top_of_the_deal_at_the_rate_of_its_dish() {
+    addExtras(sandwich);
+    String two =
+        dish(
+            "Deals",
+            "Two",
+            700,
+            "'options':[" + option("Two", 2, choice("Sandwich", sandwich, 0)) + "]");
+
+    JsonNode order =
+        done(
+            shop.order("ann", basket(two, 2, "1/egg", "Sandwich", "Sandwich", "2/lime", "1/lime")));
+    shop.work(id(order), "accept", "prepare", "ready", "collect");
+
+    assertThat(order.at("/lines/0/choices"))
+        .hasToString("[\"Sandwich + Egg + Lime\",\"Sandwich + Lime\"]");
+    assertThat(order.at("/lines/0/parts/0/choices")).hasToString("[\"Egg\",\"Lime\"]");
+    assertThat(order.at("/lines/0/knownAllergens"))
+        .hasToString("{\"contains\":[\"eggs\",\"gluten\"],\"notStatedFor\":[\"Lime\"]}");
+    assertThat(order.path("subtotalPence").asLong()).isEqualTo(2 * (700 + 80 + 20 + 20));
+    assertThat(
+            rows(
+                done(owner().get(path(order) + "/receipt")).at("/lines/0/options"),
+                "name",
+                "pence",
+                "vatPercent"))
+        .containsExactly("Sandwich + Egg + Lime 900 0", "Sandwich + Lime 740 0");
+    assertThat(again(order))
+        .hasToString("[\"sandwich\",\"0/egg\",\"0/lime\",\"sandwich\",\"3/lime\"]");
+  }
+
+  @Test
+  void wrong_and_sold_out_choices_of_a_part_are_refused() {
+    addExtras(sandwich);
+    shop.put("/menu/items/" + sandwich + "/choices/egg/availability", "{'inStock':false}");
+
+    assertThat(
+            issues(
+                basket(
+                    deal,
+                    1,
+                    "Sandwich",
+                    "Cola",
+                    "0/egg",
+                    "1/lime",
+                    "2/lime",
+                    "0/lime",
+                    "0/lime",
+                    "0/")))
+        .containsExactlyInAnyOrder(
+            "CHOICE_SOLD_OUT /lines/0/choices/2",
+            "CHOICE_UNKNOWN /lines/0/choices/3",
+            "CHOICE_UNKNOWN /lines/0/choices/4",
+            "CHOICE_REPEATED /lines/0/choices/6",
+            "CHOICE_UNKNOWN /lines/0/choices/7");
+  }
+
+  @Test
+  void a_failed_id_check_removes_a_part_with_its_extras_and_ordering_again_brings_both_back() {
+    addExtras(sandwich);
+    addExtras(beer);
+    JsonNode order =
+        done(
+            shop.order(
+                "ann",
+                basket(deal, 1, "Sandwich", "Beer", "0/egg", "1/lime").put("ageConfirmed", true)));
+    shop.work(id(order), "accept", "prepare", "ready", "fail-id-check");
+
+    JsonNode after = done(owner().get(path(order)));
+    assertThat(after.at("/lines/0/choices")).hasToString("[\"Sandwich + Egg\"]");
+    assertThat(after.path("subtotalPence").asLong()).isEqualTo(300 + 80);
+    assertThat(again(order)).hasToString("[\"sandwich\",\"0/egg\",\"beer\",\"2/lime\"]");
   }
 
   @Test
@@ -280,6 +367,18 @@ class MealDealApiTest {
     assertThat(order.path("checkId")).hasToString("{\"restLeft\":false,\"restToCollectPence\":0}");
     assertThat(owner().post(path(order) + "/fail-id-check", "{}").text("detail"))
         .startsWith("Everything in this order is for adults only");
+  }
+
+  private void addExtras(String itemId) {
+    shop.put(
+        "/menu/items/" + itemId,
+        "{'options':[{'name':'Extras','min':0,'max':2,'choices':[{'id':'egg','name':'Egg','pricePence':80,'allergens':['eggs']},{'id':'lime','name':'Lime','pricePence':20}]}]}");
+  }
+
+  /** The choices with which the order's first line is ordered again. */
+  private JsonNode again(JsonNode order) {
+    return done(Person.account(frontEnd, "ann", Role.CUSTOMER).get(path(order) + "/basket"))
+        .at("/request/lines/0/choices");
   }
 
   /** Two deals with beer, and one beer more. */

@@ -3,12 +3,13 @@
 import {basketCount, basketNow, onBasket} from './orders/basket.js';
 import {isOpenOrder} from './orders/placing.js';
 import {startView} from './places/postcode.js';
-import {menuView, shopBefore} from './restaurants/customer-menu.js';
+import {menuView} from './restaurants/customer-menu.js';
 import {favouritesView, restaurantsView} from './restaurants/customer-restaurants.js';
 import {account, onSession, Problem} from './shared/api.js';
 import {startBanner} from './shared/banner.js';
 import {h, setOrRemove} from './shared/dom.js';
 import {address, go, place, showAs, start} from './shared/router.js';
+import {shopBefore} from './shared/shop-before.js';
 
 const main = document.getElementById('main');
 

@@ -1,16 +1,16 @@
 // The basket's lines with what a quote says of them: diets and allergens, which depend on the chosen options, and why a line
 // cannot be ordered.
 
-import {learnOffers} from './customer-offers.js';
-import {againstChoice} from '../restaurants/customer-needs.js';
-import {dishDialog} from '../restaurants/dish-dialog.js';
-import {choicesOf, chosenOf, entryOf, lineOf, partOf} from '../restaurants/dish-terms.js';
+import {againstChoice} from '../dishes/customer-needs.js';
+import {dishDialog} from '../dishes/dish-dialog.js';
+import {choicesOf, chosenOf, entryOf, lineOf, partOf} from '../dishes/dish-terms.js';
 import {ask, get} from '../shared/api.js';
 import {lineFacts, needs} from '../shared/dish-facts.js';
 import {button, fill, h} from '../shared/dom.js';
 import {capital, dishName, money} from '../shared/format.js';
 import {read} from '../shared/store.js';
 import {amount, basketNow, changeLine, linePence, linesOf, menuOf, serviceOf, setNote, setQuantity} from './basket.js';
+import {learnOffers} from './customer-offers.js';
 
 const PATIENCE_MILLIS = 1_000;
 /** Another time or service ends these issues, so their lines need not go. Their details name the dish. */

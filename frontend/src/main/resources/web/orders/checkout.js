@@ -2,10 +2,9 @@
 
 import {saveAddressOf, savedAddresses} from '../contacts/addresses.js';
 import {emailField} from '../contacts/email.js';
-import {learnOffers, offerNotes} from './customer-offers.js';
+import {hoursOfLines} from '../dishes/dish-terms.js';
 import {methodChoice} from '../payments/methods.js';
 import {rememberPostcode, suggested} from '../places/postcode.js';
-import {hoursOfLines} from '../restaurants/dish-terms.js';
 import {ask, get} from '../shared/api.js';
 import {button, checkbox, complaint, field, fill, h, notice, radio, submitted} from '../shared/dom.js';
 import {capital, chargeRows, clock, dishName, money, vatRows, when} from '../shared/format.js';
@@ -18,6 +17,7 @@ import {basketNow, linePence, linesOf, menuOf, onBasket, serviceOf} from './bask
 import {deliveryForm} from './checkout-details.js';
 import {timeForm} from './checkout-time.js';
 import {tipChoice} from './checkout-tip.js';
+import {learnOffers, offerNotes} from './customer-offers.js';
 import {giveUp, isOpenOrder, placeOnce, placing} from './placing.js';
 import {followUnpaid, unpaidId} from './unpaid-basket.js';
 

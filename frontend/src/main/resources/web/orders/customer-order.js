@@ -1,11 +1,10 @@
 // The customer's order tracking page: live status, actions and messages.
 
-import {customerPush} from '../contacts/push.js';
 import {mailTrouble} from '../contacts/email.js';
+import {customerPush} from '../contacts/push.js';
 import {customerTalk} from '../messages/talk.js';
 import {awaitingPanel} from '../payments/awaiting.js';
 import {paymentStatus} from '../payments/payment-status.js';
-import {shopBefore} from '../restaurants/customer-menu.js';
 import {reviewForm} from '../reviews/review.js';
 import {get, newKey, post} from '../shared/api.js';
 import {call, lineFacts} from '../shared/dish-facts.js';
@@ -13,6 +12,7 @@ import {button, complaint, confirmed, fill, h, notice, parts, setText} from '../
 import {addressLines, clock, dishName, endedUnpaid, ERASED, isOver, money, statusOf, when} from '../shared/format.js';
 import {lastOf} from '../shared/old-browsers.js';
 import {address, failure} from '../shared/router.js';
+import {shopBefore} from '../shared/shop-before.js';
 import {follow} from '../shared/stream-lists.js';
 import {profileOf} from './basket-lines.js';
 import {sums} from './checkout.js';

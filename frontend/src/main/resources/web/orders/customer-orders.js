@@ -1,8 +1,8 @@
 // The customer's order history, and reordering from it.
 
-import {receiptLink} from '../payments/refunds.js';
+import {chosenOf, lineOf} from '../dishes/dish-terms.js';
 import {briefPaymentStatus} from '../payments/payment-status.js';
-import {chosenOf, lineOf} from '../restaurants/dish-terms.js';
+import {receiptLink} from '../payments/refunds.js';
 import {account, get, withQuery} from '../shared/api.js';
 import {button, complaint, fill, h, notice} from '../shared/dom.js';
 import {dishName, isOver, money, statusOf, when} from '../shared/format.js';

@@ -1,10 +1,10 @@
 // The menu's search box and its dietary and allergen filters. They hide dishes, and report how many are hidden and why.
 
+import {againstDish} from '../dishes/customer-needs.js';
 import {ALLERGENS, DIETS, keepNeeds, needs} from '../shared/dish-facts.js';
 import {answerOf, fill, h, setOrRemove} from '../shared/dom.js';
 import {plural, typed, word} from '../shared/format.js';
 import {finds, findsNearly, wordsOf} from '../shared/search-words.js';
-import {againstDish} from './customer-needs.js';
 
 const NOT_FOUND = {one: 'does not match your search', many: 'do not match your search'};
 

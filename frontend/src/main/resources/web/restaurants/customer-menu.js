@@ -1,10 +1,13 @@
 // A restaurant's shop page. It reuses the HTML that the server sent, or builds the same elements from the API, and makes them
 // interactive.
 
-import {greetRegular, offersDialog, readOffers} from '../orders/customer-offers.js';
+import {againstChoice} from '../dishes/customer-needs.js';
+import {dishDialog, lineFor} from '../dishes/dish-dialog.js';
+import {entryOf, rulesOf, servicesOf} from '../dishes/dish-terms.js';
 import {askFacts, profileOf} from '../orders/basket-lines.js';
 import {add, areLeft, basketNow, headingOf, limitBy, mayFill, serviceOf} from '../orders/basket.js';
 import {restaurantOf, slotsOf} from '../orders/checkout-time.js';
+import {greetRegular, offersDialog, readOffers} from '../orders/customer-offers.js';
 import {rememberPostcode} from '../places/postcode.js';
 import {get, withQuery} from '../shared/api.js';
 import {call, needs} from '../shared/dish-facts.js';
@@ -12,36 +15,16 @@ import {fill, h, notice} from '../shared/dom.js';
 import {plural, tidyPostcode} from '../shared/format.js';
 import {dateOf} from '../shared/opening.js';
 import {address, showAs} from '../shared/router.js';
+import {rememberShop} from '../shared/shop-before.js';
 import {read} from '../shared/store.js';
 import {about} from './customer-about.js';
 import {showBasket} from './customer-basket.js';
 import {MenuFilters} from './customer-filters.js';
 import {Headings} from './customer-headings.js';
-import {againstChoice} from './customer-needs.js';
 import {favouriteIds, heart} from './customer-restaurants.js';
 import {dishesOf, isSoldOut, photoOf, shopMarkup, termsOf} from './customer-shop.js';
-import {dishDialog, lineFor} from './dish-dialog.js';
-import {entryOf, rulesOf, servicesOf} from './dish-terms.js';
 
 const PATIENCE_MILLIS = 1_000;
-const SHOP_BEFORE = 'grapevine.shop';
-
-/** The shop that this tab showed last, as {id, name, colour}; null if there was none. It outlasts a reload, and the visit to a payment page. */
-export function shopBefore() {
-  try {
-    return JSON.parse(sessionStorage.getItem(SHOP_BEFORE));
-  } catch {
-    return null;
-  }
-}
-
-function rememberShop({id, name}, {colour}) {
-  try {
-    sessionStorage.setItem(SHOP_BEFORE, JSON.stringify({id, name, colour}));
-  } catch {
-    // Storage is not allowed. The browser's own button still leads back.
-  }
-}
 
 export async function menuView({argument: id, query, leaving}) {
   // The postcode may come from a link.

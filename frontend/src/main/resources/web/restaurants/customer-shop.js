@@ -3,6 +3,8 @@
 // renderers are needed: the server's shows dishes before the scripts have loaded, and this one works with data from any front
 // end. The page cannot fetch the server's HTML instead, because its content security policy forbids parsing markup.
 
+import {soldOutText} from '../dishes/dish-dialog.js';
+import {limitText, priceText, rulesText, servicesOf} from '../dishes/dish-terms.js';
 import {offerRow} from '../orders/customer-offers.js';
 import {allergensOf, dishFactsText} from '../shared/dish-facts.js';
 import {h} from '../shared/dom.js';
@@ -10,8 +12,6 @@ import {money, plural, rating, word} from '../shared/format.js';
 import {openingOf} from '../shared/opening.js';
 import {picture, pictureUrl} from '../shared/picture.js';
 import {delivers} from './customer-restaurants.js';
-import {soldOutText} from './dish-dialog.js';
-import {limitText, priceText, rulesText, servicesOf} from './dish-terms.js';
 
 export const dishesOf = menu => menu.categories.flatMap(category => category.items);
 

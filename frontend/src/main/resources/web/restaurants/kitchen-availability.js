@@ -1,9 +1,9 @@
 // When, and for which services, a dish or a whole category can be ordered.
 
+import {limitText} from '../dishes/dish-terms.js';
 import {put} from '../shared/api.js';
 import {h, radio} from '../shared/dom.js';
 import {address, go} from '../shared/router.js';
-import {limitText} from './dish-terms.js';
 import {hoursLine} from './hours-line.js';
 import {saving} from './kitchen-form.js';
 import {keyOf, menuPath, servicesOffered, staffMenu} from './kitchen-menu-parts.js';

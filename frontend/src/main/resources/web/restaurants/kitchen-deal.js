@@ -1,9 +1,9 @@
 // The editor for one step of a meal deal, such as "any two 12 inch pizzas". Its choices stand for dishes of the menu.
 
+import {variantsOf} from '../dishes/dish-terms.js';
 import {penceOf} from '../shared/amounts.js';
 import {field, fill, h} from '../shared/dom.js';
 import {dishPicker} from './dish-picker.js';
-import {variantsOf} from './dish-terms.js';
 import {fieldsOfRows, fold, refuse} from './kitchen-form.js';
 import {isDeal} from './kitchen-menu-parts.js';
 import {CHOICES_MAX, howMany, optionalPounds} from './kitchen-options.js';

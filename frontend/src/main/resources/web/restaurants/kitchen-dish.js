@@ -1,6 +1,7 @@
 // The form for adding, copying or editing a dish or a meal deal. What a simple dish does not need is folded away. Each part sends
 // back what it was given with its own changes, so that saving drops no field that the form does not show.
 
+import {limitText} from '../dishes/dish-terms.js';
 import {photoOrNull, picturesOf, setDishPhoto} from '../photos/dish-photos.js';
 import {photoField} from '../photos/upload.js';
 import {penceOf, pounds} from '../shared/amounts.js';
@@ -9,7 +10,6 @@ import {allergensOf, factsText} from '../shared/dish-facts.js';
 import {checkbox, field, h, notice, setText} from '../shared/dom.js';
 import {money} from '../shared/format.js';
 import {address, go} from '../shared/router.js';
-import {limitText} from './dish-terms.js';
 import {allergenQuestion, dietQuestion, NO_ALLERGENS, NO_EXTRA_ALLERGENS} from './kitchen-allergens.js';
 import {availabilityFields, headingAvailability} from './kitchen-availability.js';
 import {stepEditor} from './kitchen-deal.js';

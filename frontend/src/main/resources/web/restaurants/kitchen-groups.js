@@ -1,12 +1,12 @@
 // Option groups that dishes share, such as Heat or Toppings: their list, where cooks mark choices as sold out, and their form.
 
+import {variantsOf} from '../dishes/dish-terms.js';
 import {post, put, remove} from '../shared/api.js';
 import {button, confirmed, h, notice, setText, trying} from '../shared/dom.js';
 import {plural} from '../shared/format.js';
 import {may} from '../shared/rights.js';
 import {address, go} from '../shared/router.js';
 import {dishPicker} from './dish-picker.js';
-import {variantsOf} from './dish-terms.js';
 import {fold, saving} from './kitchen-form.js';
 import {choiceSwitches, menuPath, reporter, staffMenu} from './kitchen-menu-parts.js';
 import {optionEditor} from './kitchen-options.js';

@@ -1,5 +1,6 @@
 // The kitchen's list of dishes by category, with prices, stock and remaining portions. The full form for a dish is in kitchen-dish.js.
 
+import {limitText, variantsOf} from '../dishes/dish-terms.js';
 import {batchOf} from '../photos/batch.js';
 import {picturesOf} from '../photos/dish-photos.js';
 import {penceIn, pounds} from '../shared/amounts.js';
@@ -12,7 +13,6 @@ import {picture} from '../shared/picture.js';
 import {may} from '../shared/rights.js';
 import {address} from '../shared/router.js';
 import {finds, wordsOf} from '../shared/search-words.js';
-import {limitText, variantsOf} from './dish-terms.js';
 import {headingAvailability} from './kitchen-availability.js';
 import {byName, choiceSwitches, fromPrice, isDeal, isStep, keyOf, menuPath, reporter, staffMenu, switchChoice, turning} from './kitchen-menu-parts.js';
 import {unratedNotice} from './kitchen-vat.js';

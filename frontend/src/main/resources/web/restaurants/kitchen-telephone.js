@@ -1,6 +1,8 @@
 // The view in which a cook enters a telephone order. The request is stored with its idempotency key until the response arrives,
 // so a lost response or a reload repeats the same order.
 
+import {lineFor} from '../dishes/dish-dialog.js';
+import {entryOf, priceText, rulesOf} from '../dishes/dish-terms.js';
 import {learnFacts, lineList} from '../orders/basket-lines.js';
 import {add, areLeft, basketNow, empty, headingOf, keepBasketAs, limitBy, linesOf, mayFill, onBasket} from '../orders/basket.js';
 import {named, sums} from '../orders/checkout.js';
@@ -11,8 +13,6 @@ import {button, complaint, confirmed, every, field, fill, h, notice, submitted} 
 import {clock, money, plural, when} from '../shared/format.js';
 import {address} from '../shared/router.js';
 import {forget, read, write} from '../shared/store.js';
-import {lineFor} from './dish-dialog.js';
-import {entryOf, priceText, rulesOf} from './dish-terms.js';
 
 const MINUTE_MILLIS = 60_000;
 const WAIVED = {BELOW_MINIMUM: 'This is below your minimum order for delivery.', CLOSED: 'You are closed or paused for online orders at this time.'};

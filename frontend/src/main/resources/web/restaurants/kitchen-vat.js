@@ -1,10 +1,10 @@
 // A restaurant's VAT settings: its VAT number, the rates of its dishes, options and fees, and changes that are entered ahead.
 
+import {isOnlyParts} from '../dishes/dish-terms.js';
 import {get, put} from '../shared/api.js';
 import {button, checkbox, field, fill, h, notice, select} from '../shared/dom.js';
 import {plural, typed} from '../shared/format.js';
 import {address as addressOf} from '../shared/router.js';
-import {isOnlyParts} from './dish-terms.js';
 import {saving} from './kitchen-form.js';
 import {servicesOffered, staffMenu} from './kitchen-menu-parts.js';
 

@@ -7,11 +7,8 @@ import grapevine.menus.SkippedRow.Reason;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -40,9 +37,6 @@ final class HandMadeTableReader {
 
   /** The last dish of each heading and name: a list may have all small sizes before the large. */
   private final Map<List<String>, ImportedDishBuilder> byName = new HashMap<>();
-
-  /** What the rows of each dish have in the column for sizes. */
-  private final IdentityHashMap<ImportedDishBuilder, Set<String>> sizes = new IdentityHashMap<>();
 
   private HandMadeTableReader(MenuTable table, TableRow names, PriceUnit answer, boolean isGrid) {
     this.table = table;
@@ -245,13 +239,13 @@ final class HandMadeTableReader {
     String name = row.text(columns.of(ColumnRole.NAME));
     String size = row.text(columns.of(ColumnRole.SIZE));
     ImportedDishBuilder known = name == null ? dish : byName.get(key(name));
-    if (known != null && size != null && !sizes.get(known).contains(size)) {
+    if (known != null && size != null && !known.sizeCells.contains(size)) {
       dish = known;
       table.otherDescription(dish, row.text(columns.of(ColumnRole.DESCRIPTION)), row);
     } else {
       startDish(row);
     }
-    sizes.get(dish).add(size);
+    dish.sizeCells.add(size);
     // A row that leaves both name and state empty has the state of the row above.
     if (name != null
         || columns.all(ColumnRole.AVAILABLE).stream()
@@ -303,7 +297,6 @@ final class HandMadeTableReader {
     isOff = table.isOff(row);
     dishes.add(dish);
     byName.put(key(dish.name), dish);
-    sizes.put(dish, new HashSet<>());
   }
 
   private void end() {

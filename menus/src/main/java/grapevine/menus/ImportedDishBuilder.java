@@ -3,9 +3,11 @@ package grapevine.menus;
 import grapevine.menus.ImportReport.Kind;
 import grapevine.menus.SkippedRow.Reason;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -14,6 +16,9 @@ import java.util.stream.Stream;
  * size, so the price is known only after the dish's last row.
  */
 final class ImportedDishBuilder {
+  /** What the rows of the dish have in the column for sizes. */
+  final Set<String> sizeCells = new HashSet<>();
+
   /** What a file states of a dish or a size. The allergens are null if it states none. */
   record Claims(List<String> diet, List<String> allergens) {}
 

@@ -61,8 +61,10 @@ class WebPagesTest {
           Map.entry("reviews", Set.of()),
           Map.entry("payments", Set.of()),
           Map.entry("dishes", Set.of()),
-Map.entry("orders", Set.of("dishes", "places", "messages", "reviews", "payments", "contacts")),
-          Map.entry("restaurants", Set.of("dishes", "photos", "places", "reviews", "orders", "payments")),
+          Map.entry(
+              "orders", Set.of("dishes", "places", "messages", "reviews", "payments", "contacts")),
+          Map.entry(
+              "restaurants", Set.of("dishes", "photos", "places", "reviews", "orders", "payments")),
           Map.entry("deliveries", Set.of("accounts", "places", "orders", "payments", "contacts")),
           Map.entry("shops", Set.of("orders", "photos", "restaurants")),
           Map.entry("vouchers", Set.of("restaurants")),

@@ -178,9 +178,22 @@ class ClusterStoryTest {
       browser.click("#diagram details summary");
       browser.awaitText("#diagram ol", "fe1 → rm", SOON);
       browser.awaitText("#diagram ol", "is on disk, as record rm", SOON);
-      browser.click("#diagram select");
+      // Steps that arrive before their order's answer are "another update" only until the next
+      // step.
+      await()
+          .atMost(SOON)
+          .pollInterval(Duration.ofSeconds(1))
+          .until(
+              () -> {
+                boolean isNamed = browser.count("#diagram option[value^=order]") > 0;
+                if (!isNamed) {
+                  browser.click("#place-order");
+                }
+                return isNamed;
+              });
       browser.run(
-          "const it = document.querySelector('#diagram select'); it.selectedIndex = 1;"
+          "const it = document.querySelector('#diagram select');"
+              + " it.value = [...it.querySelectorAll('[value^=order]')].pop().value;"
               + " it.dispatchEvent(new Event('change'));");
       browser.await("#diagram .lit");
       // So far the diagram may show only the highlighted order.

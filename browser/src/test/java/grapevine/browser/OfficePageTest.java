@@ -54,7 +54,7 @@ class OfficePageTest {
     browser.awaitText("#orders " + card, "Ada King");
     browser.awaitText("#orders", "The search found 1 match in total.");
     browser.click("#orders " + card + " summary");
-    browser.awaitText("#orders " + card, Customer.CHOICES);
+    browser.awaitText("#orders " + card, Customer.CHOICES.replace(",", ""));
     browser.click(card + " [data-do^=cancel]");
     browser.type(card + " form input", "No <b>driver", Keys.ENTER);
 

@@ -63,8 +63,8 @@ class OwnerPageTest {
     browser.visit(home + "/#/menu/" + restaurant + "?postcode=DH1+3LE");
     browser.awaitText("#contact", "0191 334 2000");
     browser.awaitText(".dish", "With gravy");
-    browser.awaitText(".dish", "Vegan");
-    browser.awaitText(".dish", "None of the 14 allergens");
+    browser.awaitText(".dish", "Vegan option");
+    browser.awaitText(".dish", "Some options contain milk");
     look("menu-of-customers");
     browser.click(".dish > button");
     browser.awaitText("dialog", "adds milk");

@@ -79,7 +79,7 @@ public record OfferHint(
       case OUTSIDE_HOURS ->
           subject
               + " applies only at these times: "
-              + WeeklyHoursParser.written(offer.hours().toTemplate())
+              + WeeklyHoursParser.writtenForCustomers(offer.hours().toTemplate())
               + ".";
       case OTHER_SERVICE ->
           offer.conditions().service() == FulfilmentType.DELIVERY

@@ -18,6 +18,7 @@ import grapevine.ordering.restaurants.MealDeals;
 import grapevine.ordering.restaurants.Menu;
 import grapevine.ordering.restaurants.Restaurant;
 import grapevine.ordering.restaurants.Vat;
+import grapevine.ordering.text.WeeklyHoursParser;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -237,7 +238,10 @@ public final class Pricing {
         return;
       }
       if (!limit.covers(occasion.forMillis())) {
-        String detail = name + " is served only at these times: " + limit.line();
+        String detail =
+            name
+                + " is served only at these times: "
+                + WeeklyHoursParser.writtenForCustomers(limit.hours().toTemplate());
         issues.add(new QuoteIssue(Code.ITEM_OUTSIDE_HOURS, pointer, detail));
         return;
       }

@@ -123,6 +123,11 @@ public final class WeeklyHoursParser {
     return parts.isEmpty() ? "closed" : String.join("; ", parts);
   }
 
+  /** As {@link #written}, for sentences that customers read about a dish's or an offer's hours. */
+  public static String writtenForCustomers(Map<String, List<List<String>>> week) {
+    return written(week).replace("00:00-00:00", "all day").replace("Mon-Sun ", "");
+  }
+
   private static String written(List<List<String>> spans) {
     return spans.stream().map(span -> String.join("-", span)).collect(Collectors.joining(", "));
   }

@@ -96,6 +96,13 @@ class WeeklyHoursParserTest {
     assertThat(WeeklyHoursParser.written(WeeklyHoursParser.readLimit(typed))).isEqualTo(meant);
   }
 
+  @ParameterizedTest
+  @CsvSource({"Tuesday, Tue all day", "12-2, 12:00-14:00", "Mon-Fri 12-2, Mon-Fri 12:00-14:00"})
+  void customers_read_only_what_limits_the_hours(String typed, String shown) {
+    assertThat(WeeklyHoursParser.writtenForCustomers(WeeklyHoursParser.readLimit(typed)))
+        .isEqualTo(shown);
+  }
+
   @Test
   void a_question_about_the_whole_week_lists_no_days() {
     assertThatIllegalArgumentException()

@@ -90,7 +90,7 @@ class CourierPageTest {
       Workers.move(home, order, "ready", owner);
       browser.find(Workers.press(order, "pick-up"));
       browser.click("#mine " + Workers.card(order) + " summary");
-      browser.awaitText("#mine " + Workers.card(order), Customer.CHOICES);
+      browser.awaitText("#mine " + Workers.card(order), Customer.CHOICES.replace(",", ""));
       Workers.look(browser, "deliveries");
       browser.click(Workers.press(order, "pick-up"));
       browser.click(Workers.press(order, "deliver"));

@@ -376,6 +376,26 @@ class ShopMenuTest {
   }
 
   @Test
+  void choosing_another_milk_keeps_the_rest_of_the_deal() {
+    open("Pizza night");
+    List.of("Olives", "Soya milk").forEach(this::choose);
+    browser.click("dialog .main");
+    String soya =
+        "/menu/items/%s/choices/%s/availability".formatted(IDS.get("Latte"), IDS.get("Soya milk"));
+    change("PUT", soya, "{\"inStock\":false}");
+    try {
+      toCheckout();
+      browser.click(".fault [data-do=change]");
+      browser.click(".portion [type=radio]:enabled");
+      browser.click("dialog .main");
+      browser.awaitGone(".fault [data-do=change]");
+      assertThat(browser.text("main")).contains("Margherita + Olives").doesNotContain("Soya milk");
+    } finally {
+      change("PUT", soya, "{\"inStock\":true}");
+    }
+  }
+
+  @Test
   void the_fee_and_the_minimum_are_the_lowest_until_the_district_is_known() {
     browser.awaitText("#terms", "From £2.00 delivery From £3.00 minimum order");
     add("Rice");

@@ -17,7 +17,8 @@ export const lineFor = (dish, more) => dish.options.length ? dishDialog(dish, mo
 
 /**
  * @param more phone, photo and isSoldOut; service: whose prices are shown; isCollectable; rules: when the dish can be had; menu: has
- *   the parts of a meal deal; against(dish, option, choice): why the customer's filters rule a choice out
+ *   the parts of a meal deal; against(dish, option, choice): why the customer's filters rule a choice out; before: the choices of a
+ *   line that is being changed
  */
 export async function dishDialog(dish, more = {}) {
   const {phone, photo, isSoldOut = false, service = 'DELIVERY', rules = rulesText(dish, [dish.rules?.availability])} = more;
@@ -92,10 +93,12 @@ function optionGroups(id, dish, changed, more) {
 
 /** The fieldset of one option. It has option, picked(), open() and update(variant). */
 function optionGroup(id, dish, option, changed, more) {
-  const {service, menu, isPart, against = () => null} = more;
+  const {service, menu, isPart, against = () => null, before = []} = more;
   // What leaves nothing to choose, such as the chips of a meal deal, is chosen already.
   const [only] = option.choices.length === 1 ? option.choices : [];
-  let picked = only && !only.soldOut && !against(dish, option, only) ? Array(option.min).fill(only) : [];
+  const isOpen = choice => choice && !choice.soldOut && !against(dish, option, choice);
+  const kept = before.map(was => option.choices.find(choice => choice.id === was.id)).filter(isOpen).slice(0, option.max);
+  let picked = kept.length === 0 && isOpen(only) ? Array(option.min).fill(only) : kept;
   const countOf = choice => picked.filter(each => each === choice).length;
   const set = (choice, count) => {
     picked = option.choices.flatMap(each => Array(each === choice ? count : option.max === 1 ? 0 : countOf(each)).fill(each));
@@ -134,7 +137,8 @@ function portionsOf(id, choice, part, changed, more) {
   const resize = count => {
     portions.splice(count).forEach(({box}) => box.remove());
     while (portions.length < count) {
-      const groups = optionGroups(`${id}-${portions.length}`, part, changed, {...more, isPart: true});
+      const before = more.before?.filter(was => was.id === choice.id)[portions.length]?.own;
+      const groups = optionGroups(`${id}-${portions.length}`, part, changed, {...more, before, isPart: true});
       const title = h('h3', {id: `${id}-${portions.length}`});
       const box = h('div', {class: 'portion', role: 'group', 'aria-labelledby': title.id}, title, aloneHint(part), groups.elements);
       element.append(box);

@@ -85,7 +85,7 @@ record MenuPartReader(
     newest(RestaurantEdit.SetHeadingRules.class, edit -> MenuSorting.key(edit.heading()))
         .forEach(
             (key, edit) -> {
-              if (saved.isEmpty() || edit.isNewerThan(saved.get())) {
+              if (!headings.containsKey(key) || edit.isNewerThan(saved.orElseThrow())) {
                 headings.put(
                     key, new HeadingRules(edit.value().heading(), edit.value().availability()));
               }

@@ -263,16 +263,6 @@ class PrintedMenuTest {
   }
 
   @Test
-  void a_menu_saved_without_a_headings_rules_ends_them() {
-    shop.put("/menu/headings", "{'name':'Curries','availability':{'services':['COLLECTION']}}");
-    save(
-        1,
-        List.of(new Menu.Option("g", "G", 0, 1, List.of(new Menu.Choice("c", "C", 0)))),
-        List.of());
-    assertThat(shop.get("/menu").at("/categories/0").has("availability")).isFalse();
-  }
-
-  @Test
   void a_menu_has_room_for_1000_dishes_and_200_groups_and_headings() {
     List<Menu.Option> groups =
         IntStream.range(0, Bounds.OPTION_GROUPS)

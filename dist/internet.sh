@@ -7,7 +7,7 @@ readonly network=grapevine-try-$$ subnet=10.77.0 stripe_port=12111 stripe_key=sk
 # shellcheck disable=SC2034 # for the scripts that source this
 readonly acme_directory=https://acme.test:14000/dir stripe_url=http://127.0.0.1:$stripe_port
 readonly services_address=$subnet.250 authority_address=$subnet.251 refused_name=refused.example.test
-services=() dns=''
+services=() dns='' dns_options=()
 
 need_internet() {
   local command
@@ -36,7 +36,7 @@ start_internet() { # the command grapevine, for the stand-in
   echo "nameserver $services_address" >"/etc/netns/$network/resolv.conf"
   printf '%s\n' "$authority_address acme.test" "$services_address mail.test" >"$place/records"
   background dns "$network" dnsmasq --keep-in-foreground --conf-file=/dev/null --pid-file= --user=root --no-resolv --no-hosts \
-    --local=/#/ --addn-hosts="$place/records" --listen-address="$services_address" --bind-interfaces
+    --local=/#/ --addn-hosts="$place/records" --listen-address="$services_address" --bind-interfaces "${dns_options[@]}"
   dns=$!
   make_test_authority
   start_pebble

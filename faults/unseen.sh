@@ -3,19 +3,12 @@
 set -eu -o pipefail
 
 here=$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")
-# shellcheck source=dist/systems.sh
-. "$here/../dist/systems.sh"
-# shellcheck source=dist/internet.sh
-. "$here/../dist/internet.sh"
-# shellcheck source=dist/shop.sh
-. "$here/../dist/shop.sh"
-# shellcheck source=dist/machines.sh
-. "$here/../dist/machines.sh"
+# shellcheck source=faults/kitchen.sh
+. "$here/kitchen.sh"
 
-readonly faults=(killed dropping cut_off cut_off_one_way tablet_off) tablet=9 owner_email=owner@example.test
+readonly faults=(killed dropping cut_off cut_off_one_way tablet_off)
 # The tablet stays off until well after the shop should have paused.
 readonly fault_seconds=20 tablet_off_seconds=145
-browser=''
 
 usage() {
   cat <<HELP
@@ -33,79 +26,14 @@ HELP
 }
 
 main() {
-  local cycle archive
-  case ${1-} in --help | -h) usage; exit 0 ;; esac
-  package=$(readlink -f "${2:-$(echo "$here"/../dist/target/grapevine_*_all.deb)}" || true)
-  [[ ${1-} =~ ^[1-9][0-9]{0,3}$ && -f $package ]] || { usage >&2; exit 2; }
-  need_internet
-  command -v chromedriver >/dev/null || { echo "chromedriver is missing: apt-get install chromium chromium-driver" >&2; exit 3; }
-  archive=$(echo "${package%/*}"/grapevine-*.tar.gz)
-  place=$(mktemp -d)
-  trap 'if [ -n "$flow" ]; then kill "$flow"; fi; stop_internet; end' EXIT
-  make_system "${3:-$place/system.tar}"
-  start_internet "${archive%.tar.gz}/bin/grapevine"
-  step "opens a shop on three machines"
-  open_shop "${3:-$place/system.tar}" >"$place/opening" || { cat "$place/opening"; exit 1; }
-  on "$tablet" open_kitchen
+  local cycle
+  prepare "$@"
+  start_driver chromium
+  open_browser chromium
+  open_kitchen "https://m1.$site"
   : >"$place/orders"
   for ((cycle = 1; cycle <= $1; cycle++)); do one_cycle "$cycle" "${faults[(cycle - 1) % ${#faults[@]}]}"; done
   conclude "$1"
-}
-
-now() { date +%s%3N; }
-
-open_shop() { # tar file of the system
-  local host
-  for host in 1 2 3; do on "$host" new_host "$1"; done
-  add_record "$site" 1
-  on 1 install_package "$package"
-  on 1 typed "grapevine serve $site $test_options"
-  url=https://$site
-  set_up_shop "$(set_up_link)"
-  open_restaurant
-  connect_mail_and_stripe
-  as_owner PUT /v1/email "{\"email\": \"$owner_email\"}"
-  # An earlier version has no such setting, and is tried without it.
-  as_owner PUT "/v1/restaurants/$restaurant/outage-policy" '{"pauseWithoutKitchen": true}' || true
-  add_machine 1 2
-  add_machine 2 3
-  for host in 1 2 3; do on "$host" until_true "m$host is not ready" is_ready "$host"; done
-}
-
-is_ready() { outside curl -fsS --cacert "$place/trusted.pem" --max-time 2 "https://m$1.$site/v1/cluster" | jq -e '[.replicaManagers[].status] == ["ACTIVE", "ACTIVE", "ACTIVE"]'; }
-
-# --- the tablet ----------------------------------------------------------------------------------------------------
-
-webdriver() { ip netns exec "$network-$tablet" curl -sS --fail-with-body -d "$2" "http://127.0.0.1:9515/session$1" | jq -c .value; } # path, JSON
-
-in_page() { webdriver "/$browser/execute/sync" "$(jq -n --arg script "$1" '{$script, args: []}')"; } # JavaScript
-
-page_has() { [ "$(in_page "return document.querySelector('$1') !== null")" = true ]; } # selector
-
-open_kitchen() {
-  local namespace=$network-$number
-  connect_host
-  mkdir -p "/etc/netns/$namespace"
-  cp "/etc/netns/$network/resolv.conf" "/etc/netns/$namespace"
-  background browser "$namespace" env "TMPDIR=$place" chromedriver --port=9515
-  on 1 until_true "chromedriver did not start" ip netns exec "$namespace" curl -fsS http://127.0.0.1:9515/status
-  browser=$(webdriver '' '{"capabilities": {"alwaysMatch": {"goog:chromeOptions":
-    {"args": ["--headless", "--no-sandbox", "--ignore-certificate-errors", "--window-size=1024,768"]}}}}' | jq -er .sessionId)
-  webdriver "/$browser/url" "{\"url\": \"https://m1.$site/kitchen#/inbox/$restaurant\"}" >/dev/null
-  on 1 until_true "the kitchen has no login" page_has form.login
-  in_page "const {elements} = document.querySelector('form.login');
-    [elements.name.value, elements.password.value] = ['$owner_name', '$owner_password'];
-    document.querySelector('form.login button.main').click();" >/dev/null
-  on 1 until_true "the kitchen is not live" page_has '#live[data-state=live]'
-  # The cook notes when each order appears and what the page says, and accepts the orders.
-  in_page "window.notes = {seen: {}, states: []};
-    import('/assets/shared/frontends.js').then(({base}) => window.base = base);
-    setInterval(() => {
-      document.querySelectorAll('[data-order]').forEach(card => notes.seen[card.dataset.order] ??= Date.now());
-      const state = document.querySelector('#live').dataset.state;
-      notes.states.at(-1)?.state === state || notes.states.push({state, at: Date.now()});
-    }, 100);
-    setInterval(() => document.querySelector('[data-do=accept]')?.click(), 200);" >/dev/null
 }
 
 # --- customers -----------------------------------------------------------------------------------------------------
@@ -128,21 +56,14 @@ customers() { # number of the cycle
 
 # --- faults --------------------------------------------------------------------------------------------------------
 
-drop() { # condition of nft for arriving packets, and for leaving ones
-  ip netns exec "$network-$number" nft "add table inet wall
-    add chain inet wall in { type filter hook input priority 0; }; add rule inet wall in iif eth0 $1 drop
-    add chain inet wall out { type filter hook output priority 0; }; add rule inet wall out oif eth0 $2 drop"
-}
-
 readonly machines="$subnet.1-$subnet.3"
 killed() { inside sh -c 'systemctl kill --signal KILL grapevine; systemctl stop grapevine'; }
-dropping() { drop '' ''; }
 cut_off() { drop "ip saddr $machines" "ip daddr $machines"; }
 cut_off_one_way() { drop "ip saddr $machines tcp dport 7100" "ip daddr $machines tcp sport 7100"; }
 tablet_off() { dropping; }
 
 one_cycle() { # its number, fault
-  local victim began host
+  local victim began
   victim=$(in_page 'return base()' | sed -E 's|.*//m([1-3])\..*|\1|')
   [ "$2" != tablet_off ] || victim=$tablet
   rm -f "$place/stop-flow"
@@ -154,9 +75,9 @@ one_cycle() { # its number, fault
   if [ "$2" = tablet_off ]; then sleep "$tablet_off_seconds"; else sleep "$fault_seconds"; fi
   on "$victim" block_port none
   [ "$2" != killed ] || on "$victim" inside systemctl start grapevine
-  for host in 1 2 3; do on "$host" until_true "m$host did not come back" is_ready "$host"; done
+  await_machines
   stop_flow
-  on 1 until_true "the kitchen is not live again" page_has '#live[data-state=live]'
+  await_page '#live[data-state=live]'
   on 1 until_true "the shop stays paused" is_open
   clear_board
   judge | jq -r --argjson cycle "$1" --argjson began "$began" --arg fault "${2//_/ }" '

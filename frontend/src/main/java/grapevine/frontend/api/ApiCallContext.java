@@ -3,12 +3,12 @@ package grapevine.frontend.api;
 import grapevine.common.Hash128;
 import grapevine.common.InvalidJsonException;
 import grapevine.common.Json;
+import grapevine.common.kitchen.Side;
 import grapevine.common.region.Language;
 import grapevine.common.region.Region;
 import grapevine.common.region.Translator;
 import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.Authenticator.Customer;
-import grapevine.frontend.cluster.ClusterView;
 import grapevine.frontend.cluster.FrontEndLoop;
 import grapevine.frontend.http.ApiRequest;
 import grapevine.frontend.http.Problem;
@@ -397,7 +397,7 @@ public final class ApiCallContext {
 
   /** Whether this front end hears all replica managers. */
   public CompletableFuture<Boolean> isEverybodyHeard() {
-    return loop.view().thenApply(view -> view.replicas().stream().allMatch(ClusterView::isHeard));
+    return loop.view().thenApply(view -> view.replicas().stream().allMatch(Side::isHeard));
   }
 
   /** False if this front end knows that forced updates cannot be decided. */
@@ -405,7 +405,7 @@ public final class ApiCallContext {
     return loop.view()
         .thenApply(
             view ->
-                2 * view.replicas().stream().filter(ClusterView::isHeard).count()
+                2 * view.replicas().stream().filter(Side::isHeard).count()
                     > view.replicas().size());
   }
 

@@ -28,13 +28,9 @@ public record ClusterView(
     releases = new TreeMap<>(releases);
   }
 
-  public static boolean isHeard(LastKnownReplicaState replica) {
-    return Side.isHeard(replica);
-  }
-
   /** The status to show. A replica manager that is silent counts as OFFLINE. */
   public static ReplicaStatus statusOf(LastKnownReplicaState replica) {
-    return isHeard(replica) ? replica.status() : ReplicaStatus.OFFLINE;
+    return Side.isHeard(replica) ? replica.status() : ReplicaStatus.OFFLINE;
   }
 
   /** The release that a process runs; empty if it has not reported one. */
@@ -60,7 +56,7 @@ public record ClusterView(
 
   /** Whether all replica managers answer and have the same state from the same records. */
   public boolean isConverged() {
-    return replicas.stream().allMatch(ClusterView::isHeard)
+    return replicas.stream().allMatch(Side::isHeard)
         && replicas.stream()
                 .map(replica -> replica.report().orElseThrow().valueTimestamp())
                 .distinct()

@@ -179,7 +179,7 @@ public final class FrontEndLoop implements ReplicaLinks.Listener, AutoCloseable 
   private ClusterView currentView() {
     List<LastKnownReplicaState> replicas = core.replicas();
     List<String> heard =
-        replicas.stream().filter(ClusterView::isHeard).map(LastKnownReplicaState::name).toList();
+        replicas.stream().filter(Side::isHeard).map(LastKnownReplicaState::name).toList();
     return new ClusterView(
         replicas, sightings.all(report()), level().agreed(), releases.all(release(), heard));
   }
@@ -379,7 +379,7 @@ public final class FrontEndLoop implements ReplicaLinks.Listener, AutoCloseable 
         step(new FrontEndInput.Replicas(members.names()));
       }
       step(new FrontEndInput.Report(replica, status.status(), status.report()));
-      if (!side.side().heard().contains(replica)) {
+      if (side.side().heard().isEmpty() || side.side().unheard().contains(replica)) {
         checkSide();
       }
     } else if (message instanceof LinkMessage.Changes changes) {

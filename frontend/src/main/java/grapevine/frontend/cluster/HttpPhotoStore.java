@@ -1,6 +1,7 @@
 package grapevine.frontend.cluster;
 
 import grapevine.common.Json;
+import grapevine.common.kitchen.Side;
 import grapevine.common.photo.PhotoBlob;
 import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.http.Problem;
@@ -63,8 +64,7 @@ record HttpPhotoStore(
 
   /** Silent members are tried only if they are needed: each try holds the blob in memory. */
   private List<String> targets(ClusterView seen) {
-    List<LastKnownReplicaState> heard =
-        seen.replicas().stream().filter(ClusterView::isHeard).toList();
+    List<LastKnownReplicaState> heard = seen.replicas().stream().filter(Side::isHeard).toList();
     return urls(heard.size() >= DISKS ? heard : seen.replicas());
   }
 
@@ -73,7 +73,7 @@ record HttpPhotoStore(
     List<LastKnownReplicaState> replicas = new ArrayList<>(seen.replicas());
     Collections.rotate(replicas, hash.hashCode());
     replicas.sort(
-        Comparator.comparing((LastKnownReplicaState replica) -> !ClusterView.isHeard(replica))
+        Comparator.comparing((LastKnownReplicaState replica) -> !Side.isHeard(replica))
             .thenComparing(replica -> replica.status() == ReplicaStatus.OFFLINE));
     return urls(replicas);
   }

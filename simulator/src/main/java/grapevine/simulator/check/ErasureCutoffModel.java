@@ -1,7 +1,6 @@
 package grapevine.simulator.check;
 
 import grapevine.common.Json;
-import grapevine.ordering.ForcedResult;
 import grapevine.ordering.Operation;
 import grapevine.ordering.erasure.AdvanceErasure;
 import grapevine.ordering.erasure.Erasure;
@@ -11,7 +10,6 @@ import grapevine.protocol.CallId;
 import grapevine.protocol.DurableState;
 import grapevine.protocol.LogRecord;
 import grapevine.protocol.MemberId;
-import grapevine.protocol.Payload;
 import grapevine.protocol.ReplicaStateReport;
 import grapevine.protocol.Value;
 import java.util.ArrayList;
@@ -31,7 +29,6 @@ import java.util.stream.Stream;
  * state that the erasures wrote.
  */
 final class ErasureCutoffModel implements Probe {
-  private static final Payload DONE = Payload.of(Json.bytes(ForcedResult.DONE));
 
   private final Predicate<MemberId> isResubmitting;
   private final Map<CallId, List<Take>> takes = new LinkedHashMap<>();
@@ -166,7 +163,7 @@ final class ErasureCutoffModel implements Probe {
       return;
     }
     lastDecided = place;
-    boolean isDone = decided.add(record.callId()) && decision.result().equals(DONE);
+    boolean isDone = decided.add(record.callId()) && ReplicaLogModel.isGranted(decision);
     add(record.callId(), new Take(MemberId.FORCED, place, place, isDone));
     Operation operation = Json.readOwn(record.update().operation().bytes(), Operation.class);
     if (isDone && operation instanceof RequestErasure ask) {

@@ -2,7 +2,6 @@ package grapevine.simulator.check;
 
 import grapevine.common.Json;
 import grapevine.ordering.ErasedValues;
-import grapevine.ordering.ForcedResult;
 import grapevine.ordering.IndexEntry;
 import grapevine.ordering.Operation;
 import grapevine.ordering.OperationKind;
@@ -39,7 +38,6 @@ import java.util.function.Consumer;
 public final class OrderIndexChecker implements Probe {
   static final String NAME = "same-as-scan";
   private static final String VERSION = "order-version";
-  private static final Payload DONE = Payload.of(Json.bytes(new ForcedResult.Done()));
   private static final int PAGE = 2;
 
   /** The lists of books and actions are slow to read, so only some comparisons look at them. */
@@ -145,7 +143,8 @@ public final class OrderIndexChecker implements Probe {
     // An adjustment is an event only when it is refused, because that cancels the order.
     ofAnOrder(record)
         .filter(
-            operation -> decision.result().equals(DONE) != (operation instanceof AdjustReservation))
+            operation ->
+                ReplicaLogModel.isGranted(decision) != (operation instanceof AdjustReservation))
         .ifPresent(operation -> replica.uncommitted.add(orders -> orders.grant(record, operation)));
   }
 

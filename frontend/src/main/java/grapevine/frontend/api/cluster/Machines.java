@@ -1,6 +1,7 @@
 package grapevine.frontend.api.cluster;
 
 import grapevine.common.HostPort;
+import grapevine.common.kitchen.Side;
 import grapevine.frontend.cluster.ClusterView;
 import grapevine.protocol.LastKnownReplicaState;
 import grapevine.protocol.Member;
@@ -52,7 +53,7 @@ record Machines(int total, int responding, List<Host> hosts) {
         member
             .flatMap(it -> hostOf("http://" + it.address()))
             .or(() -> hostOf(urlOfReplica.apply(replica.name())))
-            .map(host -> new Host(host, 1, ClusterView.isHeard(replica) ? 1 : 0))
+            .map(host -> new Host(host, 1, Side.isHeard(replica) ? 1 : 0))
             .ifPresent(host -> hosts.merge(host.host(), host, Host::plus));
       }
     }

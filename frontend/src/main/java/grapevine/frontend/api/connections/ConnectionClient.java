@@ -2,12 +2,12 @@ package grapevine.frontend.api.connections;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.common.Json;
+import grapevine.common.kitchen.Side;
 import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.ApiCallContext;
 import grapevine.frontend.api.ClusterEndpointWrapper;
 import grapevine.frontend.api.OperatorPermissions;
 import grapevine.frontend.api.cluster.LiveViewFeed;
-import grapevine.frontend.cluster.ClusterView;
 import grapevine.frontend.cluster.FrontEndLoop;
 import grapevine.frontend.cluster.ReplicaHttpClient;
 import grapevine.frontend.http.ProblemCode;
@@ -62,7 +62,7 @@ record ConnectionClient(OperatorPermissions operators, FrontEndLoop loop, LiveVi
         .thenApply(
             view ->
                 view.replicas().stream()
-                    .filter(ClusterView::isHeard)
+                    .filter(Side::isHeard)
                     .map(replica -> member(replica.name()))
                     .toList())
         .thenCompose(

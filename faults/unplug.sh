@@ -90,11 +90,13 @@ open_checkout_orders() {
   await_true window.isKept
   await_page '#to-checkout, .to-basket .button'
   in_page "document.querySelector('#to-checkout, .to-basket .button').click()" >/dev/null
-  await_true "document.querySelector('#place')?.textContent.includes('Place order for')"
-  in_page "for (const [id, value] of [['deliver-name', 'Customer'], ['deliver-phone', '01 555 0100']]) {
+  await_page '#place'
+  in_page "['COLLECTION', 'CASH'].forEach(value => document.querySelector('input[value=' + value + ']').click());
+    for (const [id, value] of [['deliver-name', 'Customer'], ['deliver-phone', '01 555 0100']]) {
       Object.assign(document.getElementById(id), {value}).dispatchEvent(new Event('input', {bubbles: true}));
     }
     setInterval(() => document.querySelector('#status') && (window.placed ??= Date.now()), 50)" >/dev/null
+  await_page '#place:enabled'
   unplug
   in_page "document.querySelector('#place').click()" >/dev/null
   await_true window.placed

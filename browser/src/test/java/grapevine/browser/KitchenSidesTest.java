@@ -75,7 +75,7 @@ class KitchenSidesTest {
   void a_dead_machine_is_named_for_good_but_raises_no_lasting_alarm_and_its_page_still_loads() {
     openKitchen();
     browser.awaitTrue("navigator.serviceWorker.controller !== null");
-    await().atMost(SEEN_MAX).until(this::isKitchenKept);
+    await().atMost(SEEN_MAX).until(() -> isKept("/kitchen"));
     cluster.closeFrontEnd(1);
     cluster.close("rm1");
     browser.awaitText("#live", "A server is out of reach", SEEN_MAX);
@@ -105,9 +105,21 @@ class KitchenSidesTest {
   }
 
   @Test
+  void a_visitor_returns_by_the_address_that_they_first_typed_while_its_machine_is_dead() {
+    Customer.fillBasket(browser, first);
+    browser.awaitTrue("location.pathname.startsWith('/r/')");
+    await().atMost(SEEN_MAX).until(() -> isKept("/"));
+    cluster.closeFrontEnd(1);
+
+    browser.driver().get(first + "/#/checkout");
+
+    browser.awaitText("#place", "Place order for");
+  }
+
+  @Test
   void a_page_of_another_release_gets_no_file_that_was_kept() {
     openKitchen();
-    await().atMost(SEEN_MAX).until(this::isKitchenKept);
+    await().atMost(SEEN_MAX).until(() -> isKept("/kitchen"));
     browser
         .driver()
         .executeAsyncScript(
@@ -154,12 +166,12 @@ class KitchenSidesTest {
     browser.awaitTrue(Customer.KNOWS_TWO_FRONT_ENDS);
   }
 
-  private boolean isKitchenKept() {
+  private boolean isKept(String page) {
     return Boolean.TRUE.equals(
         browser
             .driver()
             .executeAsyncScript(
-                "caches.match('/kitchen', {ignoreVary: true}).then(Boolean).then(arguments[0])"));
+                "caches.match(arguments[0], {ignoreVary: true}).then(Boolean).then(arguments[1])", page));
   }
 
   private void awaitAccepted(String frontEnd, String order) {

@@ -13,6 +13,9 @@ export const registerWorker = scope => navigator.serviceWorker.register(policy?.
 export async function keepThisPage() {
   if ('serviceWorker' in navigator) {
     await registerWorker('/');
-    (await navigator.serviceWorker.ready).active?.postMessage(location.pathname);
+    const {active} = await navigator.serviceWorker.ready;
+    // A menu changes the address to that of its shop, but the visitor may return by the one that they came by.
+    const loaded = performance.getEntriesByType('navigation').map(entry => new URL(entry.name).pathname);
+    new Set([...loaded, location.pathname]).forEach(path => active?.postMessage(path));
   }
 }

@@ -50,8 +50,6 @@ open_shop() { # tar file of the system
   open_restaurant
   connect_mail_and_stripe
   as_owner PUT /v1/email "{\"email\": \"$owner_email\"}"
-  # An earlier version has no such setting, and is tried without it.
-  as_owner PUT "/v1/restaurants/$restaurant/outage-policy" '{"pauseWithoutKitchen": true}' || true
   add_machine 1 2
   add_machine 2 3
   await_machines

@@ -102,8 +102,9 @@ open_checkout_orders() {
   await_true window.placed
   report "the checkout shows the placed order" "$(in_page 'return placed')" "$wait_millis_max"
   began=$(now)
-  webdriver /refresh '{}' >/dev/null
-  await_page '#status'
+  # Firefox's driver would reload as with the shift key, which bypasses the service worker.
+  in_page 'setTimeout(() => location.reload())' >/dev/null
+  await_true "!window.placed && document.querySelector('#status')"
   report "a reload shows it again" "$(now)" "$wait_millis_max"
 }
 

@@ -62,6 +62,14 @@ read_arguments() {
   check_count
 }
 
+order_uncounted() { # seconds
+  local fronts
+  mapfile -t fronts < <(frontend_names)
+  say "customers order for $1 s before anything is counted"
+  "$root/grapevine" check --front-ends "$(urls "${fronts[@]}")" --seconds "$1" --rate "$rate" --convergence "$convergence" >"$work/warm-up" 2>&1 ||
+    { tail -n 5 "$work/warm-up" >&2; fail "the cluster does not work even without faults"; }
+}
+
 # shellcheck disable=SC2034 # only scripts with the option --one read it
 read_one() { [ "$1" = --one ] && only_one=true; }
 

@@ -16,6 +16,9 @@ default_cycles=20 most_cycles=100000
 
 read_option() { read_one "$1"; }
 
+# The first calls to new processes take over a second, which is not the fault's doing.
+warm_up() { if $only_one; then order_uncounted 20; fi; }
+
 one_cycle() {
   local all name pid
   wait_a_while 200 1500

@@ -36,13 +36,7 @@ prepare() {
 
 # A real cluster has run for long before its upgrade. Without a warm-up, slow answers of the first minute would be blamed on the
 # upgrade.
-warm_up() {
-  local fronts
-  mapfile -t fronts < <(frontend_names)
-  say "customers order for a minute before anything is counted"
-  "$root/grapevine" check --front-ends "$(urls "${fronts[@]}")" --seconds 60 --rate "$rate" --convergence "$convergence" >"$work/warm-up" 2>&1 ||
-    { tail -n 5 "$work/warm-up" >&2; fail "the released version does not work"; }
-}
+warm_up() { order_uncounted 60; }
 
 one_cycle() {
   change_release "$root" "$held_back"

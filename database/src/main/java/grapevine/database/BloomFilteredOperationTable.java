@@ -17,6 +17,7 @@ final class BloomFilteredOperationTable implements RowsOnDisk {
   private final OperationTable reads;
   private final UnfinishedWorkIndexWriter openWork;
   private final CallIdBloomFilter calls = new CallIdBloomFilter();
+  private volatile long erasedAt;
 
   /**
    * @param state the state that the table holds. If the lists of open work are not those of this
@@ -79,6 +80,9 @@ final class BloomFilteredOperationTable implements RowsOnDisk {
   void write(RecentRows recent, AppliedStateRow state, boolean hasOrphans) {
     calls.loadSome(table);
     for (OperationRow row : recent.all()) {
+      if (row.isErased() || row.isRemoved()) {
+        erasedAt = state.sequence();
+      }
       if (row.isErased() && table.overwrite(row)) {
         continue;
       }
@@ -90,6 +94,11 @@ final class BloomFilteredOperationTable implements RowsOnDisk {
       }
     }
     openWork.write(recent.listings(), state, hasOrphans);
+  }
+
+  /** The sequence number after the last write that erased a row; 0 if none did. Any thread. */
+  long erasedAt() {
+    return erasedAt;
   }
 
   /** Call this when the rows of {@link #write} are committed. */

@@ -42,6 +42,7 @@ public final class ClusterRestore {
   private final int executed;
   private final int incomplete;
   private final RepeatedErasures repeated;
+  private final long backupDigest;
   private final long digest;
   private boolean isClean;
 
@@ -55,11 +56,17 @@ public final class ClusterRestore {
   }
 
   private ClusterRestore(
-      Path prepared, int executed, int incomplete, RepeatedErasures repeated, long digest) {
+      Path prepared,
+      int executed,
+      int incomplete,
+      RepeatedErasures repeated,
+      long backupDigest,
+      long digest) {
     this.prepared = prepared;
     this.executed = executed;
     this.incomplete = incomplete;
     this.repeated = repeated;
+    this.backupDigest = backupDigest;
     this.digest = digest;
   }
 
@@ -118,6 +125,11 @@ public final class ClusterRestore {
 
   public RepeatedErasures repeated() {
     return repeated;
+  }
+
+  /** The digest that the backup's replica manager had when the backup was made. */
+  public long backupDigest() {
+    return backupDigest;
   }
 
   /** The digest of the state. It must be the same on all machines of the new cluster. */
@@ -213,6 +225,7 @@ public final class ClusterRestore {
             .put(record.dot().n(), record);
       }
     }
+    long backupDigest = value.digest();
     List<LogRecord> unexecuted = new ArrayList<>();
     for (Map.Entry<MemberId, TreeMap<Long, LogRecord>> run : logged.entrySet()) {
       long executed = before.value().get(run.getKey());
@@ -247,7 +260,8 @@ public final class ClusterRestore {
     tables.write(connection);
     connection.commit();
     RepeatedErasures repeated = new RepeatedErasures(erasures.erasures(), erasures.orders());
-    return new ClusterRestore(prepared, unexecuted.size(), incomplete, repeated, value.digest());
+    return new ClusterRestore(
+        prepared, unexecuted.size(), incomplete, repeated, backupDigest, value.digest());
   }
 
   private static boolean isCovered(Token prev, VectorTimestamp all, OrderingState value) {

@@ -23,6 +23,7 @@ import grapevine.protocol.VectorTimestamp;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -52,6 +53,7 @@ public final class ReplicaDatabase implements Journal, AutoCloseable {
   private volatile boolean isLogDamaged;
   private List<LogRecord> rewriting;
   private volatile ReadView view;
+  private volatile DatabaseChanges.Commit lastCommit;
   private volatile OpenDataMode providers = OpenDataMode.OFFLINE;
   private volatile boolean isDemo = true;
   private Consumer<OperationRow> onExecuted = row -> {};
@@ -314,6 +316,24 @@ public final class ReplicaDatabase implements Journal, AutoCloseable {
     DatabaseCopy.make(file.path(), writer.tailRows(), target);
   }
 
+  /** Any thread. */
+  public DatabaseChanges.Commit lastCommit() {
+    return lastCommit;
+  }
+
+  /**
+   * Writes into a new file what a copy lacks up to a commit. Any thread.
+   *
+   * @param since of a copy that was made since this database was opened
+   * @return the position for the next call. Empty, and nothing is written, if the tables are beyond
+   *     the commit already, or if only a new copy will do
+   */
+  public Optional<DatabaseChanges.Position> copyChangesTo(
+      Path target, DatabaseChanges.Position since, DatabaseChanges.Commit upTo) {
+    return DatabaseChanges.write(
+        file.path(), writer.tailRows(), table::erasedAt, since, upTo, target);
+  }
+
   /** The value timestamp of the last commit. Readers show at least this. Any thread. */
   public VectorTimestamp committedValue() {
     return view.timestamps().value();
@@ -360,6 +380,7 @@ public final class ReplicaDatabase implements Journal, AutoCloseable {
   }
 
   private void publish() {
+    lastCommit = new DatabaseChanges.Commit(timestamps.value(), value.sequence(), value.digest());
     view =
         new ReadView(
             timestamps,

@@ -136,7 +136,7 @@ record Schema(List<SchemaStep> steps) {
     return FIRST_RELEASED + steps.size();
   }
 
-  private static long version(SqliteConnection connection) {
+  static long version(SqliteConnection connection) {
     return connection.number("PRAGMA user_version");
   }
 

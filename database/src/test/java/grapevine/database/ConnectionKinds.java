@@ -3,14 +3,16 @@ package grapevine.database;
 import grapevine.common.security.SecretBox;
 import grapevine.ordering.Operation;
 import grapevine.ordering.connections.MailServer;
+import grapevine.ordering.connections.Safeguards;
 import grapevine.ordering.connections.SetMailServer;
+import grapevine.ordering.connections.SetSafeguards;
 import grapevine.ordering.connections.SetStripeConnection;
 import grapevine.ordering.connections.StripeConnection;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 
-/** How to make the operations of the mail server and the Stripe key. */
+/** How to make the operations of the mail server, the Stripe key and the safeguards. */
 @NullMarked
 final class ConnectionKinds {
   private static final SecretBox.Sealed SECRET = new SecretBox.Sealed("c", "sealed");
@@ -28,6 +30,15 @@ final class ConnectionKinds {
                     MailServer.Encryption.STARTTLS,
                     "shop",
                     some.chance(0.7) ? SECRET : null)));
+    all.put(
+        SetSafeguards.class,
+        (some, call) ->
+            new SetSafeguards(
+                new Safeguards(
+                    1 + some.below(2),
+                    new Safeguards.Backups("/mnt/" + some.below(2), null, SECRET, null, 30, false),
+                    false,
+                    null)));
     all.put(
         SetStripeConnection.class,
         (some, call) ->

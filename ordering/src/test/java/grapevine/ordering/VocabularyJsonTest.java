@@ -22,7 +22,9 @@ import grapevine.ordering.cluster.RaiseFeatureLevel;
 import grapevine.ordering.cluster.RetireProcess;
 import grapevine.ordering.connections.Connections;
 import grapevine.ordering.connections.MailServer;
+import grapevine.ordering.connections.Safeguards;
 import grapevine.ordering.connections.SetMailServer;
+import grapevine.ordering.connections.SetSafeguards;
 import grapevine.ordering.connections.SetStripeConnection;
 import grapevine.ordering.connections.StripeConnection;
 import grapevine.ordering.contacts.DropSubscription;
@@ -524,7 +526,7 @@ class VocabularyJsonTest {
             Stream.of(
                     new SetMailServer(server),
                     new SetStripeConnection(2, stripe, false),
-                    new Connections(null, null, 3))
+                    new Connections(null, null, 3, null))
                 .map(each -> Json.text(each).replace(Json.text(secret), "S").replace('"', '\'')))
         .containsExactly(
             "{'op':'set-mail-server','server':{'host':'h','port':465,'encryption':'TLS',"
@@ -534,6 +536,19 @@ class VocabularyJsonTest {
                 + "'secret':S}]},'endsOnlinePayments':false}",
             "{'mailServer':null,'stripe':null,'stripeRevision':3}");
     assertThat(Json.text(secret)).isEqualTo("{\"clusterId\":\"c\",\"text\":\"x\"}");
+  }
+
+  @Test
+  void the_safeguards_are_written_with_a_sealed_secret() {
+    Safeguards.Backups backups =
+        new Safeguards.Backups("s3:u", "id", new SecretBox.Sealed("c", "x"), null, 30, true);
+
+    assertThat(
+            Json.text(new SetSafeguards(new Safeguards(1, backups, false, "p"))).replace('"', '\''))
+        .isEqualTo(
+            "{'op':'set-safeguards','safeguards':{'revision':1,'backups':{'destination':'s3:u',"
+                + "'accessKeyId':'id','secret':{'clusterId':'c','text':'x'},'region':null,"
+                + "'keepDays':30,'kitSaved':true},'declined':false,'pingUrl':'p'}}");
   }
 
   @Test

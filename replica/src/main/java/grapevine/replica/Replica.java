@@ -41,6 +41,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.eclipse.jetty.http.HttpVersion;
 import org.eclipse.jetty.server.DetectorConnectionFactory;
@@ -83,6 +84,7 @@ public final class Replica implements AutoCloseable {
   private Optional<String> standInUrl = Optional.empty();
   private SsrfSafeHttpClient outside = SsrfSafeHttpClient.ofSystem();
   private MachineEndpoint.Service machine = MachineEndpoint.NONE;
+  private Consumer<RunningReplica> extension = running -> {};
   private volatile ReplicaDatabase database;
   private volatile ReplicaWiring parts;
 
@@ -208,6 +210,10 @@ public final class Replica implements AutoCloseable {
     machine = service;
   }
 
+  void extendWith(Consumer<RunningReplica> other) {
+    extension = other;
+  }
+
   /** Empty until it has started. Any thread may call this. */
   Optional<MemberListResponse> members() {
     return Optional.ofNullable(parts).map(ReplicaWiring::members);
@@ -252,6 +258,7 @@ public final class Replica implements AutoCloseable {
             this::fail,
             opened);
     parts = made;
+    extension.accept(made.running(services, outside));
     serve(made);
     made.start();
   }

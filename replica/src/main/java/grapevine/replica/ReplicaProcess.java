@@ -51,6 +51,15 @@ public final class ReplicaProcess implements AutoCloseable {
   /**
    * Call this before {@link #start}.
    *
+   * @param extension runs at each start, before the replica manager answers
+   */
+  public void extendWith(Consumer<RunningReplica> extension) {
+    beforeStart = beforeStart.andThen(replica -> replica.extendWith(extension));
+  }
+
+  /**
+   * Call this before {@link #start}.
+   *
    * @param check runs before a retired member returns as a new one, and may throw a failure
    */
   public void beforeReturn(Runnable check) {

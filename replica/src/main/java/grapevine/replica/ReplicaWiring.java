@@ -71,6 +71,7 @@ import grapevine.replica.opendata.ProviderWorker;
 import grapevine.replica.outbox.OutboxActionThreadPool;
 import grapevine.replica.outbox.OutboxJob;
 import grapevine.replica.outbox.OutboxMetrics;
+import grapevine.replica.outside.SsrfSafeHttpClient;
 import grapevine.replica.photo.PhotoPeerDirectory;
 import grapevine.replica.photo.PhotoWiring;
 import grapevine.replica.process.ReplicaConfiguration;
@@ -514,6 +515,21 @@ final class ReplicaWiring {
     scheduler.pace("resubmission", Duration.ZERO, resubmission::look);
     scheduler.pace("fence-watch", MembershipCheck.FIRST, fenceWatch::look);
     workers.forEach(worker -> worker.start(scheduler, wakeups));
+  }
+
+  RunningReplica running(OutsideServices services, SsrfSafeHttpClient client) {
+    return new RunningReplica(
+        database,
+        () -> owned(database.newReader()),
+        queue,
+        scheduler,
+        tls.level(),
+        space,
+        erasureList,
+        purge,
+        services,
+        client,
+        process);
   }
 
   MemberId me() {

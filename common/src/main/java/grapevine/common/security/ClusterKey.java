@@ -208,6 +208,11 @@ public final class ClusterKey {
     return new SecretBox(clusterId, new MacKey(ofEveryProcess("grapevine/secrets/1")));
   }
 
+  /** What the password of the backups is made from. Only the whole key has it. */
+  public byte[] backupSecret() {
+    return new MacKey(linkCredential().getBytes(StandardCharsets.UTF_8)).mac("grapevine/backup/1");
+  }
+
   /** The credential that a process sends to open a link. */
   public String linkCredential() {
     return requireWhole().linkCredential;

@@ -16,7 +16,9 @@ import grapevine.ordering.cluster.ChangeSettings;
 import grapevine.ordering.cluster.SettingsFact;
 import grapevine.ordering.connections.Connections;
 import grapevine.ordering.connections.MailServer;
+import grapevine.ordering.connections.Safeguards;
 import grapevine.ordering.connections.SetMailServer;
+import grapevine.ordering.connections.SetSafeguards;
 import grapevine.ordering.connections.SetStripeConnection;
 import grapevine.ordering.connections.StripeConnection;
 import grapevine.ordering.erasure.Erasure;
@@ -61,6 +63,7 @@ public final class AuditedActions {
           SetAddressAllowlist.class,
           SetMailServer.class,
           SetStripeConnection.class,
+          SetSafeguards.class,
           RequestErasure.class,
           CorrectSale.class,
           OrderCommand.class,
@@ -116,6 +119,9 @@ public final class AuditedActions {
     if (operation instanceof SetStripeConnection set) {
       return stripe(set, before);
     }
+    if (operation instanceof SetSafeguards set) {
+      return safeguards(Connections.in(before).safeguardsOrNone(), set.safeguards());
+    }
     if (operation instanceof RequestErasure ask) {
       return when(before.get(Erasure.key(ask.id())).isEmpty(), erasure(ask));
     }
@@ -126,6 +132,20 @@ public final class AuditedActions {
               .with("day", cashUp.day()));
     }
     return ofOrder(operation instanceof CorrectSale correct ? correct.event() : operation);
+  }
+
+  private static Optional<AuditedAction> safeguards(Safeguards old, Safeguards now) {
+    boolean isKitSaved =
+        old.backups() != null
+            && !old.backups().kitSaved()
+            && old.backups().withKitSaved(true).equals(now.backups());
+    List<SettingChange> changes =
+        new ArrayList<>(
+            isKitSaved
+                ? SettingChange.ofSecret("emergencyKit", null, true)
+                : SettingChange.ofSecret("backups", old.backups(), now.backups()));
+    changes.addAll(SettingChange.ofSecret("pingUrl", old.pingUrl(), now.pingUrl()));
+    return settings(changes);
   }
 
   private static Optional<AuditedAction> approval(ApproveCourier approve, ForcedState before) {

@@ -24,7 +24,9 @@ public record SetMailServer(@Nullable MailServer server) implements ForcedOperat
     if (after != null && after.user() != null && after.password() == null) {
       return ForcedResult.SUPERSEDED;
     }
-    state.keep(Connections.KEY, new Connections(after, before.stripe(), before.stripeRevision()));
+    state.keep(
+        Connections.KEY,
+        new Connections(after, before.stripe(), before.stripeRevision(), before.safeguards()));
     return ForcedResult.DONE;
   }
 

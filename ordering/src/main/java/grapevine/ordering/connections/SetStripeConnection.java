@@ -32,7 +32,9 @@ public record SetStripeConnection(
     if (before.stripeRevision() != revision) {
       return ForcedResult.SUPERSEDED;
     }
-    state.keep(Connections.KEY, new Connections(before.mailServer(), stripe, revision + 1));
+    state.keep(
+        Connections.KEY,
+        new Connections(before.mailServer(), stripe, revision + 1, before.safeguards()));
     return endsOnlinePayments ? PAYMENTS_OFF.decide(state) : ForcedResult.DONE;
   }
 }

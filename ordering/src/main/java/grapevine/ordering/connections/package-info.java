@@ -1,6 +1,7 @@
 /**
- * The mail server and the Stripe account that operators connect in the office. Their secrets are
- * sealed before they become part of an operation. Everything here needs feature level 8.
+ * The mail server, the Stripe account and the backups that operators connect in the office. Their
+ * secrets are sealed before they become part of an operation. Everything here needs feature level
+ * 8.
  */
 @NullMarked
 package grapevine.ordering.connections;

@@ -36,7 +36,7 @@ public record PushSubscription(
    * purpose.
    */
   public enum Purpose {
-    /** The steps of the person's own orders. */
+    /** The steps of the person's own orders. Operators get alerts on all their subscriptions. */
     CUSTOMER,
     /** The new orders of one restaurant. */
     KITCHEN,

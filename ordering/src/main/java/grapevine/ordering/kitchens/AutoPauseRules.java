@@ -55,15 +55,18 @@ record AutoPauseRules(CommittedState state, long sinceMillis, long nowMillis) {
   Optional<Update> change(SetOutagePolicy chosen, KitchenPresence.Times kitchen, boolean isLate)
       throws CommittedState.Outdated {
     String id = chosen.restaurantId();
-    SetAutoPause last =
-        LastWriteRegisters.remembered(
-                SetAutoPause.class, SetAutoPause.KIND, RestaurantEdit::restaurantId, id, state)
-            .orElse(new SetAutoPause(id, null, KitchenPresence.NEVER));
+    SetAutoPause last = lastChange(id);
     AutoPause reason =
         chosen.policy().pauseWithoutKitchen() ? reason(chosen, last, kitchen, isLate) : null;
     return reason == last.reason()
         ? Optional.empty()
         : Optional.of(update(new SetAutoPause(id, reason, nowMillis)));
+  }
+
+  SetAutoPause lastChange(String id) throws CommittedState.Outdated {
+    return LastWriteRegisters.remembered(
+            SetAutoPause.class, SetAutoPause.KIND, RestaurantEdit::restaurantId, id, state)
+        .orElse(new SetAutoPause(id, null, KitchenPresence.NEVER));
   }
 
   private @Nullable AutoPause reason(

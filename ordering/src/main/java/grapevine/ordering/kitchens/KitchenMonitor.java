@@ -5,7 +5,12 @@ import grapevine.common.kitchen.KitchenPresence;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.IndexKeys;
 import grapevine.ordering.orders.OrderReader;
+import grapevine.ordering.restaurants.BuiltInCatalogue;
+import grapevine.ordering.restaurants.BuiltInCatalogueSearch;
+import grapevine.ordering.restaurants.Restaurant;
+import grapevine.ordering.restaurants.RestaurantCaches;
 import grapevine.ordering.restaurants.RestaurantEdit.SetOutagePolicy;
+import grapevine.ordering.restaurants.RestaurantReader;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.state.WorkListEntry;
@@ -93,6 +98,28 @@ public final class KitchenMonitor {
     waiting.values().stream()
         .filter(order -> order.restaurantId.equals(restaurantId))
         .forEach(order -> alerted.add(order.orderId));
+  }
+
+  /** The restaurants that would take orders for now if their kitchens were there. */
+  public static List<Restaurant> paused(CommittedState state, long nowMillis)
+      throws CommittedState.Outdated {
+    AutoPauseRules rules = new AutoPauseRules(state, nowMillis, nowMillis);
+    List<Restaurant> paused = new ArrayList<>();
+    for (SetOutagePolicy chosen : rules.policies()) {
+      if (rules.lastChange(chosen.restaurantId()).reason() != null) {
+        paused.addAll(
+            state.cached(
+                "paused/" + chosen.restaurantId(), () -> restaurant(chosen.restaurantId(), state)));
+      }
+    }
+    return paused.stream().filter(restaurant -> restaurant.isOpenAt(nowMillis)).toList();
+  }
+
+  private static List<Restaurant> restaurant(String id, CommittedState state)
+      throws CommittedState.Outdated {
+    BuiltInCatalogue catalogue = BuiltInCatalogueSearch.of(false).in(state).catalogue();
+    return new RestaurantReader(state, new RestaurantCaches(), catalogue)
+        .find(id).map(found -> found.restaurant().withoutMenu()).stream().toList();
   }
 
   private boolean isMine(String restaurantId, List<MemberId> heard) {

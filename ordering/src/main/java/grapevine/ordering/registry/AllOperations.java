@@ -7,6 +7,7 @@ import grapevine.ordering.accounts.AccountOperationTypes;
 import grapevine.ordering.audit.AuditedOperation;
 import grapevine.ordering.cluster.ClusterOperationTypes;
 import grapevine.ordering.connections.SetMailServer;
+import grapevine.ordering.connections.SetSafeguards;
 import grapevine.ordering.connections.SetStripeConnection;
 import grapevine.ordering.contacts.ContactOperationTypes;
 import grapevine.ordering.deliveries.DeliveryOperationTypes;
@@ -63,7 +64,11 @@ public final class AllOperations implements OperationTypes.Provider {
             List.of(WriteReview.TYPE, AnswerReview.TYPE),
             List.of(HandInCash.TYPE, CashUpDay.TYPE),
             ClusterOperationTypes.TYPES,
-            List.of(SetCatalogue.TYPE, SetMailServer.TYPE, SetStripeConnection.TYPE),
+            List.of(
+                SetCatalogue.TYPE,
+                SetMailServer.TYPE,
+                SetStripeConnection.TYPE,
+                SetSafeguards.TYPE),
             List.of(
                 SetOffer.TYPE,
                 new OperationType("issue-voucher", IssueVoucher.class),

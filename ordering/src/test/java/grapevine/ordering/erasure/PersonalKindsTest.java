@@ -53,7 +53,7 @@ class PersonalKindsTest {
       hand-in-cash cash-up-day
       tick-off issue-voucher end-voucher change-settings raise-level retire-process set-catalogue
       add-webhook switch-webhook test-webhook resend-delivery set-address-exceptions
-      set-mail-server set-stripe-connection
+      set-mail-server set-safeguards set-stripe-connection
       area-wanted area-loaded ratings-wanted ratings-loaded postcode-wanted postcode-resolved
       restaurant-found provider-silenced
       add-dish edit-dish switch-dish set-dish-photo set-drivers set-hours set-listed set-look

@@ -6,6 +6,7 @@ import grapevine.ordering.connections.ConnectionOptions;
 import grapevine.ordering.connections.Connections;
 import grapevine.ordering.connections.MailServer;
 import grapevine.ordering.connections.StripeConnection;
+import grapevine.ordering.mail.Mail;
 import grapevine.ordering.mail.MailSender;
 import grapevine.ordering.payments.PaymentProvider;
 import grapevine.ordering.state.CommittedStateSource;
@@ -14,6 +15,8 @@ import grapevine.replica.mail.SmtpServerSettings;
 import grapevine.stripe.StripeCredentials;
 import grapevine.stripe.StripeProvider;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,6 +38,9 @@ public final class OutsideServices {
   private final Optional<MailSender> givenMail;
   private final Optional<PaymentProvider> givenPayments;
   private final Optional<String> standInUrl;
+
+  private final AtomicReference<MailSender.@Nullable Outcome> lastMail = new AtomicReference<>();
+  private final AtomicBoolean hasPaymentFailed = new AtomicBoolean();
 
   // A provider keeps its connections open, so it is made once for each key.
   private SecretBox.@Nullable Sealed providerKey;
@@ -59,6 +65,27 @@ public final class OutsideServices {
 
   public MailSender mail(CommittedStateSource states) {
     return givenMail.orElseGet(() -> senderOf(states.newest(Connections::in).mailServer()));
+  }
+
+  /** Sends through {@link #mail}, and notes the outcome for {@link #takeLastMail}. */
+  public MailSender.Outcome send(Mail mail, CommittedStateSource states) {
+    MailSender.Outcome outcome = mail(states).send(mail);
+    lastMail.set(outcome);
+    return outcome;
+  }
+
+  /** The outcome of the newest email since the last call. */
+  public Optional<MailSender.Outcome> takeLastMail() {
+    return Optional.ofNullable(lastMail.getAndSet(null));
+  }
+
+  public void paymentFailed() {
+    hasPaymentFailed.set(true);
+  }
+
+  /** Whether a call for a payment has failed since the last call. */
+  public boolean takePaymentFailure() {
+    return hasPaymentFailed.getAndSet(false);
   }
 
   /** Empty if this replica manager has no key that it can use. */

@@ -1,12 +1,9 @@
 package grapevine.replica.connections;
 
-import grapevine.common.Hash128;
-import grapevine.common.Json;
 import grapevine.common.security.ClusterKey;
 import grapevine.common.security.SecretBox;
 import grapevine.common.time.HostClock;
 import grapevine.ordering.ForcedResult;
-import grapevine.ordering.audit.AuditedOperation;
 import grapevine.ordering.connections.Connections;
 import grapevine.ordering.connections.SetStripeConnection;
 import grapevine.ordering.connections.StripeChange;
@@ -16,9 +13,6 @@ import grapevine.ordering.payments.OpenPayments;
 import grapevine.ordering.payments.Payment;
 import grapevine.ordering.payments.PaymentProvider.Failure;
 import grapevine.ordering.state.CommittedStateSource;
-import grapevine.protocol.Payload;
-import grapevine.protocol.Token;
-import grapevine.protocol.Update;
 import grapevine.replica.input.InputQueue;
 import grapevine.replica.input.InternalUpdateSubmitter;
 import grapevine.replica.process.HttpProblemDetails;
@@ -28,7 +22,6 @@ import grapevine.stripe.StripeProvider;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
@@ -188,11 +181,7 @@ public final class StripeConnector {
   /** False if another change has come first. */
   private boolean store(SetStripeConnection operation, StripeChange change)
       throws Refused, InterruptedException {
-    Hash128 id = Hash128.ofText("grapevine/stripe-connection/1", UUID.randomUUID().toString());
-    byte[] audited =
-        Json.bytes(new AuditedOperation(id.hex(), change.by(), clock.millis(), operation));
-    Optional<ForcedResult> result =
-        updates.force(new Update(id.toCallId(), Token.EMPTY, 1, id.low(), Payload.of(audited)));
+    Optional<ForcedResult> result = updates.forceAudited(operation, change.by(), clock.millis());
     if (result.isEmpty()) {
       throw new Refused(
           504, "OUTCOME_UNKNOWN", "The cluster has not confirmed the change in time. Repeat it.");

@@ -1,6 +1,7 @@
 package grapevine.replica.endpoint;
 
 import grapevine.common.link.LinkClient;
+import grapevine.common.machine.OfficeCall;
 import grapevine.common.metrics.ProcessMetrics;
 import grapevine.common.photo.PhotoBlob;
 import grapevine.common.security.ClusterKey;
@@ -40,6 +41,7 @@ public record EndpointPermissions(ClusterKey key, ClusterTls tls) {
           HttpEndpoint.PROVIDERS,
           ConnectionOptions.PATH,
           StripeChange.PATH,
+          OfficeCall.PATH,
           LiveViewEndpoint.CHAOS,
           LiveViewEndpoint.STEPS);
 

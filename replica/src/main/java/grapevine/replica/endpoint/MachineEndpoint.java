@@ -1,5 +1,6 @@
 package grapevine.replica.endpoint;
 
+import grapevine.common.machine.OfficeCall;
 import java.io.IOException;
 import org.jspecify.annotations.NullMarked;
 
@@ -36,6 +37,10 @@ public record MachineEndpoint(Service service) {
   }
 
   void serve(String path, byte[] body, HttpExchange exchange) {
+    if (path.equals(OfficeCall.PATH) && service.equals(NONE)) {
+      exchange.refuse(404, "NOT_FOUND", "only grapevine serve makes backups and lists problems");
+      return;
+    }
     if (EndpointPermissions.certificates(exchange.request()) == null) {
       exchange.refuse(
           403, "ENCRYPTION_REQUIRED", "use https, so that nobody else can read the response");

@@ -43,6 +43,15 @@ public final class PurgeJob {
 
   private static final Logger LOG = LoggerFactory.getLogger(PurgeJob.class);
 
+  /** Backups that this member makes, and the files that it keeps for them. */
+  public interface Backups {
+    /** Whether a restore would repeat the erasures up to this turn. It must not block. */
+    boolean hasSaved(long turn);
+
+    /** Deletes the copies of the database on this machine. */
+    void forget() throws IOException, InterruptedException;
+  }
+
   private record PurgeTarget(long turn, long forcedIndex) {}
 
   private final Path data;
@@ -53,6 +62,7 @@ public final class PurgeJob {
   private final HostClock clock;
 
   private volatile PurgeTarget wanted = new PurgeTarget(0, 0);
+  private volatile Optional<Backups> backups = Optional.empty();
   private volatile long done;
   private volatile Runnable wake;
   private volatile Runnable wakeWriteback;
@@ -76,6 +86,11 @@ public final class PurgeJob {
     this.space = space;
     this.snapshots = snapshots;
     this.clock = clock;
+  }
+
+  /** Call this before the start. */
+  public void include(Backups made) {
+    backups = Optional.of(made);
   }
 
   void start(Scheduler scheduler) {
@@ -123,6 +138,9 @@ public final class PurgeJob {
       purgeDatabase();
       // Last, because a copy that was begun before now can hold what the database held.
       snapshots.forget();
+      if (backups.isPresent()) {
+        backups.get().forget();
+      }
     } catch (IOException | ExecutionException | RuntimeException e) {
       sayFailure(e instanceof ExecutionException ? e.getCause() : e);
       return PAUSE_AFTER_FAILURE.plus(pauseAfter(clock.nanos() - beganNanos));
@@ -145,6 +163,9 @@ public final class PurgeJob {
           retired.get(0)
               + " holds updates that have not been resubmitted yet. If they cannot be "
               + "resubmitted, delete that directory");
+    }
+    if (backups.isPresent() && !backups.get().hasSaved(begun.turn())) { // R30
+      return Optional.of("no backup has recorded it yet. Mend the backups, or turn them off");
     }
     return forced.forget(begun.forcedIndex())
         ? Optional.empty()

@@ -1,17 +1,24 @@
 package grapevine.replica.input;
 
+import grapevine.common.Hash128;
 import grapevine.common.Json;
 import grapevine.common.link.LinkMessage;
+import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
+import grapevine.ordering.audit.AuditedOperation;
 import grapevine.protocol.CallOutcome;
+import grapevine.protocol.Payload;
 import grapevine.protocol.ReplicaCall;
 import grapevine.protocol.ReplicaReply;
 import grapevine.protocol.ReplicaReply.UpdateReply;
+import grapevine.protocol.Token;
 import grapevine.protocol.Update;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Submits the updates that a replica manager's background jobs create. The jobs' updates take the
@@ -51,6 +58,18 @@ public final class InternalUpdateSubmitter implements Caller {
             reply ->
                 Json.readOwn(
                     ((ReplicaReply.ForcedReply) reply).result().bytes(), ForcedResult.class));
+  }
+
+  /**
+   * The same for an operator's change, which goes into the audit log.
+   *
+   * @param by the operator's account; null for the cluster's credential
+   */
+  public Optional<ForcedResult> forceAudited(
+      ForcedOperation operation, @Nullable String by, long nowMillis) throws InterruptedException {
+    Hash128 id = Hash128.ofText("grapevine/office-change/1", UUID.randomUUID().toString());
+    byte[] audited = Json.bytes(new AuditedOperation(id.hex(), by, nowMillis, operation));
+    return force(new Update(id.toCallId(), Token.EMPTY, 1, id.low(), Payload.of(audited)));
   }
 
   private static boolean isDone(ReplicaReply reply) {

@@ -47,13 +47,24 @@ public final class SmtpSender implements MailSender {
 
   @Override
   public Outcome send(Mail mail) {
+    return attempt(mail, true);
+  }
+
+  /** Connects and logs in as for this mail, but sends nothing. */
+  public Outcome logIn(Mail mail) {
+    return attempt(mail, false);
+  }
+
+  private Outcome attempt(Mail mail, boolean isSending) {
     try (DeadlineSocket socket = new DeadlineSocket(patience)) {
       Session session = Session.getInstance(properties(mail, socket));
       SMTPTransport transport = new SMTPTransport(session, null);
       try {
         MimeMessage message = message(mail, session);
         transport.connect(server.host(), server.port(), server.user(), server.password());
-        transport.sendMessage(message, message.getAllRecipients());
+        if (isSending) {
+          transport.sendMessage(message, message.getAllRecipients());
+        }
         return Outcome.TAKEN;
       } catch (MessagingException | UnsupportedEncodingException e) {
         return socket.isOver()

@@ -46,7 +46,8 @@ public final class ProductionActionPerformers {
         Task.Kind.MAIL,
         new AfterReplicationPerformer(
             (action, states, nowMillis) ->
-                new MailPerformer(services.mail(states), mailKeys, configuration.showsDemo())
+                new MailPerformer(
+                        mail -> services.send(mail, states), mailKeys, configuration.showsDemo())
                     .perform(action, states, nowMillis)));
     return new ActionPerformers(all);
   }
@@ -64,11 +65,18 @@ public final class ProductionActionPerformers {
 
     @Override
     public AttemptResult perform(Action action, CommittedStateSource states, long nowMillis) {
-      return services
-          .payments(states)
-          .map(provider -> performer.apply(provider).perform(action, states, nowMillis))
-          .orElseGet(
-              () -> AttemptResult.failed("The Stripe key was removed.", nowMillis + PAUSE_MILLIS));
+      AttemptResult result =
+          services
+              .payments(states)
+              .map(provider -> performer.apply(provider).perform(action, states, nowMillis))
+              .orElseGet(
+                  () ->
+                      AttemptResult.failed(
+                          "The Stripe key was removed.", nowMillis + PAUSE_MILLIS));
+      if (result.ending() == AttemptResult.Outcome.FAILED) {
+        services.paymentFailed();
+      }
+      return result;
     }
   }
 }

@@ -26,8 +26,8 @@ import okhttp3.RequestBody;
 import okhttp3.Response;
 
 /**
- * Posts to a URL that a user has given. The client calls only public addresses over HTTPS, unless
- * an operator has configured an exception. The client never follows redirects and never returns a
+ * Calls a URL that a user has given. The client calls only public addresses over HTTPS, unless an
+ * operator has configured an exception. The client never follows redirects and never returns a
  * response body. Thread-safe.
  */
 public final class SsrfSafeHttpClient implements AutoCloseable {
@@ -97,6 +97,14 @@ public final class SsrfSafeHttpClient implements AutoCloseable {
    * @param exceptions as {@link OutboundDestination#exception} spells them
    */
   public Outcome post(String url, List<String> exceptions, Headers headers, RequestBody body) {
+    return send(url, exceptions, new Request.Builder().headers(headers).post(body));
+  }
+
+  public Outcome get(String url, List<String> exceptions) {
+    return send(url, exceptions, new Request.Builder());
+  }
+
+  private Outcome send(String url, List<String> exceptions, Request.Builder request) {
     OutboundDestination to;
     HttpUrl target;
     try {
@@ -117,8 +125,7 @@ public final class SsrfSafeHttpClient implements AutoCloseable {
       if (refusal.isPresent()) {
         return new Refused(refusal.get());
       }
-      Request.Builder request = new Request.Builder().url(target).headers(headers).post(body);
-      return call(request.header("Accept-Encoding", "identity").build(), addresses);
+      return call(request.url(target).header("Accept-Encoding", "identity").build(), addresses);
     } catch (IOException e) {
       return new Unanswered(reason(e));
     }

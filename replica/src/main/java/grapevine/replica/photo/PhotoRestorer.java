@@ -7,6 +7,7 @@ import grapevine.protocol.MemberId;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -36,6 +37,27 @@ public record PhotoRestorer(int restored, int lacking) {
           }
         });
     return new PhotoRestorer(used - wanted.size(), wanted.size());
+  }
+
+  /**
+   * The same for one member, from a folder of photos.
+   *
+   * @param copy has the folder, as a replica manager's directory does
+   */
+  public static PhotoRestorer plantFromFiles(Path copy, Path data, String member)
+      throws IOException {
+    Set<String> wanted = used(data, member);
+    PhotoFiles from = new PhotoFiles(copy);
+    PhotoFiles to = new PhotoFiles(data.resolve(member));
+    int restored = 0;
+    for (String hash : wanted) {
+      Optional<byte[]> blob = from.read(hash);
+      if (blob.isPresent()) {
+        to.write(hash, blob.get());
+        restored++;
+      }
+    }
+    return new PhotoRestorer(restored, wanted.size() - restored);
   }
 
   private static Set<String> used(Path data, String member) {

@@ -2,9 +2,11 @@ package grapevine.replica.push;
 
 import com.interaso.webpush.VapidKeys;
 import com.interaso.webpush.WebPush;
+import grapevine.common.Hash128;
 import grapevine.common.Json;
 import grapevine.common.net.OutboundDestination;
 import grapevine.common.tls.VapidKey;
+import grapevine.ordering.contacts.ContactReader;
 import grapevine.ordering.contacts.DropSubscription;
 import grapevine.ordering.contacts.PushSubscription;
 import grapevine.ordering.notifications.Notification;
@@ -60,8 +62,33 @@ public final class PushPerformer implements ActionPerformer {
   }
 
   /** What one state says about a message. */
-  private record PreparedPush(
-      NotificationReader.Push push, List<String> exceptions, String contact) {}
+  private record PreparedPush(NotificationReader.Push push, Sender sender) {}
+
+  /** The cluster's exceptions to the address checks, and its contact for push services. */
+  private record Sender(List<String> exceptions, String contact) {
+    static Sender in(CommittedState state) throws CommittedState.Outdated {
+      String publicUrl = ContactReader.of(state).facts().settings().publicUrl();
+      String contact = publicUrl != null && isContact(publicUrl) ? publicUrl : NO_CONTACT;
+      return new Sender(WebhookStorageSchema.in(state).exceptions(), contact);
+    }
+  }
+
+  /** Tells an operator's device about problems. Returns whether its push service took that. */
+  public boolean alert(
+      PushSubscription to, String title, String body, CommittedStateSource states, long nowMillis) {
+    String tag = Hash128.ofText("grapevine/push-tag/1", title).hex();
+    PushMessage message = new PushMessage(title, body, "/office#/problems", tag, "kitchen", "en");
+    return post(
+            to,
+            message,
+            Duration.ofDays(1),
+            WebPush.Urgency.High,
+            states.newest(Sender::in),
+            nowMillis)
+        .filter(
+            outcome -> outcome instanceof SsrfSafeHttpClient.Answered it && it.status() / 100 == 2)
+        .isPresent();
+  }
 
   @Override
   public AttemptResult perform(Action action, CommittedStateSource states, long nowMillis) {
@@ -100,15 +127,10 @@ public final class PushPerformer implements ActionPerformer {
 
   private static Optional<PreparedPush> read(Notification telling, CommittedState state)
       throws CommittedState.Outdated {
-    NotificationReader reader = NotificationReader.of(state);
-    Optional<NotificationReader.Push> push = reader.push(telling);
-    if (push.isEmpty()) {
-      return Optional.empty();
-    }
-    String publicUrl = reader.contacts().facts().settings().publicUrl();
-    String contact = publicUrl != null && isContact(publicUrl) ? publicUrl : NO_CONTACT;
-    return Optional.of(
-        new PreparedPush(push.get(), WebhookStorageSchema.in(state).exceptions(), contact));
+    Optional<NotificationReader.Push> push = NotificationReader.of(state).push(telling);
+    return push.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new PreparedPush(push.get(), Sender.in(state)));
   }
 
   /** Apple's push service answers 403 if the contact is a local name, as it is in a trial. */
@@ -126,7 +148,35 @@ public final class PushPerformer implements ActionPerformer {
     PushSubscription to = letter.push.to().push();
     PushMessage message =
         PushMessage.of(occasion, letter.push.order(), nowMillis, letter.push.translator());
-    WebPush sender = new WebPush(letter.contact, new VapidKeys(key.publicKey(), key.privateKey()));
+    SsrfSafeHttpClient.Outcome outcome =
+        post(
+                to,
+                message,
+                Duration.ofMillis(leftMillis),
+                urgency(occasion),
+                letter.sender,
+                nowMillis)
+            .orElse(null);
+    if (outcome == null) {
+      return ended("The subscription's keys or address cannot be used.", letter);
+    }
+    if (outcome instanceof SsrfSafeHttpClient.Answered answer) {
+      return answered(action, letter, answer, leftMillis, nowMillis);
+    }
+    return outcome instanceof SsrfSafeHttpClient.Unanswered unanswered
+        ? failed(action, unanswered.reason(), 0, nowMillis)
+        : AttemptResult.givenUp("Not sent: the address is not public, or does not use https.");
+  }
+
+  /** Empty if the subscription's keys or address cannot be used. */
+  private Optional<SsrfSafeHttpClient.Outcome> post(
+      PushSubscription to,
+      PushMessage message,
+      Duration life,
+      WebPush.Urgency urgency,
+      Sender from,
+      long nowMillis) {
+    WebPush sender = new WebPush(from.contact, new VapidKeys(key.publicKey(), key.privateKey()));
     byte[] plain = Json.bytes(message);
     byte[] body;
     String token;
@@ -136,19 +186,13 @@ public final class PushPerformer implements ActionPerformer {
       token = tokens.of(sender, to.endpoint(), nowMillis);
     } catch (Exception e) {
       // Kotlin declares none of its exceptions. They can quote the address, so none is logged.
-      return ended("The subscription's keys or address cannot be used.", letter);
+      return Optional.empty();
     }
-    int seconds = (int) Duration.ofMillis(leftMillis).toSeconds();
+    int seconds = (int) life.toSeconds();
     Headers headers =
-        Headers.of(sender.getHeadersWithToken(token, seconds, message.tag(), urgency(occasion)));
-    SsrfSafeHttpClient.Outcome outcome =
-        client.post(to.endpoint(), letter.exceptions, headers, RequestBody.create(body));
-    if (outcome instanceof SsrfSafeHttpClient.Answered answer) {
-      return answered(action, letter, answer, leftMillis, nowMillis);
-    }
-    return outcome instanceof SsrfSafeHttpClient.Unanswered unanswered
-        ? failed(action, unanswered.reason(), 0, nowMillis)
-        : AttemptResult.givenUp("Not sent: the address is not public, or does not use https.");
+        Headers.of(sender.getHeadersWithToken(token, seconds, message.tag(), urgency));
+    return Optional.of(
+        client.post(to.endpoint(), from.exceptions, headers, RequestBody.create(body)));
   }
 
   private static AttemptResult answered(

@@ -1,0 +1,47 @@
+package grapevine.common.machine;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a front end or a command asks a machine of {@code serve} about problems and backups. The
+ * machine's answer is the body of the public API's response.
+ *
+ * @param by the operator's account; null for the cluster's credential
+ * @param backups only with {@link Kind#SET_BACKUPS}
+ * @param pingUrl only with {@link Kind#SET_PING}; null stops the pings
+ */
+public record OfficeCall(
+    Kind kind, @Nullable String by, @Nullable BackupEdit backups, @Nullable String pingUrl) {
+  public static final String PATH = "/machine/office";
+
+  public enum Kind {
+    PROBLEMS,
+    SET_PING,
+    BACKUPS,
+    SET_BACKUPS,
+    DECLINE_BACKUPS,
+    KIT,
+    DRILL
+  }
+
+  /**
+   * A destination as an operator types it.
+   *
+   * @param secret null or blank to keep the stored one
+   */
+  public record BackupEdit(
+      @Nullable String destination,
+      @Nullable String accessKeyId,
+      @Nullable String secret,
+      @Nullable String region,
+      @Nullable Integer keepDays) {
+    @Override
+    public String toString() {
+      return "a destination for backups";
+    }
+  }
+
+  public static OfficeCall of(Kind kind) {
+    return new OfficeCall(kind, null, null, null);
+  }
+}

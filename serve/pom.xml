@@ -11,6 +11,7 @@
     <dependency><groupId>grapevine</groupId><artifactId>replica</artifactId></dependency>
     <dependency><groupId>grapevine</groupId><artifactId>frontend</artifactId></dependency>
     <dependency><groupId>org.shredzone.acme4j</groupId><artifactId>acme4j-client</artifactId></dependency>
+    <dependency><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId></dependency>
     <dependency><groupId>grapevine</groupId><artifactId>client</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
     <dependency><groupId>grapevine</groupId><artifactId>common</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
@@ -21,7 +22,12 @@
       <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-compiler-plugin</artifactId>
         <configuration><compilerArgs combine.children="append"><arg>-Xlint:-classfile</arg></compilerArgs></configuration></plugin>
       <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId>
-        <configuration><archive><manifest><mainClass>grapevine.serve.ServeMain</mainClass><addClasspath>true</addClasspath><classpathPrefix>lib/</classpathPrefix></manifest></archive></configuration></plugin>
+        <configuration><archive><manifest><mainClass>grapevine.serve.ServeMain</mainClass><addClasspath>true</addClasspath><classpathPrefix>lib/</classpathPrefix></manifest></archive></configuration>
+        <executions>
+          <!-- The tests in a browser start real shops in the same way. -->
+          <execution><id>commands</id><goals><goal>test-jar</goal></goals>
+            <configuration><includes><include>grapevine/serve/Commands*</include></includes></configuration></execution>
+        </executions></plugin>
     </plugins>
   </build>
 </project>

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.common.InvalidJsonException;
 import grapevine.common.Json;
 import grapevine.common.machine.MachineSettings;
+import grapevine.common.machine.OfficeCall;
 import grapevine.common.security.ClusterKey;
 import grapevine.common.time.Scheduler.PacedJob;
 import grapevine.common.tls.ClusterTls;
@@ -23,7 +24,7 @@ import org.slf4j.LoggerFactory;
 /** Calls the machine that runs on this host, as an operator with the cluster key. */
 final class LocalApi {
   private static final Logger LOG = LoggerFactory.getLogger(LocalApi.class);
-  private static final Duration PATIENCE = Duration.ofSeconds(15);
+  private static final Duration PATIENCE = Duration.ofSeconds(30);
   private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
 
   private final MachineSettings settings;
@@ -38,6 +39,10 @@ final class LocalApi {
 
   MachineStatus status() throws IOException {
     return replica.post(settings.localReplica(), Machine.STATUS, Map.of(), MachineStatus.class);
+  }
+
+  <T> T office(OfficeCall call, Class<T> answer) throws IOException {
+    return replica.post(settings.localReplica(), OfficeCall.PATH, call, answer);
   }
 
   /** It fails until the front end can answer customers. */

@@ -3,6 +3,7 @@ package grapevine.serve;
 import grapevine.common.HostPort;
 import grapevine.common.Json;
 import grapevine.common.machine.MachineSettings;
+import grapevine.common.machine.OfficeCall;
 import grapevine.common.security.ClusterKey;
 import grapevine.common.time.HostClock;
 import grapevine.common.time.Scheduler;
@@ -13,32 +14,38 @@ import grapevine.frontend.FrontEndMain;
 import grapevine.frontend.FrontEndProcess;
 import grapevine.replica.ReplicaMain;
 import grapevine.replica.ReplicaProcess;
+import grapevine.replica.RunningReplica;
 import grapevine.replica.endpoint.MachineEndpoint;
 import grapevine.replica.member.MemberListResponse;
 import grapevine.replica.process.ExitCode;
 import grapevine.replica.process.ReplicaFailure;
+import grapevine.serve.backup.BackupJob;
 import grapevine.serve.host.PartArguments;
 import grapevine.serve.host.ServeFailure;
 import grapevine.serve.host.ShopDirectory;
 import grapevine.serve.https.CertificateKeeper.Copy;
 import grapevine.serve.https.SiteHttps;
 import grapevine.serve.join.MachineAdmission;
+import grapevine.serve.problems.MachineReport;
+import grapevine.serve.problems.ProblemMonitor;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedDeque;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One running machine of a shop: a replica manager, a front end, and https if the shop has a name.
- * One thread starts it; any thread may close it.
+ * One running machine of a shop: a replica manager, a front end, backups, the list of problems, and
+ * https if the shop has a name. One thread starts it; any thread may close it.
  */
 final class Machine implements AutoCloseable {
   static final String STATUS = MachineEndpoint.PREFIX + "status";
@@ -54,6 +61,8 @@ final class Machine implements AutoCloseable {
   private final Callable<FrontEndProcess> frontEnd;
   private final Optional<SiteHttps> https;
   private final MachineAdmission admission;
+  private final ProblemMonitor.Host host;
+  private volatile @Nullable OfficeService office;
   private final Deque<AutoCloseable> started = new ConcurrentLinkedDeque<>();
   private final CompletableFuture<Integer> exitCode = new CompletableFuture<>();
 
@@ -82,6 +91,15 @@ final class Machine implements AutoCloseable {
     frontEnd =
         FrontEndMain.prepare(
             PartArguments.ofFrontEnd(directory, settings), https.map(SiteHttps::certificates));
+    host =
+        new ProblemMonitor.Host(
+            directory.path(),
+            settings,
+            key,
+            replica::members,
+            () -> https.map(SiteHttps::states).orElse(List.of()),
+            https.map(site -> SiteHttps.acmeDirectory(settings)),
+            peers);
   }
 
   /** After a failure, close the machine. */
@@ -93,6 +111,7 @@ final class Machine implements AutoCloseable {
           replica.beforeReturn(() -> requireOwnName(site));
         });
     replica.serveAlso(this::answer);
+    replica.extendWith(this::startSafeguards);
     started.push(replica);
     replica.start();
     Thread watcher =
@@ -131,6 +150,14 @@ final class Machine implements AutoCloseable {
     }
   }
 
+  private void startSafeguards(RunningReplica running) {
+    BackupJob backups = new BackupJob(host.data(), settings, key, running);
+    ProblemMonitor monitor = new ProblemMonitor(host, running, backups);
+    office = new OfficeService(host, running, backups, monitor);
+    backups.start();
+    monitor.start();
+  }
+
   private FrontEndProcess startFrontEnd() {
     FrontEndProcess running;
     try {
@@ -158,6 +185,9 @@ final class Machine implements AutoCloseable {
       case MachineEndpoint.JOIN ->
           admission.answer(Json.read(body, MachineAdmission.Request.class), members);
       case STATUS -> MachineStatus.of(settings, members, https);
+      case OfficeCall.PATH ->
+          Objects.requireNonNull(office).answer(Json.read(body, OfficeCall.class));
+      case MachineReport.PATH -> Objects.requireNonNull(office).report();
       case CERTIFICATE ->
           https
               .map(SiteHttps::sharedCopy)

@@ -1,7 +1,6 @@
 package grapevine.serve;
 
 import grapevine.common.Json;
-import grapevine.common.ServerCommand;
 import grapevine.common.machine.JoinCode;
 import grapevine.common.machine.MachineSettings;
 import grapevine.replica.process.ExitCode;
@@ -12,14 +11,15 @@ import grapevine.serve.move.Move;
 import grapevine.serve.move.OldInstallation;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
-import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -48,20 +48,13 @@ import picocli.CommandLine.Parameters;
       "2:wrong arguments",
       "3-10:the replica manager has stopped; see grapevine replica --help"
     })
-public final class ServeMain extends ServerCommand {
+public final class ServeMain extends ShopCommand {
   @Parameters(
       arity = "0..1",
       paramLabel = "NAME",
       description =
           "the shop's host name, whose DNS record points to this machine; without one, the shop is plain http on 127.0.0.1")
   private @Nullable String name;
-
-  @Option(
-      names = "--data",
-      paramLabel = "DIR",
-      description =
-          "where the shop keeps everything (default: /var/lib/grapevine for root, else ~/.local/share/grapevine-shop)")
-  private @Nullable Path data;
 
   @Option(
       names = "--install",
@@ -95,68 +88,60 @@ public final class ServeMain extends ServerCommand {
   @Option(names = "--set-up", description = "print a new set-up link for the running shop")
   private boolean isSetUp;
 
-  @SuppressWarnings("UnusedVariable") // that the option exists is enough for picocli
-  @Option(names = "--help", usageHelp = true, description = "show this help")
-  private boolean isHelpWanted;
+  @Mixin private BackupOptions backups;
 
+  /** The script {@code grapevine} sends its commands restore and doctor here too. */
   public static void main(String[] arguments) {
-    System.exit(commandLine().execute(arguments));
+    CommandLine other =
+        switch (arguments.length == 0 ? "" : arguments[0]) {
+          case "restore" -> new KitRestoreCommand().commandLine();
+          case "doctor" -> new DoctorCommand().commandLine();
+          default -> null;
+        };
+    System.exit(
+        other == null
+            ? serve().execute(arguments)
+            : other.execute(Arrays.copyOfRange(arguments, 1, arguments.length)));
   }
 
-  static CommandLine commandLine() {
-    CommandLine line = new CommandLine(new ServeMain()).setExpandAtFiles(false);
+  static CommandLine serve() {
+    CommandLine line = new ServeMain().commandLine();
     StoredOptions.addTo(line.getCommandSpec());
-    return line.setParameterExceptionHandler(
-        (e, arguments) -> {
-          String reason = String.valueOf(e.getMessage()).lines().findFirst().orElse("");
-          line.getErr().println("grapevine serve: " + reason + " (see --help)");
-          return ExitCode.WRONG_ARGUMENTS.number();
-        });
+    return line;
   }
 
   @Override
-  public Integer call() throws InterruptedException {
-    ShopDirectory directory = new ShopDirectory(data == null ? usualDirectory() : data);
-    try {
-      if (isStatus || isSetUp) {
-        return show(directory);
-      }
-      Preparation preparation =
-          new Preparation(
-              directory,
-              checked(() -> Optional.ofNullable(name).map(StoredOptions::site)).orElse(null),
-              checked(() -> StoredOptions.given(spec)));
-      return isInstall || (data == null && SystemdService.isExpected())
-          ? install(preparation)
-          : runHere(preparation);
-    } catch (ServeFailure e) {
-      return fail(e.getMessage());
-    } catch (AccessDeniedException e) {
-      return fail("This user may not use " + e.getFile() + ". Run the command with sudo.");
-    } catch (IOException e) {
-      return fail(e.toString());
+  int run() throws IOException, InterruptedException {
+    ShopDirectory directory =
+        isInstall && data == null ? new ShopDirectory(SystemdService.USUAL_DIRECTORY) : directory();
+    if (isStatus || isSetUp) {
+      return show(directory);
     }
+    checked(backups::destination);
+    if (isOnlyAboutBackups() && directory.isInUse()) {
+      backups.carryOut(new LocalApi(settingsIn(directory), directory.key()), dataOption());
+      return 0;
+    }
+    Preparation preparation =
+        new Preparation(
+            directory,
+            checked(() -> Optional.ofNullable(name).map(StoredOptions::site)).orElse(null),
+            checked(() -> StoredOptions.given(spec)));
+    return isInstall || (data == null && SystemdService.isExpected())
+        ? install(preparation)
+        : runHere(preparation);
   }
 
-  private Path usualDirectory() {
-    String usual = System.getenv(MachineSettings.DEFAULT_DIRECTORY);
-    if (isInstall) {
-      return SystemdService.USUAL_DIRECTORY;
-    }
-    if (usual == null || usual.isEmpty()) {
-      throw wrong("choose a directory with --data");
-    }
-    return Path.of(usual);
+  /** That needs no restart. */
+  private boolean isOnlyAboutBackups() {
+    return backups.isAnyGiven()
+        && name == null
+        && spec.commandLine().getParseResult().matchedOptions().stream()
+            .allMatch(option -> BackupOptions.NAMES.contains(option.longestName()));
   }
 
   private int show(ShopDirectory directory) throws IOException {
-    MachineSettings settings =
-        directory
-            .settings()
-            .orElseThrow(
-                () ->
-                    new ServeFailure(
-                        directory + " holds no shop. Name its directory with --data."));
+    MachineSettings settings = settingsIn(directory);
     LocalApi api = new LocalApi(settings, directory.key());
     try {
       if (isSetUp) {
@@ -174,9 +159,7 @@ public final class ServeMain extends ServerCommand {
       }
       return status.isHealthy() ? 0 : ExitCode.FAILED.number();
     } catch (IOException e) {
-      return fail(
-          "The shop does not answer (%s). Start it with 'grapevine serve%s'; if it is the service, 'journalctl -u grapevine' says why it has stopped."
-              .formatted(e.getMessage(), dataOption()));
+      return fail("The shop does not answer (" + e.getMessage() + "). " + howToStart());
     }
   }
 
@@ -241,6 +224,7 @@ public final class ServeMain extends ServerCommand {
       if (status.isPresent()) {
         report.print(status.get());
         printNextStep(status.get());
+        backups.carryOut(report.api(), dataOption());
       }
     } catch (ServeFailure | IOException e) {
       // A report that fails is no reason to close the shop.
@@ -279,6 +263,7 @@ public final class ServeMain extends ServerCommand {
     report.print(status.get());
     System.out.println("  service It starts at every boot. Its log: journalctl -u grapevine");
     printNextStep(status.get());
+    backups.carryOut(report.api(), dataOption());
     return status.get().hasCertificates() ? 0 : ExitCode.FAILED.number();
   }
 
@@ -316,15 +301,5 @@ public final class ServeMain extends ServerCommand {
   private StatusReport report(ShopDirectory directory, MachineSettings settings)
       throws IOException {
     return new StatusReport(directory, settings, dataOption());
-  }
-
-  private String dataOption() {
-    boolean isUsual = data == null || data.equals(SystemdService.USUAL_DIRECTORY);
-    return isUsual ? "" : " --data " + data;
-  }
-
-  private int fail(@Nullable String message) {
-    spec.commandLine().getErr().println("grapevine serve: " + message);
-    return ExitCode.FAILED.number();
   }
 }

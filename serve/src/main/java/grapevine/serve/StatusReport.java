@@ -41,6 +41,10 @@ final class StatusReport {
     this.dataOption = dataOption;
   }
 
+  LocalApi api() {
+    return api;
+  }
+
   /** Empty if the machine has ended first. */
   Optional<MachineStatus> awaitReady(Liveness machine) throws IOException, InterruptedException {
     long beganNanos = System.nanoTime();
@@ -133,7 +137,11 @@ final class StatusReport {
   private String describeMachines(int machines) {
     String add = "grapevine cluster add-machine" + dataOption;
     return switch (machines) {
-      case 1 -> "One machine holds the orders. Make backups, or add a second with: " + add;
+      case 1 ->
+          "One machine holds the orders, so it needs backups; 'grapevine doctor"
+              + dataOption
+              + "' checks them. Add a second with: "
+              + add;
       case 2 ->
           "Two machines hold the orders, which keeps them safe. Payments need three to survive the loss of one: "
               + add;

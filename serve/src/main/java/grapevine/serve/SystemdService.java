@@ -1,7 +1,6 @@
 package grapevine.serve;
 
 import grapevine.common.machine.MachineSettings;
-import grapevine.database.DurableFiles;
 import grapevine.serve.host.Programs;
 import grapevine.serve.host.ServeFailure;
 import grapevine.serve.host.ShopDirectory;
@@ -61,9 +60,7 @@ record SystemdService(ShopDirectory directory) {
     Map<String, String> copies = new TreeMap<>();
     for (Map.Entry<String, String> option : settings.options().entrySet()) {
       if (option.getKey().endsWith("-file")) {
-        Path folder = Files.createDirectories(directory.path().resolve("secrets"));
-        Path copy = folder.resolve(option.getKey().replaceAll("^--|-file$", ""));
-        DurableFiles.write(copy, Files.readAllBytes(Path.of(option.getValue())));
+        Path copy = directory.keepFileOf(option.getKey(), Path.of(option.getValue()));
         copies.put(option.getKey(), copy.toString());
       }
     }

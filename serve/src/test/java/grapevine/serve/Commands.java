@@ -18,38 +18,38 @@ import org.jspecify.annotations.NullMarked;
 
 /** Runs {@code serve}, the terminal client and other programs as processes, and ends them. */
 @NullMarked
-final class Commands implements AutoCloseable {
+public final class Commands implements AutoCloseable {
   static final Duration PATIENCE = Duration.ofMinutes(3);
 
   private final Path folder;
   private final List<String> javaOptions;
   private final List<Process> processes = new ArrayList<>();
 
-  record Running(Process process, Path log) {
+  public record Running(Process process, Path log) {
     String output() throws IOException {
       return Files.readString(log);
     }
 
     /** Returns the output so far. */
-    String awaitOutput(String text) throws IOException {
+    public String awaitOutput(String text) throws IOException {
       await().atMost(PATIENCE).until(() -> !process.isAlive() || output().contains(text));
       assertThat(output()).contains(text);
       return output();
     }
 
     /** Returns the whole output. */
-    String awaitExit(int exitCode) throws IOException, InterruptedException {
+    public String awaitExit(int exitCode) throws IOException, InterruptedException {
       assertThat(process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)).as(output()).isTrue();
       assertThat(process.exitValue()).as(output()).isEqualTo(exitCode);
       return output();
     }
 
-    void kill() {
+    public void kill() {
       process.destroyForcibly().onExit().join();
     }
   }
 
-  Commands(Path folder, List<String> javaOptions) {
+  public Commands(Path folder, List<String> javaOptions) {
     this.folder = folder;
     this.javaOptions = javaOptions;
   }
@@ -61,14 +61,14 @@ final class Commands implements AutoCloseable {
   }
 
   /** Options for both ports of a machine without a name. */
-  static Map<String, String> freePorts() {
+  public static Map<String, String> freePorts() {
     try (HeldPort frontEnd = new HeldPort();
         HeldPort replica = new HeldPort()) {
       return Map.of("--port", "" + frontEnd.number(), "--advertise", replica.address());
     }
   }
 
-  Running serve(Object... arguments) throws IOException {
+  public Running serve(Object... arguments) throws IOException {
     return java(ServeMain.class, arguments);
   }
 

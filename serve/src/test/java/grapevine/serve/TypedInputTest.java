@@ -92,7 +92,7 @@ class TypedInputTest {
     arguments.addAll(List.of(words.split(" ")));
     StringWriter errors = new StringWriter();
     int exitCode =
-        ServeMain.commandLine()
+        ServeMain.serve()
             .setErr(new PrintWriter(errors, true))
             .execute(arguments.toArray(String[]::new));
     assertThat(errors.toString()).contains(message).hasLineCount(1);

@@ -72,6 +72,15 @@ public record ShopDirectory(Path path) {
     Files.setPosixFilePermissions(keyFile(), PosixFilePermissions.fromString("rw-------"));
   }
 
+  /** Keeps a copy of the file that an option such as {@code --stripe-key-file} names. */
+  public Path keepFileOf(String option, Path file) throws IOException {
+    Path copy =
+        Files.createDirectories(path.resolve("secrets"))
+            .resolve(option.replaceAll("^--|-file$", ""));
+    DurableFiles.write(copy, Files.readAllBytes(file));
+    return copy;
+  }
+
   public Path replica(MachineSettings settings) {
     return path.resolve(settings.replicaManager());
   }

@@ -79,6 +79,18 @@ public record NameCheck(boolean isReachable, boolean leadsToOtherShop, String ad
     return new NameCheck(isReachable, leadsToOtherShop, wrong.isEmpty() ? "" : advice);
   }
 
+  /** Whether a machine of this shop answers at any address of the name. */
+  public static boolean isAnswering(String host, int port, String shop) {
+    try {
+      return Stream.of(InetAddress.getAllByName(host))
+          .limit(ADDRESSES_MAX)
+          .flatMap(address -> whoAnswers(new HostPort(address.getHostAddress(), port)).stream())
+          .anyMatch(identity -> identity.startsWith(HttpPort.identity(shop, "")));
+    } catch (UnknownHostException e) {
+      return false;
+    }
+  }
+
   /** Empty if nothing answers, and an empty text if it is not Grapevine. */
   private static Optional<String> whoAnswers(HostPort address) {
     try {

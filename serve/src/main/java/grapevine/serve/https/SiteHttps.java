@@ -54,8 +54,7 @@ public final class SiteHttps implements AutoCloseable {
     this.hasOtherMachines = hasOtherMachines;
     ownHost = settings.ownHost().orElseThrow();
     store = new CertificateStore(folder, List.of(site, ownHost));
-    String directory = settings.option(ACME_DIRECTORY).orElse(AcmeAuthority.LETS_ENCRYPT);
-    authority = new AcmeAuthority(URI.create(directory), key);
+    authority = new AcmeAuthority(URI.create(acmeDirectory(settings)), key);
     port = new HttpPort(settings, key.clusterId(), authority.thumbprint());
     shop = key.clusterId();
     shared = keeper(site, () -> check(site, ""), peers);
@@ -77,6 +76,10 @@ public final class SiteHttps implements AutoCloseable {
     return problem == null
         ? NameCheck.of(host, httpPort(settings), shop, machine)
         : new NameCheck(false, false, problem);
+  }
+
+  public static String acmeDirectory(MachineSettings settings) {
+    return settings.option(ACME_DIRECTORY).orElse(AcmeAuthority.LETS_ENCRYPT);
   }
 
   public static int httpPort(MachineSettings settings) {

@@ -1,0 +1,244 @@
+package grapevine.serve;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.common.machine.OfficeCall;
+import grapevine.common.net.OutboundDestination;
+import grapevine.common.time.HostClock;
+import grapevine.ordering.ForcedResult;
+import grapevine.ordering.Rfc3339;
+import grapevine.ordering.accounts.FactReader;
+import grapevine.ordering.connections.Connections;
+import grapevine.ordering.connections.Safeguards;
+import grapevine.ordering.connections.SetSafeguards;
+import grapevine.ordering.state.CommittedStateSource;
+import grapevine.ordering.text.TextCleaner;
+import grapevine.ordering.webhooks.WebhookStorageSchema;
+import grapevine.replica.RunningReplica;
+import grapevine.replica.endpoint.MachineEndpoint;
+import grapevine.replica.input.InternalUpdateSubmitter;
+import grapevine.serve.backup.BackupChoice;
+import grapevine.serve.backup.BackupFailure;
+import grapevine.serve.backup.BackupJob;
+import grapevine.serve.backup.BackupRepository;
+import grapevine.serve.backup.BackupState;
+import grapevine.serve.backup.EmergencyKit;
+import grapevine.serve.problems.AlertJob;
+import grapevine.serve.problems.MachineReport;
+import grapevine.serve.problems.Problem;
+import grapevine.serve.problems.ProblemMonitor;
+import java.io.IOException;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
+
+/** Answers the office and the commands about problems and backups. Thread-safe. */
+final class OfficeService {
+  private final ProblemMonitor.Host host;
+  private final BackupJob backups;
+  private final ProblemMonitor monitor;
+  private final CommittedStateSource states;
+  private final InternalUpdateSubmitter updates;
+  private final HostClock clock;
+
+  // A change waits for the destination on a thread of the HTTP server, so only one runs at a time.
+  private final ReentrantLock changing = new ReentrantLock();
+
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  record Problems(
+      boolean available, List<Problem> problems, AlertJob.Reach alerts, @Nullable String pingUrl) {}
+
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  record Backups(
+      boolean available,
+      boolean declined,
+      String sshPublicKey,
+      @Nullable Chosen settings,
+      @Nullable Progress progress) {}
+
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  record Chosen(
+      String destination,
+      @Nullable String accessKeyId,
+      boolean hasSecret,
+      @Nullable String region,
+      int keepDays,
+      boolean kitSaved) {}
+
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  record Progress(
+      @Nullable String savedAt,
+      @Nullable String lastBackupAt,
+      long lastBackupBytes,
+      long intervalSeconds,
+      @Nullable String restoredAt,
+      boolean drilling) {}
+
+  record Kit(String text) {}
+
+  OfficeService(
+      ProblemMonitor.Host host, RunningReplica replica, BackupJob backups, ProblemMonitor monitor) {
+    this.host = host;
+    this.backups = backups;
+    this.monitor = monitor;
+    states = replica.readers().get();
+    updates = new InternalUpdateSubmitter(replica.queue());
+    clock = replica.scheduler().clock();
+  }
+
+  MachineReport report() {
+    return monitor.report();
+  }
+
+  Object answer(OfficeCall call) throws MachineEndpoint.Refused {
+    try {
+      return switch (call.kind()) {
+        case PROBLEMS -> problems();
+        case BACKUPS -> backups();
+        case DRILL -> drill();
+        case SET_PING, SET_BACKUPS, DECLINE_BACKUPS, KIT -> change(call);
+      };
+    } catch (BackupFailure | IllegalArgumentException | IOException e) {
+      throw new MachineEndpoint.Refused(String.valueOf(e.getMessage()));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new MachineEndpoint.Refused("The machine is stopping. Try again.");
+    }
+  }
+
+  private Object change(OfficeCall call) throws BackupFailure, IOException, InterruptedException {
+    if (!changing.tryLock()) {
+      throw new IOException("Another change is being checked just now. Try again in a moment.");
+    }
+    try {
+      Safeguards before = stored();
+      if (call.kind() == OfficeCall.Kind.KIT) {
+        return kit(before, call);
+      }
+      if (call.kind() == OfficeCall.Kind.SET_PING) {
+        store(before.withPingUrl(pingUrl(call.pingUrl())), call);
+        return problems();
+      }
+      store(
+          before.withBackups(call.backups() == null ? null : tried(call.backups(), before)), call);
+      backups.lookSoon();
+      return backups();
+    } finally {
+      changing.unlock();
+    }
+  }
+
+  /** Only a destination that works is stored. */
+  private Safeguards.Backups tried(OfficeCall.BackupEdit edit, Safeguards before)
+      throws BackupFailure, InterruptedException {
+    Safeguards.Backups wanted =
+        BackupChoice.of(edit, before.backups(), host.key().secretBox(), host.data());
+    new BackupRepository(host.data(), EmergencyKit.of(wanted, host.key())).createIfMissing();
+    return wanted;
+  }
+
+  private @Nullable String pingUrl(@Nullable String typed) {
+    String url = TextCleaner.plain(Objects.requireNonNullElse(typed, "")).strip();
+    if (url.isEmpty()) {
+      return null;
+    }
+    Optional<String> refusal =
+        OutboundDestination.ofUrl(url)
+            .refusal(read(state -> WebhookStorageSchema.in(state).exceptions()));
+    if (refusal.isPresent()) {
+      throw new IllegalArgumentException(refusal.get());
+    }
+    return url;
+  }
+
+  /** The kit is given even if that cannot be noted, because a failing shop needs it most. */
+  private Kit kit(Safeguards before, OfficeCall call)
+      throws BackupFailure, IOException, InterruptedException {
+    Safeguards.Backups chosen = chosen(before);
+    LocalDate today =
+        LocalDate.ofInstant(
+            clock.instant(), read(state -> new FactReader(state, false).region().zone()));
+    Kit kit = new Kit(EmergencyKit.of(chosen, host.key()).text(host.settings().publicUrl(), today));
+    if (!chosen.kitSaved()) {
+      var unused = isStored(before.withBackups(chosen.withKitSaved(true)), call);
+    }
+    return kit;
+  }
+
+  private Backups drill() throws IOException {
+    chosen(stored());
+    backups.drillSoon();
+    return backups();
+  }
+
+  private static Safeguards.Backups chosen(Safeguards stored) throws IOException {
+    return Optional.ofNullable(stored.backups())
+        .orElseThrow(
+            () -> new IOException("The shop makes no backups. Choose a destination first."));
+  }
+
+  private void store(Safeguards next, OfficeCall call) throws IOException, InterruptedException {
+    if (!isStored(next, call)) {
+      throw new IOException(
+          "The change is not confirmed. It needs more than half of the machines, all on this release. Try again.");
+    }
+  }
+
+  private boolean isStored(Safeguards next, OfficeCall call) throws InterruptedException {
+    return updates
+        .forceAudited(new SetSafeguards(next), call.by(), clock.millis())
+        .filter(ForcedResult.Done.class::isInstance)
+        .isPresent();
+  }
+
+  private Problems problems() {
+    return new Problems(true, monitor.refresh(), monitor.reach(), stored().pingUrl());
+  }
+
+  private Backups backups() throws IOException {
+    Safeguards stored = stored();
+    Safeguards.Backups chosen = stored.backups();
+    String publicKey = EmergencyKit.sshPublicKey(EmergencyKit.passwordOf(host.key()));
+    if (chosen == null) {
+      return new Backups(true, stored.declined(), publicKey, null, null);
+    }
+    BackupState state = backups.state().about(chosen.destination());
+    return new Backups(
+        true,
+        false,
+        publicKey,
+        new Chosen(
+            chosen.destination(),
+            chosen.accessKeyId(),
+            chosen.secret() != null,
+            chosen.region(),
+            chosen.keepDays(),
+            chosen.kitSaved()),
+        new Progress(
+            time(state.savedMillis()),
+            time(state.last().atMillis()),
+            state.last().bytes(),
+            state.last().intervalSeconds(),
+            time(state.drill().passedMillis()),
+            backups.isDrillWanted()));
+  }
+
+  private static @Nullable String time(long millis) {
+    return millis == 0 ? null : Rfc3339.ofMillis(millis);
+  }
+
+  private Safeguards stored() {
+    return read(Connections::in).safeguardsOrNone();
+  }
+
+  private synchronized <T> T read(CommittedStateSource.Reading<T> reading) {
+    return states.newest(reading);
+  }
+}

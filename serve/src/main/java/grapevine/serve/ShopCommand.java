@@ -1,0 +1,86 @@
+package grapevine.serve;
+
+import grapevine.common.ServerCommand;
+import grapevine.common.machine.MachineSettings;
+import grapevine.replica.process.ExitCode;
+import grapevine.serve.host.ServeFailure;
+import grapevine.serve.host.ShopDirectory;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Path;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Option;
+
+/** What the commands for a shop's directory share: finding it, and reporting failures. */
+abstract class ShopCommand extends ServerCommand {
+  @Option(
+      names = "--data",
+      paramLabel = "DIR",
+      description =
+          "where the shop keeps everything (default: /var/lib/grapevine for root, else ~/.local/share/grapevine-shop)")
+  @Nullable Path data;
+
+  @SuppressWarnings("UnusedVariable") // that the option exists is enough for picocli
+  @Option(names = "--help", usageHelp = true, description = "show this help")
+  private boolean isHelpWanted;
+
+  /** Reports wrong arguments in one line. */
+  final CommandLine commandLine() {
+    CommandLine line = new CommandLine(this).setExpandAtFiles(false);
+    return line.setParameterExceptionHandler(
+        (e, arguments) -> {
+          String reason = String.valueOf(e.getMessage()).lines().findFirst().orElse("");
+          line.getErr().println(line.getCommandName() + ": " + reason + " (see --help)");
+          return ExitCode.WRONG_ARGUMENTS.number();
+        });
+  }
+
+  /** Returns the exit code. */
+  abstract int run() throws IOException, InterruptedException;
+
+  @Override
+  public final Integer call() throws InterruptedException {
+    try {
+      return run();
+    } catch (ServeFailure e) {
+      return fail(e.getMessage());
+    } catch (AccessDeniedException e) {
+      return fail("This user may not use " + e.getFile() + ". Run the command with sudo.");
+    } catch (IOException e) {
+      return fail(e.toString());
+    }
+  }
+
+  final ShopDirectory directory() {
+    String usual = Objects.requireNonNullElse(System.getenv(MachineSettings.DEFAULT_DIRECTORY), "");
+    if (data == null && usual.isEmpty()) {
+      throw wrong("choose a directory with --data");
+    }
+    return new ShopDirectory(data == null ? Path.of(usual) : data);
+  }
+
+  static MachineSettings settingsIn(ShopDirectory directory) throws IOException {
+    return directory
+        .settings()
+        .orElseThrow(
+            () -> new ServeFailure(directory + " holds no shop. Name its directory with --data."));
+  }
+
+  /** What other commands need to find the directory; empty for the usual one. */
+  final String dataOption() {
+    boolean isUsual = data == null || data.equals(SystemdService.USUAL_DIRECTORY);
+    return isUsual ? "" : " --data " + data;
+  }
+
+  final String howToStart() {
+    return "Start it with 'grapevine serve%s'; if it is the service, 'journalctl -u grapevine' says why it has stopped."
+        .formatted(dataOption());
+  }
+
+  final int fail(@Nullable String message) {
+    spec.commandLine().getErr().println(spec.name() + ": " + message);
+    return ExitCode.FAILED.number();
+  }
+}

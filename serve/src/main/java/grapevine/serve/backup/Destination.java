@@ -1,0 +1,134 @@
+package grapevine.serve.backup;
+
+import grapevine.common.HostPort;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.text.TextCleaner;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Where backups go. Each parser refuses wrong input with an {@link IllegalArgumentException}, whose
+ * message is for people.
+ */
+public sealed interface Destination {
+  String EXAMPLES =
+      "https://s3.example.org/bucket, sftp://user@backup.example.org/backups or /mnt/backups";
+
+  /** As restic names a repository. Parsing it gives the same destination. */
+  String text();
+
+  record Folder(Path path) implements Destination {
+    @Override
+    public String text() {
+      return path.toString();
+    }
+  }
+
+  /**
+   * @param url of the bucket, or of a folder in it
+   */
+  record S3(String url) implements Destination {
+    private static final Pattern ADDRESS =
+        Pattern.compile(
+            "(?i)(s3://|(?:s3:)?https?://|s3:)([a-z0-9][a-z0-9.-]*(?::[0-9]{1,5})?)((?:/[\\w.~+=-]+)*)/*");
+
+    private static S3 parse(String text) {
+      Matcher address = ADDRESS.matcher(text);
+      if (!address.matches()) {
+        throw new IllegalArgumentException(
+            "Write an S3 destination as https://SERVER/BUCKET, without spaces or keys in it.");
+      }
+      String scheme = address.group(1).toLowerCase(Locale.ROOT);
+      String host = address.group(2).toLowerCase(Locale.ROOT);
+      // Amazon's own tools write s3://BUCKET/FOLDER.
+      if (scheme.equals("s3://") && host.matches("[^.:]+")) {
+        return new S3("https://s3.amazonaws.com/" + host + address.group(3));
+      }
+      if (address.group(3).isEmpty()) {
+        throw new IllegalArgumentException(
+            "Put the bucket's name after the server's, as in https://s3.example.org/bucket.");
+      }
+      return new S3(
+          (scheme.endsWith("http://") ? "http://" : "https://") + host + address.group(3));
+    }
+
+    @Override
+    public String text() {
+      return "s3:" + url;
+    }
+  }
+
+  /**
+   * @param path absolute, or relative to the user's home
+   */
+  record Sftp(String user, String host, int port, String path) implements Destination {
+    private static final int USUAL_PORT = 22;
+
+    // Neither name can begin with a hyphen, which ssh would take for an option.
+    private static final String LOGIN = "(\\w[\\w.-]*)@([a-z0-9][a-z0-9.-]*)";
+    private static final Pattern URL =
+        Pattern.compile("(?i)sftp://" + LOGIN + "(?::([0-9]{1,5}))?(/[\\w./~+=-]*)");
+    private static final Pattern AS_IN_SCP =
+        Pattern.compile("(?i)(?:sftp:)?" + LOGIN + "():([\\w./~+=-]+)");
+
+    private static Sftp parse(String text) {
+      Matcher url = URL.matcher(text);
+      Matcher address = url.matches() ? url : AS_IN_SCP.matcher(text);
+      String path =
+          address.matches()
+              ? address.group(4).replaceAll("/+", "/").replaceAll("^/?[~.](/|$)|/$", "")
+              : "";
+      if (path.isEmpty()) {
+        throw new IllegalArgumentException(
+            "Write an SFTP destination as sftp://USER@SERVER/FOLDER, without spaces or the password in it.");
+      }
+      String typedPort = Objects.requireNonNullElse(address.group(3), "");
+      int port = typedPort.isEmpty() ? USUAL_PORT : Integer.parseInt(typedPort);
+      if (port < 1 || port > HostPort.PORT_MAX) {
+        throw new IllegalArgumentException(
+            "A port is a number from 1 to " + HostPort.PORT_MAX + ".");
+      }
+      return new Sftp(address.group(1), address.group(2).toLowerCase(Locale.ROOT), port, path);
+    }
+
+    @Override
+    public String text() {
+      return port == USUAL_PORT
+          ? "sftp:" + user + "@" + host + ":" + path
+          : "sftp://"
+              + user
+              + "@"
+              + host
+              + ":"
+              + port
+              + (path.startsWith("/") ? "/" : "/./")
+              + path;
+    }
+  }
+
+  /** Reads restic's spelling, a URL, or the path of a folder. */
+  static Destination parse(String typed) {
+    String text =
+        TextCleaner.plain(typed)
+            .replaceAll("^[\\h\"'\\p{Pi}\\p{Pf}]+|[\\h\"'\\p{Pi}\\p{Pf}]+$", "");
+    if (text.length() > Bounds.NOTE_CHARS / 2) {
+      throw new IllegalArgumentException(
+          "The destination has more than "
+              + Bounds.NOTE_CHARS / 2
+              + " characters. Choose a shorter one.");
+    }
+    if (text.startsWith("/")) {
+      return new Folder(Path.of(text).normalize());
+    }
+    if (text.matches("(?i)(s3|https?):.*")) {
+      return S3.parse(text);
+    }
+    if (text.matches("(?i)sftp:.*|.*@.*")) {
+      return Sftp.parse(text);
+    }
+    throw new IllegalArgumentException("Enter a destination such as " + EXAMPLES + ".");
+  }
+}

@@ -1,0 +1,186 @@
+package grapevine.serve.backup;
+
+import grapevine.common.Sha256;
+import grapevine.common.security.ClusterKey;
+import grapevine.ordering.connections.Safeguards;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import org.bouncycastle.crypto.params.Ed25519PrivateKeyParameters;
+import org.bouncycastle.crypto.util.OpenSSHPrivateKeyUtil;
+import org.bouncycastle.crypto.util.OpenSSHPublicKeyUtil;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * All that is needed to reach and decrypt a shop's backups, and the page of text that holds it.
+ * Later releases must be able to read that page.
+ *
+ * @param secret S3's secret key, or the SFTP password
+ * @param password encrypts the backups
+ */
+public record EmergencyKit(
+    Destination destination,
+    @Nullable String accessKeyId,
+    @Nullable String secret,
+    @Nullable String region,
+    String password) {
+  private static final int FILE_BYTES_MAX = 64 << 10;
+  private static final int PASSWORD_BYTES = 16;
+  private static final Pattern FIELD =
+      Pattern.compile(
+          "(?im)^[\\h>]*(destination|access key id|secret|region|backup password)\\h*:\\h*(.*?)\\h*$");
+
+  /**
+   * @throws BackupFailure if the secret cannot be read
+   */
+  public static EmergencyKit of(Safeguards.Backups stored, ClusterKey key) throws BackupFailure {
+    String secret = null;
+    if (stored.secret() != null) {
+      secret =
+          key.secretBox()
+              .open(Safeguards.Backups.secretPurpose(stored.destination()), stored.secret())
+              .orElseThrow(
+                  () ->
+                      new BackupFailure(
+                          "The cluster key has changed. Enter a new destination in the office, under Settings, Backups."));
+    }
+    return new EmergencyKit(
+        Destination.parse(stored.destination()),
+        stored.accessKeyId(),
+        secret,
+        stored.region(),
+        passwordOf(key));
+  }
+
+  /** It follows from the cluster key, so every machine has it, and it is stored nowhere. */
+  public static String passwordOf(ClusterKey key) {
+    return grouped(HexFormat.of().formatHex(key.backupSecret(), 0, PASSWORD_BYTES));
+  }
+
+  private static String grouped(String digits) {
+    return digits.replaceAll("(.{4})(?=.)", "$1-");
+  }
+
+  /**
+   * Reads a kit that was saved, or typed from paper.
+   *
+   * @throws IllegalArgumentException with a message for people
+   */
+  public static EmergencyKit read(Path file) throws IOException {
+    byte[] bytes;
+    try (InputStream in = Files.newInputStream(file)) {
+      bytes = in.readNBytes(FILE_BYTES_MAX);
+    }
+    boolean isUtf16 = bytes.length > 0 && (bytes[0] & 0xfe) == 0xfe;
+    return parse(new String(bytes, isUtf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8));
+  }
+
+  static EmergencyKit parse(String text) {
+    Map<String, String> fields = new TreeMap<>();
+    FIELD
+        .matcher(text.replaceAll("\\p{Cf}", ""))
+        .results()
+        .filter(field -> !field.group(2).isEmpty())
+        .forEach(field -> fields.put(field.group(1).toLowerCase(Locale.ROOT), field.group(2)));
+    Destination destination = Destination.parse(required(fields, "Destination"));
+    if (destination instanceof Destination.S3) {
+      required(fields, "Access key ID");
+      required(fields, "Secret");
+    }
+    String digits =
+        required(fields, "Backup password")
+            .toLowerCase(Locale.ROOT)
+            .replace('o', '0')
+            .replaceAll("[il]", "1")
+            .replaceAll("[\\h\\p{Pd}]", "");
+    if (!digits.matches("\\p{XDigit}{" + 2 * PASSWORD_BYTES + "}")) {
+      throw new IllegalArgumentException(
+          "The backup password must have eight groups of four characters, from 0 to 9 and a to f.");
+    }
+    return new EmergencyKit(
+        destination,
+        fields.get("access key id"),
+        fields.get("secret"),
+        fields.get("region"),
+        grouped(digits));
+  }
+
+  private static String required(Map<String, String> fields, String label) {
+    String value = fields.get(label.toLowerCase(Locale.ROOT));
+    if (value == null) {
+      throw new IllegalArgumentException(
+          "The line '"
+              + label
+              + ": ...' is missing. The emergency kit is the text file from the office's Backups page.");
+    }
+    return value;
+  }
+
+  /**
+   * @param shop its address
+   */
+  public String text(String shop, LocalDate today) {
+    StringBuilder fields = new StringBuilder("Destination: " + destination.text() + "\n");
+    Optional.ofNullable(accessKeyId).ifPresent(id -> fields.append("Access key ID: " + id + "\n"));
+    Optional.ofNullable(secret).ifPresent(it -> fields.append("Secret: " + it + "\n"));
+    Optional.ofNullable(region).ifPresent(it -> fields.append("Region: " + it + "\n"));
+    return """
+        Grapevine emergency kit
+        For %s, made on %s
+
+        This page brings your shop back if its server is lost. Keep it away
+        from that server, and as safe as a key: whoever has it can read your
+        customers' data and use your Stripe account.
+
+        %sBackup password: %s
+
+        To restore the shop:
+        1. Rent a server with Debian 12 or newer, and install Grapevine's package:
+             apt-get install -y ./grapevine_*_all.deb
+        2. Copy this file to the server as kit.txt. If you have only paper, type
+           the block of lines above into that file.
+        3. As root, run this command, and do what it prints:
+             grapevine restore --kit kit.txt --data /var/lib/grapevine
+        4. Point the shop's DNS record to the new server.
+
+        The kit stays valid until you change the destination or its login.
+        """
+        .formatted(shop, today, fields, password);
+  }
+
+  /** The line for an SFTP server's authorized_keys. */
+  public static String sshPublicKey(String password) throws IOException {
+    byte[] key = OpenSSHPublicKeyUtil.encodePublicKey(sshKey(password).generatePublicKey());
+    return "ssh-ed25519 " + Base64.getEncoder().encodeToString(key) + " grapevine";
+  }
+
+  String sshPrivateKey() throws IOException {
+    byte[] key = OpenSSHPrivateKeyUtil.encodePrivateKey(sshKey(password));
+    String lines = Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(key);
+    return "-----BEGIN OPENSSH PRIVATE KEY-----\n"
+        + lines
+        + "\n-----END OPENSSH PRIVATE KEY-----\n";
+  }
+
+  /** It follows from the password, so the kit stays short enough to type. */
+  private static Ed25519PrivateKeyParameters sshKey(String password) {
+    return new Ed25519PrivateKeyParameters(
+        Sha256.newDigest()
+            .digest(("grapevine/backup-ssh/1/" + password).getBytes(StandardCharsets.UTF_8)));
+  }
+
+  @Override
+  public String toString() {
+    return "the kit for " + destination.text();
+  }
+}

@@ -1,0 +1,148 @@
+package grapevine.serve.backup;
+
+import grapevine.database.DurableFiles;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Runs restic for one destination, at low priority and with a time limit. Secrets reach it through
+ * its environment. Thread-safe.
+ *
+ * @param home the working directory; restic's own files go into its folder {@value #FILES}
+ */
+record Restic(Path home, EmergencyKit kit) {
+  static final String FILES = "backup/restic";
+
+  /** For a command that moves little data. */
+  static final Duration BRIEF = Duration.ofMinutes(2);
+
+  /** restic would retry for many minutes, in which nobody would hear of the failure. */
+  private static final int RETRIES_MAX = 4;
+
+  private static final String TEMPORARY = "run";
+  private static final long LOOK_MILLIS = 250;
+  private static final int NOT_INSTALLED = 127;
+
+  /** Deletes the temporary files of commands that were killed. None may be running. */
+  static void deleteLeftovers(Path home) throws IOException {
+    if (Files.isDirectory(home.resolve(FILES))) {
+      for (Path folder : DurableFiles.list(home.resolve(FILES), TEMPORARY + "*")) {
+        Folders.delete(folder);
+      }
+    }
+  }
+
+  /** Returns what it has printed. */
+  String run(Duration limit, List<String> arguments) throws BackupFailure, InterruptedException {
+    try {
+      Path files = Files.createDirectories(home.resolve(FILES));
+      Path temporary = Files.createTempDirectory(files, TEMPORARY);
+      try {
+        return run(limit, arguments, temporary);
+      } finally {
+        Folders.delete(temporary);
+      }
+    } catch (IOException e) {
+      throw BackupFailure.of(e);
+    }
+  }
+
+  private String run(Duration limit, List<String> arguments, Path temporary)
+      throws IOException, BackupFailure, InterruptedException {
+    Path output = temporary.resolve("output");
+    Path errors = temporary.resolve("errors");
+    Process process =
+        command(arguments, temporary)
+            .redirectOutput(output.toFile())
+            .redirectError(errors.toFile())
+            .start();
+    try {
+      process.getOutputStream().close();
+      long beganNanos = System.nanoTime();
+      while (!process.waitFor(LOOK_MILLIS, TimeUnit.MILLISECONDS)) {
+        String said = read(errors);
+        if (said.split("retrying after", -1).length > RETRIES_MAX) {
+          throw ResticErrors.failure(said, kit);
+        }
+        if (System.nanoTime() - beganNanos > limit.toNanos()) {
+          throw said.isBlank() ? ResticErrors.tooSlow(limit, kit) : ResticErrors.failure(said, kit);
+        }
+      }
+    } finally {
+      process.descendants().forEach(ProcessHandle::destroyForcibly);
+      process.destroyForcibly().onExit().join();
+    }
+    if (process.exitValue() == NOT_INSTALLED) {
+      throw new BackupFailure(
+          "The program restic is missing. Install it, for example with 'apt-get install restic'.");
+    }
+    if (process.exitValue() != 0) {
+      throw ResticErrors.failure(read(errors), kit);
+    }
+    return read(output);
+  }
+
+  private static String read(Path file) throws IOException {
+    return new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+  }
+
+  private ProcessBuilder command(List<String> arguments, Path temporary) throws IOException {
+    ProcessBuilder builder =
+        new ProcessBuilder("nice", "restic", "--cache-dir", FILES + "/cache")
+            .directory(home.toFile());
+    Map<String, String> environment = builder.environment();
+    environment.keySet().removeIf(name -> name.matches("(RESTIC|AWS|MINIO)_.*"));
+    environment.put("RESTIC_REPOSITORY", kit.destination().text());
+    environment.put("RESTIC_PASSWORD", kit.password());
+    environment.put("TMPDIR", temporary.toAbsolutePath().toString());
+    // Orders keep the other cores, and most of the memory.
+    environment.put("GOMAXPROCS", "1");
+    environment.put("GOGC", "30");
+    if (kit.destination() instanceof Destination.S3) {
+      environment.put("AWS_ACCESS_KEY_ID", Objects.requireNonNull(kit.accessKeyId()));
+      environment.put("AWS_SECRET_ACCESS_KEY", Objects.requireNonNull(kit.secret()));
+      Optional.ofNullable(kit.region())
+          .ifPresent(region -> environment.put("AWS_DEFAULT_REGION", region));
+    } else if (kit.destination() instanceof Destination.Sftp server) {
+      builder.command().add("--option=sftp.command=" + ssh(server, temporary, environment));
+    }
+    builder.command().addAll(arguments);
+    return builder;
+  }
+
+  /** ssh trusts the server's key at the first connection, and refuses any other afterwards. */
+  private String ssh(Destination.Sftp server, Path temporary, Map<String, String> environment)
+      throws IOException {
+    // restic splits this command at spaces, which only the path of the home can have.
+    Path key = home.relativize(privateFile(temporary.resolve("key"), kit.sshPrivateKey()));
+    String login = "-o BatchMode=yes";
+    if (kit.secret() != null) {
+      Path askPass =
+          privateFile(
+              temporary.resolve("askpass"),
+              "#!/bin/sh\nprintf '%s\\n' \"$GRAPEVINE_SFTP_PASSWORD\"\n");
+      environment.put("SSH_ASKPASS", askPass.toAbsolutePath().toString());
+      environment.put("SSH_ASKPASS_REQUIRE", "force");
+      environment.put("GRAPEVINE_SFTP_PASSWORD", kit.secret());
+      login = "-o NumberOfPasswordPrompts=1";
+    }
+    return ("ssh -i %s %s -o UserKnownHostsFile=%s/known_hosts -o StrictHostKeyChecking=accept-new -o LogLevel=ERROR"
+            + " -o ConnectTimeout=8 -o ServerAliveInterval=10 -o ServerAliveCountMax=3 -p %d -l %s %s -s sftp")
+        .formatted(key, login, FILES, server.port(), server.user(), server.host());
+  }
+
+  private static Path privateFile(Path file, String content) throws IOException {
+    Files.createFile(
+        file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+    return Files.writeString(file, content);
+  }
+}

@@ -1,0 +1,93 @@
+package grapevine.serve.backup;
+
+import grapevine.ordering.text.TextCleaner;
+import java.time.Duration;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** Turns restic's error output into a cause, and one sentence that says what to do. */
+final class ResticErrors {
+  static final String LOCKED = "is locked";
+  static final String WRONG_PASSWORD = "holds backups with another password";
+  static final String DAMAGED = "has damaged data";
+
+  private static final int QUOTE_CHARS_MAX = 200;
+
+  /** The first cause whose pattern is in the output counts. */
+  private record Cause(String pattern, String what, String advice) {}
+
+  private static final List<Cause> CAUSES =
+      List.of(
+          new Cause(
+              "already locked",
+              LOCKED,
+              "Stop any other restic that uses it; the lock of a dead machine ends within 30 minutes."),
+          new Cause(
+              "wrong password",
+              WRONG_PASSWORD,
+              "Check the backup password if you are restoring, and otherwise choose an empty folder."),
+          new Cause(
+              "no space left|quota|storage ?full|cap exceeded|SSH_FX_FAILURE|no (more )?(writable|free) volumes",
+              "is full",
+              "Give it more space, or keep the backups for fewer days."),
+          new Cause(
+              "host key|host identification",
+              "has another host key than before",
+              "If you expect that, delete backup/restic/known_hosts in the data directory."),
+          new Cause(
+              "access denied|access ?key|signature|permission denied \\(|authentication failures",
+              "refuses the login",
+              "Check the user, the key or the password."),
+          new Cause(
+              "permission denied|read-only file system",
+              "cannot be written",
+              "Give the folder to the user who makes the backups; the service grapevine can use folders in /mnt, /media and /srv."),
+          new Cause(
+              "ciphertext verification|invalid data|does not match|contains errors|not found in repository",
+              DAMAGED,
+              "Choose a new destination, and keep the old one until a drill has passed."),
+          new Cause(
+              "\"ssh\": executable",
+              "needs the program ssh",
+              "Install it, for example with 'apt-get install openssh-client'."),
+          new Cause(
+              "dial tcp|connect to host|resolve host|timed? ?out|connection (refused|reset|closed|lost)|x509|tls:|unable to start the sftp session",
+              "cannot be reached",
+              "Check its address, and that its server runs."),
+          new Cause(
+              "is there a repository|no such file|does not exist",
+              "has no backups",
+              "Check its address, and mount its disk; if it was emptied, save it again in the office."),
+          new Cause("", "reports an error", "Check that it runs, and that it has free space."));
+
+  private ResticErrors() {}
+
+  static BackupFailure failure(String output, EmergencyKit kit) {
+    Cause cause = CAUSES.stream().filter(each -> isIn(output, each)).findFirst().orElseThrow();
+    String line =
+        output
+            .lines()
+            .filter(each -> !each.isBlank() && isIn(each, cause))
+            .findFirst()
+            .orElse("restic was killed");
+    String quote =
+        TextCleaner.plain(kit.secret() == null ? line : line.replace(kit.secret(), "(secret)"));
+    return new BackupFailure(
+        "%s %s (%s). %s"
+            .formatted(
+                kit.destination().text(),
+                cause.what,
+                quote.substring(Math.max(0, quote.length() - QUOTE_CHARS_MAX)),
+                cause.advice));
+  }
+
+  static BackupFailure tooSlow(Duration limit, EmergencyKit kit) {
+    return new BackupFailure(
+        "%s did not finish within %d seconds. Check its address, its network and its load."
+            .formatted(kit.destination().text(), limit.toSeconds()));
+  }
+
+  private static boolean isIn(String text, Cause cause) {
+    return Pattern.compile(cause.pattern, Pattern.CASE_INSENSITIVE).matcher(text).find();
+  }
+}

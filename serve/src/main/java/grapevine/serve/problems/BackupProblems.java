@@ -1,0 +1,103 @@
+package grapevine.serve.problems;
+
+import grapevine.ordering.connections.Safeguards;
+import grapevine.serve.backup.BackupJob;
+import grapevine.serve.backup.BackupState;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The problems that follow from the settings of the backups, and from how they are going. */
+final class BackupProblems {
+  private static final String PAGE = "in the office, under Settings, Backups.";
+  private static final Duration DRILL_AGE_MAX = BackupJob.DRILL_INTERVAL.plusDays(2);
+
+  private BackupProblems() {}
+
+  /** Those that every machine sees. */
+  static List<Problem> ofShop(
+      Safeguards safeguards, BackupState known, boolean isOneMachine, long nowMillis) {
+    Safeguards.Backups backups = safeguards.backups();
+    if (backups == null) {
+      String message =
+          isOneMachine
+              ? "Your orders are on one machine, and have no backup."
+              : "Your orders have no backup.";
+      return List.of(
+          Problem.Code.NO_BACKUP
+              .serious(message, "Choose a destination " + PAGE)
+              .seriousOnlyIf(isOneMachine && !safeguards.declined()));
+    }
+    List<Problem> found = new ArrayList<>();
+    if (!backups.kitSaved()) {
+      found.add(
+          Problem.Code.KIT_NOT_SAVED
+              .serious(
+                  "Nobody has saved the emergency kit, and the backups cannot be restored without it.",
+                  "Save or print it " + PAGE)
+              .seriousOnlyIf(isOneMachine));
+    }
+    BackupState state = known.about(backups.destination());
+    BackupState.Drill drill = state.drill();
+    if (drill.failure() != null) {
+      found.add(
+          Problem.Code.DRILL_FAILED.because(
+              "The last test of a restore has failed.", drill.failure()));
+    } else if (drill.passedMillis() > 0
+        && nowMillis - drill.passedMillis() > DRILL_AGE_MAX.toMillis()) {
+      found.add(
+          Problem.Code.DRILL_OLD
+              .serious(
+                  "No restore has been tested for over a week.", "Press Test a restore " + PAGE)
+              .asWarning());
+    }
+    if (state.expiry().failure() != null) {
+      found.add(
+          Problem.Code.BACKUP_EXPIRY_FAILED
+              .because("Old backups cannot be deleted.", state.expiry().failure())
+              .asWarning());
+    }
+    return found;
+  }
+
+  /**
+   * Those of the machine that makes the backups.
+   *
+   * @param turnBeganMillis since when it has had to; the time before that is not its fault
+   */
+  static List<Problem> ofMachine(
+      BackupState state, long turnBeganMillis, Path data, long nowMillis) {
+    List<Problem> found = new ArrayList<>();
+    String machine = "m" + state.machine();
+    long waitedSeconds = (nowMillis - Math.max(state.savedMillis(), turnBeganMillis)) / 1_000;
+    if (state.failure() != null) {
+      found.add(
+          Problem.Code.BACKUP_FAILED.because(machine + " cannot make a backup.", state.failure()));
+    } else if (waitedSeconds > 2 * state.last().intervalSeconds()) {
+      found.add(
+          Problem.Code.BACKUP_OLD.serious(
+              "No backup has been finished for " + waitedSeconds / 60 + " minutes.",
+              "Check the network and the load of " + state.destination() + "."));
+    }
+    if (state.destination().startsWith("/") && isSameDisk(Path.of(state.destination()), data)) {
+      found.add(
+          Problem.Code.BACKUP_ON_SAME_DISK
+              .serious(
+                  "The backups are on the same disk as the shop, and would be lost with it.",
+                  "Choose a destination elsewhere " + PAGE)
+              .asWarning());
+    }
+    return found;
+  }
+
+  private static boolean isSameDisk(Path one, Path other) {
+    try {
+      return Files.getAttribute(one, "unix:dev").equals(Files.getAttribute(other, "unix:dev"));
+    } catch (IOException e) {
+      return false; // The next backup reports a folder that is gone.
+    }
+  }
+}

@@ -1,0 +1,105 @@
+package grapevine.serve.problems;
+
+import grapevine.common.machine.MachineSettings;
+import grapevine.protocol.Member;
+import grapevine.replica.member.MemberListResponse;
+import grapevine.serve.https.CertificateKeeper;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The problems of machines: silence, disk space, certificates and releases. */
+final class MachineProblems {
+  /** Longer than a restart of the service takes. */
+  static final Duration SILENCE_MAX = Duration.ofSeconds(30);
+
+  private static final long MEBIBYTE = 1 << 20;
+
+  /** Well above the reserve below which updates are refused, so that there is time to act. */
+  private static final long FREE_BYTES_MIN = 768 * MEBIBYTE;
+
+  /** The staged snapshot and a drill's copies. */
+  private static final int DATABASE_COPIES = 4;
+
+  private MachineProblems() {}
+
+  /**
+   * @param upMillis how long this machine has been listening for the others
+   */
+  static List<Problem> ofSilence(MemberListResponse list, long upMillis) {
+    List<MemberListResponse.Entry> active =
+        list.members().stream().filter(member -> member.state() == Member.State.ACTIVE).toList();
+    List<MemberListResponse.Entry> others =
+        active.stream().filter(member -> !member.name().equals(list.name())).toList();
+    List<String> silent =
+        others.stream()
+            .filter(
+                member ->
+                    Objects.requireNonNullElse(member.lastHeardMillis(), upMillis)
+                        > SILENCE_MAX.toMillis())
+            .map(member -> MachineSettings.labelOf(member.name()))
+            .toList();
+    if (!silent.isEmpty() && 2 * (active.size() - silent.size()) <= active.size()) {
+      String me = MachineSettings.labelOf(list.name());
+      return List.of(
+          Problem.Code.MACHINE_CUT_OFF
+              .serious(
+                  "%s cannot reach %s. It still takes orders, but online payments and customers' emails have to wait."
+                      .formatted(me, String.join(" or ", silent)),
+                  "Start the machines that are down, and check that all machines reach each other at port 7100.")
+              .about(me)
+              .seenBy(me));
+    }
+    return silent.stream()
+        .map(
+            machine ->
+                Problem.Code.MACHINE_DOWN
+                    .serious(
+                        machine + " does not answer. Orders and payments carry on.",
+                        "Start it and check its network, or replace it with 'grapevine cluster add-machine --replace "
+                            + machine
+                            + "'.")
+                    .about(machine))
+        .toList();
+  }
+
+  static Optional<Problem> ofDisk(
+      String machine, long freeBytes, long databaseBytes, boolean isRefusing) {
+    if (!isRefusing && freeBytes >= FREE_BYTES_MIN + DATABASE_COPIES * databaseBytes) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        Problem.Code.DISK_ALMOST_FULL.serious(
+            "The disk of %s has only %d MiB left.%s"
+                .formatted(
+                    machine,
+                    freeBytes / MEBIBYTE,
+                    isRefusing ? " That machine takes no orders." : ""),
+            "Delete files that you do not need, or enlarge the disk."));
+  }
+
+  static Stream<Problem> ofCertificates(List<CertificateKeeper.State> states) {
+    return states.stream()
+        .filter(state -> state.problem() != null)
+        .map(
+            state ->
+                Problem.Code.CERTIFICATE_NOT_RENEWED
+                    .serious(
+                        (state.validUntil() == null
+                                ? state.host() + " has no certificate. "
+                                : "The certificate of %s ends on %s, and cannot be renewed. "
+                                    .formatted(
+                                        state.host(), state.validUntil().replaceAll("T.*", "")))
+                            + state.problem(),
+                        "Make sure that this name points to the shop, and that port 80 is open.")
+                    .about(state.host()));
+  }
+
+  static Problem stuckUpgrade() {
+    return Problem.Code.UPGRADE_STUCK.serious(
+        "The machines have run different releases for over an hour.",
+        "Install the same package on every machine, and run 'grapevine serve' there.");
+  }
+}

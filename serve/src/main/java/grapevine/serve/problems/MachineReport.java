@@ -1,0 +1,33 @@
+package grapevine.serve.problems;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import grapevine.replica.endpoint.MachineEndpoint;
+import grapevine.serve.backup.BackupState;
+import java.util.List;
+
+/**
+ * What one machine tells the others every few seconds.
+ *
+ * @param settled false just after a start, when it may not have found its problems again
+ * @param problems those that only it can see
+ */
+@JsonIgnoreProperties(ignoreUnknown = true)
+public record MachineReport(
+    int number,
+    String release,
+    long atMillis,
+    boolean settled,
+    List<Problem> problems,
+    List<AlertSchedule.Notice> notices,
+    BackupState backups) {
+  public static final String PATH = MachineEndpoint.PREFIX + "report";
+
+  String label() {
+    return "m" + number;
+  }
+
+  boolean hasFailingMail() {
+    return problems.stream()
+        .anyMatch(problem -> problem.code().equals(Problem.Code.MAIL_FAILING.name()));
+  }
+}

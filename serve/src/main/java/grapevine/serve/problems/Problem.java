@@ -1,0 +1,108 @@
+package grapevine.serve.problems;
+
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Something that the operator has to mend.
+ *
+ * @param code the name of a {@link Code}; a machine with a newer release may send others
+ * @param subject what tells it from others with the same code, such as m2; else null
+ * @param machine the only one that can see it; null if all can
+ * @param since an ISO time
+ * @param message what is wrong
+ * @param advice one sentence that says what to do
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+@JsonIgnoreProperties(ignoreUnknown = true)
+public record Problem(
+    String code,
+    Severity severity,
+    @Nullable String subject,
+    @Nullable String machine,
+    String since,
+    String message,
+    String advice) {
+  public enum Severity {
+    /** Orders, money or data are at risk. The operator is alerted. */
+    SERIOUS,
+    WARNING
+  }
+
+  /** Programs rely on these names. */
+  public enum Code {
+    SHOP_NOT_RUNNING,
+    MACHINE_DOWN,
+    MACHINE_CUT_OFF,
+    NO_BACKUP,
+    KIT_NOT_SAVED,
+    BACKUP_ON_SAME_DISK,
+    BACKUP_FAILED,
+    BACKUP_OLD,
+    BACKUP_EXPIRY_FAILED,
+    DRILL_FAILED,
+    DRILL_OLD,
+    DISK_ALMOST_FULL,
+    CERTIFICATE_NOT_RENEWED,
+    MAIL_FAILING,
+    STRIPE_FAILING,
+    ERASURE_STUCK,
+    UPGRADE_STUCK,
+    CLOCK_WRONG,
+    RESTAURANT_PAUSED,
+    NOBODY_TO_ALERT,
+    PING_FAILED;
+
+    /** Its start is set when it enters the list. */
+    public Problem serious(String message, String advice) {
+      return new Problem(name(), Severity.SERIOUS, null, null, "", message, advice);
+    }
+
+    /**
+     * @param reason its last sentence says what to do
+     */
+    Problem because(String message, String reason) {
+      int advice = reason.lastIndexOf(". ") + 1;
+      return serious(message + " " + reason.substring(0, advice), reason.substring(advice).strip());
+    }
+  }
+
+  /** The same for as long as the problem lasts, on every machine. */
+  String key() {
+    return subject == null ? code : code + "/" + subject;
+  }
+
+  @JsonIgnore
+  public boolean isSerious() {
+    return severity == Severity.SERIOUS;
+  }
+
+  Problem seriousOnlyIf(boolean isSerious) {
+    return new Problem(
+        code,
+        isSerious ? Severity.SERIOUS : Severity.WARNING,
+        subject,
+        machine,
+        since,
+        message,
+        advice);
+  }
+
+  Problem asWarning() {
+    return seriousOnlyIf(false);
+  }
+
+  Problem about(String other) {
+    return new Problem(code, severity, other, machine, since, message, advice);
+  }
+
+  Problem seenBy(String other) {
+    return new Problem(code, severity, subject, other, since, message, advice);
+  }
+
+  public Problem startingAt(String start) {
+    return new Problem(code, severity, subject, machine, start, message, advice);
+  }
+}

@@ -1,0 +1,150 @@
+package grapevine.serve.problems;
+
+import grapevine.common.time.HostClock;
+import grapevine.ordering.accounts.FactReader;
+import grapevine.ordering.cluster.Settings;
+import grapevine.ordering.connections.Connections;
+import grapevine.ordering.mail.Mail;
+import grapevine.ordering.mail.MailSender;
+import grapevine.ordering.payments.PaymentProvider;
+import grapevine.ordering.payments.ProviderListPage;
+import grapevine.ordering.state.CommittedStateSource;
+import grapevine.replica.RunningReplica;
+import grapevine.replica.connections.OutsideServices;
+import grapevine.replica.mail.SmtpSender;
+import grapevine.serve.host.RetryTimer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * Tries the mail server and Stripe without sending or charging anything: after a start, after a
+ * change, after a real call has failed, and otherwise once an hour. One thread calls {@link #look};
+ * any may read the problems.
+ */
+final class ServiceChecks {
+  private static final Duration HEALTHY_PAUSE = Duration.ofHours(1);
+
+  private final OutsideServices services;
+  private final CommittedStateSource states;
+  private final HostClock clock;
+  private final String machine;
+  private final Check mail;
+  private final Check stripe;
+
+  // A server may accept the login and still refuse each email, for example for its sender.
+  private volatile Optional<String> mailRefusal = Optional.empty();
+
+  private final class Check {
+    private final RetryTimer retry =
+        new RetryTimer(clock, Duration.ofSeconds(20), Duration.ofMinutes(10));
+    private List<?> settings = List.of();
+    private long triedNanos;
+    private volatile Optional<String> failure = Optional.empty();
+
+    boolean hasChanged(List<?> now) {
+      return !now.equals(settings);
+    }
+
+    void look(List<?> now, boolean isSuspect, Supplier<Optional<String>> attempt) {
+      boolean isDue =
+          failure.isPresent()
+              ? retry.isDue()
+              : isSuspect || clock.nanos() - triedNanos > HEALTHY_PAUSE.toNanos();
+      if (hasChanged(now) || isDue) {
+        settings = now;
+        triedNanos = clock.nanos();
+        failure = attempt.get();
+        failure.ifPresentOrElse(any -> retry.failed(), retry::reset);
+      }
+    }
+  }
+
+  ServiceChecks(RunningReplica replica, String machine) {
+    this.machine = machine;
+    services = replica.services();
+    states = replica.readers().get();
+    clock = replica.scheduler().clock();
+    mail = new Check();
+    stripe = new Check();
+  }
+
+  void look() {
+    Settings settings = states.newest(state -> new FactReader(state, false).settings());
+    Connections connections = states.newest(Connections::in);
+    lookAtMail(Arrays.asList(settings.mailFrom(), connections.mailServer()), settings);
+    boolean isPaying = Boolean.TRUE.equals(settings.onlinePayments());
+    stripe.look(
+        List.of(isPaying, connections.stripeRevision()),
+        services.takePaymentFailure(),
+        () -> isPaying ? askStripe() : Optional.empty());
+  }
+
+  List<Problem> problems() {
+    List<Problem> found = new ArrayList<>();
+    mail.failure
+        .or(() -> mailRefusal)
+        .ifPresent(
+            cause ->
+                found.add(
+                    Problem.Code.MAIL_FAILING.serious(
+                        machine + " cannot send email. " + cause,
+                        "Check the mail server in the office, under Settings, Email, and send a test email.")));
+    stripe.failure.ifPresent(
+        cause ->
+            found.add(
+                Problem.Code.STRIPE_FAILING.serious(
+                    machine + " cannot take online payments. " + cause,
+                    "Test the connection in the office, under Settings, Stripe.")));
+    return found;
+  }
+
+  private void lookAtMail(List<?> chosen, Settings settings) {
+    Optional<MailSender.Outcome> last = services.takeLastMail();
+    if (mail.hasChanged(chosen)) {
+      mailRefusal = Optional.empty();
+    } else if (last.isPresent() && last.get().ending() != MailSender.Status.NOT_NOW) {
+      mailRefusal =
+          last.filter(outcome -> outcome.ending() == MailSender.Status.REFUSED)
+              .map(MailSender.Outcome::note);
+    }
+    boolean isSuspect =
+        last.filter(outcome -> outcome.ending() != MailSender.Status.TAKEN).isPresent();
+    mail.look(
+        chosen,
+        isSuspect,
+        () -> settings.sendsMail() ? logIn(settings.mailFrom()) : Optional.empty());
+    if (mail.failure.isPresent()) {
+      // The failed login explains the refusal, and the next good one ends both.
+      mailRefusal = Optional.empty();
+    }
+  }
+
+  private Optional<String> logIn(String from) {
+    Mail unsent =
+        new Mail("check", clock.millis(), from, "Grapevine", from, null, "Check", "", null, "en");
+    MailSender sender = services.mail(states);
+    // The other senders only say what is missing.
+    MailSender.Outcome outcome =
+        sender instanceof SmtpSender server ? server.logIn(unsent) : sender.send(unsent);
+    return outcome.ending() == MailSender.Status.TAKEN
+        ? Optional.empty()
+        : Optional.of(outcome.note());
+  }
+
+  private Optional<String> askStripe() {
+    Optional<PaymentProvider> provider = services.payments(states);
+    if (provider.isEmpty()) {
+      return Optional.of("It has no Stripe key that it can use.");
+    }
+    try {
+      provider.get().list("", ProviderListPage.Kind.DISPUTES, clock.millis(), null);
+      return Optional.empty();
+    } catch (PaymentProvider.Failure e) {
+      return Optional.of(String.valueOf(e.getMessage()));
+    }
+  }
+}

@@ -1,0 +1,59 @@
+package grapevine.serve.problems;
+
+import grapevine.ordering.accounts.FactReader;
+import grapevine.ordering.cluster.Settings;
+import grapevine.ordering.erasure.Erasure;
+import grapevine.ordering.kitchens.KitchenMonitor;
+import grapevine.ordering.restaurants.AutoPause;
+import grapevine.ordering.restaurants.Restaurant;
+import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.ListCursor;
+import grapevine.ordering.state.WorkListRange;
+import grapevine.ordering.text.TextCleaner;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The problems that the replicated state shows. */
+final class ShopProblems {
+  private static final Duration ERASURE_MAX = Duration.ofDays(1);
+  private static final int RESTAURANTS_MAX = 20;
+
+  private ShopProblems() {}
+
+  static List<Problem> in(CommittedState state, long nowMillis) throws CommittedState.Outdated {
+    List<Problem> found = new ArrayList<>();
+    WorkListRange overdue =
+        new WorkListRange(
+            Erasure.OPEN,
+            ListCursor.endOf(Long.MIN_VALUE),
+            nowMillis - ERASURE_MAX.toMillis(),
+            false);
+    if (!state.listed(overdue, 1).isEmpty()) {
+      found.add(
+          Problem.Code.ERASURE_STUCK.serious(
+              "An erasure of personal data has been open for over a day.",
+              "See what it waits for in the office, under Settings, Erasures."));
+    }
+    // In a marketplace, a paused restaurant is its owner's affair.
+    boolean isOwn =
+        new FactReader(state, false).settings().business() == Settings.Business.ONE_RESTAURANT;
+    KitchenMonitor.paused(state, nowMillis).stream()
+        .limit(RESTAURANTS_MAX)
+        .map(paused -> ofPause(paused).seriousOnlyIf(isOwn))
+        .forEach(found::add);
+    return found;
+  }
+
+  private static Problem ofPause(Restaurant restaurant) {
+    String cause =
+        restaurant.autoPause() == AutoPause.NO_KITCHEN
+            ? "no kitchen screen is connected"
+            : "two orders in a row were not answered";
+    return Problem.Code.RESTAURANT_PAUSED
+        .serious(
+            TextCleaner.plain(restaurant.name()) + " is paused, because " + cause + ".",
+            "Open the kitchen's page, and leave it open.")
+        .about(restaurant.id());
+  }
+}

@@ -1,0 +1,139 @@
+package grapevine.serve.problems;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import grapevine.common.time.VirtualTime;
+import grapevine.ordering.connections.Safeguards;
+import grapevine.protocol.Member;
+import grapevine.replica.member.MemberListResponse;
+import grapevine.serve.backup.BackupState;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/** What counts as a problem. {@code faults/problems.sh} causes them for real. */
+@NullMarked
+class ProblemRulesTest {
+  private static final long MINUTE = 60_000;
+  private static final long NOW = 100 * 24 * 60 * MINUTE;
+  private static final Safeguards CHOSEN =
+      Safeguards.NONE.withBackups(new Safeguards.Backups("s3:b", null, null, null, 30, true));
+
+  private final VirtualTime time = new VirtualTime();
+
+  @Test
+  void a_machine_is_down_for_the_majority_and_cut_off_for_itself() {
+    assertThat(keys(MachineProblems.ofSilence(members(100L, 29_000L), MINUTE))).isEmpty();
+    assertThat(keys(MachineProblems.ofSilence(members(100L, 31_000L), MINUTE)))
+        .containsExactly("MACHINE_DOWN/m3");
+    assertThat(keys(MachineProblems.ofSilence(members(31_000L, 31_000L), MINUTE)))
+        .containsExactly("MACHINE_CUT_OFF/m1");
+    assertThat(keys(MachineProblems.ofSilence(members(31_000L), MINUTE)))
+        .containsExactly("MACHINE_CUT_OFF/m1");
+  }
+
+  @Test
+  void a_machine_that_has_just_started_waits_before_it_misses_another() {
+    assertThat(MachineProblems.ofSilence(members(100L, null), 5_000)).isEmpty();
+    assertThat(keys(MachineProblems.ofSilence(members(100L, null), MINUTE)))
+        .containsExactly("MACHINE_DOWN/m3");
+  }
+
+  @Test
+  void no_backup_is_serious_only_on_one_machine_whose_operator_has_not_declined() {
+    BackupState none = state(0, 0);
+
+    assertThat(BackupProblems.ofShop(Safeguards.NONE, none, true, NOW))
+        .singleElement()
+        .matches(Problem::isSerious);
+    assertThat(BackupProblems.ofShop(Safeguards.NONE, none, false, NOW))
+        .singleElement()
+        .matches(it -> !it.isSerious());
+    assertThat(BackupProblems.ofShop(Safeguards.NONE.withBackups(null), none, true, NOW))
+        .singleElement()
+        .matches(it -> !it.isSerious());
+  }
+
+  @Test
+  void a_backup_is_old_after_two_intervals_but_not_just_after_a_long_stop() {
+    Path data = Path.of("data");
+
+    assertThat(BackupProblems.ofMachine(state(NOW - 9 * MINUTE, NOW), 1, data, NOW)).isEmpty();
+    assertThat(keys(BackupProblems.ofMachine(state(NOW - 11 * MINUTE, NOW), 1, data, NOW)))
+        .containsExactly("BACKUP_OLD");
+    assertThat(BackupProblems.ofMachine(state(1, NOW), NOW - MINUTE, data, NOW)).isEmpty();
+  }
+
+  @Test
+  void a_drill_is_old_after_nine_days() {
+    long day = 24 * 60 * MINUTE;
+
+    assertThat(BackupProblems.ofShop(CHOSEN, state(NOW, NOW - 8 * day), true, NOW)).isEmpty();
+    assertThat(keys(BackupProblems.ofShop(CHOSEN, state(NOW, NOW - 10 * day), true, NOW)))
+        .containsExactly("DRILL_OLD");
+  }
+
+  @Test
+  void the_disk_must_have_room_for_the_copies_of_a_drill() {
+    assertThat(MachineProblems.ofDisk("m1", 2L << 30, 10 << 20, false)).isEmpty();
+    assertThat(MachineProblems.ofDisk("m1", 2L << 30, 1 << 30, false)).isPresent();
+  }
+
+  @Test
+  void a_clock_that_jumps_is_wrong_at_once_and_right_again_when_it_jumps_back() {
+    Instant start = time.instant();
+    ClockCheck check = new ClockCheck(time, () -> OptionalLong.of(start.toEpochMilli()));
+    check.look();
+
+    time.setInstant(start.plusSeconds(600));
+    assertThat(check.problem("m1", List.of()).orElseThrow().message()).contains("10 minutes fast");
+    time.setInstant(start);
+    assertThat(check.problem("m1", List.of(-600_000L))).isEmpty();
+  }
+
+  @Test
+  void without_a_reference_only_the_clock_that_differs_from_all_others_is_wrong() {
+    ClockCheck check = new ClockCheck(time, OptionalLong::empty);
+    check.look();
+
+    assertThat(check.problem("m1", List.of())).isEmpty();
+    assertThat(check.problem("m1", List.of(20L, -600_000L))).isEmpty();
+    assertThat(check.problem("m3", List.of(600_000L, 600_000L))).isPresent();
+  }
+
+  private static BackupState state(long savedMillis, long drillMillis) {
+    return new BackupState(
+        1,
+        "s3:b",
+        savedMillis,
+        null,
+        new BackupState.Last(savedMillis, 1, 300),
+        new BackupState.Drill(drillMillis, drillMillis, null),
+        new BackupState.Expiry(0, null));
+  }
+
+  private static MemberListResponse members(@Nullable Long... othersHeardMillis) {
+    List<MemberListResponse.Entry> all = new ArrayList<>();
+    for (int i = 0; i <= othersHeardMillis.length; i++) {
+      all.add(
+          new MemberListResponse.Entry(
+              "rm" + (i + 1),
+              "1",
+              Member.State.ACTIVE,
+              "a:1",
+              0,
+              null,
+              i == 0 ? null : othersHeardMillis[i - 1]));
+    }
+    return new MemberListResponse("rm1", 0, true, null, all);
+  }
+
+  private static List<String> keys(List<Problem> problems) {
+    return problems.stream().map(Problem::key).toList();
+  }
+}

@@ -5015,6 +5015,152 @@ paths:
         '504': {$ref: '#/components/responses/Unknown'}
         '507': {$ref: '#/components/responses/DiskFull'}
         default: {$ref: '#/components/responses/AnyRequest'}
+  /v1/office/problems:
+    parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    get:
+      operationId: listProblems
+      tags: [office]
+      summary: List what is wrong with the shop (operators)
+      x-roles: [OPERATOR]
+      description: >-
+        The serious problems come first. It needs no majority.
+      security: [{session: []}, {clusterCredential: []}]
+      responses:
+        '200': {$ref: '#/components/responses/ShopProblems'}
+        '400': {$ref: '#/components/responses/BadRead'}
+        '401': {$ref: '#/components/responses/NoOperator'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  /v1/office/ping:
+    parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    put:
+      operationId: setPing
+      tags: [office]
+      summary: Set the address that a healthy shop pings (operators)
+      x-roles: [OPERATOR]
+      description: >-
+        The shop sends a GET request every minute while no problem is serious. The address must be public, or one of the exceptions for webhooks.
+      security: [{session: []}, {clusterCredential: []}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/PingEdit'}
+            example: {url: 'https://monitor.example.org/ping/5f1c'}
+      responses:
+        '200': {$ref: '#/components/responses/ShopProblems'}
+        '400': {$ref: '#/components/responses/BadPut'}
+        '401': {$ref: '#/components/responses/NoOperator'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '409': {$ref: '#/components/responses/SettingRefused'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  /v1/office/backups:
+    parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    get:
+      operationId: getBackups
+      tags: [office]
+      summary: Get the settings and the progress of the automatic backups (operators)
+      x-roles: [OPERATOR]
+      security: [{session: []}, {clusterCredential: []}]
+      responses:
+        '200': {$ref: '#/components/responses/Backups'}
+        '400': {$ref: '#/components/responses/BadRead'}
+        '401': {$ref: '#/components/responses/NoOperator'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+    put:
+      operationId: setBackups
+      tags: [office]
+      summary: Choose where backups go (operators)
+      x-roles: [OPERATOR]
+      description: >-
+        The machine tries the destination first, which can take 20 seconds. The first backup and a drill follow at once.
+      security: [{session: []}, {clusterCredential: []}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/BackupEdit'}
+            example: {destination: 'https://s3.example.org/my-shop', accessKeyId: shop, secret: correct horse}
+      responses:
+        '200': {$ref: '#/components/responses/Backups'}
+        '400': {$ref: '#/components/responses/BadPut'}
+        '401': {$ref: '#/components/responses/NoOperator'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '409': {$ref: '#/components/responses/SettingRefused'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+    delete:
+      operationId: declineBackups
+      tags: [office]
+      summary: Do without automatic backups (operators)
+      x-roles: [OPERATOR]
+      description: >-
+        Backups that were made stay at their destination, and no longer expire.
+      security: [{session: []}, {clusterCredential: []}]
+      responses:
+        '200': {$ref: '#/components/responses/Backups'}
+        '400': {$ref: '#/components/responses/BadRead'}
+        '401': {$ref: '#/components/responses/NoOperator'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '409': {$ref: '#/components/responses/SettingRefused'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  /v1/office/backups/kit:
+    parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    post:
+      operationId: fetchEmergencyKit
+      tags: [office]
+      summary: Get the emergency kit, and note that it is saved (operators)
+      x-roles: [OPERATOR]
+      description: >-
+        Whoever has the kit can read all backups, and so the cluster key.
+      security: [{session: []}, {clusterCredential: []}]
+      responses:
+        '200': {$ref: '#/components/responses/EmergencyKit'}
+        '400': {$ref: '#/components/responses/BadRead'}
+        '401': {$ref: '#/components/responses/NoOperator'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '409': {$ref: '#/components/responses/SettingRefused'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  /v1/office/backups/drill:
+    parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    post:
+      operationId: startDrill
+      tags: [office]
+      summary: Make a backup now, and test its restore (operators)
+      x-roles: [OPERATOR]
+      description: >-
+        It has ended when `progress.drilling` is false. A failure appears in the list of problems.
+      security: [{session: []}, {clusterCredential: []}]
+      responses:
+        '200': {$ref: '#/components/responses/Backups'}
+        '400': {$ref: '#/components/responses/BadRead'}
+        '401': {$ref: '#/components/responses/NoOperator'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '409': {$ref: '#/components/responses/SettingRefused'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        default: {$ref: '#/components/responses/AnyRequest'}
   /v1/office/stripe:
     parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     get:
@@ -6170,6 +6316,27 @@ components:
       headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
         Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
       content: {application/json: {schema: {$ref: '#/components/schemas/StripeConnection'}}}
+    ShopProblems:
+      description: The problems as they are now.
+      headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+        Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+      content: {application/json: {schema: {$ref: '#/components/schemas/ShopProblems'}}}
+    Backups:
+      description: The backups as they are now.
+      headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+        Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+      content: {application/json: {schema: {$ref: '#/components/schemas/Backups'}}}
+    EmergencyKit:
+      description: The kit.
+      headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+        Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+      content: {application/json: {schema: {$ref: '#/components/schemas/EmergencyKit'}}}
+    SettingRefused:
+      description: The setting is wrong, does not work, or could not be confirmed. The detail says what to do.
+      headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+        Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+      content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
+        {properties: {code: {enum: [SETTING_REFUSED]}}}]}}}
     StripeFailed:
       description: Stripe has refused the key or cannot be reached, or open payments need the present key. The stored key is unchanged.
       headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
@@ -9627,6 +9794,85 @@ components:
             encryption: {$ref: '#/components/schemas/MailEncryption'}
             user: {type: string}
         overriddenBy: {$ref: '#/components/schemas/WinningOptions'}
+    ShopProblems:
+      type: object
+      additionalProperties: false
+      required: [available, problems]
+      properties:
+        available: {type: boolean, description: 'False unless the shop runs with `grapevine serve`. Then nothing is checked'}
+        problems: {type: array, items: {$ref: '#/components/schemas/ShopProblem'}}
+        alerts:
+          type: object
+          description: How many email addresses and devices of operators get alerts
+          additionalProperties: false
+          required: [emails, devices]
+          properties:
+            emails: {type: integer}
+            devices: {type: integer}
+        pingUrl: {type: string}
+    ShopProblem:
+      type: object
+      additionalProperties: false
+      required: [code, severity, since, message, advice]
+      properties:
+        code: {type: string, description: 'Stable, such as BACKUP_FAILED. docs/operations/monitoring.md lists them, and later releases add more'}
+        severity: {type: string, enum: [SERIOUS, WARNING]}
+        subject: {type: string, description: 'Tells problems with the same code apart: a machine, a host name or the id of a restaurant'}
+        machine: {type: string, description: 'The machine that reports it, unless all can see it'}
+        since: {type: string, format: date-time}
+        message: {type: string}
+        advice: {type: string, description: One sentence that says what to do}
+    PingEdit:
+      type: object
+      additionalProperties: false
+      properties:
+        url: {type: string, description: Leave it out or empty to stop the pings}
+    Backups:
+      type: object
+      additionalProperties: false
+      required: [available]
+      properties:
+        available: {type: boolean, description: False unless the shop runs with `grapevine serve`}
+        declined: {type: boolean}
+        sshPublicKey: {type: string, description: The line for an SFTP server's authorized_keys}
+        settings:
+          type: object
+          additionalProperties: false
+          required: [destination, hasSecret, keepDays, kitSaved]
+          properties:
+            destination: {type: string, description: As restic names a repository}
+            accessKeyId: {type: string}
+            hasSecret: {type: boolean}
+            region: {type: string}
+            keepDays: {type: integer}
+            kitSaved: {type: boolean}
+        progress:
+          type: object
+          additionalProperties: false
+          required: [lastBackupBytes, intervalSeconds, drilling]
+          properties:
+            savedAt: {type: string, format: date-time, description: The destination has everything from before this time}
+            lastBackupAt: {type: string, format: date-time}
+            lastBackupBytes: {type: integer, description: 'What was new in that backup, before compression'}
+            intervalSeconds: {type: integer, description: 'How often changes are sent, and so how much could be lost'}
+            restoredAt: {type: string, format: date-time, description: When a drill last passed}
+            drilling: {type: boolean, description: Whether a drill that was asked for at this machine is still running}
+    BackupEdit:
+      type: object
+      additionalProperties: false
+      required: [destination]
+      properties:
+        destination: {type: string, description: 'https://SERVER/BUCKET, sftp://USER@SERVER/FOLDER, or the path of a folder'}
+        accessKeyId: {type: string, description: For S3}
+        secret: {type: string, description: "S3's secret key, or the SFTP password. Leave it out to keep the one of the same destination"}
+        region: {type: string, description: 'For S3, if the provider needs it'}
+        keepDays: {type: integer, minimum: 10, maximum: 3650, description: 30 at first}
+    EmergencyKit:
+      type: object
+      additionalProperties: false
+      required: [text]
+      properties:
+        text: {type: string, description: The file for `grapevine restore --kit`}
     StripeKey:
       type: object
       additionalProperties: false
@@ -10086,4 +10332,4 @@ components:
         EDIT_INVALID, NOT_ORDERABLE, IDEMPOTENCY_KEY_REUSED, TOO_MANY_REQUESTS, HTTPS_REQUIRED, HEADERS_TOO_LARGE, INTERNAL_ERROR, NO_REPLICA_AVAILABLE, OVERLOADED,
         NOT_COVERED, NO_MAJORITY, PROVIDER_UNAVAILABLE, UPGRADE_UNDER_WAY, OUTCOME_UNKNOWN, INSUFFICIENT_STORAGE, CREDENTIALS_WRONG, ACCOUNT_UNKNOWN, TOO_MANY_ATTEMPTS,
         WEBHOOK_UNKNOWN, WEBHOOKS_FULL, WEBHOOK_OFF, ERASURE_UNKNOWN, ERASURE_BLOCKED, EXPORT_TOO_LARGE,
-        NOT_APPROVED, MAIL_OFF, STAFF_FULL, LINK_GONE, REGION_FIXED, STRIPE_FAILED, PAYMENTS_OPEN]
+        NOT_APPROVED, MAIL_OFF, STAFF_FULL, LINK_GONE, REGION_FIXED, STRIPE_FAILED, PAYMENTS_OPEN, SETTING_REFUSED]

@@ -3,6 +3,7 @@
 import {loginForm, whoIsIn} from './accounts/login.js';
 import {offersView} from './offers/kitchen-offers.js';
 import {offerView} from './offers/offer-form.js';
+import {startProblemStrip} from './office/problem-strip.js';
 import {startAccepting} from './orders/kitchen-accept.js';
 import {startAlarm} from './orders/kitchen-alarm.js';
 import {inboxView} from './orders/kitchen-inbox.js';
@@ -231,6 +232,8 @@ links();
 startAlarm(document.getElementById('alarms'));
 startAccepting();
 startBanner(document.getElementById('banner'));
+// The board has its own notice of a pause, and no room for warnings.
+startProblemStrip(document.getElementById('banner'), ({severity, code}) => severity === 'SERIOUS' && code !== 'RESTAURANT_PAUSED');
 start(main, {
   '': startView,
   account: startView,

@@ -2,6 +2,7 @@
 
 import {loginForm, whoIsIn} from './accounts/login.js';
 import {couriers, couriersView} from './office/accounts.js';
+import {backupsView} from './office/backups.js';
 import {connectionNotices} from './office/connections.js';
 import {erasuresView} from './office/erasures.js';
 import {findView, searchBox} from './office/find.js';
@@ -11,6 +12,8 @@ import {machinesNotice} from './office/machines.js';
 import {mailView} from './office/mail.js';
 import {moneyNotices, moneyView} from './office/money.js';
 import {stuckOrders} from './office/orders.js';
+import {startProblemStrip} from './office/problem-strip.js';
+import {problemsView} from './office/problems.js';
 import {auditLogView} from './office/audit-log.js';
 import {inRegion} from './office/region.js';
 import {retentionHint} from './office/retention.js';
@@ -38,6 +41,8 @@ const TABS = [
   {view: 'settings', place: 'Settings', tab: 'Site'},
   {view: 'mail', place: 'Settings', tab: 'Email'},
   {view: 'stripe', place: 'Settings', tab: 'Stripe'},
+  {view: 'backups', place: 'Settings', tab: 'Backups'},
+  {view: 'problems', place: 'Settings', tab: 'Alerts'},
   {view: 'invite', place: 'Settings', tab: 'Operators', only: 'ONE_RESTAURANT'},
   {view: 'webhooks', place: 'Settings', tab: 'Webhooks'},
   {view: 'erasures', place: 'Settings', tab: 'Erasures'},
@@ -89,6 +94,8 @@ const VIEWS = {
   webhooks: officeWebhooksView,
   mail: mailView,
   stripe: stripeView,
+  backups: backupsView,
+  problems: problemsView,
   erasures: erasuresView,
   data: dataView,
   erase: eraseView,
@@ -105,6 +112,7 @@ window.addEventListener('hashchange', links);
 onSession(links);
 links();
 startBanner(document.getElementById('banner'));
+startProblemStrip(document.getElementById('banner'), () => ![...SET_UP, 'problems'].includes(place().name));
 start(main, Object.fromEntries(Object.entries(VIEWS).map(([name, view]) =>
   [name, context => isOperator() ? inRegion(view, context) : loginView(context)])), 'Grapevine');
 onSession((me, why) => why && go('#/'));

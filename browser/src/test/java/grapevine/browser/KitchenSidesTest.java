@@ -171,7 +171,8 @@ class KitchenSidesTest {
         browser
             .driver()
             .executeAsyncScript(
-                "caches.match(arguments[0], {ignoreVary: true}).then(Boolean).then(arguments[1])", page));
+                "caches.match(arguments[0], {ignoreVary: true}).then(Boolean).then(arguments[1])",
+                page));
   }
 
   private void awaitAccepted(String frontEnd, String order) {

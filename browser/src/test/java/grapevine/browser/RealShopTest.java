@@ -57,7 +57,7 @@ class RealShopTest {
   @Test
   void the_office_says_what_the_loss_of_a_machine_means() {
     logInToTheOffice();
-    browser.awaitText("#machines", "or add a machine with grapevine cluster add-machine");
+    browser.awaitText("#machines", "You can add a machine with grapevine cluster add-machine");
     Workers.look(browser, "today");
     browser.picture("office-machines");
 

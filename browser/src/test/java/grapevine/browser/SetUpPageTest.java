@@ -73,6 +73,13 @@ class SetUpPageTest {
 
     browser.visit(home + "/office");
     browser.awaitText("#late", "None.");
+    assertThat(
+            browser
+                .run("return performance.getEntriesByType('resource').map(it => it.name).join(' ')")
+                .toString())
+        .as("R31: the office does not count as a kitchen")
+        .contains("/v1/office/orders")
+        .doesNotContainPattern("/v1/restaurants/[^/]+/orders");
     assertThat(browser.isShown("#go-on")).isFalse();
     browser.visit(link);
     browser.awaitText("h1", "This link does not work");

@@ -8,8 +8,9 @@ import {isOn, renew, switchOff, switchOn} from './push-preferences.js';
 
 const NO_SERVICE = t('Your browser could not reach its notification service. Try again outside private browsing, or keep this page open.');
 
-export const customerPush = () => pushSwitch({purpose: 'CUSTOMER'},
-  t('Get order updates'), t('You will get order updates on this device.'));
+/** An operator's devices also get the shop's alerts, so the office has this switch with other words. */
+export const customerPush = (invitation = t('Get order updates'), promise = t('You will get order updates on this device.')) =>
+  pushSwitch({purpose: 'CUSTOMER'}, invitation, promise);
 
 export const kitchenPush = restaurantId => pushSwitch({purpose: 'KITCHEN', restaurantId},
   t('Get new order alerts when the screen is off'), t('You will get new order alerts on this device, even when the screen is off.'));

@@ -49,7 +49,7 @@ const SETTINGS = {
 };
 
 /** Of these, the log says only whether there was one before and after. */
-const SECRETS = {mailServer: 'Mail server', stripeKey: 'Stripe key', stripeWebhook: 'Stripe webhook'};
+const SECRETS = {mailServer: 'Mail server', stripeKey: 'Stripe key', stripeWebhook: 'Stripe webhook', backups: 'Backups', emergencyKit: 'Emergency kit', pingUrl: 'Ping address'};
 
 export async function auditLogView({query, leaving}) {
   const kind = Object.keys(KINDS).find(each => each === query.get('kind')) ?? '';

@@ -37,8 +37,8 @@ const hasMajority = machines => 2 * sum(machines.hosts.map(each => each.respondi
 /** @param {Api<'Machines'>} machines */
 function protection(machines) {
   if (machines.total === 1) {
-    return ['Your orders are on one machine. If its disk fails, they are lost. Make backups with ', h('code', {}, 'grapevine backup FILE'),
-      ', or add a machine with ', addMachine(), '.'];
+    return ['Your orders are on one machine. If its disk fails, they are lost, except those in a ', h('a', {href: '#/backups'}, 'backup'),
+      '. You can add a machine with ', addMachine(), '.'];
   }
   if (machines.total === 2) {
     return ['Your orders are on two machines, so they are safe if one is lost. But payments need three machines to survive a loss. Add the third with ',

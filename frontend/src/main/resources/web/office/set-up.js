@@ -10,11 +10,13 @@ import {openingForm} from '../restaurants/kitchen-profile.js';
 import {unratedDishes} from '../restaurants/kitchen-vat.js';
 import {amountInput, penceOf, withSymbol} from '../shared/amounts.js';
 import {account, get, put} from '../shared/api.js';
-import {field, h, notice} from '../shared/dom.js';
+import {button, field, h, notice} from '../shared/dom.js';
 import {typed} from '../shared/format.js';
 import {openingOf} from '../shared/opening.js';
 import {address, go} from '../shared/router.js';
 import {tax, TAX_TITLE} from '../shared/tax-name.js';
+import {BACKUPS, destinationForm, introduction, isSettled, kitPanel} from './backups.js';
+import {stored} from './connections.js';
 import {ownerInvitation} from './invite.js';
 import {machinesNotice} from './machines.js';
 import {action, saying} from './parts.js';
@@ -22,36 +24,45 @@ import {businessChoice, lookupsChoice, siteChoice} from './settings.js';
 
 /** The steps of one restaurant, each with what it is for. */
 const STEPS = new Map([
-  [business, 'choose your business type'], [restaurant, 'add your restaurant'], [hours, 'set your opening hours'], [dishes, 'add a dish'], [firstOrder, 'place a first order'],
+  [business, 'choose your business type'], [restaurant, 'add your restaurant'], [hours, 'set your opening hours'], [dishes, 'add a dish'],
+  [backUp, 'set up backups'], [firstOrder, 'place a first order'],
 ]);
 
 const pathOf = id => `/v1/restaurants/${encodeURIComponent(id)}`;
 const onward = () => go(address('set-up'));
 const goOn = () => h('a', {class: 'button main', id: 'go-on', href: address('set-up')}, 'Continue set-up');
-const stepLine = step => h('p', {class: 'soft'}, `Step ${[...STEPS.keys()].indexOf(step) + 1} of ${STEPS.size}.`,
-  step !== [...STEPS.keys()].pop() && ' You can stop here and continue later from the office.');
+/** Only a shop that runs with serve can make backups. */
+let hasBackups = true;
+const steps = () => [...STEPS.keys()].filter(step => hasBackups || step !== backUp);
+const stepLine = step => h('p', {class: 'soft'}, `Step ${steps().indexOf(step) + 1} of ${steps().length}.`,
+  step !== firstOrder && ' You can stop here and continue later from the office.');
 
 /** What is there: {settings, known, id, step, isDone}. `known` are the first restaurants of a cluster without the demo. */
 async function progress(signal) {
-  const [settings, me] = await Promise.all([get('/v1/settings', {signal}), get('/v1/sessions', {signal})]);
+  const [settings, me, backups] = await Promise.all([get('/v1/settings', {signal}), get('/v1/sessions', {signal}), stored(BACKUPS, signal)]);
+  hasBackups = Boolean(backups?.available);
   const known = settings.demo ? [] : (await get('/v1/office/restaurants', {signal})).items;
   if (settings.business === 'MARKETPLACE') {
-    return {settings, step: business, isDone: settings.demo || known.length > 0};
+    const hasRestaurant = settings.demo || known.length > 0;
+    return {settings, backups, step: hasRestaurant && !isSettled(backups) ? backUp : business, isDone: hasRestaurant && isSettled(backups)};
   }
   // Another operator may be the owner.
   const id = me.restaurants[0] ?? known.find(each => each.owner)?.id;
   if (!id) {
     return {settings, known, step: restaurant};
   }
-  const [week, menu, orders] = await Promise.all(['hours', 'menu/items', 'orders?status=all&limit=1'].map(part => get(`${pathOf(id)}/${part}`, {signal})));
-  const step = Object.values(week.hours).every(spans => spans.length === 0) ? hours : menu.items.length === 0 ? dishes : firstOrder;
-  return {settings, id, step, isDone: orders.items.length > 0};
+  // Not the restaurant's own list of orders: whoever reads that counts as its kitchen, and would end a pause.
+  const anyOrders = `/v1/office/orders?days=3660&restaurantId=${encodeURIComponent(id)}`;
+  const [week, menu, orders] = await Promise.all([`${pathOf(id)}/hours`, `${pathOf(id)}/menu/items`, anyOrders].map(path => get(path, {signal})));
+  const step = Object.values(week.hours).every(spans => spans.length === 0) ? hours : menu.items.length === 0 ? dishes
+    : isSettled(backups) ? firstOrder : backUp;
+  return {settings, backups, id, step, isDone: orders.items.length > 0 && isSettled(backups)};
 }
 
 /** A notice that leads back into the set-up; null once it is done. */
 export async function unfinished(leaving) {
-  const {settings, step, isDone} = await progress(leaving);
-  const next = settings.business === 'MARKETPLACE' ? 'add your restaurant, or invite an owner' : STEPS.get(step);
+  const {step, isDone} = await progress(leaving);
+  const next = step === business ? 'add your restaurant, or invite an owner' : STEPS.get(step);
   return isDone ? null : notice('warn', h('p', {}, `Set-up is not finished. Next: ${next}.`), h('p', {}, goOn()));
 }
 
@@ -64,7 +75,7 @@ export async function setUpView({argument, leaving}) {
   const [title, ...content] = await step(state, leaving);
   // All steps have one address, so the router would stay at the foot of the last form.
   window.scrollTo(0, 0);
-  return [title, step !== business && stepLine(step), content];
+  return [title, state.settings.business !== 'MARKETPLACE' && step !== business && stepLine(step), content];
 }
 
 function business({settings}) {
@@ -153,6 +164,14 @@ function dishes({id}) {
 
 /** It waits after saving, so that the owner can read what was left out. */
 export const fileStep = async ({argument: id, leaving}) => [h('h1', {}, 'Import menu'), stepLine(dishes), fileReading(id, goOn(), leaving)];
+
+function backUp({backups, settings}) {
+  const next = settings.business === 'MARKETPLACE' ? h('a', {class: 'button main', href: '#/'}, 'Go to the office')
+    : button('Continue set-up', onward, {class: 'main', id: 'go-on'});
+  return [h('h1', {}, 'Backups'), backups.settings
+    ? [notice('good', h('p', {}, `Backups go to ${backups.settings.destination}.`)), kitPanel(false, next)]
+    : [introduction(), destinationForm(backups, onward)]];
+}
 
 async function firstOrder({id}, signal) {
   const [shown, {postcode}, vat] = await Promise.all(['', '/profile', '/vat'].map(part => get(pathOf(id) + part, {signal})));

@@ -6,7 +6,7 @@ import {customerTalk} from '../messages/talk.js';
 import {awaitingPanel} from '../payments/awaiting.js';
 import {paymentStatus} from '../payments/payment-status.js';
 import {reviewForm} from '../reviews/review.js';
-import {get, newKey, post} from '../shared/api.js';
+import {get, newKey, post, wasRestored} from '../shared/api.js';
 import {call, lineFacts} from '../shared/dish-facts.js';
 import {button, complaint, confirmed, fill, h, notice, parts, setText} from '../shared/dom.js';
 import {addressLines, clock, dishName, endedUnpaid, ERASED, isOver, money, statusOf, when} from '../shared/format.js';
@@ -40,9 +40,9 @@ export async function orderView({argument: id, query, leaving, again}) {
   const placed = justPlaced(id);
   const hasReturned = query.get('from') === 'payment';
   const first = placed ?? await get(path, {signal: leaving})
-    .catch(problem => hasReturned && problem.code === 'ORDER_UNKNOWN' ? null : Promise.reject(problem));
+    .catch(problem => (hasReturned || wasRestored()) && problem.code === 'ORDER_UNKNOWN' ? null : Promise.reject(problem));
   if (!first) {
-    return placedElsewhere();
+    return wasRestored() ? lost() : placedElsewhere();
   }
   const {phone} = await profileOf({id: first.restaurantId, services: true});
   const live = h('p', {class: 'soft small', id: 'live', role: 'status'});
@@ -104,7 +104,7 @@ export async function orderView({argument: id, query, leaving, again}) {
       state: now => (live.textContent = LIVE[now]),
       refused: problem => {
         live.textContent = '';
-        fill(state, failure(problem, again));
+        problem.code === 'ORDER_UNKNOWN' && wasRestored() ? again() : fill(state, failure(problem, again));
       },
     });
     leaving.addEventListener('abort', close, {once: true});
@@ -127,6 +127,11 @@ const placedElsewhere = () => [
   h('h1', {}, t('This order was placed elsewhere')),
   notice('info', h('p', {}, t('We cannot show this order or its payment status in this browser.'), ' ',
     t('To check on the order, go back to where you placed it: the terminal, the app or the other browser.')))];
+
+const lost = () => [
+  h('h1', {}, t('We have lost this order')),
+  notice('bad', h('p', {id: 'lost'}, t('Our server failed, and this order was lost. We are sorry. Call the restaurant before you order again: it may be cooking your food, and it can return any payment.'))),
+  h('p', {}, h('a', {href: '#/', class: 'button'}, t('Back to home')))];
 
 /** Money that has moved online can still go back after the order is over. */
 const mayChange = order => !isOver(order.status) || !order.settled || ['HELD', 'RELEASING', 'TAKEN'].includes(order.payment?.online);

@@ -1,9 +1,9 @@
-// Lists orders that expired, were cancelled by someone else or turned out to be unpaid. They stay on the kitchen board until
-// someone dismisses them.
+// Lists orders that expired, were cancelled by someone else, turned out to be unpaid or were lost with a server. They stay on the
+// kitchen board until someone dismisses them.
 
-import {get, onCommand} from '../shared/api.js';
+import {get, onCommand, wasRestored} from '../shared/api.js';
 import {button, fill, h} from '../shared/dom.js';
-import {money, when} from '../shared/format.js';
+import {dishName, money, when} from '../shared/format.js';
 import {t, tParts} from '../shared/i18n.js';
 import {reasonText} from '../shared/reasons.js';
 import {read, write} from '../shared/store.js';
@@ -24,7 +24,7 @@ const SHOWN_MILLIS = 12 * 3_600_000;
 const REMEMBERED_MAX = 200;
 
 /** What the board showed last. It outlasts the view, so that an order is missed that left while somebody edited the menu. */
-let board = {path: '', ids: new Set(), lost: new Map()};
+let board = {path: '', known: new Map(), lost: new Map()};
 
 const markSeen = ids => write('seen', [...read('seen', []), ...ids].slice(-REMEMBERED_MAX));
 
@@ -37,8 +37,8 @@ onCommand(order => LOST.includes(order.status) && markSeen([order.id]));
  * @param ended is called with each order that has left
  */
 export function lostOrders(path, leaving, ended) {
-  board = board.path === path ? board : {path, ids: new Set(), lost: new Map()};
-  const {ids, lost} = board;
+  board = board.path === path ? board : {path, known: new Map(), lost: new Map()};
+  const {known, lost} = board;
   const asked = new Set();
   const element = h('div', {id: 'lost', 'aria-live': 'polite'});
   let open = new Set();
@@ -64,11 +64,15 @@ export function lostOrders(path, leaving, ended) {
     asked.add(id);
     try {
       const order = await get(`/v1/orders/${encodeURIComponent(id)}`, {signal: leaving});
-      open.has(id) || ids.delete(id);
+      open.has(id) || known.delete(id);
       ended(order);
       (LOST.includes(order.status) || order.unpaidPence > 0) && keep([order]);
-    } catch {
-      // It asks again at the next change, and the banner reports connection problems.
+    } catch (problem) {
+      // Otherwise it asks again at the next change, and the banner reports connection problems.
+      if (problem.code === 'ORDER_UNKNOWN' && wasRestored()) {
+        keep([{...known.get(id), isGone: true}]);
+        known.delete(id);
+      }
     }
     asked.delete(id);
   };
@@ -78,8 +82,8 @@ export function lostOrders(path, leaving, ended) {
     element,
     see(orders) {
       open = new Set(orders.map(order => order.id));
-      open.forEach(id => ids.add(id));
-      [...ids].filter(id => !open.has(id) && !asked.has(id)).forEach(ask);
+      orders.forEach(order => known.set(order.id, order));
+      [...known.keys()].filter(id => !open.has(id) && !asked.has(id)).forEach(ask);
       // After a merge, a lost order can be open again.
       if ([...lost.keys()].filter(id => open.has(id) && lost.delete(id)).length > 0) {
         show();
@@ -92,6 +96,11 @@ const isNews = order => (order.unpaidPence > 0 || (LOST.includes(order.status) &
   && Date.now() - Date.parse(lastStep(order)?.at) < SHOWN_MILLIS;
 
 function why(order) {
+  // This page has the only copy now.
+  if (order.isGone) {
+    return t('lost when the server failed. Call the customer: {{details}}',
+      {details: [order.deliverTo?.name, order.deliverTo?.phone, ...order.lines.map(line => `${line.quantity} × ${dishName(line)}`)].filter(Boolean).join(', ')});
+  }
   if (order.unpaidPence > 0) {
     return t('handed over as paid, but {{amount}} was released or refunded.', {amount: money(order.unpaidPence)});
   }

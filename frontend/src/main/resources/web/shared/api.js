@@ -84,6 +84,9 @@ export function onLoss(listener) {
   lossListeners.add(listener);
 }
 
+/** Whether this browser has noticed a restore in the last two days. */
+export const wasRestored = () => Date.now() - read('restored', 0) < 2 * 86_400_000;
+
 const commandListeners = new Set();
 const COMMAND = /^\/v1\/orders\/([^/]+)\/[a-z-]+$/;
 
@@ -212,6 +215,7 @@ export function mends(problem) {
   if (problem.code.startsWith('TOKEN_')) {
     forget('tokens');
     if (problem.code === 'TOKEN_DATA_LOST') {
+      write('restored', Date.now());
       lossListeners.forEach(listener => listener());
     }
     return true;

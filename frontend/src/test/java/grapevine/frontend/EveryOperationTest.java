@@ -519,6 +519,7 @@ class EveryOperationTest {
       port.with("/admin/status", 200, FakeReplicaPort.STATUS)
           .with("/admin/chaos", 200, "{}")
           .withConnections()
+          .withSafeguards()
           .with("/internal/calls/", 200, "{\"name\":\"rm1\",\"received\":true}");
       frontEnd.cluster().serve("rm1", port.url());
       put("/v1/cluster/replicas/rm1/status", "{\"status\":\"AUTO\"}", OPERATOR);
@@ -529,6 +530,7 @@ class EveryOperationTest {
       post("/v1/cluster/test-orders", "{}");
       requireStream("/v1/cluster/events");
       connect();
+      safeguard();
     }
   }
 
@@ -540,6 +542,16 @@ class EveryOperationTest {
       done(frontEnd.get(path, OPERATOR));
       delete(path, OPERATOR);
     }
+  }
+
+  private void safeguard() {
+    done(frontEnd.get("/v1/office/problems", OPERATOR));
+    put("/v1/office/ping", "{}", OPERATOR);
+    put("/v1/office/backups", "{\"destination\":\"/mnt/backups\"}", OPERATOR);
+    done(frontEnd.get("/v1/office/backups", OPERATOR));
+    done(frontEnd.post("/v1/office/backups/drill", "", OPERATOR));
+    delete("/v1/office/backups", OPERATOR);
+    done(frontEnd.post("/v1/office/backups/kit", "", OPERATOR));
   }
 
   private String metrics() throws IOException {

@@ -148,6 +148,7 @@ class RolesTest {
     port.with("/admin/status", 200, FakeReplicaPort.STATUS)
         .with("/admin/chaos", 200, "{}")
         .withConnections()
+        .withSafeguards()
         .with("/internal/calls/", 200, "{\"name\":\"rm1\",\"received\":true}");
     for (String name : List.of("rm1", "rm2", "rm3")) {
       frontEnd.cluster().serve(name, port.url());

@@ -54,10 +54,19 @@ public final class ReplicaHttpClient {
   }
 
   public CompletableFuture<Answer> put(String url, String path, byte[] json, Duration max) {
+    return sendJson("PUT", url, path, json, max);
+  }
+
+  public CompletableFuture<Answer> post(String url, String path, byte[] json, Duration max) {
+    return sendJson("POST", url, path, json, max);
+  }
+
+  private CompletableFuture<Answer> sendJson(
+      String method, String url, String path, byte[] json, Duration max) {
     return send(
         request(url, path, max)
             .header("Content-Type", "application/json")
-            .PUT(HttpRequest.BodyPublishers.ofByteArray(json)),
+            .method(method, HttpRequest.BodyPublishers.ofByteArray(json)),
         max);
   }
 

@@ -164,6 +164,7 @@ public enum ProblemCode {
       409, "No more webhooks can be added", "The limit is 10 webhooks. Remove a webhook first."),
   WEBHOOK_OFF(409, "The webhook is not enabled", "Enable the webhook, or register a new one."),
   MAIL_OFF(409, "This site sends no email", "An operator can enable email on the Office page."),
+  SETTING_REFUSED(409, "The setting cannot be used", "Check it, and try again."),
   STRIPE_FAILED(
       409, "Stripe could not be connected", "Check the key in Stripe's dashboard, and try again."),
   PAYMENTS_OPEN(

@@ -124,7 +124,7 @@ class ContractTest {
             .map(Operation::path)
             .toList();
     // An import needs its key unless it is a dry run: see MenuFileApi. Asking Stripe twice is
-    // harmless, and so is storing a photo twice.
+    // harmless, and so is storing a photo, fetching the kit or asking for a drill twice.
     assertThat(without)
         .containsExactlyInAnyOrder(
             "/v1/quotes",
@@ -133,6 +133,8 @@ class ContractTest {
             "/v1/orders/{orderId}/payment/check",
             "/v1/stripe/events",
             "/v1/office/stripe/test",
+            "/v1/office/backups/kit",
+            "/v1/office/backups/drill",
             "/v1/sessions",
             "/v1/links/look",
             "/v1/mail-links/order",

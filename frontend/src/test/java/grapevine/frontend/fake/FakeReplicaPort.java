@@ -3,6 +3,7 @@ package grapevine.frontend.fake;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import grapevine.common.Json;
+import grapevine.common.machine.OfficeCall;
 import grapevine.ordering.connections.ConnectionOptions;
 import grapevine.ordering.connections.StripeChange;
 import java.io.IOException;
@@ -38,6 +39,7 @@ public final class FakeReplicaPort implements AutoCloseable {
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final Map<String, Answer> answers = new ConcurrentHashMap<>();
   private final List<String> asked = new CopyOnWriteArrayList<>();
+  private volatile boolean hasSafeguards;
 
   private record Answer(int status, String body) {}
 
@@ -68,6 +70,25 @@ public final class FakeReplicaPort implements AutoCloseable {
         .with(StripeChange.PATH, 200, Json.text(new StripeChange.Done(0, null)));
   }
 
+  /** Answers each call about problems and backups with the least that the contract allows. */
+  public FakeReplicaPort withSafeguards() {
+    hasSafeguards = true;
+    return this;
+  }
+
+  private Answer otherwise(String path, String body) {
+    if (!hasSafeguards || !path.equals(OfficeCall.PATH)) {
+      return new Answer(404, "{}");
+    }
+    return new Answer(
+        200,
+        switch (Json.read(body, OfficeCall.class).kind()) {
+          case PROBLEMS, SET_PING -> "{\"available\":true,\"problems\":[]}";
+          case KIT -> "{\"text\":\"kit\"}";
+          default -> "{\"available\":true}";
+        });
+  }
+
   /** Method, path, credential and body of each request. */
   public List<String> asked() {
     return asked;
@@ -89,7 +110,7 @@ public final class FakeReplicaPort implements AutoCloseable {
             .filter(entry -> path.startsWith(entry.getKey()))
             .map(Map.Entry::getValue)
             .findFirst()
-            .orElse(new Answer(404, "{}"));
+            .orElseGet(() -> otherwise(path, body));
     byte[] bytes = answer.body.getBytes(StandardCharsets.UTF_8);
     exchange.sendResponseHeaders(answer.status, bytes.length);
     exchange.getResponseBody().write(bytes);

@@ -28,7 +28,7 @@ record ConnectionClient(OperatorPermissions operators, FrontEndLoop loop, LiveVi
   private static final Duration OPTIONS_MAX = Duration.ofSeconds(3);
 
   /** Shorter than the time after which the HTTP servers close a silent connection. */
-  private static final Duration CHANGE_MAX = Duration.ofSeconds(25);
+  static final Duration CHANGE_MAX = Duration.ofSeconds(25);
 
   /** A replica manager that has answered. */
   record Member(String name, ConnectionOptions options) {}

@@ -7,7 +7,7 @@ import grapevine.frontend.api.cluster.LiveViewFeed;
 import grapevine.frontend.cluster.FrontEndLoop;
 import grapevine.frontend.http.Router;
 
-/** Registers the routes for the mail server and the Stripe key. */
+/** Registers the routes for the mail server, the Stripe key, backups and problems. */
 public final class ConnectionRoutes {
   private ConnectionRoutes() {}
 
@@ -25,5 +25,6 @@ public final class ConnectionRoutes {
     ConnectionClient cluster = new ConnectionClient(operators, loop, feed);
     new MailServerApi(calls, cluster, box).addTo(router);
     new StripeConnectionApi(calls, cluster, box, hasSigningSecret).addTo(router);
+    new SafeguardsApi(calls, cluster).addTo(router);
   }
 }

@@ -1,0 +1,48 @@
+// @ts-check
+// One line above an operator's pages that names the shop's worst problem. It is English, like the office that it leads to.
+
+import {account, get, onSession} from '../shared/api.js';
+import {fill, h} from '../shared/dom.js';
+
+export const PROBLEMS = '/v1/office/problems';
+
+const LOOK_MILLIS = 20_000;
+const CHANGED = 'problems-changed';
+
+/** Makes the strip look again now. */
+export const problemsChanged = () => window.dispatchEvent(new Event(CHANGED));
+
+/**
+ * @param {HTMLElement} banner the strip goes below it
+ * @param {(problem: Api<'ShopProblem'>) => boolean} isShown
+ */
+export function startProblemStrip(banner, isShown) {
+  const strip = h('div', {id: 'problem-strip', role: 'status', lang: 'en'});
+  banner.after(strip);
+  /** @type {Api<'ShopProblem'>[]} */
+  let known = [];
+  let shown = '';
+  const show = () => {
+    const [worst, ...others] = account()?.role === 'OPERATOR' ? known.filter(isShown) : [];
+    const text = worst ? `${worst.message.replace(/\. .*/, '.')} ` : '';
+    const link = others.length === 0 ? 'See what to do' : `See the ${others.length + 1} problems`;
+    strip.className = worst ? `banner ${worst.severity === 'SERIOUS' ? 'bad' : 'warn'}` : '';
+    if (shown !== text + link) {
+      shown = text + link;
+      fill(strip, worst && h('p', {}, text, h('a', {href: '/office#/problems', target: location.pathname === '/office' ? null : '_blank'}, link)));
+    }
+  };
+  // The banner says so if the shop does not answer, and the strip keeps what it last heard.
+  const look = async () => {
+    if (account()?.role === 'OPERATOR' && !document.hidden) {
+      known = await get(PROBLEMS, {patience: 0}).then(answer => answer.problems, () => known);
+    }
+    show();
+  };
+  setInterval(look, LOOK_MILLIS);
+  window.addEventListener(CHANGED, look);
+  window.addEventListener('hashchange', show);
+  document.addEventListener('visibilitychange', look);
+  onSession(look);
+  look();
+}

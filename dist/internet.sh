@@ -7,7 +7,8 @@ readonly network=grapevine-try-$$ subnet=10.77.0 stripe_port=12111 stripe_key=sk
 # shellcheck disable=SC2034 # for the scripts that source this
 readonly acme_directory=https://acme.test:14000/dir stripe_url=http://127.0.0.1:$stripe_port
 readonly services_address=$subnet.250 authority_address=$subnet.251 refused_name=refused.example.test
-services=() dns='' dns_options=()
+services=() dns='' dns_options=() stand_in=''
+declare -A named_services=()
 
 need_internet() {
   local command
@@ -28,7 +29,8 @@ background() { # name of the log, namespace, command
 start_internet() { # the command grapevine, for the stand-in
   ip netns add "$network"
   ip -n "$network" link set lo up
-  ip -n "$network" link add switch type bridge
+  # Without an address of its own, a bridge takes that of a new port, and the hosts lose it until they ask again.
+  ip -n "$network" link add switch address 02:00:00:00:00:01 type bridge
   ip -n "$network" address add "$services_address/24" dev switch
   ip -n "$network" link set switch up
   authority up
@@ -40,14 +42,38 @@ start_internet() { # the command grapevine, for the stand-in
   dns=$!
   make_test_authority
   start_pebble
-  echo "shop:$mail_password" >"$place/mail-users"
-  background mail "$network" mailpit --disable-version-check --smtp-disable-rdns --listen 127.0.0.1:8025 --smtp "$services_address:587" \
+  start_mail "$mail_password"
+  stand_in=$1
+  start_stand_in "$stripe_key"
+  background stripe "$network" socat "TCP-LISTEN:$stripe_port,bind=$services_address,fork,reuseaddr" "TCP:127.0.0.1:$stripe_port"
+}
+
+start_mail() { # the password that it accepts
+  echo "shop:$1" >"$place/mail-users"
+  replace_service mail mailpit --disable-version-check --smtp-disable-rdns --listen 127.0.0.1:8025 --smtp "$services_address:587" \
     --smtp-tls-cert "$place/services.pem" --smtp-tls-key "$place/services.key" --smtp-require-starttls \
     --smtp-auth-file "$place/mail-users" --database "$place/mail.db"
-  echo "$stripe_key" >"$place/stripe.key"
-  background stripe "$network" env "JDK_JAVA_OPTIONS=-Djavax.net.ssl.trustStore=$place/trusted.p12 -Djavax.net.ssl.trustStorePassword=changeit" \
-    "$1" standin --port "$stripe_port" --key-file "$place/stripe.key"
-  background stripe "$network" socat "TCP-LISTEN:$stripe_port,bind=$services_address,fork,reuseaddr" "TCP:127.0.0.1:$stripe_port"
+}
+
+start_stand_in() { # the key that it accepts
+  echo "$1" >"$place/stripe.key"
+  replace_service stripe env "JDK_JAVA_OPTIONS=-Djavax.net.ssl.trustStore=$place/trusted.p12 -Djavax.net.ssl.trustStorePassword=changeit" \
+    "$stand_in" standin --port "$stripe_port" --key-file "$place/stripe.key"
+}
+
+# Starts a service where the customers are, after the end of the last one of this name.
+replace_service() { # name, command
+  stop_service "$1"
+  background "$1" "$network" "${@:2}"
+  named_services[$1]=$!
+}
+
+stop_service() { # name
+  if [ -n "${named_services[$1]-}" ]; then
+    kill -KILL "${named_services[$1]}"
+    wait "${named_services[$1]}" 2>/dev/null || true
+    named_services[$1]=''
+  fi
 }
 
 stop_internet() {
@@ -64,7 +90,7 @@ stop_internet() {
 make_test_authority() {
   quietly openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 2 -subj '/CN=Test authority' \
     -keyout "$place/test-authority.key" -out "$place/test-authority.pem"
-  sign_certificate services '1 hour ago' tomorrow acme.test mail.test
+  sign_certificate services '1 hour ago' tomorrow acme.test mail.test storage.test
 }
 
 sign_certificate() { # file name without .pem and .key, start, end, host names
@@ -133,6 +159,7 @@ new_host() { # tar file of the system
   rm "$root/etc/ssl/certs/java/cacerts"
   quietly keytool -importkeystore -noprompt -srckeystore "$place/trusted.p12" -srcstorepass changeit \
     -destkeystore "$root/etc/ssl/certs/java/cacerts" -deststoretype JKS -deststorepass changeit
+  cat "$place/trusted.pem" >>"$root/etc/ssl/certs/ca-certificates.crt"
   boot_host
 }
 

@@ -32,3 +32,12 @@ add_machine() { # a host of the shop, the new host, options of add-machine
   on "$2" typed "$(cat "$place/join")"
   add_record "$site" "$2"
 }
+
+# Gives a machine certificates that are valid for 30 more days, and are due for renewal from this time on.
+age_certificates() { # time, host names
+  local name
+  for name in "${@:2}"; do
+    [ -e "$place/$name@$1.pem" ] || sign_certificate "$name@$1" "@$(($1 - 60 * 86400))" "@$(($1 + 30 * 86400))" "$name"
+    cat "$place/$name@$1".{key,pem} >"$root/var/lib/grapevine/certificates/$name.pem"
+  done
+}

@@ -12,6 +12,7 @@ end() {
     root=${file%.pid}
     if [ -e "$file" ]; then power_off; fi
   done
+  findmnt --list --noheadings --output TARGET | grep "^$place/" | xargs -r umount --lazy || true
   rm -rf "$place"
 }
 

@@ -158,15 +158,6 @@ makes_mistakes() {
   refused "$expiring" 'has expired'
 }
 
-# Gives a machine certificates that are valid for 30 more days, and are due for renewal from this time on.
-age_certificates() { # time, host names
-  local name
-  for name in "${@:2}"; do
-    [ -e "$place/$name@$1.pem" ] || sign_certificate "$name@$1" "@$(($1 - 60 * 86400))" "@$(($1 + 30 * 86400))" "$name"
-    cat "$place/$name@$1".{key,pem} >"$root/var/lib/grapevine/certificates/$name.pem"
-  done
-}
-
 upgrades_one_by_one() {
   local host
   step "upgrades one machine after another"

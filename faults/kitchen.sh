@@ -1,77 +1,27 @@
 # shellcheck shell=bash
-# A shop on three machines in network namespaces, and a tablet with a real browser. For unseen.sh and unplug.sh, which define usage.
+# A shop on three machines, and a tablet with a real browser. For unseen.sh and unplug.sh.
 
-dist=$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/../dist
-# shellcheck source=dist/systems.sh
-. "$dist/systems.sh"
-# shellcheck source=dist/internet.sh
-. "$dist/internet.sh"
-# shellcheck source=dist/shop.sh
-. "$dist/shop.sh"
-# shellcheck source=dist/machines.sh
-. "$dist/machines.sh"
+# shellcheck source=faults/hosts.sh
+. "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/hosts.sh"
 
-readonly tablet=9 owner_email=owner@example.test
+readonly tablet=9
 declare -rA drivers=([chromium]=chromedriver [firefox]=geckodriver [webkit]=WebKitWebDriver) driver_ports=([chromium]=9515 [firefox]=9516 [webkit]=9517)
 browsers=(chromium) # those that the script needs
 browser=''          # the address of the WebDriver session
 
-now() { date +%s%3N; }
-
-prepare() { # the script's arguments: count, package, tar file of the system
-  local archive name
-  case ${1-} in --help | -h) usage; exit 0 ;; esac
-  package=$(readlink -f "${2:-$(echo "$dist"/target/grapevine_*_all.deb)}" || true)
-  [[ ${1-} =~ ^[1-9][0-9]{0,3}$ && -f $package ]] || { usage >&2; exit 2; }
-  need_internet
-  for name in "${browsers[@]}"; do
-    command -v "${drivers[$name]}" >/dev/null || { echo "${drivers[$name]} is missing; docs/testing.md lists what this needs." >&2; exit 3; }
-  done
-  archive=$(echo "${package%/*}"/grapevine-*.tar.gz)
-  place=$(mktemp -d)
-  trap 'if [ -n "$flow" ]; then kill "$flow"; fi; stop_internet; end' EXIT
-  make_system "${3:-$place/system.tar}"
-  start_internet "${archive%.tar.gz}/bin/grapevine"
+prepare() { # the script's arguments
+  local name
+  read_arguments "$@"
+  for name in "${browsers[@]}"; do need_program "${drivers[$name]}"; done
+  start_world
   step "opens a shop on three machines"
-  open_shop "${3:-$place/system.tar}" >"$place/opening" || { cat "$place/opening"; exit 1; }
+  on 1 new_host "$system"
+  unless_failing open_shop
+  unless_failing grow_to_three
   on "$tablet" connect_host
   mkdir -p "/etc/netns/$network-$tablet"
   cp "/etc/netns/$network/resolv.conf" "/etc/netns/$network-$tablet"
 }
-
-open_shop() { # tar file of the system
-  local host
-  for host in 1 2 3; do on "$host" new_host "$1"; done
-  add_record "$site" 1
-  on 1 install_package "$package"
-  on 1 typed "grapevine serve $site $test_options"
-  url=https://$site
-  set_up_shop "$(set_up_link)"
-  open_restaurant
-  connect_mail_and_stripe
-  as_owner PUT /v1/email "{\"email\": \"$owner_email\"}"
-  add_machine 1 2
-  add_machine 2 3
-  await_machines
-}
-
-await_machines() {
-  local host
-  for host in 1 2 3; do on "$host" until_true "m$host is not ready" is_ready "$host"; done
-}
-
-is_ready() { outside curl -fsS --cacert "$place/trusted.pem" --max-time 2 "https://m$1.$site/v1/cluster" | jq -e '[.replicaManagers[].status] == ["ACTIVE", "ACTIVE", "ACTIVE"]'; }
-
-drop() { # condition of nft for arriving packets, and for leaving ones
-  ip netns exec "$network-$number" nft "add table inet wall
-    add chain inet wall in { type filter hook input priority 0; }; add rule inet wall in iif eth0 $1 drop
-    add chain inet wall out { type filter hook output priority 0; }; add rule inet wall out oif eth0 $2 drop"
-}
-
-# What a pulled plug looks like from the internet: nothing refuses a connection, and nothing answers.
-dropping() { drop '' ''; }
-
-# --- the tablet ----------------------------------------------------------------------------------------------------
 
 on_tablet() { ip netns exec "$network-$tablet" "$@"; }
 

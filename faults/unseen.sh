@@ -58,9 +58,7 @@ customers() { # number of the cycle
 
 # --- faults --------------------------------------------------------------------------------------------------------
 
-readonly machines="$subnet.1-$subnet.3"
 killed() { inside sh -c 'systemctl kill --signal KILL grapevine; systemctl stop grapevine'; }
-cut_off() { drop "ip saddr $machines" "ip daddr $machines"; }
 cut_off_one_way() { drop "ip saddr $machines tcp dport 7100" "ip daddr $machines tcp sport 7100"; }
 tablet_off() { dropping; }
 

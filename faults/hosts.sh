@@ -1,0 +1,82 @@
+# shellcheck shell=bash
+# A shop on machines in network namespaces, for the scripts that need the Debian package. They define usage.
+
+dist=$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/../dist
+# shellcheck source=dist/systems.sh
+. "$dist/systems.sh"
+# shellcheck source=dist/internet.sh
+. "$dist/internet.sh"
+# shellcheck source=dist/shop.sh
+. "$dist/shop.sh"
+# shellcheck source=dist/machines.sh
+. "$dist/machines.sh"
+
+readonly owner_email=owner@example.test
+
+now() { date +%s%3N; }
+
+need_program() { command -v "$1" >/dev/null || { echo "$1 is missing; docs/testing.md lists what this needs." >&2; exit 3; }; }
+
+read_arguments() { # the script's arguments: count, package, tar file of the system
+  case ${1-} in --help | -h) usage; exit 0 ;; esac
+  package=$(readlink -f "${2:-$(echo "$dist"/target/grapevine_*_all.deb)}" || true)
+  [[ ${1-} =~ ^[1-9][0-9]{0,3}$ && -f $package ]] || { usage >&2; exit 2; }
+  system=${3-}
+  need_internet
+}
+
+start_world() {
+  local archive
+  archive=$(echo "${package%/*}"/grapevine-*.tar.gz)
+  place=$(mktemp -d)
+  : >"$place/hidden"
+  system=${system:-$place/system.tar}
+  trap 'exec >&2; cat "$place/hidden"; if [ -n "$flow" ]; then kill "$flow"; fi; stop_internet; end' EXIT
+  make_system "$system"
+  start_internet "${archive%.tar.gz}/bin/grapevine"
+}
+
+open_shop() { # on the host 1, which has booted
+  add_record "$site" 1
+  on 1 install_package "$package"
+  on 1 typed "grapevine serve $site $test_options"
+  url=https://$site
+  set_up_shop "$(set_up_link)"
+  open_restaurant
+  connect_mail_and_stripe
+  as_owner PUT /v1/email "{\"email\": \"$owner_email\"}"
+}
+
+grow_to_three() {
+  local host
+  for host in 2 3; do
+    on "$host" new_host "$system"
+    add_machine $((host - 1)) "$host"
+  done
+  await_machines
+}
+
+# Runs a function whose output matters only if it fails.
+unless_failing() {
+  "$@" >"$place/hidden"
+  : >"$place/hidden"
+}
+
+await_machines() {
+  local host
+  for host in 1 2 3; do on "$host" until_true "m$host is not ready" is_ready "$host"; done
+}
+
+is_ready() { outside curl -fsS --cacert "$place/trusted.pem" --max-time 2 "https://m$1.$site/v1/cluster" | jq -e '[.replicaManagers[].status] == ["ACTIVE", "ACTIVE", "ACTIVE"]'; }
+
+drop() { # condition of nft for arriving packets, and for leaving ones
+  ip netns exec "$network-$number" nft "add table inet wall
+    add chain inet wall in { type filter hook input priority 0; }; add rule inet wall in iif eth0 $1 drop
+    add chain inet wall out { type filter hook output priority 0; }; add rule inet wall out oif eth0 $2 drop"
+}
+
+# What a pulled plug looks like from the internet: nothing refuses a connection, and nothing answers.
+dropping() { drop '' ''; }
+
+readonly machines="$subnet.1-$subnet.3"
+cut_off() { drop "ip saddr $machines" "ip daddr $machines"; }

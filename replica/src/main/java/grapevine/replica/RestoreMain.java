@@ -44,7 +44,7 @@ import picocli.CommandLine.Parameters;
       "  grapevine restore monday.db --data /srv/grapevine --cluster-key old/cluster.key",
       "  launch.sh --detach --data /srv/grapevine",
       "",
-      "For automatic backups and their emergency kit, see: grapevine restore --kit --help",
+      "For automatic backups and their emergency kit, see: restore --kit FILE --help",
       "",
       "People who were erased after the backup are erased again. The lists for that are",
       "the files erasures*.txt beside FILE, beside the cluster key, and in the old",

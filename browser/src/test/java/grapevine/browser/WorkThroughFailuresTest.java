@@ -39,8 +39,11 @@ class WorkThroughFailuresTest {
           .until(
               () ->
                   Workers.seen(second, order, customer).path("status").asText().equals("ACCEPTED"));
-      // The browser itself logs each failed connection.
-      assertThat(browser.complaints()).filteredOn(it -> !it.contains("net::ERR_")).isEmpty();
+      // The browser itself logs each failed connection, and each call that the first front end
+      // refused while it stopped: the page asks for its rights as soon as it is live.
+      assertThat(browser.complaints())
+          .filteredOn(it -> !it.contains("net::ERR_"))
+          .allMatch(it -> it.startsWith(first + "/") && it.contains("status of 503"));
     }
   }
 }

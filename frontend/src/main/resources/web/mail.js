@@ -18,7 +18,12 @@ async function orderView({argument: secret, leaving}) {
   const news = h('div', {id: 'news', role: 'status'});
   const live = h('p', {class: 'soft small'});
   const paper = h('div', {tabindex: -1});
-  let now = await look();
+  let now;
+  try {
+    now = await look();
+  } catch (problem) {
+    return problem.code === 'LINK_GONE' ? goneView(problem) : Promise.reject(problem);
+  }
   const [isOwn] = await Promise.all([isOwnOrder(now.receipt.orderId, leaving), brandAs(now.restaurantId, now.restaurantName)]);
   if (isOwn) {
     location.replace(`/${address('order', now.receipt.orderId)}`);
@@ -39,7 +44,7 @@ async function orderView({argument: secret, leaving}) {
       shown = JSON.stringify(now);
       fill(news, h('p', {}, h('strong', {}, statusText(now.receipt.status))), stepsOf(now.service, now.receipt.status, now.reached),
         now.reason && h('p', {}, tParts('Reason: {{reason}}', {reason: h('bdi', {}, now.reason)})),
-        now.expected && h('p', {}, now.expected), h('p', {}, now.money), now.phone && h('p', {id: 'contact'}, tParts('Call the restaurant: {{phone}}', {phone: call(now.phone)})));
+        now.expected && h('p', {}, now.expected), h('p', {}, now.money), contact(now.phone));
       showReceipt();
     }
   };
@@ -59,6 +64,14 @@ async function orderView({argument: secret, leaving}) {
   return [
     h('h1', {}, tParts('Order {{number}} at {{restaurant}}', {number: now.receipt.number, restaurant: h('bdi', {}, now.restaurantName)})), news, live, elsewhere, paper,
   ];
+}
+
+const contact = phone => phone && h('p', {id: 'contact'}, tParts('Call the restaurant: {{phone}}', {phone: call(phone)}));
+
+/** Without the order, only a shop of one restaurant knows whom to call. */
+async function goneView(problem) {
+  const profile = await brandAsOnlyShop();
+  return [h('h1', {}, t('Your link')), notice('bad', h('p', {id: 'gone'}, problem.message)), contact(profile?.phone)];
 }
 
 /** Whether it is among the last orders of this browser. Their own page can do more than this one. */

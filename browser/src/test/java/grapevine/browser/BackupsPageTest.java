@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.common.security.ClusterKey;
+import grapevine.ordering.mail.MailTokensAndHashes;
 import grapevine.serve.Commands;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -54,6 +55,13 @@ class BackupsPageTest {
       browser.driver().navigate().refresh();
       browser.awaitText("#lost", "this order was lost");
       assertThat(browser.url()).contains(order);
+      browser.awaitText("#contact", "555 0199");
+
+      ClusterKey key = ClusterKey.read(folder.resolve("new/cluster.key"));
+      browser.visit(home + "/mail#/order/" + new MailTokensAndHashes(key).orderSecret(order));
+      browser.awaitText("#gone", "the order may be lost");
+      browser.awaitText("#contact", "555 0199");
+      browser.picture("lost-by-mail");
     }
   }
 
@@ -72,6 +80,7 @@ class BackupsPageTest {
             home + "/v1/restaurants", "{\"name\":\"Chipper\",\"postcode\":\"D06 X285\"}", boss);
     String path = home + "/v1/restaurants/" + opened.path("restaurantId").asText();
     Customer.send("PUT", path + "/owner", "{\"account\":\"Boss\"}", boss);
+    Customer.send("PUT", path + "/profile", "{\"phone\":\"01 555 0199\"}", boss);
     Customer.send("PUT", path + "/hours", "{\"hours\":{\"mon-sun\":\"00:00-00:00\"}}", boss);
     Customer.send("PUT", path + "/payments", "{\"methods\":[\"CASH\"]}", boss);
     Customer.post(

@@ -34,6 +34,8 @@ const EVENTS = {
 };
 // Also after a refusal, when the connection is fine.
 const LIVE = {live: t('Live: this page updates automatically.'), waiting: t('Updates paused. Reconnecting…')};
+/** The restaurant of each order that this page has shown, because a lost order cannot tell it any more. */
+const restaurantOf = new Map();
 
 export async function orderView({argument: id, query, leaving, again}) {
   const path = `/v1/orders/${encodeURIComponent(id)}`;
@@ -42,8 +44,9 @@ export async function orderView({argument: id, query, leaving, again}) {
   const first = placed ?? await get(path, {signal: leaving})
     .catch(problem => (hasReturned || wasRestored()) && problem.code === 'ORDER_UNKNOWN' ? null : Promise.reject(problem));
   if (!first) {
-    return wasRestored() ? lost() : placedElsewhere();
+    return wasRestored() ? lost(id) : placedElsewhere();
   }
+  restaurantOf.set(id, first.restaurantId);
   const {phone} = await profileOf({id: first.restaurantId, services: true});
   const live = h('p', {class: 'soft small', id: 'live', role: 'status'});
   const status = h('p', {role: 'status', id: 'status', class: 'stands'});
@@ -116,7 +119,7 @@ export async function orderView({argument: id, query, leaving, again}) {
     h('div', {class: 'order'},
       h('div', {},
         h('section', {class: 'panel tracker', 'aria-label': t('Progress')}, h('h2', {class: 'unseen'}, t('Progress')), status, awaiting, waiting.element, state, basket, push, mailTrouble(first, leaving),
-          phone && h('p', {class: 'small', id: 'contact'}, tParts('Call the restaurant: {{phone}}', {phone: call(phone)})), history, live, actions),
+          contact(phone), history, live, actions),
         review, talk),
       what),
   ];
@@ -128,10 +131,17 @@ const placedElsewhere = () => [
   notice('info', h('p', {}, t('We cannot show this order or its payment status in this browser.'), ' ',
     t('To check on the order, go back to where you placed it: the terminal, the app or the other browser.')))];
 
-const lost = () => [
-  h('h1', {}, t('We have lost this order')),
-  notice('bad', h('p', {id: 'lost'}, t('Our server failed, and this order was lost. We are sorry. Call the restaurant before you order again: it may be cooking your food, and it can return any payment.'))),
-  h('p', {}, h('a', {href: '#/', class: 'button'}, t('Back to home')))];
+const contact = phone => phone && h('p', {class: 'small', id: 'contact'}, tParts('Call the restaurant: {{phone}}', {phone: call(phone)}));
+
+async function lost(orderId) {
+  const id = restaurantOf.get(orderId) ?? (await get('/v1/only-restaurant', {patience: 0}).catch(() => null))?.restaurantId;
+  const {phone} = id ? await profileOf({id, services: true}) : {};
+  return [
+    h('h1', {}, t('We have lost this order')),
+    notice('bad', h('p', {id: 'lost'}, t('Our server failed, and this order was lost. We are sorry. Call the restaurant before you order again: it may be cooking your food, and it can return any payment.'))),
+    contact(phone),
+    h('p', {}, h('a', {href: '#/', class: 'button'}, t('Back to home')))];
+}
 
 /** Money that has moved online can still go back after the order is over. */
 const mayChange = order => !isOver(order.status) || !order.settled || ['HELD', 'RELEASING', 'TAKEN'].includes(order.payment?.online);

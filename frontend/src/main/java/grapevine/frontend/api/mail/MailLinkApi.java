@@ -86,13 +86,21 @@ record MailLinkApi(
             ready -> call.askIfKnown(new MailQuery.GetOrderStatusText(orderId, call.languageTag())))
         .thenApply(
             seen -> {
-              require(seen.isPresent());
-              OrderStatusText news = seen.get().answer().news();
+              OrderStatusText news = seen.orElseThrow(MailLinkApi::missingOrder).answer().news();
               require(
                   call.nowMillis() - Rfc3339.toMillis(news.receipt().placedAt())
                       < ORDER_LINK_MILLIS);
               return Reply.json(200, news);
             });
+  }
+
+  /**
+   * The link is genuine, so the order was placed. A restore has lost it, or it is on the other side
+   * of a partition; a front end cannot tell which.
+   */
+  private static RuntimeException missingOrder() {
+    return ProblemCode.LINK_GONE.refused(
+        "We cannot find this order. If our server has just failed, the order may be lost. Call the restaurant before you order again: it may be cooking your food, and it can return any payment.");
   }
 
   private CompletableFuture<Reply> confirm(ApiCallContext call) {

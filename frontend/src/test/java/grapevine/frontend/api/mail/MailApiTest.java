@@ -132,6 +132,14 @@ class MailApiTest extends MailFixture {
   }
 
   @Test
+  void the_link_of_an_order_that_a_restore_has_lost_does_not_blame_the_link() {
+    var answer = look(KEYS.orderSecret("0123456789abcdef0123456789abcdef"));
+
+    assertThat(answer.refusal()).isEqualTo("410 LINK_GONE");
+    assertThat(answer.text("detail")).contains("may be lost", "Call the restaurant");
+  }
+
+  @Test
   void a_mailbox_is_written_to_three_times_whoever_asks_and_the_next_one_is_told() {
     String first = takeaway.place(guest(ANN));
     next();

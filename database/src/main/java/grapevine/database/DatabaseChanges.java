@@ -72,11 +72,7 @@ public final class DatabaseChanges {
       for (Path file : changes) {
         try (SqliteConnection from = SqliteConnection.openReader(file)) {
           from.each(
-              row ->
-                  to.update(
-                      "DELETE FROM operation WHERE call_high = ? AND call_low = ?",
-                      row.getLong(1),
-                      row.getLong(2)),
+              row -> OperationTable.delete(to, OperationTable.callIdIn(row, 1)),
               "SELECT call_high, call_low FROM operation");
           copyRows(from, to, "operation", "");
           copyRows(from, to, "log", "");

@@ -243,6 +243,10 @@ record OperationTable(
   }
 
   void delete(CallId callId) {
+    delete(connection, callId);
+  }
+
+  static void delete(SqliteConnection connection, CallId callId) {
     connection.update(
         "DELETE FROM operation WHERE call_high = ? AND call_low = ?",
         column(callId.high()),

@@ -6,14 +6,13 @@ import {saving} from '../restaurants/kitchen-form.js';
 import {get, post, put, remove} from '../shared/api.js';
 import {button, confirmed, every, field, fill, h, notice, saveAs, select, trying} from '../shared/dom.js';
 import {fullDate, plural} from '../shared/format.js';
-import {SECRET, stored, upgradeNotice} from './connections.js';
+import {PLAIN, SECRET, stored, upgradeNotice} from './connections.js';
 import {PROBLEMS, problemsChanged} from './problem-strip.js';
 import {needsServe, problemCard} from './problems.js';
 
 export const BACKUPS = '/v1/office/backups';
 
 const LOOK_MILLIS = 3_000;
-const PLAIN = {autocomplete: 'off', autocapitalize: 'none', spellcheck: 'false'};
 const KINDS = [['S3', 'An S3 bucket'], ['SFTP', 'An SFTP server'], ['FOLDER', 'A folder on another disk']];
 /** @type {Record<string, string>} */
 const HINTS = {

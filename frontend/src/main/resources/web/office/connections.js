@@ -8,8 +8,11 @@ import {address} from '../shared/router.js';
 export const MAIL_SERVER = '/v1/office/mail-server';
 export const STRIPE = '/v1/office/stripe';
 
+/** A field for an address or a user name, which browsers must leave as it is typed. */
+export const PLAIN = {autocomplete: 'off', autocapitalize: 'none', spellcheck: 'false'};
+
 /** A field for a secret. Browsers must neither fill in the operator's own password, nor change what is pasted. */
-export const SECRET = {type: 'password', autocomplete: 'new-password', autocapitalize: 'none', spellcheck: 'false'};
+export const SECRET = {...PLAIN, type: 'password', autocomplete: 'new-password'};
 
 /**
  * Null during an upgrade, until all processes can store these settings.

@@ -4,10 +4,9 @@
 import {saving} from '../restaurants/kitchen-form.js';
 import {put, remove} from '../shared/api.js';
 import {button, confirmed, field, fill, h, notice, select, trying} from '../shared/dom.js';
-import {MAIL_SERVER, optionNotices, SECRET} from './connections.js';
+import {MAIL_SERVER, optionNotices, PLAIN, SECRET} from './connections.js';
 
 const ENCRYPTIONS = [['STARTTLS', 'STARTTLS (port 587)'], ['TLS', 'TLS, also called SSL (port 465)'], ['NONE', 'None (only on the same machine)']];
-const PLAIN = {autocomplete: 'off', autocapitalize: 'none', spellcheck: 'false'};
 
 /** @param {Api<'MailServer'>} first */
 export function mailServerForm(first) {

@@ -8,6 +8,7 @@ import grapevine.common.Json;
 import grapevine.common.security.ClusterKey;
 import grapevine.database.DurableFiles;
 import grapevine.serve.Commands.Running;
+import grapevine.serve.backup.EarlierBackups;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -15,6 +16,8 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -56,10 +59,13 @@ class BackupProcessTest {
       throws Exception {
     assertThat(commands.serve("doctor", "--data", "shop", "--json").awaitExit(1))
         .contains("NO_BACKUP");
+    signUp("Xavier");
     String erased = signUp("Zebedee");
     chooseFolder();
     assertThat(commands.serve("doctor", "--data", "shop").awaitExit(0))
         .contains("BACKUP_ON_SAME_DISK");
+    LocalDate earlier = LocalDate.now(ZoneId.systemDefault()).minusDays(3);
+    EarlierBackups.repeatLast(folder.resolve("shop"), folder.resolve("kit.txt"), earlier);
     List<Path> beforeErasure = snapshots();
     signUp("Yvonne");
     drill();
@@ -86,11 +92,29 @@ class BackupProcessTest {
     assertThat(commands.serve("restore", "--kit", "kit.txt", "--data", "new").awaitExit(0))
         .contains("Start the shop: grapevine serve --data new");
 
-    commands.serve("--data", "new").awaitOutput(READY);
+    Running restored = commands.serve("--data", "new");
+    restored.awaitOutput(READY);
     assertThat(call("GET", "/v1/office/accounts", "").toString())
         .contains("Yvonne")
         .doesNotContain("Zebedee");
     assertThat(call("GET", BACKUPS, "").at("/settings/kitSaved").asBoolean()).isTrue();
+    restored.kill();
+    restoreDayBeforeErasure(earlier);
+  }
+
+  private void restoreDayBeforeErasure(LocalDate day) throws Exception {
+    assertThat(commands.serve("restore", "--kit", "kit.txt", "--list").awaitExit(0))
+        .contains(day + " 12:00");
+    assertThat(
+            commands
+                .serve("restore", "--kit", "kit.txt", "--dry-run", "--day", day.minusDays(1))
+                .awaitExit(1))
+        .contains("The oldest backup is of " + day);
+    commands.serve("restore", "--kit", "kit.txt", "--data", "earlier", "--day", day).awaitExit(0);
+    commands.serve("--data", "earlier").awaitOutput(READY);
+    assertThat(call("GET", "/v1/office/accounts", "").toString())
+        .contains("Xavier")
+        .doesNotContain("Yvonne", "Zebedee");
   }
 
   @Test

@@ -1,15 +1,13 @@
 package grapevine.replica.member;
 
 import grapevine.database.DurableFiles;
+import grapevine.database.Folders;
 import grapevine.protocol.MemberId;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.Collections;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * The data files that this replica manager had before it was retired and rejoined as a new member.
@@ -65,13 +63,7 @@ public final class RetiredMemberFiles {
   }
 
   static void delete(Path directory) throws IOException {
-    try (Stream<Path> files = Files.walk(directory)) {
-      for (Path file : files.sorted(Collections.reverseOrder()).toList()) {
-        Files.delete(file);
-      }
-    } catch (UncheckedIOException e) {
-      throw e.getCause();
-    }
+    Folders.delete(directory);
     DurableFiles.syncDirectory(directory.toAbsolutePath().getParent());
   }
 }

@@ -5,12 +5,10 @@ import grapevine.common.security.ClusterKey;
 import grapevine.common.time.HostClock;
 import grapevine.ordering.connections.Connections;
 import grapevine.ordering.connections.Safeguards;
-import grapevine.ordering.erasure.ErasureList;
 import grapevine.ordering.state.CommittedStateSource;
 import grapevine.replica.RunningReplica;
 import grapevine.replica.erasure.PurgeJob;
 import grapevine.serve.host.RetryTimer;
-import grapevine.serve.host.ShopDirectory;
 import grapevine.serve.host.StateFile;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -26,9 +24,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes the backups, the weekly drill and the daily expiry, one at a time on its own thread. The
- * machine with the lowest number does that, and the next takes over while it is silent or fails.
- * This needs no majority; at worst, both sides of a partition make backups.
+ * Schedules the backups, the weekly drill and the daily expiry, one at a time on its own thread.
+ * The machine with the lowest number does that, and the next takes over while it is silent or
+ * fails. This needs no majority; at worst, both sides of a partition make backups.
  */
 public final class BackupJob implements PurgeJob.Backups {
   public static final Duration DRILL_INTERVAL = Duration.ofDays(7);
@@ -40,9 +38,6 @@ public final class BackupJob implements PurgeJob.Backups {
   /** The interval is at least so many times as long as a backup of changes takes. */
   private static final int INTERVAL_FACTOR = 10;
 
-  /** A drill has the fetched snapshot, the prepared state and the planted one, two at a time. */
-  private static final int DRILL_COPIES = 3;
-
   private static final Logger LOG = LoggerFactory.getLogger(BackupJob.class);
 
   private final Path data;
@@ -52,6 +47,7 @@ public final class BackupJob implements PurgeJob.Backups {
   private final CommittedStateSource states;
   private final HostClock clock;
   private final BackupStaging staging;
+  private final RestoreDrill restoreDrill;
   private final StateFile<BackupState> file;
   private final RetryTimer backupRetry;
   private final RetryTimer drillRetry;
@@ -79,6 +75,7 @@ public final class BackupJob implements PurgeJob.Backups {
     states = replica.readers().get();
     clock = replica.scheduler().clock();
     staging = new BackupStaging(data, settings, replica);
+    restoreDrill = new RestoreDrill(data, replica);
     file = new StateFile<>(data.resolve("backup.json"), BackupState.class);
     state = file.read().orElse(BackupState.first(settings.number(), ""));
     backupRetry = new RetryTimer(clock, Duration.ofSeconds(20), BackupState.INTERVAL);
@@ -88,7 +85,7 @@ public final class BackupJob implements PurgeJob.Backups {
 
   public void start() {
     try {
-      Folders.delete(drillFolder());
+      restoreDrill.deleteFiles();
       Restic.deleteLeftovers(data);
     } catch (IOException e) {
       LOG.warn("cannot delete what an interrupted backup has left: {}", e.toString());
@@ -143,7 +140,7 @@ public final class BackupJob implements PurgeJob.Backups {
     working.lockInterruptibly();
     try {
       staging.forget();
-      Folders.delete(drillFolder());
+      restoreDrill.deleteFiles();
     } finally {
       working.unlock();
     }
@@ -290,8 +287,7 @@ public final class BackupJob implements PurgeJob.Backups {
     }
     long beganNanos = clock.nanos();
     try {
-      restoreBeside(repository, id, takings.get());
-      repository.verify();
+      restoreDrill.run(repository, id, takings.get());
       state = state.with(new BackupState.Drill(clock.millis(), clock.millis(), null));
       drillRetry.reset();
       LOG.info(
@@ -307,43 +303,6 @@ public final class BackupJob implements PurgeJob.Backups {
       staging.startAfresh();
       LOG.warn("the drill has failed: {}", state.drill().failure());
     }
-  }
-
-  /** The restore itself compares the digest. */
-  private void restoreBeside(BackupRepository repository, String id, RecentTakings expected)
-      throws BackupFailure, IOException, InterruptedException {
-    Folders.delete(drillFolder());
-    if (!replica.space().canSpare(DRILL_COPIES * Folders.bytes(new BackupFiles(data).staged()))) {
-      throw new BackupFailure(
-          "This machine's disk has no room for three copies of the database. Free some space.");
-    }
-    try {
-      RestoredShop shop =
-          RestoredShop.from(
-              repository,
-              id,
-              drillFolder().resolve("fetched"),
-              ErasureList.EMPTY,
-              new ShopDirectory(drillFolder().resolve("shop")));
-      RecentTakings found =
-          shop.read(restored -> restored.newest(it -> RecentTakings.of(it, expected.atMillis())));
-      // A restore also executes the records that were still held back, which can add to the
-      // takings.
-      if (!found.equals(expected) && shop.lateRecords() == 0) {
-        throw new BackupFailure(
-            "The restored takings differ ("
-                + found
-                + " for "
-                + expected
-                + "). Save a copy with 'grapevine backup FILE', and report this as a defect.");
-      }
-    } finally {
-      Folders.delete(drillFolder());
-    }
-  }
-
-  private Path drillFolder() {
-    return data.resolve("backup/drill");
   }
 
   private void expire(Safeguards.Backups backups) throws InterruptedException {

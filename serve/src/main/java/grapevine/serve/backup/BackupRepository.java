@@ -22,8 +22,11 @@ public final class BackupRepository {
   private static final long VERIFIED_BYTES_MAX = 1L << 30;
   private static final Duration WHOLE_REPOSITORY_MAX = Duration.ofHours(1);
 
-  /** Beside each day's last backup, so that a restore can fall back from a damaged one. */
-  private static final int NEWEST_KEPT = 12;
+  /**
+   * Beside each day's last backup, so that a restore can fall back from a damaged one. It counts
+   * back from the newest backup. A number of backups would reach back for weeks in a quiet shop.
+   */
+  private static final String NEWEST_KEPT = "1h";
 
   private final Restic restic;
 
@@ -52,10 +55,10 @@ public final class BackupRepository {
     try {
       restic.run(CHECK_MAX, List.of("cat", "config"));
     } catch (BackupFailure e) {
-      if (e.reason().contains(ResticErrors.WRONG_PASSWORD)) {
+      if (e.kind() == BackupFailure.Kind.WRONG_PASSWORD) {
         throw e;
       }
-      if (!e.reason().contains(ResticErrors.LOCKED)) {
+      if (e.kind() != BackupFailure.Kind.LOCKED) {
         restic.run(CHECK_MAX, List.of("init"));
       }
     }
@@ -94,7 +97,7 @@ public final class BackupRepository {
             "forget",
             "--quiet",
             "--group-by=",
-            "--keep-last=" + NEWEST_KEPT,
+            "--keep-within=" + NEWEST_KEPT,
             "--keep-daily=" + keepDays,
             "--prune",
             "--max-unused=0"));
@@ -108,7 +111,7 @@ public final class BackupRepository {
     try {
       return restic.run(limit, command);
     } catch (BackupFailure e) {
-      if (!e.reason().contains(ResticErrors.LOCKED)) {
+      if (e.kind() != BackupFailure.Kind.LOCKED) {
         throw e;
       }
       restic.run(Restic.BRIEF, List.of("unlock"));

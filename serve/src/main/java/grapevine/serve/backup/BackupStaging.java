@@ -6,6 +6,7 @@ import grapevine.common.time.HostClock;
 import grapevine.database.DatabaseChanges;
 import grapevine.database.DatabaseCopy;
 import grapevine.database.DurableFiles;
+import grapevine.database.Folders;
 import grapevine.database.ReplicaDatabase;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.CommittedStateSource;

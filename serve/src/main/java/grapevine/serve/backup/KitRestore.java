@@ -1,5 +1,6 @@
 package grapevine.serve.backup;
 
+import grapevine.database.Folders;
 import grapevine.ordering.erasure.ErasureList;
 import grapevine.ordering.erasure.ErasureListFormat;
 import grapevine.serve.host.ShopDirectory;
@@ -58,7 +59,7 @@ public record KitRestore(EmergencyKit kit, ShopDirectory target, Consumer<String
           return RestoredShop.from(
               repository, backup.id(), work().resolve("fetched"), erasures, target);
         } catch (BackupFailure e) {
-          if (i + 1 == candidates.size() || !e.reason().contains(ResticErrors.DAMAGED)) {
+          if (i + 1 == candidates.size() || e.kind() != BackupFailure.Kind.DAMAGED) {
             throw e;
           }
           say.accept("WARNING: That backup is damaged, so an earlier one is used. " + e.reason());

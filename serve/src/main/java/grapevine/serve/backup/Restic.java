@@ -1,6 +1,7 @@
 package grapevine.serve.backup;
 
 import grapevine.database.DurableFiles;
+import grapevine.database.Folders;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

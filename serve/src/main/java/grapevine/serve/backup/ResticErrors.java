@@ -1,30 +1,33 @@
 package grapevine.serve.backup;
 
 import grapevine.ordering.text.TextCleaner;
+import grapevine.serve.backup.BackupFailure.Kind;
 import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
 
 /** Turns restic's error output into a cause, and one sentence that says what to do. */
 final class ResticErrors {
-  static final String LOCKED = "is locked";
-  static final String WRONG_PASSWORD = "holds backups with another password";
-  static final String DAMAGED = "has damaged data";
-
   private static final int QUOTE_CHARS_MAX = 200;
 
   /** The first cause whose pattern is in the output counts. */
-  private record Cause(String pattern, String what, String advice) {}
+  private record Cause(Kind kind, String pattern, String what, String advice) {
+    Cause(String pattern, String what, String advice) {
+      this(Kind.OTHER, pattern, what, advice);
+    }
+  }
 
   private static final List<Cause> CAUSES =
       List.of(
           new Cause(
+              Kind.LOCKED,
               "already locked",
-              LOCKED,
+              "is locked",
               "Stop any other restic that uses it; the lock of a dead machine ends within 30 minutes."),
           new Cause(
+              Kind.WRONG_PASSWORD,
               "wrong password",
-              WRONG_PASSWORD,
+              "holds backups with another password",
               "Check the backup password if you are restoring, and otherwise choose an empty folder."),
           new Cause(
               "no space left|quota|storage ?full|cap exceeded|SSH_FX_FAILURE|no (more )?(writable|free) volumes",
@@ -43,8 +46,9 @@ final class ResticErrors {
               "cannot be written",
               "Give the folder to the user who makes the backups; the service grapevine can use folders in /mnt, /media and /srv."),
           new Cause(
+              Kind.DAMAGED,
               "ciphertext verification|invalid data|does not match|contains errors|not found in repository",
-              DAMAGED,
+              "has damaged data",
               "Choose a new destination, and keep the old one until a drill has passed."),
           new Cause(
               "\"ssh\": executable",
@@ -73,6 +77,7 @@ final class ResticErrors {
     String quote =
         TextCleaner.plain(kit.secret() == null ? line : line.replace(kit.secret(), "(secret)"));
     return new BackupFailure(
+        cause.kind,
         "%s %s (%s). %s"
             .formatted(
                 kit.destination().text(),

@@ -9,6 +9,7 @@ import grapevine.database.DamagedRecordException;
 import grapevine.database.DatabaseChanges;
 import grapevine.database.DatabaseRefusedException;
 import grapevine.database.DurableFiles;
+import grapevine.database.Folders;
 import grapevine.database.ReplicaDatabase;
 import grapevine.ordering.IndexKeys;
 import grapevine.ordering.accounts.FactReader;
@@ -78,9 +79,8 @@ public record RestoredShop(
 
   private static BackupFailure damaged(String finding) {
     return new BackupFailure(
-        "The backup "
-            + ResticErrors.DAMAGED
-            + ", or is of a newer release ("
+        BackupFailure.Kind.DAMAGED,
+        "The backup has damaged data, or is of a newer release ("
             + finding
             + "). Check that this machine has the newest release.");
   }

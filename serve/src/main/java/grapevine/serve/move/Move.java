@@ -2,6 +2,7 @@ package grapevine.serve.move;
 
 import grapevine.common.machine.MachineSettings;
 import grapevine.database.DurableFiles;
+import grapevine.database.Folders;
 import grapevine.replica.start.LauncherSettings;
 import grapevine.replica.start.StoppedCatalogue;
 import grapevine.serve.host.PartArguments;
@@ -13,13 +14,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -90,7 +89,7 @@ public record Move(OldInstallation old, ShopDirectory target, boolean isDemoAcce
   private void stage(ShopDirectory staging, MachineSettings settings)
       throws IOException, InterruptedException {
     System.out.println("Copying the data of " + old.directory() + " ...");
-    delete(staging.path());
+    Folders.delete(staging.path());
     Files.createDirectories(staging.path());
     staging.saveKey(Files.readString(old.keyFile()));
     for (Path data : old.directory().databases()) {
@@ -139,7 +138,7 @@ public record Move(OldInstallation old, ShopDirectory target, boolean isDemoAcce
     }
     target.saveKey(Files.readString(staging.keyFile()));
     moveInto(target.path(), staging.settingsFile());
-    delete(staging.path());
+    Folders.delete(staging.path());
   }
 
   /** Within the directory, because it may be a mount point. */
@@ -170,16 +169,6 @@ public record Move(OldInstallation old, ShopDirectory target, boolean isDemoAcce
       DurableFiles.syncDirectory(to);
     } else {
       DurableFiles.sync(Files.copy(from, to));
-    }
-  }
-
-  private static void delete(Path folder) throws IOException {
-    if (Files.exists(folder)) {
-      try (Stream<Path> files = Files.walk(folder)) {
-        for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-          Files.delete(file);
-        }
-      }
     }
   }
 }

@@ -87,7 +87,6 @@ public final class ProblemMonitor {
   private final Map<String, String> starts = new TreeMap<>();
 
   private volatile List<Heard> peers = List.of();
-  private volatile List<Problem> own = List.of();
   private volatile List<Problem> all = List.of();
   private volatile long sameReleaseNanos;
 
@@ -143,7 +142,7 @@ public final class ProblemMonitor {
         ProcessRelease.HERE,
         clock.millis(),
         isSettled(),
-        own,
+        all.stream().filter(problem -> host.settings.label().equals(problem.machine())).toList(),
         schedule.notices(),
         backups.state());
   }
@@ -173,13 +172,16 @@ public final class ProblemMonitor {
             .toList();
     logChanges(all, now);
     all = now;
-    own = now.stream().filter(problem -> me.equals(problem.machine())).toList();
     // Just after a start, a problem that is missing may only not have been found again.
     if (isSettled()) {
       starts.keySet().retainAll(found.keySet());
     }
-    file.write(new Saved(new TreeMap<>(starts), schedule.notices()));
+    save();
     return now;
+  }
+
+  private synchronized void save() {
+    file.write(new Saved(new TreeMap<>(starts), schedule.notices()));
   }
 
   private void look() {
@@ -239,7 +241,7 @@ public final class ProblemMonitor {
             .filter(first -> first.number() == host.settings.number())
             .isPresent();
     alerts.look(all, unheard, isMyTurn);
-    refresh(); // saves what was sent
+    save();
   }
 
   private Stream<Problem> ofShop(MemberListResponse members) {
@@ -248,8 +250,7 @@ public final class ProblemMonitor {
         new ArrayList<>(
             MachineProblems.ofSilence(members, TimeUnit.NANOSECONDS.toMillis(upNanos())));
     boolean isOneMachine = others(members).findAny().isEmpty();
-    // Below its own feature level, a cluster cannot store a destination.
-    boolean isUpgraded = replica.level().agreed() >= replica.level().known();
+    // Below this feature level, a cluster cannot store a destination.
     if (replica.level().agreed() >= FeatureLevel.EIGHTH) {
       found.addAll(
           BackupProblems.ofShop(
@@ -259,7 +260,7 @@ public final class ProblemMonitor {
               nowMillis));
     }
     found.addAll(states.newest(state -> ShopProblems.in(state, nowMillis)));
-    if (isUpgraded
+    if (replica.level().agreed() >= replica.level().known()
         && peers.stream().allMatch(peer -> peer.report.release().equals(ProcessRelease.HERE))) {
       sameReleaseNanos = clock.nanos();
     } else if (clock.nanos() - sameReleaseNanos > UPGRADE_MAX.toNanos()) {

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -34,6 +35,11 @@ final class Cluster implements AutoCloseable {
   private final Path clone;
   private final Path data;
   private final boolean isKept;
+
+  /** Null for the separate processes of launch.sh. */
+  final ServeMachines machines;
+
+  private List<FrontEndAddress> machineAddresses;
   private Process command;
   private StripeStandInProcess standIn;
   private boolean isStartedHere;
@@ -41,11 +47,14 @@ final class Cluster implements AutoCloseable {
 
   /**
    * @param kept null for a temporary directory
+   * @param machineCount 0 for launch.sh, which a release without {@code serve} uses in any case
    */
-  Cluster(Path clone, Path kept) throws IOException {
+  Cluster(Path clone, Path kept, int machineCount) throws IOException {
     this.clone = clone.toAbsolutePath();
     isKept = kept != null;
     data = isKept ? kept.toAbsolutePath() : Files.createTempDirectory("grapevine-evening");
+    boolean isServed = machineCount > 0 && Files.isDirectory(clone.resolve("serve"));
+    machines = isServed ? new ServeMachines(this.clone, data, machineCount) : null;
     Runtime.getRuntime().addShutdownHook(new Thread(this::close));
   }
 
@@ -73,6 +82,24 @@ final class Cluster implements AutoCloseable {
     Path backup = work.resolve("backup.db");
     Report.say("writing " + country.sizes.asOptions());
     writeBackup(country, work.resolve("database"), backup);
+    if (machines != null) {
+      Path key =
+          Files.writeString(
+              work.resolve("cluster.key"), UUID.randomUUID() + "-" + UUID.randomUUID());
+      run(
+          script(
+              "grapevine",
+              "restore",
+              backup,
+              "--data",
+              machines.first(),
+              "--replicas",
+              1,
+              "--cluster-key",
+              key));
+      delete(work);
+      return;
+    }
     Report.say("restoring that for three replica managers");
     Path restored = work.resolve("restored");
     run(script("grapevine", "restore", backup, "--data", restored));
@@ -90,13 +117,16 @@ final class Cluster implements AutoCloseable {
     }
     useUp();
     standIn =
-        new StripeStandInProcess(data, port + STAND_IN_PORT_OFFSET, addresses(port, frontEnds));
+        new StripeStandInProcess(
+            data,
+            port + STAND_IN_PORT_OFFSET,
+            machines == null ? addresses(port, frontEnds) : machines.frontEnds(port));
     return standIn;
   }
 
   /** No later run can use this data. */
   void useUp() throws IOException {
-    Files.delete(data.resolve(SIZES_FILE));
+    Files.deleteIfExists(data.resolve(SIZES_FILE));
   }
 
   /** The size of each member's database, with its write-ahead log. */
@@ -121,22 +151,29 @@ final class Cluster implements AutoCloseable {
       isStartedHere = true;
     }
     long began = System.nanoTime();
-    List<Object> arguments =
-        new ArrayList<>(
-            List.of("--detach", "--no-demo", "--data", data, "--port", port, frontEnds, 3, 0));
+    List<Object> arguments = new ArrayList<>(List.of("--no-demo"));
     if (standIn != null) {
       arguments.addAll(standIn.launchOptions());
     }
-    run(script("launch.sh", arguments.toArray()));
+    if (machines == null) {
+      arguments.addAll(List.of("--detach", "--data", data, "--port", port, frontEnds, 3, 0));
+      run(script("launch.sh", arguments.toArray()));
+    } else {
+      machineAddresses = machines.frontEnds(port);
+      machines.start(port, arguments);
+    }
     return (System.nanoTime() - began) / 1e9;
   }
 
   /** The processes that run now, by name. */
   List<ClusterProcess> processes() throws IOException {
-    return ClusterProcess.allIn(data.resolve("run"));
+    return machines == null ? ClusterProcess.allIn(data.resolve("run")) : machines.processes();
   }
 
   List<FrontEndAddress> frontEnds() throws IOException {
+    if (machines != null) {
+      return machineAddresses;
+    }
     Properties settings = new Properties();
     settings.load(new StringReader(Files.readString(data.resolve("cluster.conf"))));
     return addresses(
@@ -151,7 +188,7 @@ final class Cluster implements AutoCloseable {
   }
 
   ClusterKey key() throws IOException {
-    return ClusterKey.read(data.resolve("cluster.key"));
+    return ClusterKey.read((machines == null ? data : machines.first()).resolve("cluster.key"));
   }
 
   private void writeBackup(SyntheticCountry country, Path database, Path backup)
@@ -229,7 +266,9 @@ final class Cluster implements AutoCloseable {
       if (standIn != null) {
         standIn.close();
       }
-      if (isStartedHere) {
+      if (machines != null) {
+        machines.stop();
+      } else if (isStartedHere) {
         await(script("launch.sh", "--stop", "--data", data).start(), "launch.sh --stop");
       }
       if (!isKept) {

@@ -15,8 +15,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A process that launch.sh started. Like launch.sh, this class never confuses a cluster process
- * with an unrelated process that reuses its process id.
+ * A process of the cluster. Like launch.sh, this class never confuses a cluster process with an
+ * unrelated process that reuses its process id.
  */
 final class ClusterProcess {
   // Places in /proc/PID/stat, counted from the field after the program's name.
@@ -44,6 +44,11 @@ final class ClusterProcess {
     this.name = name;
     this.pid = pid;
     this.startTicks = startTicks;
+  }
+
+  /** Empty if it has ended. */
+  static Optional<ClusterProcess> of(String name, long pid) {
+    return statOf(pid).map(stat -> new ClusterProcess(name, pid, stat[START_TICKS]));
   }
 
   /** The running front ends and replica managers that have a pid file in this directory. */
@@ -108,10 +113,14 @@ final class ClusterProcess {
   }
 
   private Optional<String[]> stat() {
+    return statOf(pid).filter(stat -> stat[START_TICKS].equals(startTicks));
+  }
+
+  private static Optional<String[]> statOf(long pid) {
     try {
       String line = Files.readString(Path.of("/proc/" + pid + "/stat"));
       return Optional.of(line.substring(line.lastIndexOf(") ") + 2).split(" ", -1))
-          .filter(stat -> stat[START_TICKS].equals(startTicks) && !stat[STATE].equals("Z"));
+          .filter(stat -> !stat[STATE].equals("Z"));
     } catch (IOException ended) {
       return Optional.empty();
     }

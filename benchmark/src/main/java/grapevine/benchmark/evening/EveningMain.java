@@ -25,7 +25,7 @@ import picocli.CommandLine.Spec;
     usageHelpWidth = 120,
     description = {
       "",
-      "Starts its own cluster (one front end, three replica managers) and takes orders from placement to delivery, while all kitchens, couriers and customers watch their event streams. Use an otherwise idle machine; it takes about eight minutes.",
+      "Starts its own cluster (one front end and three replica managers, or the machines of --serve) and takes orders from placement to delivery, while all kitchens, couriers and customers watch their event streams. Use an otherwise idle machine; it takes about eight minutes.",
       "",
       "Each step runs at one order rate. The cluster holds (sustains) that rate if 99 %% of the orders are delivered, 99 %% of the calls take under 0.5 s, and kitchens see 99 %% of the orders within 1 s. At the end, every acknowledged order is read back, and every live order list is compared with what GET returns. The last line is the highest rate that held.",
       "",
@@ -37,6 +37,7 @@ import picocli.CommandLine.Spec;
       "  benchmark/evening.sh --before ../earlier-release",
       "  benchmark/evening.sh --rates 25 --history 1000000 --open 50000 --streams 10000 --data /tmp/million",
       "  benchmark/evening.sh --rates 25 --warm-up 120 --seconds 60 --history 1000000 --retention",
+      "  benchmark/evening.sh --serve 1 --payments",
       "  benchmark/evening.sh --rates 50 --seconds 60 --kill",
       "  benchmark/evening.sh --rates 50 --seconds 100 --photos 200",
       "  benchmark/evening.sh --payments --rates 50,75,100,125 --payments-rates 25,38,50,63",
@@ -109,7 +110,7 @@ public final class EveningMain implements Callable<Integer> {
 
   private int measureAll(SyntheticCountry country) throws IOException {
     if (options.isOnlyPreparing) {
-      try (Cluster cluster = new Cluster(Cluster.PROJECT, options.data)) {
+      try (Cluster cluster = new Cluster(Cluster.PROJECT, options.data, 0)) {
         cluster.prepare(country);
       }
       return 0;
@@ -145,7 +146,7 @@ public final class EveningMain implements Callable<Integer> {
     Report report = report();
     Run run;
     try (WebhookReceiver receiver = withPayments ? new WebhookReceiver() : null;
-        Cluster cluster = new Cluster(clone, data);
+        Cluster cluster = new Cluster(clone, data, options.machines);
         SelectorLoop loop = new SelectorLoop()) {
       cluster.prepare(country);
       int frontEnds = options.victims.isEmpty() ? 1 : 2;
@@ -177,7 +178,7 @@ public final class EveningMain implements Callable<Integer> {
         report.retained(retained, steps);
       } else {
         evening.leaveOrdersOpen();
-        steps = steps(evening, options.rates(withPayments), report);
+        steps = steps(evening, cluster.machines, options.rates(withPayments), report);
       }
       Report.say("checking orders and screens");
       evening.leaveOrdersOpen();
@@ -238,7 +239,11 @@ public final class EveningMain implements Callable<Integer> {
     return steps;
   }
 
-  private List<StepResult> steps(EveningBenchmark evening, List<Double> rates, Report report)
+  /**
+   * @param machines null for the processes of launch.sh
+   */
+  private List<StepResult> steps(
+      EveningBenchmark evening, ServeMachines machines, List<Double> rates, Report report)
       throws IOException {
     List<StepResult> steps = warmUp(evening, rates, report);
     int misses = 0;
@@ -252,6 +257,12 @@ public final class EveningMain implements Callable<Integer> {
         steps.add(step);
         report.step(step);
         misses += step.held() ? 0 : 1;
+        if (machines != null && options.backupDestination != null) {
+          if (i == 0) {
+            machines.backUpTo(options.backupDestination);
+          }
+          report.backups(machines.backupNews());
+        }
       }
     }
     return steps;

@@ -46,6 +46,20 @@ final class EveningOptions {
   Double warmUpRate;
 
   @Option(
+      names = "--serve",
+      paramLabel = "N",
+      description =
+          "Measure N machines of 'grapevine serve', each with one JVM, and not the four processes of launch.sh. The data cannot be reused.")
+  int machines;
+
+  @Option(
+      names = "--backup-to",
+      paramLabel = "WHERE",
+      description =
+          "With --serve, turn on backups after the first step, and report each of them. The changes follow five minutes after the snapshot.")
+  String backupDestination;
+
+  @Option(
       names = "--payments",
       description =
           "Then measure a new cluster, with half of the orders paid online at the stand-in for Stripe, and a webhook for each restaurant. The last line compares the two.")
@@ -183,6 +197,11 @@ final class EveningOptions {
     requireRange("--seconds", seconds, 1, 3_600);
     requireRange("--warm-up", warmUpSeconds, 0, 3_600);
     requireRange("--port", port, 1024, 65_000);
+    requireRange("--serve", machines, 0, 9);
+    require(backupDestination == null || machines > 0, "--backup-to needs --serve");
+    require(
+        machines == 0 || (victims.isEmpty() && !hasRetention && !isOnlyPreparing),
+        "--serve cannot be combined with --kill, --retention or --prepare-only");
     checkRates("--rates", rates);
     checkRates("--payments-rates", rates(true));
     require(paymentsRates == null || measuresPayments(), "--payments-rates needs --payments");

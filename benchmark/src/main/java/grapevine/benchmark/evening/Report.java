@@ -113,6 +113,10 @@ record Report(PrintStream out) {
         photos.failures().isEmpty() ? "" : "; FAILED: " + photos.failures());
   }
 
+  void backups(List<String> news) {
+    news.forEach(each -> line("     %s", each));
+  }
+
   void checked(Findings.Summary check, List<ClusterProcess.Memory> memory) {
     for (ClusterProcess.Memory each : memory) {
       line(

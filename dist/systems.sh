@@ -35,6 +35,9 @@ newer_package() { # file to write
   dpkg-deb --raw-extract "$package" "$place/newer"
   sed -i -E 's/^Version: (.*)/Version: \1+newer/' "$place/newer/DEBIAN/control"
   sed -i 's/$/ (newer)/' "$place/newer/usr/lib/grapevine/release"
+  # Processes tell each other the version in this manifest.
+  echo 'Implementation-Version: newer' >"$place/manifest"
+  jar --update --manifest "$place/manifest" --file "$place"/newer/usr/lib/grapevine/jars/common-[0-9]*.jar 2>/dev/null
   dpkg-deb --root-owner-group -Zgzip -z1 --build "$place/newer" "$1" >/dev/null
 }
 

@@ -8,7 +8,7 @@ here=$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")
 # shellcheck source=faults/storage.sh
 . "$here/storage.sh"
 
-readonly parts=(destinations machines) appear_seconds_max=60 listener_port=8099 data=/var/lib/grapevine
+readonly parts=(destinations machines delays) appear_seconds_max=60 listener_port=8099 data=/var/lib/grapevine
 asked=1 # the host whose doctor is asked
 failures=0 damaged='' due=''
 
@@ -21,7 +21,9 @@ Causes the problems of a shop, and checks that each appears in 'grapevine doctor
   destinations   One machine takes orders while the destination of its backups is full, gone, slow, locked, damaged or refuses
                  the login. Each time, the kit must still restore afterwards. About 15 minutes.
   machines       Three machines are upgraded, which must send no alert. Then several things go wrong at once, and each must send one
-                 alert when it begins and one when it ends. About 20 minutes.
+                 alert when it begins and one when it ends. About 25 minutes.
+  delays         Two machines run different releases for an hour. Meanwhile their backups fail, are slow and are damaged, and no
+                 drill passes for days. Each serious problem must send one alert and one ending. About 70 minutes, mostly idle.
 
 Exit codes: 0 all as expected; 1 not; 2 wrong arguments; 3 this machine lacks something that the script needs.
 HELP
@@ -131,8 +133,11 @@ lock_from_elsewhere() {
 
 remove_locks() { rm -f "$place/sftp/shop/locks"/*; }
 
-slow_down() { ip netns exec "$network" nft "add table inet slow; add chain inet slow in { type filter hook input priority 0; };
-  add rule inet slow in tcp dport 22 limit rate over 300 bytes/second burst 1500 bytes drop"; }
+slow_down() { # bytes a second, bytes at once
+  ip netns exec "$network" nft "add table inet slow; add chain inet slow in { type filter hook input priority 0; };
+    add rule inet slow in tcp dport 22 limit rate over $1 bytes/second burst $2 bytes drop"
+}
+
 speed_up() { ip netns exec "$network" nft delete table inet slow; }
 
 try_destinations() {
@@ -152,7 +157,7 @@ try_destinations() {
   check "problems after a killed backup" '[]' "$(on 1 inside grapevine doctor --json | jq -c .problems)"
   trouble "another machine has left an exclusive lock" BACKUP_FAILED lock_from_elsewhere remove_locks
   step "the destination is slow"
-  slow_down
+  slow_down 300 1500
   drill
   # A backup counts as failed when it has taken two minutes longer than its size explains.
   began=$(($(date +%s) + 120 + $(du -sb "$place/host1$data/backup/shop" | cut -f1) / 51200))
@@ -207,12 +212,16 @@ told_once() { # New or This, codes
 
 forget_alerts() { outside curl -fsS -o /dev/null -X DELETE http://127.0.0.1:8025/api/v1/messages; }
 
-# Moves the data to a small disk, and lets the script shift the clock.
-prepare_faults() {
+# From the service's next start on, shift_clock works.
+prepare_clock() {
   cc -O2 -shared -fPIC -o "$root/usr/lib/clock_shift.so" "$here/clock_shift.c" -ldl
   shift_clock 0
   printf '%s\n' '[Service]' 'Environment=LD_PRELOAD=/usr/lib/clock_shift.so CLOCK_SHIFT=/etc/clock-shift' >"$root/etc/systemd/system/grapevine.service.d/clock.conf"
-  inside sh -c "systemctl daemon-reload; systemctl stop grapevine; cp -a $data /root/data; mount -t tmpfs -o size=1500m data $data; cp -a /root/data/. $data"
+  inside systemctl daemon-reload
+}
+
+use_small_disk() {
+  inside sh -c "systemctl stop grapevine; cp -a $data /root/data; mount -t tmpfs -o size=1500m data $data; cp -a /root/data/. $data"
 }
 
 shift_clock() { perl -e 'print pack("q", shift)' -- "$1" | dd of="$root/etc/clock-shift" conv=notrunc status=none; chmod 644 "$root/etc/clock-shift"; } # seconds
@@ -228,7 +237,7 @@ healthy_evening() {
     unless_failing on "$host" install_package "$place/newer.deb"
     # The renewal of one certificate becomes due a few minutes from now.
     [ "$host" != 2 ] || on 2 age_certificates "$due" "m2.$site"
-    [ "$host" != 3 ] || on 3 prepare_faults
+    [ "$host" != 3 ] || { on 3 prepare_clock; on 3 use_small_disk; }
     unless_failing on "$host" typed 'grapevine serve'
   done
   sleep 90 # longer than a problem needs to send an alert
@@ -316,6 +325,82 @@ try_machines() {
   without_majority
   without_mail
   within 100 "the pings did not resume" has_more ping "$(requests ping)"
+}
+
+# --- delays --------------------------------------------------------------------------------------------------------
+
+is_healthy() { on "$asked" inside grapevine doctor --json | jq -e '.problems == []'; }
+
+alerted_trouble() { # heading, code, function that causes it, function that mends it
+  local began
+  step "$1"
+  "$3"
+  began=$(date +%s)
+  drill
+  appears "$2" "$began"
+  told_once New "$2"
+  "$4"
+  drill_and_wait
+  clears "$2"
+  told_once This "$2"
+}
+
+# A backup may take as long as its size explains, so a large one on a slow line gets old before it fails.
+slow_large_backup() {
+  local saved
+  step "40 MB of new photos go over a line of 20 kB a second"
+  drill_and_wait
+  saved=$(backups_have '.progress.savedAt | sub("\\.[0-9]+"; "") | fromdate')
+  on 1 inside runuser -u grapevine -- sh -c "mkdir -p $data/rm1/photos; head -c 40000000 /dev/urandom >$data/rm1/photos/filler"
+  slow_down 20000 100000
+  drill
+  appears BACKUP_OLD $((saved + 600))
+  told_once New BACKUP_OLD
+  speed_up
+  clears BACKUP_OLD
+  told_once This BACKUP_OLD
+}
+
+# The clocks jump, so that nobody has to wait ten days.
+ten_days_without_drill() {
+  local host began ahead=$((10 * 86400))
+  step "the destination is gone for ten days"
+  stop_sftp
+  began=$(date +%s)
+  for host in 1 2; do on "$host" shift_clock "$ahead"; done
+  appears DRILL_OLD $((began + ahead))
+  start_sftp
+  clears DRILL_OLD
+  for host in 1 2; do on "$host" shift_clock 0; done
+  within 400 "the problems of the wrong clocks did not clear" is_healthy
+}
+
+try_delays() {
+  stop_service s3
+  unless_failing on 1 back_up_to sftp shop
+  newer_package "$place/newer.deb"
+  on 1 prepare_clock
+  unless_failing on 1 typed 'grapevine serve'
+  unless_failing on 2 new_host "$system"
+  unless_failing add_machine 1 2
+  step "only m2 is upgraded"
+  on 2 prepare_clock
+  unless_failing on 2 install_package "$place/newer.deb"
+  unless_failing on 2 typed 'grapevine serve'
+  due=$(($(date +%s) + 3600)) url=https://m1.$site
+  forget_alerts
+  alerted_trouble "the destination's server is gone" BACKUP_FAILED stop_sftp start_sftp
+  alerted_trouble "a bit is flipped" DRILL_FAILED flip_bit flip_bit
+  slow_large_backup
+  ten_days_without_drill
+  step "waits for the hour to end"
+  until [ "$(date +%s)" -ge "$due" ]; do sleep 10; done
+  appears UPGRADE_STUCK "$due"
+  told_once New UPGRADE_STUCK
+  unless_failing on 1 install_package "$place/newer.deb"
+  unless_failing on 1 typed 'grapevine serve'
+  clears UPGRADE_STUCK
+  told_once This UPGRADE_STUCK
 }
 
 main "$@"

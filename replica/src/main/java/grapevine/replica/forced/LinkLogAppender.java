@@ -28,6 +28,9 @@ import org.apache.ratis.util.Timestamp;
 final class LinkLogAppender extends LogAppenderBase {
   private long toldCommit = RaftLog.INVALID_LOG_INDEX;
 
+  /** The last entry of a request that has had no answer. */
+  private long unanswered = RaftLog.INVALID_LOG_INDEX;
+
   LinkLogAppender(RaftServer.Division server, LeaderState leader, FollowerInfo follower) {
     super(server, leader, follower);
   }
@@ -116,10 +119,18 @@ final class LinkLogAppender extends LogAppenderBase {
       if (request == null) {
         request = newAppendEntriesRequest(CallId.getAndIncrement(), true);
       }
+      request = withoutNewerThanUnanswered(request);
+      int entries = request.getEntriesCount();
+      if (entries > 0) {
+        unanswered = request.getEntries(entries - 1).getIndex();
+      }
       resetHeartbeatTrigger();
       Timestamp sent = Timestamp.currentTime();
-      getFollower().updateLastRpcSendTime(request.getEntriesCount() == 0);
+      getFollower().updateLastRpcSendTime(entries == 0);
       AppendEntriesReplyProto reply = getServerRpc().appendEntries(request);
+      if (entries > 0) {
+        unanswered = RaftLog.INVALID_LOG_INDEX;
+      }
       getFollower().updateLastRespondedAppendEntriesSendTime(sent);
       getLeaderState().onFollowerCommitIndex(getFollower(), reply.getFollowerCommit());
       take(request, reply, committed);
@@ -133,6 +144,21 @@ final class LinkLogAppender extends LogAppenderBase {
       LOG.debug("{}: {}", this, e.toString());
       return null;
     }
+  }
+
+  /**
+   * A retry adds no entries. Otherwise a follower whose disk is slower than the wait for an answer
+   * would have to sync again for each retry, and never answer in time.
+   */
+  private AppendEntriesRequestProto withoutNewerThanUnanswered(AppendEntriesRequestProto request) {
+    long count =
+        request.getEntriesCount() == 0 ? 0 : unanswered - request.getEntries(0).getIndex() + 1;
+    return count <= 0 || count >= request.getEntriesCount()
+        ? request
+        : request.toBuilder()
+            .clearEntries()
+            .addAllEntries(request.getEntriesList().subList(0, (int) count))
+            .build();
   }
 
   private void take(

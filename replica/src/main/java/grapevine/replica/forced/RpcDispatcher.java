@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
@@ -45,6 +46,7 @@ final class RpcDispatcher {
   private final MajorityMonitor watch;
   private final Runnable onProposal;
   private final ThreadPoolExecutor threads;
+  private final AtomicBoolean isWriting = new AtomicBoolean();
 
   RpcDispatcher(
       MemberId me,
@@ -140,14 +142,31 @@ final class RpcDispatcher {
 
   /**
    * The thread that has synced the entries sends the answer, so no thread here waits for the disk.
+   *
+   * <p>Only one request with entries is taken at a time. Ratis 3.2.1 mistakes a second one that
+   * begins at the same index for a repetition, and confirms all its entries without storing any.
    */
   private void append(MemberId from, RaftMessage message) throws IOException {
     AppendEntriesRequestProto request = AppendEntriesRequestProto.parseFrom(message.body());
     check(from, request.getServerRequest());
     CompletableFuture<?> unused =
-        ((RaftServerAsynchronousProtocol) server)
-            .appendEntriesAsync(request)
+        (request.getEntriesCount() == 0 ? handOver(request) : write(request))
             .whenComplete((reply, failure) -> appended(from, message, reply, failure));
+  }
+
+  private CompletableFuture<AppendEntriesReplyProto> write(AppendEntriesRequestProto request) {
+    if (!isWriting.compareAndSet(false, true)) {
+      return CompletableFuture.failedFuture(new IOException("earlier entries are being written"));
+    }
+    return handOver(request).whenComplete((reply, failure) -> isWriting.set(false));
+  }
+
+  private CompletableFuture<AppendEntriesReplyProto> handOver(AppendEntriesRequestProto request) {
+    try {
+      return ((RaftServerAsynchronousProtocol) server).appendEntriesAsync(request);
+    } catch (IOException | RuntimeException e) {
+      return CompletableFuture.failedFuture(e);
+    }
   }
 
   private void appended(

@@ -15,8 +15,18 @@ final class TestNetwork implements AutoCloseable {
   private final Map<MemberId, ExecutorService> links = new HashMap<>();
   private final Set<MemberId> cut = new HashSet<>();
   private final Random random = new Random(1);
+  private Tap tap = (from, to, message) -> {};
   private double lossRate;
   private double repeatRate;
+
+  /** Sees each message when it is sent. */
+  interface Tap {
+    void sent(MemberId from, MemberId to, RaftMessage message);
+  }
+
+  synchronized void tap(Tap newTap) {
+    tap = newTap;
+  }
 
   synchronized void join(MemberId member, ForcedLog log) {
     logs.put(member, log);
@@ -45,6 +55,7 @@ final class TestNetwork implements AutoCloseable {
   }
 
   private synchronized void send(MemberId from, MemberId to, byte[] message) {
+    tap.sent(from, to, RaftMessage.decode(message));
     if (random.nextDouble() < lossRate) {
       return;
     }

@@ -331,6 +331,9 @@ try_machines() {
 
 is_healthy() { on "$asked" inside grapevine doctor --json | jq -e '.problems == []'; }
 
+# Each look at the problems starts a JVM, so none is made while a problem cannot be there yet.
+wait_until() { until [ "$(date +%s)" -ge "$1" ]; do sleep 5; done; } # time
+
 alerted_trouble() { # heading, code, function that causes it, function that mends it
   local began
   step "$1"
@@ -354,6 +357,7 @@ slow_large_backup() {
   on 1 inside runuser -u grapevine -- sh -c "mkdir -p $data/rm1/photos; head -c 40000000 /dev/urandom >$data/rm1/photos/filler"
   slow_down 20000 100000
   drill
+  wait_until $((saved + 600))
   appears BACKUP_OLD $((saved + 600))
   told_once New BACKUP_OLD
   speed_up
@@ -394,7 +398,7 @@ try_delays() {
   slow_large_backup
   ten_days_without_drill
   step "waits for the hour to end"
-  until [ "$(date +%s)" -ge "$due" ]; do sleep 10; done
+  wait_until "$due"
   appears UPGRADE_STUCK "$due"
   told_once New UPGRADE_STUCK
   unless_failing on 1 install_package "$place/newer.deb"

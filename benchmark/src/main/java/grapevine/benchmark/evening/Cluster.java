@@ -83,9 +83,10 @@ final class Cluster implements AutoCloseable {
     Report.say("writing " + country.sizes.asOptions());
     writeBackup(country, work.resolve("database"), backup);
     if (machines != null) {
-      Path key =
-          Files.writeString(
-              work.resolve("cluster.key"), UUID.randomUUID() + "-" + UUID.randomUUID());
+      run(script("grapevine", "serve", "--help")); // builds it, which is no part of the start
+      // Only its owner can read a temporary file.
+      Path key = Files.createTempFile(work, "cluster", ".key");
+      Files.writeString(key, UUID.randomUUID() + "-" + UUID.randomUUID());
       run(
           script(
               "grapevine",

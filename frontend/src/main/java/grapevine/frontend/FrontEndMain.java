@@ -2,6 +2,7 @@ package grapevine.frontend;
 
 import grapevine.common.HostPort;
 import grapevine.common.ServerCommand;
+import grapevine.common.link.LocalReplica;
 import grapevine.common.release.VersionText;
 import grapevine.common.security.ClusterKey;
 import grapevine.common.time.ThreadScheduler;
@@ -102,26 +103,28 @@ public final class FrontEndMain extends ServerCommand {
    * @throws ParameterException if the arguments are wrong
    */
   public static Callable<FrontEndProcess> prepare(
-      List<String> arguments, Optional<ServerCertificates> certificates) {
+      List<String> arguments, Optional<ServerCertificates> certificates, LocalReplica local) {
     FrontEndMain main = new FrontEndMain();
     new CommandLine(main).setExpandAtFiles(false).parseArgs(arguments.toArray(String[]::new));
-    return main.prepare(certificates);
+    return main.prepare(certificates, Optional.of(local));
   }
 
-  private Callable<FrontEndProcess> prepare(Optional<ServerCertificates> certificates) {
+  private Callable<FrontEndProcess> prepare(
+      Optional<ServerCertificates> certificates, Optional<LocalReplica> local) {
     FrontEndProcess.Identity identity = identity();
     Map<String, HostPort> addresses = addresses();
     ClusterKey key = readKey();
     AccessSettings access = checked(() -> accessOptions.access(certificates));
     List<String> names = List.copyOf(addresses.keySet());
-    FrontEndSettings settings = FrontEndSettings.standard(names, fanOut);
+    FrontEndSettings settings =
+        FrontEndSettings.standard(names, fanOut).withLocal(local.map(LocalReplica::name));
     return () -> {
       FrontEndProcess process =
           FrontEndProcess.start(
               identity,
               access,
               settings,
-              new NetworkReplicaLinks(identity.name(), addresses, key),
+              new NetworkReplicaLinks(identity.name(), addresses, key, local),
               key,
               new ThreadScheduler(name));
       warmUpPages();
@@ -131,7 +134,7 @@ public final class FrontEndMain extends ServerCommand {
 
   @Override
   public Integer call() {
-    Callable<FrontEndProcess> start = prepare(Optional.empty());
+    Callable<FrontEndProcess> start = prepare(Optional.empty(), Optional.empty());
     FrontEndProcess process;
     try {
       process = start.call();

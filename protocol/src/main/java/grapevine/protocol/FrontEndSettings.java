@@ -1,6 +1,7 @@
 package grapevine.protocol;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Limits and timeouts of a front end. Timeouts are in ticks.
@@ -15,6 +16,7 @@ import java.util.List;
  *     silence, if another one is responding
  * @param retryReserve how many replica managers may be asked in a burst beyond {@code fanOut}
  *     ({@link RetryBudget})
+ * @param local the replica manager in the front end's own process, which is the cheapest to ask
  */
 public record FrontEndSettings(
     List<String> replicas,
@@ -25,13 +27,46 @@ public record FrontEndSettings(
     int silentTicks,
     int suspectTicks,
     int retryReserve,
-    int callsMax) {
+    int callsMax,
+    Optional<String> local) {
   public FrontEndSettings {
     replicas = List.copyOf(replicas);
   }
 
+  /** For a front end in a process of its own. */
+  public FrontEndSettings(
+      List<String> replicas,
+      int fanOut,
+      int hedgeTicks,
+      int acceptFewerAfterTicks,
+      int deadlineTicks,
+      int silentTicks,
+      int suspectTicks,
+      int retryReserve,
+      int callsMax) {
+    this(
+        replicas,
+        fanOut,
+        hedgeTicks,
+        acceptFewerAfterTicks,
+        deadlineTicks,
+        silentTicks,
+        suspectTicks,
+        retryReserve,
+        callsMax,
+        Optional.empty());
+  }
+
   /** The same settings with other replica managers. */
   public FrontEndSettings of(List<String> others) {
+    return with(others, local);
+  }
+
+  public FrontEndSettings withLocal(Optional<String> replica) {
+    return with(replicas, replica);
+  }
+
+  private FrontEndSettings with(List<String> others, Optional<String> own) {
     return new FrontEndSettings(
         others,
         fanOut,
@@ -41,7 +76,8 @@ public record FrontEndSettings(
         silentTicks,
         suspectTicks,
         retryReserve,
-        callsMax);
+        callsMax,
+        own);
   }
 
   /** The usual settings, for ticks of 10 ms. */

@@ -8,8 +8,8 @@ import java.util.Optional;
 /**
  * Chooses the replica manager that a front end asks next. Silent replica managers come last, ACTIVE
  * ones come before OVERLOADED ones, and OFFLINE ones are never asked. Among equally healthy replica
- * managers, the front end prefers those that have all updates in the client's token, then those
- * with fewer of its open calls, and then uses round robin.
+ * managers, the front end prefers those that have all updates in the client's token, then the one
+ * in its own process, then those with fewer of its open calls, and then uses round robin.
  *
  * <p>A replica manager is silent if it was not heard for {@code silentTicks}. A replica manager is
  * suspected, and treated as silent, if it has unanswered calls and has sent nothing for {@code
@@ -31,6 +31,7 @@ final class ReplicaSelector {
 
   private final int silentTicks;
   private final int suspectTicks;
+  private final String local;
   private final List<Replica> replicas = new ArrayList<>();
   // Replica managers that are not to be asked, but whose links are open. If they are to be asked
   // again, no input will say that their links are open.
@@ -42,6 +43,7 @@ final class ReplicaSelector {
   ReplicaSelector(FrontEndSettings settings) {
     this.silentTicks = settings.silentTicks();
     this.suspectTicks = settings.suspectTicks();
+    this.local = settings.local().orElse("");
     replicas(settings.replicas());
   }
 
@@ -87,7 +89,9 @@ final class ReplicaSelector {
         byWill != 0
             ? byWill
             : Boolean.compare(other.isKnownToCover(token), one.isKnownToCover(token));
-    return (byCover != 0 ? byCover : Integer.compare(one.inFlight, other.inFlight)) < 0;
+    int byPlace =
+        byCover != 0 ? byCover : Boolean.compare(other.name.equals(local), one.name.equals(local));
+    return (byPlace != 0 ? byPlace : Integer.compare(one.inFlight, other.inFlight)) < 0;
   }
 
   void asked(String name, long tick) {

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -31,6 +32,19 @@ class ReplicaSelectorTest {
     assertThat(asked(frontEnd)).hasSize(2);
     frontEnd.step(new FrontEndInput.Link("rm1", false));
     assertThat(asked(frontEnd)).containsExactlyInAnyOrder("rm2", "rm3");
+  }
+
+  @Test
+  void the_replica_manager_in_the_same_process_is_asked_first_unless_it_is_overloaded() {
+    List<String> names = List.of("rm1", "rm2", "rm3");
+    FrontEnd frontEnd =
+        new FrontEnd(FrontEndSettings.standard(names, 2).withLocal(Optional.of("rm2")));
+    names.forEach(name -> frontEnd.step(new FrontEndInput.Link(name, true)));
+
+    assertThat(asked(frontEnd)).startsWith("rm2").hasSize(2);
+    assertThat(asked(frontEnd)).startsWith("rm2").hasSize(2);
+    frontEnd.step(report("rm2", ReplicaStatus.OVERLOADED));
+    assertThat(asked(frontEnd)).containsExactlyInAnyOrder("rm1", "rm3");
   }
 
   @Test

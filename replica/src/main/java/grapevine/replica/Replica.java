@@ -21,6 +21,7 @@ import grapevine.replica.forced.ForcedLogFactory;
 import grapevine.replica.input.InputQueue;
 import grapevine.replica.link.AddressBook;
 import grapevine.replica.link.LinkConnector;
+import grapevine.replica.link.LocalLink;
 import grapevine.replica.member.CatalogueCheck;
 import grapevine.replica.member.MemberListResponse;
 import grapevine.replica.opendata.EnabledOpenDataSources;
@@ -87,6 +88,7 @@ public final class Replica implements AutoCloseable {
   private Consumer<RunningReplica> extension = running -> {};
   private volatile ReplicaDatabase database;
   private volatile ReplicaWiring parts;
+  private volatile Optional<LocalLink.Entrance> entrance = Optional.empty();
 
   private Replica(
       ReplicaConfiguration configuration,
@@ -219,6 +221,11 @@ public final class Replica implements AutoCloseable {
     return Optional.ofNullable(parts).map(ReplicaWiring::members);
   }
 
+  /** Empty until it has started. Any thread may call this. */
+  Optional<LocalLink.Entrance> entrance() {
+    return entrance;
+  }
+
   public int port() {
     return connector.getLocalPort();
   }
@@ -261,6 +268,7 @@ public final class Replica implements AutoCloseable {
     extension.accept(made.running(services, outside));
     serve(made);
     made.start();
+    entrance = Optional.of(made.entrance());
   }
 
   /** Completes only when the replica manager cannot continue. */

@@ -1,8 +1,13 @@
 package grapevine.replica;
 
 import grapevine.common.HostPort;
+import grapevine.common.link.Link;
+import grapevine.common.link.LinkClient;
+import grapevine.common.link.LocalReplica;
+import grapevine.common.tls.ProcessIdentity;
 import grapevine.database.DiskFullCheck;
 import grapevine.replica.endpoint.MachineEndpoint;
+import grapevine.replica.link.LocalLink;
 import grapevine.replica.member.MemberListResponse;
 import grapevine.replica.process.ReplicaConfiguration;
 import grapevine.replica.process.ReplicaFailure;
@@ -23,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * at a time starts it and waits for its end; any thread may close it.
  */
 @NullMarked
-public final class ReplicaProcess implements AutoCloseable {
+public final class ReplicaProcess implements LocalReplica, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ReplicaProcess.class);
 
   /** A replica manager that is damaged, behind and retired at once may need several starts. */
@@ -115,6 +120,17 @@ public final class ReplicaProcess implements AutoCloseable {
   /** The members as this replica manager knows them; empty while it starts. */
   public Optional<MemberListResponse> members() {
     return Optional.ofNullable(running).flatMap(Replica::members);
+  }
+
+  @Override
+  public String name() {
+    return configuration.name();
+  }
+
+  @Override
+  public Link link(ProcessIdentity frontEnd, LinkClient.Listener listener) {
+    return new LocalLink(
+        () -> Optional.ofNullable(running).flatMap(Replica::entrance), frontEnd, listener);
   }
 
   @Override

@@ -50,6 +50,7 @@ import grapevine.replica.link.AddressBook;
 import grapevine.replica.link.ChangeFeed;
 import grapevine.replica.link.FrontEndDirectory;
 import grapevine.replica.link.IncomingLinks;
+import grapevine.replica.link.LocalLink;
 import grapevine.replica.link.PeerAddresses;
 import grapevine.replica.link.PeerLinks;
 import grapevine.replica.loop.EventLoop;
@@ -530,6 +531,10 @@ final class ReplicaWiring {
         services,
         client,
         process);
+  }
+
+  LocalLink.Entrance entrance() {
+    return new LocalLink.Entrance(connections, traffic, tls.level().known());
   }
 
   MemberId me() {

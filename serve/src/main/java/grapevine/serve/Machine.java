@@ -90,7 +90,9 @@ final class Machine implements AutoCloseable {
                         this::copiesOfPeers));
     frontEnd =
         FrontEndMain.prepare(
-            PartArguments.ofFrontEnd(directory, settings), https.map(SiteHttps::certificates));
+            PartArguments.ofFrontEnd(directory, settings),
+            https.map(SiteHttps::certificates),
+            replica);
     host =
         new ProblemMonitor.Host(
             directory.path(),

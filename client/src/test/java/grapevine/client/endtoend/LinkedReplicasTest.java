@@ -10,6 +10,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -25,7 +26,8 @@ class LinkedReplicasTest {
   void the_old_link_of_a_moved_replica_manager_closes_before_the_new_one_opens() throws Exception {
     Events events = new Events();
     try (RunningCluster cluster = new RunningCluster(folder, 2, 0);
-        NetworkReplicaLinks links = new NetworkReplicaLinks("fe1", Map.of(), RunningCluster.KEY)) {
+        NetworkReplicaLinks links =
+            new NetworkReplicaLinks("fe1", Map.of(), RunningCluster.KEY, Optional.empty())) {
       links.start(events);
       links.follow(Map.of("rm4", addressOf(cluster.replica("rm1"))));
       assertThat(events.next()).isEqualTo("rm4 opened");

@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
  * that are sent while the link is down are lost. One thread opens the connection and then monitors
  * it.
  */
-public final class LinkClient implements AutoCloseable {
+public final class LinkClient implements Link {
   public static final String PATH = "/internal/link";
 
   /** If more bytes than this wait to be sent, the other end counts as dead. */
@@ -60,31 +60,24 @@ public final class LinkClient implements AutoCloseable {
     thread.setDaemon(true);
   }
 
+  @Override
   public void start() {
     thread.start();
   }
 
-  /**
-   * Sends messages, together if they fit into one frame. Never blocks; thread-safe. False if
-   * something is certainly lost: the link is down, or it is full and now goes down. True promises
-   * nothing.
-   */
+  /** Sends them together if they fit into one frame. A link that is full goes down. */
+  @Override
   public boolean send(List<? extends LinkMessage> messages) {
     LinkConnection current = connection;
     return current != null && current.send(messages);
   }
 
-  /**
-   * The feature level that the other end knows; {@link FeatureLevel#FIRST} while the link is down.
-   */
+  @Override
   public int level() {
     LinkConnection current = connection;
     return current == null ? FeatureLevel.FIRST : current.levelThere();
   }
 
-  /**
-   * Closes the link. If it was open, {@code closed} has been called when this returns. Idempotent.
-   */
   @Override
   public void close() {
     closing.countDown();

@@ -112,7 +112,7 @@ public final class FrontEndLoop implements ReplicaLinks.Listener, AutoCloseable 
     this.url = url;
     this.members = new MembershipTracker(name, cluster, settings.replicas());
     this.cluster = cluster;
-    this.outgoing = new SendQueue(cluster::send);
+    this.outgoing = new SendQueue(cluster::send, settings.local());
     this.completions = new CompletionBatcher(executor);
     this.metrics = metrics;
     this.core = new FrontEnd(settings);

@@ -1,10 +1,12 @@
 package grapevine.frontend.cluster;
 
 import grapevine.common.HostPort;
+import grapevine.common.link.Link;
 import grapevine.common.link.LinkClient;
 import grapevine.common.link.LinkCounters;
 import grapevine.common.link.LinkDialler;
 import grapevine.common.link.LinkMessage;
+import grapevine.common.link.LocalReplica;
 import grapevine.common.release.ClusterFeatureLevel;
 import grapevine.common.release.FeatureLevel;
 import grapevine.common.security.ClusterKey;
@@ -16,6 +18,7 @@ import grapevine.common.tls.ProcessIdentity;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -28,22 +31,25 @@ import java.util.stream.Stream;
  */
 public final class NetworkReplicaLinks implements ReplicaLinks {
   private final TreeMap<String, HostPort> named;
+  private final Optional<LocalReplica> local;
   private final ClusterTls tls;
   private final LinkDialler dialler;
   private final Scheduler renewal;
   private final UnaryOperator<Duration> photoLimits;
-  private final Map<String, Link> links = new TreeMap<>();
+  private final Map<String, Target> links = new TreeMap<>();
   private Map<String, HostPort> learnt = Map.of();
   private Listener listener;
   private boolean isClosed;
 
-  private record Link(HostPort address, LinkClient client) {}
+  private record Target(HostPort address, Link client) {}
 
   /**
    * @param name this front end's name
+   * @param local the replica manager in this process, whose link needs no network
    */
-  public NetworkReplicaLinks(String name, Map<String, HostPort> addresses, ClusterKey key) {
-    this(name, addresses, key, UnaryOperator.identity());
+  public NetworkReplicaLinks(
+      String name, Map<String, HostPort> addresses, ClusterKey key, Optional<LocalReplica> local) {
+    this(name, addresses, key, local, UnaryOperator.identity());
   }
 
   /**
@@ -54,6 +60,16 @@ public final class NetworkReplicaLinks implements ReplicaLinks {
       Map<String, HostPort> addresses,
       ClusterKey key,
       UnaryOperator<Duration> photoLimits) {
+    this(name, addresses, key, Optional.empty(), photoLimits);
+  }
+
+  private NetworkReplicaLinks(
+      String name,
+      Map<String, HostPort> addresses,
+      ClusterKey key,
+      Optional<LocalReplica> local,
+      UnaryOperator<Duration> photoLimits) {
+    this.local = local;
     this.photoLimits = photoLimits;
     this.named = new TreeMap<>(addresses);
     this.tls =
@@ -91,7 +107,7 @@ public final class NetworkReplicaLinks implements ReplicaLinks {
     }
     TreeMap<String, HostPort> wanted = new TreeMap<>(learnt);
     wanted.putAll(named);
-    Map<String, LinkClient> gone = new TreeMap<>();
+    Map<String, Link> gone = new TreeMap<>();
     links.forEach(
         (name, link) -> {
           if (!link.address.equals(wanted.get(name))) {
@@ -102,9 +118,9 @@ public final class NetworkReplicaLinks implements ReplicaLinks {
     wanted.forEach(
         (name, address) -> {
           if (!links.containsKey(name)) {
-            LinkClient client = new LinkClient(dialler, name, address, listenerOf(name, listener));
-            links.put(name, new Link(address, client));
-            LinkClient before = gone.remove(name);
+            Link client = linkTo(name, address);
+            links.put(name, new Target(address, client));
+            Link before = gone.remove(name);
             if (before == null) {
               client.start();
             } else {
@@ -115,10 +131,17 @@ public final class NetworkReplicaLinks implements ReplicaLinks {
     gone.values().forEach(link -> closeAside(link, () -> {}));
   }
 
+  private Link linkTo(String name, HostPort address) {
+    return local
+        .filter(replica -> replica.name().equals(name))
+        .map(replica -> replica.link(tls.me(), listenerOf(name, listener)))
+        .orElseGet(() -> new LinkClient(dialler, name, address, listenerOf(name, listener)));
+  }
+
   // Closing waits for the link's callbacks, which may wait for the current thread, so another
   // thread does it. The new link starts afterwards: otherwise the end of the old link could be
   // taken for the end of the new one.
-  private static void closeAside(LinkClient link, Runnable next) {
+  private static void closeAside(Link link, Runnable next) {
     Thread closing =
         new Thread(
             () -> {
@@ -131,8 +154,12 @@ public final class NetworkReplicaLinks implements ReplicaLinks {
   }
 
   @Override
-  public synchronized void send(String replica, List<LinkMessage> messages) {
-    Link link = links.get(replica);
+  public void send(String replica, List<LinkMessage> messages) {
+    Target link;
+    synchronized (this) {
+      link = links.get(replica);
+    }
+    // Without the lock, because a local link runs the replica manager's code on this thread.
     if (link != null) {
       link.client.send(messages);
     }
@@ -140,13 +167,13 @@ public final class NetworkReplicaLinks implements ReplicaLinks {
 
   @Override
   public synchronized String url(String replica) {
-    Link link = links.get(replica);
+    Target link = links.get(replica);
     return link == null ? "" : link.address.uri("http", "").toString();
   }
 
   @Override
   public synchronized int levelOf(String replica) {
-    Link link = links.get(replica);
+    Target link = links.get(replica);
     return link == null ? FeatureLevel.FIRST : link.client.level();
   }
 
@@ -172,7 +199,7 @@ public final class NetworkReplicaLinks implements ReplicaLinks {
 
   @Override
   public void close() {
-    List<Link> open;
+    List<Target> open;
     synchronized (this) {
       isClosed = true;
       open = List.copyOf(links.values());

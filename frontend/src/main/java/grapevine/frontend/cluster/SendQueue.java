@@ -5,6 +5,7 @@ import grapevine.protocol.ReplicaCall;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 
@@ -31,6 +32,7 @@ final class SendQueue {
   static final int WINDOW_TICKS = 50;
 
   private final BiConsumer<String, List<LinkMessage>> link;
+  private final String local;
   private final Map<String, List<LinkMessage>> prompt = new TreeMap<>();
   private final Map<String, List<LinkMessage>> batched = new TreeMap<>();
   private final Map<String, List<LinkMessage>> cancels = new TreeMap<>();
@@ -40,7 +42,11 @@ final class SendQueue {
   private int windowCalls;
   private boolean isHeavy;
 
-  SendQueue(BiConsumer<String, List<LinkMessage>> link) {
+  /**
+   * @param local the replica manager in this process, whose messages need no frame and never wait
+   */
+  SendQueue(BiConsumer<String, List<LinkMessage>> link, Optional<String> local) {
+    this.local = local.orElse("");
     this.link = link;
   }
 
@@ -54,7 +60,7 @@ final class SendQueue {
     } else if (message instanceof LinkMessage.Standby && isHeavy) {
       queue = batched;
     }
-    listOf(replica, queue).add(message);
+    listOf(replica, replica.equals(local) ? prompt : queue).add(message);
   }
 
   /** Whether nothing waits for a later tick. */

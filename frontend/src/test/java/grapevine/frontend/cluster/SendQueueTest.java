@@ -10,6 +10,7 @@ import grapevine.protocol.Token;
 import grapevine.protocol.Update;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class SendQueueTest {
@@ -23,7 +24,8 @@ class SendQueueTest {
   private static final LinkMessage CANCEL = new LinkMessage.Cancel(3);
 
   private final List<List<LinkMessage>> frames = new ArrayList<>();
-  private final SendQueue queue = new SendQueue((replica, frame) -> frames.add(frame));
+  private final SendQueue queue =
+      new SendQueue((replica, frame) -> frames.add(frame), Optional.of("local"));
 
   @Test
   void with_few_streams_no_call_waits() {
@@ -31,6 +33,16 @@ class SendQueueTest {
     turn(0, BUSY - 1, UPDATE);
 
     assertThat(frames).containsExactly(List.of(UPDATE), List.of(UPDATE));
+  }
+
+  @Test
+  void no_call_to_the_replica_manager_in_the_same_process_waits() {
+    turn(0, BUSY, UPDATE);
+    queue.add("local", UPDATE);
+    queue.flush(0, BUSY);
+
+    assertThat(frames).containsExactly(List.of(UPDATE), List.of(UPDATE));
+    assertThat(queue.isEmpty()).isTrue();
   }
 
   @Test

@@ -11,8 +11,8 @@ import grapevine.ordering.connections.ConnectionOptions;
 import grapevine.ordering.connections.StripeChange;
 import grapevine.ordering.erasure.ErasureList;
 import grapevine.protocol.ReplicaStatus;
-import grapevine.replica.link.IncomingLink;
 import grapevine.replica.link.IncomingLinks;
+import grapevine.replica.link.IncomingSocket;
 import grapevine.replica.process.HttpProblemDetails;
 import grapevine.replica.repair.OperationRepairSource;
 import grapevine.replica.status.ReportedStatusResolver;
@@ -210,7 +210,7 @@ public record HttpEndpoint(
               accepted.getHeaders().put(FeatureLevel.HEADER, Integer.toString(level.known()));
               // Compression costs more than the network between replica managers does.
               accepted.setExtensions(List.of());
-              return new IncomingLink(connections, traffic, levelThere, identity);
+              return new IncomingSocket(connections, traffic, levelThere, identity);
             },
             request,
             exchange.response(),

@@ -90,6 +90,7 @@ class ArchitectureTest {
                 "QueryReaders",
                 "OutboxActionThreadPool",
                 "LinkClient",
+                "LocalLink",
                 "LinkThreads",
                 "RatisForcedLog",
                 "RpcDispatcher",

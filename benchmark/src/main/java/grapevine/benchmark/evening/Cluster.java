@@ -61,7 +61,7 @@ final class Cluster implements AutoCloseable {
   /** Fills the directory, unless an earlier run has done that. */
   void prepare(SyntheticCountry country) throws IOException {
     Path sizesFile = data.resolve(SIZES_FILE);
-    if (Files.exists(sizesFile)) {
+    if (machines == null && Files.exists(sizesFile)) {
       DataSetSizes sizes = Json.read(Files.readAllBytes(sizesFile), DataSetSizes.class);
       if (!sizes.equals(country.sizes)) {
         throw new IOException(
@@ -74,7 +74,8 @@ final class Cluster implements AutoCloseable {
     }
     try (Stream<Path> files = Files.list(Files.createDirectories(data))) {
       if (files.findAny().isPresent()) {
-        throw new IOException(data + " is neither empty nor prepared: choose another --data");
+        throw new IOException(
+            data + " is neither empty nor prepared for this run: choose another --data");
       }
     }
     run(script("grapevine", "build"));
@@ -82,33 +83,42 @@ final class Cluster implements AutoCloseable {
     Path backup = work.resolve("backup.db");
     Report.say("writing " + country.sizes.asOptions());
     writeBackup(country, work.resolve("database"), backup);
-    if (machines != null) {
-      run(script("grapevine", "serve", "--help")); // builds it, which is no part of the start
-      // Only its owner can read a temporary file.
-      Path key = Files.createTempFile(work, "cluster", ".key");
-      Files.writeString(key, UUID.randomUUID() + "-" + UUID.randomUUID());
-      run(
-          script(
-              "grapevine",
-              "restore",
-              backup,
-              "--data",
-              machines.first(),
-              "--replicas",
-              1,
-              "--cluster-key",
-              key));
-      delete(work);
-      return;
+    if (machines == null) {
+      restoreForLauncher(backup, work);
+      Files.write(sizesFile, Json.bytes(country.sizes));
+    } else {
+      restoreForMachines(backup, work);
     }
+    delete(work);
+  }
+
+  private void restoreForLauncher(Path backup, Path work) throws IOException {
     Report.say("restoring that for three replica managers");
     Path restored = work.resolve("restored");
     run(script("grapevine", "restore", backup, "--data", restored));
     for (String name : List.of("rm1", "rm2", "rm3", "cluster.conf")) {
       Files.move(restored.resolve(name), data.resolve(name));
     }
-    delete(work);
-    Files.write(sizesFile, Json.bytes(country.sizes));
+  }
+
+  private void restoreForMachines(Path backup, Path work) throws IOException {
+    Report.say("restoring that for the first machine");
+    run(script("grapevine", "serve", "--help")); // builds it, which is no part of the start
+    // Only its owner can read a temporary file.
+    Path key = Files.createTempFile(work, "cluster", ".key");
+    Files.writeString(key, UUID.randomUUID() + "-" + UUID.randomUUID());
+    Path first = machines.first();
+    run(
+        script(
+            "grapevine",
+            "restore",
+            backup,
+            "--data",
+            first,
+            "--replicas",
+            1,
+            "--cluster-key",
+            key));
   }
 
   /** Call it before {@link #start}. Webhooks would slow later runs, so none can use this data. */

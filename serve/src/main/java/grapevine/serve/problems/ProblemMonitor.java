@@ -131,7 +131,7 @@ public final class ProblemMonitor {
         PAUSE,
         PAUSE,
         () -> {
-          services.look();
+          services.look(peers.stream().anyMatch(peer -> peer.report.hasFailingMail()));
           clockCheck.look();
         });
   }

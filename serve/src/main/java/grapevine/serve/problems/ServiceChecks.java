@@ -34,9 +34,7 @@ final class ServiceChecks {
   private final String machine;
   private final Check mail;
   private final Check stripe;
-
-  // A server may accept the login and still refuse each email, for example for its sender.
-  private volatile Optional<String> mailRefusal = Optional.empty();
+  private final MailRefusal mailRefusal = new MailRefusal();
 
   private final class Check {
     private final RetryTimer retry =
@@ -72,10 +70,16 @@ final class ServiceChecks {
     stripe = new Check();
   }
 
-  void look() {
+  /**
+   * @param isMailFailingElsewhere whether another machine reports that
+   */
+  void look(boolean isMailFailingElsewhere) {
     Settings settings = states.newest(state -> new FactReader(state, false).settings());
     Connections connections = states.newest(Connections::in);
-    lookAtMail(Arrays.asList(settings.mailFrom(), connections.mailServer()), settings);
+    lookAtMail(
+        Arrays.asList(settings.mailFrom(), connections.mailServer()),
+        settings,
+        isMailFailingElsewhere);
     boolean isPaying = Boolean.TRUE.equals(settings.onlinePayments());
     stripe.look(
         List.of(isPaying, connections.stripeRevision()),
@@ -86,7 +90,7 @@ final class ServiceChecks {
   List<Problem> problems() {
     List<Problem> found = new ArrayList<>();
     mail.failure
-        .or(() -> mailRefusal)
+        .or(mailRefusal::note)
         .ifPresent(
             cause ->
                 found.add(
@@ -102,14 +106,11 @@ final class ServiceChecks {
     return found;
   }
 
-  private void lookAtMail(List<?> chosen, Settings settings) {
+  private void lookAtMail(List<?> chosen, Settings settings, boolean isFailingElsewhere) {
     Optional<MailSender.Outcome> last = services.takeLastMail();
+    mailRefusal.look(last, isFailingElsewhere);
     if (mail.hasChanged(chosen)) {
-      mailRefusal = Optional.empty();
-    } else if (last.isPresent() && last.get().ending() != MailSender.Status.NOT_NOW) {
-      mailRefusal =
-          last.filter(outcome -> outcome.ending() == MailSender.Status.REFUSED)
-              .map(MailSender.Outcome::note);
+      mailRefusal.forget();
     }
     boolean isSuspect =
         last.filter(outcome -> outcome.ending() != MailSender.Status.TAKEN).isPresent();
@@ -119,7 +120,7 @@ final class ServiceChecks {
         () -> settings.sendsMail() ? logIn(settings.mailFrom()) : Optional.empty());
     if (mail.failure.isPresent()) {
       // The failed login explains the refusal, and the next good one ends both.
-      mailRefusal = Optional.empty();
+      mailRefusal.forget();
     }
   }
 

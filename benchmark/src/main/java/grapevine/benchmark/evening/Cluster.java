@@ -192,7 +192,7 @@ final class Cluster implements AutoCloseable {
         Integer.parseInt(settings.getProperty("frontends")));
   }
 
-  private static List<FrontEndAddress> addresses(int port, int frontEnds) {
+  static List<FrontEndAddress> addresses(int port, int frontEnds) {
     return IntStream.range(0, frontEnds)
         .mapToObj(i -> FrontEndAddress.parse("http://127.0.0.1:" + (port + i)))
         .toList();

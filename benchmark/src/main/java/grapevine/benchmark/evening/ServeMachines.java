@@ -16,7 +16,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -49,9 +48,7 @@ final class ServeMachines {
   }
 
   List<FrontEndAddress> frontEnds(int firstPort) {
-    return IntStream.range(0, count)
-        .mapToObj(i -> FrontEndAddress.parse("http://127.0.0.1:" + (firstPort + i)))
-        .toList();
+    return Cluster.addresses(firstPort, count);
   }
 
   /** Returns when all take orders. */

@@ -85,7 +85,19 @@ final class RecordVisibility {
       }
       unconfirmed.addLast(new LoggedRecord(n, tick));
     }
+    forgetOverdue(tick);
     release();
+  }
+
+  /** One overdue record says as much as many. A member without peers would collect them forever. */
+  private void forgetOverdue(long tick) {
+    LoggedRecord newestOverdue = null;
+    while (!unconfirmed.isEmpty() && tick - unconfirmed.peekFirst().tick >= degradedAfterTicks) {
+      newestOverdue = unconfirmed.pollFirst();
+    }
+    if (newestOverdue != null) {
+      unconfirmed.addFirst(newestOverdue);
+    }
   }
 
   /**
@@ -103,9 +115,9 @@ final class RecordVisibility {
     }
   }
 
-  /** Whether a record waits for more disks. */
+  /** Whether a record waits for more disks. In the degraded state, own records do not. */
   boolean isWaiting() {
-    return !unconfirmed.isEmpty() || blockedSinceTick != NONE;
+    return (!unconfirmed.isEmpty() && !isDegraded) || blockedSinceTick != NONE;
   }
 
   /** Enters the degraded state if nobody can confirm records, or nobody has for too long. */

@@ -79,6 +79,29 @@ class VisibleAtTwoTest {
     assertThat(rm1.valueTimestamp()).isEqualTo(timestamp("rm1", 1));
   }
 
+  @Test
+  void a_member_without_peers_sleeps_although_nobody_confirms_its_records() {
+    ReplicaBench alone = ReplicaBench.started("rm1");
+    alone.update(update(1, Token.EMPTY));
+    alone.ticks(ReplicaBench.DEADLINE_TICKS);
+
+    assertThat(alone.replica.quietTicks()).isEqualTo(Integer.MAX_VALUE);
+  }
+
+  @Test
+  void it_stays_degraded_while_the_newer_of_two_overdue_records_is_unconfirmed() {
+    for (int n = 1; n <= 3; n++) {
+      rm1.ticks(ReplicaBench.DEGRADED_AFTER_TICKS);
+      rm1.update(update(n, Token.EMPTY));
+    }
+
+    rm1.receive("rm2", Gossip.Kind.ANSWER, timestamp("rm1", 1));
+    assertThat(rm1.replica.report().isDegraded()).isTrue();
+
+    rm1.receive("rm2", Gossip.Kind.ANSWER, timestamp("rm1", 2));
+    assertThat(rm1.replica.report().isDegraded()).isFalse();
+  }
+
   /** Otherwise the next own record would be shown before it is on two disks, for no reason. */
   @Test
   void being_alone_without_unconfirmed_records_ends_with_the_first_link() {

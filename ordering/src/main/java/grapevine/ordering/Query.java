@@ -1,7 +1,9 @@
 package grapevine.ordering;
 
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import grapevine.common.Json;
 import grapevine.common.PermittedSubtypes;
+import grapevine.protocol.Payload;
 
 /**
  * A read-only request for data from the replicated state. If a query's answer depends on the time,
@@ -16,6 +18,14 @@ import grapevine.common.PermittedSubtypes;
 public interface Query<A extends Answer> {
   int DEFAULT_LIMIT = 20;
   int MAX_LIMIT = 100;
+
+  /**
+   * A replica manager in this process takes the query itself, and answers with an object too. The
+   * bytes are for the other replica managers.
+   */
+  default Payload toPayload() {
+    return Payload.of(Json.bytes(this), this);
+  }
 
   /** The service that lists the queries and answers of all features. */
   interface Declarations extends PermittedSubtypes.Declarations {}

@@ -289,7 +289,7 @@ public final class ApiCallContext {
     return found.map(it -> new QueryResult<>(it.answer(), it.durability()));
   }
 
-  /** Like {@link #ask}, but gives the body that clients get. */
+  /** Like {@link #ask}, but gives the body that clients get. Both caches on its way need bytes. */
   public <A extends Answer> CompletableFuture<byte[]> ask(Query<A> query, BodyCache<A> bodies) {
     return loop.query(token, Payload.of(Json.bytes(query)))
         .thenApply(
@@ -311,7 +311,7 @@ public final class ApiCallContext {
       Query<?> query,
       AnswerUnwrapper wrapped,
       Function<QueryResult<Answer>, CompletableFuture<?>> otherwise) {
-    return loop.query(token, Payload.of(Json.bytes(query)))
+    return loop.query(token, query.toPayload())
         .thenCompose(
             completion -> {
               Answered answered = learnt(completion);
@@ -326,8 +326,7 @@ public final class ApiCallContext {
 
   /** Like {@link #ask}, but gives every answer as it came, also {@link Answer.NotFound}. */
   public CompletableFuture<QueryResult<Answer>> askOpen(Query<?> query) {
-    return loop.query(token, Payload.of(Json.bytes(query)))
-        .thenApply(completion -> seen(learnt(completion)));
+    return loop.query(token, query.toPayload()).thenApply(completion -> seen(learnt(completion)));
   }
 
   /** Like {@link #askOpen}, after a pause. For answers that soon can be others. */
@@ -560,7 +559,7 @@ public final class ApiCallContext {
 
   private static Answer read(Payload answer) {
     try {
-      return Json.readOwn(answer.bytes(), Answer.class);
+      return Answer.in(answer);
     } catch (InvalidJsonException e) {
       // Not the client's fault: replica manager and front end run different releases.
       throw new IllegalStateException("cannot read an answer from the cluster", e);

@@ -60,8 +60,7 @@ public final class ClusterRegion {
   private void learn(FrontEndEffect.Completion completion) {
     if (!(completion instanceof FrontEndEffect.Answered answered)) {
       provisional = null;
-    } else if (Json.readOwn(answered.answer().bytes(), Answer.class)
-        instanceof Settings.FoundSettings found) {
+    } else if (Answer.in(answered.answer()) instanceof Settings.FoundSettings found) {
       learn(found.settings());
     } else {
       // A release without settings does not understand the query.

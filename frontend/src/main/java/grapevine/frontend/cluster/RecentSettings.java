@@ -1,6 +1,5 @@
 package grapevine.frontend.cluster;
 
-import grapevine.common.Json;
 import grapevine.ordering.Answer;
 import grapevine.ordering.cluster.Settings;
 import grapevine.protocol.FrontEndEffect;
@@ -60,8 +59,7 @@ public final class RecentSettings {
 
   private void learn(FrontEndEffect.Completion completion) {
     if (completion instanceof FrontEndEffect.Answered answered
-        && Json.readOwn(answered.answer().bytes(), Answer.class)
-            instanceof Settings.FoundSettings found) {
+        && Answer.in(answered.answer()) instanceof Settings.FoundSettings found) {
       last = found.settings();
     }
   }

@@ -86,7 +86,7 @@ record WatchQueries(Cluster cluster, IntSupplier level, LongSupplier nowMillis) 
       List<ReadWatched.TargetRequest> asked, Optional<Token> token) {
     if (isBatched()) {
       return cluster
-          .query(token, Payload.of(Json.bytes(new ReadWatched(asked, nowMillis.getAsLong()))))
+          .query(token, new ReadWatched(asked, nowMillis.getAsLong()).toPayload())
           .thenApply(WatchQueries::batch);
     }
     List<CompletableFuture<ReadResult>> each =
@@ -176,7 +176,7 @@ record WatchQueries(Cluster cluster, IntSupplier level, LongSupplier nowMillis) 
   }
 
   private CompletableFuture<Answered> ask(Query<?> query, Optional<Token> token) {
-    return cluster.query(token, Payload.of(Json.bytes(query))).thenApply(WatchQueries::answered);
+    return cluster.query(token, query.toPayload()).thenApply(WatchQueries::answered);
   }
 
   private static Answered answered(Completion completion) {
@@ -187,6 +187,6 @@ record WatchQueries(Cluster cluster, IntSupplier level, LongSupplier nowMillis) 
   }
 
   private static Answer answerIn(Answered answered) {
-    return Json.readOwn(answered.answer().bytes(), Answer.class);
+    return Answer.in(answered.answer());
   }
 }

@@ -75,7 +75,15 @@ record QueryDispatcher(
     OpenDataMode providers) {
   /** The answer, ready to be sent. */
   Payload answer(Payload payload) throws CommittedState.Outdated {
-    Query<?> query;
+    Query<?> query = payload.decoded(Query.class).orElse(null);
+    if (query != null) {
+      Answer answer =
+          query instanceof OrderQuery.GetOrder get ? orders().order(get) : answer(query);
+      // Below the newest feature level, encoding leaves out the fields that are not agreed yet.
+      return committed.level() < FeatureLevel.KNOWN
+          ? encode(answer)
+          : Payload.lazy(answer, () -> Json.bytes(answer, FeatureLevel.viewOf(FeatureLevel.KNOWN)));
+    }
     try {
       query = Json.readOwn(payload.bytes(), Query.class);
     } catch (InvalidJsonException e) {

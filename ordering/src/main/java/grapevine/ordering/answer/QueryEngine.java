@@ -1,5 +1,6 @@
 package grapevine.ordering.answer;
 
+import grapevine.ordering.Query;
 import grapevine.ordering.accounts.FactReader;
 import grapevine.ordering.orders.OrderReader;
 import grapevine.ordering.orders.OrderReader.Durability;
@@ -37,6 +38,9 @@ public record QueryEngine(
 
   /** The same result as {@link #answer} if it is remembered, and empty otherwise. Reads no row. */
   public Optional<QueryResult> recall(Payload query, CommittedState state) {
+    if (query.decoded(Query.class).isPresent()) {
+      return Optional.empty(); // Reading an order costs less than parsing the remembered answer.
+    }
     Durability safety = safety(state.timestamps());
     return caches
         .orders()

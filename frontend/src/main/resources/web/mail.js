@@ -4,7 +4,7 @@ import {stepsOf} from './orders/steps.js';
 import {ask, get, post, wait} from './shared/api.js';
 import {startBanner} from './shared/banner.js';
 import {brandAs, brandAsOnlyShop, brandName} from './shared/brand.js';
-import {call} from './shared/dish-facts.js';
+import {callLine} from './shared/dish-facts.js';
 import {button, field, fill, h, notice, submitted, trying} from './shared/dom.js';
 import {isOver, statusText} from './shared/format.js';
 import {t, tParts} from './shared/i18n.js';
@@ -66,7 +66,7 @@ async function orderView({argument: secret, leaving}) {
   ];
 }
 
-const contact = phone => phone && h('p', {id: 'contact'}, tParts('Call the restaurant: {{phone}}', {phone: call(phone)}));
+const contact = phone => callLine(phone, {id: 'contact'});
 
 /** Without the order, only a shop of one restaurant knows whom to call. */
 async function goneView(problem) {

@@ -7,7 +7,7 @@ import {awaitingPanel} from '../payments/awaiting.js';
 import {paymentStatus} from '../payments/payment-status.js';
 import {reviewForm} from '../reviews/review.js';
 import {get, newKey, post, wasRestored} from '../shared/api.js';
-import {call, lineFacts} from '../shared/dish-facts.js';
+import {callLine, lineFacts} from '../shared/dish-facts.js';
 import {button, complaint, confirmed, fill, h, notice, parts, setText} from '../shared/dom.js';
 import {addressLines, clock, dishName, endedUnpaid, ERASED, isOver, money, statusOf, when} from '../shared/format.js';
 import {t, tParts} from '../shared/i18n.js';
@@ -131,7 +131,7 @@ const placedElsewhere = () => [
   notice('info', h('p', {}, t('We cannot show this order or its payment status in this browser.'), ' ',
     t('To check on the order, go back to where you placed it: the terminal, the app or the other browser.')))];
 
-const contact = phone => phone && h('p', {class: 'small', id: 'contact'}, tParts('Call the restaurant: {{phone}}', {phone: call(phone)}));
+const contact = phone => callLine(phone, {class: 'small', id: 'contact'});
 
 async function lost(orderId) {
   const id = restaurantOf.get(orderId) ?? (await get('/v1/only-restaurant', {patience: 0}).catch(() => null))?.restaurantId;

@@ -2,10 +2,10 @@
 // Tells a customer whose order has not been answered how long that can go on, and whom to ring. The page works this out itself, so
 // it does so even while no server answers.
 
-import {call} from '../shared/dish-facts.js';
+import {callLine} from '../shared/dish-facts.js';
 import {fill, h, notice} from '../shared/dom.js';
 import {clock} from '../shared/format.js';
-import {t, tParts} from '../shared/i18n.js';
+import {t} from '../shared/i18n.js';
 
 const ANSWER_MILLIS = 10 * 60_000;
 /** As KitchenMonitor.ALERT_MILLIS, when the owner of an absent kitchen is alerted. */
@@ -25,7 +25,7 @@ export function waitingNotice(phone, leaving) {
     const millis = status === 'PLACED' && answerBy ? Date.parse(answerBy) - ANSWER_MILLIS + WAITED_MILLIS - Date.now() : null;
     const say = () => fill(element, notice('warn',
       h('p', {id: 'unanswered'}, t('The restaurant has not answered yet. If it does not answer by {{time}}, your order will expire.', {time: clock(answerBy)})),
-      phone && h('p', {}, tParts('Call the restaurant: {{phone}}', {phone: call(phone)}))));
+      callLine(phone)));
     if (millis !== null && millis <= 0) {
       say();
     } else {

@@ -2,7 +2,7 @@
 
 import {h} from './dom.js';
 import {capital} from './format.js';
-import {onLanguage, region, retranslated, t} from './i18n.js';
+import {onLanguage, region, retranslated, t, tParts} from './i18n.js';
 import {dial} from './phone.js';
 
 export const DIETS = ['vegetarian', 'vegan', 'halal', 'kosher'];
@@ -110,6 +110,9 @@ const ONE_NUMBER_CHARS = 20;
 
 /** A link that calls the number, or only the text if it has none. */
 export const call = phone => h(dial(phone, region.callingCode) ? 'a' : 'span', {href: dial(phone, region.callingCode), class: phone.length <= ONE_NUMBER_CHARS && 'unbroken'}, phone);
+
+/** A paragraph with that link; nothing without a number. */
+export const callLine = (phone, attributes = {}) => phone && h('p', attributes, tParts('Call the restaurant: {{phone}}', {phone: call(phone)}));
 
 /** Tells customers to ask, and where if the restaurant has given its number. */
 export const askBy = phone => isInKitchen ? t('Allergens not stated') : [t('Allergens: ask the restaurant'), phone && [', ', call(phone)]];

@@ -7,7 +7,7 @@ root=$(dirname "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")")
 here=$root/benchmark/compare
 readonly root here host=127.0.0.1
 
-peers=() rounds=3 seconds=10 warm_up=20 orders=100000 base=27000 json='' keep=false earlier=''
+peers=() rounds=3 seconds=10 warm_up=20 orders=100000 base=27000 json='' keep=false serve=false earlier=''
 connections=(1 16 64 256) operations=(place read)
 systems=() work='' runs=''
 
@@ -29,6 +29,7 @@ main() {
   trap 'exit 143' TERM HUP
   install_programs
   "$root/grapevine" build && "$root/grapevine" bench --version >/dev/null || exit
+  ! $serve || { "$root/grapevine" serve --help >/dev/null && "$root/grapevine" build; } || exit
   refuse_busy_ports
   make_directory
   write_notes
@@ -47,6 +48,7 @@ read_arguments() {
     case $1 in
       --help | -h) print_help; exit 0 ;;
       --keep) keep=true ;;
+      --serve) serve=true ;;
       --rounds | --seconds | --warm-up | --orders | --port | --connections | --operations | --json | --before)
         case ${2-} in '' | --*) wrong "$1 needs a value" ;; esac
         read_option "$1" "$2"
@@ -113,6 +115,7 @@ the result shows how much other load there was. Baskets differ and reads are spr
   --connections "N ..."  numbers of connections to measure with (default "1 16 64 256")
   --operations "O ..."   place (an order) and read (a customer's own order by its id); default "place read"
   --orders N             how many orders the reads are spread over; they are placed first (default 100000)
+  --serve                measure three machines of "grapevine serve", and not the four processes of launch.sh; the first gets the load
   --before DIR           also measure the Grapevine of this other clone, for example of the last release, as "before"
   --json FILE            also write every run and the comparison to this file
   --port BASE            first port to use (default 27000)

@@ -8,6 +8,7 @@ install_programs() {
   local missing=()
   command -v wrk >/dev/null || missing+=(wrk)
   command -v curl >/dev/null || missing+=(curl)
+  if $serve && ! command -v jq >/dev/null; then missing+=(jq); fi
   if compares redis && ! command -v redis-server >/dev/null; then missing+=(redis-server); fi
   if compares postgresql && ! find_postgresql; then missing+=("$(postgresql_package)"); fi
   [ ${#missing[@]} -eq 0 ] || install_packages "${missing[@]}"

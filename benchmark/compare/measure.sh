@@ -16,7 +16,7 @@ prepare_customers() {
       grapevine | before) known=() ;;
       *) known=(--known "$work/customers-grapevine") ;;
     esac
-    "${java[@]}" grapevine.benchmark.compare.CreateTestCustomersMain --url "$(url_of "$system")" --body "$here/order.json" \
+    "${java[@]}" grapevine.benchmark.compare.CreateTestCustomersMain --url "$(url_of "$system")" --body "$(order_of "$system")" \
       --guests "$guests" --orders "$each" --output "$work/customers-$system" ${known[@]+"${known[@]}"} ||
       fail "$system did not take the orders; --keep keeps its logs"
   done
@@ -83,7 +83,7 @@ run_load() { # system operation connections seconds
   # Counted here, because a command in the background changes only its own copy of a variable.
   loads=$((loads + 1))
   wrk -t "$threads" -c "$3" -d "$4" --timeout 10s -s "$here/orders.lua" "$(url_of "$1")" -- \
-    "$2" "$work/customers-$1" "$here/order.json" "$loads" >"$work/wrk" 2>&1 </dev/null &
+    "$2" "$work/customers-$1" "$(order_of "$1")" "$loads" >"$work/wrk" 2>&1 </dev/null &
   load=$!
   # Runs in the background, because bash handles a signal only after a foreground command has ended.
   wait "$load" || fail "wrk against $1 failed: $(tail -n 2 "$work/wrk")"

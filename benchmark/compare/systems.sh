@@ -3,7 +3,7 @@
 
 # Offsets from BASE. Grapevine's front end listens on BASE itself.
 readonly replica_offset=100 before_offset=400 redis_offset=201 redis_tier_offset=210 postgresql_offset=301 postgresql_tier_offset=310
-readonly start_seconds=30
+readonly start_seconds=60
 declare -A children # for each system, the ids of its processes that are children of this one
 
 # The HTTP service runs in the same kind of JVM as a front end, with more memory than it needs.
@@ -22,7 +22,7 @@ url_of() { # system
 
 ports_of() { # system
   case $1 in
-    grapevine) ports_of_cluster "$base" ;;
+    grapevine) ports_of_cluster "$base"; ! $serve || echo $((base + 1)) $((base + 2)) ;;
     before) ports_of_cluster $((base + before_offset)) ;;
     redis) seq $((base + redis_offset)) $((base + redis_offset + 2)); echo $((base + redis_tier_offset)) ;;
     postgresql) seq $((base + postgresql_offset)) $((base + postgresql_offset + 2)); echo $((base + postgresql_tier_offset)) ;;
@@ -80,7 +80,37 @@ start_tier() { # redis|postgresql port store-port
 
 # --- Grapevine ---------------------------------------------------------------------------------------------------
 
-start_grapevine() { start_cluster grapevine "$root" "$base"; }
+start_grapevine() { if $serve; then start_machines; else start_cluster grapevine "$root" "$base"; fi; }
+
+start_machines() {
+  local number join=()
+  for number in 1 2 3; do
+    [ "$number" = 1 ] || join=(--join "$("$root/grapevine" cluster add-machine --json --data "$work/m1" | jq -r .code)")
+    spawn grapevine "m$number" "$root/grapevine" serve --data "$work/m$number" --port $((base + number - 1)) ${join[@]+"${join[@]}"}
+    await "machine $number" "m$number" grep -q '^  orders ' "$work/logs/m$number.log"
+  done
+  open_restaurant
+}
+
+# A real shop has no demo, so this makes a restaurant with the dishes of order.json.
+open_restaurant() {
+  local credential restaurant dish
+  credential=$("$root/grapevine" credential --cluster-key "$work/m1/cluster.key")
+  restaurant=$(as_operator POST /v1/restaurants '{"name": "Burgers", "postcode": "DH1 3LE"}' | jq -er '.id // .restaurantId') || exit
+  as_operator PUT "/v1/restaurants/$restaurant/hours" '{"hours": {"mon-sun": "00:00-00:00"}}' >/dev/null
+  for dish in 'Classic beef burger' 'Skin-on chips' 'Vanilla milkshake'; do
+    as_operator POST "/v1/restaurants/$restaurant/menu/items" "{\"category\": \"Menu\", \"name\": \"$dish\", \"pricePence\": 650}" >/dev/null
+  done
+  jq -c --arg id "$restaurant" '.restaurantId = $id' "$here/order.json" >"$work/order-grapevine.json"
+}
+
+as_operator() { # method path JSON
+  curl -sS --fail-with-body --retry 5 -X "$1" -H "Grapevine-Credential: $credential" -H "Idempotency-Key: $RANDOM$RANDOM" \
+    -H 'Content-Type: application/json' -d "$3" -o "$work/answer" "$(url_of grapevine)$2" || fail "$1 $2 was refused: $(cat "$work/answer")"
+  cat "$work/answer"
+}
+
+order_of() { if [ -e "$work/order-$1.json" ]; then echo "$work/order-$1.json"; else echo "$here/order.json"; fi; } # system
 
 start_before() { start_cluster before "$earlier" $((base + before_offset)); }
 
@@ -172,7 +202,7 @@ roots_of() { # system
   local file
   echo "${children[$1]-}"
   case $1 in
-    grapevine | before) for file in "$work/$1"/run/*.pid; do cut -d' ' -f1 "$file"; done ;;
+    grapevine | before) for file in "$work/$1"/run/*.pid; do [ ! -e "$file" ] || cut -d' ' -f1 "$file"; done ;;
     postgresql) for file in "$work"/postgresql/[123]/postmaster.pid; do head -n 1 "$file"; done ;;
   esac
 }

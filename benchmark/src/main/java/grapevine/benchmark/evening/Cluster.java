@@ -48,13 +48,14 @@ final class Cluster implements AutoCloseable {
   /**
    * @param kept null for a temporary directory
    * @param machineCount 0 for launch.sh, which a release without {@code serve} uses in any case
+   * @param prefix as in {@link ServeMachines}
    */
-  Cluster(Path clone, Path kept, int machineCount) throws IOException {
+  Cluster(Path clone, Path kept, int machineCount, List<String> prefix) throws IOException {
     this.clone = clone.toAbsolutePath();
     isKept = kept != null;
     data = isKept ? kept.toAbsolutePath() : Files.createTempDirectory("grapevine-evening");
     boolean isServed = machineCount > 0 && Files.isDirectory(clone.resolve("serve"));
-    machines = isServed ? new ServeMachines(this.clone, data, machineCount) : null;
+    machines = isServed ? new ServeMachines(this.clone, data, machineCount, prefix) : null;
     Runtime.getRuntime().addShutdownHook(new Thread(this::close));
   }
 

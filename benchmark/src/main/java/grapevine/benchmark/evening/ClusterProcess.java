@@ -23,6 +23,7 @@ final class ClusterProcess {
   private static final int STATE = 0;
   private static final int USER_TICKS = 11;
   private static final int SYSTEM_TICKS = 12;
+  private static final int THREADS = 17;
   private static final int START_TICKS = 19;
   private static final int RESIDENT_PAGES = 21;
   private static final int TICK_MILLIS = 10;
@@ -39,6 +40,8 @@ final class ClusterProcess {
    * @param liveMb the objects that survive a garbage collection; null if the process did not tell
    */
   record Memory(String process, Long liveMb, long residentMb) {}
+
+  record Resources(String process, long residentMb, int threads, int openFiles) {}
 
   private ClusterProcess(String name, long pid, String startTicks) {
     this.name = name;
@@ -95,9 +98,22 @@ final class ClusterProcess {
     }
   }
 
+  /** Empty if it has ended. */
+  Optional<Resources> resources() {
+    String[] files = Path.of("/proc/" + pid + "/fd").toFile().list();
+    return stat()
+        .map(
+            stat ->
+                new Resources(
+                    name,
+                    (Long.parseLong(stat[RESIDENT_PAGES]) * PAGE_BYTES) >> 20,
+                    Integer.parseInt(stat[THREADS]),
+                    files == null ? 0 : files.length));
+  }
+
   /** Stops the process for a full garbage collection, so call it after the measurements. */
   Memory memory() throws IOException {
-    long pages = stat().map(stat -> Long.parseLong(stat[RESIDENT_PAGES])).orElse(0L);
+    long residentMb = resources().map(Resources::residentMb).orElse(0L);
     String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
     Process histogram =
         new ProcessBuilder(jcmd, Long.toString(pid), "GC.class_histogram")
@@ -109,7 +125,7 @@ final class ClusterProcess {
         LIVE_BYTES.matcher(
             new String(histogram.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
     Long liveMb = total.find() ? Long.parseLong(total.group(1)) >> 20 : null;
-    return new Memory(name, liveMb, (pages * PAGE_BYTES) >> 20);
+    return new Memory(name, liveMb, residentMb);
   }
 
   private Optional<String[]> stat() {

@@ -38,11 +38,13 @@ final class EveningBenchmark {
   final StreamSubscribers subscribers;
   final Findings findings = new Findings();
   private final SyntheticCountry country;
-  private final List<ClusterProcess> processes;
+  private List<ClusterProcess> processes;
   private final Map<String, OrderLifecycle> orders = new LinkedHashMap<>();
   private final String run = UUID.randomUUID().toString();
   private final Random random = new Random(2);
   private StepStatistics statistics = new StepStatistics();
+
+  private boolean isStepRunning;
 
   /** Null in a plain evening. */
   private PaymentHarness payments;
@@ -83,6 +85,38 @@ final class EveningBenchmark {
             new SyntheticPhotos(SyntheticPhotos.SCENES),
             country.restaurants,
             subscribers::of);
+  }
+
+  /** Restarts the machines, and returns after how many seconds they have confirmed an order. */
+  double restart(ServeMachines machines) throws IOException {
+    machines.stop();
+    loop.runFor(LAST_NEWS_MILLIS); // closes the connections
+    long began = System.nanoTime();
+    machines.startAgain();
+    processes = machines.processes();
+    OrderLifecycle first = order(System.nanoTime(), OrderStep.PLACE, false);
+    loop.runUntil(() -> first.acknowledged() != null, DRAIN_MILLIS_MAX);
+    if (first.acknowledged() == null) {
+      throw new IOException("no order was confirmed after the restart");
+    }
+    return (System.nanoTime() - began) / 1e9;
+  }
+
+  /** From now on, each stream that stays all evening loses its connection once in this time. */
+  void dropStreamsEvery(int seconds) {
+    List<EventStreamClient> all = subscribers.standing;
+    loop.after(
+        Math.max(1, 1000L * seconds / all.size()),
+        () -> {
+          if (isStepRunning) {
+            all.get(random.nextInt(all.size())).reopen();
+          }
+          dropStreamsEvery(seconds);
+        });
+  }
+
+  List<ClusterProcess.Resources> resources() {
+    return processes.stream().flatMap(process -> process.resources().stream()).toList();
   }
 
   boolean hasPayments() {
@@ -155,11 +189,15 @@ final class EveningBenchmark {
     CompletableFuture<PhotoUploads.Result> uploaded =
         photos == null || isWarmUp ? CompletableFuture.completedFuture(null) : photos.begin(millis);
     loop.after(millis / 2, () -> kill(victims));
+    isStepRunning = true;
     loop.runFor(millis / 3);
+    int doneBefore = statistics.done;
     Map<String, Long> before = cpuMillis();
     long measuredFrom = System.nanoTime();
     loop.runFor(millis - millis / 3);
     double measuredMillis = (System.nanoTime() - measuredFrom) / 1e6;
+    isStepRunning = false;
+    statistics.deliveredPerSecond = 1000 * (statistics.done - doneBefore) / measuredMillis;
     Map<String, Double> cores = new LinkedHashMap<>();
     cpuMillis()
         .forEach((name, used) -> cores.put(name, (used - before.get(name)) / measuredMillis));
@@ -230,13 +268,17 @@ final class EveningBenchmark {
   }
 
   private void order(long dueNanos, OrderStep last) {
+    order(dueNanos, last, hasPayments() && orders.size() % 2 == 0);
+  }
+
+  private OrderLifecycle order(long dueNanos, OrderStep last, boolean isOnline) {
     statistics.late.recordSince(dueNanos);
     Meal meal = country.meal(random);
-    boolean isOnline = hasPayments() && orders.size() % 2 == 0;
     OrderLifecycle order =
         new OrderLifecycle(this, statistics, run + orders.size(), meal, last, isOnline);
     orders.put(order.id, order);
     order.begin(meal);
+    return order;
   }
 
   private void kill(List<String> victims) {

@@ -61,6 +61,7 @@ public final class EveningMain implements Callable<Integer> {
 
   /**
    * @param startSeconds null if the cluster ran already
+   * @param firstOrderSeconds after a restart; null without one
    * @param retention null without it
    * @param highestRateHeld 0 if none has; with retention, unless every step has
    */
@@ -68,6 +69,7 @@ public final class EveningMain implements Callable<Integer> {
       String directory,
       DataSetSizes sizes,
       Double startSeconds,
+      Double firstOrderSeconds,
       EveningBenchmark.Streams streams,
       List<StepResult> steps,
       List<ClusterProcess.Memory> memory,
@@ -110,7 +112,7 @@ public final class EveningMain implements Callable<Integer> {
 
   private int measureAll(SyntheticCountry country) throws IOException {
     if (options.isOnlyPreparing) {
-      try (Cluster cluster = new Cluster(Cluster.PROJECT, options.data, 0)) {
+      try (Cluster cluster = new Cluster(Cluster.PROJECT, options.data, 0, List.of())) {
         cluster.prepare(country);
       }
       return 0;
@@ -146,7 +148,7 @@ public final class EveningMain implements Callable<Integer> {
     Report report = report();
     Run run;
     try (WebhookReceiver receiver = withPayments ? new WebhookReceiver() : null;
-        Cluster cluster = new Cluster(clone, data, options.machines);
+        Cluster cluster = new Cluster(clone, data, options.machines, options.machinePrefix);
         SelectorLoop loop = new SelectorLoop()) {
       cluster.prepare(country);
       int frontEnds = options.victims.isEmpty() ? 1 : 2;
@@ -166,9 +168,17 @@ public final class EveningMain implements Callable<Integer> {
         Report.say("making the photos");
         evening.uploadPhotos(options.photos);
       }
+      Double firstOrderSeconds = null;
+      if (options.isCold && cluster.machines != null) {
+        firstOrderSeconds = evening.restart(cluster.machines);
+        report.firstOrder(firstOrderSeconds);
+      }
       Report.say("opening the streams");
       EveningBenchmark.Streams streams = evening.openStreams(options.followers());
       report.opened(clone, country.sizes, startSeconds, streams);
+      if (options.reconnectSeconds > 0) {
+        evening.dropStreamsEvery(options.reconnectSeconds);
+      }
       List<StepResult> steps;
       RetentionRun.Result retained = null;
       if (options.hasRetention) {
@@ -177,7 +187,9 @@ public final class EveningMain implements Callable<Integer> {
         retained = retention.check();
         report.retained(retained, steps);
       } else {
-        evening.leaveOrdersOpen();
+        if (!options.isCold) {
+          evening.leaveOrdersOpen();
+        }
         steps = steps(evening, cluster.machines, options.rates(withPayments), report);
       }
       Report.say("checking orders and screens");
@@ -193,6 +205,7 @@ public final class EveningMain implements Callable<Integer> {
               clone.toString(),
               country.sizes,
               startSeconds,
+              firstOrderSeconds,
               streams,
               steps,
               memory,
@@ -218,7 +231,7 @@ public final class EveningMain implements Callable<Integer> {
   private List<StepResult> warmUp(EveningBenchmark evening, List<Double> rates, Report report)
       throws IOException {
     List<StepResult> steps = new ArrayList<>();
-    if (options.warmUpSeconds > 0) {
+    if (options.warmUpSeconds > 0 && !options.isCold) {
       steps.add(evening.step(options.warmUpRate(rates), options.warmUpSeconds, true, List.of()));
       report.step(steps.get(0));
     }
@@ -256,6 +269,7 @@ public final class EveningMain implements Callable<Integer> {
                 rates.get(i), options.seconds, false, isLast ? options.victims : List.of());
         steps.add(step);
         report.step(step);
+        evening.resources().forEach(report::resources);
         misses += step.held() ? 0 : 1;
         if (machines != null && options.backupDestination != null) {
           if (i == 0) {

@@ -53,6 +53,27 @@ final class EveningOptions {
   int machines;
 
   @Option(
+      names = "--cold",
+      description =
+          "With --serve, restart the machines when all is set up, measure the time until the first order, and skip the warm-up.")
+  boolean isCold;
+
+  @Option(
+      names = "--serve-under",
+      paramLabel = "COMMAND",
+      split = " +",
+      splitSynopsisLabel = " ",
+      description =
+          "With --serve, start each machine through this command, which sets its limits: 'taskset -c 0' gives it one core.")
+  List<String> machinePrefix = new ArrayList<>();
+
+  @Option(
+      names = "--reconnect",
+      paramLabel = "SECONDS",
+      description = "Kitchens and couriers reconnect this often, on average. Default: never")
+  int reconnectSeconds;
+
+  @Option(
       names = "--backup-to",
       paramLabel = "WHERE",
       description =
@@ -198,7 +219,11 @@ final class EveningOptions {
     requireRange("--warm-up", warmUpSeconds, 0, 3_600);
     requireRange("--port", port, 1024, 65_000);
     requireRange("--serve", machines, 0, 9);
+    requireRange("--reconnect", reconnectSeconds, 0, 3_600);
     require(backupDestination == null || machines > 0, "--backup-to needs --serve");
+    require(
+        machines > 0 || (!isCold && machinePrefix.isEmpty()),
+        "--cold and --serve-under need --serve");
     require(
         machines == 0 || (victims.isEmpty() && !hasRetention && !isOnlyPreparing),
         "--serve cannot be combined with --kill, --retention or --prepare-only");

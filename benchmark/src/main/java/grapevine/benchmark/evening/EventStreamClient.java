@@ -71,6 +71,15 @@ final class EventStreamClient implements SelectorLoop.Reader, EventParser.Listen
     return isClosed;
   }
 
+  /** As a device does when its network changes. */
+  void reopen() {
+    if (isLive) {
+      isLive = false;
+      connection.close();
+      connect();
+    }
+  }
+
   void close() {
     isClosed = true;
     isLive = false;

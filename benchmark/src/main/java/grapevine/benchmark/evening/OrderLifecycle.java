@@ -12,6 +12,7 @@ import grapevine.ordering.orders.OrderStatus;
 import java.net.URI;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -51,6 +52,9 @@ final class OrderLifecycle implements LiveOrderList.Listener {
   private String token;
   private long totalPence;
   private long placedNanos;
+  private long confirmedTryNanos;
+  private long kitchenSawNanos;
+  private boolean isPageLate;
   private boolean hasPage;
   private boolean hasPaid;
   private boolean isSeenByKitchen;
@@ -133,7 +137,9 @@ final class OrderLifecycle implements LiveOrderList.Listener {
         return;
       }
       statistics.kitchens.recordSince(sentNanos.get(OrderStatus.PLACED));
+      kitchenSawNanos = System.nanoTime();
       if (acknowledged != null) {
+        countIfInTime();
         goOn();
       }
     }
@@ -155,6 +161,8 @@ final class OrderLifecycle implements LiveOrderList.Listener {
     if (order.paymentUrl() != null && !hasPage && !isOver) {
       hasPage = true;
       statistics.pages.recordSince(placedNanos);
+      isPageLate =
+          millisBetween(confirmedTryNanos, System.nanoTime()) >= StepStatistics.PAGE_MILLIS_MAX;
       following.close();
       evening.loop.after(PAYING_MILLIS, () -> pay(URI.create(order.paymentUrl()).getPath()));
     } else if (order.status().isFinal() && !order.isHeld()) {
@@ -211,13 +219,31 @@ final class OrderLifecycle implements LiveOrderList.Listener {
   private void taken(OrderStep step) {
     acknowledged = step;
     if (step == OrderStep.PLACE) {
+      statistics.confirmed++;
+      confirmedTryNanos = evening.calls.answeredTryNanos();
       following.open(token);
+      if (isSeenByKitchen) {
+        countIfInTime();
+      }
     }
     if (step == OrderStep.PLACE && isOnline) {
       giveUpUnless(() -> hasPage, "no payment page");
     } else {
       happened(step);
     }
+  }
+
+  /** Unlike the latencies, this leaves out the tries that were refused before the confirmation. */
+  private void countIfInTime() {
+    long sinceNanos = isOnline ? sentNanos.get(OrderStatus.PLACED) : confirmedTryNanos;
+    if (!isPageLate
+        && millisBetween(sinceNanos, kitchenSawNanos) < StepStatistics.KITCHEN_MILLIS_MAX) {
+      statistics.servedInTime++;
+    }
+  }
+
+  private static long millisBetween(long fromNanos, long toNanos) {
+    return TimeUnit.NANOSECONDS.toMillis(toNanos - fromNanos);
   }
 
   private void pay(String page) {

@@ -79,6 +79,11 @@ record Report(PrintStream out) {
     line(
         "     seen: %,d orders by kitchens, %,d offers by couriers, %,d steps by customers",
         step.kitchensSee().count(), step.couriersSee().count(), step.customersSee().count());
+    if (!step.held()) {
+      line(
+          "     %,d of %,d confirmed orders had a late kitchen or payment page; %.0f were delivered a second",
+          step.confirmedLate(), step.confirmed(), step.deliveredPerSecond());
+    }
     if (step.paymentPages().count() + step.webhooks().count() > 0) {
       line(
           "     %,d payment pages came after %s, and %,d webhooks after %s",
@@ -111,6 +116,16 @@ record Report(PrintStream out) {
         times(photos.each()),
         photos.refusals().isEmpty() ? "" : "; repeated: " + photos.refusals(),
         photos.failures().isEmpty() ? "" : "; FAILED: " + photos.failures());
+  }
+
+  void firstOrder(double seconds) {
+    line("After a restart, the first order was confirmed in %.1f s.", seconds);
+  }
+
+  void resources(ClusterProcess.Resources used) {
+    line(
+        "     %s has %d MB resident, %d threads and %,d open files",
+        used.process(), used.residentMb(), used.threads(), used.openFiles());
   }
 
   void backups(List<String> news) {

@@ -34,6 +34,7 @@ final class RetryingCalls {
   private final Consumer<String> onRefusal;
   private final ConnectionPool pool;
   private final Random random = new Random();
+  private long answeredTryNanos;
 
   /**
    * How a call has ended.
@@ -65,6 +66,11 @@ final class RetryingCalls {
     this.loop = loop;
     this.onRefusal = onRefusal;
     pool = new ConnectionPool(loop, CONNECTIONS_MAX, TimeUnit.MILLISECONDS.toNanos(TRY_MILLIS_MAX));
+  }
+
+  /** When the try was sent whose answer is being handled now. */
+  long answeredTryNanos() {
+    return answeredTryNanos;
   }
 
   void get(UserDevice client, String path, Consumer<Answer> then) {
@@ -171,6 +177,7 @@ final class RetryingCalls {
         String seconds = header(read, HttpResponseParser.RETRY_AFTER);
         refused(answer, seconds == null ? 0 : 1000 * Long.parseLong(seconds));
       } else {
+        answeredTryNanos = dueNanos();
         call.then().accept(answer);
       }
     }

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.benchmark.http.FrontEndAddress;
 import grapevine.common.Json;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -34,9 +37,15 @@ final class ServeMachines {
   private final Path data;
   private final int count;
   private final Map<String, Process> running = new ConcurrentSkipListMap<>();
+  private final List<String> prefix;
+  private int firstPort;
   private int newsTold;
 
-  ServeMachines(Path clone, Path data, int count) {
+  /**
+   * @param prefix the words before each machine's command, such as {@code taskset -c 0}
+   */
+  ServeMachines(Path clone, Path data, int count, List<String> prefix) {
+    this.prefix = prefix;
     grapevine = clone.resolve("grapevine");
     this.data = data;
     this.count = count;
@@ -53,6 +62,7 @@ final class ServeMachines {
 
   /** Returns when all take orders. */
   void start(int firstPort, List<Object> options) throws IOException {
+    this.firstPort = firstPort;
     for (int i = 0; i < count; i++) {
       String name = "m" + (i + 1);
       List<Object> arguments =
@@ -63,13 +73,38 @@ final class ServeMachines {
         arguments.addAll(
             List.of("--join", Json.read(invitation, JsonNode.class).path("code").asText()));
       }
-      Process process =
-          Cluster.command(grapevine, arguments.toArray())
-              .redirectErrorStream(true)
-              .redirectOutput(logOf(name).toFile())
-              .start();
-      running.put(name, process);
-      awaitReady(name, process);
+      launch(name, arguments);
+      await(name, () -> log(name).contains(READY));
+    }
+  }
+
+  /** Starts all at once, after {@link #stop}. Returns when their ports are open. */
+  void startAgain() throws IOException {
+    for (String name : running.keySet()) {
+      launch(name, List.of("serve", "--data", data.resolve(name)));
+    }
+    for (int i = 0; i < count; i++) {
+      int port = firstPort + i;
+      await("m" + (i + 1), () -> isOpen(port));
+    }
+  }
+
+  private void launch(String name, List<Object> arguments) throws IOException {
+    List<String> words = new ArrayList<>(prefix);
+    words.addAll(Cluster.command(grapevine, arguments.toArray()).command());
+    running.put(
+        name,
+        new ProcessBuilder(words)
+            .redirectErrorStream(true)
+            .redirectOutput(ProcessBuilder.Redirect.appendTo(logOf(name).toFile()))
+            .start());
+  }
+
+  private static boolean isOpen(int port) {
+    try (Socket probe = new Socket(InetAddress.getLoopbackAddress(), port)) {
+      return probe.isConnected();
+    } catch (IOException refused) {
+      return false;
     }
   }
 
@@ -97,9 +132,14 @@ final class ServeMachines {
     running.values().forEach(process -> process.onExit().join());
   }
 
-  private void awaitReady(String name, Process process) throws IOException {
+  private interface Condition {
+    boolean isMet() throws IOException;
+  }
+
+  private void await(String name, Condition condition) throws IOException {
+    Process process = Objects.requireNonNull(running.get(name));
     long beganNanos = System.nanoTime();
-    while (!log(name).contains(READY)) {
+    while (!condition.isMet()) {
       if (!process.isAlive() || System.nanoTime() - beganNanos > START_MAX.toNanos()) {
         throw new IOException(name + " has not started:\n" + log(name));
       }

@@ -9,6 +9,8 @@ import java.util.TreeMap;
  * The measurements at one order rate. The latency of each stream event counts from when the request
  * that caused it was sent.
  *
+ * @param confirmedLate confirmed orders whose kitchen or payment page was late
+ * @param deliveredPerSecond during the last two thirds of the step
  * @param streamsOpen how many of the streams that stay all evening were open at the end
  * @param failures why orders were not delivered
  * @param refusals why requests were repeated and streams opened again
@@ -25,6 +27,9 @@ record StepResult(
     boolean held,
     int orders,
     int delivered,
+    int confirmed,
+    int confirmedLate,
+    double deliveredPerSecond,
     long streamsOpen,
     Map<String, Integer> failures,
     Map<String, Integer> refusals,
@@ -55,6 +60,9 @@ record StepResult(
         statistics.holds() && (photos == null || photos.stored() == photos.wanted()),
         statistics.orders,
         statistics.done,
+        statistics.confirmed,
+        statistics.confirmed - statistics.servedInTime,
+        statistics.deliveredPerSecond,
         statistics.streamsOpen,
         new TreeMap<>(statistics.failures),
         new TreeMap<>(statistics.refusals),

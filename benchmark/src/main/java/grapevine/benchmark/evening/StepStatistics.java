@@ -6,6 +6,9 @@ import java.util.TreeMap;
 
 /** Counts the outcomes and records the latencies of the orders in one load step. */
 final class StepStatistics {
+  static final int KITCHEN_MILLIS_MAX = 1_000;
+  static final int PAGE_MILLIS_MAX = 2_000;
+
   final LatencyHistogram calls = new LatencyHistogram();
   final LatencyHistogram kitchens = new LatencyHistogram();
   final LatencyHistogram couriers = new LatencyHistogram();
@@ -21,6 +24,12 @@ final class StepStatistics {
   int webhooksAwaited;
   int done;
   int running;
+  int confirmed;
+
+  /** Confirmed orders that their kitchen has seen in time, and whose payment page was in time. */
+  int servedInTime;
+
+  double deliveredPerSecond;
   long streamsOpen;
 
   void failed(String why) {
@@ -39,8 +48,8 @@ final class StepStatistics {
     return orders > 0
         && isNearlyAll(done, orders)
         && isNearlyAll(calls.countUnder(500), calls.count())
-        && isNearlyAll(kitchens.countUnder(1000), orders)
-        && isNearlyAll(pages.countUnder(2000), online)
+        && isNearlyAll(kitchens.countUnder(KITCHEN_MILLIS_MAX), orders)
+        && isNearlyAll(pages.countUnder(PAGE_MILLIS_MAX), online)
         && isNearlyAll(webhooks.countUnder(5000), webhooksDue);
   }
 

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Makes the class archives that let a replica manager, a front end and a client start faster, unless they are there.
+# Makes the class archives that let a replica manager, a front end, a client and serve start faster, unless they are there.
 set -eu
 root=$(CDPATH='' cd -P -- "$(dirname "$0")/.." && pwd)
 
@@ -7,6 +7,11 @@ root=$(CDPATH='' cd -P -- "$(dirname "$0")/.." && pwd)
 . "$root/scripts/java.sh"
 
 find_java
-if has_archive replica && has_archive frontend && has_archive client; then exit 0; fi
+set -- "$(archive_of replica)" "$(archive_of frontend)" "$(archive_of client)"
+# A checkout builds serve only when it is used.
+if [ -e "$(jar_of serve)" ]; then
+  has_archive serve || set -- "$@" "$(archive_of serve)"
+fi
+if [ $# -eq 3 ] && has_archive replica && has_archive frontend && has_archive client; then exit 0; fi
 exec "$java" -Xmx64m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp "$(jar_of launcher)" grapevine.launcher.ClassArchives \
-  "$root" "$(archive_of replica)" "$(archive_of frontend)" "$(archive_of client)" </dev/null
+  "$root" "$@" </dev/null

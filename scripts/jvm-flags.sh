@@ -10,11 +10,11 @@ find_flags() { # part; sets flags
     # The JVM's second compiler would take processor time from the cluster that is measured.
     benchmark) flags="-Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xshare:auto" ;;
     # A larger young generation would leave too little for menus (docs/operations/limits.md).
-    replica) flags="-Xmx512m -XX:MaxNewSize=128m $(server_flags) -XX:FreqInlineSize=100 -XX:InlineSmallCode=1000" ;;
+    replica) flags="-Xmx512m -XX:MaxNewSize=128m $(part_flags) -XX:FreqInlineSize=100 -XX:InlineSmallCode=1000" ;;
     # With as little inlining as a replica manager, a front end would stay a tenth slower.
-    frontend) flags="-Xmx256m $(server_flags) -XX:FreqInlineSize=200 -XX:InlineSmallCode=1500" ;;
-    # The heaps of a replica manager and a front end together. Loading the classes of both would cause two full collections.
-    serve) flags="-Xmx768m -XX:MaxNewSize=160m -XX:MetaspaceSize=160m $(server_flags) -XX:FreqInlineSize=200 -XX:InlineSmallCode=1500" ;;
+    frontend) flags="-Xmx256m $(part_flags) -XX:FreqInlineSize=200 -XX:InlineSmallCode=1500" ;;
+    # Loading the classes of a replica manager and a front end would cause two full collections.
+    serve) flags="$(server_flags) $(heap_flags) -XX:MetaspaceSize=160m $(compiler_flags_of_serve)" ;;
     # Enough for a full ledger. It takes only what it needs.
     standin) flags="-Xms16m -Xmx640m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xshare:auto -XX:+ExitOnOutOfMemoryError" ;;
     # A client runs for seconds: the JVM's first compiler is enough and starts sooner.
@@ -22,28 +22,74 @@ find_flags() { # part; sets flags
   esac
 }
 
+# Java needs about 128 MB beside its heap. Half of the rest stays free for backups and for the system's file cache. A heap above
+# 4 GB would take seconds to collect.
+heap_flags() {
+  heap=$((($(memory_mb) - 128) / 2))
+  [ "$heap" -ge 128 ] || heap=128
+  [ "$heap" -le 4096 ] || heap=4096
+  echo "-Xmx${heap}m -XX:MaxNewSize=$((heap < 1024 ? heap / 4 : 256))m"
+  # A takeaway's heap reaches this size anyway. Growing to it would cost a full collection while the first orders wait.
+  echo "-Xms$((heap < 160 ? heap : 160))m -XX:NewSize=32m"
+}
+
+# The machine's memory, or the lowest limit of this process's control groups, as in a container. 2 GB where neither is known.
+memory_mb() {
+  {
+    awk '/^MemTotal:/ { print $2 * 1024 }' /proc/meminfo || echo 2147483648
+    while IFS=: read -r _ controller group; do
+      case $controller in '') limit=memory.max ;; memory) limit=memory.limit_in_bytes ;; *) continue ;; esac
+      while :; do
+        cat "/sys/fs/cgroup/$controller$group/$limit" || :
+        [ -n "$group" ] || break
+        group=${group%/*}
+      done
+    done </proc/self/cgroup || :
+  } 2>/dev/null | awk '$1 + 0 > 0 && (!least || $1 + 0 < least) { least = $1 + 0 } END { printf "%d\n", least / 1048576 }'
+}
+
 server_flags() {
   # Versions of Java that lack a flag ignore it.
   echo -XX:+IgnoreUnrecognizedVMOptions -XX:+UseSerialGC -Xshare:auto
   # Out of memory, a process answers some calls and loses others. It exits instead, so that the others are asked.
   echo -XX:+ExitOnOutOfMemoryError
-  # The heap begins small, so that a takeaway's cluster fits a small server. It grows in large steps, because each costs a full collection.
-  echo -Xms64m -XX:NewSize=24m -XX:MinHeapFreeRatio=60 -XX:MaxHeapFreeRatio=90
+  # The heap grows in large steps, because each costs a full collection.
+  echo -XX:MinHeapFreeRatio=60 -XX:MaxHeapFreeRatio=90
   # The counters for jstat wake a thread twenty times a second.
   echo -XX:-UsePerfData
   # What survives two collections belongs to an open order or a stream. Copying it thirteen more times only lengthens the pauses.
   echo -XX:MaxTenuringThreshold=2
+  # Gives the memory that the compilers have freed back to the system. Some updates of Java 17 call this experimental.
+  ! getconf GNU_LIBC_VERSION >/dev/null 2>&1 || echo -XX:+UnlockExperimentalVMOptions -XX:TrimNativeHeapInterval=5000
+  # The protobuf inside Ratis uses sun.misc.Unsafe, which Java 24 and later would warn of at every start.
+  case ${java_version:-17} in 1[0-9]* | 2[0-3]*) ;; *) echo --sun-misc-unsafe-memory-access=allow ;; esac
+}
+
+# For a replica manager or a front end in a process of its own. Its heap begins small, so that a takeaway's cluster fits a small server.
+part_flags() {
+  echo -Xms64m -XX:NewSize=24m
+  server_flags
+  compiler_flags
+  huge_pages_flag
+}
+
+compiler_flags() {
   # Java's second compiler begins later with loops, so that it leaves out code that runs only at the start.
   echo -XX:Tier4InvocationThreshold=5000 -XX:Tier4MinInvocationThreshold=1500
   echo -XX:Tier4CompileThreshold=30000 -XX:Tier4BackEdgeThreshold=400000
   # It spends most of its time on loops, and on huge methods into which it inlines all that they call. With less of both, new
   # processes reach their speed sooner.
   echo -XX:MaxInlineLevel=9 -XX:LoopOptsCount=5 -XX:LoopUnrollLimit=0 -XX:-UseSuperWord -XX:-PartialPeelLoop -XX:-LoopUnswitching
-  # Gives the memory that the compilers have freed back to the system. Some updates of Java 17 call this experimental.
-  ! getconf GNU_LIBC_VERSION >/dev/null 2>&1 || echo -XX:+UnlockExperimentalVMOptions -XX:TrimNativeHeapInterval=5000
-  huge_pages_flag
-  # The protobuf inside Ratis uses sun.misc.Unsafe, which Java 24 and later would warn of at every start.
-  case ${java_version:-17} in 1[0-9]* | 2[0-3]*) ;; *) echo --sun-misc-unsafe-memory-access=allow ;; esac
+}
+
+# On one core, the second compiler would take half of the processor from the first customers.
+compiler_flags_of_serve() {
+  if [ "$(nproc 2>/dev/null)" = 1 ]; then
+    echo -XX:TieredStopAtLevel=1
+  else
+    compiler_flags
+    echo -XX:FreqInlineSize=200 -XX:InlineSmallCode=1500
+  fi
 }
 
 # Huge pages save address translations, which cost most in virtual machines. Where there are none, the JVM would warn.

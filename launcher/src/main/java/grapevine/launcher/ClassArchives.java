@@ -11,7 +11,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -21,7 +23,7 @@ import java.util.stream.Stream;
  * faster. Errors are not fatal: without an archive, a process only starts more slowly.
  */
 public final class ClassArchives {
-  private static final List<String> PARTS = List.of("replica", "frontend", "client");
+  private static final List<String> PARTS = List.of("replica", "frontend", "client", "serve");
   private static final int STEP_SECONDS_MAX = 300;
   private static final Pattern READY = Pattern.compile(" ready at http://(\\S+) in ");
 
@@ -37,7 +39,10 @@ public final class ClassArchives {
     this.root = root;
   }
 
-  /** The arguments are the root of the release, and the archive of each of the three parts. */
+  /**
+   * The arguments are the root of the release, and the archive of each part. That of serve is
+   * optional.
+   */
   public static void main(String[] arguments) throws IOException {
     ShutdownSignalHandler.defer();
     ClassArchives archives = new ClassArchives(Path.of(arguments[0]));
@@ -57,7 +62,8 @@ public final class ClassArchives {
       removeOldReleases(archives.get(0).getParent().getParent());
     }
     learnClasses();
-    for (int i = 0; i < PARTS.size(); i++) {
+    listClassesOfServe();
+    for (int i = 0; i < archives.size(); i++) {
       dump(PARTS.get(i), archives.get(i));
     }
   }
@@ -97,6 +103,17 @@ public final class ClassArchives {
     await("client", () -> !client.isAlive());
     processes.forEach(Process::destroy);
     await("replica", () -> processes.stream().noneMatch(Process::isAlive));
+  }
+
+  /** It runs a replica manager and a front end, and few classes of its own. */
+  private void listClassesOfServe() throws IOException {
+    Set<String> lines = new LinkedHashSet<>();
+    for (String part : List.of("replica", "frontend")) {
+      // Java 18 and later number the classes, and the numbers of two lists would clash.
+      Files.readAllLines(work.resolve(part + ".classes"))
+          .forEach(line -> lines.add(line.replaceFirst(" id: \\d+$", "")));
+    }
+    Files.write(work.resolve("serve.classes"), lines);
   }
 
   /** Returns the address at which the process listens. */

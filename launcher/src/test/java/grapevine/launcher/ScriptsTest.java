@@ -55,6 +55,29 @@ class ScriptsTest {
   }
 
   @Test
+  void the_heap_of_serve_follows_the_memory() throws Exception {
+    assertThat(flagsOfServe(512, 2)).contains("-Xmx192m");
+    assertThat(flagsOfServe(2_048, 2)).contains("-Xmx960m");
+    assertThat(flagsOfServe(32_768, 2)).contains("-Xmx4096m");
+  }
+
+  @Test
+  void on_one_core_serve_uses_only_the_first_compiler() throws Exception {
+    assertThat(flagsOfServe(512, 1)).contains("TieredStopAtLevel=1");
+    assertThat(flagsOfServe(512, 2)).doesNotContain("TieredStopAtLevel");
+  }
+
+  private String flagsOfServe(int memoryMb, int cores) throws Exception {
+    String script =
+        ". scripts/jvm-flags.sh; memory_mb() { echo "
+            + memoryMb
+            + "; }; nproc() { echo "
+            + cores
+            + "; }; find_flags serve; echo $flags";
+    return Release.run(0, release.command("sh", "-c", script));
+  }
+
+  @Test
   void wrong_arguments_end_with_2() throws Exception {
     assertThat(Release.run(2, release.command("./launch.sh", "--now")))
         .isEqualTo("launch.sh: unknown option --now; see ./launch.sh --help\n");

@@ -21,9 +21,10 @@ public final class Caches {
     return builder().maximumSize(entriesMax).build();
   }
 
+  /** The weights are bytes, and their limit follows the heap ({@link HeapBudget}). */
   public static <K, V> Cache<K, V> ofWeight(long weightMax, ToIntFunction<V> weigher) {
     return builder()
-        .maximumWeight(weightMax)
+        .maximumWeight(HeapBudget.scale(weightMax))
         .<K, V>weigher((key, value) -> weigher.applyAsInt(value))
         .build();
   }

@@ -29,6 +29,9 @@ import java.util.function.Supplier;
  * the event loop last.
  */
 public final class FrontEndProcess {
+  /** A new order is late if it takes longer to reach its kitchen, or to get its payment page. */
+  private static final double ORDER_WAIT_NANOS_MAX = 1e9;
+
   private final ProcessMetrics process = new ProcessMetrics();
   private final FrontEndMetrics metrics;
   private final RequestMetrics requests;
@@ -125,7 +128,7 @@ public final class FrontEndProcess {
   private void run(Supplier<Argon2id> argon2id) throws Exception {
     loop.observe(streams);
     loop.start();
-    AdmissionControl admission = new AdmissionControl(scheduler.clock());
+    AdmissionControl admission = new AdmissionControl(scheduler.clock(), this::lateness);
     metrics.admission(admission::limit, admission::underWay);
     metrics.streams(streams::count);
     server.start(
@@ -134,6 +137,11 @@ public final class FrontEndProcess {
         admission,
         new CorsPolicy(loop::isFrontEnd, loop.recentSettings()::refresh),
         scheduler.clock());
+  }
+
+  private double lateness() {
+    return (server.waitNanos() + Math.max(streams.kitchenWaitNanos(), loop.outboxBacklogNanos()))
+        / ORDER_WAIT_NANOS_MAX;
   }
 
   public String url() {

@@ -110,6 +110,7 @@ class ArchitectureTest {
             named(
                 "FrontEndMain",
                 "WarmUp",
+                "TimedConnector",
                 "ServedCertificate",
                 "NetworkReplicaLinks",
                 "ReplicaHttpClient",

@@ -41,6 +41,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -245,6 +246,9 @@ public final class Replica implements AutoCloseable {
     database = recovered;
 
     opened.push(recovered); // waits for the last write of the tables
+    if (configuration.catalogue().demo().equals(Optional.of(false))) {
+      recovered.hideDemo(); // before the first reader, which would load it
+    }
     recovered.writeTablesOn(scheduler.executor("tables"));
     opened.push(outside);
     OutsideServices services =
@@ -269,6 +273,17 @@ public final class Replica implements AutoCloseable {
     serve(made);
     made.start();
     entrance = Optional.of(made.entrance());
+    ScheduledExecutorService warmUp = scheduler.executor("warm-up");
+    warmUp.execute(() -> warmUpPayments(services, recovered));
+    warmUp.shutdown();
+  }
+
+  private static void warmUpPayments(OutsideServices services, ReplicaDatabase recovered) {
+    Optional<PaymentProvider> provider;
+    try (CommittedStateSource states = recovered.newReader()) {
+      provider = services.payments(states);
+    }
+    provider.ifPresent(PaymentProvider::warmUp);
   }
 
   /** Completes only when the replica manager cannot continue. */

@@ -1,6 +1,8 @@
 package grapevine.replica;
 
+import grapevine.common.HeapBudget;
 import grapevine.common.HostPort;
+import grapevine.common.link.LinkMessage;
 import grapevine.common.metrics.ProcessMetrics;
 import grapevine.common.time.HostClock;
 import grapevine.common.time.Scheduler;
@@ -172,7 +174,8 @@ final class ReplicaWiring {
     this.providers = providers;
     this.scheduler = scheduler;
     clock = scheduler.clock();
-    queue = new InputQueue(INPUTS_MAX, INPUT_BYTES_MAX, callWaitMax.toNanos(), clock);
+    queue =
+        new InputQueue(INPUTS_MAX, HeapBudget.scale(INPUT_BYTES_MAX), callWaitMax.toNanos(), clock);
     metrics = new ReplicaMetrics(process, clock);
     tracer =
         new UpdateProgressTracker(
@@ -343,6 +346,7 @@ final class ReplicaWiring {
             new OutboxActionThreadPool(
                 configuration.name(), performers, database::newReader, clock)),
         new OutboxMetrics(process),
+        backlog -> connections.sendFromLevel(LinkMessage.Backlog.LEVEL, backlog),
         clock);
   }
 
@@ -504,8 +508,8 @@ final class ReplicaWiring {
     if (configuration.diskReserveBytes() > 0) {
       scheduler.repeat("disk-space", Duration.ZERO, DiskSpaceMonitor.PAUSE, space::look);
     }
-    scheduler.repeat("status", StatusBroadcast.PAUSE, StatusBroadcast.PAUSE, status::tick);
-    scheduler.repeat("scrub", ScrubJob.PAUSE, ScrubJob.PAUSE, scrubber::look);
+    status.start(scheduler);
+    scrubber.start(scheduler);
     adjuster.start(scheduler, wakeups);
     outbox.start(scheduler, wakeups);
     kitchens.start(scheduler);

@@ -1,5 +1,6 @@
 package grapevine.serve;
 
+import grapevine.common.HeapBudget;
 import grapevine.common.Json;
 import grapevine.common.machine.JoinCode;
 import grapevine.common.machine.MachineSettings;
@@ -92,6 +93,7 @@ public final class ServeMain extends ShopCommand {
 
   /** The script {@code grapevine} sends its commands restore and doctor here too. */
   public static void main(String[] arguments) {
+    HeapBudget.followHeap();
     CommandLine other =
         switch (arguments.length == 0 ? "" : arguments[0]) {
           case "restore" -> new KitRestoreCommand().commandLine();

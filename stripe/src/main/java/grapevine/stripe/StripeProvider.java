@@ -2,11 +2,13 @@ package grapevine.stripe;
 
 import com.stripe.exception.InvalidRequestException;
 import com.stripe.exception.StripeException;
+import com.stripe.model.Charge;
 import com.stripe.model.Dispute;
 import com.stripe.model.HasId;
 import com.stripe.model.PaymentIntent;
 import com.stripe.model.StripeCollection;
 import com.stripe.model.checkout.Session;
+import com.stripe.net.ApiResource;
 import com.stripe.net.RequestOptions;
 import com.stripe.param.DisputeListParams;
 import com.stripe.param.PaymentIntentCancelParams;
@@ -70,6 +72,15 @@ public final class StripeProvider implements PaymentProvider {
 
     this.access = access;
     stripe = StripeHttpClient.services(access, callMax);
+  }
+
+  /** The library inspects hundreds of its classes before it reads the first answer. */
+  @Override
+  public void warmUp() {
+    ApiResource.GSON.getAdapter(Session.class);
+    ApiResource.GSON.getAdapter(PaymentIntent.class);
+    ApiResource.GSON.getAdapter(Charge.class);
+    ApiResource.GSON.getAdapter(SessionCreateParams.class);
   }
 
   @Override

@@ -43,7 +43,8 @@ public final class LinkCodec {
   private static final int STANDBY = 9;
   private static final int CANCEL = 10;
   private static final int KITCHENS = 11;
-  private static final int KINDS = 12;
+  private static final int BACKLOG = 12;
+  private static final int KINDS = 13;
 
   private static final int FRONT_END_BYTES_MIN = 4;
   private static final int RELEASE_BYTES_MIN = 3;
@@ -181,6 +182,9 @@ public final class LinkCodec {
     } else if (message instanceof LinkMessage.Kitchens kitchens) {
       writer.sink().putByte(KITCHENS);
       writeKitchens(writer, kitchens);
+    } else if (message instanceof LinkMessage.Backlog backlog) {
+      writer.sink().putByte(BACKLOG);
+      writer.sink().putCount(backlog.millis(), Integer.MAX_VALUE);
     } else {
       throw new IllegalStateException("no encoding is defined for the message " + message);
     }
@@ -202,6 +206,7 @@ public final class LinkCodec {
       case CHANGES -> readChanges(reader);
       case RELEASES -> readReleases(reader);
       case KITCHENS -> readKitchens(reader);
+      case BACKLOG -> new LinkMessage.Backlog(reader.source().readInt(Integer.MAX_VALUE));
       default -> throw new IllegalStateException("unsupported message type: " + kind);
     };
   }

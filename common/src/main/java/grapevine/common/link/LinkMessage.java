@@ -98,6 +98,14 @@ public sealed interface LinkMessage {
   }
 
   /**
+   * The sender's outbox is busy, and would take so long to get a payment page. Only for front ends
+   * that know level {@link #LEVEL}.
+   */
+  record Backlog(int millis) implements LinkMessage {
+    public static final int LEVEL = FeatureLevel.EIGHTH;
+  }
+
+  /**
    * What a front end reports about itself to its replica managers, which pass it on to the others.
    */
   record FrontEndReport(String name, String url, VectorTimestamp timestamp)

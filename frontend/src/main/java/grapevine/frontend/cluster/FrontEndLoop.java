@@ -49,6 +49,7 @@ public final class FrontEndLoop implements ReplicaLinks.Listener, AutoCloseable 
   private static final Logger LOG = LoggerFactory.getLogger(FrontEndLoop.class);
   private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(TICK_MILLIS);
   private static final int REPORT_TICKS = 100;
+  private static final int HEARTBEAT_TICKS = 20;
 
   // After a pause of the process or the machine, only this many missed ticks are made up for.
   private static final int TICKS_AT_ONCE_MAX = 20;
@@ -58,6 +59,7 @@ public final class FrontEndLoop implements ReplicaLinks.Listener, AutoCloseable 
   private static final int CROWDED_UPDATES = 32;
 
   private final String name;
+  private final String local;
   private volatile String url;
   private final ReplicaLinks cluster;
   private final FrontEndMetrics metrics;
@@ -69,6 +71,7 @@ public final class FrontEndLoop implements ReplicaLinks.Listener, AutoCloseable 
   private final ClusterRegion region = new ClusterRegion(this);
   private final RecentSettings recentSettings = new RecentSettings(this);
   private final ConnectedKitchens kitchens;
+  private final OutboxBacklog outboxBacklog = new OutboxBacklog();
   private volatile ChangeObserver observer = ChangeObserver.NONE;
   private volatile SideView side = SideView.AT_START;
 
@@ -85,6 +88,11 @@ public final class FrontEndLoop implements ReplicaLinks.Listener, AutoCloseable 
   // Calls have even numbers. The standby copies of a query have the odd number after it.
   private long lastCall;
   private long ticks;
+
+  /** Null unless the replica manager in this process has sent its status on the open link. */
+  private FrontEndInput.Report localReport;
+
+  private long localReportTicks;
 
   /**
    * The records of the updates that were acknowledged here. Only shown: no call waits for them
@@ -109,6 +117,7 @@ public final class FrontEndLoop implements ReplicaLinks.Listener, AutoCloseable 
     this.webOrigins = new FrontEndWebOrigins(clock::nanos);
     this.kitchens = new ConnectedKitchens(clock);
     this.name = name;
+    this.local = settings.local().orElse("");
     this.url = url;
     this.members = new MembershipTracker(name, cluster, settings.replicas());
     this.cluster = cluster;
@@ -216,6 +225,11 @@ public final class FrontEndLoop implements ReplicaLinks.Listener, AutoCloseable 
     return kitchens;
   }
 
+  /** How long a new order would wait for its payment page. Safe on any thread. */
+  public long outboxBacklogNanos() {
+    return outboxBacklog.nanos(clock.nanos());
+  }
+
   /** At most a second old. Safe on any thread. */
   public SideView side() {
     return side;
@@ -260,6 +274,7 @@ public final class FrontEndLoop implements ReplicaLinks.Listener, AutoCloseable 
     LOG.info("{} has lost its link to {}", name, replica);
     turns.offerPatiently(
         () -> {
+          localReport = replica.equals(local) ? null : localReport;
           sightings.forget(replica);
           releases.forget(replica);
           step(new FrontEndInput.Link(replica, false));
@@ -325,6 +340,14 @@ public final class FrontEndLoop implements ReplicaLinks.Listener, AutoCloseable 
     return nextTickNanos + quiet * TICK_NANOS;
   }
 
+  /** The link inside this process loses nothing, so its last status holds without heartbeats. */
+  private void repeatLocalReport() {
+    if (localReport != null && ticks - localReportTicks >= HEARTBEAT_TICKS) {
+      localReportTicks = ticks;
+      step(localReport);
+    }
+  }
+
   private long tickUntilNow(long nextTickNanos) {
     long due = Math.max(0, (clock.nanos() - nextTickNanos) / TICK_NANOS + 1);
     if (clock.nanos() - nextTickNanos < 0) {
@@ -379,11 +402,17 @@ public final class FrontEndLoop implements ReplicaLinks.Listener, AutoCloseable 
         step(new FrontEndInput.Replicas(members.names()));
       }
       step(new FrontEndInput.Report(replica, status.status(), status.report()));
+      if (replica.equals(local)) {
+        localReport = new FrontEndInput.Report(replica, status.status(), status.report());
+        localReportTicks = ticks;
+      }
       if (side.side().heard().isEmpty() || side.side().unheard().contains(replica)) {
         checkSide();
       }
     } else if (message instanceof LinkMessage.Changes changes) {
       observer.changed(changes);
+    } else if (message instanceof LinkMessage.Backlog backlog) {
+      outboxBacklog.heard(backlog.millis(), clock.nanos());
     } else if (message instanceof LinkMessage.Releases report) {
       releases.heard(replica, report);
       cluster.level().learn(report.agreed());
@@ -481,6 +510,7 @@ public final class FrontEndLoop implements ReplicaLinks.Listener, AutoCloseable 
     @Override
     public long turn(List<Runnable> inputs) {
       nextTickNanos = passQuietTicks(nextTickNanos);
+      repeatLocalReport();
       inputs.forEach(Runnable::run);
       nextTickNanos = tickUntilNow(nextTickNanos);
       outgoing.flush(ticks, observer.count());

@@ -14,8 +14,8 @@ final class AdmissionPermit {
   }
 
   /** Returns false when the limit is reached. */
-  synchronized boolean take() {
-    isTaken = admission.enter();
+  synchronized boolean take(Priority priority) {
+    isTaken = admission.enter(priority);
     sinceNanos = admission.nanos();
     return isTaken;
   }

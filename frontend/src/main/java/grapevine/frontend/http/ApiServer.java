@@ -1,5 +1,6 @@
 package grapevine.frontend.http;
 
+import grapevine.common.HeapBudget;
 import grapevine.common.time.HostClock;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -10,7 +11,6 @@ import java.util.concurrent.TimeoutException;
 import org.eclipse.jetty.server.ConnectionFactory;
 import org.eclipse.jetty.server.NetworkConnectionLimit;
 import org.eclipse.jetty.server.Server;
-import org.eclipse.jetty.server.ServerConnector;
 import org.eclipse.jetty.server.handler.GracefulHandler;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
 
@@ -19,10 +19,17 @@ import org.eclipse.jetty.util.thread.QueuedThreadPool;
  * the server lets running requests finish.
  */
 public final class ApiServer {
-  private static final int THREADS_MAX = 32;
-  private static final int THREADS_MIN = 4;
+  private static final int CORES = Runtime.getRuntime().availableProcessors();
   private static final int ACCEPTORS = 1;
-  private static final int SELECTORS = 2;
+  private static final int SELECTORS = Math.min(CORES, Math.max(2, CORES / 2));
+
+  /**
+   * Handlers never block. More threads would only take processor time from the few that serve
+   * kitchens and payments.
+   */
+  private static final int THREADS_MAX = ACCEPTORS + SELECTORS + 2 + CORES;
+
+  private static final int THREADS_MIN = 4;
 
   /** An idle connection takes 6 KB of memory; 16 KB with HTTP/2 over TLS. */
   private static final int CONNECTIONS_MAX = 16_000;
@@ -38,7 +45,7 @@ public final class ApiServer {
   private final Server server = new Server(threads);
   private final AccessSettings access;
   private final RequestMetrics requests;
-  private final ServerConnector connector;
+  private final TimedConnector connector;
 
   public ApiServer(String host, int port, AccessSettings access, RequestMetrics requests) {
     this.access = access;
@@ -49,13 +56,13 @@ public final class ApiServer {
             .certificate()
             .map(HttpProtocols::withTls)
             .orElseGet(() -> new ConnectionFactory[] {HttpProtocols.plain()});
-    connector = new ServerConnector(server, executor, null, null, ACCEPTORS, SELECTORS, protocols);
+    connector = new TimedConnector(server, executor, ACCEPTORS, SELECTORS, protocols);
     connector.setHost(host);
     connector.setPort(port);
     connector.setIdleTimeout(IDLE_MILLIS_MAX);
     connector.setAcceptQueueSize(ACCEPT_QUEUE);
     connector.setShutdownIdleTimeout(STOP_IDLE_MILLIS_MAX);
-    server.addBean(new NetworkConnectionLimit(CONNECTIONS_MAX, connector));
+    server.addBean(new NetworkConnectionLimit(HeapBudget.scaleDown(CONNECTIONS_MAX), connector));
     StreamingConnections streams = new StreamingConnections();
     connector.addBean(streams);
     SlowClientGuard slowClients = new SlowClientGuard(connector, streams);
@@ -106,6 +113,11 @@ public final class ApiServer {
     }
     server.addConnector(connector);
     connector.start();
+  }
+
+  /** How long a request waits before it is read. */
+  public long waitNanos() {
+    return connector.waitNanos();
   }
 
   /** The port in use, also before it is open. */

@@ -40,6 +40,11 @@ final class ConcurrencyLimit {
     return (int) limit;
   }
 
+  /** Whether requests have been slow lately. */
+  boolean isCut() {
+    return limit < REST;
+  }
+
   /**
    * A request has ended.
    *

@@ -40,6 +40,7 @@ public final class Router {
       List<String> captures,
       int bodyBytesMax,
       boolean isOpen,
+      Priority priority,
       RequestMetrics.Route meters) {}
 
   private record Route(
@@ -49,7 +50,11 @@ public final class Router {
    * @param bodyBytesMax 0 if the request has no body
    */
   private record MethodHandler(
-      Endpoint endpoint, RequestMetrics.Route meters, boolean isStream, int bodyBytesMax) {}
+      Endpoint endpoint,
+      Priority priority,
+      RequestMetrics.Route meters,
+      boolean isStream,
+      int bodyBytesMax) {}
 
   /**
    * @param parameters the query parameters that the endpoint knows; any other is refused
@@ -110,7 +115,12 @@ public final class Router {
           throw methodRefused(route);
         }
         return new Match(
-            served.endpoint, captures, served.bodyBytesMax, route.isOpen, served.meters);
+            served.endpoint,
+            captures,
+            served.bodyBytesMax,
+            route.isOpen,
+            served.priority,
+            served.meters);
       }
     }
     throw ProblemCode.NOT_FOUND.refused();
@@ -143,7 +153,8 @@ public final class Router {
     OpenApiRoute declared = unboundRoute(operationId);
     unbound.remove(operationId);
     MethodHandler served =
-        new MethodHandler(endpoint, requests.route(declared), isStream, bodyBytesMax);
+        new MethodHandler(
+            endpoint, Priority.of(operationId), requests.route(declared), isStream, bodyBytesMax);
     for (Route route : routes) {
       if (route.path.equals(declared.path())) {
         route.methods.put(declared.method(), served);

@@ -1,5 +1,7 @@
 package grapevine.frontend.watch;
 
+import grapevine.common.HeapBudget;
+import grapevine.common.StandingDelay;
 import grapevine.common.link.LinkMessage;
 import grapevine.common.time.HostClock;
 import grapevine.common.time.Scheduler;
@@ -43,7 +45,10 @@ public final class LiveStreams implements ChangeObserver, AutoCloseable {
   private static final int ANNOUNCEMENTS_MAX = 10_000;
 
   private static final long CHECK_MILLIS = 1_000;
-  private static final long PAUSE_NANOS = 40_000_000;
+
+  /** After a round, the thread pauses twice as long as the round took, but at most this long. */
+  private static final long PAUSE_NANOS_MAX = 40_000_000;
+
   private static final long FAILED_PAUSE_NANOS = 250_000_000;
   private static final long SLICE_PAUSE_NANOS_MIN = 10_000_000;
   private static final Logger LOG = LoggerFactory.getLogger(LiveStreams.class);
@@ -58,6 +63,7 @@ public final class LiveStreams implements ChangeObserver, AutoCloseable {
   private final BlockingQueue<LinkMessage.Changes> announced =
       new ArrayBlockingQueue<>(ANNOUNCEMENTS_MAX);
   private final AtomicBoolean isIdle = new AtomicBoolean(true);
+  private final StandingDelay roundTime = new StandingDelay();
   private final ScheduledExecutorService thread;
   private volatile long bytes;
   private int reserved;
@@ -68,6 +74,7 @@ public final class LiveStreams implements ChangeObserver, AutoCloseable {
   private final RefreshRounds rounds;
   private List<String> heard = List.of();
   private boolean isSlicing;
+  private boolean isAlarmSet;
 
   public LiveStreams(
       FrontEndLoop loop,
@@ -108,6 +115,11 @@ public final class LiveStreams implements ChangeObserver, AutoCloseable {
     return rounds.orders();
   }
 
+  /** How long a kitchen would wait for a new order: for the running round, and then for its own. */
+  public long kitchenWaitNanos() {
+    return 2 * roundTime.nanos(clock.nanos());
+  }
+
   @Override
   public int count() {
     return open.size();
@@ -140,7 +152,7 @@ public final class LiveStreams implements ChangeObserver, AutoCloseable {
       String detail = "Too many streams are open. Close one, or poll instead.";
       throw ProblemCode.TOO_MANY_REQUESTS.refused(detail);
     }
-    if (reserved >= STREAMS_MAX || bytes > BYTES_MAX) {
+    if (reserved >= HeapBudget.scaleDown(STREAMS_MAX) || bytes > BYTES_MAX) {
       throw StreamOpeningQueue.refusal(
           "This front end has too many open streams. Try a different front end, or poll instead.");
     }
@@ -216,13 +228,26 @@ public final class LiveStreams implements ChangeObserver, AutoCloseable {
           rounds
               .read(round.get())
               .whenComplete((seen, failure) -> later(0, () -> end(round.get(), seen, failure)));
-    } else if (subscriptions.isAnyDue()) {
-      later(PAUSE_NANOS, this::round);
     } else {
       isIdle.set(true);
       if (!announced.isEmpty()) {
         wake();
+      } else if (subscriptions.isAnyDue()) {
+        wakeAfterPause();
       }
+    }
+  }
+
+  /** For what is due but paused. A kitchen's change does not wait for this. */
+  private void wakeAfterPause() {
+    if (!isAlarmSet) {
+      isAlarmSet = true;
+      later(
+          PAUSE_NANOS_MAX,
+          () -> {
+            isAlarmSet = false;
+            wake();
+          });
     }
   }
 
@@ -231,6 +256,7 @@ public final class LiveStreams implements ChangeObserver, AutoCloseable {
     try {
       if (failure == null) {
         rounds.end(round, seen, clock.nanos());
+        roundTime.record(round.beganNanos(), clock.nanos());
         if (!isSlicing) {
           slice();
         }
@@ -238,7 +264,8 @@ public final class LiveStreams implements ChangeObserver, AutoCloseable {
         rounds.fail(round, failure, clock.nanos());
       }
     } finally {
-      later(failure == null ? PAUSE_NANOS : FAILED_PAUSE_NANOS, this::round);
+      long pauseNanos = Math.min(PAUSE_NANOS_MAX, 2 * (clock.nanos() - round.beganNanos()));
+      later(failure == null ? pauseNanos : FAILED_PAUSE_NANOS, this::round);
     }
   }
 

@@ -28,11 +28,11 @@ import org.slf4j.LoggerFactory;
  * query, renders each order once, and then lets the streams send. This class has no thread or clock
  * of its own, and only one round runs at a time.
  *
- * <p>Every round reads the kitchens' subscriptions and the sessions. Customers and couriers get at
- * most a third of the time. A round's query covers the tokens of all subscribers and has no viewer,
- * so it returns the people involved in each order, and the front end checks each subscriber's
- * permissions. The query names the order versions that the front end already has, so that only
- * changed orders are returned.
+ * <p>Every round reads the kitchens' subscriptions, the sessions and unpaid orders. All others get
+ * at most a third of the time. A round's query covers the tokens of all subscribers and has no
+ * viewer, so it returns the people involved in each order, and the front end checks each
+ * subscriber's permissions. The query names the order versions that the front end already has, so
+ * that only changed orders are returned.
  */
 final class RefreshRounds {
   /** How long tokens are not merged, after no replica manager has covered a merged one. */

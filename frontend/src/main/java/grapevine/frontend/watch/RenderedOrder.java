@@ -1,6 +1,7 @@
 package grapevine.frontend.watch;
 
 import grapevine.ordering.deliveries.OfferArea;
+import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.watch.WatchResult;
 import grapevine.protocol.Payload;
 
@@ -12,6 +13,7 @@ final class RenderedOrder {
   private final long version;
   private final long hash;
   private final boolean isSettled;
+  private final boolean isAwaitingPayment;
   private final WatchResult.Offer offer;
   private final int metres;
   private byte[] json;
@@ -24,6 +26,8 @@ final class RenderedOrder {
     this.version = body.version();
     this.hash = Payload.of(json).fingerprint(0);
     this.isSettled = body.order().settled() && durability > 1;
+    this.isAwaitingPayment =
+        body.order().status().equals(OrderStatus.AWAITING_PAYMENT.publicName());
     this.offer = body.offer();
     this.metres = OfferArea.UNMEASURED;
     this.json = json;
@@ -35,6 +39,7 @@ final class RenderedOrder {
     this.version = far.version;
     this.hash = far.hash + metres;
     this.isSettled = far.isSettled;
+    this.isAwaitingPayment = far.isAwaitingPayment;
     this.offer = far.offer;
     this.metres = metres;
     this.json = far.json;
@@ -56,6 +61,10 @@ final class RenderedOrder {
   /** Otherwise {@code settled} or {@code durability} can still change, without a new version. */
   boolean isSettled() {
     return isSettled;
+  }
+
+  boolean isAwaitingPayment() {
+    return isAwaitingPayment;
   }
 
   WatchResult.Offer offer() {

@@ -224,6 +224,15 @@ final class WatchedResource {
     return thing instanceof WatchTarget.KitchenBoard board && board.status() != KitchenFilter.ALL;
   }
 
+  /** Whether an order waits for the next read: for its kitchen, or for its payment page. */
+  boolean isUrgent() {
+    if (thing instanceof WatchTarget.OneOrder) {
+      return snapshot == null
+          || snapshot.items().stream().anyMatch(RenderedOrder::isAwaitingPayment);
+    }
+    return thing instanceof WatchTarget.KitchenBoard || thing instanceof WatchTarget.QueryTarget;
+  }
+
   boolean isOffers() {
     return thing instanceof WatchTarget.Offers || thing instanceof WatchTarget.AreaOffers;
   }

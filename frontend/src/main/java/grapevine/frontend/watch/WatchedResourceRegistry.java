@@ -33,8 +33,9 @@ final class WatchedResourceRegistry {
   private final Map<Long, Set<WatchedResource>> byKey = new ConcurrentHashMap<>();
   private final Set<WatchedResource> cells = new LinkedHashSet<>();
 
-  // Each in the sequence in which they became due. Sessions and kitchens are read first, because
-  // an order waits until its kitchen has seen it. Mere checks are read last.
+  // Each in the sequence in which they became due. Sessions, kitchens and customers who are about
+  // to
+  // pay are read first, because orders wait for them. Mere checks are read last.
   private final Set<WatchedResource> urgent = new LinkedHashSet<>();
   private final Set<WatchedResource> changed = new LinkedHashSet<>();
   private final Set<WatchedResource> toCheck = new LinkedHashSet<>();
@@ -65,7 +66,8 @@ final class WatchedResourceRegistry {
         subscription.end();
         byThing.remove(subscription.thing());
         cells.remove(subscription);
-        queueOf(subscription).remove(subscription);
+        urgent.remove(subscription);
+        changed.remove(subscription);
         toCheck.remove(subscription);
         listen(subscription, List.of());
       }
@@ -149,7 +151,7 @@ final class WatchedResourceRegistry {
   /**
    * Takes out what is to be read now.
    *
-   * @param isUrgentOnly whether all but sessions and kitchens have to wait
+   * @param isUrgentOnly whether all but the urgent subscriptions have to wait
    */
   List<PendingRead> takeDue(long nowNanos, int thingsMax, boolean isUrgentOnly) {
     List<PendingRead> due = new ArrayList<>();
@@ -191,9 +193,6 @@ final class WatchedResourceRegistry {
   }
 
   private Set<WatchedResource> queueOf(WatchedResource subscription) {
-    WatchTarget thing = subscription.thing();
-    return thing instanceof WatchTarget.KitchenBoard || thing instanceof WatchTarget.QueryTarget
-        ? urgent
-        : changed;
+    return subscription.isUrgent() ? urgent : changed;
   }
 }

@@ -3,20 +3,84 @@ package grapevine.frontend.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.time.VirtualTime;
+import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class AdmissionControlTest {
-  private final AdmissionControl admission = new AdmissionControl(new VirtualTime());
+  private static final Reply OK = Reply.json(200, Map.of());
+
+  private final VirtualTime time = new VirtualTime();
+  private double lateness;
+  private final AdmissionControl admission = new AdmissionControl(time, () -> lateness);
+
+  @Test
+  void orders_that_are_under_way_have_room_beyond_the_limit() {
+    assertThat(fill(Priority.CHECKOUT)).isEqualTo(ConcurrencyLimit.REST);
+    assertThat(fill(Priority.UNDER_WAY)).isEqualTo(AdmissionControl.RESERVE);
+  }
+
+  @Test
+  void after_slow_answers_browsing_leaves_half_of_the_room_to_checkouts() {
+    for (int i = 0; i < ConcurrencyLimit.SAMPLES_MIN; i++) {
+      long admittedNanos = admission.nanos();
+      admission.enter(Priority.UNDER_WAY);
+      time.advance(Duration.ofSeconds(1));
+      admission.leave(admittedNanos, OK);
+    }
+
+    assertThat(fill(Priority.BROWSING)).isEqualTo(ConcurrencyLimit.REST / 4);
+    assertThat(fill(Priority.CHECKOUT)).isEqualTo(ConcurrencyLimit.REST / 4);
+  }
+
+  @Test
+  void while_orders_are_a_little_late_only_browsing_is_slowed() {
+    lateness = 0.5;
+
+    assertThat(admittedInLastSecond(Priority.BROWSING, 200, 5)).isLessThanOrEqualTo(11);
+    assertThat(admittedInLastSecond(Priority.CHECKOUT, 200, 5)).isEqualTo(200);
+  }
+
+  @Test
+  void while_orders_would_be_late_checkouts_are_refused_but_kitchens_are_not() {
+    lateness = 1;
+
+    assertThat(admittedInLastSecond(Priority.CHECKOUT, 200, 5)).isLessThanOrEqualTo(11);
+    assertThat(admittedInLastSecond(Priority.UNDER_WAY, 200, 5)).isEqualTo(200);
+  }
+
+  /** A slow disk or a cold process makes orders late too, and refusing a few would not help. */
+  @Test
+  void a_takeaways_customers_are_never_refused_for_lateness() {
+    lateness = 5;
+
+    assertThat(admittedInLastSecond(Priority.CHECKOUT, 5, 60)).isEqualTo(5);
+  }
+
+  @Test
+  void it_recovers_within_ten_seconds_when_the_load_ends() {
+    lateness = 5;
+    admittedInLastSecond(Priority.BROWSING, 1_000, 10);
+    lateness = 0;
+
+    assertThat(admittedInLastSecond(Priority.BROWSING, 1_000, 9)).isEqualTo(1_000);
+  }
+
+  @Test
+  void every_operation_with_a_lower_priority_is_in_the_contract() {
+    assertThat(OpenApiRoute.ALL.keySet())
+        .containsAll(Priority.OF_BROWSING)
+        .containsAll(Priority.OF_CHECKOUT);
+  }
 
   @Test
   void requests_are_admitted_up_to_the_limit() {
     for (int i = 0; i < ConcurrencyLimit.REST; i++) {
-      assertThat(admission.enter()).isTrue();
+      assertThat(admission.enter(Priority.CHECKOUT)).isTrue();
     }
-    assertThat(admission.enter()).isFalse();
+    assertThat(admission.enter(Priority.CHECKOUT)).isFalse();
     admission.leave(admission.nanos(), Reply.json(200, Map.of()));
-    assertThat(admission.enter()).isTrue();
+    assertThat(admission.enter(Priority.CHECKOUT)).isTrue();
   }
 
   @Test
@@ -28,5 +92,27 @@ class AdmissionControlTest {
     assertThat(admission.enterCustomer("bob")).isTrue();
     admission.leaveCustomer("ann");
     assertThat(admission.enterCustomer("ann")).isTrue();
+  }
+
+  private int fill(Priority priority) {
+    int admitted = 0;
+    while (admission.enter(priority)) {
+      admitted++;
+      time.advance(Duration.ofMillis(1));
+    }
+    return admitted;
+  }
+
+  private int admittedInLastSecond(Priority priority, int perSecond, int seconds) {
+    int admitted = 0;
+    for (int i = 0; i < perSecond * seconds; i++) {
+      admitted = i % perSecond == 0 ? 0 : admitted;
+      time.advance(Duration.ofSeconds(1).dividedBy(perSecond));
+      if (admission.enter(priority)) {
+        admitted++;
+        admission.leave(admission.nanos(), OK);
+      }
+    }
+    return admitted;
   }
 }

@@ -49,13 +49,16 @@ class OverloadRefusalTest {
                   hashing.countDown();
                   return hashed;
                 })
+            .bind(
+                "acceptOrder",
+                request -> CompletableFuture.completedFuture(Reply.json(200, Map.of())))
             .bindOpen(
                 "getHealth",
                 request -> CompletableFuture.completedFuture(Reply.json(200, Map.of())));
     server.setHandler(new ApiHandler(router, admission, CorsPolicy.NONE));
     server.start();
     for (int i = 0; i < ConcurrencyLimit.REST; i++) {
-      admission.enter();
+      admission.enter(Priority.CHECKOUT);
     }
   }
 
@@ -74,6 +77,14 @@ class OverloadRefusalTest {
     }
     assertThat(begun).hasValue(0);
     assertThat(connector.getConnectedEndPoints()).hasSize(1);
+  }
+
+  @Test
+  void still_answers_kitchens() throws Exception {
+    HttpRequest accept = post("/v1/orders/1/accept");
+
+    assertThat(client.send(accept, HttpResponse.BodyHandlers.ofString()).statusCode())
+        .isEqualTo(200);
   }
 
   @Test

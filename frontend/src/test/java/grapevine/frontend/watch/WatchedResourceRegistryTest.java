@@ -33,6 +33,18 @@ class WatchedResourceRegistryTest {
         .containsExactly(SESSION, BOARD);
   }
 
+  /** Its customer may be waiting for the payment page. */
+  @Test
+  void an_order_that_was_not_read_yet_does_not_wait_behind_couriers() {
+    WatchTarget order = new WatchTarget.OneOrder(new Town().place("r1", Town.MIDDLE, null));
+    watch(new WatchTarget.Offers(10));
+    watch(order);
+
+    assertThat(subscriptions.takeDue(0, 10, true))
+        .extracting(reading -> reading.subscription().thing())
+        .containsExactly(order);
+  }
+
   private void watch(WatchTarget thing) {
     EventStreamUser client =
         new EventStreamUser(Town.OPERATOR, Optional.empty(), Token.EMPTY, Session::expiresAtMillis);

@@ -5,6 +5,9 @@ package grapevine.ordering.payments;
  * call takes an idempotency key, and returns the payment's status after the write.
  */
 public interface PaymentProvider {
+  /** Loads what the first payment would otherwise wait for. It calls nobody. */
+  default void warmUp() {}
+
   /**
    * A call to the payment provider has failed. The message may be shown to users, and contains no
    * secret.

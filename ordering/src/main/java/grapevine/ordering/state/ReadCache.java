@@ -3,6 +3,7 @@ package grapevine.ordering.state;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import grapevine.common.Caches;
+import grapevine.common.HeapBudget;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -52,7 +53,7 @@ public final class ReadCache<K, V> {
       long bytesMax, ToIntFunction<V> bytes, Predicate<V> isKept) {
     return new ReadCache<>(
         Caches.builder()
-            .maximumWeight(bytesMax)
+            .maximumWeight(HeapBudget.scale(bytesMax))
             .<K, CacheInvalidator.Entry<V>>weigher((key, entry) -> weigh(entry, bytes)),
         isKept,
         (key, sequence) -> {});

@@ -1,5 +1,6 @@
 package grapevine.ordering.takings;
 
+import grapevine.common.HeapBudget;
 import grapevine.ordering.BusinessDay;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.ReadCache;
@@ -28,7 +29,7 @@ public final class TakingsCache {
 
   /** Whether more days would soon displace others. */
   boolean isFull() {
-    return days.bytes() > 0.9 * BYTES_MAX;
+    return days.bytes() > 0.9 * HeapBudget.scale(BYTES_MAX);
   }
 
   private static int bytesOf(Takings day) {

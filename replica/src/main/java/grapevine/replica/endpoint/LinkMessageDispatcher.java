@@ -97,6 +97,7 @@ public final class LinkMessageDispatcher implements IncomingLink.Listener {
       connection.send(List.of(releases.message()));
     }
     connection.send(List.of(current));
+    status.wake();
   }
 
   /**

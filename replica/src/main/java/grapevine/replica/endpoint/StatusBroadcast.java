@@ -2,6 +2,7 @@ package grapevine.replica.endpoint;
 
 import grapevine.common.link.LinkMessage;
 import grapevine.common.time.HostClock;
+import grapevine.common.time.Scheduler;
 import grapevine.protocol.ReplicaStatus;
 import grapevine.replica.input.DiskSpaceMonitor;
 import grapevine.replica.input.InputQueue;
@@ -20,11 +21,13 @@ import java.util.function.BooleanSupplier;
 
 /**
  * Measures the replica manager's status and sends it to every connected front end: immediately when
- * it changes, otherwise every 200 ms. The broadcast has its own thread, so that a replica manager
- * with a hung disk still reports itself as OVERLOADED.
+ * it changes, otherwise every 200 ms, or every 400 ms while nothing happens. The broadcast has its
+ * own thread, so that a replica manager with a hung disk still reports itself as OVERLOADED. A
+ * machine without peers has nobody who needs heartbeats, so there the broadcast mostly sleeps.
  */
 public final class StatusBroadcast {
-  public static final Duration PAUSE = Duration.ofMillis(200);
+  private static final Duration PAUSE = Duration.ofMillis(200);
+  private static final Duration PAUSE_ALONE = Duration.ofSeconds(5);
   private static final long SIMULATE_MILLIS = 1000;
 
   private final InputQueue queue;
@@ -37,7 +40,11 @@ public final class StatusBroadcast {
   private final IncomingLinks connections;
   private final ReportedStatusResolver reported;
   private final HostClock clock;
+  private final boolean isSimulating;
   private long tickedMillis;
+  private LinkMessage justSent;
+  private volatile long linkOpenedNanos;
+  private volatile Runnable alarm = () -> {};
 
   /**
    * @param isPreparing whether it has work to do before it may take calls
@@ -62,6 +69,8 @@ public final class StatusBroadcast {
     this.isPreparing = isPreparing;
     this.frontEnds = frontEnds;
     this.connections = connections;
+    this.linkOpenedNanos = clock.nanos();
+    this.isSimulating = configuration.simulatedStatusProbability() > 0;
     // Seeded with the name, so that a lesson can be repeated, and the replica managers do not all
     // fail at the same time.
     Random random = new Random(configuration.name().hashCode());
@@ -75,14 +84,38 @@ public final class StatusBroadcast {
     return reported;
   }
 
+  public void start(Scheduler scheduler) {
+    alarm = scheduler.pace("status", PAUSE, this::tick);
+  }
+
+  /** Call this when a link has opened. */
+  void wake() {
+    linkOpenedNanos = clock.nanos();
+    alarm.run();
+  }
+
   // One job does all, because waking a thread costs more than the work.
-  public void tick() {
+  private Duration tick() {
     tickedMillis += PAUSE.toMillis();
     reported.measured(measure(clock.nanos()));
     if (tickedMillis % SIMULATE_MILLIS == 0) {
       reported.simulate();
     }
-    push();
+    // Front ends allow 600 ms of silence, so one unchanged message can be left out.
+    LinkMessage message = message();
+    justSent = message.equals(justSent) ? null : message;
+    if (justSent != null) {
+      connections.sendStatus(message);
+    }
+    return maySleep() ? PAUSE_ALONE : PAUSE;
+  }
+
+  /** A link that has just opened may have missed a change, so it gets a few heartbeats first. */
+  private boolean maySleep() {
+    return !connections.isAnyRemote()
+        && !isSimulating
+        && reported.current() == ReplicaStatus.ACTIVE
+        && clock.nanos() - linkOpenedNanos > PAUSE_ALONE.toNanos();
   }
 
   public LinkMessage message() {

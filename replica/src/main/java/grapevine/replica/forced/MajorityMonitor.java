@@ -52,7 +52,10 @@ final class MajorityMonitor {
     DivisionInfo info = division.getInfo();
     boolean isLeader = info.isLeader();
     long answered = isLeader ? majorityAnswered(division, now) : 0;
-    if (isLeader && info.isLeaderReady()) {
+    if (isOnlyVoter(division)) {
+      // The library makes even this one step down after a long pause, but it wins again at once.
+      evidenceNanos = now;
+    } else if (isLeader && info.isLeaderReady()) {
       evidenceNanos = Math.max(evidenceNanos, answered);
     } else if (!isLeader && isHeard && info.isAlive()) {
       evidenceNanos = Math.max(evidenceNanos, heardNanos);
@@ -65,6 +68,11 @@ final class MajorityMonitor {
       tell(false);
     }
     return !isLeader || now - answered <= graceNanos;
+  }
+
+  static boolean isOnlyVoter(RaftServer.Division division) {
+    Collection<RaftPeer> voters = division.getRaftConf().getAllPeers();
+    return voters.size() == 1 && voters.iterator().next().getId().equals(division.getId());
   }
 
   /** The result of the last {@link #look}. */

@@ -36,6 +36,7 @@ public final class RatisForcedLog implements ForcedLog {
   private static final Logger LOG = LoggerFactory.getLogger(RatisForcedLog.class);
   private static final long LOOK_MILLIS = 100;
   private static final long IDLE_LOOK_MILLIS = 500;
+  private static final long ALONE_LOOK_MILLIS = 5_000;
   private static final long SILENT_CLOSE_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final long BEHIND_NANOS = 1_000_000_000L;
 
@@ -311,7 +312,8 @@ public final class RatisForcedLog implements ForcedLog {
 
   private void awaitNews() throws InterruptedException {
     boolean isIdle = proposals.size() == 0 && watch.isMajorityThere() && voters.isSettled();
-    if (news.tryAcquire(isIdle ? IDLE_LOOK_MILLIS : LOOK_MILLIS, TimeUnit.MILLISECONDS)) {
+    long idleMillis = MajorityMonitor.isOnlyVoter(division) ? ALONE_LOOK_MILLIS : IDLE_LOOK_MILLIS;
+    if (news.tryAcquire(isIdle ? idleMillis : LOOK_MILLIS, TimeUnit.MILLISECONDS)) {
       news.drainPermits();
     }
   }

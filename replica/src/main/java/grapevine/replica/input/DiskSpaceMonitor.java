@@ -42,9 +42,13 @@ public final class DiskSpaceMonitor {
   public static DiskSpaceMonitor of(ReplicaConfiguration configuration) {
     Path directory = configuration.data();
     return new DiskSpaceMonitor(
-        directory.toString(),
-        configuration.diskReserveBytes(),
-        () -> Files.getFileStore(directory).getUsableSpace());
+        directory.toString(), configuration.diskReserveBytes(), () -> usableBytes(directory));
+  }
+
+  /** The first way is cheap, but gives 0 for errors too. The second reads all mount points. */
+  private static long usableBytes(Path directory) throws IOException {
+    long bytes = directory.toFile().getUsableSpace();
+    return bytes > 0 ? bytes : Files.getFileStore(directory).getUsableSpace();
   }
 
   /** Whether new updates are to be refused. */

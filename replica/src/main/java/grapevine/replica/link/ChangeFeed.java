@@ -16,13 +16,16 @@ import java.util.function.Consumer;
 /**
  * Notifies front ends with open event streams of changed keys, after the changes are on disk. The
  * first change is sent immediately. Changes that follow within a short interval are batched,
- * because sending a frame costs more than adding keys to it. Thread-safe.
+ * because sending a frame costs more than adding keys to it. The front end in this process needs no
+ * frame, and gets every change immediately. Thread-safe.
  */
 public final class ChangeFeed implements ChangeListener {
   private static final long PAUSE_MILLIS = 40;
 
-  private final BooleanSupplier isAnyWatching;
-  private final Consumer<LinkMessage> watchers;
+  record Watchers(BooleanSupplier isAny, Consumer<LinkMessage> link) {}
+
+  private final Watchers local;
+  private final Watchers remote;
   private final Executor afterPause;
   private final Set<Long> gathered = new LinkedHashSet<>();
   private VectorTimestamp newest;
@@ -30,26 +33,35 @@ public final class ChangeFeed implements ChangeListener {
 
   public ChangeFeed(IncomingLinks connections, ScheduledExecutorService timer) {
     this(
-        connections::isAnyWatching,
-        connections::sendToWatchers,
+        connections.watchers(true),
+        connections.watchers(false),
         task -> {
           var unused = timer.schedule(task, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
         });
   }
 
-  ChangeFeed(BooleanSupplier isAnyWatching, Consumer<LinkMessage> watchers, Executor afterPause) {
-    this.isAnyWatching = isAnyWatching;
-    this.watchers = watchers;
+  ChangeFeed(Watchers local, Watchers remote, Executor afterPause) {
+    this.local = local;
+    this.remote = remote;
     this.afterPause = afterPause;
   }
 
   @Override
   public boolean isListening() {
-    return isAnyWatching.getAsBoolean();
+    return local.isAny.getAsBoolean() || remote.isAny.getAsBoolean();
   }
 
   @Override
-  public synchronized void changed(List<Long> keys, VectorTimestamp value) {
+  public void changed(List<Long> keys, VectorTimestamp value) {
+    if (local.isAny.getAsBoolean()) {
+      local.link.accept(new LinkMessage.Changes(keys, value));
+    }
+    if (remote.isAny.getAsBoolean()) {
+      gather(keys, value);
+    }
+  }
+
+  private synchronized void gather(List<Long> keys, VectorTimestamp value) {
     if (gathered.size() + keys.size() > WireLimits.CHANGES_MAX) {
       send();
     }
@@ -69,7 +81,7 @@ public final class ChangeFeed implements ChangeListener {
   }
 
   private void send() {
-    watchers.accept(new LinkMessage.Changes(List.copyOf(gathered), newest));
+    remote.link.accept(new LinkMessage.Changes(List.copyOf(gathered), newest));
     gathered.clear();
   }
 }

@@ -30,6 +30,11 @@ public final class IncomingLink implements Caller {
 
     void cut();
 
+    /** Whether the other end is in this process. */
+    default boolean isLocal() {
+      return false;
+    }
+
     /** For the log. */
     String remote();
   }
@@ -94,6 +99,10 @@ public final class IncomingLink implements Caller {
   /** Whether gossip has arrived on this link. Peers get no status. */
   boolean isPeer() {
     return isPeer;
+  }
+
+  boolean isLocal() {
+    return transport.isLocal();
   }
 
   /** Whether the listener has sent its first messages. */

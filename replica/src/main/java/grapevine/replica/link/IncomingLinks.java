@@ -62,17 +62,24 @@ public final class IncomingLinks {
     return calls;
   }
 
-  boolean isAnyWatching() {
+  /** Whether another process has a link to this one. */
+  public boolean isAnyRemote() {
+    return isAny(link -> !link.isLocal());
+  }
+
+  /** The front ends with open event streams: the one in this process, or else all others. */
+  ChangeFeed.Watchers watchers(boolean isLocal) {
+    Predicate<IncomingLink> isMeant = link -> link.isWatching() && link.isLocal() == isLocal;
+    return new ChangeFeed.Watchers(() -> isAny(isMeant), message -> send(message, isMeant));
+  }
+
+  private boolean isAny(Predicate<IncomingLink> isMeant) {
     for (IncomingLink connection : open) {
-      if (connection.isWatching()) {
+      if (isMeant.test(connection)) {
         return true;
       }
     }
     return false;
-  }
-
-  void sendToWatchers(LinkMessage message) {
-    send(message, IncomingLink::isWatching);
   }
 
   /** A new link gets no status before its first messages, which tell the feature level. */
@@ -80,9 +87,9 @@ public final class IncomingLinks {
     send(status, link -> !link.isPeer() && link.isGreeted());
   }
 
-  /** Only to front ends that can read this message. */
-  public void sendReleases(LinkMessage.Releases releases) {
-    send(releases, link -> !link.isPeer() && link.level() >= LinkMessage.Releases.LEVEL);
+  /** Only to the front ends that know this feature level, because others could not read it. */
+  public void sendFromLevel(int level, LinkMessage message) {
+    send(message, link -> !link.isPeer() && link.level() >= level);
   }
 
   private void send(LinkMessage message, Predicate<IncomingLink> isMeant) {

@@ -198,6 +198,11 @@ public final class LocalLink implements Link {
     }
 
     @Override
+    public boolean isLocal() {
+      return true;
+    }
+
+    @Override
     public String remote() {
       return frontEnd.toString();
     }

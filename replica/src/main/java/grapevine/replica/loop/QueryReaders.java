@@ -32,7 +32,10 @@ import org.slf4j.LoggerFactory;
  * needs is committed, and answers from that state or a newer one.
  */
 public final class QueryReaders implements AutoCloseable {
-  static final int READERS = 2;
+  /** At least two, so that one long query does not hold up all others. */
+  static final int READERS =
+      Math.max(2, Math.min(16, Runtime.getRuntime().availableProcessors() / 2));
+
   static final int WAITING_MAX = 8192;
   private static final int BATCH_MAX = 16;
   private static final long IDLE_MILLIS = 2_000;

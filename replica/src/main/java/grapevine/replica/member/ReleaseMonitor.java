@@ -120,7 +120,7 @@ public final class ReleaseMonitor {
     retirement.look();
     LinkMessage.Releases message = message();
     peers.tell(message);
-    connections.sendReleases(message);
+    connections.sendFromLevel(LinkMessage.Releases.LEVEL, message);
     note(message);
     // Front ends have been told the level, so the bootstrap may end now.
     follow(message.agreed());

@@ -1,5 +1,7 @@
 package grapevine.replica.outbox;
 
+import grapevine.common.StandingDelay;
+import grapevine.common.link.LinkMessage;
 import grapevine.common.time.HostClock;
 import grapevine.common.time.Scheduler;
 import grapevine.ordering.ForcedResult;
@@ -22,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -35,6 +38,12 @@ public final class OutboxJob {
   /** After a quiet time, so many looks may come sooner. A lone customer then waits for no gap. */
   private static final int BURST = 8;
 
+  /**
+   * An order waits for the running look, and the next one takes its action. The provider's answer
+   * waits again, and a fourth look saves it.
+   */
+  private static final int LOOKS_FOR_PAYMENT_PAGE = 4;
+
   private static final long PAUSE_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(10);
   private static final Duration PAUSE_WITHOUT_MAJORITY = Duration.ofMillis(250);
   private static final Duration PAUSE_STANDING_BY = Duration.ofMillis(500);
@@ -45,6 +54,8 @@ public final class OutboxJob {
   private final CommittedStateSource states;
   private final OutboxActionThreadPool performers;
   private final OutboxMetrics metrics;
+  private final Consumer<LinkMessage.Backlog> frontEnds;
+  private final StandingDelay looks = new StandingDelay();
   private final HostClock clock;
   private final Outbox outbox;
   private final OutboxReader reader;
@@ -67,12 +78,14 @@ public final class OutboxJob {
       CommittedStateSource states,
       OutboxActionThreadPool performers,
       OutboxMetrics metrics,
+      Consumer<LinkMessage.Backlog> frontEnds,
       HostClock clock) {
     this.there = there;
     this.updates = new InternalUpdateSubmitter(queue);
     this.states = states;
     this.performers = performers;
     this.metrics = metrics;
+    this.frontEnds = frontEnds;
     this.clock = clock;
     this.outbox = new Outbox(me, new SecureRandom().nextLong(), Set.of(), OutboxSettings.STANDARD);
     this.reader = new OutboxReader(outbox, OutboxTriggers.ALL);
@@ -105,6 +118,9 @@ public final class OutboxJob {
     long beganNanos = clock.nanos();
     look();
     hasJustLooked = !outbox.isProposing();
+    if (hasJustLooked) {
+      reportBacklog(beganNanos);
+    }
     if (outbox.isStandingBy()) {
       return PAUSE_STANDING_BY;
     }
@@ -113,6 +129,19 @@ public final class OutboxJob {
     return outbox.isProposing()
         ? PAUSE_WITHOUT_MAJORITY
         : Duration.ofNanos(Math.max(PAUSE_NANOS_MIN, nextLookNanos - clock.nanos()));
+  }
+
+  /**
+   * Looks take long when much work has piled up for them. A provider that is slow or down does not
+   * lengthen them, and so stops no orders.
+   */
+  private void reportBacklog(long beganNanos) {
+    looks.record(beganNanos, clock.nanos());
+    long lookNanos = looks.nanos(clock.nanos());
+    if (lookNanos > GAP_NANOS / 2) {
+      long millis = LOOKS_FOR_PAYMENT_PAGE * TimeUnit.NANOSECONDS.toMillis(lookNanos);
+      frontEnds.accept(new LinkMessage.Backlog((int) Math.min(Integer.MAX_VALUE, millis)));
+    }
   }
 
   /** Makes one look, and waits until its batch is decided. */

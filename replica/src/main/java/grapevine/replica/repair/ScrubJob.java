@@ -1,6 +1,7 @@
 package grapevine.replica.repair;
 
 import grapevine.common.time.HostClock;
+import grapevine.common.time.Scheduler;
 import grapevine.database.DamagedOperation;
 import grapevine.database.DamagedRecordException;
 import grapevine.database.ReplacementOperationRow;
@@ -19,10 +20,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Continuously checks all database rows at a low rate, and starts the repair of damaged rows. An
- * operation that cannot be repaired here is fetched from a peer. A damaged update log is rewritten
- * from the protocol core's in-memory copy. Damage that a query has found is repaired before the
- * regular scan continues.
+ * Checks all database rows at a low average rate, in rare bursts, and starts the repair of damaged
+ * rows. An operation that cannot be repaired here is fetched from a peer. A damaged update log is
+ * rewritten from the protocol core's in-memory copy. Damage that a query has found is repaired
+ * before the regular scan continues.
  */
 public final class ScrubJob {
   public static final Duration PAUSE = Duration.ofSeconds(1);
@@ -32,6 +33,9 @@ public final class ScrubJob {
    * small database would be read all the time.
    */
   private static final int REST_ROWS = 15_000;
+
+  /** Reading so many rows at once takes less time than waking up for a few each second. */
+  private static final int BURST_ROWS = 1_500;
 
   private static final int MET_MAX = 64;
   private static final int KNOWN_MAX = 4_096;
@@ -45,13 +49,14 @@ public final class ScrubJob {
   private final RowScrubber scrub;
   private final OperationRepairClient peers;
   private final ReplicaMetrics metrics;
-  private final int rowsAtOnce;
+  private final int rowsPerSecond;
   private final HostClock clock;
   private final ArrayBlockingQueue<DamagedRecordException> met = new ArrayBlockingQueue<>(MET_MAX);
   // Damaged rows, with the time when their repair was handed over, or null if none was possible
   // yet.
   private final Map<Long, Long> known = new LinkedHashMap<>();
-  private int restPeriods;
+  private long burstDueNanos;
+  private volatile Runnable alarm = () -> {};
 
   /**
    * @param rowsPerSecond 0 to check only the rows in which queries have found damage
@@ -69,32 +74,46 @@ public final class ScrubJob {
     this.scrub = scrub;
     this.peers = peers;
     this.metrics = metrics;
-    this.rowsAtOnce = rowsPerSecond;
+    this.rowsPerSecond = rowsPerSecond;
+    this.burstDueNanos = clock.nanos();
+  }
+
+  public void start(Scheduler scheduler) {
+    alarm = scheduler.pace("scrub", PAUSE, this::look);
   }
 
   /** Reports damage that a query has found. Can be called on any thread. */
   public void met(DamagedRecordException damage) {
     // If the queue is full, the regular scan finds the damage later.
     var unused = met.offer(damage);
+    alarm.run();
   }
 
-  /** Mends what queries have found, and reads the next rows. */
-  public void look() throws InterruptedException {
+  /** Mends what queries have found, and reads the next rows if that is due. */
+  private Duration look() throws InterruptedException {
     try {
       for (int left = met.size(); left > 0; left--) {
         mend(scrub.look(met.remove()));
       }
-      if (restPeriods > 0) {
-        restPeriods--;
-      } else if (rowsAtOnce > 0) {
-        RowScrubber.Findings findings = scrub.next(rowsAtOnce);
-        take(findings);
-        restPeriods = findings.isRoundOver() ? REST_ROWS / rowsAtOnce : 0;
+      if (rowsPerSecond == 0) {
+        return Duration.ofDays(1);
       }
+      if (clock.nanos() - burstDueNanos >= 0) {
+        burst();
+      }
+      return Duration.ofNanos(Math.max(0, burstDueNanos - clock.nanos()));
     } catch (RuntimeException e) {
       LOG.error("cannot read the rows to check them for damage: check the disk", e);
-      restPeriods = 1;
+      return PAUSE.multipliedBy(2);
     }
+  }
+
+  private void burst() throws InterruptedException {
+    int rows = Math.max(rowsPerSecond, BURST_ROWS);
+    RowScrubber.Findings findings = scrub.next(rows);
+    take(findings);
+    long paidRows = findings.isRoundOver() ? Math.max(rows, REST_ROWS) : rows;
+    burstDueNanos = clock.nanos() + PAUSE.toNanos() * paidRows / rowsPerSecond;
   }
 
   private void take(RowScrubber.Findings findings) throws InterruptedException {

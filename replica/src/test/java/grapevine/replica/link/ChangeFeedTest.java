@@ -15,7 +15,23 @@ import org.junit.jupiter.api.Test;
 class ChangeFeedTest {
   private final List<LinkMessage> sent = new ArrayList<>();
   private final Deque<Runnable> pauses = new ArrayDeque<>();
-  private final ChangeFeed feed = new ChangeFeed(() -> true, sent::add, pauses::add);
+  private final List<LinkMessage> sentLocally = new ArrayList<>();
+  private final ChangeFeed feed =
+      new ChangeFeed(
+          new ChangeFeed.Watchers(() -> true, sentLocally::add),
+          new ChangeFeed.Watchers(() -> true, sent::add),
+          pauses::add);
+
+  @Test
+  void the_front_end_in_this_process_waits_for_no_pause() {
+    feed.changed(List.of(1L), at(1));
+    feed.changed(List.of(2L), at(2));
+
+    assertThat(sentLocally)
+        .containsExactly(
+            new LinkMessage.Changes(List.of(1L), at(1)),
+            new LinkMessage.Changes(List.of(2L), at(2)));
+  }
 
   @Test
   void the_first_change_goes_at_once_and_those_within_its_pause_go_together() {

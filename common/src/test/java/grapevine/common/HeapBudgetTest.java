@@ -2,8 +2,10 @@ package grapevine.common;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 
+@NullMarked
 class HeapBudgetTest {
   @Test
   void limits_are_in_proportion_to_the_heap() {

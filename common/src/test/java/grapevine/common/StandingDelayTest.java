@@ -2,8 +2,10 @@ package grapevine.common;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 
+@NullMarked
 class StandingDelayTest {
   private static final long MILLI = 1_000_000;
 

@@ -3,8 +3,10 @@ package grapevine.protocol;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 
+@NullMarked
 class PayloadTest {
   @Test
   void a_lazy_payload_is_encoded_once_and_only_if_its_bytes_are_needed() {

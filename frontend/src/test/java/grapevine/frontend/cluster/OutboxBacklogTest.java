@@ -2,8 +2,10 @@ package grapevine.frontend.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 
+@NullMarked
 class OutboxBacklogTest {
   @Test
   void a_report_counts_until_the_next_one_is_overdue() {

@@ -33,6 +33,7 @@ import org.slf4j.LoggerFactory;
 public final class ReleaseMonitor {
   private static final Duration PAUSE = Duration.ofSeconds(1);
 
+  private static final Duration PAUSE_ALONE = Duration.ofSeconds(5);
   private static final Logger LOG = LoggerFactory.getLogger(ReleaseMonitor.class);
 
   private final ProcessRelease mine;
@@ -126,7 +127,17 @@ public final class ReleaseMonitor {
     follow(message.agreed());
     catalogue.look(message.agreed()).ifPresent(queue::propose);
     region.look(message.agreed()).ifPresent(queue::propose);
-    return isBootstrapping() ? FounderStartupGate.PAUSE : PAUSE;
+    if (isBootstrapping()) {
+      return FounderStartupGate.PAUSE;
+    }
+    return isAlone() && message.agreed() == level.known() ? PAUSE_ALONE : PAUSE;
+  }
+
+  /** Whether the cluster is this one process, with its own front end. */
+  private boolean isAlone() {
+    return connections.size() > 0
+        && !connections.isAnyRemote()
+        && view.report().members().size() == 1;
   }
 
   private synchronized void note(LinkMessage.Releases told) {

@@ -109,10 +109,10 @@ public final class ScrubJob {
   }
 
   private void burst() throws InterruptedException {
-    int rows = Math.max(rowsPerSecond, BURST_ROWS);
-    RowScrubber.Findings findings = scrub.next(rows);
+    RowScrubber.Findings findings = scrub.next(Math.max(rowsPerSecond, BURST_ROWS));
     take(findings);
-    long paidRows = findings.isRoundOver() ? Math.max(rows, REST_ROWS) : rows;
+    long paidRows =
+        Math.max(rowsPerSecond, findings.rows()) + (findings.isRoundOver() ? REST_ROWS : 0);
     burstDueNanos = clock.nanos() + PAUSE.toNanos() * paidRows / rowsPerSecond;
   }
 

@@ -23,12 +23,17 @@ final class AdaptiveRateLimit {
   /** Doubles the rate each second. */
   private static final double QUICK_GROWTH = 1.19;
 
+  /** Most of an order's work comes seconds after its checkout, so a short calm means little. */
+  private static final int CALM_WINDOWS = 8;
+
   private final double latenessMax;
   private double rate = UNLIMITED;
   private double tokens = UNLIMITED;
   private long filledNanos;
   private long windowNanos;
   private int admitted;
+  private double calmWindows;
+  private boolean wasLate;
 
   /**
    * @param latenessMax the rate falls while the lateness is above this
@@ -60,12 +65,17 @@ final class AdaptiveRateLimit {
   }
 
   private void adapt(double load, long passedNanos) {
-    if (load > 1) {
+    double windows = (double) passedNanos / WINDOW_NANOS;
+    calmWindows = load < 1.0 / 3 ? calmWindows + windows : 0;
+    // One late window may only be catching up after a garbage collection.
+    boolean isCut = load > 1 && wasLate;
+    wasLate = load > 1;
+    if (isCut) {
       double admittedRate = admitted * 1e9 / passedNanos;
       rate = Math.max(RATE_MIN, Math.min(rate, admittedRate) * Math.max(CUT_MAX, 1 / load));
     } else {
-      double growth = load < 1.0 / 3 ? QUICK_GROWTH : SLOW_GROWTH;
-      rate = Math.min(UNLIMITED, rate * Math.pow(growth, (double) passedNanos / WINDOW_NANOS));
+      double growth = calmWindows >= CALM_WINDOWS ? QUICK_GROWTH : SLOW_GROWTH;
+      rate = Math.min(UNLIMITED, rate * Math.pow(growth, windows));
     }
   }
 }

@@ -29,7 +29,7 @@ public final class AdmissionControl {
   static final int RESERVE = 256;
 
   // As parts of the time that a new order may take. Browsing stops first, and so slows checkouts.
-  private static final double BROWSING_LATENESS_MAX = 0.35;
+  private static final double BROWSING_LATENESS_MAX = 0.4;
   private static final double CHECKOUT_LATENESS_MAX = 0.6;
 
   private static final long LOG_NANOS = 10_000_000_000L;

@@ -63,7 +63,7 @@ class AdmissionControlTest {
     admittedInLastSecond(Priority.BROWSING, 1_000, 10);
     lateness = 0;
 
-    assertThat(admittedInLastSecond(Priority.BROWSING, 1_000, 9)).isEqualTo(1_000);
+    assertThat(admittedInLastSecond(Priority.BROWSING, 1_000, 10)).isEqualTo(1_000);
   }
 
   @Test

@@ -29,6 +29,8 @@ public final class OutboxActionThreadPool implements AutoCloseable {
   private final ActionPerformers performers;
   private final CommittedStateSource ofPayments;
   private final CommittedStateSource ofOthers;
+  private final StaggeredStart starts =
+      new StaggeredStart(Runtime.getRuntime().availableProcessors());
   private final HostClock clock;
   private final ExecutorService threads;
   private final Queue<OutboxInput.Performed> performed = new ConcurrentLinkedQueue<>();
@@ -78,11 +80,13 @@ public final class OutboxActionThreadPool implements AutoCloseable {
   }
 
   private void perform(Action action, Runnable whenEnded) {
-    CommittedStateSource states = action.task().kind() == Task.Kind.PAYMENT ? ofPayments : ofOthers;
     // It reports even after an Error. Otherwise the action would keep its place for ever.
     AttemptResult attempt = ActionPerformers.broken(action, clock.millis());
     try {
-      attempt = performers.perform(action, states, clock.millis());
+      attempt =
+          action.task().kind() == Task.Kind.PAYMENT
+              ? performers.perform(action, ofPayments, clock.millis())
+              : starts.run(() -> performers.perform(action, ofOthers, clock.millis()));
     } finally {
       performed.add(new OutboxInput.Performed(clock.millis(), action, attempt));
       whenEnded.run();

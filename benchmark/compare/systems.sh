@@ -94,18 +94,21 @@ start_machines() {
 
 # A real shop has no demo, so this makes a restaurant with the dishes of order.json.
 open_restaurant() {
-  local credential restaurant dish
-  credential=$("$root/grapevine" credential --cluster-key "$work/m1/cluster.key")
+  local link session='' restaurant dish login='"name": "Owner", "password": "invented words for a benchmark"'
+  link=$("$root/grapevine" serve --set-up --data "$work/m1")
+  as_operator POST /v1/links/use "{\"secret\": \"${link#*#}\", $login}" >/dev/null
+  session=$(as_operator POST /v1/sessions "{$login}" | jq -er .session) || exit
   restaurant=$(as_operator POST /v1/restaurants '{"name": "Burgers", "postcode": "DH1 3LE"}' | jq -er '.id // .restaurantId') || exit
   as_operator PUT "/v1/restaurants/$restaurant/hours" '{"hours": {"mon-sun": "00:00-00:00"}}' >/dev/null
   for dish in 'Classic beef burger' 'Skin-on chips' 'Vanilla milkshake'; do
-    as_operator POST "/v1/restaurants/$restaurant/menu/items" "{\"category\": \"Menu\", \"name\": \"$dish\", \"pricePence\": 650}" >/dev/null
-  done
-  jq -c --arg id "$restaurant" '.restaurantId = $id' "$here/order.json" >"$work/order-grapevine.json"
+    as_operator POST "/v1/restaurants/$restaurant/menu/items" "{\"category\": \"Menu\", \"name\": \"$dish\", \"pricePence\": 650}"
+  done >"$work/dishes"
+  jq -c --arg id "$restaurant" --slurpfile dishes "$work/dishes" \
+    '.restaurantId = $id | reduce range(3) as $i (.; .lines[$i].itemId = $dishes[$i].id)' "$here/order.json" >"$work/order-grapevine.json"
 }
 
 as_operator() { # method path JSON
-  curl -sS --fail-with-body --retry 5 -X "$1" -H "Grapevine-Credential: $credential" -H "Idempotency-Key: $RANDOM$RANDOM" \
+  curl -sS --fail-with-body --retry 5 -X "$1" ${session:+-H "Authorization: Bearer $session"} -H "Idempotency-Key: $(cat /proc/sys/kernel/random/uuid)" \
     -H 'Content-Type: application/json' -d "$3" -o "$work/answer" "$(url_of grapevine)$2" || fail "$1 $2 was refused: $(cat "$work/answer")"
   cat "$work/answer"
 }

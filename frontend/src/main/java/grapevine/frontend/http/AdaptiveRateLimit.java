@@ -10,7 +10,7 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class AdaptiveRateLimit {
-  /** A second. So few requests are not the cause of a delay, and a takeaway never gets more. */
+  /** Requests a second. So few are not the cause of a delay, and a takeaway rarely gets more. */
   static final double RATE_MIN = 10;
 
   static final double BURST = 30;

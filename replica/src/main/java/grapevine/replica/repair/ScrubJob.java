@@ -55,8 +55,7 @@ public final class ScrubJob {
   // Damaged rows, with the time when their repair was handed over, or null if none was possible
   // yet.
   private final Map<Long, Long> known = new LinkedHashMap<>();
-  private long burstDueNanos;
-  private volatile Runnable alarm = () -> {};
+  private volatile Runnable onMet = () -> {};
 
   /**
    * @param rowsPerSecond 0 to check only the rows in which queries have found damage
@@ -75,45 +74,53 @@ public final class ScrubJob {
     this.peers = peers;
     this.metrics = metrics;
     this.rowsPerSecond = rowsPerSecond;
-    this.burstDueNanos = clock.nanos();
   }
 
   public void start(Scheduler scheduler) {
-    alarm = scheduler.pace("scrub", PAUSE, this::look);
+    onMet = scheduler.pace("repair", PAUSE, this::mendMet);
+    if (rowsPerSecond > 0) {
+      scheduler.pace("scrub", PAUSE, this::burst);
+    }
   }
 
   /** Reports damage that a query has found. Can be called on any thread. */
   public void met(DamagedRecordException damage) {
     // If the queue is full, the regular scan finds the damage later.
     var unused = met.offer(damage);
-    alarm.run();
+    onMet.run();
   }
 
-  /** Mends what queries have found, and reads the next rows if that is due. */
-  private Duration look() throws InterruptedException {
+  /** Mends what queries have found. */
+  private Duration mendMet() throws InterruptedException {
+    return withRows(
+        () -> {
+          for (int left = met.size(); left > 0; left--) {
+            mend(scrub.look(met.remove()));
+          }
+          return Duration.ofDays(1);
+        });
+  }
+
+  /** Reads the next rows, and pauses for as long as they would take at the average rate. */
+  private Duration burst() throws InterruptedException {
+    return withRows(
+        () -> {
+          RowScrubber.Findings findings = scrub.next(Math.max(rowsPerSecond, BURST_ROWS));
+          take(findings);
+          long restRows = findings.isRoundOver() ? REST_ROWS : 0;
+          long rows = Math.max(rowsPerSecond, findings.rows()) + restRows;
+          return PAUSE.multipliedBy(rows).dividedBy(rowsPerSecond);
+        });
+  }
+
+  /** The two jobs share one connection. */
+  private synchronized Duration withRows(Scheduler.PacedJob job) throws InterruptedException {
     try {
-      for (int left = met.size(); left > 0; left--) {
-        mend(scrub.look(met.remove()));
-      }
-      if (rowsPerSecond == 0) {
-        return Duration.ofDays(1);
-      }
-      if (clock.nanos() - burstDueNanos >= 0) {
-        burst();
-      }
-      return Duration.ofNanos(Math.max(0, burstDueNanos - clock.nanos()));
+      return job.run();
     } catch (RuntimeException e) {
       LOG.error("cannot read the rows to check them for damage: check the disk", e);
       return PAUSE.multipliedBy(2);
     }
-  }
-
-  private void burst() throws InterruptedException {
-    RowScrubber.Findings findings = scrub.next(Math.max(rowsPerSecond, BURST_ROWS));
-    take(findings);
-    long paidRows =
-        Math.max(rowsPerSecond, findings.rows()) + (findings.isRoundOver() ? REST_ROWS : 0);
-    burstDueNanos = clock.nanos() + PAUSE.toNanos() * paidRows / rowsPerSecond;
   }
 
   private void take(RowScrubber.Findings findings) throws InterruptedException {

@@ -401,9 +401,10 @@ public final class FrontEndLoop implements ReplicaLinks.Listener, AutoCloseable 
       if (members.heard(replica, status.report())) {
         step(new FrontEndInput.Replicas(members.names()));
       }
-      step(new FrontEndInput.Report(replica, status.status(), status.report()));
+      var report = new FrontEndInput.Report(replica, status.status(), status.report());
+      step(report);
       if (replica.equals(local)) {
-        localReport = new FrontEndInput.Report(replica, status.status(), status.report());
+        localReport = report;
         localReportTicks = ticks;
       }
       if (side.side().heard().isEmpty() || side.side().unheard().contains(replica)) {

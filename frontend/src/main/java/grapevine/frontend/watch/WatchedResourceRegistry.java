@@ -34,8 +34,7 @@ final class WatchedResourceRegistry {
   private final Set<WatchedResource> cells = new LinkedHashSet<>();
 
   // Each in the sequence in which they became due. Sessions, kitchens and customers who are about
-  // to
-  // pay are read first, because orders wait for them. Mere checks are read last.
+  // to pay are read first, because orders wait for them. Mere checks are read last.
   private final Set<WatchedResource> urgent = new LinkedHashSet<>();
   private final Set<WatchedResource> changed = new LinkedHashSet<>();
   private final Set<WatchedResource> toCheck = new LinkedHashSet<>();

@@ -81,7 +81,10 @@ class KitchenSidesTest {
     browser.awaitText("#live", "A server is out of reach", SEEN_MAX);
     browser.awaitText("#silent", "New orders may be missing");
     browser.picture("server-out-of-reach");
-    browser.run("const now = Date.now; Date.now = () => now() + 121_000;");
+    // The two minutes begin again whenever the page changes its front end, so the clock keeps
+    // jumping.
+    browser.run(
+        "const now = Date.now; let jumps = 0; Date.now = () => now() + jumps * 121_000; setInterval(() => jumps++, 2_000);");
     browser.awaitGone("#silent");
 
     String order = Workers.order(second, customer);

@@ -31,6 +31,8 @@ export class KitchenSide {
   silence = '';
   /** @type {string[]} */
   tokens = [];
+  /** Whether the report came before the stream was last lost. It may be from another front end, and say nothing of this one. */
+  #isReportOld = false;
   #calls = new AbortController();
   #ending = new AbortController();
   /** @type {number[]} */
@@ -54,7 +56,13 @@ export class KitchenSide {
     // The list also changes by this page's commands while its stream is down. So the side is live from the list that follows.
     let isNewList = false;
     /** @param {string} state */
-    const showState = state => (isNewList = state === 'live') || change({state});
+    const showState = state => {
+      isNewList = state === 'live';
+      if (!isNewList) {
+        this.#isReportOld ||= state === 'waiting' && this.report !== null;
+        change({state});
+      }
+    };
     /** @type {(...shown: [Api<'Order'>[], boolean]) => void} */
     const showOpen = (orders, hasMore) => change({orders, hasMore, state: isNewList ? 'live' : this.state});
     /** @type {typeof showOpen} */
@@ -69,7 +77,7 @@ export class KitchenSide {
 
   /** Whether its lists are being kept up to date. */
   get isUp() {
-    return this.state === 'live' && this.silence !== 'lost';
+    return this.state === 'live' && this.silence !== 'lost' && !this.#isReportOld;
   }
 
   /** Aborts when the side falls silent, so that a command goes to another one. */
@@ -115,7 +123,9 @@ export class KitchenSide {
       this.#timers = [window.setTimeout(() => change({silence: 'doubtful'}), DOUBT_MILLIS), window.setTimeout(() => this.#lose(change), LOST_MILLIS)];
       this.#poll(restaurantId);
     }
-    if (this.silence || JSON.stringify(report) !== JSON.stringify(this.report)) {
+    const wasOld = this.#isReportOld;
+    this.#isReportOld = false;
+    if (wasOld || this.silence || JSON.stringify(report) !== JSON.stringify(this.report)) {
       change({report, silence: ''});
     }
   }

@@ -99,6 +99,16 @@ public final class Outbox {
     kinds = Set.copyOf(ready);
   }
 
+  /** While this is set, payments come first, and each look begins only a few announcements. */
+  public void setOverloaded(boolean isOverloaded) {
+    selection.setOverloaded(isOverloaded);
+  }
+
+  /** For how long there has been more new work than the looks could read. */
+  public long behindMillis() {
+    return selection.behindMillis();
+  }
+
   /** Whether a batch is not decided yet. Until it is, a look picks no new work. */
   public boolean isProposing() {
     return proposal != null;

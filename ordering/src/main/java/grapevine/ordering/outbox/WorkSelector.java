@@ -22,6 +22,9 @@ final class WorkSelector {
   /** So many entries of each cause are read in one look. */
   static final int OF_CAUSE_MAX = 128;
 
+  /** Under overload, a look reads only so many orders for their webhooks, emails and pushes. */
+  static final int UNANNOUNCED_OVERLOADED_MAX = 12;
+
   /** An entry that stays listed is read ever more rarely, down to this part of the first rate. */
   private static final int SLOWER_MAX = 10;
 
@@ -37,9 +40,22 @@ final class WorkSelector {
 
   private final Map<WorkListEntry, Long> askedAtMillis = LruMaps.map(REMEMBERED);
 
+  private boolean isOverloaded;
+  private long caughtUpMillis;
+  private long behindMillis;
+
   WorkSelector(MemberId me, OutboxSettings settings) {
     this.me = me;
     this.settings = settings;
+  }
+
+  void setOverloaded(boolean isOverloaded) {
+    this.isOverloaded = isOverloaded;
+  }
+
+  /** For how long every look has left entries of a cause to a later one. */
+  long behindMillis() {
+    return behindMillis;
   }
 
   /**
@@ -52,21 +68,29 @@ final class WorkSelector {
     long wait = waitMillis(listed);
     Map<Long, Integer> ofList = new HashMap<>();
     Deque<WorkListEntry> mine = new ArrayDeque<>();
+    boolean isBehind = false;
     for (int i = listed.causes().size() - 1; i >= 0; i--) {
       WorkListEntry entry = listed.causes().get(i);
       long waited = waited(entry, now);
       // An order stays listed until its cursor is saved, so the others give its member longer.
       boolean hasCursor = entry.list() == UNANNOUNCED;
       long patience = hasCursor ? 2 * settings.saveMillis() : 0;
-      if (ofList.getOrDefault(entry.list(), 0) < OF_CAUSE_MAX
-          && !isJustAsked(entry, now, waited)
-          && Math.max(0, waited - patience) >= wait
-          && (!hasCursor || mayAdvance.test(entry))) {
-        ofList.merge(entry.list(), 1, Integer::sum);
+      if (isJustAsked(entry, now, waited)
+          || Math.max(0, waited - patience) < wait
+          || (hasCursor && !mayAdvance.test(entry))) {
+        continue;
+      }
+      int most = hasCursor && isOverloaded ? UNANNOUNCED_OVERLOADED_MAX : OF_CAUSE_MAX;
+      if (ofList.merge(entry.list(), 1, Integer::sum) <= most) {
         askedAtMillis.put(entry, now);
         mine.addFirst(entry);
+      } else {
+        // An entry that was read before is only waiting for something else.
+        isBehind |= !askedAtMillis.containsKey(entry);
       }
     }
+    caughtUpMillis = isBehind && caughtUpMillis > 0 ? Math.min(caughtUpMillis, now) : now;
+    behindMillis = now - caughtUpMillis;
     return List.copyOf(mine);
   }
 

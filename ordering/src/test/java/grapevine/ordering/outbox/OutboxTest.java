@@ -446,6 +446,31 @@ class OutboxTest {
   }
 
   @Test
+  void
+      under_overload_a_look_reads_every_payment_but_few_announcements_and_says_that_it_is_behind() {
+    int many = 3 * WorkSelector.UNANNOUNCED_OVERLOADED_MAX;
+    List<WorkListEntry> entries = new ArrayList<>();
+    for (int i = 0; i < many; i++) {
+      entries.add(new WorkListEntry(IndexKeys.ofBooksBehind(), ListCursor.endOf(i), 0, null));
+      entries.add(new WorkListEntry(IndexKeys.ofUnannounced(), ListCursor.endOf(i), 0, null));
+    }
+    WorkSelector selector = new WorkSelector(ONE, SETTINGS);
+    Supplier<List<WorkListEntry>> look =
+        () ->
+            selector.causes(
+                new OutboxInput.Listed(
+                    now += 100, there, true, OptionalLong.empty(), entries, List.of(), List.of()),
+                any -> true);
+    selector.setOverloaded(true);
+
+    assertThat(look.get()).hasSize(many + many / 3);
+    assertThat(look.get()).hasSize(many / 3);
+    assertThat(selector.behindMillis()).isEqualTo(100);
+    assertThat(look.get()).hasSize(many / 3);
+    assertThat(selector.behindMillis()).isZero();
+  }
+
+  @Test
   void a_cause_that_throws_holds_up_nothing_else() {
     Member member = memberWithCause(() -> new RefreshPayment("no order", 0));
     want("a", "till");

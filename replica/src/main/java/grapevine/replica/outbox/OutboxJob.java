@@ -44,6 +44,9 @@ public final class OutboxJob {
    */
   private static final int LOOKS_FOR_PAYMENT_PAGE = 4;
 
+  /** Webhooks, emails and pushes may wait so many times longer than a payment. */
+  private static final int ANNOUNCEMENT_PATIENCE = 5;
+
   private static final long PAUSE_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(10);
   private static final Duration PAUSE_WITHOUT_MAJORITY = Duration.ofMillis(250);
   private static final Duration PAUSE_STANDING_BY = Duration.ofMillis(500);
@@ -138,8 +141,12 @@ public final class OutboxJob {
   private void reportBacklog(long beganNanos) {
     looks.record(beganNanos, clock.nanos());
     long lookNanos = looks.nanos(clock.nanos());
-    if (lookNanos > GAP_NANOS / 2) {
-      long millis = LOOKS_FOR_PAYMENT_PAGE * TimeUnit.NANOSECONDS.toMillis(lookNanos);
+    outbox.setOverloaded(lookNanos > GAP_NANOS);
+    if (lookNanos > GAP_NANOS / 2 || outbox.behindMillis() > 0) {
+      long millis =
+          Math.max(
+              LOOKS_FOR_PAYMENT_PAGE * TimeUnit.NANOSECONDS.toMillis(lookNanos),
+              outbox.behindMillis() / ANNOUNCEMENT_PATIENCE);
       frontEnds.accept(new LinkMessage.Backlog((int) Math.min(Integer.MAX_VALUE, millis)));
     }
   }

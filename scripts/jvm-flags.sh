@@ -50,7 +50,9 @@ memory_mb() {
 
 server_flags() {
   # Versions of Java that lack a flag ignore it.
-  echo -XX:+IgnoreUnrecognizedVMOptions -XX:+UseSerialGC -Xshare:auto
+  echo -XX:+IgnoreUnrecognizedVMOptions
+  # G1 has shorter pauses, but would add 100 MB to a takeaway's memory.
+  echo -XX:+UseSerialGC
   # Out of memory, a process answers some calls and loses others. It exits instead, so that the others are asked.
   echo -XX:+ExitOnOutOfMemoryError
   # The heap grows in large steps, because each costs a full collection.

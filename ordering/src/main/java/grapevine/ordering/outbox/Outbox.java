@@ -99,9 +99,9 @@ public final class Outbox {
     kinds = Set.copyOf(ready);
   }
 
-  /** While this is set, payments come first, and each look begins only a few announcements. */
-  public void setOverloaded(boolean isOverloaded) {
-    selection.setOverloaded(isOverloaded);
+  /** After a slow look, payments come first: the next looks begin only a few announcements. */
+  public void looked(boolean wasSlow) {
+    selection.looked(wasSlow);
   }
 
   /** For how long there has been more new work than the looks could read. */

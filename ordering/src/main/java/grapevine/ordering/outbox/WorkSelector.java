@@ -25,6 +25,9 @@ final class WorkSelector {
   /** Under overload, a look reads only so many orders for their webhooks, emails and pushes. */
   static final int UNANNOUNCED_OVERLOADED_MAX = 12;
 
+  /** So many more with each look afterwards. All at once would overload it again. */
+  private static final int UNANNOUNCED_GROWTH = 2;
+
   /** An entry that stays listed is read ever more rarely, down to this part of the first rate. */
   private static final int SLOWER_MAX = 10;
 
@@ -40,7 +43,7 @@ final class WorkSelector {
 
   private final Map<WorkListEntry, Long> askedAtMillis = LruMaps.map(REMEMBERED);
 
-  private boolean isOverloaded;
+  private int unannouncedMax = OF_CAUSE_MAX;
   private long caughtUpMillis;
   private long behindMillis;
 
@@ -49,8 +52,11 @@ final class WorkSelector {
     this.settings = settings;
   }
 
-  void setOverloaded(boolean isOverloaded) {
-    this.isOverloaded = isOverloaded;
+  void looked(boolean wasSlow) {
+    unannouncedMax =
+        wasSlow
+            ? UNANNOUNCED_OVERLOADED_MAX
+            : Math.min(OF_CAUSE_MAX, unannouncedMax + UNANNOUNCED_GROWTH);
   }
 
   /** For how long every look has left entries of a cause to a later one. */
@@ -80,7 +86,7 @@ final class WorkSelector {
           || (hasCursor && !mayAdvance.test(entry))) {
         continue;
       }
-      int most = hasCursor && isOverloaded ? UNANNOUNCED_OVERLOADED_MAX : OF_CAUSE_MAX;
+      int most = hasCursor ? unannouncedMax : OF_CAUSE_MAX;
       if (ofList.merge(entry.list(), 1, Integer::sum) <= most) {
         askedAtMillis.put(entry, now);
         mine.addFirst(entry);

@@ -461,7 +461,7 @@ class OutboxTest {
                 new OutboxInput.Listed(
                     now += 100, there, true, OptionalLong.empty(), entries, List.of(), List.of()),
                 any -> true);
-    selector.setOverloaded(true);
+    selector.looked(true);
 
     assertThat(look.get()).hasSize(many + many / 3);
     assertThat(look.get()).hasSize(many / 3);

@@ -141,7 +141,7 @@ public final class OutboxJob {
   private void reportBacklog(long beganNanos) {
     looks.record(beganNanos, clock.nanos());
     long lookNanos = looks.nanos(clock.nanos());
-    outbox.setOverloaded(lookNanos > GAP_NANOS);
+    outbox.looked(lookNanos > GAP_NANOS);
     if (lookNanos > GAP_NANOS / 2 || outbox.behindMillis() > 0) {
       long millis =
           Math.max(

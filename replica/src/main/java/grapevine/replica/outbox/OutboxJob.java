@@ -44,6 +44,9 @@ public final class OutboxJob {
    */
   private static final int LOOKS_FOR_PAYMENT_PAGE = 4;
 
+  /** With such looks, a paid order reaches its kitchen only just in time. */
+  private static final long SLOW_LOOK_NANOS = 2 * GAP_NANOS;
+
   /** Webhooks, emails and pushes may wait so many times longer than a payment. */
   private static final int ANNOUNCEMENT_PATIENCE = 5;
 
@@ -141,7 +144,7 @@ public final class OutboxJob {
   private void reportBacklog(long beganNanos) {
     looks.record(beganNanos, clock.nanos());
     long lookNanos = looks.nanos(clock.nanos());
-    outbox.looked(lookNanos > GAP_NANOS);
+    outbox.looked(lookNanos > SLOW_LOOK_NANOS);
     if (lookNanos > GAP_NANOS / 2 || outbox.behindMillis() > 0) {
       long millis =
           Math.max(

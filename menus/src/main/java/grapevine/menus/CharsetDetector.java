@@ -4,6 +4,10 @@ import grapevine.common.region.Region;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Detects the character encoding of a menu file from its bytes. The detector accepts only encodings
@@ -20,6 +24,15 @@ final class CharsetDetector {
 
   /** No Western word has so many accents in a row, but "Борщ со сметаной" and "酸辣湯" do. */
   private static final int FOREIGN_RUN = 5;
+
+  /** By chance, up to so many times more bytes of a Chinese text fit UTF-8 than do not. */
+  private static final int BROKEN_PART = 2;
+
+  private static final Pattern OTHER_SCRIPT = Pattern.compile("[\\p{L}&&\\P{IsLatin}]");
+
+  /** A Western "é" that is read as a Greek or Cyrillic letter stands inside a Latin word. */
+  private static final Pattern MIXED_SCRIPTS =
+      Pattern.compile("(?<=[a-zA-Z])" + OTHER_SCRIPT + "|" + OTHER_SCRIPT + "(?=[a-z])");
 
   private static final MenuWords BY_LANGUAGE = new MenuWords("charsets");
 
@@ -49,16 +62,27 @@ final class CharsetDetector {
     if (Arrays.equals(utf8.getBytes(StandardCharsets.UTF_8), file)) {
       return utf8; // Any replacement character was in the file: that is whole UTF-8, too.
     }
-    for (String charset : BY_LANGUAGE.words(region.language())) {
-      String text = new String(file, Charset.forName(charset));
-      if (text.indexOf(REPLACEMENT) < 0) {
-        return text;
-      }
-    }
     long broken = utf8.chars().filter(c -> c == REPLACEMENT).count();
     long whole = utf8.chars().filter(c -> c >= 0x80 && c != REPLACEMENT).count();
-    // A few bytes may have been damaged on the way. In other encodings, next to none fit.
-    return broken < whole ? utf8 : western(file);
+    // A few bytes may have been damaged on the way. In other encodings, few fit.
+    return broken < whole
+        ? regional(file, region).filter(any -> broken * BROKEN_PART > whole).orElse(utf8)
+        : regional(file, region).orElseGet(() -> western(file));
+  }
+
+  /** Empty if the bytes do not fit, or come from a computer that is set to a Western language. */
+  private static Optional<String> regional(byte[] file, Region region) {
+    return Stream.of(region.language() + "_" + region.country(), region.language())
+        .map(BY_LANGUAGE::meaning)
+        .filter(Objects::nonNull)
+        .findFirst()
+        .map(charset -> new String(file, Charset.forName(charset)))
+        .filter(text -> text.indexOf(REPLACEMENT) < 0)
+        .filter(text -> 2 * count(MIXED_SCRIPTS, text) <= count(OTHER_SCRIPT, text));
+  }
+
+  private static long count(Pattern pattern, String text) {
+    return pattern.matcher(text).results().count();
   }
 
   /** Pictures, PDFs and old spreadsheets are full of control characters; a text has hardly any. */

@@ -136,6 +136,12 @@ record ColumnName(
             Locale.forLanguageTag(theirLanguage).getDisplayLanguage(Locale.ENGLISH));
   }
 
+  /** The words count too, because "priceWithTax" has no spaces. */
+  boolean isWithTax() {
+    return !words.isEmpty()
+        && (ParsedPrice.saysWithTax(written) || ParsedPrice.saysWithTax(String.join(" ", words)));
+  }
+
   boolean isWithoutTax() {
     return !words.isEmpty() && ParsedPrice.saysWithoutTax(written);
   }

@@ -165,6 +165,7 @@ record ColumnSynonyms(Columns columns) {
         all.stream()
             .filter(price -> columns.name(price.column()).currency(columns.currencies) == null)
             .filter(price -> !columns.name(price.column()).isWithoutTax())
+            .filter(price -> !hasTwinWithTax(price, all))
             .toList();
     List<PriceColumn> prices = usable.isEmpty() ? all : usable;
     List<PriceColumn> plain = prices.stream().filter(price -> price.size() == null).toList();
@@ -180,6 +181,15 @@ record ColumnSynonyms(Columns columns) {
       }
     }
     guessIfLacking(MAYBE_PRICE, ColumnRole.PRICE);
+  }
+
+  /** Beside "Price with tax", a plain "Price" is without it. */
+  private boolean hasTwinWithTax(PriceColumn price, List<PriceColumn> all) {
+    return !columns.name(price.column()).isWithTax()
+        && all.stream()
+            .filter(other -> columns.name(other.column()).isWithTax())
+            .filter(other -> columns.name(other.column()).currency(columns.currencies) == null)
+            .anyMatch(other -> Objects.equals(other.size(), price.size()));
   }
 
   /** "Per 100g" is above nutrition values. */

@@ -144,6 +144,11 @@ record ParsedPrice(
     return text != null && TAX_EXCLUDED.matcher(MenuWords.narrow(text)).find();
   }
 
+  /** Of a column's name. */
+  static boolean saysWithTax(String name) {
+    return TAX_INCLUDED.matcher(MenuWords.narrow(name)).find() && !saysWithoutTax(name);
+  }
+
   /** A column's name without "excl. VAT". A name that is one word, as in Japanese, stays whole. */
   static String withoutTaxMark(String name) {
     String rest = TAX_EXCLUDED.matcher(MenuWords.narrow(name)).replaceAll(" ");

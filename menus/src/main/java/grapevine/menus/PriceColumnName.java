@@ -38,7 +38,8 @@ final class PriceColumnName {
         unit = PriceUnit.PENCE;
       } else if (WORDS.means(word, "size") || startsWithDigit(word)) {
         size.add(word);
-      } else if (!WORDS.means(word, "filler")) {
+      } else if (!WORDS.means(word, "filler")
+          && !(WORDS.means(word, "ofTax") && whole.isWithTax())) {
         return null; // "Cost price", "Price on request", "Net sales (€)"
       }
     }

@@ -133,7 +133,7 @@ record TableFormatDetector(
         new MenuTable(
             columns,
             rows.subList(0, Math.max(0, names)),
-            rows.subList(names + 1, rows.size()),
+            TranslatedRows.without(rows.subList(names + 1, rows.size()), columns, findings),
             prices,
             findings);
     FileRejectionReason refusal;

@@ -7,11 +7,13 @@ import static grapevine.menus.TestImports.unused;
 import static grapevine.menus.TestImports.workbook;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import grapevine.common.region.Language;
 import grapevine.common.region.Region;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -262,6 +264,92 @@ class RegionsTest {
     }
     assertThat(new String(MenuExport.json(List.of(), Region.byDefault()), StandardCharsets.UTF_8))
         .isEqualTo("{\"dishes\":[],\"left\":[]}");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          name,price,price_with_tax
+          name,price,priceWithTax
+          name,price,price incl. VAT
+          name,price,Price (tax included)
+          Gericht,Preis,Bruttopreis
+          Plat,Prix,Prix TTC
+          料理,価格,税込価格
+          """)
+  void of_two_prices_the_one_with_tax_is_taken(String names) {
+    assertThat(dishes(read("JP", names + "\nNoodles,500,550"))).containsExactly("Noodles 550");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"el,en", "Greek,English", "Ελληνικά,Αγγλικά", "el-GR,en-GB", "GR,EN"})
+  void a_dish_with_a_row_in_each_language_is_imported_once(String own, String other) {
+    MenuImportResult menu =
+        read(
+            "GR",
+            "Name;Price;Language\nSalad;6,50;%2$s\nΣαλάτα;6,50;%1$s\nBread;1,20;%2$s\nΨωμί;1,20;%1$s"
+                .formatted(own, other));
+
+    assertThat(dishes(menu)).containsExactly("Σαλάτα 650", "Ψωμί 120");
+    assertThat(unused(menu)).singleElement().asString().endsWith("(2)");
+  }
+
+  @Test
+  void rows_that_cannot_all_be_translations_are_kept() {
+    String file = "Name;Price;Language\nΣαλάτα;6,50;el\nTea;2,00;en\nCake;3,00;en";
+
+    assertThat(dishes(read("GR", file))).hasSize(3);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "PL,windows-1250,Gołąbki",
+    "TR,windows-1254,Şiş kebap",
+    "GR,windows-1253,Σουβλάκι",
+    "GR,windows-1252,Crème brûlée",
+    "UA,windows-1251,Борщ зі сметаною",
+    "EG,windows-1256,كشري",
+    "TW,Big5,酸辣湯",
+    "CN,GBK,酸辣汤",
+    "KR,EUC-KR,김치찌개"
+  })
+  void a_file_is_read_as_the_countrys_spreadsheets_save_it(
+      String country, String charset, String dish) {
+    assertThat(read(country, charset, "Dish;Price\n" + dish + ";400,00").dishes())
+        .extracting(ImportedDish::name)
+        .containsExactly(dish);
+  }
+
+  @Test
+  void every_allergen_and_diet_is_read_by_the_name_that_the_pages_show() {
+    for (String tag : Language.TAGS) {
+      Map<String, String> texts = Language.find(tag).orElseThrow().texts();
+      for (Region region : List.of(region("FR"), region("JP"))) {
+        for (String allergen : region.conventions().allergens()) {
+          assertThat(Allergens.read(texts.get(allergen), region))
+              .as(texts.get(allergen))
+              .containsExactly(allergen);
+        }
+      }
+      for (String diet : List.of("halal", "kosher", "vegan", "vegetarian")) {
+        assertThat(Diets.read(texts.get(diet), Map.of()).diets())
+            .as(texts.get(diet))
+            .containsExactly(diet);
+      }
+    }
+  }
+
+  @Test
+  void french_sizes_are_sizes() {
+    String file = "Plat;Junior;Senior;Méga;Allergènes\nReine;8,00;11,00;15,00;gluten, sésame";
+
+    ImportedDish pizza = read("FR", file).dishes().get(0);
+
+    assertThat(TestImports.options(pizza))
+        .containsExactly("VARIANTS Taille: Junior 0, Senior 300, Méga 700");
+    assertThat(pizza.allergens()).containsExactly("gluten", "sesame");
   }
 
   private static MenuImportResult read(String country, String file) {

@@ -150,7 +150,7 @@ class MenuFiltersTest {
   void the_page_and_the_quotes_agree_on_what_a_size_is() throws Exception {
     List<Menu.Item> dishes = new ArrayList<>();
     for (String option :
-        List.of("Size", "Choose your pizza size", "Chips size", "Base", "Portions")) {
+        List.of("Size", "Choose your pizza size", "Chips size", "Base", "Portions", "Größe")) {
       for (String choice :
           List.of(
               "Large",
@@ -163,6 +163,10 @@ class MenuFiltersTest {
               "6 pcs",
               "Large with cheese",
               "Lamb",
+              "Méga (40 cm)",
+              "Groß",
+              "大盛り",
+              "Grande frite",
               "Small ham",
               "Smalls",
               "Cans")) {

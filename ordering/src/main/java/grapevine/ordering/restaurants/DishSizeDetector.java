@@ -18,13 +18,23 @@ public final class DishSizeDetector {
               + "|pint|half pint|glass|bottle|can|mug|cup|bowl|plate|portion|slice)"
               + "|\\d+([.,]\\d+)?\\s?(\"|''|in|inch|inches|cm|ml|cl|l|g|kg|oz|pieces|pcs)");
 
+  /** French, German, Dutch, Spanish, Italian and Japanese. No word may name a food in another. */
+  private static final String FOREIGN_AMOUNT =
+      "junior|senior|sénior|m[eé]ga|maxi|normale?|normaal|petite?|moyen(ne)?|grande?|géante?"
+          + "|familiale?|demie?|simple|triple|verre|bouteille|taille|pièces|klein|mittel|gro(ß|ss)|familie"
+          + "|glas|flasche|stück|middel|groot|fles|stuks|pequeñ[oa]|median[oa]|media"
+          + "|familiar|ración|tapa|copa|botella|piccol[oa]|[小中大並]|[小並大特]盛り?|[sml]サイズ";
+
   /** Whole words only, so that no part of a food's name passes for an amount. */
   private static final Pattern AMOUNT_IN_NAME =
       Pattern.compile(
-          "(?<![\\p{L}\\d])(" + AMOUNT.pattern() + "|s|m|l|xx?l|big|family|size)(?![\\p{L}\\d])");
+          "(?<![\\p{L}\\d])(%s|s|m|l|xx?l|big|family|size|%s)(?![\\p{L}\\d])"
+              .formatted(AMOUNT.pattern(), FOREIGN_AMOUNT));
 
   private static final Pattern BETWEEN_AMOUNTS = Pattern.compile("[\\s(),/-]*");
-  private static final Set<String> SIZE_WORDS = Set.of("size", "sizes", "portion", "portions");
+  private static final Set<String> SIZE_WORDS =
+      Set.of(
+          "size", "sizes", "portion", "portions", "taille", "grosse", "maat", "formaat", "tamano");
   private static final Set<String> ASKING = Set.of("choose", "select", "pick", "a", "your", "of");
 
   private DishSizeDetector() {}

@@ -32,6 +32,12 @@ public record ParsedDistricts(List<String> districts, String unread) {
   private static final Pattern DASH =
       Pattern.compile("(?iu) ?(?:[-~]|t/m) ?| (?:to|tot|tot en met|bis|\u00e0|a|al) ");
   private static final Pattern SPAN = Pattern.compile("([A-Z]?)([0-9]{1,9})-\\1([0-9]{1,9})");
+  private static final Pattern SPAN_OF_DASHED =
+      Pattern.compile("([0-9]{2,5})-([0-9]{3})-([0-9]{2,5})-([0-9]{3})");
+
+  /** As in Greece, Czechia, Slovakia and Sweden. */
+  private static final Pattern SPACED_CODE = Pattern.compile("\\b([0-9]{3}) ([0-9]{2})\\b");
+
   private static final int QUOTED_DISTRICT_CHARS = 12;
   private static final int QUOTED_AREA_CHARS = 100;
 
@@ -73,7 +79,17 @@ public record ParsedDistricts(List<String> districts, String unread) {
   /** The areas between two commas. Empty if they cannot be read. */
   private static List<String> areas(String item, Region region) {
     PostcodeFormat format = region.conventions().postcode();
-    List<String> words = List.of(WORDS.split(DASH.matcher(item).replaceAll("-"), -1));
+    String dashed = DASH.matcher(item).replaceAll("-");
+    if (format != null && format.pattern() == null) {
+      String joined = withJoinedCodes(dashed);
+      if (!joined.equals(dashed) && PostcodeParser.whole(dashed, format).isEmpty()) {
+        // Whatever is left in pieces would be taken for the beginnings of other towns' postcodes.
+        return Stream.of(WORDS.split(joined, -1)).allMatch(ParsedDistricts::isNumberOrRange)
+            ? areas(joined, region)
+            : List.of();
+      }
+    }
+    List<String> words = List.of(WORDS.split(dashed, -1));
     // Without a pattern, "114 55" is one postcode and "8001 8002" are two.
     boolean isOne =
         PostcodeParser.whole(item, format).isPresent()
@@ -83,6 +99,21 @@ public record ParsedDistricts(List<String> districts, String unread) {
     return isOne || each.contains(List.of())
         ? PostcodeParser.area(item, region).stream().toList()
         : each.stream().flatMap(List::stream).limit(SPAN_MAX).toList();
+  }
+
+  /** Takes the space out of "104 31", and the dashes out of both ends of "00-001-00-010". */
+  private static String withJoinedCodes(String text) {
+    Matcher ends = SPAN_OF_DASHED.matcher(text);
+    return ends.matches()
+        ? ends.replaceFirst("$1$2-$3$4")
+        : SPACED_CODE.matcher(text).replaceAll("$1$2");
+  }
+
+  private static boolean isNumberOrRange(String word) {
+    Matcher span = SPAN.matcher(word);
+    return span.matches()
+        ? span.group(2).length() == span.group(3).length()
+        : word.matches("[0-9]+");
   }
 
   /** The beginnings that one word stands for. Two numbers of the same length are a range. */

@@ -56,6 +56,28 @@ class ParsedDistrictsTest {
     assertThat(ParsedDistricts.of(typed, Region.byDefault()).unread()).isEqualTo(unread);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "GR|104 31-104 33|10431,10432,10433",
+        "GR|104 31 \u2013 104 32|10431,10432",
+        "CZ|110 00 120 00|11000,12000",
+        "SE|114 55, 114 56/114 57|114 55,11456,11457",
+        "PL|00-001 - 00-002|00001,00002"
+      })
+  void postcodes_in_two_parts_stay_whole_in_lists_and_ranges(
+      String country, String typed, String areas) {
+    assertThat(ParsedDistricts.of(typed, Region.of(country, null)))
+        .isEqualTo(new ParsedDistricts(List.of(areas.split(",", -1)), null));
+  }
+
+  @Test
+  void a_piece_of_a_postcode_in_two_parts_is_named() {
+    assertThat(ParsedDistricts.of("104 31-35", Region.of("GR", null)).unread())
+        .isEqualTo("104 31-35");
+  }
+
   @Test
   void every_built_in_postcode_is_possible() {
     assertThat(BuiltInCatalogue.load().postcodes())

@@ -9,7 +9,7 @@ import {tax} from '../shared/tax-name.js';
 
 const MONTHS_MAX = 120;
 const MONTHS_USUAL = 13;
-const DATE = new Intl.DateTimeFormat(locale, {dateStyle: 'long', timeZone: region.timeZone});
+const DATE = new Intl.DateTimeFormat(locale, {dateStyle: 'long', timeZone: region.browserTimeZone});
 
 const NONE_SET = 'No retention period is set, so names, addresses and phone numbers are kept until someone asks to erase them. An upgraded cluster erases nothing until you set a period. ';
 

@@ -10,7 +10,7 @@ import {doorNoteOf, dueAt, isInHouse, linesLeft, linesOf, takenOff, withChoices}
 
 // Always with the date: nobody knows when paper is read.
 const DATED = dateFormat(
-  {weekday: 'short', day: 'numeric', month: 'short', hour: '2-digit', minute: '2-digit', hourCycle: 'h23', timeZone: region.timeZone});
+  {weekday: 'short', day: 'numeric', month: 'short', hour: '2-digit', minute: '2-digit', hourCycle: 'h23', timeZone: region.browserTimeZone});
 const CALLED_OFF = ['CANCELLED', 'REJECTED', 'EXPIRED'];
 const PRINTED_MAX = 200;
 const TOUCHES = ['pointerdown', 'keydown'];

@@ -3,7 +3,7 @@
 import {dateFormat, locale, onLanguage, region, retranslated, t, taxName} from './i18n.js';
 
 // The restaurants' clock, wherever the reader is.
-const {timeZone, currency, currencyDigits} = region;
+const {browserTimeZone: timeZone, currency, currencyDigits} = region;
 const MONEY = new Intl.NumberFormat(locale, {style: 'currency', currency, minimumFractionDigits: currencyDigits, maximumFractionDigits: currencyDigits});
 // Times are written like 17:30 in every language, as in opening hours and on the server.
 const clockIn = zone => new Intl.DateTimeFormat('en', {hour: '2-digit', minute: '2-digit', hourCycle: 'h23', timeZone: zone});
@@ -34,7 +34,7 @@ onLanguage(() => (ERASED = t('Customer’s data erased')));
 const WEEK_MILLIS = 7 * 86_400_000;
 
 /** The place in a phrase such as "New York time". */
-export const TIME_ZONE_NAME = region.timeZoneName ?? timeZone.split('/').pop().replaceAll('_', ' ');
+export const TIME_ZONE_NAME = region.timeZoneName ?? region.timeZone.split('/').pop().replaceAll('_', ' ');
 
 /** Whether the reader's own clock shows another time. */
 export const isElsewhere = (now = new Date()) => clockIn(undefined).format(now) !== CLOCK.format(now);

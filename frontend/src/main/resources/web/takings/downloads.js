@@ -72,6 +72,6 @@ function accountsForm(title, storedAs, wanted, download) {
   return h('details', {'data-program': title}, h('summary', {}, `Import into ${title}`),
     h('form', {onsubmit: submitted(() => unlessBusy(press, send))},
       h('p', {class: 'soft small'}, title === 'Xero' ? 'The file has one sales invoice for each day. Import it as tax inclusive.'
-        : 'The file has one journal entry for each day. Enter the names of your accounts in QuickBooks.'),
+        : `The file has one journal entry for each day. Enter the names of your accounts in QuickBooks. Its lines have no tax codes, so the ${TAX_TITLE} return in QuickBooks may leave these sales out. Tell your accountant.`),
       h('div', {class: 'pair'}, rows.map(row => row.element)), said, h('p', {}, press)));
 }

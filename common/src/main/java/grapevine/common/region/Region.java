@@ -3,10 +3,13 @@ package grapevine.common.region;
 import com.ibm.icu.util.TimeZone;
 import com.ibm.icu.util.TimeZone.SystemTimeZoneType;
 import com.ibm.icu.util.ULocale;
+import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Currency;
+import java.util.Date;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
@@ -19,6 +22,9 @@ import java.util.stream.Stream;
  * @param timeZone an IANA name
  */
 public record Region(String country, String currency, int currencyDigits, String timeZone) {
+  /** Late enough for every change that ICU knows to have ended. */
+  private static final Instant CURRENCIES_AS_OF = Instant.parse("2100-01-01T00:00:00Z");
+
   /** The region of a cluster that has not chosen one. */
   public static Region byDefault() {
     return Country.defaultRegion();
@@ -69,8 +75,22 @@ public record Region(String country, String currency, int currencyDigits, String
         .toList();
   }
 
+  /**
+   * ICU comes with the release, and an installed JDK may not know that a country has changed its
+   * currency. The digits stay those of ISO 4217, where CLDR has fewer for some currencies.
+   */
   private static Currency currencyOf(String country) {
-    return Currency.getInstance(new Locale("", country));
+    Currency ofJdk = Currency.getInstance(new Locale("", country));
+    String[] valid =
+        com.ibm.icu.util.Currency.getAvailableCurrencyCodes(
+            new ULocale("und", country), Date.from(CURRENCIES_AS_OF));
+    if (ofJdk == null || valid == null || List.of(valid).contains(ofJdk.getCurrencyCode())) {
+      return ofJdk;
+    }
+    return Currency.getAvailableCurrencies().stream()
+        .filter(known -> known.getCurrencyCode().equals(valid[0]))
+        .findFirst()
+        .orElse(ofJdk);
   }
 
   /** Reads what {@link #toHeader} writes. */
@@ -86,6 +106,11 @@ public record Region(String country, String currency, int currencyDigits, String
 
   public ZoneId zone() {
     return ZoneId.of(timeZone);
+  }
+
+  /** The zone's oldest name. Browsers from before 2023 know Europe/Kiev, but not Europe/Kyiv. */
+  public String timeZoneForBrowsers() {
+    return Objects.requireNonNullElse(TimeZone.getCanonicalID(timeZone), timeZone);
   }
 
   /** A limit on amounts that suits pounds and euros, raised for this region's currency. */

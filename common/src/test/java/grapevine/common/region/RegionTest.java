@@ -19,6 +19,18 @@ class RegionTest {
   }
 
   @Test
+  void a_country_has_its_present_currency_whatever_the_age_of_the_jdk() {
+    assertThat(Region.of("BG", null)).isEqualTo(new Region("BG", "EUR", 2, "Europe/Sofia"));
+    assertThat(Region.of("HU", null)).isEqualTo(new Region("HU", "HUF", 2, "Europe/Budapest"));
+  }
+
+  @Test
+  void browsers_get_the_old_name_of_a_renamed_time_zone() {
+    assertThat(new Region("UA", "UAH", 2, "Europe/Kyiv").timeZoneForBrowsers())
+        .isEqualTo("Europe/Kiev");
+  }
+
+  @Test
   void a_country_with_several_time_zones_lists_them() {
     assertThatThrownBy(() -> Region.of("ES", null))
         .hasMessage("Choose a time zone of ES: Africa/Ceuta, Atlantic/Canary, Europe/Madrid.");

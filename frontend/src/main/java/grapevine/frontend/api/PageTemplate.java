@@ -108,6 +108,7 @@ public final class PageTemplate {
   private String localeJson(Translator translator) {
     ObjectNode region = Json.mapper().valueToTree(translator.region().conventions());
     region.setAll(Json.mapper().<ObjectNode>valueToTree(translator.region()));
+    region.put("browserTimeZone", translator.region().timeZoneForBrowsers());
     ObjectNode page = catalogue(translator);
     page.set("region", region);
     if (!translator.language().tag().equals(Language.ENGLISH)) {

@@ -699,7 +699,7 @@ paths:
       summary: Export up to 366 days as sales invoices for Xero (owner, managers, operators)
       description: >-
         The file was written from the published format, and has not been tried in Xero. Each day is one invoice with a line for each rate, and its
-        date is DD/MM/YYYY. Import the amounts as tax inclusive. Xero may compute the tax again from a day's total, which can differ by pennies
+        date is DD/MM/YYYY in Britain, and YYYY-MM-DD elsewhere. Import the amounts as tax inclusive. Xero may compute the tax again from a day's total, which can differ by pennies
         from the sum of the receipts. A day with a negative total has negative amounts, which Xero should import as a credit note. Tips have the
         tax rate "No VAT". The file has no payments. A day can change until it is cashed up. The request is refused with 400 if it lacks a
         parameter that the days need, or if the file would have more than 500 rows; the message then names the day at which to split the period.
@@ -731,7 +731,7 @@ paths:
       summary: Export up to 366 days as journal entries for QuickBooks Online (owner, managers, operators)
       description: >-
         The file was written from the published format, and has not been tried in QuickBooks. Each day is one journal entry that balances, and its
-        date is DD/MM/YYYY. The lines have no VAT codes, so do not rely on the VAT return of QuickBooks to include them. Sales with no stated rate
+        date is DD/MM/YYYY in Britain, and YYYY-MM-DD elsewhere. The lines have no VAT codes, so do not rely on the VAT return of QuickBooks to include them. Sales with no stated rate
         go to the sales account in full, and Stripe's fees and payouts are not included. A day can change until it is cashed up. An account is
         named as in your chart, a sub-account as `Parent:Child`, and is required if the days have an amount for it. The request is refused with 400
         if it lacks such an account, or if the file would have more than 1,000 rows; the message then names the day at which to split the period.
@@ -8851,7 +8851,7 @@ components:
           discountPence: {$ref: '#/components/schemas/Pence'}
           eligibleLines: {type: array, items: {type: integer, minimum: 0}, description: 'For a reward on particular dishes: their indexes in `lines`'}
           linePence: {type: array, items: {$ref: '#/components/schemas/Pence'},
-            description: "For a reward on particular dishes: each line's share of the discount, in the order of `lines`"}
+            description: "For a reward on particular dishes: each line's share of the discount, in the order of `lines`. The dishes that have earned a free dish share its discount"}
     OfferHint:
       type: object
       additionalProperties: false

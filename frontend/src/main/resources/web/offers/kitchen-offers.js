@@ -3,8 +3,8 @@
 import {servicesOffered} from '../restaurants/kitchen-menu-parts.js';
 import {get, put, remove, withQuery} from '../shared/api.js';
 import {button, confirmed, fill, h, notice, trying} from '../shared/dom.js';
-import {clock, money, plural, typed} from '../shared/format.js';
-import {dateOf, today} from '../shared/opening.js';
+import {money, plural, typed} from '../shared/format.js';
+import {appliesAt, today} from '../shared/opening.js';
 import {paged} from '../shared/paged.js';
 import {address} from '../shared/router.js';
 import {icon} from '../shared/states.js';
@@ -14,7 +14,6 @@ import {TEMPLATES} from './templates.js';
 import {offerTerms} from '../shared/offer-terms.js';
 
 const COST_DAYS = 30;
-const WEEKDAYS = ['sun', 'mon', 'tue', 'wed', 'thu', 'fri', 'sat'];
 const STATUSES = {ACTIVE: ['good', 'Running now'], PAUSED: ['warn', 'Paused'], NOT_STARTED: ['', 'Scheduled'], ENDED: ['', 'Ended'], USED_UP: ['', 'Used up']};
 
 export async function offersView({argument: id, query, leaving}) {
@@ -61,13 +60,6 @@ function costOf(offerId, takings) {
   return line;
 }
 
-/** Hours that end at or before their start run past midnight. */
-function isWithin(hours, now = Date.now()) {
-  const time = clock(now);
-  const spans = daysAgo => hours[WEEKDAYS[new Date(plusDays(dateOf(now), -daysAgo)).getUTCDay()]] ?? [];
-  return spans(0).some(([from, to]) => from <= time && (time < to || to <= from)) || spans(1).some(([from, to]) => to <= from && time < to);
-}
-
 function offerRow(first, cost, {id, path, dishes}) {
   const element = h('li', {class: 'panel', 'data-offer': first.id});
   const own = `${path}/${encodeURIComponent(first.id)}`;
@@ -88,7 +80,7 @@ function offerRow(first, cost, {id, path, dishes}) {
   };
   const show = offer => {
     const {name, code, status, active, used, conditions} = offer;
-    const [look, state] = status === 'ACTIVE' && offer.hours && !isWithin(offer.hours) ? ['', 'Outside its hours'] : STATUSES[status];
+    const [look, state] = status === 'ACTIVE' && offer.hours && !appliesAt({week: offer.hours}, Date.now()) ? ['', 'Outside its hours'] : STATUSES[status];
     const action = (label, what) => ({'data-do': what, 'aria-label': `${label}: ${name}`});
     const switchLabel = active ? 'Pause' : 'Resume';
     return fill(element,

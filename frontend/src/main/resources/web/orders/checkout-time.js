@@ -5,7 +5,7 @@ import {get, withQuery} from '../shared/api.js';
 import {button, fill, h, select} from '../shared/dom.js';
 import {clock, when} from '../shared/format.js';
 import {t} from '../shared/i18n.js';
-import {addDays, covers, dateOf, dayName, isClosedOn} from '../shared/opening.js';
+import {addDays, appliesAt, covers, dateOf, dayName, isClosedOn} from '../shared/opening.js';
 import {restaurantNearKitchen} from './customer-side.js';
 
 const DAYS_AHEAD = 14;
@@ -51,11 +51,11 @@ export function timeForm(restaurantId, chosen, order, changed, leaving) {
     const [free, opening, dishHours] = await Promise.all([slotsOf(restaurantId, date, order.postcode(), leaving), hours, order.dishHours()]);
     // The kitchen finishes its last orders after closing, but nobody should plan to come to a locked door.
     const isOpen = millis => !order.isCollected() || !opening || covers(opening, millis - 1);
-    return free && free.filter(({at}) => isOpen(Date.parse(at)) && dishHours.every(each => covers(each, Date.parse(at))));
+    return free && free.filter(({at}) => isOpen(Date.parse(at)) && dishHours.every(each => appliesAt(each, Date.parse(at))));
   };
   /** Offers the first time for dishes that are not served now. It is not chosen unasked, because the customer may want food now. */
   const offerFirst = async (dishHours, mine) => {
-    for (const {value: date} of [...day.input.options].filter(each => !each.disabled && !dishHours.some(week => isClosedOn(each.value, week)))) {
+    for (const {value: date} of [...day.input.options].filter(each => !each.disabled && !dishHours.some(week => isClosedOn(each.value, week) && isClosedOn(addDays(each.value, -1), week)))) {
       const slots = await timesOn(date);
       if (!slots || mine !== turn) {
         return;

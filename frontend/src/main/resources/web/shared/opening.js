@@ -3,7 +3,7 @@
 import {clock} from './format.js';
 import {dateFormat, region, t} from './i18n.js';
 
-const {timeZone} = region;
+const timeZone = region.browserTimeZone;
 // These two format calendar dates, which parse as midnight in UTC.
 const WEEKDAY = dateFormat({weekday: 'short', timeZone: 'UTC'});
 const DATE = dateFormat({day: 'numeric', month: 'short', timeZone: 'UTC'});
@@ -56,6 +56,14 @@ export function covers(hours, millis) {
   const [spans, before] = spansAround(dateOf(millis), hours);
   const time = clock(millis);
   return spans.some(([opens, closes]) => opens <= time && (time < closes || closes <= opens)) || before.some(([opens, closes]) => closes <= opens && time < closes);
+}
+
+const isWholeDay = ([opens, closes]) => opens === '00:00' && closes === '00:00';
+
+/** Like covers, for the hours of an offer or a dish. There, a whole day is the trading day: it includes the night that follows. */
+export function appliesAt({week}, millis) {
+  const parts = Object.fromEntries(Object.entries(week).map(([day, spans]) => [day, spans.filter(span => !isWholeDay(span))]));
+  return spansAround(today(millis), {week})[0].some(isWholeDay) || covers({week: parts}, millis);
 }
 
 /** Translates the weekdays in hours as the API writes them, such as "Mon-Fri 12:00-14:00". */

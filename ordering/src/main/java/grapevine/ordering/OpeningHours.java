@@ -38,6 +38,7 @@ public record OpeningHours(
     @JsonInclude(JsonInclude.Include.NON_NULL) Integer lastOrdersMinutes) {
   private static final List<String> DAYS = HoursParser.DAYS;
   public static final int MINUTES_A_DAY = 24 * 60;
+  private static final Span WHOLE_DAY = new Span(0, MINUTES_A_DAY);
 
   /** How far ahead the next opening is looked for. */
   private static final int DAYS_AHEAD = 60;
@@ -112,8 +113,7 @@ public record OpeningHours(
   }
 
   public static OpeningHours always() {
-    List<Span> wholeDay = List.of(new Span(0, MINUTES_A_DAY));
-    return new OpeningHours(Collections.nCopies(DAYS.size(), wholeDay));
+    return new OpeningHours(Collections.nCopies(DAYS.size(), List.of(WHOLE_DAY)));
   }
 
   /**
@@ -192,6 +192,20 @@ public record OpeningHours(
     Instant at = Instant.ofEpochMilli(atMillis);
     LocalDate today = LocalDate.ofInstant(at, zone);
     return isOpen(today, at, zone) || isOpen(today.minusDays(1), at, zone);
+  }
+
+  /**
+   * For the hours of an offer or a dish. Whoever writes "Fri" means Friday's {@link BusinessDay},
+   * with the night that follows it and without the one before.
+   */
+  public boolean appliesAt(long atMillis, ZoneId zone) {
+    if (spans(BusinessDay.at(atMillis, zone).date()).contains(WHOLE_DAY)) {
+      return true;
+    }
+    Instant at = Instant.ofEpochMilli(atMillis);
+    LocalDate today = LocalDate.ofInstant(at, zone);
+    return Stream.of(today, today.minusDays(1))
+        .anyMatch(day -> !spans(day).contains(WHOLE_DAY) && isOpen(day, at, zone));
   }
 
   private boolean isOpen(LocalDate day, Instant at, ZoneId zone) {

@@ -1,8 +1,12 @@
 package grapevine.ordering.offers;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * An offer as an order keeps it: with its discount, and with enough of its reward to calculate the
@@ -39,7 +43,26 @@ public record AppliedOffer(
             Objects.requireNonNullElse(reward.pence(), Long.MAX_VALUE),
             Objects.requireNonNullElse(reward.maxPence(), Long.MAX_VALUE)),
         isOnLines ? basket.indexesOf(reward.dishes()) : null,
-        null);
+        reward.type() == Reward.Type.FREE_DISH ? sharingLines(offer, basket) : null);
+  }
+
+  /**
+   * The prices of a free dish and of the lines that earn it, and 0 for the others. A stamp card's
+   * dish is earned by earlier orders.
+   */
+  private static List<Long> sharingLines(Offer offer, OfferBasket basket) {
+    OfferConditions conditions = offer.conditions();
+    Optional<Integer> free =
+        OfferBasket.cheapestOf(basket.lines(), basket.indexesOf(offer.reward().dishes()));
+    boolean isEarned =
+        conditions.everyNthOrder() == null
+            && (conditions.dishes() != null || conditions.minimumPence() != null);
+    List<Long> pence = new ArrayList<>(Collections.nCopies(basket.lines().size(), 0L));
+    if (isEarned) {
+      Stream.concat(basket.indexesOf(conditions.dishes()).stream(), free.stream())
+          .forEach(i -> pence.set(i, basket.lines().get(i).pence()));
+    }
+    return pence;
   }
 
   public static long totalPence(List<AppliedOffer> offers) {

@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * Calculates what rewards take off a basket. Each reward applies to what the earlier ones have left
@@ -27,8 +28,7 @@ public final class DiscountCalculator {
       List<OfferBasket.Line> lines, long deliveryFeePence, boolean keepsShares) {
     this.lines = lines;
     this.keepsShares = keepsShares;
-    lineLeft =
-        lines.stream().mapToLong(line -> Money.times(line.unitPence(), line.quantity())).toArray();
+    lineLeft = lines.stream().mapToLong(OfferBasket.Line::pence).toArray();
     foodLeft = Money.sum(lineLeft);
     deliveryLeft = deliveryFeePence;
   }
@@ -63,13 +63,44 @@ public final class DiscountCalculator {
 
   private List<AppliedOffer> apply(List<AppliedOffer> offers) {
     List<AppliedOffer> applied = new ArrayList<>();
+    List<AppliedOffer> asGiven = new ArrayList<>();
     for (AppliedOffer offer : offers.stream().sorted(SEQUENCE).toList()) {
       AppliedOffer worth = offer.eligibleLines() == null ? offWhole(offer) : offLines(offer);
       if (worth.discountPence() > 0) {
         applied.add(worth);
+        asGiven.add(offer);
+      }
+    }
+    // Last, so that the other rewards take off as much as they would without it.
+    for (int i = 0; i < applied.size(); i++) {
+      if (applied.get(i).type() == Reward.Type.FREE_DISH && !keepsShares) {
+        applied.set(i, shared(applied.get(i), asGiven.get(i)));
       }
     }
     return List.copyOf(applied);
+  }
+
+  /**
+   * Shares the discount of a free dish with the lines that have earned it, as for the cheapest of
+   * several. A stored offer names them by their shares. One from before feature level 8 has only
+   * the share of a dish that can be free, and stays as it is.
+   */
+  private AppliedOffer shared(AppliedOffer free, AppliedOffer asGiven) {
+    List<Integer> earning =
+        IntStream.range(0, lines.size())
+            .filter(i -> asGiven.linePence().get(i) > 0)
+            .boxed()
+            .toList();
+    if (earning.size() == 1 && free.eligibleLines().containsAll(earning)) {
+      return free;
+    }
+    Arrays.setAll(lineLeft, i -> lineLeft[i] + free.linePence().get(i));
+    long[] weights = new long[lineLeft.length];
+    Arrays.setAll(
+        weights, i -> earning.contains(i) || free.linePence().get(i) > 0 ? lineLeft[i] : 0);
+    long[] shares = Money.split(free.discountPence(), weights);
+    Arrays.setAll(lineLeft, i -> lineLeft[i] - shares[i]);
+    return free.worth(free.discountPence(), Arrays.stream(shares).boxed().toList());
   }
 
   private AppliedOffer offWhole(AppliedOffer offer) {

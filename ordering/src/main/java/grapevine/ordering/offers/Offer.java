@@ -6,6 +6,7 @@ import grapevine.ordering.Bounds;
 import grapevine.ordering.BusinessDay;
 import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.OpeningHours;
+import grapevine.ordering.text.FoldedText;
 import grapevine.ordering.vouchers.BuiltInVoucherTerms;
 import grapevine.ordering.vouchers.VoucherCodeNormalizer;
 import grapevine.ordering.vouchers.VoucherStorageSchema;
@@ -36,7 +37,7 @@ public record Offer(
   public Offer {
     Bounds.required("id", id, Bounds.ID_CHARS);
     Bounds.required("name", name, Bounds.NAME_CHARS);
-    code = code == null ? null : VoucherCodeNormalizer.require(code);
+    code = code == null ? null : VoucherCodeNormalizer.requireOfOffer(code);
     if (reward == null) {
       throw new InvalidFieldException("reward", "reward is required");
     }
@@ -110,8 +111,12 @@ public record Offer(
     return id.equals(code);
   }
 
-  /** Whether a customer who types this means the offer's code. Dashes are ignored. */
+  /** Whether a customer who types this means the offer's code. Dashes and accents are ignored. */
   public boolean hasCode(String typed) {
-    return code != null && typed != null && code.replace("-", "").equals(typed.replace("-", ""));
+    return code != null && typed != null && folded(code).equals(folded(typed));
+  }
+
+  private static String folded(String code) {
+    return FoldedText.of(code).replace("-", "");
   }
 }

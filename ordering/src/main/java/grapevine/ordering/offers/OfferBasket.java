@@ -17,10 +17,14 @@ import java.util.stream.IntStream;
 public record OfferBasket(
     List<Line> lines, FulfilmentType service, long deliveryFeePence, long forMillis, ZoneId zone) {
 
-  public record Line(String itemId, String heading, long unitPence, int quantity) {}
+  public record Line(String itemId, String heading, long unitPence, int quantity) {
+    long pence() {
+      return Money.times(unitPence, quantity);
+    }
+  }
 
   long subtotalPence() {
-    return lines.stream().mapToLong(line -> Money.times(line.unitPence, line.quantity)).sum();
+    return lines.stream().mapToLong(Line::pence).sum();
   }
 
   /**

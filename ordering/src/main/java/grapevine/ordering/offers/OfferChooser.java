@@ -104,7 +104,7 @@ public final class OfferChooser {
     if (candidate.barred() != null && candidate.barred() != Reason.NO_MAJORITY) {
       return candidate.barred();
     }
-    if (offer.hours() != null && !offer.hours().isOpenAt(basket.forMillis(), basket.zone())) {
+    if (offer.hours() != null && !offer.hours().appliesAt(basket.forMillis(), basket.zone())) {
       return Reason.OUTSIDE_HOURS;
     }
     if (conditions.service() != null && conditions.service() != basket.service()) {

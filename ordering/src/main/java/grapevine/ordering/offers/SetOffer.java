@@ -6,6 +6,7 @@ import grapevine.ordering.IndexedFields;
 import grapevine.ordering.Operation;
 import grapevine.ordering.OperationKind;
 import grapevine.ordering.OperationType;
+import grapevine.ordering.vouchers.VoucherCodeNormalizer;
 
 /**
  * Creates, replaces or deletes one offer of a restaurant. Each offer is a last-write-wins register.
@@ -23,5 +24,15 @@ public record SetOffer(String restaurantId, String offerId, Offer offer, long at
   public SetOffer {
     Bounds.required("restaurantId", restaurantId, Bounds.ID_CHARS);
     Bounds.required("offerId", offerId, Bounds.ID_CHARS);
+  }
+
+  /** Before level 8, codes have only the letters A to Z. */
+  @Override
+  public int level() {
+    return offer != null
+            && offer.code() != null
+            && VoucherCodeNormalizer.parse(offer.code()).isEmpty()
+        ? FeatureLevel.EIGHTH
+        : FeatureLevel.SEVENTH;
   }
 }

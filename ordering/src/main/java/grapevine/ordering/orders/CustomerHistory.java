@@ -36,7 +36,7 @@ final class CustomerHistory {
     this.restaurantId = restaurantId;
   }
 
-  /** An order that ended without being completed does not count. */
+  /** An order that ended without being completed, or was refunded in full, does not count. */
   boolean hasOrdered() throws CommittedState.Outdated {
     for (int i = 0; hasRow(i); i++) {
       if (statusUnlessLost(rows.get(i)).isPresent()) {
@@ -81,6 +81,7 @@ final class CustomerHistory {
         .of(row, Optional.of(customerId))
         // Two restaurants can have the same fingerprint.
         .filter(found -> found.placed().restaurantId().equals(restaurantId))
+        .filter(found -> !found.order().wasRefundedInFull())
         .map(OrderReader.Found::exactStatus)
         .filter(status -> !status.isLost());
   }

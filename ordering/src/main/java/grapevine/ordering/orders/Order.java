@@ -376,6 +376,10 @@ public record Order(
     return Math.max(0, collectedPence() - duePence - paymentOrAtDoor().refundedPence());
   }
 
+  boolean wasRefundedInFull() {
+    return paymentOrAtDoor().refundedPence() > 0 && refundablePence() == 0;
+  }
+
   /** What people can still refund, of money that was taken online or collected at the door. */
   public long refundablePence() {
     OrderPayment known = paymentOrAtDoor();

@@ -114,10 +114,11 @@ final class PriceBreakdownCalculator {
   private static long discountLines(List<Draft> food, List<AppliedOffer> offers) {
     long sum = 0;
     for (AppliedOffer offer : offers) {
-      for (int i : Objects.requireNonNullElse(offer.eligibleLines(), List.<Integer>of())) {
-        long pence = offer.linePence().get(i);
-        discount(food.stream().filter(draft -> draft.line == i).toList(), pence);
-        sum += pence;
+      List<Long> shares = Objects.requireNonNullElse(offer.linePence(), List.of());
+      for (int i = 0; i < shares.size(); i++) {
+        Integer line = i;
+        discount(food.stream().filter(draft -> line.equals(draft.line)).toList(), shares.get(i));
+        sum += shares.get(i);
       }
     }
     return sum;

@@ -50,7 +50,7 @@ public record Availability(
   }
 
   public boolean covers(long atMillis, ZoneId zone) {
-    return hours == null || hours.isOpenAt(atMillis, zone);
+    return hours == null || hours.appliesAt(atMillis, zone);
   }
 
   public boolean offers(FulfilmentType service) {

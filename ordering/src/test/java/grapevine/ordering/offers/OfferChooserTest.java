@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import grapevine.common.region.Region;
 import grapevine.common.region.Translator;
 import grapevine.ordering.FulfilmentType;
+import grapevine.ordering.OpeningHours;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.offers.OfferBasket.Line;
 import grapevine.ordering.offers.OfferHint.Reason;
 import grapevine.ordering.vouchers.VoucherUsageLimit;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -57,6 +59,55 @@ class OfferChooserTest {
         .extracting(AppliedOffer::discountPence)
         .containsExactly(800L);
     assertThat(DiscountCalculator.recalculate(offers, List.of(none, one), 0, 2000)).isEmpty();
+  }
+
+  @Test
+  void a_free_dish_shares_its_discount_with_the_dishes_that_have_earned_it() {
+    OfferConditions withPizza = conditions(null, PIZZAS, null, null);
+    Offer offer = new Offer("o", "O", null, FREE_BREAD, withPizza, null, false, false, true);
+    Line cola = new Line("cola", "Drinks", 200, 1);
+
+    List<AppliedOffer> applied =
+        choose(List.of(new OfferCandidate(offer, null, null, null)), LARGE, cola, BREAD).applied();
+
+    assertThat(applied.get(0).linePence()).containsExactly(240L, 0L, 60L);
+    Line noCola = new Line("cola", "", 200, 0);
+    assertThat(DiscountCalculator.recalculate(applied, List.of(LARGE, noCola, BREAD), 0, 1400))
+        .isEqualTo(applied);
+  }
+
+  @Test
+  void an_earlier_order_that_loses_its_free_dish_is_calculated_as_it_always_was() {
+    AppliedOffer stored =
+        new AppliedOffer(
+            "o",
+            "O",
+            null,
+            Reward.Type.FREE_DISH,
+            null,
+            null,
+            300,
+            List.of(1, 2),
+            List.of(0L, 300L, 0L));
+    List<Line> left = List.of(LARGE, new Line("bread", "", 300, 0), new Line("bun", "", 400, 1));
+
+    assertThat(DiscountCalculator.recalculate(List.of(stored), left, 0, 1600).get(0).linePence())
+        .containsExactly(0L, 0L, 300L);
+  }
+
+  @Test
+  void an_offer_for_a_whole_day_lasts_through_its_night() {
+    // It is one o'clock in the night from Monday to Tuesday.
+    assertThat(Stream.of("mon", "tue"))
+        .filteredOn(
+            day -> {
+              OpeningHours hours =
+                  OpeningHours.ofTemplate(Map.of(day, List.of(List.of("00:00", "00:00"))));
+              Offer offer = new Offer("o", "O", null, percent(5), null, hours, false, false, true);
+              return choose(List.of(new OfferCandidate(offer, null, null, null)), LARGE)
+                  .applies(offer);
+            })
+        .containsExactly("mon");
   }
 
   @Test

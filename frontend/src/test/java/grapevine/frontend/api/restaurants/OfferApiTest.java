@@ -194,6 +194,30 @@ class OfferApiTest {
   }
 
   @Test
+  void an_order_that_is_refunded_in_full_earns_no_stamp() {
+    createThirdCoffee();
+    for (String refund : List.of("{'reason':'Cold'}", "{'reason':'Late','pence':10}")) {
+      JsonNode order = orderAsQuoted("ann", shop.basket(coffee));
+      complete(order);
+      done(
+          shop.post(
+              "/v1/orders/" + order.path("id").asText() + "/refunds", json(refund), shop.owner()));
+    }
+
+    assertThat(ordersCounted("ann")).isOne();
+  }
+
+  @Test
+  void a_code_may_have_any_letters_and_is_found_however_it_is_typed() {
+    create(amount("Green", "'code':'gr\u00fcn10'"));
+
+    for (String typed : List.of("gr\u00fcn10", "GRU\u0308N-10", "grun10")) {
+      JsonNode order = orderAsQuoted("ann", shop.basket(curry).put("voucher", typed));
+      assertThat(offers(order)).containsExactly("Green");
+    }
+  }
+
+  @Test
   void orders_that_are_open_together_lose_no_stamp() {
     createThirdCoffee();
     complete(orderAsQuoted("ann", shop.basket(coffee)));

@@ -91,7 +91,7 @@ final class Customer {
   static void toCheckout(Browser browser) {
     browser.click("#to-checkout, .to-basket .button");
     browser.find("#deliver-name");
-    browser.awaitText("#place", "Place order for");
+    browser.awaitText("#place", "Order and pay");
   }
 
   static void sayWhere(Browser browser) {

@@ -110,6 +110,54 @@ class CustomerCheckoutTest {
   }
 
   @Test
+  void enter_moves_to_the_next_field_and_a_code_is_checked_while_it_is_typed() {
+    Customer.fillBasket(browser, home);
+    Customer.toCheckout(browser);
+    Customer.sayWhere(browser);
+    browser.find("#place:enabled");
+
+    browser.type("#deliver-name", "Ada King", Keys.ENTER);
+    browser.find("#deliver-phone:focus");
+    browser.type("#voucher", "NOSUCH");
+
+    browser.awaitText("#voucher-wrong", "This code is not valid here.");
+    assertThat(browser.url()).contains("checkout");
+  }
+
+  @Test
+  void a_code_that_is_typed_just_before_the_tap_lowers_the_price_of_the_order() {
+    Customer.fillBasket(browser, home);
+    Customer.toCheckout(browser);
+    Customer.sayWhere(browser);
+    browser.find("#place:enabled");
+
+    browser.run(
+        "const code = document.querySelector('#voucher'); code.value = 'FREEDEL';"
+            + " code.dispatchEvent(new Event('change')); document.querySelector('#place').click()");
+
+    Customer.placed(browser);
+    browser.awaitText("main", "FREEDEL");
+  }
+
+  @Test
+  void after_a_mistyped_postcode_the_button_is_itself_again_and_the_error_goes() {
+    Customer.fillBasket(browser, home);
+    Customer.toCheckout(browser);
+    Customer.sayWhere(browser);
+    browser.find("#place:enabled");
+
+    browser.run(
+        "const postcode = document.querySelector('#deliver-postcode'); postcode.value = 'DH1 3';"
+            + " document.querySelector('#place').click()");
+    browser.find("#said .notice");
+    assertThat(browser.text("#place")).doesNotContain("Placing order");
+    browser.type("#deliver-postcode", Customer.POSTCODE);
+
+    browser.awaitGone("#said .notice");
+    browser.find("#place:enabled");
+  }
+
+  @Test
   void one_tap_tells_the_kitchen_of_a_filter_and_a_delay_comes_with_the_new_time() {
     Workers.owner(home, "Ann");
     String[] ann = Workers.session(home, "Ann");
@@ -150,7 +198,7 @@ class CustomerCheckoutTest {
     assertThat(browser.property("#deliver-note", "value")).isEqualTo("With \u00e9clairs");
     browser.type("#deliver-name", "Ada King");
     browser.type("#deliver-phone", "0191 496 0000");
-    browser.awaitText("#place", "Place order for");
+    browser.awaitText("#place", "Order and pay");
     browser.click("#place");
     String order = Customer.placed(browser);
     browser.awaitText("aside", "For Ada King");
@@ -238,7 +286,7 @@ class CustomerCheckoutTest {
     browser.visit(home + "/#/checkout");
     browser.click("input[value=COLLECTION]");
     browser.click("#line-0-more");
-    browser.awaitText("#place", "Place order for");
+    browser.awaitText("#place", "Order and pay");
     String total = browser.text("#total");
     browser.toTab(first);
     browser.awaitGone("#deliver-line1");

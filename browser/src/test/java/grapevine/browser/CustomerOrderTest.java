@@ -155,7 +155,7 @@ class CustomerOrderTest {
     readyToPlace();
     browser.run("window.second = open('/#/checkout')");
     browser.awaitTrue(
-        "second.document.querySelector('#place:enabled')?.textContent.startsWith('Place order for')");
+        "second.document.querySelector('#place:enabled')?.textContent.startsWith('Order and pay')");
     browser.run("[second, window].forEach(tab => tab.document.getElementById('place').click())");
     browser.awaitGone("#place");
     await("answered").until(() -> browser.run(IS_PLACING) == null);
@@ -200,7 +200,7 @@ class CustomerOrderTest {
     browser.awaitText(".basket", "6");
     tabTo("#to-checkout");
     browser.press(Keys.ENTER);
-    browser.awaitText("#place", "Place order for");
+    browser.awaitText("#place", "Order and pay");
     tabTo("#deliver-line1");
     browser.press("1 North Road");
     tabTo("#deliver-name");

@@ -56,7 +56,7 @@ class CustomerReturnsTest {
     Workers.order(home, Workers.session(home, "Ann"), "Nut allergy");
     enter("Ann", "Log in");
     browser.click("#orders button");
-    browser.awaitText("#place", "Place order for");
+    browser.awaitText("#place", "Order and pay");
     assertThat(
             Stream.of("name", "phone", "postcode", "line1", "note")
                 .map(each -> value("#deliver-" + each)))

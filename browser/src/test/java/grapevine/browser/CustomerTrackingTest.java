@@ -34,7 +34,7 @@ class CustomerTrackingTest {
     browser.click("input[value=COLLECTION]");
     browser.awaitGone("#deliver-line1");
     browser.type("#deliver-name", "Ada King");
-    browser.awaitText("#place", "Place order for");
+    browser.awaitText("#place", "Order and pay");
     browser.click("#place");
     String order = Customer.placed(browser);
     browser.awaitText("main", Customer.CHOICES);
@@ -121,7 +121,7 @@ class CustomerTrackingTest {
     signUp("Bea");
     browser.find("#orders a[href*='" + order + "']");
     browser.click("//ul[@id='orders']//button");
-    browser.awaitText("#place", "Place order for");
+    browser.awaitText("#place", "Order and pay");
     browser.click("#place");
     browser.awaitText("#status", "Placed");
     browser.visit(home + "/#/orders");

@@ -120,7 +120,7 @@ class FirstDayTest {
     customer.type("#deliver-doorNote", "Gate code 4711");
     customer.click("#tip-200");
     // The pie, the delivery and the tip: nobody has set a service fee.
-    customer.awaitText("#place", "Place order for \u00a310.00");
+    customer.awaitText("#place", "Order and pay \u00a310.00");
     customer.click("#place");
     return Customer.placed(customer);
   }

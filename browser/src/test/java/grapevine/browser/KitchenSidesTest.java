@@ -116,7 +116,7 @@ class KitchenSidesTest {
 
     browser.driver().get(first + "/#/checkout");
 
-    browser.awaitText("#place", "Place order for");
+    browser.awaitText("#place", "Order and pay");
   }
 
   @Test

@@ -58,7 +58,7 @@ class OrderForLaterTest {
     assertThat(customer.property("#time", "value")).isEqualTo(time);
     customer.click(".add-note");
     customer.type(".for-dish", "Extra crispy");
-    customer.awaitText("#place", "Place order for");
+    customer.awaitText("#place", "Order and pay");
     customer.click("#place");
     String order = Customer.placed(customer);
     assertThat(seen(order).path("wantedAt").asText()).isEqualTo(time);

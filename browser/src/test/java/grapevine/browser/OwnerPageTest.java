@@ -82,7 +82,7 @@ class OwnerPageTest {
   /** This restaurant does not deliver, so nobody is asked for an address. */
   private void collectThePie() {
     browser.click(".to-basket .button");
-    browser.awaitText("#place", "Place order for");
+    browser.awaitText("#place", "Order and pay");
     assertThat(browser.text(".checkout fieldset")).doesNotContain("Delivery");
     look("checkout-of-customers");
     browser.type("#deliver-name", "Ada King");

@@ -446,7 +446,7 @@ class ShopMenuTest {
   private void toCheckout() {
     browser.click(".to-basket .button");
     browser.type("#deliver-postcode", Customer.POSTCODE);
-    browser.awaitText("#place", "Place order for");
+    browser.awaitText("#place", "Order and pay");
   }
 
   private JsonNode place() {

@@ -164,7 +164,7 @@ class ShopPageTest {
     browser.click(".to-basket .button");
     browser.type("#deliver-postcode", Customer.POSTCODE);
     Customer.sayWhere(browser);
-    browser.awaitText("#place", "Place order for");
+    browser.awaitText("#place", "Order and pay");
     browser.click("#place");
     Customer.placed(browser);
 

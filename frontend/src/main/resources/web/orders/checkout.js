@@ -26,10 +26,12 @@ import {followUnpaid, unpaidId} from './unpaid-basket.js';
 
 /**
  * In the EU, the button has to say that the order must be paid for, and nothing else (Directive 2011/83/EU, article 8(2); § 312j BGB).
- * Each catalogue has the law's own words for that, so only English has a plain button, in the countries that ask for one.
+ * Each catalogue has the law's own words for that, so only English has a plain button, in the countries that ask for one. It says
+ * "pay" too, because Britain has a similar rule (Consumer Contracts Regulations 2013, regulation 14).
  */
 const HAS_PLAIN_BUTTON = region.plainOrderButton && language === 'en';
 const ORDER = HAS_PLAIN_BUTTON ? t('Place order') : t('Order with obligation to pay');
+const TYPING_MILLIS = 700;
 
 export async function checkoutView({leaving, again}) {
   if (isOpenOrder()) {
@@ -74,6 +76,7 @@ class Checkout {
     this.due = h('p', {id: 'due'});
     this.whyNot = h('p', {id: 'why-not', class: 'small', role: 'status', hidden: true});
     this.details = deliveryForm(this.choice.service, () => {
+      this.refusal?.remove();
       this.refresh();
       this.time.refresh();
     }, addresses);
@@ -120,7 +123,7 @@ class Checkout {
       basketNow().isAgain && notice('info', h('p', {id: 'again'}, t('Filled in from your earlier order. Check your details and notes.'))),
       this.missing.length > 0 && notice('warn', h('p', {}, t('No longer available, so not added to your basket: {{dishes}}.', {dishes: this.missing.join(', ')}))),
       basketNow().before?.repriced.length > 0 && notice('warn', h('p', {id: 'repriced'}, basketNow().before.repriced.join(' '))),
-      h('form', {class: 'checkout', onsubmit: submitted(() => this.place())},
+      h('form', {class: 'checkout', onsubmit: submitted(() => this.place()), onkeydown: nextFieldOnEnter},
         h('section', {class: 'panel ordered'}, this.lines, this.details.note),
         h('div', {class: 'asked'},
           h('fieldset', {class: 'panel how'}, h('legend', {class: 'unseen'}, t('Order type')),
@@ -164,7 +167,19 @@ class Checkout {
   extras() {
     const voucher = field(t('Offer code'), {value: this.choice.voucher, autocomplete: 'off', autocapitalize: 'characters', id: 'voucher'});
     voucher.classList.add('beside');
-    voucher.input.addEventListener('change', () => this.choose({voucher: voucher.input.value.trim()}));
+    let typing;
+    const check = () => {
+      clearTimeout(typing);
+      const code = voucher.input.value.trim();
+      if (code !== this.choice.voucher && !this.leaving.aborted) {
+        this.codeChecked = this.choose({voucher: code});
+      }
+    };
+    voucher.input.addEventListener('change', check);
+    voucher.input.addEventListener('input', () => {
+      clearTimeout(typing);
+      typing = setTimeout(check, TYPING_MILLIS);
+    });
     this.voucher = voucher;
     return [tipChoice(this.choice.tipPence, basketPence(basketNow()), tipPence => this.choose({tipPence})), voucher];
   }
@@ -181,7 +196,7 @@ class Checkout {
     if (change.service) {
       this.time.refresh();
     }
-    this.refresh();
+    return this.refresh();
   }
 
   postcode() {
@@ -227,8 +242,7 @@ class Checkout {
       if (turn === this.turn && !this.leaving.aborted) {
         this.quote = null;
         learnOffers(null);
-        fill(this.due);
-        this.placeButton.disabled = true;
+        this.showButton();
         const isPostcode = problem.code?.startsWith('POSTCODE_');
         this.showWhyNot([{pointer: isPostcode ? '/postcode' : '', detail: problem.message}]);
         fill(this.price, !isPostcode && complaint(problem),
@@ -287,7 +301,7 @@ class Checkout {
     // The button is always in view, and the choice of the method is not.
     const paying = price && this.way.label() && h('span', {id: 'paying'}, ' ', this.way.label());
     if (HAS_PLAIN_BUTTON && price) {
-      fill(this.placeButton, this.way.method() === 'ONLINE' ? t('Order and pay {{price}}', {price}) : t('Place order for {{price}}', {price}), paying);
+      fill(this.placeButton, t('Order and pay {{price}}', {price}), paying);
     } else {
       fill(this.placeButton, ORDER);
       fill(this.due, price && [h('strong', {}, t('Total: {{price}}', {price})), paying]);
@@ -307,7 +321,16 @@ class Checkout {
     fill(this.said);
     try {
       // The quote for a tip that was just chosen may still be on its way.
-      const expectedTotalPence = this.quote.totalPence - this.quote.tipPence + this.choice.tipPence;
+      const totalNow = () => this.quote.totalPence - this.quote.tipPence + this.choice.tipPence;
+      const shownPence = totalNow();
+      // So may that for a code. The customer pays less than they saw, or is told that the price has changed.
+      await this.codeChecked;
+      if (!this.quote?.orderable) {
+        this.showButton();
+        return;
+      }
+      this.placeButton.textContent = t('Placing order…');
+      const expectedTotalPence = Math.min(shownPence, totalNow());
       const body = {...this.request(), ...details, paymentMethod: this.way.method(), expectedTotalPence,
         ...(!this.age.hidden && {ageConfirmed: this.isAdult.input.checked})};
       await moveNearKitchen(this.restaurantId);
@@ -331,6 +354,7 @@ class Checkout {
   }
 
   refused(problem) {
+    this.showButton();
     if (problem.document?.quote) {
       this.show(problem.document.quote);
     } else {
@@ -340,6 +364,16 @@ class Checkout {
     // The next quote shows the other issues at their causes.
     this.refusal = refusal(problem, ({code}) => code === 'AGE_NOT_CONFIRMED');
     fill(this.said, this.refusal);
+  }
+}
+
+/** A phone's keyboard has Enter where "next" would be, and that must not send an order. */
+function nextFieldOnEnter(event) {
+  if (event.key === 'Enter' && !event.isComposing && event.target.matches('input')) {
+    event.preventDefault();
+    const fields = [...event.currentTarget.querySelectorAll('input:not([type=radio]):enabled, textarea:enabled, select:enabled, #place:enabled')];
+    const next = fields.find(each => event.target.compareDocumentPosition(each) & Node.DOCUMENT_POSITION_FOLLOWING && each.offsetParent);
+    next ? next.focus() : event.target.blur();
   }
 }
 

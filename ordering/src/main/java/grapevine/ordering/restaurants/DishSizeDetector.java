@@ -21,8 +21,8 @@ public final class DishSizeDetector {
   /** French, German, Dutch, Spanish, Italian and Japanese. No word may name a food in another. */
   private static final String FOREIGN_AMOUNT =
       "junior|senior|sénior|m[eé]ga|maxi|normale?|normaal|petite?|moyen(ne)?|grande?|géante?"
-          + "|familiale?|demie?|simple|triple|verre|bouteille|taille|pièces|klein|mittel|gro(ß|ss)|familie"
-          + "|glas|flasche|stück|middel|groot|fles|stuks|pequeñ[oa]|median[oa]|media"
+          + "|familiale?|demie?|simple|triple|verre|bouteille|taille|klein|mittel|gro(ß|ss)|familie"
+          + "|glas|flasche|middel|groot|fles|[0-9]+ ?(pièces|stück|stuks|piezas)|pequeñ[oa]|median[oa]|media"
           + "|familiar|ración|tapa|copa|botella|piccol[oa]|[小中大並]|[小並大特]盛り?|[sml]サイズ";
 
   /** Whole words only, so that no part of a food's name passes for an amount. */

@@ -28,7 +28,8 @@ final class TranslatedRows {
             .map(row -> languageOf(row, column))
             .filter(language -> !language.isEmpty())
             .collect(Collectors.groupingBy(it -> it, LinkedHashMap::new, Collectors.counting()));
-    if (counts.size() < 2) {
+    // In German, "Lang" can be a size, with prices below it.
+    if (counts.size() < 2 || counts.keySet().stream().anyMatch(it -> it.matches("\\P{L}*\\d.*"))) {
       return rows;
     }
     String kept =

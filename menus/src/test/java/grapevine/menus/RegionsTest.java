@@ -297,6 +297,13 @@ class RegionsTest {
   }
 
   @Test
+  void a_column_of_prices_is_no_column_of_languages() {
+    String file = "Gericht;Kurz;Lang\nSalami;4,50;7,50\nThunfisch;5,00;8,00";
+
+    assertThat(dishes(read("DE", file))).containsExactly("Salami 450", "Thunfisch 500");
+  }
+
+  @Test
   void rows_that_cannot_all_be_translations_are_kept() {
     String file = "Name;Price;Language\nΣαλάτα;6,50;el\nTea;2,00;en\nCake;3,00;en";
 

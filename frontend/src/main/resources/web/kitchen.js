@@ -8,6 +8,7 @@ import {startAccepting} from './orders/kitchen-accept.js';
 import {startAlarm} from './orders/kitchen-alarm.js';
 import {inboxView} from './orders/kitchen-inbox.js';
 import {watch} from './orders/kitchen-watch.js';
+import {staffOrderView} from './orders/staff-order.js';
 import {talkView} from './orders/talk-view.js';
 import {withCases, withCasesNotice} from './payments/kitchen-cases.js';
 import {photosView} from './photos/kitchen-photos.js';
@@ -24,7 +25,6 @@ import {paymentsView} from './restaurants/kitchen-payments.js';
 import {openingForm, openView, profileView} from './restaurants/kitchen-profile.js';
 import {reviewsView} from './restaurants/kitchen-reviews.js';
 import {staffView} from './restaurants/kitchen-staff.js';
-import {telephoneView} from './restaurants/kitchen-telephone.js';
 import {termsView} from './restaurants/kitchen-terms.js';
 import {vatView} from './restaurants/kitchen-vat.js';
 import {account, get, onSession} from './shared/api.js';
@@ -48,7 +48,8 @@ const JOBS = {MANAGER: t('Manager'), COOK: t('Cook'), DRIVER: t('Driver')};
 /** The views of one restaurant, with the permission that each needs. A view is a tab of one of the five places, or part of such a view. */
 const VIEWS = new Map([
   ['inbox', {place: 'Orders', tab: t('Live orders'), needs: 'COOK', show: withCasesNotice(inboxView)}],
-  ['telephone', {place: 'Orders', tab: t('Telephone'), needs: 'COOK', show: telephoneView}],
+  ['new', {place: 'Orders', tab: t('New order'), needs: 'COOK', show: staffOrderView}],
+  ['telephone', {partOf: 'new', needs: 'COOK', show: staffOrderView}],
   ['ledger', {place: 'Orders', tab: t('History'), needs: 'COOK', show: historyView}],
   ['reviews', {place: 'Orders', tab: t('Reviews'), needs: 'COOK', show: reviewsView}],
 

@@ -1,7 +1,7 @@
 // Decides which dishes and choices match a customer's filters: {diets, avoided}, two sets. Missing dietary or allergen
 // information never counts as a match.
 
-import {allergenName, allergensOf, dietName, suitsDiet} from '../shared/dish-facts.js';
+import {ALLERGENS, allergenName, allergensOf, dietName, suitsDiet} from '../shared/dish-facts.js';
 import {t} from '../shared/i18n.js';
 import {isSameFood} from './customer-sizes.js';
 import {entryOf, isOnlyParts, variantsOf} from './dish-terms.js';
@@ -33,8 +33,10 @@ export const againstChoice = (dish, option, choice, needs) =>
   !option.variants && !choice.dish && isSameFood(dish, option, choice) ? null : against(choice.diet, choice.allergens, needs);
 
 function against(diet, allergens, {diets, avoided}) {
-  if (allergens?.some(allergen => avoided.has(allergen))) {
-    const names = [...avoided].sort().map(allergenName).reduce((one, other) => t('{{one}} or {{other}}', {one, other}));
+  // A dish that was stated before wheat joined the list has it under gluten.
+  const mayBeWheat = allergen => allergen === 'gluten' && avoided.has('wheat');
+  if (allergens?.some(allergen => avoided.has(allergen) || mayBeWheat(allergen))) {
+    const names = ALLERGENS.filter(allergen => avoided.has(allergen) || mayBeWheat(allergen)).sort().map(allergenName).reduce((one, other) => t('{{one}} or {{other}}', {one, other}));
     return {id: 'allergens', alone: count => t('they contain {{names}}', {count, names}), counted: count => t('{{count}} contain {{names}}', {count, names})};
   }
   if (avoided.size > 0 && !allergens) {

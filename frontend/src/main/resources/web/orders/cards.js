@@ -1,6 +1,6 @@
 // Order cards for kitchens and couriers. Cards are updated in place, so that text being typed into one is not lost.
 
-import {toCollect} from '../payments/due.js';
+import {isPaidAtCounter, toCollect} from '../payments/due.js';
 import {mapLink} from '../places/map.js';
 import {account, newKey, post} from '../shared/api.js';
 import {call, lineFacts} from '../shared/dish-facts.js';
@@ -19,8 +19,9 @@ const ANSWER_MINUTES = 10;
 /**
  * @param make (order) => {element, show(order)}
  * @param listOf returns the list element for an order, or null for none
+ * @param leaving is called with a card's element before that leaves its list
  */
-export function cards(make, listOf) {
+export function cards(make, listOf, leaving = () => {}) {
   const shown = new Map();
   const versions = new WeakMap();
   const place = order => {
@@ -39,15 +40,17 @@ export function cards(make, listOf) {
     }
     versions.set(card, order);
     const hadFocus = card.element.contains(document.activeElement);
-    card.show(order);
     if (card.element.parentElement !== list) {
+      card.element.parentElement && leaving(card.element);
       list.append(card.element);
     }
+    card.show(order);
     if (hadFocus && !card.element.contains(document.activeElement)) {
       card.element.querySelector('button, a')?.focus({preventScroll: true});
     }
   };
   const drop = id => {
+    shown.has(id) && leaving(shown.get(id).element);
     shown.get(id)?.element.remove();
     shown.delete(id);
   };
@@ -151,6 +154,12 @@ export const roleIn = order => cooksAt(order.restaurantId) ? 'restaurant' : acco
 /** Whether only the restaurant's own people may deliver it. Then the kitchen can report their steps. */
 export const isInHouse = order => order.handedOver === true || order.drivers === 'OWN';
 
+/** How the food gets to the customer. */
+export const serviceOf = ({service, atCounter, table}) => service === 'DELIVERY' ? t('Delivery') : table ? tableName(table) : atCounter ? t('Counter') : t('Collection');
+
+/** Staff type "4", or a name such as "Terrace 2". */
+const tableName = name => /^\p{L}{2}/u.test(name) ? typed(name) : t('Table {{name}}', {name: typed(name)});
+
 export const contact = phone => phone && [' · ', call(phone)];
 
 export const doorNoteOf = ({doorNote}) => doorNote ? h('p', {class: 'typed door'}, h('strong', {}, tParts('Delivery instructions: {{note}}', {note: h('bdi', {}, doorNote)}))) : null;
@@ -234,7 +243,7 @@ function choiceLine({choices, variant, parts = []}, label) {
 const allergensLine = line => h('p', {class: line.knownAllergens || line.allergens?.length > 0 ? 'allergens' : 'allergens blank-facts'}, lineFacts(line));
 
 /** Asks before an order that is paid in cash is completed, because the takings count its money from then on. */
-const hasCash = order => order.payment?.method !== 'CASH' || toCollect(order) === 0
+const hasCash = order => order.payment?.method !== 'CASH' || toCollect(order) === 0 || isPaidAtCounter(order)
   || confirmed(t('Have you taken {{amount}} in cash?', {amount: money(toCollect(order))}),
     t('Order {{number}} will be recorded as paid.', {number: order.number}), t('Yes, cash taken'), t('Not yet'));
 
@@ -244,7 +253,7 @@ const LAST_STEPS = retranslated(() => ({DELIVERY: ['deliver', t('Delivered'), t(
 export function completion(order, command) {
   const [name, plain, withId] = LAST_STEPS[order.service];
   const noId = order.checkId && idCheckForm(order, command);
-  const done = button(noId ? withId : plain, async () => await hasCash(order) && command(name), {class: 'main', 'data-do': name});
+  const done = button(noId ? withId : order.table ? t('Served') : plain, async () => await hasCash(order) && command(name), {class: 'main', 'data-do': name});
   return {buttons: [done, noId?.open], form: noId?.form};
 }
 

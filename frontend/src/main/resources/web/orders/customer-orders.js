@@ -86,7 +86,7 @@ function repriced(order, lines) {
     : [t('{{dish}} is now {{price}} (last time {{before}}).', {dish: dishName(line), price: money(linePence(line, order.service)), before: money(earlier[index].unitPricePence)})]);
 }
 
-function lineAgain({itemId, quantity, choices, note}, dishes, menu) {
+export function lineAgain({itemId, quantity, choices, note}, dishes, menu) {
   const dish = dishes.get(itemId);
   return {...lineOf(dish, chosenOf(menu, dish, choices ?? []), quantity), heading: headingOf(menu, dish), note};
 }

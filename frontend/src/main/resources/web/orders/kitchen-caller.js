@@ -1,8 +1,8 @@
-// The form for a telephone customer's details. Its contents are saved, because a new order may interrupt the cook.
+// The form for the customer of an order that staff enter. Its contents are saved, because a new order may interrupt the cook.
 
 import {atTheDoor, methodLabel} from '../payments/methods.js';
 import {LINE2, placeFields} from '../places/address.js';
-import {field, h, select} from '../shared/dom.js';
+import {field, h, radio, select} from '../shared/dom.js';
 import {clock, TIME_ZONE_NAME} from '../shared/format.js';
 import {t} from '../shared/i18n.js';
 import {lastOf} from '../shared/old-browsers.js';
@@ -10,6 +10,7 @@ import {dateOf} from '../shared/opening.js';
 import {read, write} from '../shared/store.js';
 import {orderDays} from './checkout-time.js';
 
+const CHANNELS = {COUNTER: t('Counter'), TABLE: t('Table'), TELEPHONE: t('Telephone')};
 const SERVICES = {COLLECTION: t('Collection'), DELIVERY: t('Delivery')};
 
 const offsetAt = millis => Date.parse(`${dateOf(millis)}T${clock(millis)}Z`) - millis;
@@ -21,13 +22,18 @@ function instantOf(date, time) {
 }
 
 /**
+ * Returns its three elements, and: priced(), the fields of a quote; rest(), the other fields of an order; onChange(listener), for changes
+ * of the price; fieldOf(pointer), the field that a refusal means; suggest(details), which fills in what is known of a regular.
+ *
  * @param services those that the restaurant offers
- * @param changed called when the price may have changed
- * @return {element, priced(): the fields of a quote, rest(): the other fields of an order, fieldOf(pointer): the one that a refusal means,
- *   offerMethods(methods): those of a quote, offerAreas(areas): the restaurant's}
+ * @param usualChannel for a new order
  */
-export function callerForm(services, changed) {
+export function callerForm(services, usualChannel) {
   const kept = read('caller', {});
+  const keep = more => write('caller', {...read('caller', {}), ...more, postcode: place.value()});
+  const listeners = [];
+  const changed = () => listeners.forEach(listener => listener());
+  let channel = kept.channel ?? usualChannel;
   const offered = Object.entries(SERVICES).filter(([service]) => services.includes(service));
   const attributes = key => ({id: `caller-${key}`, autocomplete: 'off'});
   const text = (label, key, more) => field(label, {...attributes(key), value: kept[key] ?? '', maxlength: 100, ...more});
@@ -37,35 +43,45 @@ export function callerForm(services, changed) {
   // A day that has passed since must not turn into "now".
   const gone = kept.day && !days.some(([date]) => date === kept.day) ? [[kept.day, kept.day]] : [];
   const fields = {
+    table: text(t('Table name or number'), 'table', {required: true}),
+    phone: text(t('Phone'), 'phone', {type: 'tel'}),
+    name: text(t('Name'), 'name', {required: true}),
     service: select(t('Order type'), offered, kept.service, null, attributes('service')),
     day: select(t('When'), [['', t('As soon as possible')], ...gone, ...days], kept.day ?? '', null, attributes('day')),
     time: text(t('Time ({{place}})', {place: TIME_ZONE_NAME}), 'time', {type: 'time', required: true, maxlength: null}),
-    name: text(t('Name'), 'name', {required: true}),
-    phone: text(t('Phone'), 'phone', {type: 'tel'}),
     // The last of them is called postcode, as in the API.
     ...(place.fields.length > 1 && {area: place.fields[0]}),
     postcode: lastOf(place.fields),
     line1: text(t('Address'), 'line1', {required: true}),
     line2: text(LINE2, 'line2'),
-    voucher: text(t('Offer code (optional)'), 'voucher'),
     paymentMethod: select(t('Payment method'), [], '', null, {...attributes('paymentMethod'), required: true}),
-    note: note(t('Note for the kitchen (optional)'), 'note'),
     doorNote: note(t('Delivery instructions (optional)'), 'doorNote'),
+    guest: text(t('Name (optional)'), 'guest'),
+    voucher: text(t('Offer code (optional)'), 'voucher'),
+    note: note(t('Note for the kitchen (optional)'), 'note'),
   };
   const value = key => fields[key].hidden ? '' : fields[key].input.value.trim();
   const given = (...keys) => Object.fromEntries(keys.map(key => [key, value(key)]).filter(([, typed]) => typed));
+  const isInPerson = () => channel !== 'TELEPHONE';
   const isDelivery = () => value('service') === 'DELIVERY';
   // Disabled, because required fields would block the form even while hidden.
   const showIf = (isShown, ...keys) => keys.filter(key => fields[key]).forEach(key => (fields[key].hidden = fields[key].input.disabled = !isShown));
+  const {guest, voucher, note: forKitchen, doorNote, ...short} = fields;
+  const element = h('fieldset', {class: 'panel', 'aria-label': t('Customer details')}, h('div', {class: 'pair'}, Object.values(short)), doorNote);
   const arrange = () => {
+    element.hidden = channel === 'COUNTER';
+    element.classList.toggle('in-person', isInPerson());
+    showIf(channel === 'TABLE', 'table');
+    showIf(channel === 'COUNTER', 'guest');
+    showIf(!isInPerson(), 'phone', 'name', 'service', 'day');
+    showIf(!isInPerson() && fields.paymentMethod.input.length > 0, 'paymentMethod');
     showIf(isDelivery(), 'area', 'postcode', 'line1', 'line2', 'doorNote');
     showIf(value('day') !== '', 'time');
   };
   for (const [key, each] of Object.entries(fields)) {
-    const keep = () => write('caller', {...read('caller', {}), [key]: each.input.value, postcode: place.value()});
-    each.input.addEventListener('input', keep);
+    each.input.addEventListener('input', () => keep({channel, [key]: each.input.value}));
     each.input.addEventListener('change', () => {
-      keep();
+      keep({channel, [key]: each.input.value});
       each.say('');
       arrange();
       if (['service', 'day', 'time', 'area', 'postcode', 'voucher'].includes(key)) {
@@ -73,26 +89,55 @@ export function callerForm(services, changed) {
       }
     });
   }
+  const choose = wanted => {
+    channel = wanted;
+    keep({channel});
+    arrange();
+    changed();
+    ({TABLE: fields.table, TELEPHONE: fields.phone})[channel]?.input.focus();
+  };
   const offerMethods = methods => {
     const ways = atTheDoor(methods);
     const {input} = fields.paymentMethod;
     // The cook has to ask, because the takings cannot count an order without a method as cash or card.
     const choices = ways.length > 1 ? ['', ...ways] : ways;
     const label = way => way ? methodLabel(way, value('service')) : t('Cash or card?');
-    if ([...input.options].map(option => option.text).join() !== choices.map(label).join()) {
+    if (!isInPerson() && [...input.options].map(option => option.text).join() !== choices.map(label).join()) {
       input.replaceChildren(...choices.map(way => h('option', {value: way, selected: way === read('caller', {}).paymentMethod}, label(way))));
+      arrange();
     }
-    showIf(ways.length > 0, 'paymentMethod');
+  };
+  /** What the last number brought. Another number replaces that, but never what staff have typed. */
+  let suggested = {};
+  const suggest = details => {
+    for (const [key, known] of Object.entries(details)) {
+      const now = key === 'postcode' ? place.value() : fields[key].input.value;
+      if (now === '' || now === suggested[key]) {
+        key === 'postcode' ? place.set(known ?? '') : (fields[key].input.value = known ?? '');
+        keep({[key]: known ?? ''});
+      }
+    }
+    suggested = details;
+    changed();
   };
   arrange();
-  offerMethods([]);
-  const {note: forKitchen, doorNote, ...short} = fields;
   return {
-    element: h('fieldset', {class: 'panel'}, h('legend', {}, t('Customer details')), h('div', {class: 'pair'}, Object.values(short)), forKitchen, doorNote),
-    priced: () => ({...given('service', 'voucher'), ...(isDelivery() && place.value() && {postcode: place.value()}), ...(value('time') && {wantedAt: instantOf(value('day'), value('time'))})}),
-    rest: () => ({deliverTo: given('name', 'phone', 'line1', 'line2'), ...given('note', 'paymentMethod'), ...(isDelivery() && {doorNote: value('doorNote')})}),
+    channels: h('div', {class: 'channels', role: 'radiogroup', 'aria-label': t('Order type')}, Object.entries(CHANNELS).map(([each, label]) =>
+      radio(label, {name: 'channel', value: each, id: `channel-${each}`, checked: each === channel, onchange: () => choose(each)}))),
+    element,
+    extras: h('div', {}, h('div', {class: 'pair'}, guest, voucher), forKitchen),
+    phone: fields.phone.input,
+    isInPerson,
+    service: () => value('service') || 'COLLECTION',
+    // The price depends only on whether there is a table, whose name may still be missing.
+    priced: () => ({...given('service', 'voucher'), ...(channel === 'TABLE' && {table: value('table') || CHANNELS.TABLE}),
+      ...(isDelivery() && place.value() && {postcode: place.value()}), ...(value('time') && {wantedAt: instantOf(value('day'), value('time'))})}),
+    rest: () => ({...given('note', 'paymentMethod'), ...(isDelivery() && {doorNote: value('doorNote')}),
+      ...(isInPerson() ? value('guest') && {deliverTo: {name: value('guest')}} : {deliverTo: given('name', 'phone', 'line1', 'line2')})}),
+    onChange: listener => listeners.push(listener),
     offerMethods,
     offerAreas: place.offer,
+    suggest,
     fieldOf: pointer => fields[pointer?.split('/').pop()],
   };
 }

@@ -42,7 +42,8 @@ function steps(order, command, isOpened) {
     return [way, (isOurs || isOpened) && h('p', {class: 'actions'}, isOurs && [done.buttons, failed.open], isOpened && hand), isOurs && [done.form, failed.form]];
   }
   const takeOut = async () => await command('hand-over') && command('pick-up');
-  return IN_KITCHEN.includes(order.status) && [way, h('p', {class: 'actions'},
+  // A card that is being cooked has one button, so that it keeps its height.
+  return (isOpened ? IN_KITCHEN.includes(order.status) : order.status === 'READY') && [way, h('p', {class: 'actions'},
     order.status === 'READY' && (order.courier ? isOurs && main(t('Out for delivery'), 'pick-up') : main(t('Deliver it myself'), 'take-out', takeOut)),
     (isOpened || !order.courier) && hand,
     order.courier && quiet(t('Unassign driver'), 'take-back', async () => await maySnatch(order) && command('take-back')))];

@@ -1,11 +1,11 @@
-// The kitchen's order board: new orders, those in the kitchen and those that leave it, side by side.
+// The kitchen's order board: what is to be cooked, the oldest first, and beside it what is leaving. A card keeps its place until it is ready.
 
 import {kitchenPush} from '../contacts/push.js';
 import {listen} from '../messages/unread.js';
 import {isNoLongerPaid} from '../payments/due.js';
 import {hasNamedAreas} from '../places/address.js';
 import {get} from '../shared/api.js';
-import {every, fill, h, notice, setOrRemove, setText} from '../shared/dom.js';
+import {button, every, fill, h, notice, setOrRemove, setText} from '../shared/dom.js';
 import {t} from '../shared/i18n.js';
 import {cooksAt} from '../shared/rights.js';
 import {failure, go} from '../shared/router.js';
@@ -13,22 +13,13 @@ import {profileOf} from './basket-lines.js';
 import {cards, liveLine} from './cards.js';
 import {acceptBar, promised, settings} from './kitchen-accept.js';
 import {closedNotice} from './kitchen-closed.js';
+import {keepGaps} from './kitchen-gaps.js';
 import {lostOrders} from './kitchen-lost.js';
 import {openOrder} from './kitchen-order.js';
 import {ticket} from './kitchen-ticket.js';
+import {cookingTotals} from './kitchen-totals.js';
 import {onOrders} from './kitchen-watch.js';
 
-/** The name for style sheets, the heading, and the statuses. */
-const COLUMNS = [
-  ['New', t('New'), ['PLACED']],
-  ['Accepted', t('Accepted'), ['ACCEPTED']],
-  ['Preparing', t('Preparing'), ['PREPARING']],
-  ['Ready', t('Ready'), ['READY']],
-  // eslint-disable-next-line no-restricted-syntax -- The first entry is the column's id.
-  ['On the way', t('On the way'), ['OUT_FOR_DELIVERY']],
-];
-/** With more new orders than this, they get small cards across the whole board, so that none is overlooked. */
-const ROOMY_MAX = 5;
 const SECOND_MILLIS = 1_000;
 const MINUTE_MILLIS = 60_000;
 
@@ -39,14 +30,18 @@ export async function inboxView({argument: id, leaving}) {
   const refused = h('div');
   const cut = notice('warn', h('p', {id: 'more'}, t('There are more open orders than this board can show. The oldest will appear as you finish others.')));
   const unpaid = unpaidNotice();
-  const columns = COLUMNS.map(each => column(...each));
+  const cooking = column('Cooking', t('To cook'), ['PLACED', 'ACCEPTED', 'PREPARING']);
+  const ready = column('Ready', t('Ready'), ['READY']);
+  const out = column('Out', t('On the way'), ['OUT_FOR_DELIVERY']);
+  const columns = [cooking, ready, out];
+  const totals = cookingTotals();
+  // In a rush, the newest cards are below the screen.
+  const toNew = button('', () => cooking.list.querySelector('.new')?.scrollIntoView({block: 'center'}), {id: 'to-new', class: 'main', hidden: true});
   let opened = null;
   const showOpened = order => order.id === opened?.id && opened.show(order);
   const lost = lostOrders(path, leaving, showOpened);
-  const [fresh, accepted, preparing, ready, out] = columns;
   const lane = (name, ...own) => h('div', {class: `lane ${name}`}, own.map(each => each.section));
-  const lanes = h('div', {class: 'lanes'}, lane('fresh', fresh), lane('cooking', accepted, preparing), lane('leaving', ready, out));
-  const spread = spreading(lanes);
+  const lanes = h('div', {class: 'lanes'}, lane('cooking', cooking), lane('leaving', ready, out));
   const markAll = () => [...board.all(), ...later.all()].forEach(each => each.mark());
   const {isSoldOut, ask: askStock} = soldOutDishes(path, leaving, markAll);
   const areas = deliveryAreas(restaurant, markAll);
@@ -61,7 +56,7 @@ export async function inboxView({argument: id, leaving}) {
     });
   };
   const board = cards(order => ticket(order, {open, promised, isSoldOut, areas, chosen: () => bar.count()}),
-    order => columns.find(each => each.statuses.includes(order.status))?.list ?? null);
+    order => columns.find(each => each.statuses.includes(order.status))?.list ?? null, keepGaps(lanes, leaving));
   const bar = acceptBar(() => board.all().filter(each => each.order().status === 'PLACED'));
   const later = laterOrders(order => ticket(order, {open, promised, isSoldOut, areas, chosen: () => {}}));
   onOrders(now => {
@@ -73,13 +68,14 @@ export async function inboxView({argument: id, leaving}) {
     later.show((now?.later ?? []).filter(order => !isBegun(order)), now?.hasMoreLater);
     columns.forEach(each => each.count());
     bar.count();
-    // The cards keep their size until the rush is over, so that no button moves under a hand.
-    const waiting = fresh.list.childElementCount;
-    lanes.classList.toggle('crowded', waiting > (lanes.classList.contains('crowded') ? 0 : ROOMY_MAX));
-    spread();
+    const uncooked = board.all().map(each => each.order()).filter(order => cooking.statuses.includes(order.status));
+    const waiting = uncooked.filter(order => order.status === 'PLACED').length;
+    totals.show(uncooked);
+    toNew.hidden = waiting === 0;
+    setText(toNew, t('{{count}} new', {count: waiting}));
     out.section.hidden = restaurant.services?.includes('DELIVERY') === false && out.list.childElementCount === 0;
     // Only a board that has its orders can say that there are none.
-    setOrRemove(fresh.list, 'data-none', now?.orders && t('No new orders. They will appear here automatically.'));
+    setOrRemove(cooking.list, 'data-none', now?.orders && t('No new orders. They will appear here automatically.'));
     if (now?.orders) {
       const all = [...now.later, ...now.orders];
       all.forEach(showOpened);
@@ -93,28 +89,13 @@ export async function inboxView({argument: id, leaving}) {
     bar.count();
   }, leaving);
   const isWorker = cooksAt(id);
-  isWorker && fresh.head.append(bar.acceptAll);
+  cooking.head.append(totals, toNew, ...isWorker ? [bar.acceptAll] : []);
   return [
     h('div', {class: 'row board'}, h('h1', {}, restaurant.name), live, isWorker && bar.element), refused, cut, unpaid,
     closedNotice(path, restaurant, leaving),
     !isWorker && notice('info', h('p', {}, t('You are viewing as an operator. Only the owner and staff can accept orders.'))),
     lost.element, lanes, later.element, isWorker && kitchenPush(id),
   ];
-}
-
-/**
- * Returns a function that lets a lane spread over the empty lanes to its right. A lane starts to spread only when it gets its second
- * card, and new orders stay spread until one is left. The first card has the same place either way, so no card moves under a hand.
- */
-function spreading(lanes) {
-  let before = {fresh: 0, cooking: 0};
-  return () => {
-    const [fresh, cooking, leaving] = [...lanes.children].map(lane => lane.querySelectorAll('.ticket').length);
-    const {classList} = lanes;
-    classList.toggle('wide-fresh', fresh > 1 && (classList.contains('wide-fresh') || (before.fresh <= 1 && cooking + leaving === 0)));
-    classList.toggle('wide-cooking', cooking > 1 && leaving === 0 && (classList.contains('wide-cooking') || before.cooking <= 1));
-    before = {fresh, cooking};
-  };
 }
 
 /** Follows which dishes are switched off, which another screen may do. Returns {isSoldOut(itemId), ask()}. */
@@ -186,7 +167,7 @@ function column(name, heading, statuses) {
     head,
     section: h('div', {}, head, list),
     count() {
-      setText(number, String(list.childElementCount));
+      setText(number, String(list.querySelectorAll('.ticket').length));
     },
   };
 }

@@ -10,7 +10,7 @@ import {addressLines, ERASED, isOver, money, statusOf, when} from '../shared/for
 import {t, tParts} from '../shared/i18n.js';
 import {mayRefund} from '../shared/rights.js';
 import {follow} from '../shared/stream-lists.js';
-import {cancelForm, commander, completion, courierOf, doorNoteOf, dueAt, linesOf, roleIn, startCooking, stepOf, withReason} from './cards.js';
+import {cancelForm, commander, completion, courierOf, doorNoteOf, dueAt, linesOf, roleIn, serviceOf, startCooking, stepOf, withReason} from './cards.js';
 import {corrections, shortening} from './corrections.js';
 import {idCheck} from './id-check.js';
 import {deliverySteps} from './kitchen-delivery.js';
@@ -46,7 +46,7 @@ export function openOrder(first, minutes) {
   const role = roleIn(first);
   const delivery = role === 'restaurant' ? deliverySteps(command, true) : null;
   const path = `/v1/orders/${encodeURIComponent(first.id)}`;
-  const talk = h('div', {}, !first.erased && [
+  const talk = h('div', {}, !first.erased && !first.atCounter && [
     first.byTelephone && h('p', {class: 'soft small'}, t('Telephone customers cannot see messages. Ring them if something changes.')),
     workerTalk(path, leaving.signal, role, message => markHeard(first.id, message))]);
   let isFollowed = false;
@@ -85,7 +85,7 @@ export function openOrder(first, minutes) {
     show(now);
   };
   const dialog = h('dialog', {class: 'opened', 'aria-labelledby': 'opened', 'data-opened': first.id},
-    h('div', {class: 'row'}, h('h2', {id: 'opened'}, `${first.number} · ${first.service === 'DELIVERY' ? t('Delivery') : t('Collection')}`, first.byTelephone && [' · ', t('By telephone')]),
+    h('div', {class: 'row'}, h('h2', {id: 'opened'}, `${first.number} · ${serviceOf(first)}`, first.byTelephone && [' · ', t('By telephone')]),
       button(t('Back to orders'), () => dialog.close(), {class: 'quiet', 'data-do': 'close'})),
     state, due, actions, delivery, said, facts, refunds,
     h('p', {class: 'actions'}, button(t('Print kitchen ticket'), () => print(false), {class: 'quiet', 'data-do': 'print'}),

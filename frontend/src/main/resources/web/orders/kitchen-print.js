@@ -6,7 +6,7 @@ import {h, parts} from '../shared/dom.js';
 import {addressLines, chargeRows, clock, ERASED, isOver, money, vatRows} from '../shared/format.js';
 import {dateFormat, region, t} from '../shared/i18n.js';
 import {read, write} from '../shared/store.js';
-import {doorNoteOf, dueAt, isInHouse, linesLeft, linesOf, takenOff, withChoices} from './cards.js';
+import {doorNoteOf, dueAt, isInHouse, linesLeft, linesOf, serviceOf, takenOff, withChoices} from './cards.js';
 
 // Always with the date: nobody knows when paper is read.
 const DATED = dateFormat(
@@ -51,7 +51,7 @@ function tidy() {
 const head = order => [
   CALLED_OFF.includes(order.status) && h('p', {class: 'warned'}, t('CANCELLED_ticket')),
   h('h1', {}, order.number),
-  h('p', {}, h('strong', {}, order.service === 'DELIVERY' ? t('Delivery') : t('Collection')), order.byTelephone && [', ', t('by telephone')],
+  h('p', {}, h('strong', {}, serviceOf(order)), order.byTelephone && [', ', t('by telephone')],
     dueAt(order) && [', ', t('ready at {{time}}', {time: clock(dueAt(order))})]),
   dueText(order) && h('p', {class: 'warned'}, dueText(order)),
   order.checkId && h('p', {class: 'warned'}, t('CHECK ID')),

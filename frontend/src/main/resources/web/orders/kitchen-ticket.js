@@ -6,7 +6,7 @@ import {button, fill, h, setText} from '../shared/dom.js';
 import {clockLeft, dishName, ERASED, typed, when} from '../shared/format.js';
 import {t} from '../shared/i18n.js';
 import {cooksAt} from '../shared/rights.js';
-import {commander, completion, courierOf, dishesIn, dueAt, linesLeft, linesOf, startCooking, stepOf} from './cards.js';
+import {commander, completion, courierOf, dishesIn, dueAt, linesLeft, linesOf, serviceOf, startCooking, stepOf} from './cards.js';
 import {WARN_MILLIS} from './kitchen-alarm.js';
 import {deliverySteps} from './kitchen-delivery.js';
 import {outdatedMark} from './kitchen-print.js';
@@ -27,15 +27,15 @@ export function ticket(first, board) {
   const action = h('div', {class: 'next'});
   const badges = h('div', {class: 'badges'});
   const what = h('div', {class: 'what'});
-  const courier = h('p', {class: 'courier'});
+  const courier = h('span', {class: 'courier'});
   const marks = h('div', {class: 'marks'});
   const due = h('p', {class: 'owing'});
   const isWorker = cooksAt(first.restaurantId);
   const delivery = isWorker ? deliverySteps(command, false) : null;
-  const element = h('li', {class: 'ticket', 'data-order': first.id},
+  const element = h('li', {class: first.service === 'DELIVERY' ? 'ticket delivery-card' : 'ticket', 'data-order': first.id},
     h('div', {class: 'top'}, box,
       button(first.number, () => board.open(now), {class: 'number', 'data-do': 'open', 'aria-haspopup': 'dialog'}), time),
-    badges, what, marks, h('p', {class: 'whose'}, nameAndPhone(first)), due, courier, action, delivery, said);
+    badges, what, marks, h('p', {class: 'whose'}, nameAndPhone(first), courier), h('div', {class: 'bottom'}, due, action, delivery, said));
   let now = first;
   let talk = {unread: 0, mentionsAllergy: false};
   let shown = '';
@@ -85,6 +85,7 @@ export function ticket(first, board) {
       now = order;
       const isNew = order.status === 'PLACED';
       element.classList.toggle('new', isNew);
+      element.dataset.status = order.status;
       box.hidden = !isNew || !isWorker;
       fill(what, linesOf(order));
       courier.classList.toggle('claimed', Boolean(order.courier));
@@ -101,11 +102,11 @@ export function ticket(first, board) {
 
 const timeLeft = millis => millis < WARN_MILLIS ? t('{{time}} left', {time: clockLeft(millis)}) : t('{{minutes}} min left', {minutes: Math.floor(millis / MINUTE_MILLIS)});
 
-const serviceBadge = ({service}) => service === 'DELIVERY'
-  ? h('strong', {class: 'service delivery', 'data-icon': 'bike'}, t('Delivery')) : h('strong', {class: 'service', 'data-icon': 'bag'}, t('Collection'));
+const serviceBadge = order => h('strong', order.service === 'DELIVERY' ? {class: 'service delivery', 'data-icon': 'bike'}
+  : {class: 'service', 'data-icon': order.table ? 'home' : 'bag'}, serviceOf(order));
 
 const nameAndPhone = order => order.erased ? ERASED : order.deliverTo
-  ? [h('bdi', {}, order.deliverTo.name), order.deliverTo.phone && h('bdi', {}, order.deliverTo.phone)] : t('No name');
+  ? [h('bdi', {}, order.deliverTo.name), order.deliverTo.phone && h('bdi', {}, order.deliverTo.phone)] : !order.atCounter && t('No name');
 
 function next(order, command, promised) {
   const press = (label, name, body) => button(label, () => command(name, body), {class: 'main', 'data-do': name});

@@ -12,6 +12,8 @@ export const toCollect = order => order.toCollectPence ?? order.totalPence;
 /** The API's `paid` is also true of a completed order whose money was collected at the door. */
 export const isPaidOnline = order => order.paid === true && toCollect(order) === 0 && order.payment?.onlinePence > 0;
 
+export const isPaidAtCounter = order => Boolean(order.atCounter && order.payment?.method);
+
 /** Whether it came in as paid, and its hold has ended or its money has gone back since. */
 export const isNoLongerPaid = order => order.payment?.method === 'ONLINE' && Boolean(order.payment.openedAt) && toCollect(order) > 0 && !isOver(order.status);
 
@@ -24,7 +26,9 @@ export const refundedPence = order => (order.payment?.refunds ?? [])
 
 /** What was collected at the door beyond the corrected total, and is not given back yet. */
 export function overpaid(order) {
-  const duePence = order.status === 'COMPLETED' ? Math.max(0, order.totalPence - (order.payment?.onlinePence ?? 0)) : 0;
+  const {onlinePence = 0, cashStepPence: step = 1} = order.payment ?? {};
+  const isSold = order.status === 'COMPLETED' || (isPaidAtCounter(order) && !isOver(order.status));
+  const duePence = isSold ? Math.round(Math.max(0, order.totalPence - onlinePence) / step) * step : 0;
   return Math.max(0, collected(order) - duePence - refundedPence(order));
 }
 
@@ -39,6 +43,9 @@ export function dueText(order) {
   }
   if (isPaidOnline(order)) {
     return t('PAID');
+  }
+  if (isPaidAtCounter(order) && order.status !== 'COMPLETED') {
+    return [t('PAID'), how].join(', ');
   }
   if (toCollect(order) === 0) {
     return t('Nothing to pay');
@@ -66,7 +73,7 @@ export function collectMark(order) {
 }
 
 export function dueMark(order) {
-  const kind = order.unpaidPence > 0 || isNoLongerPaid(order) ? 'bad' : isPaidOnline(order) ? 'paid' : '';
+  const kind = order.unpaidPence > 0 || isNoLongerPaid(order) ? 'bad' : isPaidOnline(order) || isPaidAtCounter(order) ? 'paid' : '';
   return dueText(order) ? h('strong', {class: `due ${kind}`}, dueText(order)) : null;
 }
 
@@ -75,7 +82,9 @@ export function moneyTrouble(order) {
   const all = [
     isNoLongerPaid(order) && t('The online payment for this order no longer covers it. Take {{amount}} when you hand it over.', {amount: money(toCollect(order))}),
     order.unpaidPence > 0 && t('Unpaid order: it was handed over as paid, but {{amount}} was released or refunded.', {amount: money(order.unpaidPence)}),
-    overpaid(order) > 0 && t('The order was corrected after it was paid. Refund the customer {{amount}}, and record the refund.', {amount: money(overpaid(order))}),
+    overpaid(order) > 0 && (order.status === 'CANCELLED'
+      ? t('The order was cancelled after it was paid. Refund the customer {{amount}}. The owner then records the refund.', {amount: money(overpaid(order))})
+      : t('The order was corrected after it was paid. Refund the customer {{amount}}, and record the refund.', {amount: money(overpaid(order))})),
     order.owedPence > 0 && t('A refund has failed. The restaurant owes the customer {{amount}}.', {amount: money(order.owedPence)}),
     order.payment?.dispute && t('The customer has disputed the payment. Status in Stripe: {{status}}.', {status: order.payment.dispute.replaceAll('_', ' ')}),
   ].filter(Boolean);

@@ -6,7 +6,7 @@ import {button, collapsible, complaint, confirmed, field, fill, h, notice, selec
 import {dishName, money, typed as typedText, when} from '../shared/format.js';
 import {retranslated, t} from '../shared/i18n.js';
 import {reasonText} from '../shared/reasons.js';
-import {collected, overpaid, refundedPence} from './due.js';
+import {collected, isPaidAtCounter, overpaid, refundedPence} from './due.js';
 
 const STATES = retranslated(() => ({
   WANTED: t('not sent to Stripe yet'),
@@ -17,6 +17,8 @@ const STATES = retranslated(() => ({
   BY_HAND: t('refunded directly by the restaurant'),
 }));
 const REASON_CHARS_MAX = 500;
+/** In place of a line's index. */
+const DELIVERY_FEE = 'delivery';
 const NOTES_PATIENCE_MILLIS = 2_000;
 
 export const refundState = state => STATES[state] ?? state;
@@ -41,7 +43,7 @@ export function refundsInBrief(order) {
 }
 
 /** An order that was refunded has a receipt too, which leads to its credit notes. */
-export const receiptLink = order => (order.status === 'COMPLETED' || order.payment?.refunds?.length > 0)
+export const receiptLink = order => (order.status === 'COMPLETED' || isPaidAtCounter(order) || order.payment?.refunds?.length > 0)
   && h('a', {href: `/receipt#${encodeURIComponent(order.id)}`, class: 'receipt-link'}, t('Receipt'));
 
 /** @param note a credit note, or the ledger entry of a refund */
@@ -90,7 +92,8 @@ export function refundPanel(orderId, changed) {
       list.querySelectorAll('[data-refund-id]').forEach(place =>
         fill(place, notes?.items.filter(note => note.refundId === place.dataset.refundId).map(creditNoteLink)));
       // While the customer has overpaid, a refund repays that first, so it cannot be for items.
-      form.offer(notes?.overpaidPence === 0 ? notes.refundableLines.map(each => ({...each, dish: now.lines[each.line]})) : []);
+      const fee = notes?.refundableDeliveryPence ? [{line: DELIVERY_FEE, quantity: 1, pence: notes.refundableDeliveryPence, dish: {name: t('Delivery_fee'), choices: []}}] : [];
+      form.offer(notes?.overpaidPence === 0 ? [...notes.refundableLines.map(each => ({...each, dish: now.lines[each.line]})), ...fee] : []);
     }
   };
   element.show = order => {
@@ -175,7 +178,8 @@ function refundForm(path, said, changed, loadItems) {
     why.say(why.input.value.trim() ? '' : t('Enter a reason.'));
     const wrong = form.querySelector('[aria-invalid]');
     wrong?.focus();
-    const what = items.chosen().length > 0 ? {lines: items.chosen()} : {pence: penceOf(amount)};
+    const lines = items.chosen().filter(({line}) => line !== DELIVERY_FEE);
+    const what = items.chosen().length > 0 ? {lines, ...(lines.length < items.chosen().length && {deliveryFee: true})} : {pence: penceOf(amount)};
     return wrong ? null : {key: newKey(), body: {...what, reason: why.input.value.trim()}, isOpen: false};
   };
   const send = async request => {

@@ -1,10 +1,10 @@
 // The menu's search box and its dietary and allergen filters. They hide dishes, and report how many are hidden and why.
 
 import {againstDish} from '../dishes/customer-needs.js';
-import {ALLERGENS, allergenName, dietName, DIETS, keepNeeds, needs} from '../shared/dish-facts.js';
+import {ALLERGENS, allergenList, allergenName, dietName, DIETS, keepNeeds, needs} from '../shared/dish-facts.js';
 import {answerOf, fill, h, setOrRemove} from '../shared/dom.js';
 import {capital, typed} from '../shared/format.js';
-import {t} from '../shared/i18n.js';
+import {region, t} from '../shared/i18n.js';
 import {finds, findsNearly, wordsOf} from '../shared/search-words.js';
 
 const NOT_FOUND = {
@@ -40,7 +40,8 @@ export class MenuFilters {
       h('h2', {id: 'filters'}, t('Diet and allergies')),
       h('fieldset', {}, h('legend', {}, t('Show only')), boxes(DIETS, dietName, needs.diets)),
       h('fieldset', {}, h('legend', {}, t('Hide dishes containing')), boxes(ALLERGENS, allergenName, needs.avoided),
-        h('p', {class: 'hint'}, t('Dishes with no allergen information are also hidden. Ask the restaurant about traces.'))),
+        h('p', {class: 'hint'}, t('Dishes with no allergen information are also hidden. Ask the restaurant about traces.'),
+          region.addedAllergens.length > 0 && [' ', t('Also ask about {{allergens}}, which may not be stated for every dish.', {allergens: allergenList(region.addedAllergens)})])),
       h('p', {class: 'actions'}, done));
     label();
     await answerOf(dialog);

@@ -10,7 +10,7 @@ export const DIETS = ['vegetarian', 'vegan', 'halal', 'kosher'];
 /** The allergens that owners in this country state. "None" claims nothing about others. */
 export const ALLERGENS = region.allergens;
 export let NO_ALLERGENS;
-onLanguage(() => (NO_ALLERGENS = t('None of the {{number}} allergens', {number: ALLERGENS.length})));
+onLanguage(() => (NO_ALLERGENS = t('None of the {{number}} allergens', {number: ALLERGENS.length - region.addedAllergens.length})));
 
 const DIET_NAMES = retranslated(() => ({vegetarian: t('vegetarian'), vegan: t('vegan'), halal: t('halal'), kosher: t('kosher')}));
 const DIET_OPTIONS = retranslated(() => ({vegetarian: t('Vegetarian option'), vegan: t('Vegan option'), halal: t('Halal option'), kosher: t('Kosher option')}));

@@ -119,6 +119,8 @@ export function collapsible(label, name, form, first) {
     form.hidden = !isOpen;
     open.setAttribute('aria-expanded', String(isOpen));
     (isOpen ? first : open).focus();
+    // WebKit does not scroll to a field that was hidden a moment ago.
+    isOpen && first.scrollIntoView({block: 'nearest'});
   };
   return {open, turn};
 }

@@ -4,14 +4,18 @@ import {dateFormat, locale, onLanguage, region, retranslated, t, taxName} from '
 
 // The restaurants' clock, wherever the reader is.
 const {browserTimeZone: timeZone, currency, currencyDigits} = region;
-const MONEY = new Intl.NumberFormat(locale, {style: 'currency', currency, minimumFractionDigits: currencyDigits, maximumFractionDigits: currencyDigits});
+const [MONEY, WHOLE_MONEY] = [currencyDigits, 0].map(digits =>
+  new Intl.NumberFormat(locale, {style: 'currency', currency, minimumFractionDigits: digits, maximumFractionDigits: digits}));
 // Times are written like 17:30 in every language, as in opening hours and on the server.
 const clockIn = zone => new Intl.DateTimeFormat('en', {hour: '2-digit', minute: '2-digit', hourCycle: 'h23', timeZone: zone});
 const CLOCK = clockIn(timeZone);
 const DAY = dateFormat({weekday: 'short', day: 'numeric', month: 'short', timeZone});
 
-/** An amount in the currency's minor unit. */
-export const money = pence => MONEY.format(pence / 10 ** currencyDigits);
+/** An amount in the currency's minor unit. Where that unit is out of use, whole amounts have no decimals. */
+export const money = pence => (region.priceStep > 1 && pence % region.priceStep === 0 ? WHOLE_MONEY : MONEY).format(pence / 10 ** currencyDigits);
+
+/** What changes hands for an amount that is paid in cash. */
+export const inCash = pence => Math.round(pence / region.cashStep) * region.cashStep;
 
 /** 13.5 becomes 13.5% or 13,5 %. */
 export const percent = value => (value / 100).toLocaleString(locale, {style: 'percent', maximumFractionDigits: 3});

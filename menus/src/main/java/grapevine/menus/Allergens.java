@@ -33,13 +33,11 @@ final class Allergens {
     }
     List<String> allergens = new ArrayList<>();
     for (String entry : entries) {
-      String allergen = named(entry, region);
-      if (allergen == null) {
+      List<String> meant = named(entry, region);
+      if (meant.isEmpty()) {
         return null;
       }
-      if (!allergens.contains(allergen)) {
-        allergens.add(allergen);
-      }
+      meant.stream().filter(allergen -> !allergens.contains(allergen)).forEach(allergens::add);
     }
     return allergens.isEmpty() ? null : List.copyOf(allergens);
   }
@@ -62,7 +60,7 @@ final class Allergens {
   /** Of a list that {@link #read} does not understand. */
   static String whyUnread(String text, Region region) {
     return entries(text).stream()
-        .filter(entry -> named(entry, region) == null)
+        .filter(entry -> named(entry, region).isEmpty())
         .findFirst()
         .map(
             entry ->
@@ -74,8 +72,8 @@ final class Allergens {
         .orElse("it names no allergen");
   }
 
-  /** The region's allergen that a word means, or null. */
-  static String named(String written, Region region) {
+  /** The region's allergens that a word means: its own, and that of its group. */
+  static List<String> named(String written, Region region) {
     String word = CONTAINS.matcher(written).replaceAll("").strip();
     String otherNumber = word.endsWith("s") ? word.substring(0, word.length() - 1) : word + "s";
     return Stream.of(word, otherNumber)
@@ -83,8 +81,8 @@ final class Allergens {
         .filter(Objects::nonNull)
         .flatMap(allergen -> Stream.of(allergen, GROUPS.meaning(allergen)))
         .filter(allergen -> allergen != null && region.conventions().allergens().contains(allergen))
-        .findFirst()
-        .orElse(null);
+        .distinct()
+        .toList();
   }
 
   private static List<String> entries(String text) {

@@ -63,7 +63,7 @@ final class DietAndAllergenReader {
   /** The diet or allergen of each column that is named after one. */
   private final Map<Integer, String> dietMarks = new TreeMap<>();
 
-  private final Map<Integer, String> allergenMarks = new TreeMap<>();
+  private final Map<Integer, List<String>> allergenMarks = new TreeMap<>();
   private final int mayContain;
 
   /** Beside ticks under the diets, an x is a cross. */
@@ -123,7 +123,7 @@ final class DietAndAllergenReader {
         && words.stream()
             .allMatch(word -> words.size() == 1 || Diets.named(word, letters) != null)) {
       dietMarks.put(column, diets.get(0));
-    } else if (Allergens.named(name.replaceFirst("^contains", ""), findings.region) != null) {
+    } else if (!Allergens.named(name.replaceFirst("^contains", ""), findings.region).isEmpty()) {
       allergenMarks.put(
           column, Allergens.named(name.replaceFirst("^contains", ""), findings.region));
     }
@@ -214,7 +214,7 @@ final class DietAndAllergenReader {
     Set<String> allergens = new LinkedHashSet<>();
     boolean saysNone = false;
     for (int column : columns.all(ColumnRole.ALLERGENS)) {
-      String marked = allergenMarks.get(column);
+      List<String> marked = allergenMarks.get(column);
       String cell = marked == null ? wholeList(row, column) : row.cell(column);
       if (row.text(column) == null || (marked != null && AvailabilityParser.isNo(cell))) {
         continue;
@@ -222,9 +222,7 @@ final class DietAndAllergenReader {
       List<String> stated =
           marked == null
               ? Allergens.read(cell, findings.region)
-              : AvailabilityParser.isYes(cell) && !(hasAllergenTicks && isX(cell))
-                  ? List.of(marked)
-                  : null;
+              : AvailabilityParser.isYes(cell) && !(hasAllergenTicks && isX(cell)) ? marked : null;
       if (stated == null) {
         unreadAllergens(dish, row, column, cell);
         return null;

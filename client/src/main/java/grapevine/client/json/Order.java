@@ -37,6 +37,8 @@ public record Order(
     boolean mentionsAllergy,
     IdCheck checkId,
     boolean byTelephone,
+    boolean atCounter,
+    FreeText table,
     boolean erased,
     String placedAt,
     String readyAt,

@@ -95,7 +95,7 @@ final class DietText {
   private static String allergens(List<String> words, Region region) {
     // Where the list is short, a bare "none" would seem to cover allergens that nobody was asked
     // about.
-    List<String> asked = region.conventions().allergens();
+    List<String> asked = region.conventions().allergensInNone();
     String none =
         asked.equals(Region.byDefault().conventions().allergens())
             ? "none"

@@ -19,8 +19,10 @@ public enum CodePage {
   CENTRAL_EUROPEAN("852", "IBM852", table(18)),
   CYRILLIC("866", "IBM866", table(17)),
 
-  /** The table of katakana, Shift JIS for kanji, and the yen sign in the backslash's place. */
-  JAPANESE("shift-jis", "Shift_JIS", table(1) + "\034C1\033R\010"),
+  /**
+   * The table of katakana, Windows' Shift JIS for kanji, and the yen sign in the backslash's place.
+   */
+  JAPANESE("shift-jis", "windows-31j", table(1) + "\034C1\033R\010"),
 
   /** A Chinese printer has one of these two, and the same command turns on either. */
   TRADITIONAL_CHINESE("big5", "Big5", table(0) + "\034&"),

@@ -22,8 +22,9 @@ import java.util.Map;
  * @param minorUnitNames what people type after an amount in the minor unit; null if nothing
  * @param timeZoneName the place after which people name their time; null for the zone's city
  * @param unsupported what restaurants there may need and Grapevine lacks; null if nothing is known
- * @param allergens those that owners state and customers filter by. A released list may never grow,
- *     because dishes that state "none" would then claim more than their owners were asked
+ * @param allergens those that owners state and customers filter by.
+ * @param addedAllergens those of them that were added to a released list. An owner may have stated
+ *     a dish's allergens before that, so nothing may claim that a dish is free of them
  * @param taxRates the rates that owners are offered, in percent; null without a source for them
  * @param taxNumber null if any plausible number is accepted
  * @param simplifiedInvoiceMaxPence above this, the law asks for more than a receipt has; null if no
@@ -47,6 +48,7 @@ public record Country(
     String timeZoneName,
     List<Unsupported> unsupported,
     List<String> allergens,
+    List<String> addedAllergens,
     List<BigDecimal> taxRates,
     TaxNumberFormat taxNumber,
     Long simplifiedInvoiceMaxPence,
@@ -65,6 +67,7 @@ public record Country(
 
   public Country {
     allergens = allergens == null ? USUAL_ALLERGENS : List.copyOf(allergens);
+    addedAllergens = addedAllergens == null ? List.of() : List.copyOf(addedAllergens);
     adultAge = adultAge == null ? USUAL_ADULT_AGE : adultAge;
   }
 
@@ -79,6 +82,11 @@ public record Country(
     STREET_TOWN_POSTCODE,
     STREET_POSTCODE_TOWN,
     POSTCODE_TOWN_STREET
+  }
+
+  /** The allergens that a dish is free of if its owner has stated that it has none. */
+  public List<String> allergensInNone() {
+    return allergens.stream().filter(allergen -> !addedAllergens.contains(allergen)).toList();
   }
 
   /** Whether a customer may give the name of an area in place of a postcode. */

@@ -118,6 +118,16 @@ public record Region(String country, String currency, int currencyDigits, String
     return limit * conventions().amountScale();
   }
 
+  /** The smallest amount that prices have: 100 for the forint, whose minor unit is out of use. */
+  public int priceStep() {
+    return CurrencySteps.of(this).price();
+  }
+
+  /** Payments in cash are rounded to a multiple of this. */
+  public int cashStep() {
+    return CurrencySteps.of(this).cash();
+  }
+
   /** The ISO 639 code of the language that most people in the country read. */
   public String language() {
     return ULocale.addLikelySubtags(new ULocale("und", country)).getLanguage();

@@ -66,9 +66,10 @@ public record Translator(Region region, Language language) {
 
   /** An amount in the minor unit, with the currency's symbol. */
   public String money(long amount) {
+    boolean isWhole = region.priceStep() > 1 && amount % region.priceStep() == 0;
     return NumberFormatter.withLocale(locale())
         .unit(Currency.getInstance(region.currency()))
-        .precision(Precision.fixedFraction(region.currencyDigits()))
+        .precision(Precision.fixedFraction(isWhole ? 0 : region.currencyDigits()))
         .format(BigDecimal.valueOf(amount, region.currencyDigits()))
         .toString();
   }

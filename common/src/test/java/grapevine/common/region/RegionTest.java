@@ -65,7 +65,7 @@ class RegionTest {
 
   /** A stored "no allergens" names no list, so it would come to cover an allergen that is added. */
   @Test
-  void no_country_gains_an_allergen() {
+  void a_dish_without_allergens_never_claims_more_than_its_owner_was_asked() {
     Map<String, String> own =
         Map.of(
             "AU",
@@ -77,7 +77,7 @@ class RegionTest {
     String usual =
         "celery gluten crustaceans eggs fish lupin milk molluscs mustard nuts peanuts sesame soya sulphites";
     for (String country : Region.countries()) {
-      assertThat(String.join(" ", Country.of(country).allergens()))
+      assertThat(String.join(" ", Country.of(country).allergensInNone()))
           .as(country)
           .isEqualTo(own.getOrDefault(country, usual));
     }

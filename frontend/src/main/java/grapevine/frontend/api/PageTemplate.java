@@ -108,6 +108,8 @@ public final class PageTemplate {
   private String localeJson(Translator translator) {
     ObjectNode region = Json.mapper().valueToTree(translator.region().conventions());
     region.setAll(Json.mapper().<ObjectNode>valueToTree(translator.region()));
+    region.put("priceStep", translator.region().priceStep());
+    region.put("cashStep", translator.region().cashStep());
     region.put("browserTimeZone", translator.region().timeZoneForBrowsers());
     ObjectNode page = catalogue(translator);
     page.set("region", region);

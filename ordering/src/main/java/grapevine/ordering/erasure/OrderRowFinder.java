@@ -55,12 +55,12 @@ final class OrderRowFinder {
       lists.add(PersonalRowFinder.factsOf(id, state));
     }
     Optional<PlaceOrder> call =
-        !order.isErased() && order.mentions("byTelephone")
-            ? order.as(PlaceOrder.class).filter(placed -> placed.byTelephone() != null)
+        !order.isErased() && (order.mentions("byTelephone") || order.mentions("caller"))
+            ? order.as(PlaceOrder.class).filter(placed -> callerOf(placed) != null)
             : Optional.empty();
     // A caller's id is made from the phone number.
     if (call.isPresent()) {
-      String caller = call.get().customerId();
+      String caller = callerOf(call.get());
       VoucherCodeNormalizer.parse(Objects.toString(call.get().voucher(), ""))
           .ifPresent(code -> facts.add(VoucherStorageSchema.usesKey(code, caller)));
       for (String offerId : call.get().offerClaims().uses().keySet()) {
@@ -76,5 +76,9 @@ final class OrderRowFinder {
     // The events come last, because their decisions are found through them.
     rows.addAll(events);
     return rows;
+  }
+
+  private static String callerOf(PlaceOrder order) {
+    return order.byTelephone() == null ? order.offerClaims().caller() : order.customerId();
   }
 }

@@ -21,6 +21,8 @@ import grapevine.ordering.vouchers.VoucherUsageLimit;
  * @param combines whether the offer applies on top of other offers
  * @param showsCode whether the shop lists the offer with its code
  * @param active false while the owner has paused the offer
+ * @param atCounter true if it also applies at the counter and at tables, which needs feature level
+ *     8; else null
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Offer(
@@ -32,9 +34,10 @@ public record Offer(
     OpeningHours hours,
     boolean combines,
     boolean showsCode,
-    boolean active) {
-
+    boolean active,
+    Boolean atCounter) {
   public Offer {
+    atCounter = Boolean.TRUE.equals(atCounter) ? true : null;
     Bounds.required("id", id, Bounds.ID_CHARS);
     Bounds.required("name", name, Bounds.NAME_CHARS);
     code = code == null ? null : VoucherCodeNormalizer.requireOfOffer(code);
@@ -75,7 +78,7 @@ public record Offer(
 
   private static Offer ofVoucher(
       String code, Reward reward, OfferConditions conditions, boolean active) {
-    return new Offer(code, code, code, reward, conditions, null, false, false, active);
+    return new Offer(code, code, code, reward, conditions, null, false, false, active, null);
   }
 
   /** Whether an offer can be used on a business day, whatever the basket holds. */

@@ -13,9 +13,15 @@ import java.util.stream.IntStream;
  * What offers need to know about a priced basket.
  *
  * @param forMillis the time that the order is for
+ * @param stepPence percentages are rounded down to a multiple of this
  */
 public record OfferBasket(
-    List<Line> lines, FulfilmentType service, long deliveryFeePence, long forMillis, ZoneId zone) {
+    List<Line> lines,
+    FulfilmentType service,
+    long deliveryFeePence,
+    long forMillis,
+    ZoneId zone,
+    long stepPence) {
 
   public record Line(String itemId, String heading, long unitPence, int quantity) {
     long pence() {
@@ -56,7 +62,20 @@ public record OfferBasket(
    * @param offers each with the most that it may take off
    */
   List<AppliedOffer> discounts(List<AppliedOffer> offers) {
-    return DiscountCalculator.calculate(offers, lines, deliveryFeePence);
+    List<AppliedOffer> capped = new ArrayList<>(offers);
+    // A rounded discount leaves more for the next percentage, so they are rounded one by one.
+    while (true) {
+      List<AppliedOffer> applied = DiscountCalculator.calculate(capped, lines, deliveryFeePence);
+      Optional<AppliedOffer> uneven =
+          applied.stream()
+              .filter(it -> it.percent() != null && it.discountPence() % stepPence != 0)
+              .findFirst();
+      if (uneven.isEmpty()) {
+        return applied;
+      }
+      long pence = uneven.get().discountPence() / stepPence * stepPence;
+      capped.replaceAll(it -> it.id().equals(uneven.get().id()) ? it.worth(pence, null) : it);
+    }
   }
 
   OfferBasket withoutPortion(int index) {
@@ -65,13 +84,13 @@ public record OfferBasket(
     if (line.quantity > 1) {
       fewer.add(new Line(line.itemId, line.heading, line.unitPence, line.quantity - 1));
     }
-    return new OfferBasket(fewer, service, deliveryFeePence, forMillis, zone);
+    return new OfferBasket(fewer, service, deliveryFeePence, forMillis, zone, stepPence);
   }
 
   /** The basket with more food, which no offer names. */
   OfferBasket plus(long pence) {
     List<Line> more = new ArrayList<>(lines);
     more.add(new Line("", "", pence, 1));
-    return new OfferBasket(more, service, deliveryFeePence, forMillis, zone);
+    return new OfferBasket(more, service, deliveryFeePence, forMillis, zone, stepPence);
   }
 }

@@ -12,11 +12,13 @@ import java.util.TreeMap;
  * @param uses by offer id: the limits that the order's forced update checks. The order carries
  *     them, because offers are causal state, which a forced update cannot read
  * @param stamps as in {@link OfferChooser.Choice}
+ * @param caller the id of the order's telephone number. A code's limit for each customer holds for
+ *     that id too, because a guest gets a new id in each browser. Null below feature level 8
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record OfferClaims(
-    SortedMap<String, VoucherUsageLimit> uses, SortedMap<String, Integer> stamps) {
-  public static final OfferClaims NONE = new OfferClaims(null, null);
+    SortedMap<String, VoucherUsageLimit> uses, SortedMap<String, Integer> stamps, String caller) {
+  public static final OfferClaims NONE = new OfferClaims(null, null, null);
 
   public OfferClaims {
     uses = copyOf(uses);

@@ -42,7 +42,8 @@ public record OfferHint(
     ORDERS_MISSING,
     NOTHING_TO_SAVE,
     BETTER_OFFER,
-    NO_MAJORITY
+    NO_MAJORITY,
+    NOT_AT_COUNTER
   }
 
   /**
@@ -96,6 +97,7 @@ public record OfferHint(
           conditions.service() == FulfilmentType.DELIVERY
               ? translator.text("{{offer}} is only for delivery.", named)
               : translator.text("{{offer}} is only for collection.", named);
+      case NOT_AT_COUNTER -> translator.text("{{offer}} does not apply at the counter.", named);
       case DISH_MISSING ->
           translator.text("{{offer}} needs a dish that your basket does not have.", named);
       case BELOW_MINIMUM ->

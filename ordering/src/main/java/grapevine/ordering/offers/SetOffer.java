@@ -29,9 +29,12 @@ public record SetOffer(String restaurantId, String offerId, Offer offer, long at
   /** Before level 8, codes have only the letters A to Z. */
   @Override
   public int level() {
-    return offer != null
-            && offer.code() != null
-            && VoucherCodeNormalizer.parse(offer.code()).isEmpty()
+    if (offer == null) {
+      return FeatureLevel.SEVENTH;
+    }
+    boolean hasOtherLetters =
+        offer.code() != null && VoucherCodeNormalizer.parse(offer.code()).isEmpty();
+    return hasOtherLetters || offer.atCounter() != null
         ? FeatureLevel.EIGHTH
         : FeatureLevel.SEVENTH;
   }

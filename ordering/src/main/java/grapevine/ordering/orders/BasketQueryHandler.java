@@ -4,6 +4,7 @@ import grapevine.common.region.Region;
 import grapevine.common.region.Translator;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Answer;
+import grapevine.ordering.BusinessDay;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.GeoPoint;
@@ -72,32 +73,25 @@ public record BasketQueryHandler(
       }
       return uses.isEmpty() && offers.stamps().isEmpty()
           ? null
-          : new OfferClaims(uses, offers.stamps());
+          : new OfferClaims(uses, offers.stamps(), null);
     }
   }
 
   Answer quoted(OrderQuery.GetQuote get) throws CommittedState.Outdated {
     QuoteRequest request = meant(get.request());
-    Optional<Restaurant> restaurant = restaurant(request.restaurantId(), get.byTelephone());
+    Optional<Restaurant> restaurant = restaurant(request.restaurantId(), get.channel());
     if (restaurant.isEmpty()) {
       return BuiltInCatalogueSearch.restaurantUnknown();
     }
-    BasketAvailability limits =
-        limits(request, get.customerId(), get.byTelephone(), get.atMillis());
+    BasketAvailability limits = limits(request, get.customerId(), get.channel(), get.atMillis());
     Translator translator = Translator.of(facts.region(), get.language());
     PricedBasket basket =
-        shownBasket(restaurant.get(), request, limits, get.atMillis(), translator);
+        shownBasket(restaurant.get(), request, get.channel(), limits, get.atMillis(), translator);
     Answer quoted =
         new OrderQuery.Quoted(
             basket.quote,
             PaymentTerms.of(request.restaurantId(), facts),
-            fallback(
-                    basket,
-                    restaurant.get(),
-                    request,
-                    get.byTelephone(),
-                    get.atMillis(),
-                    translator)
+            fallback(basket, restaurant.get(), request, get.channel(), get.atMillis(), translator)
                 .map(PricedBasket::quote)
                 .orElse(null));
     return awaiting(quoted, request, restaurant, get.atMillis());
@@ -106,14 +100,20 @@ public record BasketQueryHandler(
   Answer prepared(OrderQuery.PrepareOrder prepare) throws CommittedState.Outdated {
     QuoteRequest request = meant(prepare.request());
     BasketAvailability limits =
-        limits(request, prepare.customerId(), prepare.byTelephone(), prepare.atMillis());
-    Optional<Restaurant> restaurant = restaurant(request.restaurantId(), prepare.byTelephone());
+        limits(request, prepare.customerId(), prepare.channel(), prepare.atMillis());
+    Optional<Restaurant> restaurant = restaurant(request.restaurantId(), prepare.channel());
     Translator translator = Translator.of(facts.region(), prepare.language());
     Optional<PricedBasket> basket =
         restaurant.isEmpty()
             ? Optional.empty()
             : Optional.of(
-                orderedBasket(restaurant.get(), request, limits, prepare.atMillis(), translator));
+                orderedBasket(
+                    restaurant.get(),
+                    request,
+                    prepare.channel(),
+                    limits,
+                    prepare.atMillis(),
+                    translator));
     Optional<Quote> quote = basket.map(PricedBasket::quote);
     // If the order exists already, its update finds that out. Only before a refusal must the order
     // be looked up here. Otherwise a retry would be refused because the restaurant has closed
@@ -148,8 +148,7 @@ public record BasketQueryHandler(
     PaymentTerms payment = PaymentTerms.of(request.restaurantId(), facts);
     boolean isForcedAnyway =
         isDecided
-            || (isLimited
-                && !mayCountLater(limits, restaurant.get(), request, prepare.byTelephone()));
+            || (isLimited && !mayCountLater(limits, restaurant.get(), request, prepare.channel()));
     Optional<PricedBasket> fallback =
         isForcedAnyway || basket.isEmpty()
             ? Optional.empty()
@@ -157,7 +156,7 @@ public record BasketQueryHandler(
                 basket.get(),
                 restaurant.get(),
                 request,
-                prepare.byTelephone(),
+                prepare.channel(),
                 prepare.atMillis(),
                 translator);
     Answer prepared =
@@ -237,12 +236,14 @@ public record BasketQueryHandler(
   }
 
   private BasketAvailability limits(
-      QuoteRequest request, String customerId, Boolean byTelephone, long atMillis)
+      QuoteRequest request, String customerId, Channel channel, long atMillis)
       throws CommittedState.Outdated {
     List<OfferCandidate> offers =
         new OfferCandidateReader(offers(), vouchers, orders)
-            .candidates(request, customerId, byTelephone != null);
-    return limitsReader().limits(request, offers, atMillis);
+            .candidates(request, customerId, channel);
+    BasketAvailability limits = limitsReader().limits(request, offers, atMillis);
+    // Time slots spread out those who order from afar. Nobody is sent away from the counter.
+    return channel.isInPerson() ? limits.with(RemainingSlotCapacity.UNLIMITED) : limits;
   }
 
   /** The limits of the built-in voucher that the order uses; else null. */
@@ -260,12 +261,12 @@ public record BasketQueryHandler(
    * may. Customers may if the owner allows it, and only time slots are limited.
    */
   private boolean mayCountLater(
-      BasketAvailability limits, Restaurant restaurant, QuoteRequest request, Boolean byTelephone)
+      BasketAvailability limits, Restaurant restaurant, QuoteRequest request, Channel channel)
       throws CommittedState.Outdated {
     if (committed.level() < FeatureLevel.EIGHTH || !limits.touch(request, restaurant.menu())) {
       return false;
     }
-    return byTelephone != null
+    return channel != Channel.ONLINE
         || (!limits.touchStock(request, restaurant.menu())
             && OutagePolicy.of(restaurant.id(), committed).exceedSlotLimit());
   }
@@ -278,22 +279,23 @@ public record BasketQueryHandler(
       PricedBasket basket,
       Restaurant restaurant,
       QuoteRequest request,
-      Boolean byTelephone,
+      Channel channel,
       long atMillis,
       Translator translator)
       throws CommittedState.Outdated {
     boolean hasCountedOffer =
         basket.countsUses() && basket.counted().stream().anyMatch(it -> it.offer().code() == null);
-    boolean isCountedLater = mayCountLater(basket.limits, restaurant, request, byTelephone);
+    boolean isCountedLater = mayCountLater(basket.limits, restaurant, request, channel);
     if (!hasCountedOffer && !isCountedLater) {
       return Optional.empty();
     }
     BasketAvailability limits =
-        isCountedLater && byTelephone != null
+        isCountedLater && channel != Channel.ONLINE
             ? basket.limits.withoutStockAndSlots()
             : basket.limits;
     return Optional.of(
-            shownBasket(restaurant, request, limits.withoutMajority(), atMillis, translator))
+            shownBasket(
+                restaurant, request, channel, limits.withoutMajority(), atMillis, translator))
         .filter(plain -> !plain.countsUses());
   }
 
@@ -332,15 +334,16 @@ public record BasketQueryHandler(
   private PricedBasket orderedBasket(
       Restaurant restaurant,
       QuoteRequest request,
+      Channel channel,
       BasketAvailability limits,
       long atMillis,
       Translator translator)
       throws CommittedState.Outdated {
     if (!limits.isVoucherUsedUp()) {
-      return shownBasket(restaurant, request, limits, atMillis, translator);
+      return shownBasket(restaurant, request, channel, limits, atMillis, translator);
     }
     PricedBasket left =
-        shownBasket(restaurant, request, limits.withVoucherLeft(), atMillis, translator);
+        shownBasket(restaurant, request, channel, limits.withVoucherLeft(), atMillis, translator);
     return new PricedBasket(
         left.quote.with(BasketAvailability.voucherUsedUp(translator)), left.offers, limits);
   }
@@ -348,6 +351,7 @@ public record BasketQueryHandler(
   private PricedBasket shownBasket(
       Restaurant restaurant,
       QuoteRequest request,
+      Channel channel,
       BasketAvailability limits,
       long atMillis,
       Translator translator)
@@ -355,7 +359,11 @@ public record BasketQueryHandler(
     Optional<Postcode> postcode = Postcode.parse(request.postcode(), translator.region());
     Optional<PostcodePositionEstimate> place =
         postcode.isEmpty() ? Optional.empty() : places.find(postcode.get(), atMillis).place();
-    Vat vat = committed.level() < FeatureLevel.SEVENTH ? null : Vat.of(restaurant.id(), facts);
+    Vat stated = committed.level() < FeatureLevel.SEVENTH ? null : Vat.of(restaurant.id(), facts);
+    Vat vat =
+        stated != null && channel == Channel.TABLE
+            ? stated.on(BusinessDay.at(atMillis, translator.region().zone())).atTable()
+            : stated;
     Pricing.Priced priced =
         Pricing.price(restaurant, request, place, limits, vat, atMillis, translator);
     if (!priced.quote().orderable() && limits.quarters().isLimited()) {
@@ -404,10 +412,10 @@ public record BasketQueryHandler(
     return kitchens.find(restaurantId).map(ConfiguredRestaurant::restaurant);
   }
 
-  private Optional<Restaurant> restaurant(String restaurantId, Boolean byTelephone)
+  private Optional<Restaurant> restaurant(String restaurantId, Channel channel)
       throws CommittedState.Outdated {
     return restaurant(restaurantId)
-        .map(found -> byTelephone == null ? found : found.onTheTelephone());
+        .map(found -> channel == Channel.ONLINE ? found : found.forStaff(channel.isInPerson()));
   }
 
   private BasketAvailabilityReader limitsReader() {

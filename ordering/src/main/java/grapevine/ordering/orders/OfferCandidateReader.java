@@ -21,17 +21,18 @@ record OfferCandidateReader(OfferReader offers, VoucherReader vouchers, OrderRea
 
   /**
    * @param customerId null if not known
-   * @param isByTelephone a caller is not known before the order, so automatic offers that depend on
-   *     the customer would make the order differ from its quote
+   * @param channel staff do not know the customer before the order, so automatic offers that depend
+   *     on the customer would make their order differ from its quote
    */
-  List<OfferCandidate> candidates(QuoteRequest basket, String customerId, boolean isByTelephone)
+  List<OfferCandidate> candidates(QuoteRequest basket, String customerId, Channel channel)
       throws CommittedState.Outdated {
     List<OfferCandidate> found = new ArrayList<>();
     CustomerHistory history = new CustomerHistory(orders, customerId, basket.restaurantId());
-    boolean isKnown = customerId != null && !isByTelephone;
+    boolean isKnown = customerId != null && channel == Channel.ONLINE;
     for (Offer offer : offers.offersOf(basket.restaurantId())) {
       if (offer.code() == null
           && offer.active()
+          && isFor(channel, offer)
           && (isKnown || !offer.conditions().dependOnCustomer())) {
         found.add(candidate(offer, customerId, history));
       }
@@ -39,12 +40,17 @@ record OfferCandidateReader(OfferReader offers, VoucherReader vouchers, OrderRea
     if (basket.voucher() != null) {
       Optional<Offer> own = offers.withCode(basket.restaurantId(), basket.voucher());
       if (own.isPresent()) {
-        found.add(candidate(own.get(), customerId, history));
+        OfferCandidate typed = candidate(own.get(), customerId, history);
+        found.add(isFor(channel, own.get()) ? typed : typed.barredBy(Reason.NOT_AT_COUNTER));
       } else {
         voucher(basket, customerId).ifPresent(found::add);
       }
     }
     return found;
+  }
+
+  private static boolean isFor(Channel channel, Offer offer) {
+    return !channel.isInPerson() || offer.atCounter() != null;
   }
 
   private OfferCandidate candidate(Offer offer, String customerId, CustomerHistory history)

@@ -40,6 +40,9 @@ import java.util.stream.Collectors;
  * @param handedOver true if the restaurant has chosen the courier; else null, and not written
  * @param payment null, and then not written, if all that is known is that it is paid at the door
  * @param erased true if its personal data is erased; else null, and not written
+ * @param atCounter true if staff have entered it for a customer in the restaurant; else null, and
+ *     not written
+ * @param table as in {@link Counter}
  * @param compactBreakdown as in {@link PlaceOrder#compactBreakdown}; use {@link #breakdown}
  */
 public record Order(
@@ -80,7 +83,10 @@ public record Order(
     @JsonView(FeatureLevel.Seventh.class)
         @JsonInclude(JsonInclude.Include.NON_NULL)
         @JsonProperty("breakdown")
-        PriceBreakdown compactBreakdown)
+        PriceBreakdown compactBreakdown,
+    @JsonView(FeatureLevel.Eighth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
+        Boolean atCounter,
+    @JsonView(FeatureLevel.Eighth.class) @JsonInclude(JsonInclude.Include.NON_NULL) String table)
     implements Prices {
   static final String BY_CUSTOMER = "customer";
   static final String BY_RESTAURANT = "restaurant";
@@ -166,7 +172,9 @@ public record Order(
         null,
         OrderPayment.of(facts, paying, status),
         ErasedValues.CUSTOMER.equals(facts.customerId()) ? true : null,
-        facts.compactBreakdown());
+        facts.compactBreakdown(),
+        facts.counter() == null ? null : true,
+        facts.counter() == null ? null : facts.counter().table());
   }
 
   /** The lines of the order's total as it is now, with their discounts and taxes. */
@@ -292,7 +300,7 @@ public record Order(
 
   /** The same order when this much was collected, although a merge may have changed its total. */
   Order withCollected(long pence) {
-    return pence == uncoveredPence()
+    return pence == uncoveredPence() || wasPaidAtOnce()
         ? this
         : with(events, paymentOrAtDoor().completed(null, pence));
   }
@@ -322,10 +330,21 @@ public record Order(
 
   /**
    * What the customer pays at the door; for a completed order, what was collected there. It is 0
-   * for a lost order, and for one that waits for its payment.
+   * for a lost order, for one that waits for its payment, and for an open one that is paid.
    */
   public long toCollectPence() {
-    return NOTHING_DUE.contains(status) ? 0 : atDoorPence();
+    return NOTHING_DUE.contains(status) || (wasPaidAtOnce() && !isCompleted()) ? 0 : atDoorPence();
+  }
+
+  /** As {@link PlaceOrder#wasPaidAtOnce}. */
+  public boolean wasPaidAtOnce() {
+    return atCounter != null && paymentOrAtDoor().method() != null;
+  }
+
+  /** Whether the sale stands: the order is completed, or was paid at once and is not lost. */
+  @JsonIgnore
+  public boolean isSold() {
+    return isCompleted() || (wasPaidAtOnce() && !NOTHING_DUE.contains(status));
   }
 
   /** What was collected at the door, also if an operator has cancelled the order since. */
@@ -338,7 +357,7 @@ public record Order(
   @JsonIgnore
   public boolean isPaid() {
     return !NOTHING_DUE.contains(status)
-        && toCollectPence() == collectedPence()
+        && (wasPaidAtOnce() || toCollectPence() == collectedPence())
         && unpaidPence() == 0;
   }
 
@@ -372,7 +391,7 @@ public record Order(
 
   /** What was collected at the door beyond the corrected total, and is not given back yet. */
   public long overpaidPence() {
-    long duePence = isCompleted() ? uncoveredPence() : 0;
+    long duePence = isSold() ? uncoveredPence() : 0;
     return Math.max(0, collectedPence() - duePence - paymentOrAtDoor().refundedPence());
   }
 
@@ -395,7 +414,7 @@ public record Order(
   }
 
   private long uncoveredPence() {
-    return Math.max(0, totalPence - paymentOrAtDoor().onlinePence());
+    return paymentOrAtDoor().rounded(Math.max(0, totalPence - paymentOrAtDoor().onlinePence()));
   }
 
   private OrderPayment paymentOrAtDoor() {
@@ -413,9 +432,12 @@ public record Order(
     return OrderTiming.placed(arrival, wantedAt, placedAtMillis());
   }
 
-  /** Whether the restaurant has entered it for a caller. */
-  public boolean cameByTelephone() {
-    return !events.isEmpty() && events.get(0).by().equals(BY_RESTAURANT);
+  public Channel channel() {
+    if (atCounter != null) {
+      return new Counter(table).channel();
+    }
+    boolean isByStaff = !events.isEmpty() && events.get(0).by().equals(BY_RESTAURANT);
+    return isByStaff ? Channel.TELEPHONE : Channel.ONLINE;
   }
 
   /** Whether dishes were taken off. */
@@ -543,7 +565,9 @@ public record Order(
           handedOver,
           payment,
           erased,
-          compactBreakdown);
+          compactBreakdown,
+          atCounter,
+          table);
     }
   }
 }

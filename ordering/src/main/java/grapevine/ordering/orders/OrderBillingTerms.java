@@ -16,6 +16,9 @@ import grapevine.ordering.restaurants.Vat;
  * @param breakdown in its compact form; null below feature level 7
  * @param claims null if the order has nothing to do with offers that count uses
  * @param language as in {@link PlaceOrder#language}
+ * @param counter null unless the customer is in the restaurant
+ * @param cashStepPence a payment in cash is rounded to a multiple of this. Null if it is not
+ *     rounded, and below feature level 8
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record OrderBillingTerms(
@@ -25,10 +28,16 @@ public record OrderBillingTerms(
     Vat vat,
     PriceBreakdown breakdown,
     OfferClaims claims,
-    String language) {
+    String language,
+    Counter counter,
+    Integer cashStepPence) {
 
   /** The terms of an order below feature level 7. */
   public OrderBillingTerms(PaymentMethod method, String account, String returnUrl, Vat vat) {
-    this(method, account, returnUrl, vat, null, null, null);
+    this(method, account, returnUrl, vat, null, null, null, null, null);
+  }
+
+  boolean needsEighthLevel() {
+    return counter != null || cashStepPence != null || (claims != null && claims.caller() != null);
   }
 }

@@ -1,6 +1,9 @@
 package grapevine.ordering.orders;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonView;
+import grapevine.common.release.FeatureLevel;
+import grapevine.ordering.Money;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.payments.Payment;
 import grapevine.ordering.payments.PaymentMethod;
@@ -21,8 +24,9 @@ import java.util.List;
  * @param openedAt when an order that was to be paid online reached the kitchen
  * @param dispute as in {@link ProviderStatus}
  * @param handedOverAsPaid true if all who completed the order saw it as paid online; else null
- * @param collectedPence what was collected at the door before a correction or a late merge changed
- *     the amount due; else null
+ * @param collectedPence what was paid at once at the counter, or was collected at the door before a
+ *     correction or a late merge changed the amount due; else null
+ * @param cashStepPence as in {@link OrderBillingTerms}; null unless the method is cash
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record OrderPayment(
@@ -36,10 +40,11 @@ public record OrderPayment(
     List<Refunded> refunds,
     String dispute,
     Boolean handedOverAsPaid,
-    Long collectedPence) {
+    Long collectedPence,
+    @JsonView(FeatureLevel.Eighth.class) Integer cashStepPence) {
   /** Paid at the door, in a way that nobody has stated. */
   static final OrderPayment AT_DOOR =
-      new OrderPayment(null, null, 0, 0, null, null, null, List.of(), null, null, null);
+      new OrderPayment(null, null, 0, 0, null, null, null, List.of(), null, null, null, null);
 
   public enum Online {
     UNPAID,
@@ -68,8 +73,13 @@ public record OrderPayment(
     ProviderStatus said = paymentRecord == null ? null : paymentRecord.statement();
     boolean isWaiting = status == OrderStatus.AWAITING_PAYMENT;
     boolean isCovered = paymentRecord != null && paying.atDoor() == null && !paying.isHidden();
+    PaymentMethod method = paying.atDoor() == null ? chosen : paying.atDoor().method();
+    Integer step =
+        method == PaymentMethod.CASH && placed.billing() != null
+            ? placed.billing().cashStepPence()
+            : null;
     return new OrderPayment(
-        paying.atDoor() == null ? chosen : paying.atDoor().method(),
+        method,
         paying.isOnline() ? online(paymentRecord) : null,
         isCovered ? paymentRecord.coveredPence() : 0,
         said != null && said.stage() == ProviderStatus.Stage.TAKEN ? said.takenPence() : 0,
@@ -81,7 +91,17 @@ public record OrderPayment(
             : paymentRecord.refunds().stream().map(OrderPayment::shown).toList(),
         said == null ? null : said.dispute(),
         null,
-        null);
+        placed.wasPaidAtOnce() ? Long.valueOf(rounded(placed.totalPence(), step)) : null,
+        step);
+  }
+
+  /** What changes hands at the door for an amount that is due. */
+  long rounded(long duePence) {
+    return rounded(duePence, cashStepPence);
+  }
+
+  private static long rounded(long pence, Integer step) {
+    return step == null ? pence : Money.share(pence, 1, step) * step;
   }
 
   /** What people have refunded. Automatic refunds are taken off {@code onlinePence} already. */
@@ -117,7 +137,8 @@ public record OrderPayment(
         all,
         disputed,
         asPaid,
-        collected);
+        collected,
+        cashStepPence);
   }
 
   private static Online online(Payment paymentRecord) {

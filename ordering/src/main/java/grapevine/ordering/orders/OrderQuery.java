@@ -25,6 +25,7 @@ public sealed interface OrderQuery<A extends Answer> extends Query<A> {
    * @param customerId whose uses of the voucher count; null, and then not written, without a
    *     voucher and below feature level 6
    * @param byTelephone as in {@link PlaceOrder}
+   * @param inPerson as {@link Channel#inPerson} gives it
    * @param language of the issues and hints; null, and then not written, for English and below
    *     feature level 7
    */
@@ -33,11 +34,20 @@ public sealed interface OrderQuery<A extends Answer> extends Query<A> {
       long atMillis,
       @JsonInclude(JsonInclude.Include.NON_NULL) String customerId,
       @JsonInclude(JsonInclude.Include.NON_NULL) Boolean byTelephone,
-      @JsonInclude(JsonInclude.Include.NON_NULL) String language)
+      @JsonInclude(JsonInclude.Include.NON_NULL) String language,
+      @JsonInclude(JsonInclude.Include.NON_NULL) Channel inPerson)
       implements OrderQuery<Quoted> {
+    public GetQuote(
+        QuoteRequest request, long atMillis, String customerId, Channel channel, String language) {
+      this(request, atMillis, customerId, channel.byStaff(), language, channel.inPerson());
+    }
 
     public GetQuote(QuoteRequest request, long atMillis) {
-      this(request, atMillis, null, null, null);
+      this(request, atMillis, null, Channel.ONLINE, null);
+    }
+
+    Channel channel() {
+      return Channel.of(byTelephone, inPerson);
     }
   }
 
@@ -58,7 +68,7 @@ public sealed interface OrderQuery<A extends Answer> extends Query<A> {
    * update, the existing order is looked up only if {@code thorough} is set. The update itself
    * would find it, so the front end must know it earlier only if it is about to refuse the order.
    *
-   * @param language as in {@link GetQuote}
+   * @param language this and the fields beside it as in {@link GetQuote}
    */
   record PrepareOrder(
       String orderId,
@@ -67,11 +77,16 @@ public sealed interface OrderQuery<A extends Answer> extends Query<A> {
       long atMillis,
       boolean thorough,
       @JsonInclude(JsonInclude.Include.NON_NULL) Boolean byTelephone,
-      @JsonInclude(JsonInclude.Include.NON_NULL) String language)
+      @JsonInclude(JsonInclude.Include.NON_NULL) String language,
+      @JsonInclude(JsonInclude.Include.NON_NULL) Channel inPerson)
       implements OrderQuery<PreparedOrder> {
     public PrepareOrder(
         String orderId, String customerId, QuoteRequest request, long atMillis, boolean thorough) {
-      this(orderId, customerId, request, atMillis, thorough, null, null);
+      this(orderId, customerId, request, atMillis, thorough, null, null, null);
+    }
+
+    Channel channel() {
+      return Channel.of(byTelephone, inPerson);
     }
   }
 

@@ -128,14 +128,14 @@ public record OrderRequest(
   }
 
   /** {@code deliverTo} as it is sent: only a delivery needs an address. */
-  record Recipient(String name, String line1, String line2, String phone) {
-    Recipient {
+  public record Recipient(String name, String line1, String line2, String phone) {
+    public Recipient {
       line1 = line1 == null || line1.isBlank() ? DeliverTo.NO_ADDRESS : line1;
       // Here, so that a refusal points into this field.
       DeliverTo.check(name, line1, line2, phone);
     }
 
-    DeliverTo toDeliverTo() {
+    public DeliverTo toDeliverTo() {
       return new DeliverTo(name, line1, line2, phone);
     }
   }

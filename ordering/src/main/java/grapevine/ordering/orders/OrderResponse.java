@@ -13,7 +13,7 @@ import java.util.List;
  * @param number the short number that people call out
  * @param answerBy until when the restaurant must answer; null if it has answered
  * @param mentionsAllergy whether a note, for the order or for a dish, may speak of an allergy
- * @param byTelephone true if the restaurant has entered it; else null, and not written
+ * @param byTelephone true if the restaurant has entered it for a caller; else null, and not written
  * @param checkId null, and then not written, if nothing that is left is for adults only
  * @param vat as in {@link Quote}
  * @param toCollectPence this and the rest as in {@link Order}
@@ -55,7 +55,7 @@ public record OrderResponse(
         AllergyMentionDetector.isIn(order.note())
             || AllergyMentionDetector.isIn(order.doorNote())
             || order.lines().stream().anyMatch(line -> AllergyMentionDetector.isIn(line.note())),
-        order.cameByTelephone() ? true : null,
+        order.channel() == Channel.TELEPHONE ? true : null,
         order.hasAdultsOnly() ? IdCheck.of(order.withoutAdultsOnly()) : null,
         VatShare.ifRated(order.compactBreakdown()),
         order.toCollectPence(),

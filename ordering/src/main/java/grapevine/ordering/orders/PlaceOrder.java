@@ -39,7 +39,8 @@ import java.util.Optional;
  *     feature level 6, and if it is not known
  * @param district the restaurant's postcode district; null in the same cases
  * @param privacy null, and then not written, if the order has nothing of it
- * @param byTelephone true if the restaurant has entered it; else null, and not written
+ * @param byTelephone true if the restaurant has entered it, also at the counter; else null, and not
+ *     written
  * @param billing null, and then not written, if the order has nothing of it
  * @param announced true if webhooks or people are to be told of it; else null, and not written
  */
@@ -79,7 +80,7 @@ public record PlaceOrder(
   }
 
   /**
-   * A telephone order is accepted by its own row, so no replica manager ever sees it unanswered.
+   * An order from staff is accepted by its own row, so no replica manager ever sees it unanswered.
    */
   public OrderStatus firstStatus() {
     if (paysOnline()) {
@@ -97,6 +98,16 @@ public record PlaceOrder(
         : List.of(
             new Order.Event(placed, at, Order.BY_RESTAURANT),
             new Order.Event(firstStatus().publicName(), at, Order.BY_RESTAURANT));
+  }
+
+  /** Null unless the customer is in the restaurant. */
+  public Counter counter() {
+    return billing == null ? null : billing.counter();
+  }
+
+  /** Whether the customer has paid at the counter while the order was placed. */
+  public boolean wasPaidAtOnce() {
+    return counter() != null && billing.method() != null;
   }
 
   public boolean paysOnline() {
@@ -169,7 +180,7 @@ public record PlaceOrder(
 
   @Override
   public int level() {
-    if (needsLateCount()) {
+    if (needsLateCount() || (billing != null && billing.needsEighthLevel())) {
       return FeatureLevel.EIGHTH;
     }
     if (hasStoredBreakdown() || language() != null) {

@@ -110,7 +110,9 @@ public final class Pricing {
                 limits.offers(), offerBasket(restaurant, lines, deliveryFee, occasion), translator);
     checkCode(request, limits, offers, translator, issues);
     long discount = AppliedOffer.totalPence(offers.applied());
-    long serviceFee = isDelivery && subtotal > 0 ? limits.serviceFee().on(subtotal) : 0;
+    long step = translator.region().priceStep();
+    long serviceFee =
+        isDelivery && subtotal > 0 ? limits.serviceFee().on(subtotal) / step * step : 0;
     long total =
         Money.minus(Money.sum(subtotal, deliveryFee, serviceFee, request.tipPence()), discount);
     Quote quote =
@@ -154,7 +156,12 @@ public final class Pricing {
       all.add(new OfferBasket.Line(line.itemId(), heading, line.unitPricePence(), line.quantity()));
     }
     return new OfferBasket(
-        all, occasion.service(), deliveryFee, occasion.forMillis(), occasion.zone());
+        all,
+        occasion.service(),
+        deliveryFee,
+        occasion.forMillis(),
+        occasion.zone(),
+        occasion.translator().region().priceStep());
   }
 
   private static String notOffered(Restaurant restaurant, Translator translator) {

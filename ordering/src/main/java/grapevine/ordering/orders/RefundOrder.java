@@ -42,7 +42,7 @@ public record RefundOrder(
    */
   public record ByLine(List<RefundedLine> lines, int journalItems) {
     public ByLine {
-      lines = Bounds.list("lines", lines, Bounds.LINES);
+      lines = Bounds.list("lines", lines, Bounds.LINES + 1);
     }
   }
 
@@ -69,6 +69,9 @@ public record RefundOrder(
 
   @Override
   public int level() {
+    if (byLine != null && byLine.lines.contains(RefundedLine.DELIVERY_FEE)) {
+      return FeatureLevel.EIGHTH;
+    }
     return byLine == null && pence <= Bounds.PENCE ? FeatureLevel.SIXTH : FeatureLevel.SEVENTH;
   }
 

@@ -5,8 +5,12 @@ import grapevine.ordering.DerivedIds;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
 import grapevine.ordering.ForcedStorageSchema;
+import grapevine.ordering.offers.AppliedOffer;
+import grapevine.ordering.offers.OfferClaims;
 import grapevine.ordering.vouchers.ReservedVoucher;
 import grapevine.ordering.vouchers.VoucherRules;
+import grapevine.ordering.vouchers.VoucherUsageLimit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -44,9 +48,7 @@ final class ReservationRules {
                 .voucherOf(order.voucher(), order.customerId(), order.voucherUse())
                 .orElse(null),
             quarters.quarterOf(order).orElse(null),
-            order.offerClaims().uses().entrySet().stream()
-                .map(use -> new ReservedVoucher(use.getKey(), order.customerId(), use.getValue()))
-                .toList());
+            offerUses(order));
     Optional<ForcedResult> refusal =
         stock
             .refusal(wanted)
@@ -64,6 +66,24 @@ final class ReservationRules {
     }
     change(order.orderId(), wanted, ReservedResources.ALL);
     return ForcedResult.DONE;
+  }
+
+  private static List<ReservedVoucher> offerUses(PlaceOrder order) {
+    OfferClaims claims = order.offerClaims();
+    List<ReservedVoucher> uses = new ArrayList<>();
+    claims
+        .uses()
+        .forEach((id, limit) -> uses.add(new ReservedVoucher(id, order.customerId(), limit)));
+    if (claims.caller() != null) {
+      for (AppliedOffer offer : order.billing().breakdown().offers()) {
+        VoucherUsageLimit limit = claims.uses().get(offer.id());
+        if (offer.code() != null && limit != null && limit.each() != null) {
+          VoucherUsageLimit ofNumber = new VoucherUsageLimit(null, limit.each());
+          uses.add(new ReservedVoucher(offer.id(), claims.caller(), ofNumber));
+        }
+      }
+    }
+    return uses;
   }
 
   ForcedResult adjust(AdjustReservation adjust) {

@@ -15,7 +15,7 @@ record SlotCapacityRules(ForcedState state) {
   /** Empty unless the order is to be counted. */
   Optional<Long> quarterOf(PlaceOrder order) {
     return Optional.ofNullable(order.timing())
-        .filter(timing -> isLimited(order.restaurantId()))
+        .filter(timing -> order.counter() == null && isLimited(order.restaurantId()))
         .map(timing -> timing.quarter(order.placedAtMillis()));
   }
 

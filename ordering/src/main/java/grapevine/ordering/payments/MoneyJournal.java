@@ -37,7 +37,9 @@ public record MoneyJournal(List<Item> items) {
     /** The sum that banks have taken back has changed. */
     DISPUTED,
     /** An operator has cancelled a completed order, or removed dishes from it. */
-    CORRECTION
+    CORRECTION,
+    /** An order for a later day was handed over already. Needs feature level 8. */
+    EARLY_SALE
   }
 
   /**
@@ -54,6 +56,11 @@ public record MoneyJournal(List<Item> items) {
       @JsonInclude(JsonInclude.Include.NON_EMPTY) List<RefundedLine> lines) {
     public Item {
       lines = lines == null ? List.of() : List.copyOf(lines);
+    }
+
+    @JsonIgnore
+    public boolean isRefund() {
+      return kind != Kind.DISPUTED && kind != Kind.CORRECTION && kind != Kind.EARLY_SALE;
     }
 
     @JsonIgnore
@@ -96,9 +103,22 @@ public record MoneyJournal(List<Item> items) {
 
   public static void addCorrection(
       String orderId, String restaurantId, String callId, long atMillis, ForcedState state) {
+    add(new Item(Kind.CORRECTION, callId, 0, atMillis, List.of()), orderId, restaurantId, state);
+  }
+
+  static void add(Item item, String orderId, String restaurantId, ForcedState state) {
     List<Item> longer = new ArrayList<>(in(state, orderId).items);
-    longer.add(new Item(Kind.CORRECTION, callId, 0, atMillis, List.of()));
-    new MoneyJournal(longer).keep(orderId, restaurantId, atMillis, state);
+    longer.add(item);
+    new MoneyJournal(longer).keep(orderId, restaurantId, item.atMillis, state);
+  }
+
+  /** When the order was handed over ahead of its day; {@code Long.MAX_VALUE} if it was not. */
+  public long handedOverMillis() {
+    return items.stream()
+        .filter(item -> item.kind == Kind.EARLY_SALE)
+        .mapToLong(Item::atMillis)
+        .findFirst()
+        .orElse(Long.MAX_VALUE);
   }
 
   /** Appends what has changed in a payment record. Call it before the record is stored. */

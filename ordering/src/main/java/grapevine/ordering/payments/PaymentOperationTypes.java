@@ -12,6 +12,7 @@ public final class PaymentOperationTypes {
           new OperationType("note-statement", RecordProviderStatus.class).since(FeatureLevel.SIXTH),
           new OperationType("ask-provider", RefreshPayment.class).since(FeatureLevel.SIXTH),
           new OperationType("mark-repaid", MarkRefundRepaid.class).since(FeatureLevel.SIXTH),
+          new OperationType("record-early-sale", RecordEarlySale.class).since(FeatureLevel.EIGHTH),
           new OperationType("note-case", RecordPaymentIssue.class).since(FeatureLevel.SIXTH),
           new OperationType("tick-off", ResolvePaymentIssue.class).since(FeatureLevel.SIXTH),
           new OperationType("note-comparison", RecordReconciliation.class)

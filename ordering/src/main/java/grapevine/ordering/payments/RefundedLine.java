@@ -8,8 +8,11 @@ import grapevine.ordering.Bounds;
  * @param line the line's place in the order, from 0
  */
 public record RefundedLine(int line, int quantity) {
+  /** Stands for the whole delivery fee. Needs feature level 8. */
+  public static final RefundedLine DELIVERY_FEE = new RefundedLine(-1, 1);
+
   public RefundedLine {
-    Bounds.number("line", line, 0, Bounds.LINES - 1L);
+    Bounds.number("line", line, -1, Bounds.LINES - 1L);
     Bounds.number("quantity", quantity, 1, Bounds.QUANTITY);
   }
 }

@@ -95,11 +95,15 @@ public record Restaurant(
   }
 
   /**
-   * Hours, pause and minimum order speak for a kitchen that cannot be asked. On the telephone it
-   * decides itself.
+   * Hours, pause and minimum order speak for a kitchen that cannot be asked. Staff decide
+   * themselves.
+   *
+   * @param isInPerson a restaurant that only delivers online can still sell at its counter
    */
-  public Restaurant onTheTelephone() {
-    return with(terms.withoutMinimum(), OpeningHours.always(), menu.waivingHours(), 0, true, null);
+  public Restaurant forStaff(boolean isInPerson) {
+    Restaurant open =
+        with(terms.withoutMinimum(), OpeningHours.always(), menu.waivingHours(), 0, true, null);
+    return isInPerson && profile != null ? open.called(profile.withCollection()) : open;
   }
 
   /** Whether it is a real place whose owner has not told its menu. */

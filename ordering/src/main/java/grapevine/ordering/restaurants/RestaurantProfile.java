@@ -81,6 +81,26 @@ public record RestaurantProfile(
     return latitude == null ? null : new GeoPoint(latitude, longitude);
   }
 
+  RestaurantProfile withCollection() {
+    return new RestaurantProfile(
+        name,
+        cuisines,
+        description,
+        address,
+        phone,
+        postcode,
+        latitude,
+        longitude,
+        delivery,
+        true,
+        radiusMetres,
+        outcodes,
+        preparationMinutes,
+        fallbackOutcodes,
+        email,
+        customerPhoneOptional);
+  }
+
   int level() {
     if (email != null || customerPhoneOptional != null) {
       return FeatureLevel.SEVENTH;

@@ -33,6 +33,7 @@ import java.util.regex.Pattern;
  * @param percents the rates of the dishes, by their ids
  * @param servicePercent the rate of the service fee; without one, the fee follows the food
  * @param options the rates that options have of their own, by the ids of the dish and the choice
+ * @param tablePercents the rates that dishes have in place of those when they are eaten at a table
  * @param changes what was entered ahead, the earliest first; {@link #on} applies it
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -44,7 +45,8 @@ public record Vat(
     Map<String, TaxRate> percents,
     TaxRate servicePercent,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Map<String, TaxRate>> options,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Change> changes) {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Change> changes,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, TaxRate> tablePercents) {
   /**
    * A name after the last comma is the town, unless only a number precedes it: "12, Rue Oberkampf".
    */
@@ -68,6 +70,10 @@ public record Vat(
     percents.values().forEach(percent -> Bounds.present("percents", percent));
     percents = Collections.unmodifiableMap(new TreeMap<>(percents));
     options = options == null ? Map.of() : Collections.unmodifiableMap(copyOf(options));
+    tablePercents =
+        tablePercents == null
+            ? Map.of()
+            : Collections.unmodifiableMap(new TreeMap<>(tablePercents));
     changes = changes == null ? List.of() : List.copyOf(changes);
   }
 
@@ -78,7 +84,7 @@ public record Vat(
       String address,
       TaxRate deliveryPercent,
       Map<String, TaxRate> percents) {
-    this(number, name, address, deliveryPercent, percents, null, null, null);
+    this(number, name, address, deliveryPercent, percents, null, null, null, null);
   }
 
   /** What can have a rate. */
@@ -86,7 +92,8 @@ public record Vat(
     DISH,
     OPTION,
     DELIVERY,
-    SERVICE_FEE
+    SERVICE_FEE,
+    DISH_AT_TABLE
   }
 
   /**
@@ -102,7 +109,7 @@ public record Vat(
     public Change {
       Bounds.required("firstDay", firstDay, Bounds.ID_CHARS);
       Bounds.present("of", of);
-      if (of == Subject.DISH || of == Subject.OPTION) {
+      if (of != Subject.DELIVERY && of != Subject.SERVICE_FEE) {
         Bounds.required("which", which, Bounds.ID_CHARS);
       }
       if (of == Subject.OPTION) {
@@ -125,6 +132,7 @@ public record Vat(
     TaxRate delivery = deliveryPercent;
     TaxRate service = servicePercent;
     Map<String, TaxRate> dishes = new TreeMap<>(percents);
+    Map<String, TaxRate> atTable = new TreeMap<>(tablePercents);
     Map<String, Map<String, TaxRate>> choices = copyOf(options);
     List<Change> later = new ArrayList<>();
     for (Change change : changes) {
@@ -136,20 +144,31 @@ public record Vat(
         case DELIVERY -> delivery = change.percent;
         case SERVICE_FEE -> service = change.percent;
         case DISH -> dishes.compute(change.which, (id, before) -> change.percent);
+        case DISH_AT_TABLE -> atTable.compute(change.which, (id, before) -> change.percent);
         case OPTION ->
             choices
                 .computeIfAbsent(change.which, id -> new TreeMap<>())
                 .compute(change.option, (id, before) -> change.percent);
       }
     }
-    return new Vat(number, name, address, delivery, dishes, service, choices, later);
+    return new Vat(number, name, address, delivery, dishes, service, choices, later, atTable);
+  }
+
+  /** The settings for an order at a table. Apply the day's changes first. */
+  public Vat atTable() {
+    Map<String, TaxRate> dishes = new TreeMap<>(percents);
+    dishes.putAll(tablePercents);
+    return new Vat(
+        number, name, address, deliveryPercent, dishes, servicePercent, options, null, null);
   }
 
   /** The settings without the rates of other dishes, and of choices that fail the test. */
   public Vat only(Set<String> itemIds, BiPredicate<String, String> isChoiceOfDish) {
     Map<String, TaxRate> dishes = new TreeMap<>();
+    Map<String, TaxRate> atTable = new TreeMap<>();
     Map<String, Map<String, TaxRate>> choices = new TreeMap<>();
     for (String id : itemIds) {
+      atTable.compute(id, (any, none) -> tablePercents.get(id));
       dishes.compute(id, (any, none) -> percents.get(id));
       choices.put(id, new TreeMap<>(options.getOrDefault(id, Map.of())));
       choices.get(id).keySet().removeIf(choice -> !isChoiceOfDish.test(id, choice));
@@ -159,7 +178,8 @@ public record Vat(
             .filter(it -> it.which == null || itemIds.contains(it.which))
             .filter(it -> it.option == null || isChoiceOfDish.test(it.which, it.option))
             .toList();
-    return new Vat(number, name, address, deliveryPercent, dishes, servicePercent, choices, kept);
+    return new Vat(
+        number, name, address, deliveryPercent, dishes, servicePercent, choices, kept, atTable);
   }
 
   /**
@@ -187,6 +207,10 @@ public record Vat(
 
   /** The feature level that processes need to read these settings. */
   public int level() {
+    if (!tablePercents.isEmpty()
+        || changes.stream().anyMatch(it -> it.of == Subject.DISH_AT_TABLE)) {
+      return FeatureLevel.EIGHTH;
+    }
     boolean isSixth =
         servicePercent == null
             && options.isEmpty()

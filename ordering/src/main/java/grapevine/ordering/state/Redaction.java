@@ -71,6 +71,8 @@ public final class Redaction {
     replace(json.path("deliverTo"), "line2", null);
     replace(json.path("deliverTo"), "phone", null);
     replace(json.path("privacy"), "doorNote", null);
+    replace(json.path("billing").path("counter"), "table", ErasedValues.TEXT);
+    replace(json.path("billing").path("claims"), "caller", ErasedValues.CUSTOMER);
     json.path("lines").forEach(line -> replace(line, "note", null));
     return Payload.of(Json.bytes(json));
   }

@@ -18,7 +18,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
- * Reads one business day of a restaurant from its rows: the day's orders, the earlier orders whose
+ * Reads one business day of a restaurant from its rows: the day's orders, the other orders whose
  * journals grew on that day, and the cash that was handed in.
  */
 record DayReader(
@@ -63,7 +63,7 @@ record DayReader(
         row -> ledger(orders.of(row, Optional.empty())).ifPresent(visitor));
     for (String orderId : changedOrders()) {
       ledger(orders.find(orderId))
-          .filter(order -> order.day().date().isBefore(day.date()))
+          .filter(order -> order.filedMillis() < from || order.filedMillis() > until)
           .ifPresent(visitor);
     }
     each(

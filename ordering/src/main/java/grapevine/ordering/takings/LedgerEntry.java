@@ -37,7 +37,7 @@ public record LedgerEntry(
   }
 
   public enum Kind {
-    /** An order as it was placed, once it is completed or its card is charged. */
+    /** An order as it was placed, once it is completed or paid. */
     SALE,
     /** The kitchen has removed dishes. */
     SHORTENING,
@@ -59,7 +59,9 @@ public record LedgerEntry(
     DISPUTE_WON,
     CASH_HANDED_IN,
     /** Moves a late change from a day that was cashed up to a day that was not. */
-    ADJUSTMENT
+    ADJUSTMENT,
+    /** What the restaurant has gained or lost because cash is rounded. It bears no tax. */
+    CASH_ROUNDING
   }
 
   /** An entry that belongs to no order. */

@@ -1,6 +1,8 @@
 package grapevine.ordering.takings;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonView;
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.BusinessDay;
@@ -105,6 +107,13 @@ public sealed interface LedgerQuery<A extends Answer> extends Query<A> {
    *
    * @param overpaidPence the part that is owed because of a correction. A refund pays this first
    * @param journalItems the length of the order's {@link MoneyJournal}
+   * @param deliveryPence what is left of the delivery fee; null if nothing is
    */
-  record Refundable(long pence, long overpaidPence, List<RefundableLine> lines, int journalItems) {}
+  record Refundable(
+      long pence,
+      long overpaidPence,
+      List<RefundableLine> lines,
+      int journalItems,
+      @JsonView(FeatureLevel.Eighth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
+          Long deliveryPence) {}
 }

@@ -36,7 +36,8 @@ import java.util.function.Predicate;
  * MoneyJournal}. Placing and completing an order therefore write nothing for the books.
  *
  * <p>The sale, the kitchen's shortenings and the payments have the time under which the order is
- * filed. So has whatever the journal gives no date, because no index could find it on another day.
+ * filed, unless the journal says that it was handed over on an earlier day. So has whatever the
+ * journal gives no date, because no index could find it on another day.
  */
 public final class OrderLedger {
   /**
@@ -85,7 +86,7 @@ public final class OrderLedger {
     this.zone = zone;
     this.found = found;
     this.journal = journal;
-    orderMillis = found.progress().placed().indexEntry().atMillis();
+    orderMillis = Math.min(filedMillis(), journal.handedOverMillis());
     wasCompleted = !events(event -> event.operation().target() == OrderStatus.COMPLETED).isEmpty();
   }
 
@@ -95,6 +96,7 @@ public final class OrderLedger {
     // Most orders have no journal, and need no look-up.
     boolean mayHaveJournal =
         (payment != null && payment.hasRefundsOrDisputes())
+            || found.progress().placed().isForLater()
             || found.progress().events().stream()
                 .anyMatch(event -> event.dot().origin().equals(MemberId.FORCED));
     Optional<MoneyJournal> stored =
@@ -119,6 +121,11 @@ public final class OrderLedger {
     return BusinessDay.at(orderMillis, zone);
   }
 
+  /** The time under which the restaurant's list has the order. */
+  long filedMillis() {
+    return found.progress().placed().indexEntry().atMillis();
+  }
+
   List<EnteredCredit> credits() {
     return List.copyOf(credits);
   }
@@ -134,13 +141,14 @@ public final class OrderLedger {
         pence,
         balance == null ? 0 : Math.min(pence, balance.overpaidPence()),
         balance == null || pence == 0 ? List.of() : balance.refundableLines(),
-        journal.items().size());
+        journal.items().size(),
+        balance == null || pence == 0 ? null : balance.refundableDeliveryPence());
   }
 
   private void enterAll() {
     Order order = found.order();
     long takenPence = order.payment() == null ? 0 : order.payment().takenPence();
-    if (!wasCompleted && takenPence == 0) {
+    if (!wasCompleted && takenPence == 0 && !order.wasPaidAtOnce()) {
       return;
     }
     enterSale();
@@ -160,6 +168,7 @@ public final class OrderLedger {
         null,
         LedgerAmounts.paid(ReportedPaymentMethod.atDoor(order), driver, collected));
     balance = new SaleBalance(sold, takenPence + collected);
+    enterRounding("3", null);
 
     Map<String, OrderProgress.Event> corrections = new LinkedHashMap<>();
     events(this::corrects).forEach(event -> corrections.put(idOf(event), event));
@@ -174,13 +183,28 @@ public final class OrderLedger {
       String place = String.format(Locale.ROOT, "5%04d", i);
       if (item.kind() == MoneyJournal.Kind.DISPUTED) {
         enterDispute(place, item);
-      } else if (item.kind() != MoneyJournal.Kind.CORRECTION) {
+      } else if (item.isRefund()) {
         enterRefund(place, item);
+        enterRounding(place, item);
       } else if (corrections.containsKey(item.id())) {
         correct(place, corrections.get(item.id()), item);
       }
     }
     waiting.forEach(event -> correct("4" + idOf(event), event, null));
+  }
+
+  /** A difference that is smaller than the smallest coin cannot be paid, so nobody owes it. */
+  private void enterRounding(String place, Item item) {
+    OrderPayment payment = found.order().payment();
+    if (payment == null || payment.cashStepPence() == null) {
+      return;
+    }
+    long openPence = entries.stream().mapToLong(it -> it.amounts().outstandingPence()).sum();
+    if (Math.abs(openPence) < payment.cashStepPence()) {
+      LedgerAmounts amounts = new LedgerAmounts.Sum().sellUntaxed(-openPence, 0).amounts();
+      enter(place + "-rounding", Kind.CASH_ROUNDING, item, amounts);
+      balance.countAsPaid(openPence);
+    }
   }
 
   private void enterSale() {
@@ -321,10 +345,7 @@ public final class OrderLedger {
   private LedgerEntry enter(String place, Kind kind, Item item, LedgerAmounts amounts) {
     String orderId = found.order().id();
     long atMillis = millisOf(item);
-    boolean isRefund =
-        item != null
-            && item.kind() != MoneyJournal.Kind.CORRECTION
-            && item.kind() != MoneyJournal.Kind.DISPUTED;
+    boolean isRefund = item != null && item.isRefund();
     LedgerEntry entry =
         new LedgerEntry(
             orderId + "-" + place,
@@ -343,7 +364,7 @@ public final class OrderLedger {
     return entry;
   }
 
-  /** Nothing is dated before its sale, although an order for later can be completed early. */
+  /** Nothing is dated before its sale. */
   private long millisOf(Item item) {
     return item == null || item.atMillis() == null
         ? orderMillis

@@ -22,7 +22,7 @@ import java.util.Optional;
  * An order's receipt, as API v1 shows it. A receipt is a simplified VAT invoice only if it has all
  * the details that regulation 16A of the VAT Regulations 1995 asks for.
  *
- * @param suppliedAt when the order was completed; null before that
+ * @param suppliedAt when the order was completed, or else paid at the counter; null before that
  * @param offers empty, and then not written, if the order lists none
  * @param vat empty if the seller had no VAT number when the order was placed
  * @param paid before refunds; empty until money is collected or taken
@@ -117,6 +117,15 @@ public record Receipt(
           translator.text(
               "The order was corrected after it was paid. The difference is not refunded yet."));
     }
+    if (order.collectedPence() > 0
+        && order.collectedPence() != order.totalPence()
+        && order.payment() != null
+        && order.payment().cashStepPence() != null) {
+      notes.add(
+          translator.text(
+              "Payments in cash are rounded to {{amount}}.",
+              Map.of("amount", translator.money(order.payment().cashStepPence()))));
+    }
     if (seller.vatNumber != null) {
       explainVat(order, breakdown, notes, translator);
     }
@@ -188,7 +197,7 @@ public record Receipt(
         .filter(event -> order.isCompleted() && event.status().equals(order.status()))
         .map(Order.Event::at)
         .findFirst()
-        .orElse(null);
+        .orElse(order.isSold() ? order.placedAt() : null);
   }
 
   private static List<Paid> paid(Order order) {
@@ -201,7 +210,7 @@ public record Receipt(
   }
 
   private static Optional<String> whyNoReceipt(Order order, Translator translator) {
-    if (!order.isCompleted()) {
+    if (!order.isSold()) {
       return Optional.of(
           translator.text("This is not a receipt, because the order is not completed."));
     }
@@ -295,7 +304,7 @@ public record Receipt(
     // Refunds that only make up for a correction leave the total, and so the VAT, as it is shown.
     MoneyReceivedReport money = MoneyReceivedReport.of(order);
     long keptPence = money.leftPence() - money.underWayPence() - money.owedPence();
-    if (order.isCompleted() && !refunds(order).isEmpty() && keptPence < order.totalPence()) {
+    if (order.isSold() && !refunds(order).isEmpty() && keptPence < order.totalPence()) {
       notes.add(
           translator.text(
               "The {{tax}} is that of the total before refunds. This is not a credit note.",

@@ -70,6 +70,17 @@ final class SaleBalance {
         .toList();
   }
 
+  /** Null if nothing is left of the delivery fee. */
+  Long refundableDeliveryPence() {
+    long pence = left.ofLine(RefundedLine.DELIVERY_FEE.line()).totalPence();
+    return pence > 0 ? pence : null;
+  }
+
+  /** Adds what was lost by rounding cash, or takes off what was gained. */
+  void countAsPaid(long pence) {
+    keptPence += pence;
+  }
+
   void correct(Order corrected) {
     order = corrected;
     whole = whole.totalPence() == 0 ? whole : SaleParts.of(corrected.breakdown());
@@ -90,6 +101,10 @@ final class SaleBalance {
     List<RefundedLine> taken = new ArrayList<>();
     for (RefundedLine asked : lines) {
       int line = asked.line();
+      if (asked.equals(RefundedLine.DELIVERY_FEE)) {
+        named = named.plus(left.ofLine(line));
+        continue;
+      }
       // A late merge can have removed the dishes since the refund was priced.
       int quantity = line < quantities.length ? Math.min(asked.quantity(), quantities[line]) : 0;
       if (quantity > 0) {

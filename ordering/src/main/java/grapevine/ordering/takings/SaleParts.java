@@ -3,6 +3,7 @@ package grapevine.ordering.takings;
 import grapevine.ordering.Money;
 import grapevine.ordering.TaxRate;
 import grapevine.ordering.orders.PriceBreakdown;
+import grapevine.ordering.payments.RefundedLine;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -20,7 +21,7 @@ record SaleParts(Map<Part, Long> pence) {
   static final SaleParts NONE = new SaleParts(Map.of());
 
   /**
-   * @param line the order line; null for fees and the tip
+   * @param line as in {@link RefundedLine}; null for the service fee and the tip
    * @param rate null if none is stated
    */
   record Part(Integer line, TaxRate rate, boolean isTip) {}
@@ -28,7 +29,11 @@ record SaleParts(Map<Part, Long> pence) {
   static SaleParts of(PriceBreakdown breakdown) {
     Map<Part, Long> parts = new LinkedHashMap<>();
     for (PriceBreakdown.Line line : breakdown.lines()) {
-      Part part = new Part(line.line(), line.rate(), line.kind() == PriceBreakdown.Kind.TIP);
+      Integer index =
+          line.kind() == PriceBreakdown.Kind.DELIVERY_FEE
+              ? Integer.valueOf(RefundedLine.DELIVERY_FEE.line())
+              : line.line();
+      Part part = new Part(index, line.rate(), line.kind() == PriceBreakdown.Kind.TIP);
       parts.merge(part, line.grossPence(), Long::sum);
     }
     return new SaleParts(parts);

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonView;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.BusinessDay;
 import grapevine.ordering.FulfilmentType;
+import grapevine.ordering.orders.Channel;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderReader;
 import grapevine.ordering.orders.OrderStatus;
@@ -30,6 +31,7 @@ import java.util.TreeMap;
  * @param dishes the dish that was sold most comes first
  * @param money null, and then not written, below feature level 6
  * @param ledger null, and then not written, below feature level 7
+ * @param channels one entry for each channel with completed orders; none below feature level 8
  * @param offers the dearest first; empty, and then not written, below feature level 7
  */
 public record Takings(
@@ -49,7 +51,9 @@ public record Takings(
     @JsonView(FeatureLevel.Seventh.class) @JsonInclude(JsonInclude.Include.NON_NULL)
         LedgerReport ledger,
     @JsonView(FeatureLevel.Seventh.class) @JsonInclude(JsonInclude.Include.NON_EMPTY)
-        List<OfferCost> offers) {
+        List<OfferCost> offers,
+    @JsonView(FeatureLevel.Eighth.class) @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        List<ChannelTotal> channels) {
   /** Menus can change every day, so their number is limited. */
   public static final int DISHES_MAX = 2_000;
 
@@ -70,6 +74,7 @@ public record Takings(
           List.of(),
           MoneyReceivedReport.NONE,
           LedgerReport.NONE,
+          List.of(),
           List.of());
 
   private static final Comparator<Dish> MOST_SOLD =
@@ -79,6 +84,7 @@ public record Takings(
     services = List.copyOf(services);
     dishes = List.copyOf(dishes);
     offers = offers == null ? List.of() : List.copyOf(offers);
+    channels = channels == null ? List.of() : List.copyOf(channels);
   }
 
   /**
@@ -93,6 +99,12 @@ public record Takings(
   }
 
   public record FulfilmentTotal(FulfilmentType service, int orders, long totalPence) {}
+
+  public record ChannelTotal(Channel channel, int orders, long totalPence) {
+    private ChannelTotal plus(ChannelTotal other) {
+      return new ChannelTotal(channel, orders + other.orders, totalPence + other.totalPence);
+    }
+  }
 
   /**
    * @param itemId null, and then not written, below feature level 6
@@ -174,7 +186,8 @@ public record Takings(
         newDishes,
         newMoney,
         newLedger,
-        offers);
+        offers,
+        channels);
   }
 
   /**
@@ -183,6 +196,7 @@ public record Takings(
    */
   public static final class Sum {
     private final Map<FulfilmentType, long[]> services = new EnumMap<>(FulfilmentType.class);
+    private final Map<Channel, ChannelTotal> channels = new EnumMap<>(Channel.class);
     private final Map<String, Dish> dishes = new TreeMap<>();
     private final Map<String, OfferCost> offers = new TreeMap<>();
     private final MoneyReceivedReport.Sum money = new MoneyReceivedReport.Sum();
@@ -223,6 +237,7 @@ public record Takings(
       other.services.forEach(one -> count(one.service, one.orders, one.totalPence));
       other.dishes.forEach(this::count);
       other.offers.forEach(this::count);
+      other.channels.forEach(this::count);
       return this;
     }
 
@@ -245,6 +260,7 @@ public record Takings(
       discountPence += order.discountPence();
       countOffers(order, found.placed().voucher());
       count(order.service(), 1, order.totalPence());
+      count(new ChannelTotal(order.channel(), 1, order.totalPence()));
       if (order.service() == FulfilmentType.DELIVERY && order.courier() != null) {
         ledger.add(new LedgerReport.Deliveries(order.courier(), null, 1, order.tipPence()));
       }
@@ -271,6 +287,10 @@ public record Takings(
 
     private void count(OfferCost cost) {
       offers.merge(cost.id, cost, OfferCost::plus);
+    }
+
+    private void count(ChannelTotal total) {
+      channels.merge(total.channel, total, ChannelTotal::plus);
     }
 
     private void count(Dish sold) {
@@ -305,7 +325,8 @@ public record Takings(
           offers.values().stream()
               .sorted(Comparator.comparingLong(OfferCost::discountPence).reversed())
               .limit(OFFERS_MAX)
-              .toList());
+              .toList(),
+          List.copyOf(channels.values()));
     }
   }
 }

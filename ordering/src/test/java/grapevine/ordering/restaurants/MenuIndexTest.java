@@ -29,7 +29,7 @@ class MenuIndexTest {
 
     headingsRead = 0;
     assertThat(quote(restaurant, "dish-999").subtotalPence()).isEqualTo(999);
-    assertThat(quote(restaurant.onTheTelephone(), "dish-500").subtotalPence()).isEqualTo(500);
+    assertThat(quote(restaurant.forStaff(false), "dish-500").subtotalPence()).isEqualTo(500);
     assertThat(quote(restaurant, "unknown").lines()).isEmpty();
     assertThat(headingsRead).isZero();
   }

@@ -68,7 +68,9 @@ public record Basket(
             null,
             null,
             new PriceBreakdown(Region.byDefault().currency(), List.of(), List.of(applied)),
-            new OfferClaims(new TreeMap<>(Map.of(id, new VoucherUsageLimit(1, 1))), null),
+            new OfferClaims(new TreeMap<>(Map.of(id, new VoucherUsageLimit(1, 1))), null, null),
+            null,
+            null,
             null);
     Extras plain =
         new Extras(extras.discountPence, null, extras.note, extras.timing, extras.pickUp);

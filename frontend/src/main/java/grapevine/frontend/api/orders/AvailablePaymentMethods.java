@@ -4,6 +4,7 @@ import grapevine.common.region.Region;
 import grapevine.common.region.Translator;
 import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
+import grapevine.ordering.orders.Channel;
 import grapevine.ordering.orders.Quote;
 import grapevine.ordering.payments.CheckoutParameters;
 import grapevine.ordering.payments.OnlineCurrencies;
@@ -51,7 +52,13 @@ public record AvailablePaymentMethods(List<PaymentMethod> possible, String whyNo
     return new AvailablePaymentMethods(known.methods(), null);
   }
 
-  static AvailablePaymentMethods onTheTelephone(PaymentTerms terms) {
+  static AvailablePaymentMethods forStaff(Channel channel, PaymentTerms terms) {
+    if (channel.isInPerson()) {
+      // The restaurant's settings are about the door. Staff know what their counter takes.
+      return new AvailablePaymentMethods(
+          List.of(PaymentMethod.CASH, PaymentMethod.CARD_AT_DOOR),
+          "This order cannot be paid online.");
+    }
     return atDoor(
         Objects.requireNonNullElse(terms, PaymentTerms.NONE),
         "A telephone order cannot be paid online.");

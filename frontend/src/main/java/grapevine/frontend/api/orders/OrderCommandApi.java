@@ -32,6 +32,7 @@ import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.orders.OrderTiming;
 import grapevine.ordering.orders.OrderTransition;
 import grapevine.ordering.orders.OrderTransition.Verdict;
+import grapevine.ordering.payments.RecordEarlySale;
 import grapevine.protocol.FrontEndEffect.Acknowledged;
 import java.util.ArrayList;
 import java.util.List;
@@ -161,7 +162,11 @@ record OrderCommandApi(ClusterEndpointWrapper calls) {
         (command.kind == OrderCommandKind.DELIVER || command.kind == OrderCommandKind.FAIL)
             && call.level() >= FeatureLevel.SIXTH;
     boolean isPaidOnline = completes && found.order().isPaidOnline();
-    boolean collects = completes && !isPaidOnline && call.level() >= FeatureLevel.SEVENTH;
+    boolean collects =
+        completes
+            && !isPaidOnline
+            && !found.order().wasPaidAtOnce()
+            && call.level() >= FeatureLevel.SEVENTH;
     OrderCommand facts =
         new OrderCommand(
             command.orderId,
@@ -188,10 +193,23 @@ record OrderCommandApi(ClusterEndpointWrapper calls) {
                   OrderFieldVisibility.of(call.viewer(), found.actors())
                       .show(OrderFold.after(found, facts));
               Reply reply = Reply.json(200, OrderResponse.changed(shown, durability));
+              if (completes) {
+                return recordIfEarly(call, found.order(), now).thenApply(done -> reply);
+              }
               return facts.target().isLost()
                   ? ReservationRelease.of(call, command.orderId).thenApply(done -> reply)
                   : CompletableFuture.completedFuture(reply);
             });
+  }
+
+  /** Never fails. Without a majority, the sale stays in the books of the day that it was for. */
+  private static CompletableFuture<?> recordIfEarly(ApiCallContext call, Order order, long now) {
+    if (call.level() < FeatureLevel.EIGHTH || order.dueAtMillis() < call.today().endMillis()) {
+      return CompletableFuture.completedFuture(null);
+    }
+    RecordEarlySale sale = new RecordEarlySale(order.id(), order.restaurantId(), now);
+    Hash128 hash = Hash128.of("grapevine/early-sale/1", Json.bytes(sale));
+    return call.force(hash, hash, sale).handle((ruled, failure) -> null);
   }
 
   /**

@@ -18,10 +18,12 @@ public final class OrderRoutes {
       GuestIdSigner guests) {
     QuoteCache quotes = new QuoteCache(calls);
     new QuoteApi(calls, openData, quotes).addTo(router);
-    PlaceOrderApi placing = new PlaceOrderApi(calls, openData, quotes);
+    CallerIds callers = new CallerIds(guests);
+    PlaceOrderApi placing = new PlaceOrderApi(calls, openData, quotes, callers);
     router.bind("placeOrder", calls.firstWrite(placing::answer));
     new OrderApi(calls).addTo(router);
-    new TelephoneOrderApi(calls, placing, openData, guests).addTo(router);
+    new StaffOrderApi(calls, placing, openData).addTo(router);
+    new CallerApi(calls, callers).addTo(router);
     new SlotApi(calls, operators).addTo(router);
   }
 }

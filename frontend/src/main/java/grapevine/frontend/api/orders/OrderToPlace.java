@@ -9,6 +9,9 @@ import grapevine.frontend.http.ProblemCode;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Query;
 import grapevine.ordering.offers.AppliedOffer;
+import grapevine.ordering.offers.OfferClaims;
+import grapevine.ordering.orders.Channel;
+import grapevine.ordering.orders.Counter;
 import grapevine.ordering.orders.OrderBillingTerms;
 import grapevine.ordering.orders.OrderPrivacySettings;
 import grapevine.ordering.orders.OrderQuery;
@@ -22,11 +25,15 @@ import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.places.Postcode;
 import grapevine.ordering.restaurants.DriverPolicy;
 import grapevine.ordering.restaurants.Vat;
+import java.util.List;
 
 /**
  * An order that is about to be placed. The order's id is derived from the customer and the
  * idempotency key, so a retry through any front end is the same order.
  *
+ * @param counter null unless the customer is in the restaurant
+ * @param caller as in {@link OfferClaims}; null unless an online order has a code and a number
+ * @param cashStep as in {@link OrderBillingTerms}
  * @param origin where the customer returns to after paying online; null for other orders
  * @param language as in {@link PlaceOrder#language}. It is not in the request's hash, so a retry
  *     may have another
@@ -39,11 +46,16 @@ record OrderToPlace(
     Hash128 callId,
     Hash128 requestHash,
     long atMillis,
-    Boolean byTelephone,
+    Channel channel,
+    Counter counter,
+    String caller,
+    Integer cashStep,
     String origin,
     String language) {
 
-  static OrderToPlace of(ApiCallContext call, OrderRequest request, long atMillis) {
+  static OrderToPlace of(
+      ApiCallContext call, OrderRequest request, CallerIds callers, long atMillis) {
+    boolean hasCode = request.voucher() != null && call.level() >= FeatureLevel.EIGHTH;
     return new OrderToPlace(
         call.customer().id(),
         call.viewer().accountId() != null,
@@ -52,7 +64,10 @@ record OrderToPlace(
         call.callId(),
         request.canonicalHash(),
         atMillis,
+        Channel.ONLINE,
         null,
+        hasCode ? callers.of(request.deliverTo(), call.region()).orElse(null) : null,
+        cashStep(call, request),
         request.paymentMethod() == PaymentMethod.ONLINE ? call.returnOrigin() : null,
         call.languageTag());
   }
@@ -60,34 +75,61 @@ record OrderToPlace(
   /**
    * An order that the restaurant enters. It belongs to the caller, whom nobody can log in as.
    * Nobody knows the caller's language, so the order gets the region's.
+   *
+   * @param counter null for a telephone order
    */
-  static OrderToPlace ofTelephone(
-      ApiCallContext call, String callerId, OrderRequest request, long atMillis) {
+  static OrderToPlace ofStaff(
+      ApiCallContext call,
+      OrderRequest request,
+      Counter counter,
+      CallerIds callers,
+      long atMillis) {
     return new OrderToPlace(
-        callerId,
+        callers
+            .of(request.deliverTo(), call.region())
+            .orElseGet(() -> callers.ofStranger(call.callId())),
         false,
         request,
         request.toQuoteRequest().spelledFor(call.region()),
         call.callId(),
-        call.requestHash(request),
+        call.requestHash(counter == null ? request : List.of(request, counter)),
         atMillis,
-        true,
+        counter == null ? Channel.TELEPHONE : counter.channel(),
+        counter,
+        null,
+        cashStep(call, request),
         null,
         call.tagOf(Language.of(call.region())));
+  }
+
+  /** An order that is to be paid online can still be switched to cash. */
+  private static Integer cashStep(ApiCallContext call, OrderRequest request) {
+    PaymentMethod method = request.paymentMethod();
+    boolean mayBeCash = method == PaymentMethod.CASH || method == PaymentMethod.ONLINE;
+    return mayBeCash && call.level() >= FeatureLevel.EIGHTH && call.region().cashStep() > 1
+        ? call.region().cashStep()
+        : null;
   }
 
   String orderId() {
     return DerivedIds.orderId(callId);
   }
 
-  /** On the telephone, the staff ask the caller themselves. */
+  /** Staff ask the customer themselves. */
   boolean lacksAgeConfirmation(Quote quote) {
-    return request.ageConfirmed() == null && byTelephone == null && quote.hasAdultsOnly();
+    return request.ageConfirmed() == null && channel == Channel.ONLINE && quote.hasAdultsOnly();
   }
 
   Query<OrderQuery.PreparedOrder> toQuery(ApiCallContext call, boolean thorough) {
     return new OrderQuery.PrepareOrder(
-        orderId(), customerId, basket, atMillis, thorough, byTelephone, call.languageTag());
+        orderId(),
+        customerId,
+        basket,
+        atMillis,
+        thorough,
+        channel.byStaff(),
+        call.languageTag(),
+        channel.inPerson());
   }
 
   /**
@@ -97,7 +139,8 @@ record OrderToPlace(
   PlaceOrder toOperation(OrderQuery.PreparedOrder prepared) {
     Quote quote = prepared.quote();
     if ((basket.level() >= FeatureLevel.ABOVE_FIRST && quote.arrival() == null)
-        || ((request.doorNote() != null || byTelephone != null) && prepared.drivers() == null)) {
+        || ((request.doorNote() != null || channel != Channel.ONLINE)
+            && prepared.drivers() == null)) {
       // R26: the replica manager that made the quote has not executed the rise yet. It left out the
       // time and the notes, so the order would be another one.
       throw ProblemCode.UPGRADE_UNDER_WAY.refused();
@@ -127,14 +170,14 @@ record OrderToPlace(
         prepared.pickUp(),
         prepared.district(),
         privacy(prepared.drivers()),
-        byTelephone,
+        channel.byStaff(),
         billing(prepared),
         prepared.announced());
   }
 
   AvailablePaymentMethods choices(
       OrderQuery.PreparedOrder prepared, boolean isPlayground, Region region) {
-    return byTelephone == null
+    return channel == Channel.ONLINE
         ? AvailablePaymentMethods.of(
             prepared.payment(),
             prepared.quote(),
@@ -142,7 +185,7 @@ record OrderToPlace(
             atMillis,
             isPlayground,
             region)
-        : AvailablePaymentMethods.onTheTelephone(prepared.payment());
+        : AvailablePaymentMethods.forStaff(channel, prepared.payment());
   }
 
   /** From level 7 on, an order names only a voucher that it uses. */
@@ -166,11 +209,27 @@ record OrderToPlace(
       // The query tells the order's page that the browser comes back from the provider.
       String page = origin + "/#/order/" + orderId() + "?from=payment";
       return new OrderBillingTerms(
-          method, prepared.payment().account(), page, vat, breakdown, prepared.claims(), language);
+          method,
+          prepared.payment().account(),
+          page,
+          vat,
+          breakdown,
+          claims(prepared),
+          language,
+          null,
+          cashStep);
     }
     return method == null && vat == null && breakdown == null && language == null
         ? null
-        : new OrderBillingTerms(method, null, null, vat, breakdown, prepared.claims(), language);
+        : new OrderBillingTerms(
+            method, null, null, vat, breakdown, claims(prepared), language, counter, cashStep);
+  }
+
+  private OfferClaims claims(OrderQuery.PreparedOrder prepared) {
+    OfferClaims claims = prepared.claims();
+    return claims == null || claims.uses().values().stream().allMatch(use -> use.each() == null)
+        ? claims
+        : new OfferClaims(claims.uses(), claims.stamps(), caller);
   }
 
   /**

@@ -13,6 +13,8 @@ import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.RequestRefused;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.Rfc3339;
+import grapevine.ordering.orders.Channel;
+import grapevine.ordering.orders.Counter;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderFieldVisibility;
 import grapevine.ordering.orders.OrderQuery;
@@ -37,7 +39,7 @@ import java.util.concurrent.CompletionException;
  * vouchers, which need a forced update.
  */
 public record PlaceOrderApi(
-    ClusterEndpointWrapper calls, OpenDataQueries openData, QuoteCache quotes) {
+    ClusterEndpointWrapper calls, OpenDataQueries openData, QuoteCache quotes, CallerIds callers) {
   private static final String REPLAYED = "Idempotent-Replayed";
 
   CompletableFuture<Reply> answer(ApiCallContext call) {
@@ -57,16 +59,17 @@ public record PlaceOrderApi(
   }
 
   /** Leaves out the cache, which holds what customers may order. */
-  CompletableFuture<Reply> placeByTelephone(
-      ApiCallContext call, String callerId, OrderRequest request) {
-    OrderToPlace placement = OrderToPlace.ofTelephone(call, callerId, request, calls.nowMillis());
+  CompletableFuture<Reply> placeForStaff(
+      ApiCallContext call, OrderRequest request, Counter counter) {
+    OrderToPlace placement =
+        OrderToPlace.ofStaff(call, request, counter, callers, calls.nowMillis());
     return openData
         .ask(call, placement.toQuery(call, true))
         .thenCompose(seen -> carryOut(call, placement, seen));
   }
 
   private CompletableFuture<Reply> place(ApiCallContext call, OrderRequest request) {
-    OrderToPlace placement = OrderToPlace.of(call, request, calls.nowMillis());
+    OrderToPlace placement = OrderToPlace.of(call, request, callers, calls.nowMillis());
     Optional<OrderQuery.PreparedOrder> known =
         quotes
             .find(call, placement.basket(), placement.atMillis())
@@ -246,7 +249,7 @@ public record PlaceOrderApi(
                 placement.basket(),
                 placement.atMillis(),
                 placement.customerId(),
-                placement.byTelephone(),
+                placement.channel(),
                 call.languageTag()))
         .thenApply(
             seen -> {
@@ -322,6 +325,7 @@ public record PlaceOrderApi(
 
   private static OrderResponse shown(Order order, int durability) {
     return OrderResponse.of(
-        order.cameByTelephone() ? OrderFieldVisibility.KITCHEN.show(order) : order, durability);
+        order.channel() == Channel.ONLINE ? order : OrderFieldVisibility.KITCHEN.show(order),
+        durability);
   }
 }

@@ -6,6 +6,7 @@ import grapevine.frontend.api.ClusterEndpointWrapper;
 import grapevine.frontend.api.places.OpenDataQueries;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
+import grapevine.ordering.orders.Channel;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.Quote;
 import grapevine.ordering.orders.QuoteRequest;
@@ -72,14 +73,15 @@ record QuoteApi(ClusterEndpointWrapper calls, OpenDataQueries openData, QuoteCac
     if (basket.voucher() != null) {
       String whose = call.level() >= FeatureLevel.SIXTH ? customerId : null;
       return openData
-          .ask(call, new OrderQuery.GetQuote(basket, now, whose, null, call.languageTag()))
+          .ask(
+              call, new OrderQuery.GetQuote(basket, now, whose, Channel.ONLINE, call.languageTag()))
           .thenApply(seen -> seen.answer());
     }
     return openData
         .ask(
             call,
             new OrderQuery.PrepareOrder(
-                NO_ORDER, customerId, basket, now, false, null, call.languageTag()))
+                NO_ORDER, customerId, basket, now, false, null, call.languageTag(), null))
         .thenApply(
             seen -> {
               quotes.put(call, basket, seen.answer(), now);

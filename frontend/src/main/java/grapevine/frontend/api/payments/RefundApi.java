@@ -49,31 +49,45 @@ record RefundApi(ClusterEndpointWrapper calls) {
   /**
    * @param pence null for all that is left, or for the price of the lines
    * @param lines null, and then not part of the request's hash, for a refund by amount
+   * @param deliveryFee true to refund what is left of it; else null, like the lines
    */
   record RefundRequest(
       Long pence,
       String reason,
-      @JsonInclude(JsonInclude.Include.NON_NULL) List<RefundedLine> lines) {
+      @JsonInclude(JsonInclude.Include.NON_NULL) List<RefundedLine> lines,
+      @JsonInclude(JsonInclude.Include.NON_NULL) Boolean deliveryFee) {
     RefundRequest {
+      deliveryFee = Boolean.TRUE.equals(deliveryFee) ? true : null;
       if (lines != null) {
         lines = Bounds.list("lines", lines, Bounds.LINES);
+        lines.forEach(asked -> Bounds.number("line", asked.line(), 0, Bounds.LINES - 1L));
       }
       if (pence != null) {
         Bounds.number("pence", pence, 1, Bounds.SCALED_PENCE);
       }
       Bounds.required("reason", reason, Bounds.NOTE_CHARS);
     }
+
+    /** What the refund is for; null for a refund by amount. */
+    List<RefundedLine> parts() {
+      return deliveryFee == null
+          ? lines
+          : Stream.concat(
+                  Stream.ofNullable(lines).flatMap(List::stream),
+                  Stream.of(RefundedLine.DELIVERY_FEE))
+              .toList();
+    }
   }
 
   private static CompletableFuture<Reply> refund(ApiCallContext call) {
     RefundRequest wish = call.body(RefundRequest.class);
-    if (wish.lines() != null && (wish.lines().isEmpty() || wish.pence() != null)) {
-      throw invalidLines("Give either pence or at least one line, not both.");
+    if (wish.parts() != null && (wish.parts().isEmpty() || wish.pence() != null)) {
+      throw invalidLines("Give either pence, or at least one line or the delivery fee.");
     }
     return order(call)
         .thenCompose(
             order ->
-                wish.lines() == null
+                wish.parts() == null
                     ? CompletableFuture.completedFuture(
                         toOperation(call, wish, order, wish.pence(), null))
                     : byLine(call, wish, order))
@@ -94,7 +108,7 @@ record RefundApi(ClusterEndpointWrapper calls) {
 
   private static CompletableFuture<RefundOrder> byLine(
       ApiCallContext call, RefundRequest wish, Order order) {
-    return call.whenOn(FeatureLevel.SEVENTH)
+    return call.whenOn(wish.deliveryFee() == null ? FeatureLevel.SEVENTH : FeatureLevel.EIGHTH)
         .thenCompose(ready -> call.ask(new LedgerQuery.GetCreditNotes(order.id(), call.viewer())))
         .thenApply(
             seen -> {
@@ -105,8 +119,8 @@ record RefundApi(ClusterEndpointWrapper calls) {
                   find(order, id).isPresent()
                       || seen.answer().items().stream().anyMatch(it -> id.equals(it.refundId()));
               Long pence =
-                  isRetry || order.refundablePence() == 0 ? null : price(call, wish.lines(), left);
-              RefundOrder.ByLine lines = new RefundOrder.ByLine(wish.lines(), left.journalItems());
+                  isRetry || order.refundablePence() == 0 ? null : price(call, wish.parts(), left);
+              RefundOrder.ByLine lines = new RefundOrder.ByLine(wish.parts(), left.journalItems());
               return toOperation(call, wish, order, pence, lines);
             });
   }
@@ -124,6 +138,13 @@ record RefundApi(ClusterEndpointWrapper calls) {
     }
     long pence = 0;
     for (RefundedLine asked : lines) {
+      if (asked.equals(RefundedLine.DELIVERY_FEE)) {
+        if (left.deliveryPence() == null) {
+          throw refusal(left.pence(), "Nothing of the delivery fee is left to refund.", Map.of());
+        }
+        pence += left.deliveryPence();
+        continue;
+      }
       RefundableLine line =
           left.lines().stream()
               .filter(each -> each.line() == asked.line())

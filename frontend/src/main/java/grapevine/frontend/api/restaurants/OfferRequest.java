@@ -1,5 +1,6 @@
 package grapevine.frontend.api.restaurants;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.ordering.offers.Offer;
 import grapevine.ordering.offers.OfferConditions;
 import grapevine.ordering.offers.Reward;
@@ -11,6 +12,7 @@ import grapevine.ordering.text.VoucherCodeParser;
  *
  * @param hours like a restaurant's opening hours; null for always
  * @param active null counts as true
+ * @param atCounter not written if it is null, so that a retry has the hash of earlier releases
  */
 record OfferRequest(
     String name,
@@ -20,13 +22,14 @@ record OfferRequest(
     Object hours,
     Boolean combines,
     Boolean showsCode,
-    Boolean active) {
+    Boolean active,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Boolean atCounter) {
 
   OfferRequest {
     name = name == null ? null : TextCleaner.line(name);
     code = code == null || code.isBlank() ? null : VoucherCodeParser.clean(code);
     // The offer is checked while the body is read, so that a refusal points to the field.
-    code = new Offer("new", name, code, reward, conditions, null, false, false, true).code();
+    code = new Offer("new", name, code, reward, conditions, null, false, false, true, null).code();
   }
 
   Offer toOffer(String id) {
@@ -39,6 +42,7 @@ record OfferRequest(
         hours == null ? null : RestaurantSettingsRequest.Hours.limit("/hours", hours),
         Boolean.TRUE.equals(combines),
         Boolean.TRUE.equals(showsCode),
-        !Boolean.FALSE.equals(active));
+        !Boolean.FALSE.equals(active),
+        atCounter);
   }
 }

@@ -31,6 +31,7 @@ public record OfferResponse(
     boolean combines,
     boolean showsCode,
     boolean active,
+    Boolean atCounter,
     Offer.Status status,
     Integer used,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> notOnMenu) {
@@ -87,6 +88,7 @@ public record OfferResponse(
         offer.combines(),
         offer.showsCode(),
         offer.active(),
+        offer.atCounter(),
         status,
         used,
         notOnMenu);

@@ -56,6 +56,7 @@ record VatApi(ClusterEndpointWrapper calls) {
       String category,
       String name,
       TaxRate percent,
+      TaxRate tablePercent,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Option> options) {}
 
   /** A choice that adds to the price of its dish. */
@@ -102,7 +103,12 @@ record VatApi(ClusterEndpointWrapper calls) {
         }
       }
       return new Dish(
-          dish.id(), dish.category(), dish.name(), vat.percents().get(dish.id()), options);
+          dish.id(),
+          dish.category(),
+          dish.name(),
+          vat.percents().get(dish.id()),
+          vat.tablePercents().get(dish.id()),
+          options);
     }
   }
 

@@ -61,18 +61,24 @@ record VatRequest(
    * @param percent null takes the statement back
    * @param option the id of one of the dish's choices
    * @param firstDay null for today
+   * @param atTable true if the rate is for dishes that are eaten at a table
    */
   record Rate(
       Target of,
       String which,
       BigDecimal percent,
       @JsonInclude(JsonInclude.Include.NON_NULL) String option,
-      @JsonInclude(JsonInclude.Include.NON_NULL) String firstDay) {
+      @JsonInclude(JsonInclude.Include.NON_NULL) String firstDay,
+      @JsonInclude(JsonInclude.Include.NON_NULL) Boolean atTable) {
     Rate {
       Bounds.present("of", of);
       Bounds.optional("which", which, Bounds.NAME_CHARS);
       Bounds.optional("option", option, Bounds.ID_CHARS);
       Bounds.optional("firstDay", firstDay, Bounds.ID_CHARS);
+    }
+
+    private boolean isAtTable() {
+      return Boolean.TRUE.equals(atTable);
     }
   }
 
@@ -118,7 +124,8 @@ record VatRequest(
                 now.percents(),
                 now.servicePercent(),
                 now.options(),
-                changes)
+                changes,
+                now.tablePercents())
             .on(today);
     RestaurantEditErrors.unless(
         vat.number() == null || vat.address() != null || kitchen.profile().address() != null,
@@ -179,7 +186,8 @@ record VatRequest(
         rate.option == null || menu.hasChoice(rate.which, rate.option),
         pointer + "/option",
         "The dish has no choice with this id that adds to its price.");
-    Vat.Subject of = rate.option == null ? Vat.Subject.DISH : Vat.Subject.OPTION;
+    Vat.Subject ofDish = rate.isAtTable() ? Vat.Subject.DISH_AT_TABLE : Vat.Subject.DISH;
+    Vat.Subject of = rate.option == null ? ofDish : Vat.Subject.OPTION;
     return dishes.stream().map(id -> new Vat.Change(day, of, id, rate.option, percent)).toList();
   }
 
@@ -193,6 +201,11 @@ record VatRequest(
             == Set.of(Target.HEADING, Target.DISH, Target.OPTION).contains(rate.of),
         pointer + "/which",
         "'which' is required if the rate is for a heading, a dish or an option, and not allowed otherwise.");
+    RestaurantEditErrors.unless(
+        !rate.isAtTable()
+            || Set.of(Target.ALL_DISHES, Target.HEADING, Target.DISH).contains(rate.of),
+        pointer + "/atTable",
+        "'atTable' is allowed only if the rate is for dishes.");
     RestaurantEditErrors.unless(
         (rate.option != null) == (rate.of == Target.OPTION),
         pointer + "/option",

@@ -196,7 +196,7 @@ record DishView(
         isStated && !isAnyKnown
             ? translator.text(
                 "None of the {{number}} allergens",
-                Map.of("number", translator.region().conventions().allergens().size()))
+                Map.of("number", translator.region().conventions().allergensInNone().size()))
             : "",
         some.isEmpty()
             ? ""

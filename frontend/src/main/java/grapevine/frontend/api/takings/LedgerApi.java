@@ -1,5 +1,6 @@
 package grapevine.frontend.api.takings;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.ApiCallContext;
 import grapevine.frontend.api.CallerPermissions;
@@ -66,7 +67,8 @@ public record LedgerApi(ClusterEndpointWrapper calls) {
       List<CreditNote> items,
       long refundablePence,
       long overpaidPence,
-      List<RefundableLine> refundableLines) {}
+      List<RefundableLine> refundableLines,
+      @JsonInclude(JsonInclude.Include.NON_NULL) Long refundableDeliveryPence) {}
 
   private CompletableFuture<Reply> entries(ApiCallContext call) {
     QueryParameters parameters = call.request().parameters();
@@ -106,7 +108,8 @@ public record LedgerApi(ClusterEndpointWrapper calls) {
                         found.items(),
                         found.refundable().pence(),
                         found.refundable().overpaidPence(),
-                        found.refundable().lines())));
+                        found.refundable().lines(),
+                        found.refundable().deliveryPence())));
   }
 
   private static CompletableFuture<Reply> cashOwed(ApiCallContext call) {

@@ -5,6 +5,7 @@ import grapevine.frontend.api.PhoneNumbers;
 import grapevine.menus.CsvDialect;
 import grapevine.menus.CsvFileWriter;
 import grapevine.ordering.FulfilmentType;
+import grapevine.ordering.orders.Channel;
 import grapevine.ordering.orders.DeliverTo;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderNumber;
@@ -57,7 +58,9 @@ final class OrdersCsv {
           "Currency",
           "VAT before refunds ({symbol})",
           "No stated rate ({symbol})",
-          "VAT by rate before refunds");
+          "VAT by rate before refunds",
+          "Channel",
+          "Table");
 
   private static final int AREA_DIGITS = 5;
 
@@ -101,10 +104,12 @@ final class OrdersCsv {
     }
     cells.add(order.id());
     cells.add(order.wantedAt() == null ? "" : format.time(order.wantedAt()));
-    cells.add(order.cameByTelephone() ? "Yes" : "");
+    cells.add(order.channel() == Channel.TELEPHONE ? "Yes" : "");
     addMoney(order, cells);
     cells.add(order.courierName());
     addTax(order.breakdown(), cells);
+    cells.add(order.channel());
+    cells.add(order.table());
     file.add(cells);
   }
 

@@ -16,9 +16,12 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /** Reads a restaurant's orders page by page, newest first, starting at a given day. */
-record PastOrders(ApiCallContext call, String restaurantId) {
+public record PastOrders(ApiCallContext call, String restaurantId) {
+  /** The most orders that one request searches. */
+  public static final int SEARCHED_MAX = 2_000;
+
   /** Consumes orders one by one until it needs no more. */
-  interface Reader {
+  public interface Reader {
     /** Returns whether it wants another page. */
     boolean take(OrderPage page, int durability);
   }
@@ -86,7 +89,7 @@ record PastOrders(ApiCallContext call, String restaurantId) {
   /**
    * @param cursor null for the newest orders
    */
-  CompletableFuture<Void> read(String cursor, Reader reader) {
+  public CompletableFuture<Void> read(String cursor, Reader reader) {
     OrderQuery.ListKitchenOrders query =
         new OrderQuery.ListKitchenOrders(
             restaurantId, call.viewer(), false, Query.MAX_LIMIT, cursor);

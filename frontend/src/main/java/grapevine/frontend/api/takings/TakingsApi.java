@@ -40,9 +40,6 @@ public record TakingsApi(ClusterEndpointWrapper calls) {
 
   static final int FILE_ORDERS_MAX = 20_000;
 
-  /** The most orders that one request searches. The next one continues after them. */
-  static final int SEARCHED_MAX = 2_000;
-
   private static final int DISHES_SHOWN = 20;
 
   public void addTo(Router router) {
@@ -146,7 +143,7 @@ public record TakingsApi(ClusterEndpointWrapper calls) {
           .forEach(order -> items.add(OrderResponse.of(order, durability)));
       searched += page.items().size();
       next = page.nextCursor();
-      return items.isEmpty() && searched < SEARCHED_MAX;
+      return items.isEmpty() && searched < PastOrders.SEARCHED_MAX;
     }
   }
 

@@ -1,0 +1,58 @@
+// @ts-check
+// Asks for the money of an order at the counter, before the order is placed.
+
+import {amountInput, brief, penceIn} from '../shared/amounts.js';
+import {answerOf, button, confirmed, field, h, setText, submitted} from '../shared/dom.js';
+import {inCash, money} from '../shared/format.js';
+import {region, t} from '../shared/i18n.js';
+
+const SUGGESTED_MAX = 3;
+
+/**
+ * The sums that people hand over for an amount: the next multiples of the usual banknotes.
+ *
+ * @param {number} duePence
+ */
+function likelySums(duePence) {
+  const unit = 10 ** Math.max(region.currencyDigits, String(duePence).length - 2);
+  const sums = [1, 5, 10, 20, 50, 100].map(note => Math.ceil(duePence / (note * unit)) * note * unit);
+  return [...new Set(sums)].filter(pence => pence > duePence).slice(0, SUGGESTED_MAX + 1);
+}
+
+/**
+ * @param {number} totalPence
+ * @return {Promise<number | null>} the change to give; null if the customer has not paid
+ */
+export async function takeCash(totalPence) {
+  const duePence = inCash(totalPence);
+  /** @type {number | null} */
+  let changePence = null;
+  /** @param {number} givenPence */
+  const take = givenPence => {
+    changePence = givenPence - duePence;
+    dialog.close();
+  };
+  /** @param {number} pence */
+  const changeFor = pence => t('Change: {{amount}}', {amount: money(pence - duePence)});
+  const other = field(t('Other amount received'), {id: 'cash-given', ...amountInput(undefined, {minPence: duePence, maxPence: 100 * duePence + 100_000})});
+  const change = h('p', {class: 'stands', role: 'status'}, '\u00a0');
+  other.input.addEventListener('input', () => setText(change, (penceIn(other.input.value) ?? -1) >= duePence ? changeFor(penceIn(other.input.value)) : '\u00a0'));
+  const dialog = h('dialog', {'aria-labelledby': 'cash-due'},
+    h('h2', {id: 'cash-due'}, t('To pay: {{amount}}', {amount: money(duePence)})),
+    duePence !== totalPence && h('p', {class: 'soft'}, t('Payments in cash are rounded to {{amount}}.', {amount: money(region.cashStep)})),
+    h('p', {class: 'tenders'}, button(t('Exact amount'), () => take(duePence), {class: 'main', id: 'cash-exact'}),
+      likelySums(duePence).map(pence => button([h('strong', {}, brief(pence)), h('small', {}, changeFor(pence))], () => take(pence), {'data-given': pence}))),
+    h('form', {onsubmit: submitted(() => take(penceIn(other.input.value)))}, other, change,
+      h('p', {class: 'actions'}, h('button', {type: 'submit'}, t('Cash received')), button(t('Back'), () => dialog.close(), {class: 'quiet'}))));
+  await answerOf(dialog);
+  return changePence;
+}
+
+/**
+ * Grapevine does not talk to the terminal, so staff say whether it has taken the card.
+ *
+ * @param {number} totalPence
+ * @return {Promise<boolean>}
+ */
+export const takeCard = totalPence => confirmed(t('To pay: {{amount}}', {amount: money(totalPence)}),
+  t('Enter this amount on your card terminal, and wait until it has accepted the card.'), t('The card was accepted'), t('Back'));

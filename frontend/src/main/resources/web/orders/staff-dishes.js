@@ -1,0 +1,78 @@
+// @ts-check
+// The menu as a grid of large buttons, which put dishes into the order that staff are entering.
+
+import {lineFor} from '../dishes/dish-dialog.js';
+import {entryOf, priceText, rulesOf} from '../dishes/dish-terms.js';
+import {get} from '../shared/api.js';
+import {button, every, field, fill, h} from '../shared/dom.js';
+import {t} from '../shared/i18n.js';
+import {finds, wordsOf} from '../shared/search-words.js';
+import {add, areLeft, headingOf, limitBy, mayFill} from './basket.js';
+
+/** @typedef {Api<'Menu'>['categories'][number]} Category */
+/** @typedef {Category['items'][number]} Dish */
+
+const MINUTE_MILLIS = 60_000;
+
+/**
+ * Returns an element with show(), which draws the prices again, and menu().
+ *
+ * @param {Api<'Restaurant'>} restaurant
+ * @param {Api<'Menu'>} firstMenu
+ * @param {() => string} service whose prices are shown
+ * @param {AbortSignal} leaving
+ */
+export function dishGrid(restaurant, firstMenu, service, leaving) {
+  let menu = firstMenu;
+  const search = field(t('Find a dish'), {id: 'find-dish', type: 'search', autocomplete: 'off', placeholder: t('Find a dish')});
+  search.dataset.icon = 'search';
+  const headings = h('p', {class: 'chips'});
+  const list = h('div', {class: 'choosing'});
+  const said = h('p', {role: 'status', id: 'added', class: 'small'});
+  // The page stays open all evening, while other screens mark things as sold out.
+  const refresh = async () => {
+    const newer = await get(`/v1/restaurants/${encodeURIComponent(restaurant.id)}/menu`, {signal: leaving, patience: 0}).catch(() => menu);
+    if (JSON.stringify(newer) !== JSON.stringify(menu)) {
+      menu = newer;
+      limitBy(menu);
+      show();
+    }
+  };
+  every(MINUTE_MILLIS, refresh, leaving);
+  /** @type {(listed: Dish, rules: unknown) => Promise<void>} */
+  const choose = async (listed, rules) => {
+    // The cook is about to read the choices out to the customer.
+    if (listed.options.length > 0) {
+      await refresh();
+    }
+    if (leaving.aborted) {
+      return;
+    }
+    const dish = entryOf(menu, listed.id)?.dish ?? listed;
+    const line = await mayFill(restaurant) && await lineFor(dish, {service: service(), rules, isCollectable: restaurant.services?.includes('COLLECTION'), menu});
+    if (line) {
+      said.textContent = !areLeft(restaurant.id, dish.id, line.quantity) ? t('Not added: only {{count}} portions left.', {count: dish.portionsLeft})
+        : add(restaurant, {...line, heading: headingOf(menu, dish)}) ? t('Added {{quantity}} × {{dish}}.', {quantity: line.quantity, dish: dish.name})
+          : t('Not added: the order has too many items.');
+    }
+  };
+  /** @type {(category: Category, dish: Dish) => HTMLElement} */
+  const press = (category, dish) => {
+    const rules = rulesOf({category, dish});
+    const isGone = !dish.inStock || dish.portionsLeft === 0;
+    return button([h('span', {}, dish.name, rules && h('small', {}, rules)), h('span', {class: 'soft'}, isGone ? t('Sold out') : priceText(dish, service()))],
+      () => choose(dish, rules), {class: 'quiet', disabled: isGone, 'data-dish': dish.id});
+  };
+  const show = () => {
+    const wanted = wordsOf(search.input.value);
+    const found = menu.categories
+      .map(category => ({category, title: h('h2', {}, category.name), dishes: category.items.filter(dish => finds(wanted, wordsOf(`${category.name} ${dish.name}`)))}))
+      .filter(({dishes}) => dishes.length > 0);
+    fill(headings, found.map(({category, title}) => button(category.name, () => (list.scrollTop = title.offsetTop), {class: 'chip'})));
+    fill(list, found.map(({category, title, dishes}) => [title, dishes.map(dish => press(category, dish))]),
+      found.length === 0 && h('p', {class: 'soft'}, t('No matching dishes.')));
+  };
+  search.input.addEventListener('input', show);
+  show();
+  return Object.assign(h('section', {class: 'panel dish-grid', 'aria-label': t('Menu')}, search, headings, list, said), {show, menu: () => menu});
+}

@@ -1,0 +1,59 @@
+// @ts-check
+// Brings back a regular's name, address and last order when staff type a telephone number.
+
+import {ask} from '../shared/api.js';
+import {button, complaint, fill, h, notice} from '../shared/dom.js';
+import {dishName, when} from '../shared/format.js';
+import {t} from '../shared/i18n.js';
+import {add} from './basket.js';
+import {lineAgain} from './customer-orders.js';
+
+const DIGITS_MIN = 7;
+const TYPING_MILLIS = 500;
+
+/**
+ * Returns the element that shows what is known of the number.
+ *
+ * @param {Api<'Restaurant'>} restaurant
+ * @param {{phone: HTMLInputElement, suggest: (details: Record<string, string | null | undefined>) => void}} form
+ * @param {() => Api<'Menu'>} menu
+ * @param {AbortSignal} leaving
+ */
+export function regularOf(restaurant, form, menu, leaving) {
+  const element = h('div', {id: 'regular', 'aria-live': 'polite'});
+  let timer = 0;
+  const look = async () => {
+    const phone = form.phone.value.trim();
+    const isCurrent = () => phone === form.phone.value.trim() && !leaving.aborted;
+    try {
+      /** @type {Api<'Caller'>} */
+      const {lastOrder, lastDelivery, basket} = phone.replace(/\D/g, '').length < DIGITS_MIN ? {}
+        : await ask('/v1/telephone-orders/callers', {restaurantId: restaurant.id, phone}, {signal: leaving});
+      if (isCurrent()) {
+        const to = lastDelivery?.deliverTo;
+        form.suggest({name: lastOrder?.deliverTo?.name, line1: to?.line1, line2: to?.line2, postcode: lastDelivery?.postcode, doorNote: lastDelivery?.doorNote});
+        fill(element, lastOrder && basket && offer(lastOrder, basket));
+      }
+    } catch (problem) {
+      isCurrent() && fill(element, complaint(problem));
+    }
+  };
+  /** @type {(order: Api<'Order'>, basket: NonNullable<Api<'Caller'>['basket']>) => HTMLElement} */
+  const offer = (order, {request, missing}) => {
+    const repeat = () => {
+      const dishes = new Map(menu().categories.flatMap(category => category.items).map(dish => [dish.id, dish]));
+      (request.lines ?? []).filter(line => dishes.has(line.itemId)).forEach(line => add(restaurant, lineAgain(line, dishes, menu())));
+      const gone = [...order.lines.filter(line => !dishes.has(line.itemId)).map(line => line.name), ...missing.map(each => each.choice ?? each.name)];
+      fill(element, gone.length > 0 && notice('warn', h('p', {}, t('No longer on the menu: {{dishes}}', {dishes: [...new Set(gone)].join(', ')}))));
+    };
+    return notice('info',
+      h('p', {}, t('Last order, {{time}}: {{dishes}}', {time: when(order.placedAt), dishes: order.lines.map(line => `${line.ordered ?? line.quantity} × ${dishName(line)}`).join(', ')})),
+      order.note && h('p', {class: 'typed'}, h('strong', {}, t('Note: {{note}}', {note: order.note}))),
+      h('p', {}, button(t('Same again'), repeat, {id: 'same-again'})));
+  };
+  form.phone.addEventListener('input', () => {
+    clearTimeout(timer);
+    timer = setTimeout(look, TYPING_MILLIS);
+  });
+  return element;
+}

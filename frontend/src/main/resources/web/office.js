@@ -25,28 +25,30 @@ import {account, get, onSession} from './shared/api.js';
 import {startBanner} from './shared/banner.js';
 import {button, h, notice} from './shared/dom.js';
 import {clock} from './shared/format.js';
+import {t, tParts} from './shared/i18n.js';
 import {runsOneRestaurant, showPlaces} from './shared/places.js';
 import {address, go, place, start} from './shared/router.js';
 import {vouchersView} from './vouchers/vouchers.js';
 import {officeWebhooksView} from './webhooks/office-webhooks.js';
 
 const main = document.getElementById('main');
+const PLACES = {Today: t('Today'), Search: t('Search'), People: t('People'), Money: t('Money'), Settings: t('Settings'), Kitchen: t('Kitchen')};
 const TABS = [
   {view: '', place: 'Today'},
   {view: 'find', place: 'Search'},
-  {view: 'couriers', place: 'People', tab: 'Couriers', only: 'MARKETPLACE'},
-  {view: 'invite', place: 'People', tab: 'Invite', only: 'MARKETPLACE'},
-  {view: 'money', place: 'Money', tab: 'Payments'},
-  {view: 'vouchers', place: 'Money', tab: 'Vouchers', only: 'MARKETPLACE'},
-  {view: 'settings', place: 'Settings', tab: 'Site'},
-  {view: 'mail', place: 'Settings', tab: 'Email'},
+  {view: 'couriers', place: 'People', tab: t('Couriers'), only: 'MARKETPLACE'},
+  {view: 'invite', place: 'People', tab: t('Invite'), only: 'MARKETPLACE'},
+  {view: 'money', place: 'Money', tab: t('Payments')},
+  {view: 'vouchers', place: 'Money', tab: t('Vouchers'), only: 'MARKETPLACE'},
+  {view: 'settings', place: 'Settings', tab: t('Site')},
+  {view: 'mail', place: 'Settings', tab: t('Email')},
   {view: 'stripe', place: 'Settings', tab: 'Stripe'},
-  {view: 'backups', place: 'Settings', tab: 'Backups'},
-  {view: 'problems', place: 'Settings', tab: 'Alerts'},
-  {view: 'invite', place: 'Settings', tab: 'Operators', only: 'ONE_RESTAURANT'},
-  {view: 'webhooks', place: 'Settings', tab: 'Webhooks'},
-  {view: 'erasures', place: 'Settings', tab: 'Erasures'},
-  {view: 'record', place: 'Settings', tab: 'Audit log'},
+  {view: 'backups', place: 'Settings', tab: t('Backups')},
+  {view: 'problems', place: 'Settings', tab: t('Alerts')},
+  {view: 'invite', place: 'Settings', tab: t('Operators'), only: 'ONE_RESTAURANT'},
+  {view: 'webhooks', place: 'Settings', tab: t('Webhooks')},
+  {view: 'erasures', place: 'Settings', tab: t('Erasures')},
+  {view: 'record', place: 'Settings', tab: t('Audit log')},
   {href: '/kitchen', place: 'Kitchen'},
 ];
 /** The set-up shows no links, so that a new owner sees one step at a time. */
@@ -58,10 +60,10 @@ async function loginView({again, leaving}) {
   const me = account();
   const {needsSetUp} = await get('/v1/settings', {signal: leaving});
   return [
-    h('h1', {}, 'Office'), whoIsIn(again),
-    needsSetUp && notice('info', h('p', {}, 'There is no operator yet. Open the set-up link that was printed at start-up. ',
-      h('code', {}, './launch.sh --set-up'), ' prints a new one.')),
-    me && notice('warn', h('p', {}, `${me.name} is not an operator. Log in with an operator account.`)),
+    h('h1', {}, t('Office')), whoIsIn(again),
+    needsSetUp && notice('info', h('p', {}, tParts('There is no operator yet. Open the set-up link that was printed at start-up. {{command}} prints a new one.',
+      {command: h('code', {}, './launch.sh --set-up')}))),
+    me && notice('warn', h('p', {}, t('{{name}} is not an operator. Log in with an operator account.', {name: me.name}))),
     loginForm({canSignUp: false, done: again}),
   ];
 }
@@ -70,9 +72,9 @@ async function todayView({again, leaving}) {
   const [setUp, machines, settings] = await Promise.all([unfinished(leaving), machinesNotice(leaving), get('/v1/settings', {signal: leaving})]);
   const isSingle = settings.business === 'ONE_RESTAURANT';
   return [
-    h('h1', {}, 'Office'), whoIsIn(again), setUp, machines, !settings.demo && retentionHint(settings), connectionNotices(leaving), moneyNotices(leaving), searchBox(),
-    h('p', {class: 'actions'}, button('Refresh', again, {class: 'quiet', id: 'again'}),
-      h('span', {class: 'soft'}, `As of ${clock(Date.now())}. This page does not update automatically.`)),
+    h('h1', {}, t('Office')), whoIsIn(again), setUp, machines, !settings.demo && retentionHint(settings), connectionNotices(leaving), moneyNotices(leaving), searchBox(),
+    h('p', {class: 'actions'}, button(t('Refresh'), again, {class: 'quiet', id: 'again'}),
+      h('span', {class: 'soft'}, t('As of {{time}}. This page does not update automatically.', {time: clock(Date.now())}))),
     h('div', {class: 'columns'}, await stuckOrders(isSingle, leaving), !isSingle && couriers(['WAITING'], leaving)),
   ];
 }
@@ -81,7 +83,7 @@ async function links() {
   const hasLinks = () => isOperator() && !SET_UP.includes(place().name);
   const business = hasLinks() && await runsOneRestaurant() ? 'ONE_RESTAURANT' : 'MARKETPLACE';
   showPlaces(TABS.filter(({only = business}) => hasLinks() && only === business)
-    .map(each => ({href: address(each.view), ...each, isCurrent: each.view === place().name})));
+    .map(each => ({href: address(each.view), ...each, isCurrent: each.view === place().name})), PLACES);
 }
 
 const VIEWS = {

@@ -3,17 +3,26 @@
 import {account, get, put, remove} from '../shared/api.js';
 import {confirmed, fill, h, notice} from '../shared/dom.js';
 import {typed, when, word} from '../shared/format.js';
+import {t, tParts} from '../shared/i18n.js';
 import {address} from '../shared/router.js';
 import {dataRequestLinks} from './data-requests.js';
 import {action, issued, saying, sought} from './parts.js';
 
-const APPROVALS = {WAITING: ['warn', 'Awaiting approval'], APPROVED: ['good', 'Approved'], WITHDRAWN: ['bad', 'Approval withdrawn']};
+const APPROVALS = {WAITING: ['warn', t('Awaiting approval')], APPROVED: ['good', t('Approved')], WITHDRAWN: ['bad', t('Approval withdrawn')]};
 
 const LISTS = {
-  WAITING: {title: 'Awaiting approval', hint: 'An approved courier can claim any public delivery and see its address. '
-    + 'A restaurant’s own driver needs no approval, and is not listed here.'},
-  APPROVED: {title: 'Approved'},
-  WITHDRAWN: {title: 'Withdrawn'},
+  WAITING: {title: t('Awaiting approval'), hint: t('An approved courier can claim any public delivery and see its address. A restaurant’s own driver needs no approval, and is not listed here.')},
+  APPROVED: {title: t('Approved')},
+  WITHDRAWN: {title: t('Withdrawn')},
+};
+
+const JOBS = {MANAGER: t('Manager of a restaurant'), COOK: t('Cook of a restaurant'), DRIVER: t('Driver of a restaurant')};
+
+const SINCE = {
+  CUSTOMER: time => t('Customer since {{time}}', {time}),
+  COURIER: time => t('Courier since {{time}}', {time}),
+  RESTAURANT: time => t('Owner since {{time}}', {time}),
+  OPERATOR: time => t('Operator since {{time}}', {time}),
 };
 
 /** A list for each approval. A decision moves a courier to another list, so all are read again. */
@@ -27,7 +36,8 @@ export function couriers(approvals, leaving) {
   };
   const draw = () => fill(lists, approvals.map(approval => {
     const id = approval.toLowerCase();
-    return sought({id, ...LISTS[approval], kind: 'accounts', query: {approval}, what: 'account', card: each => accountCard(each, decided(id)), none: 'No couriers.', leaving});
+    return sought({id, ...LISTS[approval], kind: 'accounts', query: {approval}, counted: count => t('{{count}} accounts', {count}),
+      card: each => accountCard(each, decided(id)), none: t('No couriers.'), leaving});
   }));
   return draw();
 }
@@ -35,9 +45,9 @@ export function couriers(approvals, leaving) {
 export async function couriersView({leaving}) {
   const {openToCouriers} = await get('/v1/settings', {signal: leaving});
   return [
-    h('h1', {}, 'Couriers'),
-    openToCouriers && notice('warn', h('p', {}, 'Couriers awaiting approval can already deliver, because the ',
-      h('a', {href: address('settings')}, 'settings'), ' allow anyone to deliver.')),
+    h('h1', {}, t('Couriers')),
+    openToCouriers && notice('warn', h('p', {}, tParts('Couriers awaiting approval can already deliver, because the {{settings}} allow anyone to deliver.',
+      {settings: h('a', {href: address('settings')}, t('settings'))}))),
     h('div', {class: 'columns'}, couriers(Object.keys(LISTS), leaving)),
   ];
 }
@@ -52,29 +62,30 @@ export function accountCard(first, decided = told => told) {
     show(await put(`${path}/approval`, {approved}));
     return decided(notice('good', h('p', {}, done)));
   });
-  const reset = action('Password reset link', 'reset', said, async () => [
-    h('p', {}, `Make sure that you are talking to ${name}: this link gives access to the account.`),
-    await issued({purpose: 'RESET', account: first.name}, `Choose a new password for ${name}.`)]);
-  const end = action('Delete', 'delete', said, async () => {
-    if (!await confirmed(`Delete ${name}?`, 'Nobody will be able to log in to this account again. This cannot be undone. Its data is kept until it is erased.', 'Delete account', 'Keep account')) {
+  const reset = action(t('Password reset link'), 'reset', said, async () => [
+    h('p', {}, t('Make sure that you are talking to {{name}}: this link gives access to the account.', {name})),
+    await issued({purpose: 'RESET', account: first.name}, t('Choose a new password for {{name}}.', {name}))]);
+  const end = action(t('Delete'), 'delete', said, async () => {
+    if (!await confirmed(t('Delete {{name}}?', {name}),
+      t('Nobody will be able to log in to this account again. This cannot be undone. Its data is kept until it is erased.'), t('Delete account'), t('Keep account'))) {
       return null;
     }
     await remove(path);
     fill(card);
-    return notice('good', h('p', {}, `${name} has been deleted.`));
+    return notice('good', h('p', {}, t('{{name}} has been deleted.', {name})));
   });
   const show = ({role, approval, jobs, createdAt}) => {
-    const work = Object.entries(jobs).map(([id, job]) => [h('a', {href: `/kitchen${address('staff', id)}`}, `${word(job)} of a restaurant`), ' · ']);
+    const work = Object.entries(jobs).map(([id, job]) => [h('a', {href: `/kitchen${address('staff', id)}`}, JOBS[job] ?? word(job)), ' · ']);
     const isOwnDriver = approval === 'WAITING' && Object.values(jobs).includes('DRIVER');
     // Staff have a customer's or a courier's account, but are known by their job.
     const isStaff = isOwnDriver || (role === 'CUSTOMER' && work.length > 0);
     return fill(card,
       h('h3', {}, h('bdi', {}, first.name), approval && !isOwnDriver && h('span', {class: `tag ${APPROVALS[approval][0]}`}, APPROVALS[approval][1])),
-      h('p', {class: 'soft'}, work, `${isStaff ? 'Account' : role === 'RESTAURANT' ? 'Owner' : word(role)} since ${when(createdAt)}`),
+      h('p', {class: 'soft'}, work, isStaff || !SINCE[role] ? t('Account since {{time}}', {time: when(createdAt)}) : SINCE[role](when(createdAt))),
       h('p', {class: 'actions'},
-        approval && approval !== 'APPROVED' && decide(isOwnDriver ? 'Approve for public deliveries' : 'Approve', true, `${name} can take public deliveries.`),
-        approval && approval !== 'WITHDRAWN' && decide(approval === 'WAITING' ? (isOwnDriver ? 'Block from public deliveries' : 'Reject') : 'Withdraw approval',
-          false, `${name} cannot take public deliveries.`),
+        approval && approval !== 'APPROVED' && decide(isOwnDriver ? t('Approve for public deliveries') : t('Approve'), true, t('{{name}} can take public deliveries.', {name})),
+        approval && approval !== 'WITHDRAWN' && decide(approval === 'WAITING' ? (isOwnDriver ? t('Block from public deliveries') : t('Reject')) : t('Withdraw approval'),
+          false, t('{{name}} cannot take public deliveries.', {name})),
         reset, first.id !== account()?.id && end),
       h('p', {class: 'actions'}, dataRequestLinks({account: first.id})));
   };

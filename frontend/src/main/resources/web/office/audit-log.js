@@ -2,96 +2,117 @@
 
 import {get, withQuery} from '../shared/api.js';
 import {h, select} from '../shared/dom.js';
-import {fullDate, money, plural, word} from '../shared/format.js';
+import {fullDate, money, word} from '../shared/format.js';
+import {t, tParts} from '../shared/i18n.js';
 import {paged} from '../shared/paged.js';
 import {address, go} from '../shared/router.js';
 
-const ROLES = {CUSTOMER: 'a customer', COURIER: 'a courier', RESTAURANT: 'an owner', OPERATOR: 'an operator'};
+const ROLES = {CUSTOMER: t('a customer_role'), COURIER: t('a courier_role'), RESTAURANT: t('an owner_role'), OPERATOR: t('an operator_role')};
+const JOBS = {MANAGER: t('a manager_role'), COOK: t('a cook_role'), DRIVER: t('a driver_role')};
+const BUSINESSES = {ONE_RESTAURANT: t('one restaurant'), MARKETPLACE: t('marketplace')};
 
-/** For each kind: its name in the filter, and what its doer did. */
+/** For each kind: its name in the filter, and the sentence that says who did what. */
 const KINDS = {
-  COURIER_APPROVED: ['Couriers approved', ({account}) => ['approved the courier ', person(account)]],
-  APPROVAL_WITHDRAWN: ['Couriers rejected or blocked', ({account}) => ['blocked ', person(account), ' from public deliveries']],
-  REFUND: ['Refunds', ({details, order, restaurant}) => [`refunded ${money(details.pence)} of `, orderLink(order), ' at ', place(restaurant)]],
-  REFUND_REPAID: ['Failed refunds repaid', ({order}) => ['marked a failed refund of ', orderLink(order), ' as repaid']],
-  DAY_CASHED_UP: ['Days cashed up', ({details, restaurant}) => [`cashed up ${details.day} at `, place(restaurant)]],
-  ORDER_CANCELLED: ['Completed orders cancelled', ({order}) => ['cancelled the completed ', orderLink(order)]],
-  ORDER_SHORTENED: ['Items removed', ({order}) => ['removed items from the completed ', orderLink(order)]],
-  RESET_LINK: ['Password reset links', ({account}) => ['created a password reset link for ', person(account)]],
-  INVITATION: ['Invitations', entry => ['invited ', invitee(entry)]],
-  INVITATION_WITHDRAWN: ['Invitations withdrawn', entry => ['withdrew the invitation of ', invitee(entry)]],
-  ACCOUNT_CREATED: ['Accounts created', ({account, details}) => ['created ', person(account), ` as ${ROLES[details.role]}`]],
-  ACCOUNT_DELETED: ['Accounts deleted', ({account}) => ['deleted ', person(account)]],
-  RESTAURANT_GIVEN: ['Restaurants assigned', ({by, account, restaurant}) =>
-    by.id === account.id ? ['became the owner of ', place(restaurant)] : ['assigned ', place(restaurant), ' to ', person(account)]],
-  OWNER_REMOVED: ['Owners removed', ({account, restaurant}) => ['removed ', person(account), ' as owner of ', place(restaurant)]],
-  SETTINGS: ['Settings', ({details}) => `changed ${details.changes.length === 1 ? 'a setting' : 'settings'}`],
-  EXPORT: ['Personal data viewed', entry => ['viewed the data of ', subject(entry)]],
-  ERASURE: ['Erasures', entry => ['asked to erase the data of ', subject(entry)]],
-  RETENTION: ['Retention clean-ups', ({details}) => `started erasing the personal data of orders older than ${plural(details.months, 'month')}`],
+  COURIER_APPROVED: [t('Couriers approved'), (who, {account}) => tParts('{{who}} approved the courier {{person}}.', {who, person: person(account)})],
+  APPROVAL_WITHDRAWN: [t('Couriers rejected or blocked'), (who, {account}) =>
+    tParts('{{who}} blocked {{person}} from public deliveries.', {who, person: person(account)})],
+  REFUND: [t('Refunds'), (who, {details, order, restaurant}) =>
+    tParts('{{who}} refunded {{amount}} of {{order}} at {{restaurant}}.', {who, amount: money(details.pence), order: orderLink(order), restaurant: place(restaurant)})],
+  REFUND_REPAID: [t('Failed refunds repaid'), (who, {order}) => tParts('{{who}} marked a failed refund of {{order}} as repaid.', {who, order: orderLink(order)})],
+  DAY_CASHED_UP: [t('Days cashed up'), (who, {details, restaurant}) =>
+    tParts('{{who}} cashed up {{day}} at {{restaurant}}.', {who, day: details.day, restaurant: place(restaurant)})],
+  ORDER_CANCELLED: [t('Completed orders cancelled'), (who, {order}) => tParts('{{who}} cancelled the completed {{order}}.', {who, order: orderLink(order)})],
+  ORDER_SHORTENED: [t('Items removed'), (who, {order}) => tParts('{{who}} removed items from the completed {{order}}.', {who, order: orderLink(order)})],
+  RESET_LINK: [t('Password reset links'), (who, {account}) => tParts('{{who}} created a password reset link for {{person}}.', {who, person: person(account)})],
+  INVITATION: [t('Invitations'), (who, {details, restaurant}) => restaurant
+    ? tParts('{{who}} invited {{role}} to {{restaurant}}.', {who, role: invitee(details), restaurant: place(restaurant)})
+    : tParts('{{who}} invited {{role}}.', {who, role: invitee(details)})],
+  INVITATION_WITHDRAWN: [t('Invitations withdrawn'), (who, {details, restaurant}) => restaurant
+    ? tParts('{{who}} withdrew the invitation of {{role}} to {{restaurant}}.', {who, role: invitee(details), restaurant: place(restaurant)})
+    : tParts('{{who}} withdrew the invitation of {{role}}.', {who, role: invitee(details)})],
+  ACCOUNT_CREATED: [t('Accounts created'), (who, {account, details}) =>
+    tParts('{{who}} created {{person}} as {{role}}.', {who, person: person(account), role: ROLES[details.role]})],
+  ACCOUNT_DELETED: [t('Accounts deleted'), (who, {account}) => tParts('{{who}} deleted {{person}}.', {who, person: person(account)})],
+  RESTAURANT_GIVEN: [t('Restaurants assigned'), (who, {by, account, restaurant}) => by.id === account.id
+    ? tParts('{{who}} became the owner of {{restaurant}}.', {who, restaurant: place(restaurant)})
+    : tParts('{{who}} assigned {{restaurant}} to {{person}}.', {who, restaurant: place(restaurant), person: person(account)})],
+  OWNER_REMOVED: [t('Owners removed'), (who, {account, restaurant}) =>
+    tParts('{{who}} removed {{person}} as owner of {{restaurant}}.', {who, person: person(account), restaurant: place(restaurant)})],
+  SETTINGS: [t('Settings'), (who, {details}) => details.changes.length === 1 ? tParts('{{who}} changed a setting.', {who}) : tParts('{{who}} changed settings.', {who})],
+  EXPORT: [t('Personal data viewed'), (who, {account, order}) => account ? tParts('{{who}} viewed the data of {{person}}.', {who, person: person(account)})
+    : order ? tParts('{{who}} viewed the data of the customer of {{order}}.', {who, order: orderLink(order)})
+      : tParts('{{who}} viewed the data of several orders.', {who})],
+  ERASURE: [t('Erasures'), (who, {account, order}) => account ? tParts('{{who}} asked to erase the data of {{person}}.', {who, person: person(account)})
+    : order ? tParts('{{who}} asked to erase the data of the customer of {{order}}.', {who, order: orderLink(order)})
+      : tParts('{{who}} asked to erase the data of several orders.', {who})],
+  RETENTION: [t('Retention clean-ups'), (who, {details}) =>
+    tParts('{{who}} started erasing the personal data of orders older than {{count}} months.', {who, count: details.months})],
 };
 
-const onOff = isOn => isOn ? 'on' : 'off';
-const fee = ({percent, minPence, maxPence}) => maxPence === 0 ? 'none' : `${percent}% (${money(minPence)} to ${money(maxPence)})`;
+const NONE = t('none_setting');
+const onOff = isOn => isOn ? t('on_setting') : t('off_setting');
+const fee = ({percent, minPence, maxPence}) => maxPence === 0 ? NONE
+  : t('{{percent}}% ({{least}} to {{most}})', {percent, least: money(minPence), most: money(maxPence)});
 
 /** For each setting: its name, the words for a value, and those for none. */
 const SETTINGS = {
-  business: ['Business', business => word(business).toLowerCase()],
-  serviceFee: ['Service fee', fee],
-  openToCouriers: ['Couriers deliver without approval', onOff],
-  postcodeLookups: ['Postcode look-ups', onOff],
-  onlinePayments: ['Online payments', onOff],
-  publicUrl: ['Public address', String, 'none'],
-  mailFrom: ['Email sender', domain => `an address at ${domain.slice(1)}`, 'none'],
-  retentionMonths: ['Retention', months => plural(months, 'month'), 'none'],
-  region: ['Region', ({country, currency, timeZone}) => `${country} (${currency}, ${timeZone})`],
-  addressExceptions: ['Webhook exceptions', addresses => addresses.join(', ') || 'none'],
+  business: [t('Business'), business => BUSINESSES[business] ?? word(business).toLowerCase()],
+  serviceFee: [t('Service fee'), fee],
+  openToCouriers: [t('Couriers deliver without approval'), onOff],
+  postcodeLookups: [t('Postcode look-ups'), onOff],
+  onlinePayments: [t('Online payments'), onOff],
+  publicUrl: [t('Public address'), String, NONE],
+  mailFrom: [t('Email sender'), domain => t('an address at {{domain}}', {domain: domain.slice(1)}), NONE],
+  retentionMonths: [t('Retention'), count => t('{{count}} months', {count}), NONE],
+  region: [t('Region'), ({country, currency, timeZone}) => `${country} (${currency}, ${timeZone})`],
+  addressExceptions: [t('Webhook exceptions'), addresses => addresses.join(', ') || NONE],
 };
 
 /** Of these, the log says only whether there was one before and after. */
-const SECRETS = {mailServer: 'Mail server', stripeKey: 'Stripe key', stripeWebhook: 'Stripe webhook', backups: 'Backups', emergencyKit: 'Emergency kit', pingUrl: 'Ping address'};
+const SECRETS = {mailServer: t('Mail server'), stripeKey: t('Stripe key'), stripeWebhook: t('Stripe webhook'), backups: t('Backups'), emergencyKit: t('Emergency kit'), pingUrl: t('Ping address')};
 
 export async function auditLogView({query, leaving}) {
   const kind = Object.keys(KINDS).find(each => each === query.get('kind')) ?? '';
   const page = cursor => get(withQuery('/v1/record', {kind, cursor}), {signal: leaving});
-  const choices = [['', 'Everything'], ...Object.entries(KINDS).map(([value, [label]]) => [value, label])];
+  const choices = [['', t('Everything')], ...Object.entries(KINDS).map(([value, [label]]) => [value, label])];
   return [
-    h('h1', {}, 'Audit log'),
+    h('h1', {}, t('Audit log')),
     h('div', {class: 'editor', id: 'record'},
-      h('p', {class: 'soft'}, 'Privileged actions by operators and owners, newest first. Entries cannot be changed or removed.'),
-      select('Show', choices, kind, chosen => go(address('record', '', {kind: chosen})), {id: 'kind'}),
-      paged(await page(), page, row, kind ? 'No entries of this type.' : 'No entries yet.')),
+      h('p', {class: 'soft'}, t('Privileged actions by operators and owners, newest first. Entries cannot be changed or removed.')),
+      select(t('Show_filter'), choices, kind, chosen => go(address('record', '', {kind: chosen})), {id: 'kind'}),
+      paged(await page(), page, row, kind ? t('No entries of this type.') : t('No entries yet.'))),
   ];
 }
 
 function row(entry) {
   const {changes, erasureId} = entry.details;
-  const did = KINDS[entry.kind]?.[1](entry) ?? word(entry.kind).toLowerCase();
+  const who = h('strong', {}, doer(entry.by));
+  const sentence = KINDS[entry.kind]?.[1](who, entry) ?? [who, ` ${word(entry.kind).toLowerCase()}.`];
   return h('li', {class: 'panel ticket', 'data-kind': entry.kind},
-    h('p', {}, h('strong', {}, doer(entry.by)), ' ', did, '.'),
+    h('p', {}, sentence),
     changes && h('ul', {}, changes.map(change)),
     h('p', {class: 'soft small'}, h('time', {datetime: entry.at}, fullDate(entry.at)),
-      erasureId && [' · ', h('a', {href: address('erasures', erasureId)}, 'Progress')]));
+      erasureId && [' · ', h('a', {href: address('erasures', erasureId)}, t('Progress'))]));
 }
 
 function change({setting, from, to}) {
   if (SECRETS[setting]) {
-    return h('li', {}, `${SECRETS[setting]}: ${!to ? 'removed' : from ? 'changed' : 'entered'}`);
+    const values = {setting: SECRETS[setting]};
+    return h('li', {}, !to ? t('{{setting}}: removed', values) : from ? t('{{setting}}: changed', values) : t('{{setting}}: entered', values));
   }
-  const [name, show, none = 'the default'] = SETTINGS[setting] ?? [setting, value => JSON.stringify(value)];
+  const [name, show, none = t('the default')] = SETTINGS[setting] ?? [setting, value => JSON.stringify(value)];
   const shown = value => value === null ? none : show(value);
-  return h('li', {}, `${name}: from ${shown(from)} to ${shown(to)}`);
+  return h('li', {}, t('{{setting}}: from {{before}} to {{after}}', {setting: name, before: shown(from), after: shown(to)}));
 }
 
-const doer = by => by.kind === 'ACCOUNT' ? person(by, 'An') : by.kind === 'CLUSTER' ? 'The cluster' : 'Someone with the cluster credential';
+const doer = by => by.kind === 'ACCOUNT' ? person(by, t('An erased account (…{{id}})', {id: by.id.slice(-4)}))
+  : by.kind === 'CLUSTER' ? t('The cluster') : t('Someone with the cluster credential');
 
 /** The end of its id tells one erased account from another. */
-const person = ({id, name}, an = 'an') => name ? h('bdi', {}, name) : `${an} erased account (…${id.slice(-4)})`;
+const person = ({id, name}, erased = t('an erased account (…{{id}})', {id: id.slice(-4)})) => name ? h('bdi', {}, name) : erased;
 
 const place = ({id, name}) => h('bdi', {}, name ?? id);
 
-const invitee = ({details: {job, role}, restaurant}) => [job ? `a ${job.toLowerCase()}` : ROLES[role], restaurant && [' to ', place(restaurant)]];
+const invitee = ({job, role}) => job ? JOBS[job] ?? job.toLowerCase() : ROLES[role];
 
-const orderLink = ({id, number}) => h('a', {href: address('find', '', {q: id})}, `order ${number}`);
-
-const subject = ({account, order}) => account ? person(account) : order ? ['the customer of ', orderLink(order)] : 'several orders';
+const orderLink = ({id, number}) => h('a', {href: address('find', '', {q: id})}, t('order {{number}}_audit log', {number}));

@@ -5,7 +5,8 @@ import {printSheet} from '../orders/kitchen-print.js';
 import {saving} from '../restaurants/kitchen-form.js';
 import {get, post, put, remove} from '../shared/api.js';
 import {button, confirmed, every, field, fill, h, notice, saveAs, select, trying} from '../shared/dom.js';
-import {fullDate, plural} from '../shared/format.js';
+import {fullDate} from '../shared/format.js';
+import {t} from '../shared/i18n.js';
 import {PLAIN, SECRET, stored, upgradeNotice} from './connections.js';
 import {PROBLEMS, problemsChanged} from './problem-strip.js';
 import {needsServe, problemCard} from './problems.js';
@@ -13,12 +14,12 @@ import {needsServe, problemCard} from './problems.js';
 export const BACKUPS = '/v1/office/backups';
 
 const LOOK_MILLIS = 3_000;
-const KINDS = [['S3', 'An S3 bucket'], ['SFTP', 'An SFTP server'], ['FOLDER', 'A folder on another disk']];
+const KINDS = [['S3', t('An S3 bucket')], ['SFTP', t('An SFTP server')], ['FOLDER', t('A folder on another disk')]];
 /** @type {Record<string, string>} */
 const HINTS = {
-  S3: 'The server’s address and the bucket’s name, such as https://s3.eu-central-003.backblazeb2.com/my-shop. Most hosting companies rent such storage.',
-  SFTP: 'Such as sftp://user@backup.example.org/backups/shop. For a folder in the user’s home, write user@backup.example.org:shop.',
-  FOLDER: 'Such as /mnt/backups/shop. The user grapevine must be able to write there.',
+  S3: t('The server’s address and the bucket’s name, such as https://s3.eu-central-003.backblazeb2.com/my-shop. Most hosting companies rent such storage.'),
+  SFTP: t('Such as sftp://user@backup.example.org/backups/shop. For a folder in the user’s home, write user@backup.example.org:shop.'),
+  FOLDER: t('Such as /mnt/backups/shop. The user grapevine must be able to write there.'),
 };
 
 /** @param {string} destination */
@@ -32,13 +33,13 @@ export async function backupsView({leaving, again}) {
   /** @type {Api<'Backups'> | null} */
   const backups = await stored(BACKUPS, leaving);
   if (!backups?.available) {
-    return [h('h1', {}, 'Backups'), backups ? needsServe() : upgradeNotice()];
+    return [h('h1', {}, t('Backups')), backups ? needsServe() : upgradeNotice()];
   }
-  return [h('h1', {}, 'Backups'), backups.settings ? [statusPanel(backups, leaving), kitPanel(backups.settings.kitSaved)] : introduction(), destinationForm(backups, again)];
+  return [h('h1', {}, t('Backups')), backups.settings ? [statusPanel(backups, leaving), kitPanel(backups.settings.kitSaved)] : introduction(), destinationForm(backups, again)];
 }
 
-export const introduction = () => h('p', {}, 'If this server is lost, a backup brings back your menu, accounts and tax records. ',
-  'Grapevine sends encrypted backups every few minutes to storage that you rent elsewhere, and tests a restore every week.');
+export const introduction = () => h('p', {}, t('If this server is lost, a backup brings back your menu, accounts and tax records.'), ' ',
+  t('Grapevine sends encrypted backups every few minutes to storage that you rent elsewhere, and tests a restore every week.'));
 
 /**
  * @param {Api<'Backups'>} first
@@ -51,10 +52,11 @@ function statusPanel(first, leaving) {
   let shown = '';
   /** @param {Api<'Backups'>} now */
   const show = ({progress}) => progress && fill(state,
-    h('p', {}, progress.savedAt ? `Everything up to ${fullDate(progress.savedAt)} is backed up.` : 'There is no backup yet.',
-      ` Changes are sent every ${plural(Math.round(progress.intervalSeconds / 60), 'minute')}. If the server were lost, you would lose the orders since the last backup.`),
-    h('p', {}, progress.restoredAt ? `Last restored successfully on ${fullDate(progress.restoredAt)}, as a test.` : 'No restore has been tested yet.',
-      progress.drilling && ' A test is running…'));
+    h('p', {}, progress.savedAt ? t('Everything up to {{time}} is backed up.', {time: fullDate(progress.savedAt)}) : t('There is no backup yet.'),
+      ' ', t('Changes are sent every {{count}} minutes.', {count: Math.round(progress.intervalSeconds / 60)}),
+      ' ', t('If the server were lost, you would lose the orders since the last backup.')),
+    h('p', {}, progress.restoredAt ? t('Last restored successfully on {{time}}, as a test.', {time: fullDate(progress.restoredAt)}) : t('No restore has been tested yet.'),
+      progress.drilling && [' ', t('A test is running…')]));
   const look = async () => {
     /** @type {[Api<'Backups'>, Api<'ShopProblems'>]} */
     const [backups, all] = await Promise.all([get(BACKUPS, {signal: leaving}), get(PROBLEMS, {signal: leaving})]);
@@ -70,8 +72,8 @@ function statusPanel(first, leaving) {
   // The banner says so if the shop does not answer.
   every(LOOK_MILLIS, () => look().catch(() => {}), leaving);
   return h('div', {class: 'panel editor'}, problems, state, said,
-    h('p', {class: 'actions'}, button('Test a restore', () => trying(said, async () => show(await post(`${BACKUPS}/drill`, {}))), {class: 'quiet', id: 'drill'})),
-    h('p', {class: 'hint'}, 'The test makes a backup now, restores it beside the shop, and compares the two. It sends no email and disturbs no order.'));
+    h('p', {class: 'actions'}, button(t('Test a restore'), () => trying(said, async () => show(await post(`${BACKUPS}/drill`, {}))), {class: 'quiet', id: 'drill'})),
+    h('p', {class: 'hint'}, t('The test makes a backup now, restores it beside the shop, and compares the two. It sends no email and disturbs no order.')));
 }
 
 /**
@@ -79,18 +81,18 @@ function statusPanel(first, leaving) {
  * @param {HTMLElement | null} next is shown once the kit is saved
  */
 export function kitPanel(isSaved, next = null) {
-  const said = h('div', {id: 'kit-said', 'aria-live': 'polite'}, !isSaved && notice('warn', h('p', {}, 'Save the kit now. Without it, nobody can restore these backups.')));
+  const said = h('div', {id: 'kit-said', 'aria-live': 'polite'}, !isSaved && notice('warn', h('p', {}, t('Save the kit now. Without it, nobody can restore these backups.'))));
   /** @type {(use: (text: string) => void) => () => Promise<void>} */
   const withKit = use => () => trying(said, async () => {
     use((await post(`${BACKUPS}/kit`, {})).text);
-    fill(said, notice('good', h('p', {}, 'Keep the kit away from the server, for example in a password manager or a safe.')), next && h('p', {}, next));
+    fill(said, notice('good', h('p', {}, t('Keep the kit away from the server, for example in a password manager or a safe.'))), next && h('p', {}, next));
     problemsChanged();
   });
-  return h('div', {class: 'panel editor'}, h('h2', {}, 'Emergency kit'),
-    h('p', {}, 'This one page has everything that a restore needs, including passwords.'),
+  return h('div', {class: 'panel editor'}, h('h2', {}, t('Emergency kit')),
+    h('p', {}, t('This one page has everything that a restore needs, including passwords.')),
     h('p', {class: 'actions'},
-      button('Download the kit', withKit(text => saveAs(new Blob([text], {type: 'text/plain'}), 'kit.txt')), {class: isSaved ? 'quiet' : 'main', id: 'download-kit'}),
-      button('Print the kit', withKit(text => printSheet(h('section', {class: 'printout bag'}, h('pre', {class: 'kit'}, text)))), {class: 'quiet', id: 'print-kit'})),
+      button(t('Download the kit'), withKit(text => saveAs(new Blob([text], {type: 'text/plain'}), 'kit.txt')), {class: isSaved ? 'quiet' : 'main', id: 'download-kit'}),
+      button(t('Print the kit'), withKit(text => printSheet(h('section', {class: 'printout bag'}, h('pre', {class: 'kit'}, text)))), {class: 'quiet', id: 'print-kit'})),
     said);
 }
 
@@ -99,36 +101,36 @@ export function kitPanel(isSaved, next = null) {
  * @param {() => void} changed
  */
 export function destinationForm({settings, declined, sshPublicKey}, changed) {
-  const destination = field('Address', {id: 'backup-destination', ...PLAIN, required: true, value: settings?.destination ?? ''});
+  const destination = field(t('Address_server'), {id: 'backup-destination', ...PLAIN, required: true, value: settings?.destination ?? ''});
   const hint = h('p', {class: 'hint'});
-  const accessKeyId = field('Access key ID', {id: 'backup-key-id', ...PLAIN, value: settings?.accessKeyId ?? ''});
-  const kept = {...SECRET, placeholder: settings?.hasSecret ? 'Stored. Leave blank to keep it.' : ''};
-  const secretKey = field('Secret key', {id: 'backup-secret', ...kept});
-  const region = field('Region', {id: 'backup-region', ...PLAIN, value: settings?.region ?? ''}, 'Leave blank unless your provider asks for it.');
-  const password = field('Password', {id: 'backup-password', ...kept}, 'To log in with a key instead, leave this blank and add the line below to the user’s authorized_keys.');
-  const keepDays = field('Days to keep backups', {id: 'backup-days', inputmode: 'numeric', pattern: '\\s*\\d{1,4}\\s*', required: true, value: String(settings?.keepDays ?? 30)},
-    'An erased customer stays in the backups for this long.');
+  const accessKeyId = field(t('Access key ID'), {id: 'backup-key-id', ...PLAIN, value: settings?.accessKeyId ?? ''});
+  const kept = {...SECRET, placeholder: settings?.hasSecret ? t('Stored. Leave blank to keep it.') : ''};
+  const secretKey = field(t('Secret key'), {id: 'backup-secret', ...kept});
+  const region = field(t('Region'), {id: 'backup-region', ...PLAIN, value: settings?.region ?? ''}, t('Leave blank unless your provider asks for it.'));
+  const password = field(t('Password'), {id: 'backup-password', ...kept}, t('To log in with a key instead, leave this blank and add the line below to the user’s authorized_keys.'));
+  const keepDays = field(t('Days to keep backups'), {id: 'backup-days', inputmode: 'numeric', pattern: '\\s*\\d{1,4}\\s*', required: true, value: String(settings?.keepDays ?? 30)},
+    t('An erased customer stays in the backups for this long.'));
   /** @type {Record<string, HTMLElement>} */
   const logins = {S3: h('div', {}, h('div', {class: 'pair'}, accessKeyId, secretKey), region), SFTP: h('div', {}, password, h('pre', {class: 'kit small'}, sshPublicKey))};
   const turn = () => {
     hint.textContent = HINTS[kind.input.value];
     Object.entries(logins).forEach(([name, fields]) => (fields.hidden = name !== kind.input.value));
   };
-  const kind = select('Where to', KINDS, kindOf(settings?.destination ?? ''), turn, {id: 'backup-kind'});
+  const kind = select(t('Where to'), KINDS, kindOf(settings?.destination ?? ''), turn, {id: 'backup-kind'});
   turn();
   const done = () => {
     problemsChanged();
     changed();
   };
   const said = h('div', {'aria-live': 'polite'});
-  const decline = !declined && button(settings ? 'Turn off backups' : 'Do without backups', () => trying(said, async () => {
-    if (await confirmed('Do without backups?', 'If the server is lost, so are your menu, accounts, orders and tax records.', 'Do without', 'Go back', {noFirst: true})) {
+  const decline = !declined && button(settings ? t('Turn off backups') : t('Do without backups'), () => trying(said, async () => {
+    if (await confirmed(t('Do without backups?'), t('If the server is lost, so are your menu, accounts, orders and tax records.'), t('Do without'), t('Go back'), {noFirst: true})) {
       await remove(BACKUPS);
       done();
     }
   }), {class: 'quiet', id: 'decline-backups'});
   return saving({
-    id: 'backups', label: 'Test and save', beside: decline,
+    id: 'backups', label: t('Test and save'), beside: decline,
     read: () => ({destination: destination.input.value, accessKeyId: accessKeyId.input.value, region: region.input.value, keepDays: Number(keepDays.input.value),
       secret: (kind.input.value === 'SFTP' ? password : secretKey).input.value}),
     /** @type {(wanted: Api<'BackupEdit'>) => Promise<void>} */
@@ -136,5 +138,5 @@ export function destinationForm({settings, declined, sshPublicKey}, changed) {
       await put(BACKUPS, wanted, {millis: 30_000});
       done();
     },
-  }, h('h2', {}, 'Destination'), kind, destination, hint, logins.S3, logins.SFTP, keepDays, said);
+  }, h('h2', {}, t('Destination')), kind, destination, hint, logins.S3, logins.SFTP, keepDays, said);
 }

@@ -3,6 +3,7 @@
 
 import {get} from '../shared/api.js';
 import {fill, h, notice} from '../shared/dom.js';
+import {t, tParts} from '../shared/i18n.js';
 import {address} from '../shared/router.js';
 
 export const MAIL_SERVER = '/v1/office/mail-server';
@@ -23,12 +24,12 @@ export const SECRET = {...PLAIN, type: 'password', autocomplete: 'new-password'}
 export const stored = (path, signal) => get(path, {signal, patience: 0}).catch(problem =>
   problem.code === 'UPGRADE_UNDER_WAY' ? null : get(path, {signal}));
 
-export const upgradeNotice = () => notice('info', h('p', {}, 'This can be set here once all processes run the new release.'));
+export const upgradeNotice = () => notice('info', h('p', {}, t('This can be set here once all processes run the new release.')));
 
 /** @param {Api<'WinningOptions'>} winning */
 export const optionNotices = winning => [...new Set(winning.map(({option}) => option))].map(option => notice('info', h('p', {},
-  'The option ', h('code', {}, option), ' wins over this page at ', winning.filter(each => each.option === option).map(each => each.process).join(', '),
-  '. What you save here is used there after a start without the option.')));
+  tParts('The option {{option}} wins over this page at {{processes}}. What you save here is used there after a start without the option.',
+    {option: h('code', {}, option), processes: winning.filter(each => each.option === option).map(each => each.process).join(', ')}))));
 
 /**
  * For the office's first view.
@@ -41,9 +42,9 @@ export function connectionNotices(signal) {
   const leadTo = (view, words) => notice('bad', h('p', {}, h('a', {href: address(view)}, words)));
   /** @type {(both: [Api<'MailServer'> | null, Api<'StripeConnection'> | null]) => void} */
   const show = ([mail, stripe]) => fill(place,
-    mail?.state === 'UNREADABLE' && leadTo('mail', 'The cluster key has changed. Enter the mail password again.'),
-    stripe?.state === 'UNREADABLE' ? leadTo('stripe', 'The cluster key has changed. Paste the Stripe key again.')
-      : stripe?.connection?.webhook === 'OUTDATED' && leadTo('stripe', 'Stripe’s webhook does not match your settings. Test the connection to mend it.'));
+    mail?.state === 'UNREADABLE' && leadTo('mail', t('The cluster key has changed. Enter the mail password again.')),
+    stripe?.state === 'UNREADABLE' ? leadTo('stripe', t('The cluster key has changed. Paste the Stripe key again.'))
+      : stripe?.connection?.webhook === 'OUTDATED' && leadTo('stripe', t('Stripe’s webhook does not match your settings. Test the connection to mend it.')));
   // The rest of the view says so if the cluster does not answer.
   Promise.all([stored(MAIL_SERVER, signal), stored(STRIPE, signal)]).then(show, () => {});
   return place;

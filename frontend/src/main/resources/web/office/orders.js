@@ -7,23 +7,25 @@ import {receiptLink, refundPanel} from '../payments/refunds.js';
 import {get} from '../shared/api.js';
 import {fill, h, parts} from '../shared/dom.js';
 import {addressLines, clock, ERASED, isOver, money, statusOf, when} from '../shared/format.js';
+import {t, tParts} from '../shared/i18n.js';
 import {address} from '../shared/router.js';
 import {ringing, saying, sought} from './parts.js';
 
 /** The reason, the title, and the hints for the operator of a marketplace and for the owner of a single restaurant. */
 const STUCK = [
-  ['UNANSWERED', 'Unanswered', 'Waiting for three minutes or more. Ring the restaurant, and pause it if nobody answers.',
-    'Waiting for three minutes or more. Accept or reject them in the kitchen.'],
-  ['NO_COURIER', 'Ready without a driver', 'Ring the restaurant: it can assign one of its own drivers or deliver the order itself.',
-    'In the kitchen, assign a driver or deliver the order yourself.'],
-  ['LATE', 'Late', 'Past the estimated time shown to the customer. Ring the restaurant, then update the customer.',
-    'Past the estimated time shown to the customer. Let the customer know.'],
+  ['UNANSWERED', t('Unanswered'), t('Waiting for three minutes or more. Ring the restaurant, and pause it if nobody answers.'),
+    t('Waiting for three minutes or more. Accept or reject them in the kitchen.')],
+  ['NO_COURIER', t('Ready without a driver'), t('Ring the restaurant: it can assign one of its own drivers or deliver the order itself.'),
+    t('In the kitchen, assign a driver or deliver the order yourself.')],
+  ['LATE', t('Late'), t('Past the estimated time shown to the customer. Ring the restaurant, then update the customer.'),
+    t('Past the estimated time shown to the customer. Let the customer know.')],
 ];
 
 export async function stuckOrders(isSingle, leaving) {
   const hasDrivers = !isSingle || await delivers(leaving).catch(() => true);
   return STUCK.filter(([reason]) => hasDrivers || reason !== 'NO_COURIER').map(([reason, title, forOperator, forOwner]) => sought({
-    id: reason.toLowerCase(), title, hint: isSingle ? forOwner : forOperator, kind: 'stuck', query: {reason}, what: 'open order', none: 'None.', leaving,
+    id: reason.toLowerCase(), title, hint: isSingle ? forOwner : forOperator, kind: 'stuck', query: {reason}, leaving,
+    counted: count => t('{{count}} open orders', {count}), none: t('None._results'),
     card: orderCard(leaving), later: (one, other) => one.placedAt.localeCompare(other.placedAt),
   }));
 }
@@ -43,7 +45,7 @@ export function orderCard(leaving, more = () => null) {
   const phones = new Map();
   const phoneOf = id => {
     phones.has(id) || phones.set(id, get(`/v1/restaurants/${encodeURIComponent(id)}/profile`, {signal: leaving}));
-    return phones.get(id).then(({phone}) => phone ? ringing(phone) : 'no phone number', () => 'could not load the phone number');
+    return phones.get(id).then(({phone}) => phone ? ringing(phone) : t('no phone number'), () => t('could not load the phone number'));
   };
   return first => {
     const card = h('div');
@@ -66,12 +68,12 @@ function facts(order) {
   return [
     h('h3', {}, order.number, h('bdi', {}, order.restaurantName)),
     h('p', {class: 'stands'}, statusOf(order), reason && [': ', h('bdi', {}, reason)]),
-    h('p', {class: 'soft'}, [`Placed ${when(order.placedAt)}`, order.answerBy && `expires ${when(order.answerBy)}`,
+    h('p', {class: 'soft'}, [t('Placed {{time}}', {time: when(order.placedAt)}), order.answerBy && t('expires {{time}}', {time: when(order.answerBy)}),
       expected(order), money(order.totalPence), courierOf(order)].filter(Boolean).join(' · ')),
     h('p', {}, dueMark(order)), moneyTrouble(order),
-    order.erased ? h('p', {class: 'soft'}, ERASED) : h('p', {}, parts(to?.name, ...(isDelivery ? addressLines(to ?? {}, order.postcode) : ['collection']))),
-    to?.phone && h('p', {}, 'Customer: ', ringing(to.phone)),
-    h('details', {}, h('summary', {}, 'Dishes'), linesOf(order)),
+    order.erased ? h('p', {class: 'soft'}, ERASED) : h('p', {}, parts(to?.name, ...(isDelivery ? addressLines(to ?? {}, order.postcode) : [t('collection')]))),
+    to?.phone && h('p', {}, tParts('Customer: {{phone}}', {phone: ringing(to.phone)})),
+    h('details', {}, h('summary', {}, t('Dishes')), linesOf(order)),
   ];
 }
 
@@ -80,16 +82,17 @@ function expected({arrival, status}) {
   if (!arrival || (arrival.travelUnknown && status === 'OUT_FOR_DELIVERY')) {
     return '';
   }
-  return `${arrival.travelUnknown ? 'to leave' : 'expected'} by ${clock(arrival.to)}`;
+  const time = clock(arrival.to);
+  return arrival.travelUnknown ? t('to leave by {{time}}', {time}) : t('expected by {{time}}', {time});
 }
 
 const actions = (order, ...more) =>
-  h('p', {class: 'actions'}, !order.erased && h('a', {href: `/kitchen${address('order', order.id)}`}, 'Notes and messages'), more);
+  h('p', {class: 'actions'}, !order.erased && h('a', {href: `/kitchen${address('order', order.id)}`}, t('Notes and messages')), more);
 
 function help(order, command, phoneOf) {
   const phone = h('span', {}, '…');
   phoneOf(order.restaurantId).then(found => fill(phone, found));
   const cancel = cancelForm(order, command);
-  return [h('p', {}, 'Restaurant: ', phone),
-    actions(order, h('a', {href: `/kitchen${address('hours', order.restaurantId)}`}, 'Pause restaurant'), cancel.open), cancel.form];
+  return [h('p', {}, tParts('Restaurant: {{phone}}', {phone})),
+    actions(order, h('a', {href: `/kitchen${address('hours', order.restaurantId)}`}, t('Pause restaurant')), cancel.open), cancel.form];
 }

@@ -2,8 +2,7 @@
 
 import {get, post, withQuery} from '../shared/api.js';
 import {button, fill, h, trying} from '../shared/dom.js';
-import {plural} from '../shared/format.js';
-import {region} from '../shared/i18n.js';
+import {region, t} from '../shared/i18n.js';
 import {linkBox, publicOrigin} from '../shared/link-box.js';
 import {dial} from '../shared/phone.js';
 
@@ -14,12 +13,12 @@ const FOUND_ENOUGH = 20;
 /**
  * A section with what one of the office's queries finds. It says how far it has looked, and goes on when asked.
  *
- * @param what what is looked at, such as "order"
+ * @param counted (count) => the words for what was looked at, such as "3 orders"
  * @param card (item) => the content of its card
  * @param none the words for when everything was looked at and nothing found
  * @param later compares two items; without it they stay as they come
  */
-export function sought({id, title, hint, kind, query, what, card, none, later, leaving}) {
+export function sought({id, title, hint, kind, query, counted, card, none, later, leaving}) {
   const list = h('ul', {class: 'plain'});
   const state = h('p', {class: 'soft', role: 'status'});
   const shown = new Set();
@@ -28,7 +27,7 @@ export function sought({id, title, hint, kind, query, what, card, none, later, l
   const look = async () => {
     const items = [];
     let page;
-    state.textContent = 'Searching…';
+    state.textContent = t('Searching…');
     try {
       for (let pages = 0; pages < PAGES_MAX && items.length < FOUND_ENOUGH && (pages === 0 || cursor); pages++) {
         page = await get(withQuery(`/v1/office/${kind}`, {...query, cursor}), {signal: leaving});
@@ -40,7 +39,7 @@ export function sought({id, title, hint, kind, query, what, card, none, later, l
       state.classList.toggle('none', !cursor && shown.size + items.length === 0);
       more.hidden = !cursor;
     } catch (problem) {
-      state.textContent = `This list is incomplete. ${problem.message}`;
+      state.textContent = `${t('This list is incomplete.')} ${problem.message}`;
       more.hidden = false;
     }
     for (const item of later ? items.sort(later) : items) {
@@ -49,9 +48,10 @@ export function sought({id, title, hint, kind, query, what, card, none, later, l
     }
   };
   const howFar = (found, {restaurantsLeft}) => cursor
-    ? `Found ${plural(found, 'match', 'matches')} among ${plural(looked, what)} so far. There are more to search${restaurantsLeft > 1 ? `, in ${restaurantsLeft} restaurants` : ''}.`
-    : found === 0 ? none : `The search found ${plural(found, 'match', 'matches')} in total.`;
-  const more = button('Search more', look, {class: 'quiet', hidden: true, 'data-do': 'more'});
+    ? [t('Found {{count}} matches among {{searched}} so far.', {count: found, searched: counted(looked)}),
+      restaurantsLeft > 1 ? t('There are more to search, in {{number}} restaurants.', {number: restaurantsLeft}) : t('There are more to search.')].join(' ')
+    : found === 0 ? none : t('The search found {{count}} matches in total.', {count: found});
+  const more = button(t('Search more'), look, {class: 'quiet', hidden: true, 'data-do': 'more'});
   look();
   return h('section', {id, 'aria-labelledby': `${id}-title`}, h('h2', {id: `${id}-title`}, title), hint && h('p', {class: 'soft small'}, hint), list, state, more);
 }

@@ -1,13 +1,17 @@
 // @ts-check
-// One line above an operator's pages that names the shop's worst problem. It is English, like the office that it leads to.
+// One line above an operator's pages that names the shop's worst problem.
 
 import {account, get, onSession} from '../shared/api.js';
 import {fill, h} from '../shared/dom.js';
+import {language, t} from '../shared/i18n.js';
 
 export const PROBLEMS = '/v1/office/problems';
 
 const LOOK_MILLIS = 20_000;
 const CHANGED = 'problems-changed';
+
+/** In German, the full stop after a day of the month ends no sentence. */
+const AFTER_FIRST_SENTENCE = language === 'de' ? /(\D|[\d:]{3})\. .*/ : /(.)\. .*/;
 
 /** Makes the strip look again now. */
 export const problemsChanged = () => window.dispatchEvent(new Event(CHANGED));
@@ -17,15 +21,15 @@ export const problemsChanged = () => window.dispatchEvent(new Event(CHANGED));
  * @param {(problem: Api<'ShopProblem'>) => boolean} isShown
  */
 export function startProblemStrip(banner, isShown) {
-  const strip = h('div', {id: 'problem-strip', role: 'status', lang: 'en'});
+  const strip = h('div', {id: 'problem-strip', role: 'status'});
   banner.after(strip);
   /** @type {Api<'ShopProblem'>[]} */
   let known = [];
   let shown = '';
   const show = () => {
     const [worst, ...others] = account()?.role === 'OPERATOR' ? known.filter(isShown) : [];
-    const text = worst ? `${worst.message.replace(/\. .*/, '.')} ` : '';
-    const link = others.length === 0 ? 'See what to do' : `See the ${others.length + 1} problems`;
+    const text = worst ? `${worst.message.replace(AFTER_FIRST_SENTENCE, '$1.')} ` : '';
+    const link = others.length === 0 ? t('See what to do') : t('See the {{number}} problems', {number: others.length + 1});
     strip.className = worst ? `banner ${worst.severity === 'SERIOUS' ? 'bad' : 'warn'}` : '';
     if (shown !== text + link) {
       shown = text + link;

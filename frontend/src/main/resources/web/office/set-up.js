@@ -11,7 +11,8 @@ import {unratedDishes} from '../restaurants/kitchen-vat.js';
 import {amountInput, penceOf, withSymbol} from '../shared/amounts.js';
 import {account, get, put} from '../shared/api.js';
 import {button, field, h, notice} from '../shared/dom.js';
-import {typed} from '../shared/format.js';
+import {capital, typed} from '../shared/format.js';
+import {t, tParts} from '../shared/i18n.js';
 import {openingOf} from '../shared/opening.js';
 import {address, go} from '../shared/router.js';
 import {tax, TAX_TITLE} from '../shared/tax-name.js';
@@ -22,20 +23,20 @@ import {machinesNotice} from './machines.js';
 import {action, saying} from './parts.js';
 import {businessChoice, lookupsChoice, siteChoice} from './settings.js';
 
-/** The steps of one restaurant, each with what it is for. */
+/** The steps of one restaurant, each with the sentence that announces it. */
 const STEPS = new Map([
-  [business, 'choose your business type'], [restaurant, 'add your restaurant'], [hours, 'set your opening hours'], [dishes, 'add a dish'],
-  [backUp, 'set up backups'], [firstOrder, 'place a first order'],
+  [business, t('Next: add your restaurant, or invite an owner.')], [restaurant, t('Next: add your restaurant.')], [hours, t('Next: set your opening hours.')],
+  [dishes, t('Next: add a dish.')], [backUp, t('Next: set up backups.')], [firstOrder, t('Next: place a first order.')],
 ]);
 
 const pathOf = id => `/v1/restaurants/${encodeURIComponent(id)}`;
 const onward = () => go(address('set-up'));
-const goOn = () => h('a', {class: 'button main', id: 'go-on', href: address('set-up')}, 'Continue set-up');
+const goOn = () => h('a', {class: 'button main', id: 'go-on', href: address('set-up')}, t('Continue set-up'));
 /** Only a shop that runs with serve can make backups. */
 let hasBackups = true;
 const steps = () => [...STEPS.keys()].filter(step => hasBackups || step !== backUp);
-const stepLine = step => h('p', {class: 'soft'}, `Step ${steps().indexOf(step) + 1} of ${steps().length}.`,
-  step !== firstOrder && ' You can stop here and continue later from the office.');
+const stepLine = step => h('p', {class: 'soft'}, t('Step {{step}} of {{total}}.', {step: steps().indexOf(step) + 1, total: steps().length}),
+  step !== firstOrder && [' ', t('You can stop here and continue later from the office.')]);
 
 /** What is there: {settings, known, id, step, isDone}. `known` are the first restaurants of a cluster without the demo. */
 async function progress(signal) {
@@ -62,8 +63,7 @@ async function progress(signal) {
 /** A notice that leads back into the set-up; null once it is done. */
 export async function unfinished(leaving) {
   const {step, isDone} = await progress(leaving);
-  const next = step === business ? 'add your restaurant, or invite an owner' : STEPS.get(step);
-  return isDone ? null : notice('warn', h('p', {}, `Set-up is not finished. Next: ${next}.`), h('p', {}, goOn()));
+  return isDone ? null : notice('warn', h('p', {}, t('Set-up is not finished.'), ' ', STEPS.get(step)), h('p', {}, goOn()));
 }
 
 export async function setUpView({argument, leaving}) {
@@ -82,27 +82,31 @@ function business({settings}) {
   const site = siteChoice(settings.publicUrl);
   // A marketplace is also what a cluster is before anybody has chosen.
   const choices = [businessChoice(settings.business === 'MARKETPLACE' ? null : settings.business), site, lookupsChoice(settings.postcodeLookups)].filter(Boolean);
-  return [h('h1', {}, 'Your business'),
-    settings.demo && notice('warn', h('p', {}, 'This is the demo: customers also see fictional restaurants. To go live, start with ', h('code', {}, '--no-demo'), '.')),
+  return [h('h1', {}, t('Your business')),
+    settings.demo && notice('warn', h('p', {}, tParts('This is the demo: customers also see fictional restaurants. To go live, start with {{option}}.',
+      {option: h('code', {}, '--no-demo')}))),
     saving({
-      id: 'business', label: 'Continue', fields: () => site.fields, read: () => Object.assign({}, ...choices.map(each => each.read())),
+      id: 'business', label: t('Continue'), fields: () => site.fields, read: () => Object.assign({}, ...choices.map(each => each.read())),
       save: async (wanted, key) => {
         await put('/v1/settings', wanted, {key});
         go(address('set-up', wanted.business === 'MARKETPLACE' ? 'owners' : ''));
       },
-    }, choices, h('p', {class: 'hint'}, 'You can change these choices later, under Settings.'))];
+    }, choices, h('p', {class: 'hint'}, t('You can change these choices later, under Settings.')))];
 }
 
-const connections = () => h('div', {class: 'panel editor'}, h('h2', {}, 'Email and online payments'),
-  h('p', {}, h('a', {href: address('mail'), id: 'to-mail'}, 'Connect your mail server'), ' to send order confirmations, and ',
-    h('a', {href: address('stripe'), id: 'to-stripe'}, 'connect Stripe'), ' to take cards online. You can also do both later, under Settings.'));
+const connections = () => h('div', {class: 'panel editor'}, h('h2', {}, t('Email and online payments')),
+  h('p', {}, tParts('{{mail}} to send order confirmations, and {{stripe}} to take cards online. You can also do both later, under Settings.', {
+    mail: h('a', {href: address('mail'), id: 'to-mail'}, t('Connect your mail server')),
+    stripe: h('a', {href: address('stripe'), id: 'to-stripe'}, t('connect Stripe')),
+  })));
 
 const owners = machines => [
-  h('h1', {}, 'Your first restaurant'), ownerInvitation(),
-  h('p', {}, 'Customers can order as soon as the owner has added opening hours and dishes. Couriers sign up at ', h('a', {href: '/courier'}, '/courier'),
-    ', and wait until you approve them. There is no service fee unless you add one in the ', h('a', {href: address('settings')}, 'settings'), '.'),
+  h('h1', {}, t('Your first restaurant')), ownerInvitation(),
+  h('p', {}, tParts('Customers can order as soon as the owner has added opening hours and dishes. Couriers sign up at {{link}}, and wait until you approve them.',
+    {link: h('a', {href: '/courier'}, '/courier')}), ' ',
+  tParts('There is no service fee unless you add one in the {{settings}}.', {settings: h('a', {href: address('settings')}, t('settings'))})),
   connections(), machines,
-  h('p', {}, h('a', {class: 'button', href: '#/'}, 'Go to the office')),
+  h('p', {}, h('a', {class: 'button', href: '#/'}, t('Go to the office'))),
 ];
 
 function restaurant({known}) {
@@ -111,10 +115,11 @@ function restaurant({known}) {
     await put(`${pathOf(id)}/owner`, {account: account().name});
     onward();
   };
-  return [h('h1', {}, 'Your restaurant'),
+  return [h('h1', {}, t('Your restaurant')),
     // The last try may have ended between opening the restaurant and owning it.
-    known.map(({id, name}) => notice('info', h('p', {}, `${typed(name)} is already listed and has no owner.`), action('This is my restaurant', 'own', said, () => own(id)))),
-    said, openingForm(own), h('p', {}, h('a', {href: address('set-up', 'business')}, 'Back'))];
+    known.map(({id, name}) => notice('info', h('p', {}, t('{{restaurant}} is already listed and has no owner.', {restaurant: typed(name)})),
+      action(t('This is my restaurant'), 'own', said, () => own(id)))),
+    said, openingForm(own), h('p', {}, h('a', {href: address('set-up', 'business')}, t('Back')))];
 }
 
 async function hours({id}, signal) {
@@ -123,15 +128,16 @@ async function hours({id}, signal) {
   const ways = methodsField(payments, true);
   const line = hoursLine();
   line.input.required = true;
-  const fee = field(withSymbol('Delivery fee'), {id: 'fee', ...amountInput()}, '0 for free delivery.');
-  const minimum = field(withSymbol('Minimum order'), {id: 'minimum', ...amountInput(terms.minimumOrderPence)});
+  const fee = field(withSymbol(t('Delivery fee')), {id: 'fee', ...amountInput()}, t('0 for free delivery.'));
+  const minimum = field(withSymbol(t('Minimum order')), {id: 'minimum', ...amountInput(terms.minimumOrderPence)});
   const byDistrict = districtFees(terms);
-  const vatAddress = Object.assign(field('Address on receipts', {id: 'vat-address', value: vat.address ?? '', maxlength: 500}), {hidden: true});
-  const vatNumber = field(`${TAX_TITLE} number`, {id: 'vat-number', value: vat.number ?? '', autocomplete: 'off',
-    oninput: () => (vatAddress.hidden = Boolean(vat.profileAddress))}, `Leave blank if you are not ${tax} registered. Orders placed without it get no ${tax} receipt.`);
+  const vatAddress = Object.assign(field(t('Address on receipts'), {id: 'vat-address', value: vat.address ?? '', maxlength: 500}), {hidden: true});
+  const vatNumber = field(capital(t('{{tax}} number', {tax})), {id: 'vat-number', value: vat.number ?? '', autocomplete: 'off',
+    oninput: () => (vatAddress.hidden = Boolean(vat.profileAddress))},
+  t('Leave blank if you are not {{tax}} registered. Orders placed without it get no {{tax}} receipt.', {tax}));
   const [first, ...others] = terms.bands;
-  return [h('h1', {}, delivery ? 'Hours and delivery' : 'Opening hours'), saving({
-    id: 'hours', label: 'Continue', fields: () => ({'/hours': line, '/minimumOrderPence': minimum, '/number': vatNumber, '/address': vatAddress, ...byDistrict.fields()}),
+  return [h('h1', {}, delivery ? t('Hours and delivery') : t('Opening hours')), saving({
+    id: 'hours', label: t('Continue'), fields: () => ({'/hours': line, '/minimumOrderPence': minimum, '/number': vatNumber, '/address': vatAddress, ...byDistrict.fields()}),
     read: () => ways.read() && {...ways.read(), line: line.input.value, feePence: penceOf(fee), minimumOrderPence: penceOf(minimum),
       districts: byDistrict.read(), registration: {number: vatNumber.input.value.trim(), address: vatAddress.input.value}},
     save: async ({methods, line: week, feePence, minimumOrderPence, districts, registration}) => {
@@ -151,25 +157,25 @@ async function hours({id}, signal) {
       await put(`${path}/hours`, {hours: week});
       onward();
     },
-  }, line, delivery && [h('h2', {}, 'Delivery'), h('div', {class: 'pair'}, fee, minimum), byDistrict], h('h2', {}, 'How customers pay'), ways,
+  }, line, delivery && [h('h2', {}, t('Delivery')), h('div', {class: 'pair'}, fee, minimum), byDistrict], h('h2', {}, t('How customers pay')), ways,
   h('h2', {}, TAX_TITLE), vatNumber, vatAddress)];
 }
 
 function dishes({id}) {
-  return [h('h1', {}, 'Your menu'), h('div', {class: 'panel editor'},
-    h('p', {}, 'One dish is enough to get started. If you have your menu as a spreadsheet, or from another service, you can import it all at once.'),
-    h('p', {class: 'actions'}, h('a', {class: 'button main', id: 'new-dish', href: address('dish', id)}, 'Add a dish'),
-      h('a', {class: 'button', id: 'from-file', href: address('file', id)}, 'Import menu')))];
+  return [h('h1', {}, t('Your menu')), h('div', {class: 'panel editor'},
+    h('p', {}, t('One dish is enough to get started. If you have your menu as a spreadsheet, or from another service, you can import it all at once.')),
+    h('p', {class: 'actions'}, h('a', {class: 'button main', id: 'new-dish', href: address('dish', id)}, t('Add a dish')),
+      h('a', {class: 'button', id: 'from-file', href: address('file', id)}, t('Import menu'))))];
 }
 
 /** It waits after saving, so that the owner can read what was left out. */
-export const fileStep = async ({argument: id, leaving}) => [h('h1', {}, 'Import menu'), stepLine(dishes), fileReading(id, goOn(), leaving)];
+export const fileStep = async ({argument: id, leaving}) => [h('h1', {}, t('Import menu')), stepLine(dishes), fileReading(id, goOn(), leaving)];
 
 function backUp({backups, settings}) {
-  const next = settings.business === 'MARKETPLACE' ? h('a', {class: 'button main', href: '#/'}, 'Go to the office')
-    : button('Continue set-up', onward, {class: 'main', id: 'go-on'});
-  return [h('h1', {}, 'Backups'), backups.settings
-    ? [notice('good', h('p', {}, `Backups go to ${backups.settings.destination}.`)), kitPanel(false, next)]
+  const next = settings.business === 'MARKETPLACE' ? h('a', {class: 'button main', href: '#/'}, t('Go to the office'))
+    : button(t('Continue set-up'), onward, {class: 'main', id: 'go-on'});
+  return [h('h1', {}, t('Backups')), backups.settings
+    ? [notice('good', h('p', {}, t('Backups go to {{destination}}.', {destination: backups.settings.destination}))), kitPanel(false, next)]
     : [introduction(), destinationForm(backups, onward)]];
 }
 
@@ -178,18 +184,26 @@ async function firstOrder({id}, signal) {
   const delivers = shown.services.includes('DELIVERY');
   const unrated = await unratedDishes(id, vat, signal);
   const inKitchen = (view, label) => h('a', {href: `/kitchen${address(view, id)}`, target: '_blank', id: `to-${view}`}, label);
-  return [h('h1', {}, `${typed(shown.name)} is ready`),
-    !shown.openNow && shown.opensAt && notice('info', h('p', {}, `${openingOf(shown)}. Until then, customers can only order for later. You can `, inKitchen('hours', 'change the hours'), '.')),
-    unrated.length > 0 && notice('warn', h('p', {}, `Your dishes need ${tax} rates before you take orders. `, inKitchen('vat', `Set ${tax} rates`))),
-    !vat.number && h('div', {class: 'panel editor'}, h('h2', {}, `Are you ${tax} registered?`),
-      h('p', {}, 'If you are, ', inKitchen('vat', `enter your ${tax} number and rates`), ` before you take orders. Orders placed before that get no ${tax} receipt.`)),
-    h('div', {class: 'panel editor'}, h('h2', {}, 'Try it out'), h('p', {}, 'Place a first order. Each link opens a new tab.'), h('ol', {},
-      h('li', {}, inKitchen('inbox', 'Open your kitchen'), ', and leave it open. Turn its sound on, and it rings for every order. When no kitchen is open for two minutes, orders for now pause until one is.'),
-      h('li', {}, h('a', {href: `/${address('menu', id, {postcode})}`, target: '_blank', id: 'to-order'}, 'Order as a customer'), '.'),
-      h('li', {}, 'In the kitchen, accept the order and cook it. ', delivers ? 'Then assign a driver or deliver it yourself.' : 'Then mark it as collected.')),
-    h('p', {}, 'Then ', inKitchen('staff', delivers ? 'invite your drivers and cooks' : 'invite your staff'), ', and ', inKitchen('menu', 'add the rest of your menu'), '.'),
-    h('p', {}, inKitchen('shop', 'Your shop'), ' has the link and QR code to share with customers. Add your logo and a cover photo there.'),
-    h('p', {}, h('a', {href: '/#/account', target: '_blank', id: 'to-account'}, 'Add your email address'), ', so that you are told when an order waits and no kitchen is open.')),
+  return [h('h1', {}, t('{{restaurant}} is ready', {restaurant: typed(shown.name)})),
+    !shown.openNow && shown.opensAt && notice('info', h('p', {}, `${openingOf(shown)}. `,
+      tParts('Until then, customers can only order for later. You can {{change}}.', {change: inKitchen('hours', t('change the hours'))}))),
+    unrated.length > 0 && notice('warn', h('p', {}, t('Your dishes need {{tax}} rates before you take orders.', {tax}), ' ',
+      inKitchen('vat', t('Set {{tax}} rates', {tax})))),
+    !vat.number && h('div', {class: 'panel editor'}, h('h2', {}, t('Are you {{tax}} registered?', {tax})),
+      h('p', {}, tParts('If you are, {{enter}} before you take orders. Orders placed before that get no {{tax}} receipt.',
+        {tax, enter: inKitchen('vat', t('enter your {{tax}} number and rates', {tax}))}))),
+    h('div', {class: 'panel editor'}, h('h2', {}, t('Try it out')), h('p', {}, t('Place a first order. Each link opens a new tab.')), h('ol', {},
+      h('li', {}, tParts('{{open}}, and leave it open. Turn its sound on, and it rings for every order. When no kitchen is open for two minutes, orders for now pause until one is.',
+        {open: inKitchen('inbox', t('Open your kitchen'))})),
+      h('li', {}, h('a', {href: `/${address('menu', id, {postcode})}`, target: '_blank', id: 'to-order'}, t('Order as a customer')), '.'),
+      h('li', {}, t('In the kitchen, accept the order and cook it.'), ' ', delivers ? t('Then assign a driver or deliver it yourself.') : t('Then mark it as collected.'))),
+    h('p', {}, tParts('Then {{invite}}, and {{add}}.', {
+      invite: inKitchen('staff', delivers ? t('invite your drivers and cooks') : t('invite your staff')),
+      add: inKitchen('menu', t('add the rest of your menu')),
+    })),
+    h('p', {}, tParts('{{shop}} has the link and QR code to share with customers. Add your logo and a cover photo there.', {shop: inKitchen('shop', t('Your shop'))})),
+    h('p', {}, tParts('{{add}}, so that you are told when an order waits and no kitchen is open.',
+      {add: h('a', {href: '/#/account', target: '_blank', id: 'to-account'}, t('Add your email address'))}))),
     connections(), await machinesNotice(signal),
-    h('p', {}, h('a', {class: 'button', href: '#/'}, 'Go to the office'))];
+    h('p', {}, h('a', {class: 'button', href: '#/'}, t('Go to the office')))];
 }

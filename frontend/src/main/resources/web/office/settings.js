@@ -7,12 +7,13 @@ import {amountInput, penceOf, scaled, withSymbol} from '../shared/amounts.js';
 import {get, put} from '../shared/api.js';
 import {checkbox, field, h, notice, radio} from '../shared/dom.js';
 import {money} from '../shared/format.js';
+import {t, tParts} from '../shared/i18n.js';
 import {address} from '../shared/router.js';
 import {connectionNotices} from './connections.js';
 import {regionLine} from './region.js';
 import {mayRetain, retentionChoice} from './retention.js';
 
-const BUSINESSES = [['ONE_RESTAURANT', 'A single restaurant'], ['MARKETPLACE', 'A marketplace: several restaurants, each with its own owner']];
+const BUSINESSES = [['ONE_RESTAURANT', t('A single restaurant')], ['MARKETPLACE', t('A marketplace: several restaurants, each with its own owner')]];
 const FEE_PERCENT_MAX = 25;
 const FEE_PENCE_MAX = scaled(2_000);
 
@@ -26,9 +27,9 @@ export async function settingsView({leaving}) {
     (isMarketplace || saved.openToCouriers) && couriersChoice(saved.openToCouriers),
     feeChoice(saved.serviceFee), onlineChoice(saved, isMarketplace), retention].filter(Boolean);
   return [
-    h('h1', {}, 'Settings'), regionLine(),
+    h('h1', {}, t('Settings')), regionLine(),
     saving({
-      id: 'settings', label: 'Save settings', fields: () => site.fields,
+      id: 'settings', label: t('Save settings'), fields: () => site.fields,
       read() {
         const read = all.map(each => each.read());
         // Only what was changed here is sent, so that another operator's change stays.
@@ -37,16 +38,16 @@ export async function settingsView({leaving}) {
       },
       save: async (changes, key) => {
         if (!await mayRetain(changes.retentionMonths)) {
-          return [null, notice('info', h('p', {}, 'Nothing was saved.'))];
+          return [null, notice('info', h('p', {}, t('Nothing was saved.')))];
         }
         const {publicUrl = ''} = await put('/v1/settings', changes, {key});
         saved = {...saved, ...changes, publicUrl};
         retention.saved(saved.retentionMonths);
         site.fields['/publicUrl'].input.value = publicUrl;
-        return ['Saved. Existing orders keep their prices.', connectionNotices(leaving)];
+        return [t('Saved. Existing orders keep their prices.'), connectionNotices(leaving)];
       },
     }, all),
-    h('p', {}, h('a', {href: address('set-up')}, 'Open the set-up guide'), ' · ', h('a', {href: '/cluster'}, 'View cluster status')),
+    h('p', {}, h('a', {href: address('set-up')}, t('Open the set-up guide')), ' · ', h('a', {href: '/cluster'}, t('View cluster status'))),
   ];
 }
 
@@ -55,17 +56,17 @@ const group = (legend, read, ...content) => Object.assign(h('fieldset', {}, h('l
 
 /** @param business null if nothing is chosen yet */
 export function businessChoice(business) {
-  const element = group('Business type', () => ({business: element.querySelector(':checked').value}), BUSINESSES.map(([value, label]) =>
+  const element = group(t('Business type'), () => ({business: element.querySelector(':checked').value}), BUSINESSES.map(([value, label]) =>
     radio(label, {name: 'business', value, required: true, checked: value === business})));
   return element;
 }
 
 /** It also has `fields`, for the refusal of what was typed. */
 export function siteChoice(publicUrl = '') {
-  const url = field('Public address', {id: 'public-url', inputmode: 'url', autocapitalize: 'none', spellcheck: 'false', value: publicUrl},
-    publicUrl ? 'Where customers reach this site. Links in emails, invitations, previews and QR codes use this address.'
-      : 'Where customers reach this site, such as https://order.example.org. Links in emails, invitations, previews and QR codes use this address. Leave blank if you do not have one yet.');
-  return Object.assign(group('Your site', () => ({publicUrl: url.input.value.trim()}), url), {fields: {'/publicUrl': url}});
+  const url = field(t('Public address'), {id: 'public-url', inputmode: 'url', autocapitalize: 'none', spellcheck: 'false', value: publicUrl},
+    publicUrl ? t('Where customers reach this site. Links in emails, invitations, previews and QR codes use this address.')
+      : t('Where customers reach this site, such as https://order.example.org. Links in emails, invitations, previews and QR codes use this address. Leave blank if you do not have one yet.'));
+  return Object.assign(group(t('Your site'), () => ({publicUrl: url.input.value.trim()}), url), {fields: {'/publicUrl': url}});
 }
 
 /** Null in a country that the provider does not know. */
@@ -73,50 +74,50 @@ export function lookupsChoice(isOn) {
   if (!hasPositions) {
     return null;
   }
-  const on = checkbox('Look up postcodes with postcodes.io', {id: 'lookups', checked: isOn});
-  return group('Postcodes', () => ({postcodeLookups: on.input.checked}), on,
-    h('p', {class: 'hint'}, 'On: the server sends postcodes that people enter to postcodes.io, a free third-party service. ',
-      'The server sends no names, streets or orders. With postcode look-ups, restaurants can deliver by distance.'),
-    h('p', {class: 'hint'}, 'Off: no postcodes are sent for look-ups. Every UK postcode still works: restaurants list the districts that they deliver to, such as LS6.'));
+  const on = checkbox(t('Look up postcodes with postcodes.io'), {id: 'lookups', checked: isOn});
+  return group(t('Postcodes'), () => ({postcodeLookups: on.input.checked}), on,
+    h('p', {class: 'hint'}, t('On: the server sends postcodes that people enter to postcodes.io, a free third-party service.'), ' ',
+      t('The server sends no names, streets or orders. With postcode look-ups, restaurants can deliver by distance.')),
+    h('p', {class: 'hint'}, t('Off: no postcodes are sent for look-ups. Every UK postcode still works: restaurants list the districts that they deliver to, such as LS6.')));
 }
 
 function couriersChoice(isOpen) {
-  const open = checkbox('Let anyone who signs up deliver without approval', {id: 'open-to-couriers', checked: isOpen});
-  return group('Couriers', () => ({openToCouriers: open.input.checked}), open,
-    h('p', {class: 'hint'}, 'If this setting is on, anyone can claim a delivery and see the customer’s name, address and phone number. If it is off, you approve each courier.'));
+  const open = checkbox(t('Let anyone who signs up deliver without approval'), {id: 'open-to-couriers', checked: isOpen});
+  return group(t('Couriers'), () => ({openToCouriers: open.input.checked}), open,
+    h('p', {class: 'hint'}, t('If this setting is on, anyone can claim a delivery and see the customer’s name, address and phone number. If it is off, you approve each courier.')));
 }
 
 function onlineChoice({onlinePayments: isOn, playground: isPlayground}, isMarketplace) {
-  const on = checkbox('Customers can pay online, with Stripe', {id: 'online-payments', checked: isOn});
-  return group('Online payments', () => ({onlinePayments: on.input.checked}), on, playgroundNotice(),
-    h('p', {class: 'hint'}, !isPlayground && !isOn && [h('a', {href: address('stripe')}, 'Connect Stripe'), ' first. '],
-      isMarketplace ? 'Each restaurant ticks “Card online” in its kitchen, under Money. It also needs its Stripe account: enter that under Search.'
-        : '“Card online” must also be ticked in your kitchen, under Money.'));
+  const on = checkbox(t('Customers can pay online, with Stripe'), {id: 'online-payments', checked: isOn});
+  return group(t('Online payments'), () => ({onlinePayments: on.input.checked}), on, playgroundNotice(),
+    h('p', {class: 'hint'}, !isPlayground && !isOn && [tParts('{{connect}} first.', {connect: h('a', {href: address('stripe')}, t('Connect Stripe'))}), ' '],
+      isMarketplace ? t('Each restaurant ticks “Card online” in its kitchen, under Money. It also needs its Stripe account: enter that under Search.')
+        : t('“Card online” must also be ticked in your kitchen, under Money.')));
 }
 
 function feeChoice(fee) {
-  const charged = checkbox('Add a service fee to every delivery', {id: 'charged', checked: fee.maxPence > 0, onchange: () => turn()});
-  const percent = field('Percentage of the subtotal', {id: 'fee-percent', inputmode: 'numeric', required: true, value: String(fee.percent)},
-    `A whole number, up to ${FEE_PERCENT_MAX}.`);
-  const least = field(withSymbol('Minimum fee'), {id: 'fee-least', ...amountInput(fee.minPence, {maxPence: FEE_PENCE_MAX})}, 'Enter 0 for no minimum.');
-  const most = field(withSymbol('Maximum fee'), {id: 'fee-most', ...amountInput(fee.maxPence || undefined, {minPence: 1, maxPence: FEE_PENCE_MAX})},
-    `Every fee needs a maximum, up to ${money(FEE_PENCE_MAX)}.`);
+  const charged = checkbox(t('Add a service fee to every delivery'), {id: 'charged', checked: fee.maxPence > 0, onchange: () => turn()});
+  const percent = field(t('Percentage of the subtotal'), {id: 'fee-percent', inputmode: 'numeric', required: true, value: String(fee.percent)},
+    t('A whole number, up to {{most}}.', {most: FEE_PERCENT_MAX}));
+  const least = field(withSymbol(t('Minimum fee')), {id: 'fee-least', ...amountInput(fee.minPence, {maxPence: FEE_PENCE_MAX})}, t('Enter 0 for no minimum.'));
+  const most = field(withSymbol(t('Maximum fee')), {id: 'fee-most', ...amountInput(fee.maxPence || undefined, {minPence: 1, maxPence: FEE_PENCE_MAX})},
+    t('Every fee needs a maximum, up to {{amount}}.', {amount: money(FEE_PENCE_MAX)}));
   const amounts = h('div', {}, h('div', {class: 'pair'}, percent, least, most),
-    h('p', {class: 'hint'}, 'For a fixed fee, enter the same minimum and maximum. Customers see the fee before they order, and it has its own line in the takings.'));
+    h('p', {class: 'hint'}, t('For a fixed fee, enter the same minimum and maximum. Customers see the fee before they order, and it has its own line in the takings.')));
   const turn = () => {
     amounts.hidden = !charged.input.checked;
     // Disabled as well, because hidden fields would block the form.
     [percent, least, most].forEach(each => (each.input.disabled = amounts.hidden));
   };
   turn();
-  return group('Service fee', () => {
+  return group(t('Service fee'), () => {
     if (amounts.hidden) {
       return {serviceFee: {percent: 0, minPence: 0, maxPence: 0}};
     }
     const whole = /^\s*(\d+)(?:[.,]0*)?\s*%?\s*$/.exec(percent.input.value.normalize('NFKC'))?.[1];
     const serviceFee = {percent: Number(whole), minPence: penceOf(least), maxPence: penceOf(most)};
-    percent.say(serviceFee.percent <= FEE_PERCENT_MAX ? '' : `Enter a whole number from 0 to ${FEE_PERCENT_MAX}. Decimals are not supported.`);
-    most.say(serviceFee.maxPence < serviceFee.minPence ? `The maximum fee cannot be less than the minimum fee, ${money(serviceFee.minPence)}.` : '');
+    percent.say(serviceFee.percent <= FEE_PERCENT_MAX ? '' : t('Enter a whole number from 0 to {{most}}. Decimals are not supported.', {most: FEE_PERCENT_MAX}));
+    most.say(serviceFee.maxPence < serviceFee.minPence ? t('The maximum fee cannot be less than the minimum fee, {{amount}}.', {amount: money(serviceFee.minPence)}) : '');
     const wrong = amounts.querySelector('[aria-invalid]');
     wrong?.focus();
     return wrong ? null : {serviceFee};

@@ -5,9 +5,12 @@ import {playgroundNotice} from '../payments/methods.js';
 import {saving} from '../restaurants/kitchen-form.js';
 import {call, get, put} from '../shared/api.js';
 import {checkbox, confirmed, field, fill, h, notice} from '../shared/dom.js';
+import {t, tParts} from '../shared/i18n.js';
 import {address} from '../shared/router.js';
 import {optionNotices, SECRET, stored, STRIPE, upgradeNotice} from './connections.js';
 import {action, saying} from './parts.js';
+
+const BRAND = 'Stripe';
 
 /** A change makes several calls to Stripe. */
 const SLOW = {millis: 35_000};
@@ -22,8 +25,9 @@ export async function stripeView({leaving}) {
     await showOnline(first);
   }
   return [
-    h('h1', {}, 'Stripe'),
-    h('p', {}, 'With a ', h('a', {href: 'https://stripe.com', target: '_blank', rel: 'noopener'}, 'Stripe'), ' account, customers can pay by card online.'),
+    h('h1', {}, BRAND),
+    h('p', {}, tParts('With a {{stripe}} account, customers can pay by card online.',
+      {stripe: h('a', {href: 'https://stripe.com', target: '_blank', rel: 'noopener'}, BRAND)})),
     playgroundNotice(), first ? keyForm(first, showOnline) : upgradeNotice(), online,
   ];
 }
@@ -38,16 +42,16 @@ const hasKey = ({state, overriddenBy}) => state === 'STORED' || overriddenBy.som
 function keyForm(first, changed) {
   const state = h('div', {id: 'stripe-state'});
   const said = saying();
-  const key = field('Secret key', {id: 'stripe-key', ...SECRET, required: true},
-    'Copy it from “API keys” in Stripe’s dashboard. It starts with sk_, or rk_ for a restricted key. It is stored encrypted, and never shown.');
-  const test = action('Test connection', 'test-stripe', said, async () =>
-    notice('good', h('p', {}, await apply((await call('POST', `${STRIPE}/test`, undefined, SLOW)).json, 'Stripe accepts the key.'))));
-  const removal = action('Remove key', 'remove-stripe', said, async () =>
-    await confirmed('Remove the Stripe key?', 'Without a key, customers cannot pay online, and earlier payments can be refunded only in Stripe’s dashboard.', 'Remove', 'Keep')
-      && notice('info', h('p', {}, await apply(await change('DELETE'), 'The key is removed.'))));
+  const key = field(t('Secret key'), {id: 'stripe-key', ...SECRET, required: true},
+    t('Copy it from “API keys” in Stripe’s dashboard. It starts with sk_, or rk_ for a restricted key. It is stored encrypted, and never shown.'));
+  const test = action(t('Test connection'), 'test-stripe', said, async () =>
+    notice('good', h('p', {}, await apply((await call('POST', `${STRIPE}/test`, undefined, SLOW)).json, t('Stripe accepts the key.')))));
+  const removal = action(t('Remove key'), 'remove-stripe', said, async () =>
+    await confirmed(t('Remove the Stripe key?'), t('Without a key, customers cannot pay online, and earlier payments can be refunded only in Stripe’s dashboard.'), t('Remove'), t('Keep'))
+      && notice('info', h('p', {}, await apply(await change('DELETE'), t('The key is removed.')))));
   /** @param {Api<'StripeConnection'>} now */
   const show = now => fill(state, optionNotices(now.overriddenBy),
-    now.state === 'UNREADABLE' && notice('bad', h('p', {}, 'The key was stored with another cluster key, and cannot be read. Paste it again.')),
+    now.state === 'UNREADABLE' && notice('bad', h('p', {}, t('The key was stored with another cluster key, and cannot be read. Paste it again.'))),
     now.connection && h('div', {class: 'panel editor'}, now.state === 'STORED' && summary(now.connection, now.standIn),
       h('p', {class: 'actions'}, now.state === 'STORED' && test, removal)),
     now.warning && notice('warn', h('p', {}, now.warning)));
@@ -55,21 +59,21 @@ function keyForm(first, changed) {
   const apply = async (now, done) => {
     [said, form.querySelector('#stripe-said')].forEach(each => fill(each));
     if (!now) {
-      return 'Nothing was changed.';
+      return t('Nothing was changed.');
     }
     show(now);
     await changed(now);
     return done;
   };
   const form = saving({
-    id: 'stripe', label: 'Connect', fields: () => ({'/key': key}), read: () => ({key: key.input.value}), beside: null,
+    id: 'stripe', label: t('Connect'), fields: () => ({'/key': key}), read: () => ({key: key.input.value}), beside: null,
     /** @param {Api<'StripeKey'>} pasted */
     save: async pasted => {
       const now = await change('PUT', pasted);
       key.input.value = '';
-      return apply(now, 'Stripe is connected.');
+      return apply(now, t('Stripe is connected.'));
     },
-  }, key, h('p', {class: 'hint'}, 'Try a test key first. Pasting another key replaces it; payments in an earlier account can then be refunded only in Stripe’s dashboard.'));
+  }, key, h('p', {class: 'hint'}, t('Try a test key first. Pasting another key replaces it; payments in an earlier account can then be refunded only in Stripe’s dashboard.')));
   show(first);
   return [h('div', {class: 'editor'}, state, said), form];
 }
@@ -85,7 +89,8 @@ const change = (method, body) => call(method, STRIPE, body, SLOW).catch(async pr
   if (problem.code !== 'PAYMENTS_OPEN') {
     throw problem;
   }
-  const isSure = await confirmed('Payments are still open', `${problem.message} If you go on now, you must settle them in Stripe’s dashboard.`, 'Go on', 'Wait', {noFirst: true});
+  const isSure = await confirmed(t('Payments are still open'), `${problem.message} ${t('If you go on now, you must settle them in Stripe’s dashboard.')}`,
+    t('Go on'), t('Wait'), {noFirst: true});
   return isSure ? call(method, `${STRIPE}?abandonOpenPayments=true`, body, SLOW) : {json: null};
 }).then(({json}) => json);
 
@@ -95,17 +100,17 @@ const change = (method, body) => call(method, STRIPE, body, SLOW).catch(async pr
  */
 function summary({account, accountName, mode, webhook, webhookUrl}, isStandIn) {
   const webhooks = {
-    READY: h('p', {class: 'soft'}, 'Stripe reports payments to ', webhookUrl, '.'),
-    BY_OPTION: h('p', {class: 'soft'}, 'Stripe reports payments to the webhook that you made yourself.'),
-    OUTDATED: notice('warn', h('p', {}, 'The webhook does not match your settings. Press “Test connection” to mend it.')),
-    NO_ADDRESS: notice('warn', h('p', {}, 'This site has no public https address, so Stripe cannot report payments to it. Payments work, but can take a minute to show, ',
-      'and disputes a day. Enter the address in the ', h('a', {href: address('settings')}, 'settings'), ', and then test the connection.')),
+    READY: h('p', {class: 'soft'}, t('Stripe reports payments to {{url}}.', {url: webhookUrl})),
+    BY_OPTION: h('p', {class: 'soft'}, t('Stripe reports payments to the webhook that you made yourself.')),
+    OUTDATED: notice('warn', h('p', {}, t('The webhook does not match your settings. Press “Test connection” to mend it.'))),
+    NO_ADDRESS: notice('warn', h('p', {}, t('This site has no public https address, so Stripe cannot report payments to it. Payments work, but can take a minute to show, and disputes a day.'), ' ',
+      tParts('Enter the address in the {{settings}}, and then test the connection.', {settings: h('a', {href: address('settings')}, t('settings'))}))),
   };
   return [
-    h('h2', {}, 'Connected to ', h('bdi', {}, accountName ?? 'your account')),
-    h('p', {}, h('span', {class: `tag ${mode === 'LIVE' ? 'good' : 'warn'}`}, mode === 'LIVE' ? 'Live mode' : 'Test mode'), ' ', account),
-    mode === 'TEST' && h('p', {}, isStandIn ? 'A stand-in answers in place of Stripe, and no money moves.' : 'Only Stripe’s test cards work, and no money moves.',
-      ' Such orders still show as paid, so paste your live key before customers order.'),
+    h('h2', {}, tParts('Connected to {{account}}', {account: h('bdi', {}, accountName ?? t('your account_Stripe'))})),
+    h('p', {}, h('span', {class: `tag ${mode === 'LIVE' ? 'good' : 'warn'}`}, mode === 'LIVE' ? t('Live mode') : t('Test mode')), ' ', account),
+    mode === 'TEST' && h('p', {}, isStandIn ? t('A stand-in answers in place of Stripe, and no money moves.') : t('Only Stripe’s test cards work, and no money moves.'),
+      ' ', t('Such orders still show as paid, so paste your live key before customers order.')),
     webhooks[webhook],
   ];
 }
@@ -119,20 +124,20 @@ async function onlineForm(signal) {
   /** @type {Api<'Settings'>} */
   const settings = await get('/v1/settings', {signal});
   const isSingle = settings.business === 'ONE_RESTAURANT';
-  const on = checkbox('Customers can pay online', {id: 'pay-online', checked: settings.onlinePayments});
-  return [h('h2', {}, 'Online payments'), saving({
-    id: 'online', label: 'Save', read: () => ({onlinePayments: on.input.checked}), beside: null,
+  const on = checkbox(t('Customers can pay online'), {id: 'pay-online', checked: settings.onlinePayments});
+  return [h('h2', {}, t('Online payments')), saving({
+    id: 'online', label: t('Save'), read: () => ({onlinePayments: on.input.checked}), beside: null,
     /** @type {(wanted: {onlinePayments: boolean}, key: string) => Promise<string | [string, HTMLElement]>} */
     save: async (wanted, key) => {
       await put('/v1/settings', wanted, {key});
       if (!wanted.onlinePayments) {
-        return 'Saved. Customers pay at the door.';
+        return t('Saved. Customers pay at the door.');
       }
       if (!isSingle) {
-        return 'Saved. Enter each restaurant’s Stripe account under Search. Its owner then ticks “Card online” in the kitchen, under Money.';
+        return t('Saved. Enter each restaurant’s Stripe account under Search. Its owner then ticks “Card online” in the kitchen, under Money.');
       }
-      return await acceptOnline() ? 'Saved. Customers can now pay online.' : ['', notice('warn', h('p', {}, 'Saved. Now tick “Card online” in ',
-        h('a', {href: '/kitchen'}, 'your kitchen'), ', under Money, together with a way to pay at the door.'))];
+      return await acceptOnline() ? t('Saved. Customers can now pay online.') : ['', notice('warn', h('p', {},
+        tParts('Saved. Now tick “Card online” in {{kitchen}}, under Money, together with a way to pay at the door.', {kitchen: h('a', {href: '/kitchen'}, t('your kitchen'))})))];
     },
   }, on)];
 }

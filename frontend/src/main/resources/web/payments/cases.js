@@ -16,11 +16,11 @@ const LOOK_MILLIS = 60_000;
 export async function casesPanel(path, linkTo, leaving) {
   const page = cursor => get(withQuery(path, {cursor}), {signal: leaving});
   const row = order => h('li', {class: 'panel ticket', 'data-id': order.orderId},
-    h('h3', {}, order.number, h('bdi', {}, order.restaurantName ?? order.restaurantId ?? 'Unknown order')),
-    h('p', {class: 'soft small'}, `Since ${when(order.since)}`, order.restaurantName && [' · ', h('a', {href: linkTo(order.orderId)}, 'View order')]),
+    h('h3', {}, order.number, h('bdi', {}, order.restaurantName ?? order.restaurantId ?? t('Unknown order'))),
+    h('p', {class: 'soft small'}, t('Since {{time}}', {time: when(order.since)}), order.restaurantName && [' · ', h('a', {href: linkTo(order.orderId)}, t('View order'))]),
     order.cases.map(found => oneCase(path, order, found)));
-  return h('section', {id: 'cases', 'aria-labelledby': 'cases-title'}, h('h2', {id: 'cases-title'}, 'Payment issues'),
-    paged(await page(), page, row, 'No payments need attention.'));
+  return h('section', {id: 'cases', 'aria-labelledby': 'cases-title'}, h('h2', {id: 'cases-title'}, t('Payment issues')),
+    paged(await page(), page, row, t('No payments need attention.')));
 }
 
 function oneCase(path, order, found) {
@@ -32,13 +32,14 @@ function oneCase(path, order, found) {
     ? post(`/v1/orders/${encodeURIComponent(order.orderId)}/refunds/${encodeURIComponent(found.about)}/repaid`, {}, {key})
     : post(`${path}/tick-off`, {orderId: order.orderId, caseId: found.id}, {key});
   const isSure = () => isOwed
-    ? confirmed(`Has the customer received ${money(found.pence)}?`, 'This only records that you refunded the customer another way. No money will be sent.', 'Yes, mark as refunded', 'Not yet')
-    : confirmed('Mark this issue as resolved?', 'It will be removed from the restaurant’s list and the operators’ list. No money will be sent.', 'Yes, it is resolved', 'Not yet');
-  const tick = button(isOwed ? 'Mark as refunded manually' : 'Mark as resolved', async () => {
+    ? confirmed(t('Has the customer received {{amount}}?', {amount: money(found.pence)}),
+      t('This only records that you refunded the customer another way. No money will be sent.'), t('Yes, mark as refunded'), t('Not yet'))
+    : confirmed(t('Mark this issue as resolved?'), t('It will be removed from the restaurant’s list and the operators’ list. No money will be sent.'), t('Yes, it is resolved'), t('Not yet'));
+  const tick = button(isOwed ? t('Mark as refunded manually') : t('Mark as resolved'), async () => {
     if (await isSure()) {
       await send().then(() => {
         tick.remove();
-        fill(said, notice('good', h('p', {}, 'Resolved.'))).focus();
+        fill(said, notice('good', h('p', {}, t('Resolved.')))).focus();
       }, problem => fill(said, complaint(problem)));
     }
   }, {class: 'quiet', 'data-do': 'tick-off'});

@@ -5,6 +5,7 @@ import {amountInput, penceOf, withSymbol} from '../shared/amounts.js';
 import {get, post, remove, withQuery} from '../shared/api.js';
 import {button, complaint, confirmed, field, fill, h, submitted, trying} from '../shared/dom.js';
 import {money} from '../shared/format.js';
+import {t, tParts} from '../shared/i18n.js';
 import {paged} from '../shared/paged.js';
 
 const ALL = '/v1/vouchers';
@@ -14,26 +15,26 @@ export async function vouchersView({leaving}) {
   const list = h('div', {id: 'vouchers'});
   const show = async code => {
     const page = cursor => get(withQuery(ALL, {code, cursor}), {signal: leaving});
-    fill(list, paged(await page(), page, voucher => voucherRow(voucher, where(voucher.restaurantId)), code ? 'No voucher has this code.' : 'None yet.'));
+    fill(list, paged(await page(), page, voucher => voucherRow(voucher, where(voucher.restaurantId)), code ? t('No voucher has this code.') : t('None yet.')));
   };
   const showAgain = code => show(code).catch(problem => fill(list, complaint(problem)));
   await show();
-  return [h('h1', {}, 'Vouchers'), form(showAgain), h('h2', {}, 'Existing vouchers'), byCode(showAgain), list];
+  return [h('h1', {}, t('Vouchers')), form(showAgain), h('h2', {}, t('Existing vouchers')), byCode(showAgain), list];
 }
 
 function form(made) {
   const uses = {type: 'number', min: 1, max: USES_MAX, inputmode: 'numeric'};
-  const code = field('Code', {id: 'voucher-code', required: true, maxlength: 40, autocomplete: 'off', autocapitalize: 'characters'},
-    '3 to 32 letters, digits and dashes, such as PIZZA-5.');
-  const amount = field(withSymbol('Discount off the subtotal'), {id: 'voucher-amount', ...amountInput(undefined, {minPence: 1})});
-  const limit = field('Total uses', {id: 'voucher-limit', ...uses, required: true});
-  const each = field('Uses per customer', {id: 'voucher-each', ...uses}, 'Leave blank for no limit.');
+  const code = field(t('Code'), {id: 'voucher-code', required: true, maxlength: 40, autocomplete: 'off', autocapitalize: 'characters'},
+    t('3 to 32 letters, digits and dashes, such as PIZZA-5.'));
+  const amount = field(withSymbol(t('Discount off the subtotal')), {id: 'voucher-amount', ...amountInput(undefined, {minPence: 1})});
+  const limit = field(t('Total uses'), {id: 'voucher-limit', ...uses, required: true});
+  const each = field(t('Uses per customer'), {id: 'voucher-each', ...uses}, t('Leave blank for no limit.'));
   const element = saving({
-    id: 'voucher', label: 'Create voucher',
+    id: 'voucher', label: t('Create voucher'),
     fields: () => ({'/code': code, '/discountPence': amount, '/limit': limit, '/limitPerCustomer': each}),
     read: () => {
       if (Number(each.input.value) > Number(limit.input.value)) {
-        each.say('The uses per customer cannot be more than the total uses.');
+        each.say(t('The uses per customer cannot be more than the total uses.'));
         return null;
       }
       return {code: code.input.value, discountPence: penceOf(amount), limit: Number(limit.input.value),
@@ -43,18 +44,18 @@ function form(made) {
       const voucher = await post(ALL, wanted, {key});
       element.reset();
       await made();
-      return `Customers can use ${voucher.code} from now on.`;
+      return t('Customers can use {{code}} from now on.', {code: voucher.code});
     },
-  }, h('h2', {}, 'New voucher'), h('p', {class: 'hint'}, 'Valid at all restaurants.'),
+  }, h('h2', {}, t('New voucher')), h('p', {class: 'hint'}, t('Valid at all restaurants.')),
   h('div', {class: 'pair'}, code, amount, limit, each));
   return element;
 }
 
 function byCode(show) {
-  const code = field('Find by code', {id: 'voucher-find', type: 'search', maxlength: 40, autocomplete: 'off'},
-    'Vouchers from release 0.2.0 or earlier still work, but are not in the list. Find them by their code.');
+  const code = field(t('Find by code'), {id: 'voucher-find', type: 'search', maxlength: 40, autocomplete: 'off'},
+    t('Vouchers from release 0.2.0 or earlier still work, but are not in the list. Find them by their code.'));
   return h('form', {class: 'panel editor', onsubmit: submitted(() => show(code.input.value.trim()))},
-    code, h('button', {type: 'submit'}, 'Find'));
+    code, h('button', {type: 'submit'}, t('Find')));
 }
 
 /** @param more an element with what else the list says about the voucher */
@@ -62,7 +63,8 @@ export function voucherRow(first, more) {
   const element = h('li', {class: 'panel editor', 'data-voucher': first.code, tabindex: -1});
   const said = h('div');
   const end = async () => {
-    if (await confirmed(`Deactivate ${first.code}?`, 'New orders will not be able to use it, and the code cannot be reused. Existing orders keep their discount.', 'Deactivate', 'Keep active')) {
+    if (await confirmed(t('Deactivate {{code}}?', {code: first.code}),
+      t('New orders will not be able to use it, and the code cannot be reused. Existing orders keep their discount.'), t('Deactivate'), t('Keep active'))) {
       await trying(said, async () => {
         show(await remove(`${ALL}/${first.code}`));
         element.focus();
@@ -70,10 +72,11 @@ export function voucherRow(first, more) {
     }
   };
   const show = ({code, discountPence, used, limit, limitPerCustomer, ended}) => fill(element,
-    h('div', {class: 'row'}, h('h3', {}, `${code}: ${money(discountPence)} off`),
-      ended || used >= limit ? h('span', {class: 'tag'}, ended ? 'Inactive' : 'Used up') : h('span', {class: 'tag good'}, 'Running now')),
-    h('p', {}, `Uses: ${used} of ${limit}`, limitPerCustomer && `, at most ${limitPerCustomer} per customer`, '.'),
-    more, !ended && [said, h('p', {class: 'actions'}, button('Deactivate', end, {class: 'quiet', 'data-do': 'end', 'aria-label': `Deactivate ${code}`}))]);
+    h('div', {class: 'row'}, h('h3', {}, t('{{code}}: {{amount}} off', {code, amount: money(discountPence)})),
+      ended || used >= limit ? h('span', {class: 'tag'}, ended ? t('Inactive') : t('Used up')) : h('span', {class: 'tag good'}, t('Running now'))),
+    h('p', {}, limitPerCustomer ? t('Uses: {{used}} of {{limit}}, at most {{each}} per customer.', {used, limit, each: limitPerCustomer})
+      : t('Uses: {{used}} of {{limit}}.', {used, limit})),
+    more, !ended && [said, h('p', {class: 'actions'}, button(t('Deactivate'), end, {class: 'quiet', 'data-do': 'end', 'aria-label': t('Deactivate {{code}}', {code})}))]);
   return show(first);
 }
 
@@ -83,5 +86,5 @@ function where(id) {
   if (id) {
     get(`/v1/restaurants/${encodeURIComponent(id)}`).then(restaurant => fill(name, restaurant.name), () => {});
   }
-  return h('p', {class: 'soft'}, id ? ['Only at ', name] : 'At all restaurants');
+  return h('p', {class: 'soft'}, id ? tParts('Only at {{restaurant}}', {restaurant: name}) : t('At all restaurants'));
 }

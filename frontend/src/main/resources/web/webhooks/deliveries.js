@@ -2,9 +2,10 @@
 
 import {get, post, wait} from '../shared/api.js';
 import {fill, h} from '../shared/dom.js';
-import {clock, plural, when} from '../shared/format.js';
+import {clock, when} from '../shared/format.js';
+import {t} from '../shared/i18n.js';
 
-const STATES = {WAITING: ['warn', 'Waiting'], SENDING: ['', 'Being sent'], DELIVERED: ['good', 'Delivered'], GIVEN_UP: ['bad', 'Failed']};
+const STATES = {WAITING: ['warn', t('Waiting')], SENDING: ['', t('Being sent')], DELIVERED: ['good', t('Delivered_webhook')], GIVEN_UP: ['bad', t('Failed')]};
 /** A try takes at most 15 seconds. */
 const LOOKS_MAX = 40;
 const LOOK_MILLIS = 500;
@@ -19,7 +20,8 @@ export function deliveries(path, action, tried, leaving) {
   const element = h('div', {'data-deliveries': true, tabindex: -1});
   const ask = () => get(`${path}/deliveries`, {signal: leaving});
   const show = ({items}) => fill(element,
-    h('p', {class: 'soft small', role: 'status'}, items.length === 0 ? 'Nothing has been sent yet.' : `As of ${clock(Date.now())}. Only the last hundred are shown.`),
+    h('p', {class: 'soft small', role: 'status'}, items.length === 0 ? t('Nothing has been sent yet.')
+      : t('As of {{time}}. Only the last hundred are shown.', {time: clock(Date.now())})),
     h('ul', {class: 'plain'}, items.map(row)));
   /** Shows the answer, and looks again until the delivery has had more tries than these. */
   const follow = async (first, id, tries) => {
@@ -36,8 +38,9 @@ export function deliveries(path, action, tried, leaving) {
   const row = ({id, type, timestamp, orderNumber, state, tries, nextTryAt, note}) => h('li', {class: 'person', 'data-delivery': id},
     h('strong', {}, orderNumber && `${orderNumber}: `, type),
     h('span', {class: `tag ${STATES[state]?.[0] ?? ''}`}, STATES[state]?.[1] ?? state),
-    h('span', {class: 'soft small'}, `${when(timestamp)}, ${plural(tries, 'attempt')}. `, note, nextTryAt && ` Next attempt: ${when(nextTryAt)}.`),
-    action('Resend', 'resend', async () => follow(await post(`${path}/deliveries/${id}/resend`), id, tries)));
+    h('span', {class: 'soft small'}, t('{{time}}, {{count}} attempts.', {time: when(timestamp), count: tries}), ' ', note,
+      nextTryAt && [' ', t('Next attempt: {{time}}.', {time: when(nextTryAt)})]),
+    action(t('Resend'), 'resend', async () => follow(await post(`${path}/deliveries/${id}/resend`), id, tries)));
   return {
     element,
     load: async () => show(await ask()),

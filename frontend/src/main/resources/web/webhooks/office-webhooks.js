@@ -3,6 +3,7 @@
 import {saving} from '../restaurants/kitchen-form.js';
 import {get, put} from '../shared/api.js';
 import {field, h} from '../shared/dom.js';
+import {t} from '../shared/i18n.js';
 import {webhooksPanel} from './webhooks.js';
 
 const EXCEPTIONS = '/v1/address-exceptions';
@@ -10,20 +11,20 @@ const EXCEPTIONS = '/v1/address-exceptions';
 export async function officeWebhooksView({leaving}) {
   const [panel, {addresses}] = await Promise.all([webhooksPanel(undefined, leaving), get(EXCEPTIONS, {signal: leaving})]);
   return [
-    h('h1', {}, 'Webhooks'),
-    h('p', {class: 'soft'}, 'These webhooks receive order events from all restaurants, for example for a delivery fleet. A single restaurant’s webhooks are on its kitchen page.'),
+    h('h1', {}, t('Webhooks')),
+    h('p', {class: 'soft'}, t('These webhooks receive order events from all restaurants, for example for a delivery fleet. A single restaurant’s webhooks are on its kitchen page.')),
     panel, exceptions(addresses)];
 }
 
 function exceptions(addresses) {
-  const lines = field('Hosts and ports', {id: 'exception-lines', tag: 'textarea', rows: 3, value: addresses.join('\n'), autocapitalize: 'off', spellcheck: 'false'},
-    'One per line, such as till.lan:8080. Every owner can then send webhooks to any path on these hosts, even over plain http.');
+  const lines = field(t('Hosts and ports'), {id: 'exception-lines', tag: 'textarea', rows: 3, value: addresses.join('\n'), autocapitalize: 'off', spellcheck: 'false'},
+    t('One per line, such as till.lan:8080. Every owner can then send webhooks to any path on these hosts, even over plain http.'));
   return saving({
-    id: 'exceptions', label: 'Save exceptions',
+    id: 'exceptions', label: t('Save exceptions'),
     read: () => ({addresses: lines.input.value.split(/[\s,]+/).filter(Boolean)}),
     save: async (wanted, key) => {
       lines.input.value = (await put(EXCEPTIONS, wanted, {key})).addresses.join('\n');
-      return 'Saved. The change applies from the next attempt of each webhook delivery.';
+      return t('Saved. The change applies from the next attempt of each webhook delivery.');
     },
-  }, h('h2', {}, 'Exceptions'), h('p', {}, 'Webhooks are only sent to public addresses over https. List any other hosts they may call here.'), lines);
+  }, h('h2', {}, t('Exceptions')), h('p', {}, t('Webhooks are only sent to public addresses over https. List any other hosts they may call here.')), lines);
 }

@@ -3,6 +3,7 @@
 import {saving} from '../restaurants/kitchen-form.js';
 import {get, post, put, remove, withQuery} from '../shared/api.js';
 import {button, checkbox, confirmed, field, fill, h, trying} from '../shared/dom.js';
+import {t} from '../shared/i18n.js';
 import {copying} from '../shared/link-box.js';
 import {deliveries} from './deliveries.js';
 
@@ -10,21 +11,21 @@ const ALL = '/v1/webhooks';
 const TYPES = ['placed', 'accepted', 'expired', 'rejected', 'cancelled', 'preparing', 'ready', 'out_for_delivery', 'delivery_failed', 'completed',
   'delayed', 'shortened', 'handed_over', 'taken_back', 'claimed', 'unclaimed', 'refund', 'refund_failed', 'payment_released'];
 const STOPPED = {
-  OFF: 'This webhook was disabled, either manually or because the endpoint returned 410. Events that happen while it is disabled are never sent.',
-  OWNER_CHANGED: 'The restaurant’s owner has changed, so this webhook no longer receives events. Remove it, and add a new one if you need it.',
-  KEY_REPLACED: 'The cluster key was replaced, so this webhook’s signing secret no longer works. Remove it, and add a new one.',
+  OFF: t('This webhook was disabled, either manually or because the endpoint returned 410. Events that happen while it is disabled are never sent.'),
+  OWNER_CHANGED: t('The restaurant’s owner has changed, so this webhook no longer receives events. Remove it, and add a new one if you need it.'),
+  KEY_REPLACED: t('The cluster key was replaced, so this webhook’s signing secret no longer works. Remove it, and add a new one.'),
 };
 
 export const webhooksView = async ({argument: id, leaving}) => [
-  h('h1', {}, 'Webhooks'),
-  h('p', {class: 'soft'}, 'A webhook sends order events to other software, such as your till.'),
+  h('h1', {}, t('Webhooks')),
+  h('p', {class: 'soft'}, t('A webhook sends order events to other software, such as your till.')),
   await webhooksPanel(id, leaving)];
 
 /** @param restaurantId undefined for all restaurants */
 export async function webhooksPanel(restaurantId, leaving) {
   const list = h('ul', {class: 'plain', id: 'webhooks', tabindex: -1});
   const ask = () => get(withQuery(ALL, {restaurantId}), {signal: leaving});
-  const show = ({items}) => fill(list, items.length === 0 ? h('li', {class: 'none'}, 'None yet.') : items.map(webhook => card(webhook, ask, removed, leaving)));
+  const show = ({items}) => fill(list, items.length === 0 ? h('li', {class: 'none'}, t('None yet.')) : items.map(webhook => card(webhook, ask, removed, leaving)));
   // The card that had the focus is replaced.
   const removed = answer => show(answer).focus();
   const load = async () => show(await ask());
@@ -33,32 +34,32 @@ export async function webhooksPanel(restaurantId, leaving) {
 }
 
 function form(restaurantId, load) {
-  const url = field('Endpoint URL', {id: 'webhook-url', required: true, maxlength: 500, inputmode: 'url', autocomplete: 'off', autocapitalize: 'off'},
-    'Must start with https://. The endpoint receives customers’ names, addresses and phone numbers.');
+  const url = field(t('Endpoint URL'), {id: 'webhook-url', required: true, maxlength: 500, inputmode: 'url', autocomplete: 'off', autocapitalize: 'off'},
+    t('Must start with https://. The endpoint receives customers’ names, addresses and phone numbers.'));
   const ticks = TYPES.map(type => checkbox(type.replaceAll('_', ' '), {value: `order.${type}`}));
   const some = h('div', {class: 'ticks', hidden: true}, ticks);
-  const all = checkbox('All events, including any added in future releases', {id: 'all-events', checked: true, onchange: () => (some.hidden = all.input.checked)});
+  const all = checkbox(t('All events, including any added in future releases'), {id: 'all-events', checked: true, onchange: () => (some.hidden = all.input.checked)});
   const wrong = h('p', {class: 'wrong', role: 'alert'});
   return saving({
-    id: 'webhook', label: 'Add webhook',
+    id: 'webhook', label: t('Add webhook'),
     read() {
       const types = all.input.checked ? undefined : ticks.filter(each => each.input.checked).map(each => each.input.value);
-      wrong.textContent = types?.length === 0 ? 'Tick at least one event.' : '';
+      wrong.textContent = types?.length === 0 ? t('Tick at least one event.') : '';
       return wrong.textContent ? null : {restaurantId, url: url.input.value.trim(), types};
     },
     save: async (wanted, key) => {
       const {secret} = await post(ALL, wanted, {key});
       url.input.value = '';
       // The secret must be shown even if the list cannot be read.
-      const more = await load().then(() => '', () => ' Reload the page later to see it in the list.');
-      return [`Webhook added. It will receive events for orders placed from now on.${more}`, secretBox(secret)];
+      const more = await load().then(() => '', () => ` ${t('Reload the page later to see it in the list.')}`);
+      return [t('Webhook added. It will receive events for orders placed from now on.') + more, secretBox(secret)];
     },
-  }, h('h2', {}, 'New webhook'), url, h('fieldset', {}, h('legend', {}, 'Events to send'), all, some, wrong));
+  }, h('h2', {}, t('New webhook')), url, h('fieldset', {}, h('legend', {}, t('Events to send')), all, some, wrong));
 }
 
 function secretBox(value) {
-  const secret = field('Signing secret', {id: 'webhook-secret', readonly: true, value, onfocus: () => secret.input.select()},
-    'Enter this secret in the receiving software now. It will not be shown again.');
+  const secret = field(t('Signing secret'), {id: 'webhook-secret', readonly: true, value, onfocus: () => secret.input.select()},
+    t('Enter this secret in the receiving software now. It will not be shown again.'));
   return h('div', {}, secret, h('p', {class: 'actions'}, copying(secret.input, 'secret')));
 }
 
@@ -75,18 +76,18 @@ function card(first, ask, removed, leaving) {
   const last = deliveries(path, action, async () => show(ownIn(await ask())), leaving);
   const turn = on => async () => show(ownIn(await put(path, {on}))).focus();
   const drop = async () => {
-    if (await confirmed('Remove this webhook?', 'No more events will be sent to it, including pending ones. A new webhook will have a different signing secret.', 'Remove', 'Keep')) {
+    if (await confirmed(t('Remove this webhook?'), t('No more events will be sent to it, including pending ones. A new webhook will have a different signing secret.'), t('Remove'), t('Keep'))) {
       removed(await remove(path));
     }
   };
   const show = ({url, types, state}) => fill(head,
-    h('div', {class: 'row'}, h('h2', {}, url), h('span', {class: `tag ${state === 'ON' ? 'good' : 'warn'}`}, state === 'ON' ? 'Enabled' : 'Disabled')),
-    h('p', {class: 'soft small'}, types ? types.join(', ') : 'All events'),
+    h('div', {class: 'row'}, h('h2', {}, url), h('span', {class: `tag ${state === 'ON' ? 'good' : 'warn'}`}, state === 'ON' ? t('Enabled') : t('Disabled'))),
+    h('p', {class: 'soft small'}, types ? types.join(', ') : t('All events')),
     STOPPED[state] && h('p', {}, STOPPED[state]),
     h('p', {class: 'actions'},
-      action('View deliveries', 'deliveries', last.load),
-      state === 'ON' && [action('Send test event', 'test', last.test), action('Disable', 'off', turn(false))],
-      state === 'OFF' && action('Enable', 'on', turn(true)),
-      action('Remove', 'remove', drop)));
+      action(t('View deliveries'), 'deliveries', last.load),
+      state === 'ON' && [action(t('Send test event'), 'test', last.test), action(t('Disable'), 'off', turn(false))],
+      state === 'OFF' && action(t('Enable'), 'on', turn(true)),
+      action(t('Remove'), 'remove', drop)));
   return h('li', {class: 'panel editor webhook', 'data-webhook': first.id}, show(first), said, last.element);
 }

@@ -104,7 +104,7 @@ public final class PageTemplate {
         .toList();
   }
 
-  /** What i18n.js reads. A translated page can have English views. */
+  /** What i18n.js reads. */
   private String localeJson(Translator translator) {
     ObjectNode region = Json.mapper().valueToTree(translator.region().conventions());
     region.setAll(Json.mapper().<ObjectNode>valueToTree(translator.region()));
@@ -113,9 +113,6 @@ public final class PageTemplate {
     region.put("browserTimeZone", translator.region().timeZoneForBrowsers());
     ObjectNode page = catalogue(translator);
     page.set("region", region);
-    if (!translator.language().tag().equals(Language.ENGLISH)) {
-      page.set("english", catalogue(Translator.english(translator.region())));
-    }
     return scriptData(page);
   }
 

@@ -8,12 +8,15 @@ import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
 import grapevine.ordering.cluster.Settings;
+import grapevine.ordering.office.OfficeQuery;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -48,12 +51,17 @@ public final class WebPages {
           "webmanifest",
           "application/manifest+json");
 
+  private static final Duration OFFICE_PATIENCE = Duration.ofSeconds(1);
+
   /** Cached files by name. */
   private final Map<String, WebFile> files = new TreeMap<>();
 
   private final Map<String, PageTemplate> templates = new ConcurrentHashMap<>();
   private final ClusterEndpointWrapper calls;
   private final BiFunction<ApiRequest, Translator, CompletableFuture<WebFile>> start;
+
+  /** Once this is known, the office's page needs no search. */
+  private volatile boolean hasRestaurant;
 
   /**
    * @param start gives the customer's page for {@code /}
@@ -126,9 +134,44 @@ public final class WebPages {
   }
 
   private CompletableFuture<Reply> officePage(ApiRequest request) {
+    CompletableFuture<Void> refreshed = calls.recentSettings().refresh();
     return inRegion(
         request,
-        region -> done(template("office").render(Translator.english(region)).page(request)));
+        region ->
+            refreshed
+                .thenCompose(known -> isMarketplace(request))
+                .thenApply(isEnglishOnly -> renderOffice(request, region, isEnglishOnly)));
+  }
+
+  /** A marketplace's office is English, so it has no language picker. */
+  private Reply renderOffice(ApiRequest request, Region region, boolean isEnglishOnly) {
+    PageTemplate office =
+        templates.computeIfAbsent(
+            isEnglishOnly ? "office in English" : "office",
+            it -> new PageTemplate("office", translator -> Map.of("isEnglishOnly", isEnglishOnly)));
+    return isEnglishOnly
+        ? office.render(Translator.english(region)).page(request)
+        : office.render(PageTemplate.translatorFor(request, region)).translatedPage(200, request);
+  }
+
+  /**
+   * The settings also say MARKETPLACE until the owner of a new cluster has chosen. So, as in
+   * set-up.js, a marketplace counts only once it has a restaurant. False if the cluster does not
+   * tell in time.
+   */
+  private CompletableFuture<Boolean> isMarketplace(ApiRequest request) {
+    Optional<Settings> settings = calls.recentSettings().last();
+    if (settings.isEmpty() || settings.get().business() != Settings.Business.MARKETPLACE) {
+      return done(false);
+    }
+    if (settings.get().demo() || hasRestaurant) {
+      return done(true);
+    }
+    ApiCallContext call = calls.forPage(request);
+    return call.ask(new OfficeQuery.SearchRestaurants("", null))
+        .thenApply(seen -> hasRestaurant = !seen.answer().items().isEmpty())
+        .exceptionally(failure -> false)
+        .applyToEither(call.after(OFFICE_PATIENCE).thenApply(late -> false), found -> found);
   }
 
   /** It shows no money, and operators need it most while the cluster does not answer. */

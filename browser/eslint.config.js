@@ -34,11 +34,9 @@ export default [
     },
   },
   {
-    // The translated pages. The owner's views, the office and the cluster page are English.
-    files: inWeb(['{customer,courier,join,mail,privacy,receipt}', '{accounts,contacts,deliveries,dishes,erasure,messages,orders,payments,places,reviews,shared}/*',
-      'restaurants/{customer-*,kitchen-telephone}', 'takings/receipt-paper']),
-    // Parts of English views, and the reasons that orders store in English.
-    ignores: inWeb(['shared/{i18n,invitations,link-box,reasons}', 'payments/*case*']),
+    files: inWeb(['**/*']),
+    // The cluster page is English, the service worker has no catalogue, and orders store their reasons in English.
+    ignores: inWeb(['cluster', 'cluster/*', 'service-worker', 'shared/{i18n,reasons}']),
     rules: {'no-restricted-syntax': ['error', ...OLD_BROWSERS, ...CATALOGUE]},
   },
   {

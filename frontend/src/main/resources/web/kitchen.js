@@ -31,15 +31,15 @@ import {account, get, onSession} from './shared/api.js';
 import {startBanner} from './shared/banner.js';
 import {speakToTheKitchen} from './shared/dish-facts.js';
 import {button, field, h, notice, submitted} from './shared/dom.js';
-import {language, showInEnglish, t, tParts, view as catalogue} from './shared/i18n.js';
+import {t, tParts} from './shared/i18n.js';
 import {openingOf} from './shared/opening.js';
 import {runsOneRestaurant, showPlaces} from './shared/places.js';
 import {askRights, drivesFor, jobAt, kitchens, knowRights, may, onRights} from './shared/rights.js';
 import {address, go, place, start} from './shared/router.js';
+import {tax, TAX_TITLE} from './shared/tax-name.js';
 import {shopView} from './shops/kitchen-shop.js';
 import {historyView} from './takings/history.js';
 import {moneyView} from './takings/money.js';
-import {tax, TAX_TITLE} from './shared/tax-name.js';
 import {webhooksView} from './webhooks/webhooks.js';
 
 const main = document.getElementById('main');
@@ -62,20 +62,20 @@ const VIEWS = new Map([
   ['groups', {place: 'Menu', tab: t('Option groups'), needs: 'COOK', show: groupsView}],
   ['group', {partOf: 'groups', needs: 'MANAGE', show: groupView}],
 
-  ['offers', {place: 'Offers', tab: 'Offers', needs: 'MANAGE', show: offersView}],
+  ['offers', {place: 'Offers', tab: t('Offers'), needs: 'MANAGE', show: offersView}],
   ['offer', {partOf: 'offers', needs: 'MANAGE', show: offerView}],
   ['vouchers', {partOf: 'offers', needs: 'MANAGE', show: offersView}],
 
-  ['money', {place: 'Money', tab: 'Takings', needs: 'MANAGE', show: moneyView}],
-  ['payments', {place: 'Money', tab: 'Payments', needs: 'MANAGE', show: withCases(paymentsView)}],
+  ['money', {place: 'Money', tab: t('Takings'), needs: 'MANAGE', show: moneyView}],
+  ['payments', {place: 'Money', tab: t('Payments'), needs: 'MANAGE', show: withCases(paymentsView)}],
   ['vat', {place: 'Money', tab: TAX_TITLE, needs: 'MANAGE', show: vatView}],
 
-  ['hours', {place: 'Settings', tab: 'Hours', needs: 'COOK', show: allHours}],
-  ['terms', {place: 'Settings', tab: 'Delivery', needs: 'MANAGE', show: context => termsView(context, driversChoice(context))}],
-  ['shop', {place: 'Settings', tab: 'Shop', needs: 'MANAGE', show: shopView}],
-  ['profile', {place: 'Settings', tab: 'Profile', needs: 'MANAGE', show: profileView}],
-  ['staff', {place: 'Settings', tab: 'Staff', needs: 'OWN', show: staffView}],
-  ['webhooks', {place: 'Settings', tab: 'Webhooks', needs: 'OWN', show: webhooksView}],
+  ['hours', {place: 'Settings', tab: t('Hours'), needs: 'COOK', show: allHours}],
+  ['terms', {place: 'Settings', tab: t('Delivery'), needs: 'MANAGE', show: context => termsView(context, driversChoice(context))}],
+  ['shop', {place: 'Settings', tab: t('Shop'), needs: 'MANAGE', show: shopView}],
+  ['profile', {place: 'Settings', tab: t('Profile'), needs: 'MANAGE', show: profileView}],
+  ['staff', {place: 'Settings', tab: t('Staff'), needs: 'OWN', show: staffView}],
+  ['webhooks', {place: 'Settings', tab: t('Webhooks'), needs: 'OWN', show: webhooksView}],
 ]);
 
 /** What the last view of a restaurant was made for: {accountId, id, permissions, hasWorked}. */
@@ -117,20 +117,13 @@ const restaurants = all => [
 function none(me, again) {
   if (mayOpen()) {
     return [notice('info', h('p', {}, t('Your account has no restaurant yet. Do you want to open one?')),
-      h('p', {}, t('If your restaurant is already on Grapevine, ask an operator to assign it to you.'))), englishOpeningForm()];
+      h('p', {}, t('If your restaurant is already on Grapevine, ask an operator to assign it to you.'))), openingForm()];
   }
   return me.role !== 'OPERATOR' && [
     notice('warn', h('p', {}, t('{{name}} is not on the staff of any restaurant. Ask the owner for an invitation link, or log in with a different account.', {name: me.name})),
       drivesFor().length > 0 && h('p', {}, tParts('Drivers can find their orders on {{link}}.', {link: h('a', {href: '/courier'}, t('the deliveries page'))}))),
     loginForm({canSignUp: false, done: again}),
   ];
-}
-
-function englishOpeningForm() {
-  showInEnglish(true);
-  const form = openingForm();
-  showInEnglish(main.lang !== language);
-  return h('div', {lang: 'en'}, form);
 }
 
 /** Null for a restaurant whose opening was interrupted: it has an owner, but no name yet. */
@@ -152,24 +145,14 @@ function byId() {
     id, h('p', {class: 'actions'}, h('button', {type: 'submit', class: 'main'}, t('Open_verb')), toOffice()));
 }
 
-const languageOfTab = ({place: itsPlace}) => ['Orders', 'Menu'].includes(itsPlace) ? language : 'en';
-
-/** A cook's views are all translated. For those who manage the restaurant, only the place "Orders" is. */
-function isEnglish(name, id) {
-  const view = VIEWS.get(name);
-  return view ? view.place !== 'Orders' && may('MANAGE', id) && may(view.needs, id) : name === 'open' && Boolean(account());
-}
-
 /** Shows the places of the current restaurant, and follows its orders. */
 function links() {
   const {name, argument: id} = place();
   const isAt = VIEWS.has(name) && may('COOK', id);
   const here = VIEWS.get(name)?.partOf ?? name;
   const tabs = [...VIEWS].filter(([, {tab, needs}]) => tab && may(needs, id)).map(([view, each]) => ({...each, href: address(view, id), isCurrent: view === here}));
-  const office = account()?.role === 'OPERATOR' ? [{place: 'Settings', tab: 'Site settings', href: `/office${address('settings')}`}] : [];
-  showPlaces(isAt ? [...tabs, ...office].map(each => ({...each, lang: languageOfTab(each)})) : [], PLACES);
-  showInEnglish(isEnglish(name, id));
-  main.lang = catalogue.language;
+  const office = account()?.role === 'OPERATOR' ? [{place: 'Settings', tab: t('Site settings'), href: `/office${address('settings')}`}] : [];
+  showPlaces(isAt ? [...tabs, ...office] : [], PLACES);
   document.getElementById('account-link').hidden = !account();
   document.body.classList.toggle('on-board', isAt && name === 'inbox');
   if (VIEWS.has(name) || !account()) {
@@ -219,11 +202,12 @@ async function allHours(context) {
     return pauseView(context);
   }
   const [[title, ...week], dates] = await Promise.all([hoursView(context), datesView(context)]);
-  return [title, context.query.get('next') && notice('info', h('p', {}, 'Your restaurant is closed until you set its opening hours. Then ',
-    h('a', {href: address('menu', context.argument), id: 'next'}, 'add your dishes'), ' and choose ',
-    h('a', {href: address('payments', context.argument)}, 'how customers pay'), `. If you are ${tax} registered, `,
-    h('a', {href: address('vat', context.argument)}, `enter your ${tax} number and rates`), '. ',
-    h('a', {href: address('shop', context.argument)}, 'Your shop'), ' has the link to share with customers.')), week, dates];
+  return [title, context.query.get('next') && notice('info', h('p', {}, tParts('Your restaurant is closed until you set its opening hours. Then {{dishes}} and choose {{payments}}.', {
+    dishes: h('a', {href: address('menu', context.argument), id: 'next'}, t('add your dishes')),
+    payments: h('a', {href: address('payments', context.argument)}, t('how customers pay')),
+  }), ' ',
+  tParts('If you are {{tax}} registered, {{link}}.', {tax, link: h('a', {href: address('vat', context.argument)}, t('enter your {{tax}} number and rates', {tax}))}), ' ',
+  tParts('{{shop}} has the link to share with customers.', {shop: h('a', {href: address('shop', context.argument)}, t('Your shop'))}))), week, dates];
 }
 
 speakToTheKitchen();

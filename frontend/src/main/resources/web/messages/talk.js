@@ -3,7 +3,7 @@
 import {get, newKey, post} from '../shared/api.js';
 import {button, every, field, fill, h, notice} from '../shared/dom.js';
 import {when} from '../shared/format.js';
-import {retranslated, t} from '../shared/i18n.js';
+import {t} from '../shared/i18n.js';
 import {lastOf} from '../shared/old-browsers.js';
 
 const LOOK_MILLIS = 5_000;
@@ -80,7 +80,7 @@ export function customerTalk(path, leaving) {
     list, writing(path, look));
 }
 
-const NAMES_FOR_WORKERS = retranslated(() => ({customer: t('Customer'), restaurant: t('Restaurant'), courier: t('Courier'), operator: t('Operator')}));
+const NAMES_FOR_WORKERS = {customer: t('Customer'), restaurant: t('Restaurant'), courier: t('Courier'), operator: t('Operator')};
 
 /**
  * The messages about one order, for the restaurant, the courier and operators.

@@ -1,6 +1,7 @@
 // A field for choosing some dishes and whole headings of the menu.
 
 import {answerOf, checkbox, field, h} from '../shared/dom.js';
+import {t} from '../shared/i18n.js';
 import {namesOf} from '../shared/offer-terms.js';
 
 /**
@@ -16,7 +17,7 @@ export function dishSelection(label, id, dishes, first = {}) {
     element.input.dispatchEvent(new Event('input', {bubbles: true}));
   }});
   const show = () => {
-    element.input.textContent = namesOf(chosen, dishes).join(', ') || 'Choose dishes';
+    element.input.textContent = namesOf(chosen, dishes).join(', ') || t('Choose dishes');
     element.input.setAttribute('aria-label', `${label}: ${element.input.textContent}`);
   };
   element.read = () => chosen.itemIds.length + chosen.headings.length > 0 ? chosen : undefined;
@@ -28,15 +29,15 @@ export function dishSelection(label, id, dishes, first = {}) {
 async function choose(title, all, chosen) {
   const dishes = all.filter(dish => dish.onMenu || chosen.itemIds.includes(dish.id) || chosen.headings.includes(dish.category));
   const groups = [...new Set(dishes.map(dish => dish.category))].map(name => group(name, dishes.filter(dish => dish.category === name), chosen));
-  const search = field('Search the menu', {id: 'dish-search', type: 'search', placeholder: 'Search', autocomplete: 'off',
+  const search = field(t('Search the menu'), {id: 'dish-search', type: 'search', placeholder: t('Search'), autocomplete: 'off',
     oninput: () => groups.forEach(each => each.filter(search.input.value.trim().toLowerCase()))});
   search.dataset.icon = 'search';
   const dialog = h('dialog', {class: 'sheet selecting', 'aria-labelledby': 'selecting'},
     h('h2', {id: 'selecting', tabindex: -1, autofocus: true}, title),
-    h('p', {class: 'soft small'}, dishes.length > 0 ? 'A heading also covers the dishes that you add to it later.' : 'Your menu has no dishes yet.'),
+    h('p', {class: 'soft small'}, dishes.length > 0 ? t('A heading also covers the dishes that you add to it later.') : t('Your menu has no dishes yet.')),
     search, groups,
-    h('p', {class: 'actions'}, h('button', {type: 'button', class: 'quiet', onclick: () => dialog.close('')}, 'Cancel'),
-      h('button', {type: 'button', class: 'main', onclick: () => dialog.close('done')}, 'Done')));
+    h('p', {class: 'actions'}, h('button', {type: 'button', class: 'quiet', onclick: () => dialog.close('')}, t('Cancel')),
+      h('button', {type: 'button', class: 'main', onclick: () => dialog.close('done')}, t('Done'))));
   return await answerOf(dialog) === 'done'
     ? {itemIds: groups.flatMap(each => each.itemIds()), headings: groups.flatMap(each => each.headings())} : null;
 }

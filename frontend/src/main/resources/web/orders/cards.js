@@ -6,7 +6,7 @@ import {account, newKey, post} from '../shared/api.js';
 import {call, lineFacts} from '../shared/dish-facts.js';
 import {button, collapsible, confirmed, field, fill, h, notice, setText, submitted, unlessBusy} from '../shared/dom.js';
 import {addressLines, clock, dishName, ERASED, money, partLabel, typed, when} from '../shared/format.js';
-import {region, retranslated, t, tParts} from '../shared/i18n.js';
+import {region, t, tParts} from '../shared/i18n.js';
 import {cooksAt} from '../shared/rights.js';
 import {idCheckForm} from './id-check.js';
 
@@ -247,7 +247,7 @@ const hasCash = order => order.payment?.method !== 'CASH' || toCollect(order) ==
   || confirmed(t('Have you taken {{amount}} in cash?', {amount: money(toCollect(order))}),
     t('Order {{number}} will be recorded as paid.', {number: order.number}), t('Yes, cash taken'), t('Not yet'));
 
-const LAST_STEPS = retranslated(() => ({DELIVERY: ['deliver', t('Delivered'), t('ID checked, delivered')], COLLECTION: ['collect', t('Collected'), t('ID checked, collected')]}));
+const LAST_STEPS = {DELIVERY: ['deliver', t('Delivered'), t('ID checked, delivered')], COLLECTION: ['collect', t('Collected'), t('ID checked, collected')]};
 
 /** The last step, at the door or the counter: {buttons, form}. The form is for a customer without proof of age. */
 export function completion(order, command) {

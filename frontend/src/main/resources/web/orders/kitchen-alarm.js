@@ -2,7 +2,7 @@
 
 import {fill, h} from '../shared/dom.js';
 import {clock, dishName} from '../shared/format.js';
-import {pageText as t} from '../shared/i18n.js';
+import {t} from '../shared/i18n.js';
 import {address, place} from '../shared/router.js';
 import {ring, startReadiness} from './kitchen-ready.js';
 import {onOrders} from './kitchen-watch.js';

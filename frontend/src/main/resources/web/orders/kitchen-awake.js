@@ -1,6 +1,6 @@
 // Keeps the screen on, because a tablet that sleeps neither shows orders nor rings.
 
-import {pageText as t} from '../shared/i18n.js';
+import {t} from '../shared/i18n.js';
 
 /** Browsers have it only with https, and Safari since 16.4. */
 const locks = navigator.wakeLock ?? null;

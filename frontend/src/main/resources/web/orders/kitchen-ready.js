@@ -2,7 +2,7 @@
 // go to sleep.
 
 import {button, fill, h} from '../shared/dom.js';
-import {pageText as t} from '../shared/i18n.js';
+import {t} from '../shared/i18n.js';
 import {read, write} from '../shared/store.js';
 import {keepAwake, whySleeps} from './kitchen-awake.js';
 import {canRing, checkSound, obeysSilentMode, playTones, startSound} from './kitchen-sound.js';

@@ -2,9 +2,9 @@
 
 import {h, notice} from '../shared/dom.js';
 import {isOver, money} from '../shared/format.js';
-import {retranslated, t} from '../shared/i18n.js';
+import {t} from '../shared/i18n.js';
 
-const HOW = retranslated(() => ({CASH: t('cash'), CARD_AT_DOOR: t('card')}));
+const HOW = {CASH: t('cash'), CARD_AT_DOOR: t('card')};
 
 /** A front end of an earlier release does not say it, and knows only the door. */
 export const toCollect = order => order.toCollectPence ?? order.totalPence;

@@ -2,15 +2,15 @@
 
 import {get} from '../shared/api.js';
 import {fill, h, notice, radio} from '../shared/dom.js';
-import {retranslated, t} from '../shared/i18n.js';
+import {t} from '../shared/i18n.js';
 import {read, write} from '../shared/store.js';
 
-export const METHOD_LABELS = retranslated(() => ({CASH: t('Cash'), CARD_AT_DOOR: t('Card at the door'), ONLINE: t('Card online')}));
+export const METHOD_LABELS = {CASH: t('Cash'), CARD_AT_DOOR: t('Card at the door'), ONLINE: t('Card online')};
 /** Where and how an order is paid in person, by service and method. These fit into each language's sentences with {{how}}. */
-const IN_PERSON = retranslated(() => ({
+const IN_PERSON = {
   DELIVERY: {ANY: t('at the door'), CASH: t('at the door, in cash'), CARD_AT_DOOR: t('at the door, by card')},
   COLLECTION: {ANY: t('on collection'), CASH: t('on collection, in cash'), CARD_AT_DOOR: t('on collection, by card')},
-}));
+};
 
 export const methodLabel = (method, service) => method === 'CARD_AT_DOOR' && service === 'COLLECTION' ? t('Card at the counter') : METHOD_LABELS[method];
 

@@ -4,18 +4,18 @@ import {amountInput, penceOf, withSymbol, written} from '../shared/amounts.js';
 import {get, newKey, post} from '../shared/api.js';
 import {button, collapsible, complaint, confirmed, field, fill, h, notice, select, submitted, unlessBusy} from '../shared/dom.js';
 import {dishName, money, typed as typedText, when} from '../shared/format.js';
-import {retranslated, t} from '../shared/i18n.js';
+import {t} from '../shared/i18n.js';
 import {reasonText} from '../shared/reasons.js';
 import {collected, isPaidAtCounter, overpaid, refundedPence} from './due.js';
 
-const STATES = retranslated(() => ({
+const STATES = {
   WANTED: t('not sent to Stripe yet'),
   PENDING: t('pending with Stripe'),
   DONE: t('sent to the card'),
   FAILED: t('failed'),
   STOPPED: t('not made'),
   BY_HAND: t('refunded directly by the restaurant'),
-}));
+};
 const REASON_CHARS_MAX = 500;
 /** In place of a line's index. */
 const DELIVERY_FEE = 'delivery';

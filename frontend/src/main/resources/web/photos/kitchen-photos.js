@@ -2,7 +2,7 @@
 
 import {get} from '../shared/api.js';
 import {answerOf, button, field, fill, h} from '../shared/dom.js';
-import {plural} from '../shared/format.js';
+import {t} from '../shared/i18n.js';
 import {picture} from '../shared/picture.js';
 import {address} from '../shared/router.js';
 import {batchOf} from './batch.js';
@@ -10,17 +10,17 @@ import {photoOrNull, picturesOf} from './dish-photos.js';
 import {plain} from './matching.js';
 import {PICTURE_TYPES} from './upload.js';
 
-const BUSY = {waiting: 'Waiting', sending: 'Uploading…', giving: 'Saving…'};
+const BUSY = {waiting: t('Waiting'), sending: t('Uploading…'), giving: t('Saving…')};
 
 export async function photosView({argument: id, leaving}) {
   const batch = batchOf(id);
   const [menu, pictures] = await Promise.all([get(`/v1/restaurants/${encodeURIComponent(id)}/menu/items`, {signal: leaving}), picturesOf(id, leaving)]);
   Object.assign(batch, {dishes: menu.items, pictures});
-  const chooser = field('Choose photos', {type: 'file', id: 'photo-files', multiple: true, accept: PICTURE_TYPES, onchange: ({target}) => {
+  const chooser = field(t('Choose photos'), {type: 'file', id: 'photo-files', multiple: true, accept: PICTURE_TYPES, onchange: ({target}) => {
     batch.add([...target.files]);
     target.value = '';
-  }}, 'Choose as many JPEG, PNG or WebP files as you like. A file named after a dish, such as leek-pie.jpg, is added to that dish automatically.');
-  const bar = h('progress', {'aria-label': 'Photos uploaded'});
+  }}, t('Choose as many JPEG, PNG or WebP files as you like. A file named after a dish, such as leek-pie.jpg, is added to that dish automatically.'));
+  const bar = h('progress', {'aria-label': t('Photos uploaded')});
   const summary = h('p', {id: 'photo-summary', role: 'status'});
   const list = h('ul', {class: 'plain photo-list'});
   const rows = new Map();
@@ -36,10 +36,10 @@ export async function photosView({argument: id, leaving}) {
   bar.hidden = true;
   batch.entries.forEach(batch.listener);
   return [
-    h('h1', {}, 'Add photos'),
-    h('p', {class: 'soft'}, 'We rotate and resize each photo, and remove its location data. Customers see it as soon as it is assigned to a dish.'),
+    h('h1', {}, t('Add photos')),
+    h('p', {class: 'soft'}, t('We rotate and resize each photo, and remove its location data. Customers see it as soon as it is assigned to a dish.')),
     h('div', {class: 'panel photo-choice'}, chooser, bar, summary), list,
-    h('p', {}, h('a', {href: address('menu', id)}, 'Back to the menu')),
+    h('p', {}, h('a', {href: address('menu', id)}, t('Back to the menu'))),
   ];
 }
 
@@ -47,10 +47,10 @@ function summaryOf(batch) {
   const busy = batch.count('waiting', 'sending');
   const [given, loose, failed] = ['given', 'loose', 'failed'].map(state => batch.count(state));
   return [
-    busy > 0 && `Uploading ${batch.entries.length - busy + 1} of ${batch.entries.length}. Keep this tab open.`,
-    given > 0 && `${plural(given, 'photo is', 'photos are')} on the menu.`,
-    loose > 0 && `${plural(loose, 'photo needs', 'photos need')} a dish.`,
-    failed > 0 && `${plural(failed, 'file has', 'files have')} failed.`,
+    busy > 0 && t('Uploading {{number}} of {{total}}. Keep this tab open.', {number: batch.entries.length - busy + 1, total: batch.entries.length}),
+    given > 0 && t('{{count}} photos are on the menu.', {count: given}),
+    loose > 0 && t('{{count}} photos need a dish.', {count: loose}),
+    failed > 0 && t('{{count}} files have failed.', {count: failed}),
   ].filter(Boolean).join(' ');
 }
 
@@ -70,7 +70,7 @@ function draw(row, entry, batch, fallback) {
   hadFocus && row.focus({preventScroll: true});
 }
 
-const wordsFor = ({state, dish}) => BUSY[state] ?? {failed: 'Upload failed', loose: 'Which dish is this?'}[state] ?? dish.name;
+const wordsFor = ({state, dish}) => BUSY[state] ?? {failed: t('Upload failed'), loose: t('Which dish is this?')}[state] ?? dish.name;
 
 function actionsFor(entry, batch) {
   const action = (name, label, work, kind = 'quiet') =>
@@ -79,17 +79,18 @@ function actionsFor(entry, batch) {
     const dish = await chosenDish(entry, batch);
     dish && await batch.give(entry, dish);
   };
-  const drop = action('drop', 'Skip', () => batch.leaveOut(entry));
+  const drop = action('drop', t('Skip'), () => batch.leaveOut(entry));
   if (entry.state === 'failed') {
-    return [action('again', 'Try again', () => batch.send(entry), ''), drop];
+    return [action('again', t('Try again'), () => batch.send(entry), ''), drop];
   }
   if (entry.state === 'given') {
-    return action('choose', 'Change dish', choose);
+    return action('choose', t('Change dish'), choose);
   }
   const {suggested} = entry;
-  const verb = suggested && photoOrNull(batch.pictures.get(suggested.id)) ? 'Replace the photo of' : 'Use for';
-  return [suggested && action('suggested', `${verb} ${suggested.name}`, () => batch.give(entry, suggested), 'main'),
-    action('choose', 'Choose dish', choose, suggested ? 'quiet' : 'main'), drop];
+  const label = suggested && (photoOrNull(batch.pictures.get(suggested.id))
+    ? t('Replace the photo of {{name}}', {name: suggested.name}) : t('Use for {{name}}', {name: suggested.name}));
+  return [suggested && action('suggested', label, () => batch.give(entry, suggested), 'main'),
+    action('choose', t('Choose dish'), choose, suggested ? 'quiet' : 'main'), drop];
 }
 
 /** Dishes without a photo come first, so that the next one is near the top. */
@@ -99,14 +100,14 @@ async function chosenDish(entry, {dishes, pictures}) {
   const list = h('ul', {class: 'plain dish-choices'});
   const show = typed => {
     const found = sorted.filter(dish => plain(dish.category + dish.name).includes(plain(typed)));
-    fill(list, found.length === 0 ? h('li', {}, 'No matching dish. Add it to your menu first, then come back.') : found.map(dish =>
+    fill(list, found.length === 0 ? h('li', {}, t('No matching dish. Add it to your menu first, then come back.')) : found.map(dish =>
       h('li', {}, h('button', {type: 'button', class: 'quiet', 'data-choice': dish.id, onclick: () => dialog.close(`dish ${dish.id}`)}, h('span', {}, dish.name, ' ',
-        h('span', {class: 'soft small'}, dish.category, !dish.onMenu && ' · off the menu', has(dish) && ' · replaces its photo'))))));
+        h('span', {class: 'soft small'}, dish.category, !dish.onMenu && [' · ', t('off the menu')], has(dish) && [' · ', t('replaces its photo')]))))));
   };
   const dialog = h('dialog', {'aria-labelledby': 'which-dish'},
-    h('div', {class: 'photo-asked'}, picture(entry.picture, 'small'), h('h2', {id: 'which-dish'}, 'Which dish is this?'),
-      h('button', {type: 'button', class: 'quiet', onclick: () => dialog.close('')}, 'Cancel')),
-    field('Search dishes', {type: 'search', id: 'dish-search', autocomplete: 'off', oninput: ({target}) => show(target.value)}), list);
+    h('div', {class: 'photo-asked'}, picture(entry.picture, 'small'), h('h2', {id: 'which-dish'}, t('Which dish is this?')),
+      h('button', {type: 'button', class: 'quiet', onclick: () => dialog.close('')}, t('Cancel'))),
+    field(t('Search dishes'), {type: 'search', id: 'dish-search', autocomplete: 'off', oninput: ({target}) => show(target.value)}), list);
   show('');
   const answer = await answerOf(dialog);
   return dishes.find(dish => answer === `dish ${dish.id}`);

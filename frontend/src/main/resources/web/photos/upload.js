@@ -2,6 +2,7 @@
 
 import {ask, Problem} from '../shared/api.js';
 import {button, field, fill, h} from '../shared/dom.js';
+import {t} from '../shared/i18n.js';
 import {pictureUrl} from '../shared/picture.js';
 
 /** With these types, an iPhone turns its HEIC photos into JPEG when they are chosen. */
@@ -15,11 +16,11 @@ const SEND_MILLIS = 600_000;
 export async function uploadPhoto(restaurantId, file) {
   if (file.size > MEGABYTES_MAX * 2 ** 20) {
     // The front end would say the same, but only after the phone has sent it all.
-    throw new Problem('BODY_TOO_LARGE', `The file is larger than ${MEGABYTES_MAX} MB. Choose a smaller one.`, {retryable: false});
+    throw new Problem('BODY_TOO_LARGE', t('The file is larger than {{size}} MB. Choose a smaller one.', {size: MEGABYTES_MAX}), {retryable: false});
   }
   // Otherwise a file that has been moved would look like a lost connection.
   await file.slice(0, 1).arrayBuffer().catch(() => {
-    throw new Problem('UNREADABLE', 'This file cannot be opened. Save it on this device, and choose it again.', {retryable: false});
+    throw new Problem('UNREADABLE', t('This file cannot be opened. Save it on this device, and choose it again.'), {retryable: false});
   });
   const path = `/v1/restaurants/${encodeURIComponent(restaurantId)}/photos`;
   return (await ask(path, file, {millis: SEND_MILLIS})).picture;
@@ -31,12 +32,12 @@ export async function uploadPhoto(restaurantId, file) {
  *
  * @param onChange called with the new picture, or with null. If it throws, the field shows why and keeps the old one
  */
-export function photoField({restaurantId, label, picture = null, onChange, hint = 'A JPEG, PNG or WebP picture.'}) {
+export function photoField({restaurantId, label, picture = null, onChange, hint = t('A JPEG, PNG or WebP picture.')}) {
   const chooser = field(label, {type: 'file', accept: PICTURE_TYPES}, hint);
   const preview = h('div', {class: 'photo-preview'});
   const status = h('p', {class: 'soft small', role: 'status'});
-  const remove = button('Remove', () => change(() => null, 'Removing…', 'Removed.').then(() => chooser.input.focus()),
-    {class: 'quiet', 'aria-label': `Remove: ${label}`});
+  const remove = button(t('Remove'), () => change(() => null, t('Removing…'), t('Removed.')).then(() => chooser.input.focus()),
+    {class: 'quiet', 'aria-label': t('Remove: {{name}}', {name: label})});
   const element = h('div', {class: 'photo-field'}, chooser, preview, remove, status);
   element.input = chooser.input;
   element.say = chooser.say;
@@ -45,7 +46,7 @@ export function photoField({restaurantId, label, picture = null, onChange, hint 
   function show(shown) {
     element.picture = shown;
     remove.hidden = !shown;
-    fill(preview, shown && h('img', {src: pictureUrl(shown, 'medium'), alt: `Current image: ${label}`, height: 120}));
+    fill(preview, shown && h('img', {src: pictureUrl(shown, 'medium'), alt: t('Current image: {{name}}', {name: label}), height: 120}));
   }
 
   // One after the other, so that the last choice wins.
@@ -70,7 +71,7 @@ export function photoField({restaurantId, label, picture = null, onChange, hint 
     // Emptied, so that the same file can be chosen again after a failure.
     chooser.input.value = '';
     if (file) {
-      change(() => uploadPhoto(restaurantId, file), `Uploading ${file.name}…`, `${file.name} uploaded.`);
+      change(() => uploadPhoto(restaurantId, file), t('Uploading {{name}}…', {name: file.name}), t('{{name}} uploaded.', {name: file.name}));
     }
   });
   show(picture);

@@ -3,7 +3,7 @@
 
 import {field, h, select} from '../shared/dom.js';
 import {areaName, tidyPostcode} from '../shared/format.js';
-import {onLanguage, region, t, view} from '../shared/i18n.js';
+import {language, region, t} from '../shared/i18n.js';
 
 /** Whether a customer may give the name of an area in place of a postcode. */
 export const hasNamedAreas = !region.postcode?.required;
@@ -15,18 +15,15 @@ export const hasDistricts = Boolean(region.postcode?.districtLetters);
 export const hasPositions = Boolean(region.openData);
 
 /** Only English has the country's own word, such as Eircode. */
-export let POSTCODE;
-onLanguage(() => (POSTCODE = view.language === 'en' && region.postcode ? region.postcode.name : t('Postcode')));
+export const POSTCODE = language === 'en' && region.postcode ? region.postcode.name : t('Postcode');
 
 /** The label of one field that takes whatever the country allows. */
-export let PLACE;
-onLanguage(() => (PLACE = !hasNamedAreas ? POSTCODE : region.postcode ? t('{{postcode}} or area', {postcode: POSTCODE}) : t('Area')));
+export const PLACE = !hasNamedAreas ? POSTCODE : region.postcode ? t('{{postcode}} or area', {postcode: POSTCODE}) : t('Area');
 
 export const isPostcodeFirst = region.address === 'POSTCODE_TOWN_STREET';
 
-export let LINE1_HINT;
-onLanguage(() => (LINE1_HINT = isPostcodeFirst ? t('Prefecture and city first, then the block and the house number.')
-  : region.address === 'STREET_POSTCODE_TOWN' ? t('Street and house number.') : ''));
+export const LINE1_HINT = isPostcodeFirst ? t('Prefecture and city first, then the block and the house number.')
+  : region.address === 'STREET_POSTCODE_TOWN' ? t('Street and house number.') : '';
 
 export const LINE2 = isPostcodeFirst ? t('Building and room (optional)') : t('Flat (optional)');
 

@@ -1,6 +1,7 @@
 // Ticks for dishes, by category. One tick selects a whole category, or all its dishes of one size.
 
 import {checkbox, fill, h} from '../shared/dom.js';
+import {t} from '../shared/i18n.js';
 import {byName} from './kitchen-menu-parts.js';
 
 /**
@@ -18,7 +19,7 @@ function category(name, entries) {
       input.checked = some.every(entry => entry.isChosen);
       input.indeterminate = !input.checked && some.some(entry => entry.isChosen);
     }
-    count.textContent = `${entries.filter(entry => entry.isChosen).length} of ${entries.length}`;
+    count.textContent = t('{{number}} of {{total}}', {number: entries.filter(entry => entry.isChosen).length, total: entries.length});
   };
   const tick = (label, some, attributes) => {
     const box = checkbox(label, {...attributes, onchange() {
@@ -32,11 +33,11 @@ function category(name, entries) {
   const inside = h('div', {});
   const build = () => {
     const sizes = [...byName(entries.filter(entry => entry.size), entry => entry.size)].filter(([, some]) => some.length > 1);
-    fill(inside, h('div', {class: 'tags'}, sizes.map(([size, some]) => Object.assign(tick(`All ${size}`, some, {'data-size': size}), {className: 'chip'}))),
+    fill(inside, h('div', {class: 'tags'}, sizes.map(([size, some]) => Object.assign(tick(t('All {{size}}', {size}), some, {'data-size': size}), {className: 'chip'}))),
       h('div', {class: 'ticks'}, entries.map(entry => tick(entry.name, [entry]))));
     show();
   };
-  const all = tick('', entries, {'aria-label': `All of ${name}`});
+  const all = tick('', entries, {'aria-label': t('All of {{name}}', {name})});
   const single = h('details', {}, h('summary', {}, h('bdi', {}, name), ' ', count), inside);
   single.addEventListener('toggle', build, {once: true});
   show();

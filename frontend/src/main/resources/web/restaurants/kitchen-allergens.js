@@ -1,11 +1,12 @@
 // The allergen and diet fields for a dish or a choice. Allergens are "not stated" (the default), "none" or a list.
 
-import {ALLERGENS, DIETS, factsText} from '../shared/dish-facts.js';
+import {allergenName, ALLERGENS, dietName, DIETS, factsText} from '../shared/dish-facts.js';
 import {checkbox, h, radio, setText} from '../shared/dom.js';
-import {word} from '../shared/format.js';
+import {capital} from '../shared/format.js';
+import {t} from '../shared/i18n.js';
 import {fold, unfold} from './kitchen-form.js';
 
-export const NO_EXTRA_ALLERGENS = 'No extra allergens';
+export const NO_EXTRA_ALLERGENS = t('No extra allergens');
 
 let questions = 0;
 
@@ -16,7 +17,7 @@ let questions = 0;
  */
 export function allergenQuestion(now, {legend, none, some}) {
   const name = `allergens-${++questions}`;
-  const boxes = ALLERGENS.map(each => checkbox(word(each), {value: each, checked: now?.includes(each)}));
+  const boxes = ALLERGENS.map(each => checkbox(capital(allergenName(each)), {value: each, checked: now?.includes(each)}));
   const which = h('div', {class: 'ticks', role: 'group', 'aria-label': some}, boxes);
   const wrong = h('p', {class: 'wrong', role: 'alert'});
   const answer = (value, label, isChosen) => radio(label, {name, value, checked: isChosen, onchange: () => turn(value)});
@@ -25,7 +26,7 @@ export function allergenQuestion(now, {legend, none, some}) {
     wrong.textContent = '';
   };
   const element = h('fieldset', {class: 'allergens'}, h('legend', {}, legend),
-    answer('unstated', 'Not stated: customers are told to ask you', now === null),
+    answer('unstated', t('Not stated: customers are told to ask you'), now === null),
     answer('none', none, now?.length === 0), answer('some', some, now?.length > 0), which, wrong);
   turn(now === null ? 'unstated' : now.length ? 'some' : 'none');
   const chosen = () => element.querySelector('input[type=radio]:checked').value;
@@ -37,7 +38,7 @@ export function allergenQuestion(now, {legend, none, some}) {
   };
   element.read = () => {
     if (chosen() === 'some' && ticked().length === 0) {
-      wrong.textContent = 'Tick at least one allergen, or choose a different answer.';
+      wrong.textContent = t('Tick at least one allergen, or choose a different answer.');
       unfold(element);
       boxes[0].input.focus();
       return null;
@@ -49,7 +50,7 @@ export function allergenQuestion(now, {legend, none, some}) {
 
 /** The diets that a dish or a choice suits, with read(). */
 export function dietQuestion(now, legend) {
-  const boxes = DIETS.map(each => checkbox(word(each), {value: each, checked: now.includes(each)}));
+  const boxes = DIETS.map(each => checkbox(capital(dietName(each)), {value: each, checked: now.includes(each)}));
   const element = h('fieldset', {}, h('legend', {}, legend), h('div', {class: 'ticks'}, boxes));
   element.tickAll = isTicked => boxes.forEach(each => (each.input.checked = isTicked));
   element.read = () => boxes.filter(each => each.input.checked).map(each => each.input.value);
@@ -65,11 +66,11 @@ export function dietQuestion(now, legend) {
 export function choiceFacts(choice, words) {
   const diet = dietQuestion(choice.diet ?? [], words.diet);
   const none = h('span', {}, NO_EXTRA_ALLERGENS);
-  const allergens = allergenQuestion(choice.allergens ?? null, {legend: words.allergens, none, some: 'Contains:'});
-  const isOn = checkbox('On the menu', {checked: choice.onMenu !== false});
-  const gist = () => [!isOn.input.checked && 'Off the menu', factsText(diet.read()),
+  const allergens = allergenQuestion(choice.allergens ?? null, {legend: words.allergens, none, some: t('Contains:')});
+  const isOn = checkbox(t('On the menu'), {checked: choice.onMenu !== false});
+  const gist = () => [!isOn.input.checked && t('Off the menu'), factsText(diet.read()),
     allergens.stated()?.length === 0 ? none.textContent : factsText(null, allergens.stated())].filter(Boolean).join(' · ');
-  const element = fold({title: 'Diets and allergens', class: 'choice-facts', gist}, diet, allergens, isOn);
+  const element = fold({title: t('Diets and allergens'), class: 'choice-facts', gist}, diet, allergens, isOn);
   element.isBlank = () => allergens.stated() === null && diet.read().length === 0;
   element.isNeutral = () => allergens.stated()?.length === 0 && diet.read().length === DIETS.length;
   element.setNeutral = isNeutral => {

@@ -2,7 +2,7 @@
 
 import {get, put} from '../shared/api.js';
 import {button, field, h} from '../shared/dom.js';
-import {plural} from '../shared/format.js';
+import {t} from '../shared/i18n.js';
 import {address, go} from '../shared/router.js';
 import {fieldsOfRows, saving} from './kitchen-form.js';
 import {byName, keyOf, menuPath, staffMenu} from './kitchen-menu-parts.js';
@@ -15,8 +15,8 @@ export async function arrangeView({argument: id, leaving}) {
   const list = h('ol', {class: 'plain arranged'}, [...byName(items, dish => dish.category)].sort((one, other) => isGone(one) - isGone(other)).map(categoryRow));
   const rows = () => [...list.children];
   const followed = new Set();
-  return [h('h1', {}, 'Sort and rename'), saving({
-    id: 'arrangement', label: 'Save', beside: h('a', {class: 'button quiet', href: back}, 'Cancel'),
+  return [h('h1', {}, t('Sort and rename')), saving({
+    id: 'arrangement', label: t('Save'), beside: h('a', {class: 'button quiet', href: back}, t('Cancel')),
     fields: () => fieldsOfRows('/headings', rows()),
     read: () => ({headings: rows().map(row => row.read())}),
     async save(wanted, key) {
@@ -24,16 +24,16 @@ export async function arrangeView({argument: id, leaving}) {
       await renameInOffers(id, new Map(rows().map((row, index) => [keyOf(row.dataset.category), wanted.headings[index].name])), followed);
       go(back);
     },
-  }, h('p', {class: 'hint'}, 'Customers see your menu in this order. A renamed category keeps its hours and offers.'), list)];
+  }, h('p', {class: 'hint'}, t('Customers see your menu in this order. A renamed category keeps its hours and offers.')), list)];
 }
 
 function categoryRow([before, dishes]) {
-  const name = field('Category', {value: before, required: true, autocomplete: 'off'});
+  const name = field(t('Category'), {value: before, required: true, autocomplete: 'off'});
   const list = h('ol', {class: 'plain'});
   // A menu can have hundreds of dishes, so their rows are built when they are wanted.
   const build = () => list.firstChild ?? list.append(...dishes.map(dish => h('li', {'data-dish': dish.id}, movable(h('bdi', {}, dish.name), dish.name))));
   return Object.assign(h('li', {'data-category': before}, movable(name, before),
-    h('details', {ontoggle: build}, h('summary', {}, plural(dishes.length, 'dish', 'dishes'), !dishes.some(dish => dish.onMenu) && ' · Off the menu'), list)), {
+    h('details', {ontoggle: build}, h('summary', {}, t('{{count}} dishes', {count: dishes.length}), !dishes.some(dish => dish.onMenu) && [' · ', t('Off the menu')]), list)), {
     fields: () => ({'/name': name, '/itemIds': name}),
     read: () => ({name: name.input.value.trim(), itemIds: list.firstChild ? [...list.children].map(row => row.dataset.dish) : dishes.map(dish => dish.id)}),
   });
@@ -47,8 +47,8 @@ function movable(content, name) {
     window.scrollBy(0, element.getBoundingClientRect().top - top);
   }, {class: 'quiet round', 'aria-label': label});
   const element = h('div', {class: 'movable'}, content,
-    arrow('↑', `Move ${name} up`, item => item.previousSibling && item.after(item.previousSibling)),
-    arrow('↓', `Move ${name} down`, item => item.nextSibling && item.before(item.nextSibling)));
+    arrow('↑', t('Move {{name}} up', {name}), item => item.previousSibling && item.after(item.previousSibling)),
+    arrow('↓', t('Move {{name}} down', {name}), item => item.nextSibling && item.before(item.nextSibling)));
   return element;
 }
 
@@ -61,11 +61,11 @@ function movable(content, name) {
 async function renameInOffers(id, names, followed) {
   const path = `/v1/restaurants/${encodeURIComponent(id)}/offers`;
   const renamed = part => part.dishes?.headings ? {...part, dishes: {...part.dishes, headings: part.dishes.headings.map(old => names.get(keyOf(old)) ?? old)}} : part;
-  for (const {id: offerId, name, code, reward, conditions, hours, combines, showsCode, active} of (await get(path)).items) {
+  for (const {id: offerId, name, code, reward, conditions, hours, combines, showsCode, atCounter, active} of (await get(path)).items) {
     const now = {reward: renamed(reward), conditions: renamed(conditions)};
     if (!followed.has(offerId) && JSON.stringify(now) !== JSON.stringify({reward, conditions})) {
-      await put(`${path}/${encodeURIComponent(offerId)}`, {name, code, hours, combines, showsCode, active, ...now}).catch(problem => {
-        throw new Error(`The menu is saved, but the offer “${name}” still has the old category: ${problem.message}`);
+      await put(`${path}/${encodeURIComponent(offerId)}`, {name, code, hours, combines, showsCode, atCounter, active, ...now}).catch(problem => {
+        throw new Error(t('The menu is saved, but the offer “{{name}}” still has the old category: {{reason}}', {name, reason: problem.message}));
       });
       followed.add(offerId);
     }

@@ -3,6 +3,7 @@
 import {affected} from '../orders/kitchen-affected.js';
 import {get, put} from '../shared/api.js';
 import {field, h} from '../shared/dom.js';
+import {t} from '../shared/i18n.js';
 import {growing, saving} from './kitchen-form.js';
 import {written} from './kitchen-hours.js';
 
@@ -12,11 +13,11 @@ const DAY_MILLIS = 86_400_000;
 export async function datesView({argument: id, leaving}) {
   const path = `/v1/restaurants/${encodeURIComponent(id)}/hours`;
   const hours = await get(path, {signal: leaving});
-  const dates = growing({id: 'dates', what: 'date', values: comingOf(hours.dates ?? {}), make: dateRow, max: DATES_MAX});
-  const last = field('Last orders (minutes before closing)', {id: 'last-orders', type: 'number', min: 0, max: 240, inputmode: 'numeric',
+  const dates = growing({id: 'dates', words: [t('Add a date'), t('Remove this date')], values: comingOf(hours.dates ?? {}), make: dateRow, max: DATES_MAX});
+  const last = field(t('Last orders (minutes before closing)'), {id: 'last-orders', type: 'number', min: 0, max: 240, inputmode: 'numeric',
     required: true, value: String(hours.lastOrdersMinutes ?? 0)});
   return saving({
-    id: 'special', label: 'Save dates and last orders',
+    id: 'special', label: t('Save dates and last orders'),
     read: () => ({dates: Object.fromEntries(dates.read()), lastOrdersMinutes: Number(last.input.value)}),
     fields: () => ({'/lastOrdersMinutes': last, ...Object.fromEntries(dates.rows().map(row => [`/dates/${row.read()[0]}`, row.hours]))}),
     save: async wanted => {
@@ -25,9 +26,9 @@ export async function datesView({argument: id, leaving}) {
       const now = await put(path, {hours: week, ...wanted});
       // Shows how the typed hours were understood.
       dates.rows().forEach(row => (row.hours.input.value = written(now.dates[row.read()[0]])));
-      return ['Saved. These hours replace your regular hours on those dates.', affected(now)];
+      return [t('Saved. These hours replace your regular hours on those dates.'), affected(now)];
     },
-  }, h('h2', {}, 'Special opening hours'), h('p', {class: 'hint'}, 'For example, “closed” on 25 December and “12:00-16:00” on 26 December.'), dates, last);
+  }, h('h2', {}, t('Special opening hours')), h('p', {class: 'hint'}, t('For example, “closed” on 25 December and “12:00-16:00” on 26 December.')), dates, last);
 }
 
 /** The dates that are not past, the next one first. Yesterday counts, because its hours can end after midnight. */
@@ -37,8 +38,8 @@ function comingOf(dates) {
 }
 
 function dateRow([date, spans] = ['', []]) {
-  const day = field('Date', {type: 'date', value: date, required: true, 'data-date': 'day'});
-  const hours = field('Hours', {value: written(spans), placeholder: 'closed', autocomplete: 'off', 'data-date': 'hours'});
+  const day = field(t('Date'), {type: 'date', value: date, required: true, 'data-date': 'day'});
+  const hours = field(t('Hours'), {value: written(spans), placeholder: t('closed'), autocomplete: 'off', 'data-date': 'hours'});
   const element = h('div', {class: 'pair'}, day, hours);
   element.hours = hours;
   // The API reads the hours as they were typed.

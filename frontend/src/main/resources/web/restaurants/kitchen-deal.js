@@ -3,25 +3,26 @@
 import {variantsOf} from '../dishes/dish-terms.js';
 import {penceOf, withSymbol} from '../shared/amounts.js';
 import {field, fill, h} from '../shared/dom.js';
+import {t} from '../shared/i18n.js';
 import {dishPicker} from './dish-picker.js';
 import {fieldsOfRows, fold, refuse} from './kitchen-form.js';
 import {isDeal} from './kitchen-menu-parts.js';
 import {CHOICES_MAX, howMany, optionalAmount} from './kitchen-options.js';
 
-const RULES = [['One', () => [1, 1]], ['Two', () => [2, 2]], ['Three', () => [3, 3]], ['Four', () => [4, 4]], ['One or none', () => [0, 1]]];
+const RULES = [[t('One'), () => [1, 1]], [t('Two'), () => [2, 2]], [t('Three'), () => [3, 3]], [t('Four'), () => [4, 4]], [t('One or none'), () => [0, 1]]];
 
 /**
  * @param dishes the other dishes of the menu
  * @return an element with `option`, name(), fields() and read(), as an option's editor has them
  */
 export function stepEditor(dishes, option = {name: '', min: 1, max: 1, choices: []}) {
-  const name = field('Step name', {value: option.name, required: true, autocomplete: 'off', 'data-step': 'name'}, 'For example, Pizzas or Drink.');
+  const name = field(t('Step name'), {value: option.name, required: true, autocomplete: 'off', 'data-step': 'name'}, t('For example, Pizzas or Drink.'));
   const count = howMany(option, RULES);
   const entries = entriesOf(dishes, option.choices);
   const place = entry => entry.choice ? option.choices.indexOf(entry.choice) : option.choices.length;
   const rows = () => entries.filter(entry => entry.isChosen).sort((one, other) => place(one) - place(other)).map(entry => (entry.row ??= partRow(entry)));
   const charges = h('ul', {class: 'plain row-grid'});
-  const from = fold({title: 'Dishes', class: 'step-fold', open: option.choices.length === 0, gist: () => rows().map(row => row.name()).join(', ')}, dishPicker(entries));
+  const from = fold({title: t('Dishes'), class: 'step-fold', open: option.choices.length === 0, gist: () => rows().map(row => row.name()).join(', ')}, dishPicker(entries));
   const show = () => {
     fill(charges, rows());
     name.say('');
@@ -30,15 +31,15 @@ export function stepEditor(dishes, option = {name: '', min: 1, max: 1, choices: 
   show();
   const charged = () => rows().filter(row => row.read().pricePence > 0).map(row => row.name()).join(', ');
   return Object.assign(h('div', {class: 'deal-step'}, h('div', {class: 'pair'}, name, count), from,
-    fold({title: 'Extra charges', class: 'step-fold', gist: charged}, charges)), {
+    fold({title: t('Extra charges'), class: 'step-fold', gist: charged}, charges)), {
     option,
     name: () => name.input.value.trim(),
     fields: () => ({'/name': name, '/min': count.rule, ...fieldsOfRows('/choices', rows())}),
     read() {
       const choices = rows().map(row => row.read());
       // Customers may take the same dish twice, so a step can ask for more dishes than it lists.
-      const range = choices.length === 0 ? refuse(name, 'Tick at least one dish for this step.')
-        : choices.length > CHOICES_MAX ? refuse(name, `A step can offer at most ${CHOICES_MAX} dishes, and ${choices.length} are ticked.`) : count.read(Infinity);
+      const range = choices.length === 0 ? refuse(name, t('Tick at least one dish for this step.'))
+        : choices.length > CHOICES_MAX ? refuse(name, t('A step can offer at most {{max}} dishes, and {{number}} are ticked.', {max: CHOICES_MAX, number: choices.length})) : count.read(Infinity);
       return range && {...option, ...range, name: name.input.value.trim(), choices};
     },
   });
@@ -56,7 +57,7 @@ function entriesOf(dishes, choices) {
     if (entry) {
       Object.assign(entry, {choice, isChosen: true});
     } else {
-      others.push({category: 'Other choices', name: choice.name, choice, isChosen: true});
+      others.push({category: t('Other choices'), name: choice.name, choice, isChosen: true});
     }
   }
   return [...entries, ...others];
@@ -64,8 +65,8 @@ function entriesOf(dishes, choices) {
 
 function partRow(entry) {
   const choice = entry.choice ?? {name: entry.name, dish: entry.dish};
-  const name = field('Name in the deal', {value: choice.name, required: true, autocomplete: 'off'});
-  const price = field(withSymbol('Extra charge'), {...optionalAmount(choice.pricePence || undefined, 'included'), 'data-step': 'price'});
+  const name = field(t('Name in the deal'), {value: choice.name, required: true, autocomplete: 'off'});
+  const price = field(withSymbol(t('Extra charge')), {...optionalAmount(choice.pricePence || undefined, t('included')), 'data-step': 'price'});
   return Object.assign(h('li', {}, h('div', {class: 'cells'}, name, price)), {
     name: () => name.input.value.trim(),
     fields: () => ({'/name': name, '/pricePence': price}),

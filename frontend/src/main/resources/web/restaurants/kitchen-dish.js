@@ -9,7 +9,7 @@ import {get, post, put} from '../shared/api.js';
 import {allergensOf, factsText, NO_ALLERGENS} from '../shared/dish-facts.js';
 import {checkbox, field, h, notice, setText} from '../shared/dom.js';
 import {money} from '../shared/format.js';
-import {region} from '../shared/i18n.js';
+import {region, t} from '../shared/i18n.js';
 import {address, go} from '../shared/router.js';
 import {tax} from '../shared/tax-name.js';
 import {allergenQuestion, dietQuestion, NO_EXTRA_ALLERGENS} from './kitchen-allergens.js';
@@ -31,16 +31,16 @@ export async function dishView({argument: id, query, leaving}) {
   const category = query.get('category') ?? (asDeal ? menu.items.find(isDeal) : menu.items[menu.items.length - 1])?.category ?? '';
   const dish = wanted ? known : {...NEW, category, ...known, id: undefined, name: ''};
   const before = wanted ? photoOrNull(pictures.get(wanted)) : null;
-  const photo = photoField({restaurantId: id, label: 'Photo (optional)', picture: before});
+  const photo = photoField({restaurantId: id, label: t('Photo (optional)'), picture: before});
   // Known after the first save, so that a second one, for the photo's sake, adds no second dish.
   let dishId = wanted;
   let pressed = null;
-  const andCopy = h('button', {type: 'submit', 'data-do': 'save-and-copy'}, 'Save and copy');
-  const beside = [menu.roomLeft > (wanted ? 0 : 1) && andCopy, h('a', {class: 'button quiet', href: address('menu', id, {at: known?.id})}, 'Cancel')];
+  const andCopy = h('button', {type: 'submit', 'data-do': 'save-and-copy'}, t('Save and copy'));
+  const beside = [menu.roomLeft > (wanted ? 0 : 1) && andCopy, h('a', {class: 'button quiet', href: address('menu', id, {at: known?.id})}, t('Cancel'))];
   const element = form({menu, dish, asDeal, photo, beside, hasBothServices: delivery && collection}, async (edited, key) => {
     if (!await photo.settled) {
       photo.settled = Promise.resolve(true);
-      throw new Error('The photo failed to upload, so nothing was saved. Choose a different one, or save again without it.');
+      throw new Error(t('The photo failed to upload, so nothing was saved. Choose a different one, or save again without it.'));
     }
     if (dishId) {
       await put(menuPath(id, 'items', dishId), edited, wanted ? {key} : {});
@@ -62,23 +62,23 @@ export async function dishView({argument: id, query, leaving}) {
     });
   }
   return [
-    h('h1', {}, wanted ? dish.name : asDeal ? 'Add a meal deal' : 'Add a dish'),
-    copied && notice('info', h('p', {}, `This is a copy of ${known.name}. Give it a name, and check its prices, description and allergens.`)),
+    h('h1', {}, wanted ? dish.name : asDeal ? t('Add a meal deal') : t('Add a dish')),
+    copied && notice('info', h('p', {}, t('This is a copy of {{name}}. Give it a name, and check its prices, description and allergens.', {name: known.name}))),
     element,
   ];
 }
 
 function form({menu, dish, asDeal, photo, beside, hasBothServices}, save) {
-  const name = field('Name', {id: 'dish-name', value: dish.name, required: true, autocomplete: 'off'});
-  const heading = field('Menu category', {id: 'dish-heading', value: dish.category, required: true, list: 'headings', autocomplete: 'off'},
-    'A section of your menu, such as Starters or Pizza.');
+  const name = field(t('Name'), {id: 'dish-name', value: dish.name, required: true, autocomplete: 'off'});
+  const heading = field(t('Menu category'), {id: 'dish-heading', value: dish.category, required: true, list: 'headings', autocomplete: 'off'},
+    t('A section of your menu, such as Starters or Pizza.'));
   const known = h('datalist', {id: 'headings'}, distinct(menu.items.map(each => each.category)).map(value => h('option', {value})));
-  const price = field(withSymbol('Price'), {id: 'dish-price', ...amountInput(dish.pricePence)});
-  const description = field('Description (optional)', {tag: 'textarea', id: 'dish-description', rows: 2, value: dish.description ?? ''});
-  const diet = dietQuestion(dish.diet, 'Suitable for');
-  const allergens = allergenQuestion(allergensOf(dish), {legend: 'Allergens', none: asDeal ? NO_EXTRA_ALLERGENS : NO_ALLERGENS, some: 'Contains:'});
-  const facts = asDeal ? fold({title: 'Other food in the deal', id: 'other-food', gist: () => factsText(diet.read(), allergens.stated())},
-    h('p', {class: 'hint'}, 'Only for food that no step lists, such as a dip. A deal that costs more than its dishes is taken to have such food.'), diet, allergens)
+  const price = field(withSymbol(t('Price')), {id: 'dish-price', ...amountInput(dish.pricePence)});
+  const description = field(t('Description (optional)'), {tag: 'textarea', id: 'dish-description', rows: 2, value: dish.description ?? ''});
+  const diet = dietQuestion(dish.diet, t('Suitable for'));
+  const allergens = allergenQuestion(allergensOf(dish), {legend: t('Allergens'), none: asDeal ? NO_EXTRA_ALLERGENS : NO_ALLERGENS, some: t('Contains:')});
+  const facts = asDeal ? fold({title: t('Other food in the deal'), id: 'other-food', gist: () => factsText(diet.read(), allergens.stated())},
+    h('p', {class: 'hint'}, t('Only for food that no step lists, such as a dip. A deal that costs more than its dishes is taken to have such food.')), diet, allergens)
     : [diet, allergens];
   const variants = variantsEditor(dish.options.find(option => option.variants), (before, now) => options.rows().forEach(row => row.rename(before, now)), hasBothServices);
   const options = optionsFold(menu, dish, variants.names);
@@ -88,7 +88,7 @@ function form({menu, dish, asDeal, photo, beside, hasBothServices}, save) {
   const place = ({option}) => dish.options.includes(option) ? dish.options.indexOf(option) : option ? dish.options.length : -1;
   const editors = () => [...hasVariants() ? [variants] : [], ...deal.rows(), ...options.rows()].sort((one, other) => place(one) - place(other));
   const element = saving({
-    id: 'dish', label: 'Save dish', save, beside,
+    id: 'dish', label: t('Save dish'), save, beside,
     fields: () => ({'/name': name, '/category': heading, '/pricePence': price, '/description': description, ...rules.fields, ...fieldsOfRows('/options', editors())}),
     read() {
       const stated = allergens.read();
@@ -109,7 +109,7 @@ function form({menu, dish, asDeal, photo, beside, hasBothServices}, save) {
     rules.collectionFold.hidden = hasVariants() || (!hasBothServices && dish.rules?.collectionPricePence === undefined);
     variants.refresh(allergens.stated()?.length > 0);
     const limits = limitText(headingAvailability(menu, heading.input.value));
-    setText(rules.inherited, limits && `The limits of the category also apply: ${limits}`);
+    setText(rules.inherited, limits && t('The limits of the category also apply: {{limits}}', {limits}));
     options.refresh();
   };
   element.addEventListener('change', refresh);
@@ -127,13 +127,14 @@ function optionsFold(menu, dish, sizes) {
     return Object.assign(box, {group, unpriced});
   });
   const ticked = () => ticks.filter(box => box.input.checked).map(box => box.group);
-  const own = growing({id: 'options', what: 'option', values: dish.options.filter(option => !option.variants && !isStep(option)),
+  const own = growing({id: 'options', words: [t('Add an option'), t('Remove this option')],
+    values: dish.options.filter(option => !option.variants && !isStep(option)),
     make: option => optionEditor(sizes, option), max: OPTIONS_MAX});
   const gist = () => [...own.rows().map(row => row.name()), ...ticked().map(group => group.name)].filter(Boolean).join(', ');
-  const element = fold({title: 'Options and extras', id: 'options-fold', open: gist() !== '', gist},
-    ticks.length > 0 ? h('fieldset', {class: 'group-ticks'}, h('legend', {}, 'Shared option groups'), ticks)
-      : h('p', {class: 'hint'}, 'If many dishes have the same option, save this dish first. Then enter the option once in your kitchen, under Menu > Option groups.'),
-    h('p', {class: 'hint'}, 'Options for this dish alone:'), own);
+  const element = fold({title: t('Options and extras'), id: 'options-fold', open: gist() !== '', gist},
+    ticks.length > 0 ? h('fieldset', {class: 'group-ticks'}, h('legend', {}, t('Shared option groups')), ticks)
+      : h('p', {class: 'hint'}, t('If many dishes have the same option, save this dish first. Then enter the option once in your kitchen, under Menu > Option groups.')),
+    h('p', {class: 'hint'}, t('Options for this dish alone:')), own);
   return Object.assign(element, {
     rows: own.rows,
     groupIds: () => [...new Set([...had.filter(groupId => ticks.every(box => box.group.id !== groupId || box.input.checked)), ...ticked().map(group => group.id)])],
@@ -143,7 +144,7 @@ function optionsFold(menu, dish, sizes) {
       for (const {group, input, unpriced} of ticks) {
         const priced = group.choices.flatMap(choice => Object.keys(choice.pricesByVariant ?? {})).map(keyOf);
         const missing = input.checked && priced.length > 0 ? sizes().filter(size => size && !priced.includes(keyOf(size))) : [];
-        setText(unpriced, missing.length > 0 ? `This group has no prices for ${missing.join(', ')}, so its price for other sizes applies.` : '');
+        setText(unpriced, missing.length > 0 ? t('This group has no prices for {{sizes}}, so its price for other sizes applies.', {sizes: missing.join(', ')}) : '');
       }
     },
   });
@@ -151,25 +152,25 @@ function optionsFold(menu, dish, sizes) {
 
 function dealFold(menu, dish, asDeal) {
   const now = dish.options.filter(isStep);
-  const steps = growing({id: 'steps', what: 'step', values: asDeal && now.length === 0 ? [undefined] : now,
+  const steps = growing({id: 'steps', words: [t('Add a step'), t('Remove this step')], values: asDeal && now.length === 0 ? [undefined] : now,
     make: option => stepEditor(menu.items.filter(each => each.id !== dish.id), option), max: OPTIONS_MAX});
-  return Object.assign(fold({title: 'Meal deal', id: 'deal-fold', open: steps.rows().length > 0, gist: () => steps.rows().map(row => row.name()).filter(Boolean).join(', ')},
-    h('p', {class: 'hint'}, `Add a step for each part of the deal, such as two pizzas, a side and a drink. Stock, allergens and ${tax} come from the dishes that you tick.`),
+  return Object.assign(fold({title: t('Meal deal'), id: 'deal-fold', open: steps.rows().length > 0, gist: () => steps.rows().map(row => row.name()).filter(Boolean).join(', ')},
+    h('p', {class: 'hint'}, t('Add a step for each part of the deal, such as two pizzas, a side and a drink. Stock, allergens and {{tax}} come from the dishes that you tick.', {tax})),
     steps), {rows: steps.rows});
 }
 
 function rulesFields(hasBothServices, rules = {}) {
   const availability = availabilityFields(hasBothServices, rules.availability);
   const inherited = h('p', {class: 'hint'});
-  const collection = field(withSymbol('Price for collection'), {id: 'dish-collection', ...optionalAmount(rules.collectionPricePence, 'same')},
-    'Leave empty if collection and delivery cost the same.');
-  const adults = checkbox(`Adults only: customers confirm that they are ${region.adultAge} or over, and staff check ID`,
+  const collection = field(withSymbol(t('Price for collection')), {id: 'dish-collection', ...optionalAmount(rules.collectionPricePence, t('same'))},
+    t('Leave empty if collection and delivery cost the same.'));
+  const adults = checkbox(t('Adults only: customers confirm that they are {{age}} or over, and staff check ID', {age: region.adultAge}),
     {id: 'dish-adults', checked: rules.adultsOnly});
   const collectionPence = () => collection.hidden ? null : penceOf(collection);
-  const collectionFold = fold({title: 'Collection price', id: 'collection-fold', gist: () => collectionPence() !== null && money(collectionPence())}, collection);
+  const collectionFold = fold({title: t('Collection price'), id: 'collection-fold', gist: () => collectionPence() !== null && money(collectionPence())}, collection);
   return {
     collection, collectionFold, inherited, adults,
-    folds: [fold({title: 'Hours and services', id: 'hours-fold', gist: availability.text}, inherited, availability), collectionFold],
+    folds: [fold({title: t('Hours and services'), id: 'hours-fold', gist: availability.text}, inherited, availability), collectionFold],
     fields: {'/rules/availability/hours': availability.hours, '/rules/collectionPricePence': collection},
     read: () => ({...rules, availability: availability.read(), collectionPricePence: collectionPence(), adultsOnly: adults.input.checked || null}),
   };

@@ -84,27 +84,27 @@ export function fold({title, gist, ...attributes}, ...content) {
  * A list to which the user adds rows, and from which they take them.
  *
  * @param make (value) => an element with read(); the value is undefined for a new row
- * @param what what a row is, such as "date"
+ * @param words the labels of the buttons that add and remove a row
  * @param isGrid whether the rows are short and stand in columns
  * @return an element with rows(), and read(): what they read. It fires `change` when a row comes or goes
  */
-export function growing({id, what, values, make, max, isGrid = false}) {
+export function growing({id, words: [addLabel, removeLabel], values, make, max, isGrid = false}) {
   const list = h('ul', {class: isGrid ? 'plain row-grid' : 'plain'});
   const changed = () => list.dispatchEvent(new Event('change', {bubbles: true}));
   const rows = new Map();
-  const add = button(/^[aeiou]/.test(what) ? `Add an ${what}` : `Add a ${what}`, () => {
+  const add = button(addLabel, () => {
     append(undefined).querySelector('input')?.focus();
     changed();
   }, {class: 'quiet', id: id && `${id}-add`});
   const append = value => {
     const row = make(value);
-    const item = h('li', {class: !isGrid && 'grown'}, row, button(!isGrid && `Remove this ${what}`, () => {
+    const item = h('li', {class: !isGrid && 'grown'}, row, button(!isGrid && removeLabel, () => {
       rows.delete(item);
       item.remove();
       add.disabled = false;
       add.focus();
       changed();
-    }, isGrid ? {class: 'quiet round', 'data-icon': 'close', 'aria-label': `Remove this ${what}`} : {class: 'quiet'}));
+    }, isGrid ? {class: 'quiet round', 'data-icon': 'close', 'aria-label': removeLabel} : {class: 'quiet'}));
     rows.set(item, row);
     list.append(item);
     add.disabled = rows.size >= max;

@@ -3,7 +3,6 @@
 import {variantsOf} from '../dishes/dish-terms.js';
 import {post, put, remove} from '../shared/api.js';
 import {button, confirmed, h, notice, setText, trying} from '../shared/dom.js';
-import {plural} from '../shared/format.js';
 import {t} from '../shared/i18n.js';
 import {may} from '../shared/rights.js';
 import {address, go} from '../shared/router.js';
@@ -21,12 +20,12 @@ export async function groupsView({argument: id, leaving}) {
   const card = group => h('li', {class: 'panel', 'data-group': group.name},
     h('div', {class: 'category-head'}, h('h2', {}, h('bdi', {}, group.name), ' ',
       h('span', {class: 'tag'}, t('{{count}} dishes', {count: items.filter(dish => hasGroup(dish, group.id)).length}))),
-    isManager && h('a', {class: 'button quiet', href: address('group', id, {group: group.id}), 'aria-label': `Edit ${group.name}`}, 'Edit')),
+    isManager && h('a', {class: 'button quiet', href: address('group', id, {group: group.id}), 'aria-label': t('Edit {{name}}', {name: group.name})}, t('Edit'))),
     choiceSwitches(menuPath(id, 'option-groups', group.id), group, said));
   return [
     h('h1', {}, t('Option groups')),
     h('p', {class: 'soft'}, t('Many dishes can share a group, such as Heat or Extra toppings. A choice that is sold out here is sold out on all of them.')),
-    isManager && h('p', {class: 'actions'}, h('a', {class: 'button main', id: 'new-group', href: address('group', id)}, 'Add an option group')), said,
+    isManager && h('p', {class: 'actions'}, h('a', {class: 'button main', id: 'new-group', href: address('group', id)}, t('Add an option group'))), said,
     optionGroups.length === 0 ? h('p', {class: 'none'}, t('There are no option groups yet.')) : h('ul', {class: 'plain group-cards'}, optionGroups.map(card)),
   ];
 }
@@ -38,27 +37,27 @@ export async function groupView({argument: id, query, leaving}) {
   let groupId = query.get('group');
   const group = menu.optionGroups.find(each => each.id === groupId);
   if (groupId && !group) {
-    return [h('h1', {}, 'Option group not found'), notice('warn', h('p', {}, 'This group has been deleted. ', h('a', {href: back}, 'View all option groups')))];
+    return [h('h1', {}, t('Option group not found')), notice('warn', h('p', {}, t('This group has been deleted.'), ' ', h('a', {href: back}, t('View all option groups'))))];
   }
   const categories = new Set(menu.items.filter(dish => dish.onMenu || hasGroup(dish, groupId)).map(dish => dish.category));
   const entries = menu.items.filter(dish => categories.has(dish.category)).map(dish =>
     ({dish, category: dish.category, name: dish.name, had: hasGroup(dish, groupId), isChosen: hasGroup(dish, groupId)}));
   const sizes = () => entries.filter(entry => entry.isChosen).flatMap(entry => variantsOf(entry.dish)).map(variant => variant.name);
   const option = optionEditor(sizes, group);
-  const dishes = fold({title: 'Dishes with this group', id: 'group-dishes', open: !group, gist: () => plural(entries.filter(entry => entry.isChosen).length, 'dish', 'dishes')},
-    h('p', {class: 'hint'}, 'Tick a whole category, or open it to tick single dishes.'), dishPicker(entries));
+  const dishes = fold({title: t('Dishes with this group'), id: 'group-dishes', open: !group, gist: () => t('{{count}} dishes', {count: entries.filter(entry => entry.isChosen).length})},
+    h('p', {class: 'hint'}, t('Tick a whole category, or open it to tick single dishes.')), dishPicker(entries));
   dishes.addEventListener('change', option.refresh);
   const progress = h('p', {class: 'hint', role: 'status'});
   const said = h('div', {});
   const erase = async () => {
-    if (await confirmed(`Delete ${group.name}?`, 'All dishes will lose this option. You cannot undo this.', 'Delete group', 'Keep it', {noFirst: true})) {
+    if (await confirmed(t('Delete {{name}}?', {name: group.name}), t('All dishes will lose this option. You cannot undo this.'), t('Delete group'), t('Keep it'), {noFirst: true})) {
       await remove(menuPath(id, 'option-groups', groupId));
       go(back);
     }
   };
-  return [h('h1', {}, group?.name ?? 'Add an option group'), saving({
-    id: 'group', label: 'Save group', fields: option.fields, read: option.read,
-    beside: [h('a', {class: 'button quiet', href: back}, 'Cancel'), group && button('Delete', () => trying(said, erase), {class: 'quiet', id: 'delete-group'})],
+  return [h('h1', {}, group?.name ?? t('Add an option group')), saving({
+    id: 'group', label: t('Save group'), fields: option.fields, read: option.read,
+    beside: [h('a', {class: 'button quiet', href: back}, t('Cancel')), group && button(t('Delete'), () => trying(said, erase), {class: 'quiet', id: 'delete-group'})],
     async save(edited, key) {
       if (groupId) {
         await put(menuPath(id, 'option-groups', groupId), edited, group ? {key} : {});
@@ -77,7 +76,7 @@ async function attach(id, groupId, entries, progress) {
   // Somebody may have given the dishes other groups since the form was opened.
   const {items} = changed.length > 0 ? await staffMenu(id) : {};
   for (const [index, entry] of changed.entries()) {
-    setText(progress, `The group is saved. Dishes updated: ${index} of ${changed.length}.`);
+    setText(progress, t('The group is saved. Dishes updated: {{number}} of {{total}}.', {number: index, total: changed.length}));
     const {dish, isChosen} = entry;
     const others = (items.find(each => each.id === dish.id)?.optionGroupIds ?? []).filter(each => each !== groupId);
     await put(menuPath(id, 'items', dish.id), {optionGroupIds: isChosen ? [...others, groupId] : others}).catch(problem => {

@@ -16,22 +16,22 @@ export async function hoursView({argument: id, leaving}) {
   const part = name => get(`${path}/${name}`, {signal: leaving});
   // Before an upgrade has ended, there are no limits.
   const [hours, pause, slots, outages] = await Promise.all([part('hours'), part('pause'), part('slots').catch(() => null), outagesForm(path, leaving)]);
-  return [h('h1', {}, 'Opening hours'), pausing(`${path}/pause`, pause), [week(`${path}/hours`, hours), slots && limit(`${path}/slots`, slots), outages]];
+  return [h('h1', {}, t('Opening hours')), pausing(`${path}/pause`, pause), [week(`${path}/hours`, hours), slots && limit(`${path}/slots`, slots), outages]];
 }
 
 /** How many orders the kitchen can cook in a quarter of an hour. */
 function limit(path, {perQuarter}) {
-  const most = field('Maximum orders per 15 minutes', {id: 'per-quarter', type: 'number', min: 0, max: 1000, value: perQuarter ?? '', inputmode: 'numeric'},
-    'Leave blank for no limit.');
+  const most = field(t('Maximum orders per 15 minutes'), {id: 'per-quarter', type: 'number', min: 0, max: 1000, value: perQuarter ?? '', inputmode: 'numeric'},
+    t('Leave blank for no limit.'));
   return saving({
-    id: 'limit', label: 'Save limit',
+    id: 'limit', label: t('Save limit'),
     fields: () => ({'/perQuarter': most}),
     read: () => ({perQuarter: most.input.value === '' ? null : Number(most.input.value)}),
     save: async wanted => {
       await put(path, wanted);
-      return wanted.perQuarter === null ? 'Saved. There is no limit.' : 'Saved. New orders get the next available 15-minute slot.';
+      return wanted.perQuarter === null ? t('Saved. There is no limit.') : t('Saved. New orders get the next available 15-minute slot.');
     },
-  }, h('h2', {}, 'Kitchen capacity'), most);
+  }, h('h2', {}, t('Kitchen capacity')), most);
 }
 
 /** For cooks, who may pause but not change the hours. */
@@ -70,9 +70,9 @@ export const written = spans => spans.map(([from, to]) => `${from}-${to}`).join(
 function week(path, {hours, line}) {
   const typed = hoursLine(Object.values(hours).flat().length > 0 ? line : '');
   return saving({
-    id: 'hours', label: 'Save hours',
+    id: 'hours', label: t('Save hours'),
     fields: () => ({'/hours': typed}),
     read: () => ({hours: typed.input.value}),
-    save: async wanted => ['Saved. These hours apply from now on.', affected(await put(path, wanted))],
-  }, h('h2', {}, 'Regular hours'), typed);
+    save: async wanted => [t('Saved. These hours apply from now on.'), affected(await put(path, wanted))],
+  }, h('h2', {}, t('Regular hours')), typed);
 }

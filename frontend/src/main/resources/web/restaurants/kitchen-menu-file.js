@@ -1,18 +1,22 @@
 // Imports a menu from a file, with a preview before anything is saved. Also exports the menu as a file.
 
-import {hasDecimalComma, symbol} from '../shared/amounts.js';
+import {isSameFood} from '../dishes/customer-sizes.js';
+import {hasDecimalComma, scaled, symbol, written} from '../shared/amounts.js';
 import {ask, get, post, withQuery} from '../shared/api.js';
-import {facts, factsText, warned} from '../shared/dish-facts.js';
+import {allergenName, ALLERGENS, facts, factsText, warned} from '../shared/dish-facts.js';
 import {button, checkbox, complaint, field, fill, h, notice, radio, saveAs, select, trying} from '../shared/dom.js';
-import {money, plural, word} from '../shared/format.js';
-import {region} from '../shared/i18n.js';
+import {capital, money} from '../shared/format.js';
+import {language, region, t} from '../shared/i18n.js';
+import {withDayNames} from '../shared/opening.js';
 import {address, progress} from '../shared/router.js';
 import {TAX_TITLE} from '../shared/tax-name.js';
 import {saving} from './kitchen-form.js';
 
-/** The English names of the currency's units, such as euros and cents. */
-const MAJOR = new Intl.NumberFormat('en', {style: 'currency', currency: region.currency, currencyDisplay: 'name'}).format(2).split(' ').pop().toLowerCase();
-const MINOR = region.minorUnitNames?.includes('pence') ? 'pence' : 'cents';
+const CURRENCY_NAME = new Intl.NumberFormat(language, {style: 'currency', currency: region.currency, currencyDisplay: 'name'})
+  .formatToParts(2).find(part => part.type === 'currency').value;
+/** The names of the currency's units, such as euros and cents. Only in English is the last word of a name enough. */
+const MAJOR = language === 'en' ? CURRENCY_NAME.split(' ').pop().toLowerCase() : CURRENCY_NAME;
+const MINOR = region.minorUnitNames?.includes('pence') ? t('pence') : t('cents');
 
 const menuOf = id => `/v1/restaurants/${encodeURIComponent(id)}/menu`;
 
@@ -20,8 +24,8 @@ const menuOf = id => `/v1/restaurants/${encodeURIComponent(id)}/menu`;
 export const fileReading = (id, onward, leaving) => new Reading(`${menuOf(id)}/import`, onward, leaving).element;
 
 export async function fileView({argument: id, leaving}) {
-  const onward = h('a', {href: address('menu', id), class: 'button'}, 'Go to the menu');
-  return [h('h1', {}, 'Import menu'), fileReading(id, onward, leaving), asFile(`${menuOf(id)}/export`, id)];
+  const onward = h('a', {href: address('menu', id), class: 'button'}, t('Go to the menu'));
+  return [h('h1', {}, t('Import menu')), fileReading(id, onward, leaving), asFile(`${menuOf(id)}/export`, id)];
 }
 
 class Reading {
@@ -34,10 +38,11 @@ class Reading {
     this.sheet = '';
     this.columns = {};
     this.turn = 0;
-    this.file = field('File', {type: 'file', id: 'menu-file',
-      onchange: () => this.choose()}, 'From Excel, a till or another ordering service: CSV, Excel (.xlsx) or JSON.');
+    this.file = field(t('File'), {type: 'file', id: 'menu-file',
+      onchange: () => this.choose()}, t('From Excel, a till or another ordering service: CSV, Excel (.xlsx) or JSON.'));
     this.found = h('div', {id: 'found', 'aria-live': 'polite'});
-    this.element = [h('section', {class: 'panel', 'aria-label': 'Import a file'}, this.file), this.found];
+    this.element = [h('section', {class: 'panel', 'aria-label': t('Import a file')}, this.file,
+      h('p', {}, button(t('Download a template (CSV)'), saveTemplate, {class: 'quiet', id: 'menu-template'}))), this.found];
   }
 
   async choose() {
@@ -56,7 +61,7 @@ class Reading {
   /** Asks what the API understands. If another file is chosen meanwhile, its answer counts. */
   async look() {
     const turn = ++this.turn;
-    fill(this.found, this.content && progress('Reading the file…'));
+    fill(this.found, this.content && progress(t('Reading the file…')));
     if (!this.content) {
       return;
     }
@@ -112,14 +117,15 @@ class Reading {
       return this.look();
     }, {id: `in-${prices}`});
     const five = 5 * 10 ** region.currencyDigits;
-    return h('fieldset', {}, h('legend', {}, `Are the prices in ${MAJOR} or ${MINOR}?`), h('p', {}, refusal('PRICES_AMBIGUOUS')),
-      h('p', {class: 'actions'}, answer('pounds', word(MAJOR), `(5 is ${money(five)})`), answer('pence', word(MINOR), `(${five} is ${money(five)})`)));
+    return h('fieldset', {}, h('legend', {}, t('Are the prices in {{major}} or {{minor}}?', {major: MAJOR, minor: MINOR})), h('p', {}, refusal('PRICES_AMBIGUOUS')),
+      h('p', {class: 'actions'}, answer('pounds', capital(MAJOR), t('({{number}} is {{amount}})', {number: 5, amount: money(five)})),
+        answer('pence', capital(MINOR), t('({{number}} is {{amount}})', {number: five, amount: money(five)}))));
   }
 
   understood({dishes, left, reading, proposedHours = []}) {
     const choice = (value, label) => radio(label, {name: 'missing', value, id: `missing-${value}`, checked: value === 'keep'});
-    const missing = h('fieldset', {}, h('legend', {}, 'Dishes on your menu that are not in the file'),
-      choice('keep', 'Keep them on the menu'), choice('leave', 'Take them off the menu'));
+    const missing = h('fieldset', {}, h('legend', {}, t('Dishes on your menu that are not in the file')),
+      choice('keep', t('Keep them on the menu')), choice('leave', t('Take them off the menu')));
     const proposed = proposals(proposedHours);
     const read = () => ({replace: missing.querySelector('input:checked').value === 'leave',
       hours: [...proposed.querySelectorAll('input:checked')].map(input => input.value)});
@@ -127,18 +133,28 @@ class Reading {
       const done = await post(this.address({replace}, hours), this.content, {key});
       fill(this.found, this.saved(done));
     };
-    const title = h('h2', {}, `${plural(dishes.length, 'dish', 'dishes')} found`);
+    const title = h('h2', {}, t('{{count}} dishes found', {count: dishes.length}));
     return dishes.length === 0 ? [title, leftOut(left), notUsed(reading)]
-      : saving({id: 'menu', label: 'Save menu', read, save}, title, leftOut(left), notUsed(reading), proposed, sharedOptions(dishes), menuTable(dishes),
-        h('p', {}, 'Nothing has been saved yet.'), missing);
+      : saving({id: 'menu', label: t('Save menu'), read, save}, title, leftOut(left), notUsed(reading), unstatedVariants(dishes), proposed, sharedOptions(dishes), menuTable(dishes),
+        h('p', {}, t('Nothing has been saved yet.')), missing);
   }
 
   saved({added, changed, removed, unchanged, left, reading}) {
     return [
-      notice('good', h('p', {}, `Saved: ${added} added, ${changed} changed, ${removed} taken off the menu, ${unchanged} unchanged.`)),
+      notice('good', h('p', {}, t('Saved: {{added}} added, {{changed}} changed, {{removed}} taken off the menu, {{unchanged}} unchanged.', {added, changed, removed, unchanged}))),
       leftOut(left), notUsed(reading), h('p', {}, this.onward),
     ];
   }
+}
+
+/** One dish in two sizes. Each translation of the headings must be among the importer's words, in words.json. */
+function saveTemplate() {
+  const allergens = ALLERGENS.filter(each => ['gluten', 'wheat', 'milk'].includes(each)).map(allergenName).join(', ');
+  const row = (size, pence) => [t('Pizzas'), t('Margherita'), t('Tomato and mozzarella'), size, written(scaled(pence)), allergens];
+  const lines = [t('Category, Name, Description, Size, Price, Allergens').split(', '), row('S', 850), row('L', 1150)]
+    .map(cells => cells.map(cell => `"${cell}"`).join(hasDecimalComma ? ';' : ','));
+  // Without the byte order mark, Excel does not read UTF-8.
+  saveAs(new Blob([`\ufeff${lines.join('\r\n')}\r\n`], {type: 'text/csv'}), 'menu-template.csv');
 }
 
 function asFile(path, id) {
@@ -148,44 +164,59 @@ function asFile(path, id) {
     saveAs(file, `menu-${id}.${format}`);
     fill(said);
   }), {id: `save-${format}`});
-  return h('section', {class: 'panel', 'aria-labelledby': 'as-file'}, h('h2', {id: 'as-file'}, 'Export menu'),
-    h('p', {class: 'soft'}, 'To change many dishes at once: export the menu, edit the file, and import it again.'), said,
-    h('p', {class: 'actions'}, save('csv', 'Export as CSV'), save('xlsx', 'Export for Excel')));
+  return h('section', {class: 'panel', 'aria-labelledby': 'as-file'}, h('h2', {id: 'as-file'}, t('Export menu')),
+    h('p', {class: 'soft'}, t('To change many dishes at once: export the menu, edit the file, and import it again.')), said,
+    h('p', {class: 'actions'}, save('csv', t('Export as CSV')), save('xlsx', t('Export for Excel'))));
 }
 
 const LEFT = {
-  NOT_A_DISH: 'this is not a dish',
-  NAME_MISSING: 'it has no name',
-  PRICE_MISSING: 'it has no price',
-  PRICE_UNCLEAR: 'its price could not be read',
+  NOT_A_DISH: t('this is not a dish'),
+  NAME_MISSING: t('it has no name'),
+  PRICE_MISSING: t('it has no price'),
+  PRICE_UNCLEAR: t('its price could not be read'),
 };
 const REFUSED = {
-  PRICES_AMBIGUOUS: 'All the prices in the file are whole numbers with no unit. Check the price of one dish, then choose.',
-  NO_PRICE_COLUMN: 'The file has no prices that we could find. Add a column with the heading “Price”, or choose the column below.',
-  NOT_A_MENU: 'This does not look like a menu. Choose a table with a dish in each row, or a menu that another service has exported.',
-  OTHER_CURRENCY: `The prices are not in ${MAJOR}, and we do not convert currencies. Enter them in ${MAJOR}, with ${symbol}, and choose the file again.`,
-  PRICES_WITHOUT_TAX: 'The prices are marked as without tax. Enter the prices that customers pay and choose the file again, or choose their column below.',
-  NO_SUCH_SHEET: 'The sheet that you chose is not in the file.',
-  NO_SUCH_COLUMN: 'The column that you chose is not in the file.',
-  ENCODING_UNKNOWN: 'Some characters in the file cannot be read. Save it as UTF-8 or for Excel, and choose it again.',
-  TOO_LARGE: 'The file is too large. Remove pictures and other sheets from it, and choose it again.',
-  TOO_MANY_DISHES: 'The file has more dishes than a menu can have. Remove some, and choose it again.',
+  PRICES_AMBIGUOUS: t('All the prices in the file are whole numbers with no unit. Check the price of one dish, then choose.'),
+  NO_PRICE_COLUMN: t('The file has no prices that we could find. Add a column with the heading “Price”, or choose the column below.'),
+  NOT_A_MENU: t('This does not look like a menu. Choose a table with a dish in each row, or a menu that another service has exported.'),
+  OTHER_CURRENCY: t('The prices are not in {{currency}}, and we do not convert currencies. Enter them in {{currency}}, with {{symbol}}, and choose the file again.', {currency: MAJOR, symbol}),
+  PRICES_WITHOUT_TAX: t('The prices are marked as without tax. Enter the prices that customers pay and choose the file again, or choose their column below.'),
+  NO_SUCH_SHEET: t('The sheet that you chose is not in the file.'),
+  NO_SUCH_COLUMN: t('The column that you chose is not in the file.'),
+  ENCODING_UNKNOWN: t('Some characters in the file cannot be read. Save it as UTF-8 or for Excel, and choose it again.'),
+  TOO_LARGE: t('The file is too large. Remove pictures and other sheets from it, and choose it again.'),
+  TOO_MANY_DISHES: t('The file has more dishes than a menu can have. Remove some, and choose it again.'),
 };
 const USES = {
-  name: 'Name', price: 'Price', heading: 'Category', description: 'Description',
-  size: 'Size or variant', diet: 'Diet', allergens: 'Allergens', available: 'Availability',
-  hours: 'Hours', services: 'Delivery or collection', collection: 'Collection price', adults: 'Adults only',
+  name: t('Name'), price: t('Price'), heading: t('Category'), description: t('Description'),
+  size: t('Size or variant'), diet: t('Diet'), allergens: t('Allergens'), available: t('Availability'),
+  hours: t('Hours'), services: t('Delivery or collection'), collection: t('Collection price'), adults: t('Adults only'),
 };
-const ONLY = {DELIVERY: 'Delivery only', COLLECTION: 'Collection only'};
-const OTHER_USES = {currency: 'the currency', options: 'options', structure: 'row types'};
-const KINDS = {SHEET: 'Sheets', COLUMN: 'Columns', OPTION: 'Modifier sets and choices', PART: 'Parts', EMPTY_COLUMN: 'Empty columns'};
+const ONLY = {DELIVERY: t('Delivery only'), COLLECTION: t('Collection only')};
+const OTHER_USES = {
+  currency: columns => t('Columns used for the currency: {{columns}}.', {columns}),
+  options: columns => t('Columns used for options: {{columns}}.', {columns}),
+  structure: columns => t('Columns used for row types: {{columns}}.', {columns}),
+};
+const KINDS = {SHEET: t('Sheets'), COLUMN: t('Columns'), OPTION: t('Modifier sets and choices'), PART: t('Parts'), EMPTY_COLUMN: t('Empty columns')};
 
-const refusal = reason => REFUSED[reason] ?? 'The file could not be read. Try another format.';
+const refusal = reason => REFUSED[reason] ?? t('The file could not be read. Try another format.');
 
 /** The hours that headings have in their names. They apply only if the owner ticks them. */
 const proposals = all => h('fieldset', {id: 'proposed-hours', hidden: all.length === 0},
-  h('legend', {}, 'Do these categories have their own hours?'),
-  all.map(({section, hours}, i) => checkbox(`Sell “${section}” only at these hours: ${hours}`, {id: `accept-hours-${i}`, value: section})));
+  h('legend', {}, t('Do these categories have their own hours?')),
+  all.map(({section, hours}, i) => checkbox(t('Sell “{{section}}” only at these hours: {{hours}}', {section, hours}), {id: `accept-hours-${i}`, value: section})));
+
+/** Only sizes share the allergens of their dish. Any other variant has to state its own. */
+function unstatedVariants(dishes) {
+  const lines = dishes.flatMap(dish => dish.options.filter(option => option.kind === 'VARIANTS').flatMap(option => {
+    const unstated = option.choices.filter(variant => !variant.allergens && !isSameFood(dish, {...option, min: 1, max: 1}, variant));
+    return unstated.length > 0 ? [h('li', {}, h('bdi', {}, dish.name), ` (${unstated.map(variant => variant.name).join(', ')})`)] : [];
+  }));
+  return lines.length > 0 && notice('warn',
+    h('p', {}, t('These variants are not known sizes and state no allergens of their own, so customers will see their allergens as not stated. You can state them in each dish after saving.')),
+    h('ul', {id: 'unstated-variants'}, lines));
+}
 
 /** Each shared option once, with the number of its dishes. */
 function sharedOptions(dishes) {
@@ -194,7 +225,7 @@ function sharedOptions(dishes) {
     .forEach(option => uses.set(option, (uses.get(option) ?? 0) + 1));
   const shown = (option, count) => h('tr', {}, h('td', {}, h('strong', {}, option.name), choices(option)),
     h('td', {class: 'figure'}, count));
-  return uses.size > 0 && table('shared-options', 'Shared option', 'Dishes', [...uses].map(([option, count]) => shown(JSON.parse(option), count)));
+  return uses.size > 0 && table('shared-options', t('Shared option'), t('Dishes'), [...uses].map(([option, count]) => shown(JSON.parse(option), count)));
 }
 
 const table = (id, first, second, rows) => h('table', {class: 'preview', id},
@@ -202,17 +233,17 @@ const table = (id, first, second, rows) => h('table', {class: 'preview', id},
 
 function menuTable(dishes) {
   let section = null;
-  return table('understood', 'Dish', 'Price', dishes.map(dish => {
+  return table('understood', t('Dish'), t('Price'), dishes.map(dish => {
     const isNew = dish.section !== section;
     section = dish.section;
-    return [isNew && h('tr', {}, h('th', {colspan: 2, scope: 'colgroup', class: 'heading'}, section ?? 'No category',
+    return [isNew && h('tr', {}, h('th', {colspan: 2, scope: 'colgroup', class: 'heading'}, section ?? t('No category'),
       limits(dish.terms?.sectionHours, dish.terms?.sectionServices))), row(dish)];
   }));
 }
 
 const tag = text => text && [' ', h('span', {class: 'tag'}, text)];
-const limits = (hours, services) => [tag(hours?.replaceAll('00:00-00:00', 'all day')), tag(services?.length === 1 && ONLY[services[0]])];
-const forCollection = (pence, collection) => collection !== undefined && collection !== pence && `${money(collection)} for collection`;
+const limits = (hours, services) => [tag(hours && withDayNames(hours).replaceAll('00:00-00:00', t('all day'))), tag(services?.length === 1 && ONLY[services[0]])];
+const forCollection = (pence, collection) => collection !== undefined && collection !== pence && t('{{amount}} for collection', {amount: money(collection)});
 
 function row(dish) {
   const {hours, services, adultsOnly, collectionPricePence} = dish.terms ?? {};
@@ -221,14 +252,14 @@ function row(dish) {
   const isByVariant = variants.some(variant => variant.allergens);
   const shared = dish.options.filter(option => option.kind === 'SHARED').map(option => option.name);
   const isDeal = dish.options.some(option => option.choices.some(choice => choice.part));
-  return h('tr', {}, h('td', {}, h('strong', {}, dish.name), tag(dish.onMenu === false && 'Off the menu'), tag(isDeal && 'Meal deal'),
-    tag(adultsOnly && 'Adults only'), limits(hours, services), tag(forCollection(dish.pricePence, collectionPricePence)),
+  return h('tr', {}, h('td', {}, h('strong', {}, dish.name), tag(dish.onMenu === false && t('Off the menu')), tag(isDeal && t('Meal deal')),
+    tag(adultsOnly && t('Adults only')), limits(hours, services), tag(forCollection(dish.pricePence, collectionPricePence)),
     dish.description && h('p', {class: 'soft small'}, dish.description),
     variants.map(variant => variantLine(dish, variant, isByVariant)),
     dish.options.filter(option => !option.kind).map(option => choices(option, `${option.name}: `)),
-    shared.length > 0 && h('p', {class: 'small'}, `Shared options: ${shared.join(', ')}`),
-    !isByVariant && h('p', {}, facts(dish.diet, dish.allergens, 'Allergens not stated'))),
-  h('td', {class: 'figure'}, variants.some(variant => variant.pricePence > 0) ? `from ${money(dish.pricePence)}` : money(dish.pricePence)));
+    shared.length > 0 && h('p', {class: 'small'}, t('Shared options: {{names}}', {names: shared.join(', ')})),
+    !isByVariant && h('p', {}, facts(dish.diet, dish.allergens, t('Allergens not stated')))),
+  h('td', {class: 'figure'}, variants.some(variant => variant.pricePence > 0) ? t('from {{price}}', {price: money(dish.pricePence)}) : money(dish.pricePence)));
 }
 
 function variantLine(dish, {name, pricePence, collectionPricePence, onMenu, diet, allergens}, showsAllergens) {
@@ -237,8 +268,8 @@ function variantLine(dish, {name, pricePence, collectionPricePence, onMenu, diet
   const known = [...new Set([...dish.allergens ?? [], ...allergens ?? []])].sort();
   const claims = !showsAllergens ? facts(diet, null, false)
     : allergens ? facts(diet, known)
-      : known.length > 0 ? warned(factsText(diet, known), 'Other allergens not stated') : facts(diet, null, 'Allergens not stated');
-  return h('p', {class: 'small'}, `${name} ${money(pence)}`, tag(onMenu === false && 'Off the menu'), tag(forCollection(pence, collectionPricePence)),
+      : known.length > 0 ? warned(factsText(diet, known), t('Other allergens not stated')) : facts(diet, null, t('Allergens not stated'));
+  return h('p', {class: 'small'}, `${name} ${money(pence)}`, tag(onMenu === false && t('Off the menu')), tag(forCollection(pence, collectionPricePence)),
     ' ', claims);
 }
 
@@ -251,12 +282,12 @@ function priced({name, pricePence, pricesByVariant = {}}) {
 
 /** The rows that are not on the menu, and why. */
 function leftOut(left) {
-  return left.length > 0 && notice('warn', h('p', {}, `${plural(left.length, 'entry', 'entries')} skipped:`),
+  return left.length > 0 && notice('warn', h('p', {}, t('{{count}} entries skipped:', {count: left.length})),
     h('ul', {id: 'left'}, left.map(({row, name, reason, currency}) =>
-      h('li', {}, `${[row && `Row ${row}`, name].filter(Boolean).join(', ') || 'One entry'}: ${why(reason, currency)}.`))));
+      h('li', {}, `${[row && t('Row {{row}}', {row}), name].filter(Boolean).join(', ') || t('One entry')}: ${why(reason, currency)}.`))));
 }
 
-const why = (reason, currency) => currency ? `its price is in ${currency}, not in ${MAJOR}` : LEFT[reason] ?? 'it could not be read';
+const why = (reason, currency) => currency ? t('its price is in {{currency}}, not in {{expected}}', {currency, expected: MAJOR}) : LEFT[reason] ?? t('it could not be read');
 
 const TAX_COLUMN = /\b(vat|gst|tax|btw|mwst|ust|tva|iva)\b|steuer|税率|消費税/i;
 
@@ -267,12 +298,12 @@ function notUsed(reading) {
     const names = unused.filter(each => each.kind === kind).map(each => each.name);
     return names.length > 0 && h('li', {}, h('strong', {}, `${label}: `), names.join('; '));
   };
-  return unused.length > 0 && notice('warn', h('p', {}, 'In the file, but not used:'),
+  return unused.length > 0 && notice('warn', h('p', {}, t('In the file, but not used:')),
     h('ul', {id: 'unused'}, Object.entries(KINDS).map(ofKind),
-      unused.filter(({kind}) => !KINDS[kind]).map(({row, name}) => h('li', {}, row && `Row ${row}, `, name)),
-      reading.moreUnused > 0 && h('li', {}, `And ${reading.moreUnused} more.`)),
+      unused.filter(({kind}) => !KINDS[kind]).map(({row, name}) => h('li', {}, row && [t('Row {{row}}', {row}), ', '], name)),
+      reading.moreUnused > 0 && h('li', {}, t('And {{number}} more.', {number: reading.moreUnused}))),
     unused.some(({kind, name}) => kind === 'COLUMN' && TAX_COLUMN.test(name))
-      && h('p', {}, `Tax rates are not imported. After saving the menu, enter them on the kitchen’s page under Money, in the tab ${TAX_TITLE}.`));
+      && h('p', {}, t('Tax rates are not imported. After saving the menu, enter them on the kitchen’s page under Money, in the tab {{tax}}.', {tax: TAX_TITLE})));
 }
 
 /** Which sheet and which columns were taken for what. The owner can choose others. */
@@ -281,29 +312,29 @@ function howRead(reading, chooseSheet, chooseColumn) {
     return null;
   }
   const {form, sheet, sheets, columns} = reading;
-  const others = Object.entries(OTHER_USES).map(([use, what]) => [what, columns.filter(column => column.use === use)])
-    .filter(([, taken]) => taken.length > 0).map(([what, taken]) => `Columns used for ${what}: ${taken.map(called).join(', ')}.`);
+  const others = Object.entries(OTHER_USES).map(([use, sentence]) => [sentence, columns.filter(column => column.use === use)])
+    .filter(([, taken]) => taken.length > 0).map(([sentence, taken]) => sentence(taken.map(called).join(', ')));
   return h('section', {class: 'panel', id: 'how-read', 'aria-labelledby': 'how-read-title'},
-    h('h2', {id: 'how-read-title'}, 'How the file was read'),
-    form && h('p', {}, `Detected format: ${form}.`),
-    columns.some(column => column.guessed) && notice('warn', h('p', {}, 'We guessed what some of the file’s columns mean. Check them before you save.')),
+    h('h2', {id: 'how-read-title'}, t('How the file was read')),
+    form && h('p', {}, t('Detected format: {{format}}.', {format: form})),
+    columns.some(column => column.guessed) && notice('warn', h('p', {}, t('We guessed what some of the file’s columns mean. Check them before you save.'))),
     h('div', {class: 'pair'},
-      sheets.length > 1 && select('Sheet', sheets.map(name => [name, name]), sheet, chooseSheet, {id: 'sheet'}),
+      sheets.length > 1 && select(t('Sheet'), sheets.map(name => [name, name]), sheet, chooseSheet, {id: 'sheet'}),
       columns.length > 0 && Object.keys(USES).map(use => columnFor(use, columns, chooseColumn))),
     others.length > 0 && h('p', {class: 'soft small'}, others.join(' ')));
 }
 
-const called = ({letter, name, example}) => name ?? `Column ${letter} (${example})`;
+const called = ({letter, name, example}) => name ?? t('Column {{letter}} ({{example}})', {letter, example});
 
 function columnFor(use, columns, choose) {
   const taken = columns.filter(column => column.use === use);
   const now = taken.map(column => column.number).join(',') || 'none';
   const isNeeded = use === 'name' || use === 'price';
   const choices = [
-    (!isNeeded || taken.length === 0) && ['none', isNeeded ? 'Choose a column' : 'No column'],
+    (!isNeeded || taken.length === 0) && ['none', isNeeded ? t('Choose a column') : t('No column')],
     taken.length > 1 && [now, taken.map(called).join(', ')],
     ...columns.map(column => [String(column.number), called(column)]),
   ].filter(Boolean);
-  const label = taken.some(column => column.guessed) ? `${USES[use]} (guessed)` : USES[use];
+  const label = taken.some(column => column.guessed) ? t('{{name}} (guessed)', {name: USES[use]}) : USES[use];
   return select(label, choices, now, value => choose(use, value), {id: `column-${use}`});
 }

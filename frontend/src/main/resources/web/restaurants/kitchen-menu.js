@@ -8,7 +8,7 @@ import {amountInput, penceIn, symbol, withSymbol} from '../shared/amounts.js';
 import {get, put} from '../shared/api.js';
 import {allergensOf} from '../shared/dish-facts.js';
 import {button, field, fill, h, notice, select, submitted, unlessBusy} from '../shared/dom.js';
-import {money, plural} from '../shared/format.js';
+import {money} from '../shared/format.js';
 import {t} from '../shared/i18n.js';
 import {momentOf} from '../shared/opening.js';
 import {picture} from '../shared/picture.js';
@@ -47,17 +47,17 @@ export async function menuView({argument: id, query, leaving}) {
   setTimeout(() => rows.find(each => each.dish.id === query.get('at'))?.scrollIntoView({block: 'center'}));
   return [
     h('h1', {}, t('Menu')),
-    isManager && h('p', {class: 'actions'}, page.hasRoom && h('a', {class: 'button main', id: 'new-dish', href: address('dish', id)}, 'Add a dish'),
-      page.hasRoom && rows.length > 0 && h('a', {class: 'button', id: 'new-deal', href: address('dish', id, {deal: 'new'})}, 'Add a meal deal'),
-      rows.length > 1 && h('a', {class: 'button', id: 'arrange', href: address('arrange', id)}, 'Sort and rename'),
-      h('a', {class: 'button', id: 'from-file', href: address('file', id)}, 'Import menu'),
-      rows.length > 0 && h('a', {class: 'button', id: 'add-photos', 'data-icon': 'camera', href: address('photos', id)}, 'Add photos')),
+    isManager && h('p', {class: 'actions'}, page.hasRoom && h('a', {class: 'button main', id: 'new-dish', href: address('dish', id)}, t('Add a dish')),
+      page.hasRoom && rows.length > 0 && h('a', {class: 'button', id: 'new-deal', href: address('dish', id, {deal: 'new'})}, t('Add a meal deal')),
+      rows.length > 1 && h('a', {class: 'button', id: 'arrange', href: address('arrange', id)}, t('Sort and rename')),
+      h('a', {class: 'button', id: 'from-file', href: address('file', id)}, t('Import menu')),
+      rows.length > 0 && h('a', {class: 'button', id: 'add-photos', 'data-icon': 'camera', href: address('photos', id)}, t('Add photos'))),
     isManager && unratedNotice(id, leaving),
-    isManager && unfinished > 0 && notice('warn', h('p', {}, `${plural(unfinished, 'photo is', 'photos are')} not on the menu yet. `,
-      h('a', {href: address('photos', id)}, 'Continue adding photos'))),
+    isManager && unfinished > 0 && notice('warn', h('p', {}, t('{{count}} photos are not on the menu yet.', {count: unfinished}), ' ',
+      h('a', {href: address('photos', id)}, t('Continue adding photos')))),
     h('p', {class: 'soft small'}, t('You have {{count}} dishes. Changes apply to new orders.', {count: rows.length}),
-      isManager && !page.hasRoom && ' You cannot add more dishes one by one. Import the menu from a file instead.'), page.said,
-    rows.length === 0 ? notice('info', h('p', {}, t('There are no dishes yet.'), isManager && ' Add the first one, or import your menu from a file.'))
+      isManager && !page.hasRoom && [' ', t('You cannot add more dishes one by one. Import the menu from a file instead.')]), page.said,
+    rows.length === 0 ? notice('info', h('p', {}, t('There are no dishes yet.'), isManager && [' ', t('Add the first one, or import your menu from a file.')]))
       : searchable(sections),
   ];
 }
@@ -86,7 +86,7 @@ function section({id, menu, isManager, hasRoom}, name, rows) {
   const link = (view, icon, text, label) => h('a', {class: 'button quiet', 'data-icon': icon, href: address(view, id, {category: name}), 'aria-label': label}, text);
   const element = h('section', {class: 'panel'},
     h('div', {class: 'category-head'}, h('h2', {}, h('bdi', {}, name)),
-      isManager && link('category', 'clock', 'Hours', `Hours and services of ${name}`), hasRoom && link('dish', 'plus', 'Add', `Add a dish to ${name}`)),
+      isManager && link('category', 'clock', t('Hours'), t('Hours and services of {{name}}', {name})), hasRoom && link('dish', 'plus', t('Add'), t('Add a dish to {{name}}', {name}))),
     limits && h('p', {class: 'soft small', 'data-icon': 'clock'}, limits), h('ul', {class: 'plain'}, rows));
   return Object.assign(element, {name, rows});
 }
@@ -134,9 +134,9 @@ function price({isManager}, dish, change) {
   if (!isManager || variantsOf(dish).length > 0) {
     return h('span', {class: 'dish-price'}, fromPrice(variants.length > 0 ? variants.map(each => each.fullPrice.pricePence) : [dish.pricePence]));
   }
-  const input = h('input', {'aria-label': withSymbol(`Price of ${dish.name}`), ...amountInput(dish.pricePence), 'data-price': dish.id});
-  return oneField(h('label', {class: 'dish-price'}, `${symbol} `, input), 'Save', `Save the price of ${dish.name}`, () => penceIn(input.value) === dish.pricePence,
-    () => change('', {pricePence: penceIn(input.value)}, `${dish.name} costs ${money(penceIn(input.value))}.`));
+  const input = h('input', {'aria-label': withSymbol(t('Price of {{name}}', {name: dish.name})), ...amountInput(dish.pricePence), 'data-price': dish.id});
+  return oneField(h('label', {class: 'dish-price'}, `${symbol} `, input), t('Save'), t('Save the price of {{name}}', {name: dish.name}), () => penceIn(input.value) === dish.pricePence,
+    () => change('', {pricePence: penceIn(input.value)}, t('{{name}} costs {{price}}.', {name: dish.name, price: money(penceIn(input.value))})));
 }
 
 function restOf(page, dish, {path, change, show}) {
@@ -153,9 +153,9 @@ function restOf(page, dish, {path, change, show}) {
     h('div', {class: 'actions'},
       button(t('Sold out until tomorrow'), () => change('/availability', {inStock: false, until: 'TOMORROW'}, t('{{name}} is sold out until tomorrow\'s opening.', {name: dish.name})),
         {class: 'quiet', 'data-tomorrow': dish.id}),
-      isManager && turning({isOn: () => dish.onMenu, on: 'On the menu', off: 'Off the menu', label: `On the menu: ${dish.name}`},
-        onMenu => change('', {onMenu}, onMenu ? `${dish.name} is on the menu.` : `${dish.name} is off the menu.`)),
-      hasRoom && h('a', {class: 'button quiet', href: address('dish', id, {copy: dish.id}), 'data-do': 'copy'}, 'Copy'),
+      isManager && turning({isOn: () => dish.onMenu, on: t('On the menu'), off: t('Off the menu'), label: t('On the menu: {{name}}', {name: dish.name})},
+        onMenu => change('', {onMenu}, onMenu ? t('{{name}} is on the menu.', {name: dish.name}) : t('{{name}} is off the menu.', {name: dish.name}))),
+      hasRoom && h('a', {class: 'button quiet', href: address('dish', id, {copy: dish.id}), 'data-do': 'copy'}, t('Copy')),
       oneField(h('label', {}, t('Portions left'), ' ', portions), t('Set_verb'), t('Set how many portions of {{name}} are left', {name: dish.name}),
         () => left() === dish.portionsLeft, () => limit(left()))),
     dish.options.filter(option => !isStep(option)).map(option => [h('h4', {}, option.name),

@@ -2,6 +2,7 @@
 
 import {amountInput, penceOf, withSymbol} from '../shared/amounts.js';
 import {checkbox, field, h, select, setText} from '../shared/dom.js';
+import {t} from '../shared/i18n.js';
 import {choiceFacts} from './kitchen-allergens.js';
 import {complete, fieldsOfRows, growing, refuse} from './kitchen-form.js';
 import {distinct, keyOf} from './kitchen-menu-parts.js';
@@ -10,7 +11,7 @@ export const OPTIONS_MAX = 20;
 export const CHOICES_MAX = 100;
 
 /** The usual answers to "how many", each with its [min, max] for a number of choices. */
-const RULES = [['Exactly one', () => [1, 1]], ['One or none', () => [0, 1]], ['Any number, or none', count => [0, count]]];
+const RULES = [[t('Exactly one'), () => [1, 1]], [t('One or none'), () => [0, 1]], [t('Any number, or none'), count => [0, count]]];
 
 /** The attributes of a field for money that may stay empty. */
 export const optionalAmount = (pence, placeholder) => ({...amountInput(pence), required: false, placeholder});
@@ -18,18 +19,18 @@ export const optionalAmount = (pence, placeholder) => ({...amountInput(pence), r
 /** An element with read(count): {min, max} for that many choices, or null after a complaint. */
 export function howMany({min, max, choices}, rules = RULES) {
   const count = (label, value, from) => field(label, {type: 'number', min: from, max: CHOICES_MAX, inputmode: 'numeric', required: true, value: String(value)});
-  const [least, most] = [count('At least', min, 0), count('At most', max, 1)];
+  const [least, most] = [count(t('At least'), min, 0), count(t('At most'), max, 1)];
   const range = h('div', {class: 'pair'}, least, most);
   const show = () => (range.hidden = least.input.disabled = most.input.disabled = rule.input.value !== '-1');
   const now = rules.findIndex(([, of]) => String(of(choices.length)) === String([min, max]));
-  const rule = select('Customers choose', [...rules.map(([text], index) => [String(index), text]), ['-1', 'Another number…']], String(now), show, {'data-option': 'rule'});
+  const rule = select(t('Customers choose'), [...rules.map(([text], index) => [String(index), text]), ['-1', t('Another number…')]], String(now), show, {'data-option': 'rule'});
   show();
   return Object.assign(h('div', {}, rule, range), {
     rule,
     read(available) {
       const [from, to] = rules[rule.input.value]?.[1](available) ?? [least, most].map(each => Number(each.input.value));
-      return from > to ? refuse(rule, 'The minimum cannot be more than the maximum.')
-        : from > available ? refuse(rule, `Customers cannot choose ${from} from a list of ${available}.`) : {min: from, max: to};
+      return from > to ? refuse(rule, t('The minimum cannot be more than the maximum.'))
+        : from > available ? refuse(rule, t('Customers cannot choose {{number}} from a list of {{total}}.', {number: from, total: available})) : {min: from, max: to};
     },
   });
 }
@@ -40,14 +41,14 @@ export function howMany({min, max, choices}, rules = RULES) {
  *     the sizes have changed; and rename(before, now), for when one of them has a new name
  */
 export function optionEditor(sizes, option = {name: '', min: 1, max: 1, choices: [undefined]}) {
-  const name = field('Option name', {value: option.name, required: true, autocomplete: 'off', 'data-option': 'name'}, 'For example, Heat or Extra toppings.');
+  const name = field(t('Option name'), {value: option.name, required: true, autocomplete: 'off', 'data-option': 'name'}, t('For example, Heat or Extra toppings.'));
   const count = howMany(option);
   const hadSizes = option.choices.some(choice => choice?.pricesByVariant);
-  const bySize = checkbox('Prices depend on the size', {checked: hadSizes, 'data-option': 'by-size'});
-  const hint = h('p', {class: 'hint'}, 'Sizes without a price cost what you enter under “Other”. If that is empty, they cost the highest price in the row.');
-  const choices = growing({id: null, what: 'choice', values: option.choices, make: choiceRow, max: CHOICES_MAX, isGrid: true});
+  const bySize = checkbox(t('Prices depend on the size'), {checked: hadSizes, 'data-option': 'by-size'});
+  const hint = h('p', {class: 'hint'}, t('Sizes without a price cost what you enter under “Other”. If that is empty, they cost the highest price in the row.'));
+  const choices = growing({id: null, words: [t('Add a choice'), t('Remove this choice')], values: option.choices, make: choiceRow, max: CHOICES_MAX, isGrid: true});
   const facts = () => choices.rows().map(row => row.facts);
-  const neutral = checkbox('These choices add no allergens and change no diet', {'data-option': 'neutral',
+  const neutral = checkbox(t('These choices add no allergens and change no diet'), {'data-option': 'neutral',
     onchange: () => facts().forEach(each => each.setNeutral(neutral.input.checked))});
   const unstated = h('p', {class: 'small warned-of', 'data-option': 'unstated'});
   const refresh = () => {
@@ -55,8 +56,8 @@ export function optionEditor(sizes, option = {name: '', min: 1, max: 1, choices:
     neutral.hidden = !facts().every(each => each.isBlank() || each.isNeutral());
     neutral.input.checked = facts().length > 0 && facts().every(each => each.isNeutral());
     const blank = choices.rows().filter(row => row.facts.isBlank()).map(row => row.name()).filter(Boolean);
-    setText(unstated, blank.length === 0 ? '' : `Diets and allergens are not stated for ${blank.join(', ')}. `
-      + 'Customers are told to ask you, and diet and allergy filters hide every dish that needs such a choice.');
+    setText(unstated, blank.length === 0 ? '' : [t('Diets and allergens are not stated for {{names}}.', {names: blank.join(', ')}),
+      t('Customers are told to ask you, and diet and allergy filters hide every dish that needs such a choice.')].join(' '));
     const columns = distinct([...sizes(), ...choices.rows().flatMap(row => row.pricedSizes())].filter(Boolean));
     bySize.hidden = columns.length === 0;
     hint.hidden = bySize.hidden || !bySize.input.checked;
@@ -70,16 +71,16 @@ export function optionEditor(sizes, option = {name: '', min: 1, max: 1, choices:
     fields: () => ({'/name': name, '/min': count.rule, ...fieldsOfRows('/choices', choices.rows())}),
     read() {
       const read = complete(choices.rows().map(row => row.read(hadSizes)));
-      const range = read && (read.length === 0 ? refuse(name, 'Add at least one choice.') : count.read(read.length));
+      const range = read && (read.length === 0 ? refuse(name, t('Add at least one choice.')) : count.read(read.length));
       return range && {...option, ...range, name: name.input.value.trim(), choices: read};
     },
   });
 }
 
 function choiceRow(choice = {name: '', pricePence: 0}) {
-  const name = field('Choice', {value: choice.name, required: true, autocomplete: 'off', 'data-choice': 'name'});
+  const name = field(t('Choice'), {value: choice.name, required: true, autocomplete: 'off', 'data-choice': 'name'});
   const price = field('', {...optionalAmount(choice.pricePence || (choice.pricesByVariant && 0), ''), 'data-choice': 'price'});
-  const facts = choiceFacts(choice, {diet: 'With this choice, the dish is still suitable for', allergens: 'Allergens in this choice'});
+  const facts = choiceFacts(choice, {diet: t('With this choice, the dish is still suitable for'), allergens: t('Allergens in this choice')});
   const sizeField = (size, pence) => Object.assign(field(size, {...optionalAmount(pence, ''), 'data-size': size}), {size});
   // A field outlives its column, so that a slip of the finger loses no prices.
   const known = new Map(Object.entries(choice.pricesByVariant ?? {}).map(([size, pence]) => [keyOf(size), sizeField(size, pence)]));
@@ -98,8 +99,8 @@ function choiceRow(choice = {name: '', pricePence: 0}) {
         price.before(...wanted);
         shown = wanted;
       }
-      price.querySelector('label').textContent = shown.length > 0 ? 'Other' : withSymbol('Extra charge');
-      price.input.placeholder = shown.length > 0 ? '' : 'free';
+      price.querySelector('label').textContent = shown.length > 0 ? t('Other_sizes') : withSymbol(t('Extra charge'));
+      price.input.placeholder = shown.length > 0 ? '' : t('free_choice');
     },
     rename(before, now) {
       const old = known.get(keyOf(before));

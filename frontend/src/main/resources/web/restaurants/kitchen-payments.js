@@ -3,6 +3,7 @@
 import {atTheDoor, METHOD_LABELS, playgroundNotice} from '../payments/methods.js';
 import {get, put} from '../shared/api.js';
 import {checkbox, h} from '../shared/dom.js';
+import {t} from '../shared/i18n.js';
 import {saving} from './kitchen-form.js';
 
 /**
@@ -15,15 +16,15 @@ export function methodsField({methods, onlinePossible, whyNotOnline}, mayBeNone 
   const ticks = Object.entries(METHOD_LABELS).map(([value, label]) =>
     checkbox(label, {name: 'ways', value, checked: methods.includes(value), disabled: value === 'ONLINE' && !onlinePossible && !methods.includes(value)}));
   const wrong = h('p', {class: 'wrong', role: 'alert', id: 'ways-wrong'});
-  const element = h('fieldset', {}, h('legend', {}, 'Accepted payment methods'), ticks,
+  const element = h('fieldset', {}, h('legend', {}, t('Accepted payment methods')), ticks,
     h('p', {class: 'hint', id: 'online-hint'}, onlinePossible
-      ? 'For online payments, the card is authorised before you see the order, and charged when the food is ready.' : `Card online is not available. ${whyNotOnline}`),
+      ? t('For online payments, the card is authorised before you see the order, and charged when the food is ready.') : t('Card online is not available. {{reason}}', {reason: whyNotOnline})),
     onlinePossible && playgroundNotice(),
-    methods.length === 0 && h('p', {class: 'hint'}, 'Until you choose payment methods, customers are only told that they pay at the door.'), wrong);
+    methods.length === 0 && h('p', {class: 'hint'}, t('Until you choose payment methods, customers are only told that they pay at the door.')), wrong);
   element.read = () => {
     const ticked = ticks.filter(({input}) => input.checked).map(({input}) => input.value);
     const isFine = atTheDoor(ticked).length > 0 || (mayBeNone && ticked.length === 0);
-    wrong.textContent = isFine ? '' : 'Tick cash or card at the door. Customers need one of them when they cannot pay online.';
+    wrong.textContent = isFine ? '' : t('Tick cash or card at the door. Customers need one of them when they cannot pay online.');
     isFine || ticks[0].input.focus();
     return isFine ? {methods: ticked} : null;
   };
@@ -33,11 +34,11 @@ export function methodsField({methods, onlinePossible, whyNotOnline}, mayBeNone 
 export async function paymentsView({argument: id, leaving}) {
   const path = `/v1/restaurants/${encodeURIComponent(id)}/payments`;
   const ways = methodsField(await get(path, {signal: leaving}));
-  return [h('h1', {}, 'How customers pay'), saving({
-    id: 'payments', label: 'Save', read: ways.read,
+  return [h('h1', {}, t('How customers pay')), saving({
+    id: 'payments', label: t('Save'), read: ways.read,
     save: async (wanted, key) => {
       await put(path, wanted, {key});
-      return 'Saved. This applies to new orders.';
+      return t('Saved. This applies to new orders.');
     },
-  }, ways, h('p', {class: 'hint'}, 'To refund an order, the owner can open it under Orders or Takings.'))];
+  }, ways, h('p', {class: 'hint'}, t('To refund an order, the owner can open it under Orders or Takings.')))];
 }

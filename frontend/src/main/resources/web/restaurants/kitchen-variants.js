@@ -3,6 +3,7 @@
 import {amountInput, penceOf, withSymbol} from '../shared/amounts.js';
 import {NO_ALLERGENS} from '../shared/dish-facts.js';
 import {field, h} from '../shared/dom.js';
+import {t} from '../shared/i18n.js';
 import {choiceFacts, NO_EXTRA_ALLERGENS} from './kitchen-allergens.js';
 import {complete, fieldsOfRows, fold, growing} from './kitchen-form.js';
 import {CHOICES_MAX, optionalAmount} from './kitchen-options.js';
@@ -14,14 +15,15 @@ import {CHOICES_MAX, optionalAmount} from './kitchen-options.js';
  * @return an element with names() and refresh(dishHasAllergens), and with `option`, fields() and read() as an option's editor has them
  */
 export function variantsEditor(option, renamed, hasBothServices) {
-  const name = field('What do customers choose?', {id: 'variants-name', value: option?.name, required: true, autocomplete: 'off'},
-    'For example, Size or Main ingredient.');
+  const name = field(t('What do customers choose?'), {id: 'variants-name', value: option?.name, required: true, autocomplete: 'off'},
+    t('For example, Size or Main ingredient.'));
   const byService = hasBothServices || Boolean(option?.choices.some(variant => variant.fullPrice?.collectionPricePence !== undefined));
-  const rows = growing({id: 'variants', what: 'variant', values: option?.choices ?? [], make: variant => variantRow(renamed, byService, variant), max: CHOICES_MAX, isGrid: true});
+  const rows = growing({id: 'variants', words: [t('Add a variant'), t('Remove this variant')],
+    values: option?.choices ?? [], make: variant => variantRow(renamed, byService, variant), max: CHOICES_MAX, isGrid: true});
   const names = () => rows.rows().map(row => row.name());
-  const element = fold({title: 'Sizes or variants', id: 'variants-fold', open: Boolean(option), gist: () => names().filter(Boolean).join(', ')},
-    h('p', {class: 'hint'}, 'Enter each full price, as on your printed menu. Sizes share the diets and allergens of the dish. '
-      + 'For a variant such as Prawn, state which diets it suits and which allergens it adds.'), rows, name);
+  const element = fold({title: t('Sizes or variants'), id: 'variants-fold', open: Boolean(option), gist: () => names().filter(Boolean).join(', ')},
+    h('p', {class: 'hint'}, t('Enter each full price, as on your printed menu. Sizes share the diets and allergens of the dish.'), ' ',
+      t('For a variant such as Prawn, state which diets it suits and which allergens it adds.')), rows, name);
   const show = () => (name.hidden = name.input.disabled = names().length === 0);
   element.addEventListener('change', show);
   show();
@@ -39,15 +41,15 @@ export function variantsEditor(option, renamed, hasBothServices) {
 
 function variantRow(renamed, byService, variant = {name: ''}) {
   let before = variant.name;
-  const name = field('Variant', {value: variant.name, required: true, autocomplete: 'off', 'data-variant': 'name', onchange() {
+  const name = field(t('Variant'), {value: variant.name, required: true, autocomplete: 'off', 'data-variant': 'name', onchange() {
     if (element.name()) {
       renamed(before, element.name());
       before = element.name();
     }
   }});
-  const price = field(withSymbol('Price'), {...amountInput(variant.fullPrice?.pricePence), 'data-variant': 'price'});
-  const collection = field(withSymbol('Collection'), {...optionalAmount(variant.fullPrice?.collectionPricePence, 'same'), 'data-variant': 'collection'});
-  const facts = choiceFacts(variant, {diet: 'This variant is suitable for', allergens: 'Allergens in this variant'});
+  const price = field(withSymbol(t('Price')), {...amountInput(variant.fullPrice?.pricePence), 'data-variant': 'price'});
+  const collection = field(withSymbol(t('Collection')), {...optionalAmount(variant.fullPrice?.collectionPricePence, t('same')), 'data-variant': 'collection'});
+  const facts = choiceFacts(variant, {diet: t('This variant is suitable for'), allergens: t('Allergens in this variant')});
   const element = h('div', {class: 'variant-row'}, h('div', {class: 'cells'}, name, price, byService && collection), facts);
   return Object.assign(element, {
     name: () => name.input.value.trim(),

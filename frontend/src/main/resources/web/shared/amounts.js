@@ -1,8 +1,8 @@
 // Form fields for amounts of money. They are text fields, because a number field would drop the p of "60p" and read a hundred
 // times as much. As in the API, "pence" means the minor unit of the cluster's currency.
 
-import {money} from './format.js';
-import {locale, region, t} from './i18n.js';
+import {money, percent} from './format.js';
+import {language, locale, region, t} from './i18n.js';
 
 const {country, currency, currencyDigits: digits, amountScale} = region;
 const minorUnitNames = region.minorUnitNames ?? [];
@@ -19,10 +19,10 @@ const decimalSignOf = tag => partOf('decimal', [tag, 'en'], {minimumFractionDigi
 /** Whether people in the region, and so their spreadsheets, write 8,50. */
 export const hasDecimalComma = decimalSignOf(COUNTRY_LOCALE) === ',';
 
-// Owners everywhere read English pages, but type numbers as their country does.
+// People who read English pages still type numbers as their country does.
 const DECIMAL_SIGN = decimalSignOf(locale.startsWith('en') ? COUNTRY_LOCALE : locale);
 
-/** An English label with the currency's symbol after it. */
+/** A label with the currency's symbol after it. */
 export const withSymbol = label => `${label} (${symbol})`;
 
 /** A limit that suits pounds and euros, raised for currencies in which prices are larger numbers. */
@@ -33,6 +33,9 @@ export const hasExamples = amountScale === 1;
 
 /** An amount as on a poster, without decimals if it is whole. */
 export const brief = pence => pence % 10 ** digits === 0 && digits > 0 ? money(pence).replace(/[.,]0+(?!.*\d)/, '') : money(pence);
+
+/** A percentage as on a poster. English has no space before the sign, whatever the country. */
+export const briefPercent = value => language === 'en' ? `${value}%` : percent(Number(value));
 
 const plain = text => text.normalize('NFKC').trim().toLowerCase();
 

@@ -2,7 +2,7 @@
 // response is retried, on a different front end if there is one. A write is retried with the same idempotency key.
 
 import {answered, base, failed, SLOW_MILLIS, suspect, whileAlive} from './frontends.js';
-import {t, view} from './i18n.js';
+import {language, t} from './i18n.js';
 import {timeLimit} from './old-browsers.js';
 import {forget, onChange, read, write} from './store.js';
 import {words} from './words.js';
@@ -125,7 +125,7 @@ export function dropsUncovered(problem, tries) {
 export function headers(extra = {}, tokens = read('tokens', [])) {
   const session = read('session');
   return {
-    'Content-Language': view.language,
+    'Content-Language': language,
     ...(read('guest') && {'Grapevine-Guest': read('guest')}),
     ...(tokens.length && {'Causal-Token': tokens.join(',')}),
     ...(session && {Authorization: `Bearer ${session.session}`}),

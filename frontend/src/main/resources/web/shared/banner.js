@@ -4,7 +4,7 @@ import {onLoss, onSession} from './api.js';
 import {fill, h} from './dom.js';
 import {isElsewhere, TIME_ZONE_NAME} from './format.js';
 import {onConnection, startLooking} from './frontends.js';
-import {pageText as t} from './i18n.js';
+import {t} from './i18n.js';
 import {onChange, read} from './store.js';
 
 const SHOW_MILLIS = 8_000;

@@ -2,23 +2,22 @@
 
 import {h} from './dom.js';
 import {capital} from './format.js';
-import {onLanguage, region, retranslated, t, tParts} from './i18n.js';
+import {region, t, tParts} from './i18n.js';
 import {dial} from './phone.js';
 
 export const DIETS = ['vegetarian', 'vegan', 'halal', 'kosher'];
 
 /** The allergens that owners in this country state. "None" claims nothing about others. */
 export const ALLERGENS = region.allergens;
-export let NO_ALLERGENS;
-onLanguage(() => (NO_ALLERGENS = t('None of the {{number}} allergens', {number: ALLERGENS.length - region.addedAllergens.length})));
+export const NO_ALLERGENS = t('None of the {{number}} allergens', {number: ALLERGENS.length - region.addedAllergens.length});
 
-const DIET_NAMES = retranslated(() => ({vegetarian: t('vegetarian'), vegan: t('vegan'), halal: t('halal'), kosher: t('kosher')}));
-const DIET_OPTIONS = retranslated(() => ({vegetarian: t('Vegetarian option'), vegan: t('Vegan option'), halal: t('Halal option'), kosher: t('Kosher option')}));
-const ALLERGEN_NAMES = retranslated(() => ({
+const DIET_NAMES = {vegetarian: t('vegetarian'), vegan: t('vegan'), halal: t('halal'), kosher: t('kosher')};
+const DIET_OPTIONS = {vegetarian: t('Vegetarian option'), vegan: t('Vegan option'), halal: t('Halal option'), kosher: t('Kosher option')};
+const ALLERGEN_NAMES = {
   celery: t('celery'), gluten: t('gluten'), crustaceans: t('crustaceans'), eggs: t('eggs'), fish: t('fish'), lupin: t('lupin'), milk: t('milk'),
   molluscs: t('molluscs'), mustard: t('mustard'), nuts: t('nuts'), peanuts: t('peanuts'), sesame: t('sesame'), soya: t('soya'), sulphites: t('sulphites'),
   buckwheat: t('buckwheat'), cashews: t('cashews'), crab: t('crab'), shrimp: t('shrimp'), walnuts: t('walnuts'), wheat: t('wheat'),
-}));
+};
 
 /** As it is written inside a sentence. DietWords.java has the same names. */
 export const dietName = diet => DIET_NAMES[diet] ?? diet;
@@ -59,7 +58,7 @@ export function lineFacts({diet, allergens, knownAllergens: known}, phone) {
   }
   const names = known.notStatedFor.join(', ');
   return warned(factsText(diet, known.contains), isInKitchen ? t('Allergens not stated for {{names}}', {names})
-    : [t('Ask the restaurant about {{names}}', {names}), phone && [': ', call(phone)]]);
+    : phone ? tParts('Ask the restaurant about {{names}}: {{phone}}', {names, phone: call(phone)}) : t('Ask the restaurant about {{names}}', {names}));
 }
 
 /** What holds for all variants and required choices of a dish on a menu, and what holds for only some. */

@@ -1,6 +1,6 @@
 // Formats money, times, distances and order statuses for display.
 
-import {dateFormat, locale, onLanguage, region, retranslated, t, taxName} from './i18n.js';
+import {dateFormat, locale, region, t, taxName} from './i18n.js';
 
 // The restaurants' clock, wherever the reader is.
 const {browserTimeZone: timeZone, currency, currencyDigits} = region;
@@ -32,8 +32,7 @@ const FULL_DATE = dateFormat({dateStyle: 'long', timeStyle: 'short', hourCycle: 
 export const fullDate = instant => FULL_DATE.format(new Date(instant));
 
 /** In place of the name and address of an erased order. */
-export let ERASED;
-onLanguage(() => (ERASED = t('Customer’s data erased')));
+export const ERASED = t('Customer’s data erased');
 
 const WEEK_MILLIS = 7 * 86_400_000;
 
@@ -120,7 +119,7 @@ export const capital = text => text.charAt(0).toUpperCase() + text.slice(1);
 /** Turns an identifier into words: fish-and-chips becomes Fish and chips. */
 export const word = text => capital(text.replaceAll('-', ' ').replaceAll('_', ' ').toLowerCase());
 
-const STATUSES = retranslated(() => ({
+const STATUSES = {
   AWAITING_PAYMENT: t('Waiting for payment'),
   PLACED: t('Placed: waiting for the restaurant'),
   ACCEPTED: t('Accepted'),
@@ -137,7 +136,7 @@ const STATUSES = retranslated(() => ({
   REJECTED: t('Declined by the restaurant'),
   CANCELLED: t('Cancelled'),
   DELIVERY_FAILED: t('Could not be delivered'),
-}));
+};
 
 export const statusText = status => STATUSES[status] ?? word(status);
 

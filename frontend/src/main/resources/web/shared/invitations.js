@@ -2,8 +2,11 @@
 
 import {get, remove, withQuery} from './api.js';
 import {button, complaint, confirmed, fill, h, notice} from './dom.js';
-import {when, word} from './format.js';
+import {when} from './format.js';
+import {t, tParts} from './i18n.js';
 import {paged} from './paged.js';
+
+const ROLES = {COOK: t('Cook'), MANAGER: t('Manager'), DRIVER: t('Driver'), OWNER: t('Owner'), OPERATOR: t('Operator')};
 
 /**
  * Returns a section with refresh(), which reads the list again.
@@ -17,18 +20,18 @@ export function openInvitations(restaurantId, leaving) {
   let reads = 0;
   const refresh = async () => {
     const read = ++reads;
-    const shown = await page().then(first => paged(first, page, row, 'No open invitations.'), complaint);
+    const shown = await page().then(first => paged(first, page, row, t('No open invitations.')), complaint);
     // A slow answer must not replace a later one.
     read === reads && fill(list, shown);
   };
   const withdraw = async id => {
-    if (!await confirmed('Withdraw this invitation?', 'Its link will stop working at once.', 'Withdraw', 'Keep')) {
+    if (!await confirmed(t('Withdraw this invitation?'), t('Its link will stop working at once.'), t('Withdraw'), t('Keep'))) {
       return;
     }
     try {
       await remove(`/v1/invitations/${id}`);
       document.querySelector(`.link-box[data-link="${id}"]`)?.parentElement.replaceChildren();
-      fill(said, notice('good', h('p', {}, 'The invitation is withdrawn.')));
+      fill(said, notice('good', h('p', {}, t('The invitation is withdrawn.'))));
     } catch (problem) {
       fill(said, complaint(problem));
     }
@@ -37,12 +40,15 @@ export function openInvitations(restaurantId, leaving) {
     said.focus();
   };
   const row = ({id, purpose, job, restaurantName, expiresAt}) => {
-    const role = word(job ?? (purpose === 'OWNER' ? purpose : 'OPERATOR'));
-    const until = `valid until ${when(expiresAt)}`;
+    const role = ROLES[job ?? (purpose === 'OWNER' ? purpose : 'OPERATOR')];
+    const time = when(expiresAt);
+    const parts = {role: h('strong', {}, role), time};
     return h('li', {class: 'actions', 'data-invitation': id},
-      h('span', {}, h('strong', {}, role), !job && restaurantName && [' of ', h('bdi', {}, restaurantName)], `, ${until}`),
-      button('Withdraw', () => withdraw(id), {class: 'quiet', 'data-do': 'withdraw', 'aria-label': `Withdraw the invitation: ${role}, ${until}`}));
+      h('span', {}, !job && restaurantName ? tParts('{{role}} of {{restaurant}}, valid until {{time}}', {...parts, restaurant: h('bdi', {}, restaurantName)})
+        : tParts('{{role}}, valid until {{time}}', parts)),
+      button(t('Withdraw'), () => withdraw(id),
+        {class: 'quiet', 'data-do': 'withdraw', 'aria-label': t('Withdraw the invitation: {{role}}, valid until {{time}}', {role, time})}));
   };
   refresh();
-  return Object.assign(h('section', {class: 'panel editor', id: 'invitations'}, h('h2', {}, 'Open invitations'), list, said), {refresh});
+  return Object.assign(h('section', {class: 'panel editor', id: 'invitations'}, h('h2', {}, t('Open invitations')), list, said), {refresh});
 }

@@ -1,14 +1,12 @@
 // Describes an offer in sentences. The owner and the customer read the same ones.
 
 import {money, percent, typed} from './format.js';
-import {dateFormat, onLanguage, t, view} from './i18n.js';
+import {dateFormat, locale, t} from './i18n.js';
 import {hoursText} from './opening.js';
 
 const DAY = dateFormat({dateStyle: 'medium', timeZone: 'UTC'});
-export let EITHER;
-onLanguage(() => (EITHER = new Intl.ListFormat(view.locale, {type: 'disjunction'})));
-let ALL;
-onLanguage(() => (ALL = new Intl.ListFormat(view.locale)));
+export const EITHER = new Intl.ListFormat(locale, {type: 'disjunction'});
+const ALL = new Intl.ListFormat(locale);
 
 const day = date => DAY.format(Date.parse(date));
 

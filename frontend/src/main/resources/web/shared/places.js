@@ -11,7 +11,7 @@ export const runsOneRestaurant = () => get('/v1/settings').then(({business}) => 
 /**
  * A place leads to its first tab. A place with one tab shows no second level.
  *
- * @param tabs those that the user may open, in order: {place, tab, href, isCurrent, lang: the tab's, if it is not the page's}
+ * @param tabs those that the user may open, in order: {place, tab, href, isCurrent}
  * @param names the translated names of the places
  */
 export function showPlaces(tabs, names = {}) {
@@ -20,7 +20,7 @@ export function showPlaces(tabs, names = {}) {
   fill(document.getElementById('views'), firsts.map(({place, href}) =>
     h('a', {href, 'data-icon': ICONS[place], 'aria-current': place === current && 'true'}, names[place] ?? place)));
   const own = tabs.filter(each => each.place === current);
-  const row = fill(document.getElementById('tabs'), own.map(({tab, href, isCurrent, lang}) => h('a', {href, lang, 'aria-current': isCurrent && 'page'}, tab)));
+  const row = fill(document.getElementById('tabs'), own.map(({tab, href, isCurrent}) => h('a', {href, 'aria-current': isCurrent && 'page'}, tab)));
   row.hidden = own.length < 2;
   // On a phone the row scrolls sideways.
   const shown = row.querySelector('[aria-current]');

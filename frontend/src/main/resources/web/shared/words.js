@@ -1,8 +1,8 @@
 // User-facing messages for the API's problem codes. For a code that is not listed here, the page shows the API's own detail.
 
-import {retranslated, t} from './i18n.js';
+import {t} from './i18n.js';
 
-const WORDS = retranslated(() => ({
+const WORDS = {
   CREDENTIALS_WRONG: t('Incorrect username or password. After 10 failed attempts, wait 15 minutes.'),
   TOO_MANY_ATTEMPTS: t('Too many failed login attempts. Wait 15 minutes, then check your username and password.'),
   LOGIN_REQUIRED: t('Log in first.'),
@@ -27,7 +27,7 @@ const WORDS = retranslated(() => ({
   OUTCOME_UNKNOWN: t('We could not confirm that this went through. Try again: it will not be done twice.'),
   INSUFFICIENT_STORAGE: t('New orders and changes are not possible at the moment. Nothing was changed. Try again later.'),
   INTERNAL_ERROR: t('Something went wrong on our side. Try again: it will not be done twice.'),
-}));
+};
 
 /** @param problem a problem document, or any other answer */
 export const words = problem => WORDS[problem.code] ?? problem.detail ?? t('Something went wrong. Try again.');

@@ -5,7 +5,8 @@ import {saving} from '../restaurants/kitchen-form.js';
 import {amountInput, penceOf, scaled, withSymbol} from '../shared/amounts.js';
 import {newKey, post} from '../shared/api.js';
 import {button, confirmed, field, h, notice, trying} from '../shared/dom.js';
-import {money, plural, when} from '../shared/format.js';
+import {money, when} from '../shared/format.js';
+import {t, tParts} from '../shared/i18n.js';
 import {address} from '../shared/router.js';
 import {paidBy} from './methods.js';
 import {shortDay} from './periods.js';
@@ -32,7 +33,7 @@ export function driversOf({money: received, ledger}, entries) {
     const handedIn = withoutUndone(handIns.filter(each => each.driverId === id).map(each => -each.pence));
     // The ledger counts the cash of an unknown driver, and of orders from below feature level 7, as being in the till.
     const {owesPence = 0, notStatedPence = 0} = ledger ? booked ?? {} : {...driver, owesPence: driver.cashPence};
-    return {...driver, name: driver.name ?? 'Unknown driver', handedIn, owesPence, atMostPence: owesPence + notStatedPence};
+    return {...driver, name: driver.name ?? t('Unknown driver'), handedIn, owesPence, atMostPence: owesPence + notStatedPence};
   }).sort((one, other) => one.name.localeCompare(other.name));
 }
 
@@ -58,25 +59,32 @@ export function debtsNotice(restaurantId, debts, {from, to}) {
   const line = driverId => {
     const own = others.filter(debt => debt.driverId === driverId);
     const [{name, day}] = own;
-    return h('p', {}, h('bdi', {}, name ?? 'Unknown driver'), ` still owes ${mayBeLess(own) ? 'up to ' : ''}${money(owedPence(own))} from `,
-      h('a', {href: address('money', restaurantId, {from: day})}, shortDay(day)), own.length > 1 && ` and ${plural(own.length - 1, 'later day')}`, '.');
+    const values = {
+      name: h('bdi', {}, name ?? t('Unknown driver')), day: h('a', {href: address('money', restaurantId, {from: day})}, shortDay(day)),
+      amount: mayBeLess(own) ? t('up to {{amount}}', {amount: money(owedPence(own))}) : money(owedPence(own)),
+    };
+    return h('p', {}, own.length > 1 ? tParts('{{name}} still owes {{amount}} from {{day}} and {{count}} later days.', {...values, count: own.length - 1})
+      : tParts('{{name}} still owes {{amount}} from {{day}}.', values));
   };
   return others.length > 0 && h('div', {id: 'debts'}, notice('warn', [...new Set(others.map(debt => debt.driverId))].map(line),
-    h('p', {class: 'small'}, 'This reminder covers the last 31 days.')));
+    h('p', {class: 'small'}, t('This reminder covers the last 31 days.'))));
 }
 
 /** @param day {path, day, read(), changed(focusId)} if hand-ins can be recorded, else null */
 export const driversPanel = (drivers, day, hint) => drivers.length > 0 && h('section', {class: 'panel', id: 'hand-in'},
-  h('h2', {id: 'drivers-title', tabindex: -1}, 'Drivers'), h('p', {class: 'soft small'}, 'Cash and card amounts include tips and fees. ', hint),
+  h('h2', {id: 'drivers-title', tabindex: -1}, t('Drivers')), h('p', {class: 'soft small'}, t('Cash and card amounts include tips and fees.'), ' ', hint),
   h('ul', {class: 'plain'}, drivers.map((driver, index) => h('li', {class: 'driver', 'data-driver': driver.id},
     h('div', {class: 'row'}, h('h3', {}, h('bdi', {}, driver.name)), balance(driver)),
-    h('p', {class: 'soft small'}, [plural(driver.orders, 'delivery', 'deliveries'),
-      ...[[driver.cashPence, 'in cash'], [driver.cardPence, 'by card'], [driver.notStatedPence, 'with no method recorded'], [driver.tipPence, 'in tips']]
-        .filter(([pence]) => pence > 0).map(([pence, how]) => `${money(pence)} ${how}`)].join(' · ')),
+    h('p', {class: 'soft small'}, [t('{{count}} deliveries', {count: driver.orders}),
+      driver.cashPence > 0 && t('{{amount}} in cash', {amount: money(driver.cashPence)}),
+      driver.cardPence > 0 && t('{{amount}} by card', {amount: money(driver.cardPence)}),
+      driver.notStatedPence > 0 && t('{{amount}} with no method recorded', {amount: money(driver.notStatedPence)}),
+      driver.tipPence > 0 && t('{{amount}} in tips', {amount: money(driver.tipPence)})].filter(Boolean).join(' · ')),
     day && driver.id && handInControls(driver, index, day)))));
 
-const balance = ({owesPence, atMostPence}) => atMostPence === 0 ? h('span', {class: 'tag good'}, 'Owes nothing')
-  : h('span', {class: 'tag warn'}, atMostPence < 0 ? `Handed in ${money(-atMostPence)} too much` : `Owes ${atMostPence > owesPence ? 'up to ' : ''}${money(atMostPence)}`);
+const balance = ({owesPence, atMostPence}) => atMostPence === 0 ? h('span', {class: 'tag good'}, t('Owes nothing'))
+  : h('span', {class: 'tag warn'}, atMostPence < 0 ? t('Handed in {{amount}} too much', {amount: money(-atMostPence)})
+    : atMostPence > owesPence ? t('Owes up to {{amount}}', {amount: money(atMostPence)}) : t('Owes {{amount}}', {amount: money(atMostPence)}));
 
 function handInControls(driver, index, {path, day, changed}) {
   const record = async (pence, key) => {
@@ -86,36 +94,39 @@ function handInControls(driver, index, {path, day, changed}) {
   const said = h('div');
   const recorded = pence => {
     const key = newKey();
-    return h('p', {class: 'handed-in'}, h('span', {'data-icon': 'check'}, pence > 0 ? `Handed in ${money(pence)}` : `Took back ${money(-pence)}`),
-      button('Undo', () => trying(said, () => record(-pence, key)), {class: 'quiet', 'data-do': 'undo', 'aria-label': `Undo ${money(pence)} from ${driver.name}`}));
+    return h('p', {class: 'handed-in'}, h('span', {'data-icon': 'check'}, pence > 0 ? t('Handed in {{amount}}', {amount: money(pence)}) : t('Took back {{amount}}', {amount: money(-pence)})),
+      button(t('Undo'), () => trying(said, () => record(-pence, key)), {class: 'quiet', 'data-do': 'undo', 'aria-label': t('Undo {{amount}} from {{name}}', {amount: money(pence), name: driver.name})}));
   };
-  const cash = field(withSymbol('Cash handed in'), amountInput(driver.owesPence > 0 ? driver.owesPence : undefined, {minPence: 1, maxPence: PENCE_MAX}));
-  const form = saving({id: `hand-in-${index}`, label: 'Record', read: () => penceOf(cash), save: record}, cash);
+  const cash = field(withSymbol(t('Cash handed in')), amountInput(driver.owesPence > 0 ? driver.owesPence : undefined, {minPence: 1, maxPence: PENCE_MAX}));
+  const form = saving({id: `hand-in-${index}`, label: t('Record'), read: () => penceOf(cash), save: record}, cash);
   form.className = 'cash-form';
   return [driver.handedIn.map(recorded), said, driver.atMostPence > 0 && form];
 }
 
-const differenceText = pence => pence === 0 ? 'The till is correct.' : `The till is ${money(Math.abs(pence))} ${pence < 0 ? 'short' : 'over'}.`;
+const differenceText = pence => pence === 0 ? t('The till is correct.')
+  : pence < 0 ? t('The till is {{amount}} short.', {amount: money(-pence)}) : t('The till is {{amount}} over.', {amount: money(pence)});
 
 /** Explains a till that is over. */
 const noMethodHint = ledger => paidBy(ledger, 'AT_DOOR') > 0
-  && `${money(paidBy(ledger, 'AT_DOOR'))} was paid with no method recorded. If any of it was cash at the counter, the till will be over by that much.`;
+  && t('{{amount}} was paid with no method recorded. If any of it was cash at the counter, the till will be over by that much.', {amount: money(paidBy(ledger, 'AT_DOOR'))});
 
-export function cashUpPanel(ledger, day) {
+export function cashUpPanel({ledger, open, money: received}, day) {
   const expectedPence = ledger.cashInTillPence;
   const {cashedUpAt, countedCashPence} = ledger.days[0] ?? {};
   const isCounted = countedCashPence !== undefined;
   return h('section', {class: 'panel', id: 'cash-up-panel'},
-    h('h2', {id: 'cash-up-title', tabindex: -1}, 'Cash up ', cashedUpAt && h('span', {class: 'tag good'}, `Done ${when(cashedUpAt)}`)),
-    h('table', {}, h('tbody', {}, tableRow('Expected in the till', [expectedPence]), isCounted && tableRow('Counted', [countedCashPence]))),
+    h('h2', {id: 'cash-up-title', tabindex: -1}, t('Cash up'), ' ', cashedUpAt && h('span', {class: 'tag good'}, t('Done {{time}}', {time: when(cashedUpAt)}))),
+    h('table', {}, h('tbody', {}, tableRow(t('Expected in the till'), [expectedPence]), isCounted && tableRow(t('Counted'), [countedCashPence]))),
+    (open > 0 || received?.overpaidPence > 0) && h('p', {class: 'hint', id: 'paid-ahead'},
+      t('Cash for an order at the counter or at a table counts as soon as it is paid, even if the order is still open. If the order is cancelled, it counts until you record the refund.')),
     noMethodHint(ledger) && h('p', {class: 'hint'}, noMethodHint(ledger)),
     isCounted && h('p', {class: `difference ${countedCashPence === expectedPence ? 'good' : 'bad'}`}, differenceText(countedCashPence - expectedPence)),
-    cashedUpAt ? h('p', {class: 'hint'}, 'The totals of this day are final. Later changes count as adjustments on the next open day.')
+    cashedUpAt ? h('p', {class: 'hint'}, t('The totals of this day are final. Later changes count as adjustments on the next open day.'))
       : cashUpForm(expectedPence, day));
 }
 
 function cashUpForm(expectedPence, {path, day, read, changed}) {
-  const counted = field(withSymbol('Cash counted, without the float'), {...amountInput(undefined, {maxPence: PENCE_MAX}), id: 'counted', required: false});
+  const counted = field(withSymbol(t('Cash counted, without the float')), {...amountInput(undefined, {maxPence: PENCE_MAX}), id: 'counted', required: false});
   const difference = h('p', {class: 'difference', role: 'status'});
   const differs = pence => penceOf(counted) === null ? '' : differenceText(penceOf(counted) - pence);
   counted.input.addEventListener('input', () => (difference.textContent = differs(expectedPence)));
@@ -123,15 +134,15 @@ function cashUpForm(expectedPence, {path, day, read, changed}) {
     // The view can be hours old, and a cash-up cannot be undone.
     const {takings, entries} = await read();
     const owedPence = owedByDrivers(driversOf(takings, entries));
-    const question = [`The till should have ${money(takings.ledger.cashInTillPence)}.`, differs(takings.ledger.cashInTillPence) || 'You have not entered a count.',
-      noMethodHint(takings.ledger), owedPence > 0 && `Drivers still owe ${money(owedPence)}.`, takings.open > 0 && `${plural(takings.open, 'order is', 'orders are')} still open.`,
-      'Cashing up makes the totals of this day final, and cannot be undone. Later changes count on the next open day.'].filter(Boolean).join(' ');
-    if (await confirmed(`Cash up ${shortDay(day)}?`, question, 'Cash up', 'Not yet', {noFirst: true})) {
+    const question = [t('The till should have {{amount}}.', {amount: money(takings.ledger.cashInTillPence)}), differs(takings.ledger.cashInTillPence) || t('You have not entered a count.'),
+      noMethodHint(takings.ledger), owedPence > 0 && t('Drivers still owe {{amount}}.', {amount: money(owedPence)}), takings.open > 0 && t('{{count}} orders are still open.', {count: takings.open}),
+      t('Cashing up makes the totals of this day final, and cannot be undone. Later changes count on the next open day.')].filter(Boolean).join(' ');
+    if (await confirmed(t('Cash up {{day}}?', {day: shortDay(day)}), question, t('Cash up'), t('Not yet'), {noFirst: true})) {
       await post(`${path}/cash-ups`, body, {key});
       await changed('cash-up-title');
     }
   };
-  const form = saving({id: 'cash-up', label: 'Cash up', read: () => ({day, countedCashPence: penceOf(counted) ?? undefined}), save}, counted, difference);
+  const form = saving({id: 'cash-up', label: t('Cash up'), read: () => ({day, countedCashPence: penceOf(counted) ?? undefined}), save}, counted, difference);
   form.className = 'cash-form';
   return form;
 }

@@ -2,8 +2,8 @@
 
 import {brief} from '../shared/amounts.js';
 import {h} from '../shared/dom.js';
-import {money, plural} from '../shared/format.js';
-import {region} from '../shared/i18n.js';
+import {money} from '../shared/format.js';
+import {region, t} from '../shared/i18n.js';
 import {dayCount, dayFormat, plusDays, shortDay} from './periods.js';
 
 const FIRST_HOUR = 4;
@@ -11,6 +11,9 @@ const HOURS_MIN = 6;
 /** A longer period gets a bar for each month. */
 const DAY_BARS_MAX = 62;
 const LABELS_MAX = 12;
+const BY_HOUR = {title: t('By hour'), label: t('Net takings by hour'), bestText: values => t('Busiest hour: {{name}}, with {{amount}}.', values)};
+const BY_DAY = {title: t('By day'), label: t('Net takings by day'), bestText: values => t('Best day: {{name}}, with {{amount}}.', values)};
+const BY_MONTH = {title: t('By month'), label: t('Net takings by month'), bestText: values => t('Best month: {{name}}, with {{amount}}.', values)};
 
 const weekday = dayFormat({weekday: 'short'});
 const dayOfMonth = dayFormat({day: 'numeric'});
@@ -21,15 +24,15 @@ const longMonth = dayFormat({month: 'long', year: 'numeric'});
 export function hourChart({hours, totals}) {
   const hoursPence = hours.reduce((pence, {grossPence}) => pence + grossPence, 0);
   const note = hoursPence !== totals.grossPence && h('p', {class: 'hint', id: 'hours-note'},
-    `The hours add up to ${money(hoursPence)}. The net takings are ${money(totals.grossPence)}, because changes after a cash-up count on the next open day.`);
+    t('The hours add up to {{sum}}. The net takings are {{net}}, because changes after a cash-up count on the next open day.', {sum: money(hoursPence), net: money(totals.grossPence)}));
   const places = hours.map(({hour}) => (hour + 24 - FIRST_HOUR) % 24);
   const first = Math.max(0, Math.min(...places, Math.max(...places) + 1 - HOURS_MIN));
   const time = hour => `${String(hour % 24).padStart(2, '0')}:00`;
   const count = Math.max(HOURS_MIN, Math.max(...places) + 1 - first);
-  return chart('By hour', 'Busiest hour', Array.from({length: count}, (_, index) => {
+  return chart(BY_HOUR, Array.from({length: count}, (_, index) => {
     const hour = (FIRST_HOUR + first + index) % 24;
     const {grossPence = 0, sales = 0} = hours.find(each => each.hour === hour) ?? {};
-    return {label: count > HOURS_MIN ? time(hour).slice(0, 2) : time(hour), name: `${time(hour)} to ${time(hour + 1)}`, pence: grossPence, detail: plural(sales, 'order')};
+    return {label: count > HOURS_MIN ? time(hour).slice(0, 2) : time(hour), name: t('{{from}} to {{to}}', {from: time(hour), to: time(hour + 1)}), pence: grossPence, detail: t('{{count}} orders', {count: sales})};
   }), note);
 }
 
@@ -37,14 +40,14 @@ export function dayChart(period, days) {
   const all = Array.from({length: dayCount(period)}, (_, index) => plusDays(period.from, index));
   const sum = start => days.filter(({day}) => day.startsWith(start)).reduce((pence, {totals}) => pence + totals.grossPence, 0);
   if (all.length <= DAY_BARS_MAX) {
-    return chart('By day', 'Best day', all.map(day => ({label: (all.length <= 7 ? weekday : dayOfMonth)(day), name: shortDay(day), pence: sum(day)})));
+    return chart(BY_DAY, all.map(day => ({label: (all.length <= 7 ? weekday : dayOfMonth)(day), name: shortDay(day), pence: sum(day)})));
   }
-  return chart('By month', 'Best month', [...new Set(all.map(day => day.slice(0, 8)))]
+  return chart(BY_MONTH, [...new Set(all.map(day => day.slice(0, 8)))]
     .map(month => ({label: shortMonth(`${month}01`), name: longMonth(`${month}01`), pence: sum(month)})));
 }
 
 /** @param bars each is {label, name, pence, detail}; a negative bar hangs below the axis */
-function chart(title, bestTitle, bars, note) {
+function chart({title, label, bestText}, bars, note) {
   const best = bars.reduce((one, other) => other.pence > one.pence ? other : one);
   const bottom = Math.min(0, ...bars.map(bar => bar.pence));
   const step = roundStep((Math.max(0, best.pence) - bottom) / 4);
@@ -58,10 +61,10 @@ function chart(title, bestTitle, bars, note) {
   const gridLines = Array.from({length: Math.floor((top - bottom) / step) + 1}, (_, index) => top - index * step);
   const labelEvery = Math.ceil(bars.length / LABELS_MAX);
   return h('section', {class: 'panel'}, h('h2', {}, title),
-    best.pence > 0 && h('p', {class: 'soft small'}, `${bestTitle}: ${best.name}, with ${money(best.pence)}.`),
+    best.pence > 0 && h('p', {class: 'soft small'}, bestText({name: best.name, amount: money(best.pence)})),
     h('div', {class: 'chart'},
       h('div', {'aria-hidden': 'true'}, gridLines.map(pence => placed(h('div', {class: 'grid-line'}, h('span', {}, brief(pence))), pence))),
-      h('ol', {class: 'plain', 'aria-label': `Net takings ${title.toLowerCase()}`}, bars.map((bar, index) => h('li', {title: text(bar)},
+      h('ol', {class: 'plain', 'aria-label': label}, bars.map((bar, index) => h('li', {title: text(bar)},
         placed(h('div', {class: bar.pence < 0 ? 'column below' : 'column'}), Math.min(0, bar.pence), Math.abs(bar.pence)),
         index % labelEvery === 0 && h('span', {class: 'axis-label', 'aria-hidden': 'true'}, bar.label),
         h('span', {class: 'unseen'}, text(bar)))))),

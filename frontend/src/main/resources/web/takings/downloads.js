@@ -1,12 +1,13 @@
 // The files that the Money view offers for a period: spreadsheets, and imports for Xero and QuickBooks.
 
-import {hasDecimalComma} from '../shared/amounts.js';
+import {briefPercent, hasDecimalComma} from '../shared/amounts.js';
 import {get, withQuery} from '../shared/api.js';
 import {button, field, fill, h, saveAs, submitted, trying, unlessBusy} from '../shared/dom.js';
-import {region} from '../shared/i18n.js';
+import {capital} from '../shared/format.js';
+import {region, t} from '../shared/i18n.js';
 import {read, write} from '../shared/store.js';
+import {tax, TAX_TITLE} from '../shared/tax-name.js';
 import {dayCount} from './periods.js';
-import {TAX_TITLE} from '../shared/tax-name.js';
 
 const FILE_MILLIS = 60_000;
 const ORDER_DAYS_MAX = 31;
@@ -25,35 +26,36 @@ export function downloadsPanel(path, period, ledger, signal) {
     {class: 'quiet', id: `download-${name}`, disabled});
   const isLong = dayCount(period) > ORDER_DAYS_MAX;
   const program = (title, name, wanted) => accountsForm(title, `${name}.${path}`, wanted, (parameters, where) => download(`takings/${name}`, name, where, parameters));
-  return h('section', {class: 'panel', id: 'downloads'}, h('h2', {}, 'For your accountant'),
-    h('p', {class: 'actions'}, ledger && [file(`${TAX_TITLE} summary (CSV)`, 'takings/export', 'takings'), file('Ledger entries (CSV)', 'ledger/export', 'ledger')],
-      file('Orders (CSV)', 'orders/export', 'orders', isLong)),
-    isLong && h('p', {class: 'hint'}, `To download orders, choose at most ${ORDER_DAYS_MAX} days.`), said,
+  return h('section', {class: 'panel', id: 'downloads'}, h('h2', {}, t('For your accountant')),
+    h('p', {class: 'actions'}, ledger && [file(capital(t('{{tax}} summary (CSV)', {tax})), 'takings/export', 'takings'), file(t('Ledger entries (CSV)'), 'ledger/export', 'ledger')],
+      file(t('Orders (CSV)'), 'orders/export', 'orders', isLong)),
+    isLong && h('p', {class: 'hint'}, t('To download orders, choose at most {{number}} days.', {number: ORDER_DAYS_MAX})), said,
     ledger && [program('Xero', 'xero', xeroFields(ledger.days.map(day => day.totals))), program('QuickBooks', 'quickbooks', quickBooksFields(ledger.days.map(day => day.totals))),
-      h('p', {class: 'hint'}, 'These files were written from the published formats, and have not been tried in Xero or QuickBooks.')]);
+      h('p', {class: 'hint'}, t('These files were written from the published formats, and have not been tried in Xero or QuickBooks.'))]);
 }
 
 /** Only what the period needs is asked for. A field is {name, label}, with an optional default, hint and `prefix` for its value. */
 const xeroFields = days => [
-  {name: 'salesAccount', label: 'Sales account code', value: XERO.salesAccount},
-  days.some(day => day.tipPence !== 0) && {name: 'tipsAccount', label: 'Tips account code'},
-  !XERO.outsideTax && days.some(day => day.tipPence !== 0) && {name: 'tipsTaxRate', label: 'Xero’s tax rate for tips'},
+  {name: 'salesAccount', label: t('Sales account code'), value: XERO.salesAccount},
+  days.some(day => day.tipPence !== 0) && {name: 'tipsAccount', label: t('Tips account code')},
+  !XERO.outsideTax && days.some(day => day.tipPence !== 0) && {name: 'tipsTaxRate', label: t('Xero’s tax rate for tips')},
   ...[...new Set(days.flatMap(day => day.rates.map(each => each.rate)))].filter(rate => !XERO.rateNames[rate])
-    .map(rate => ({name: 'taxRate', prefix: `${rate}=`, label: `Xero’s name for the ${rate}% rate`})),
-  days.some(day => day.unratedPence !== 0) && {name: 'unratedTaxRate', label: 'Xero’s tax rate for sales without a stated rate', hint: XERO.outsideTax && `For example, ${XERO.outsideTax}.`},
+    .map(rate => ({name: 'taxRate', prefix: `${rate}=`, label: t('Xero’s name for the {{rate}} rate', {rate: briefPercent(rate)})})),
+  days.some(day => day.unratedPence !== 0) && {name: 'unratedTaxRate', label: t('Xero’s tax rate for sales without a stated rate'),
+    hint: XERO.outsideTax && t('For example, {{example}}.', {example: XERO.outsideTax})},
 ];
 
 function quickBooksFields(days) {
   const paid = way => day => day.payments.some(each => each.way === way);
   return [
-    ['salesAccount', 'Sales account', day => day.rates.length > 0 || day.unratedPence !== 0],
-    ['vatAccount', `${TAX_TITLE} account`, day => day.rates.some(each => each.taxPence !== 0)],
-    ['tipsAccount', 'Tips account', day => day.tipPence !== 0],
-    ['cashAccount', 'Cash account', paid('CASH')],
-    ['cardAccount', 'Account for cards in person', paid('CARD_AT_DOOR')],
-    ['doorAccount', 'Account for payments with no method recorded', paid('AT_DOOR')],
-    ['onlineAccount', 'Account for online payments', paid('ONLINE')],
-    ['outstandingAccount', 'Account for disputes, unpaid orders and refunds owed', day => day.outstandingPence !== 0],
+    ['salesAccount', t('Sales account'), day => day.rates.length > 0 || day.unratedPence !== 0],
+    ['vatAccount', capital(t('{{tax}} account', {tax})), day => day.rates.some(each => each.taxPence !== 0)],
+    ['tipsAccount', t('Tips account'), day => day.tipPence !== 0],
+    ['cashAccount', t('Cash account'), paid('CASH')],
+    ['cardAccount', t('Account for cards in person'), paid('CARD_AT_DOOR')],
+    ['doorAccount', t('Account for payments with no method recorded'), paid('AT_DOOR')],
+    ['onlineAccount', t('Account for online payments'), paid('ONLINE')],
+    ['outstandingAccount', t('Account for disputes, unpaid orders and refunds owed'), day => day.outstandingPence !== 0],
   ].map(([name, label, isUsed]) => days.some(isUsed) && {name, label});
 }
 
@@ -63,15 +65,15 @@ function accountsForm(title, storedAs, wanted, download) {
   const rows = wanted.filter(Boolean).map(({name, prefix = '', label, value = '', hint}) =>
     ({name, prefix, element: field(label, {value: stored[name + prefix] ?? value, required: true, autocomplete: 'off', 'data-account': name}, hint)}));
   const said = h('div');
-  const press = h('button', {type: 'submit'}, `Download for ${title}`);
+  const press = h('button', {type: 'submit'}, t('Download for {{program}}', {program: title}));
   const send = () => {
     const typed = rows.map(({name, prefix, element}) => [name, prefix, element.input.value.trim()]);
     write(storedAs, {...read(storedAs, {}), ...Object.fromEntries(typed.map(([name, prefix, value]) => [name + prefix, value]))});
     return download(typed.map(([name, prefix, value]) => [name, prefix + value]), said);
   };
-  return h('details', {'data-program': title}, h('summary', {}, `Import into ${title}`),
+  return h('details', {'data-program': title}, h('summary', {}, t('Import into {{program}}', {program: title})),
     h('form', {onsubmit: submitted(() => unlessBusy(press, send))},
-      h('p', {class: 'soft small'}, title === 'Xero' ? 'The file has one sales invoice for each day. Import it as tax inclusive.'
-        : `The file has one journal entry for each day. Enter the names of your accounts in QuickBooks. Its lines have no tax codes, so the ${TAX_TITLE} return in QuickBooks may leave these sales out. Tell your accountant.`),
+      h('p', {class: 'soft small'}, title === 'Xero' ? t('The file has one sales invoice for each day. Import it as tax inclusive.')
+        : t('The file has one journal entry for each day. Enter the names of your accounts in QuickBooks. Its lines have no tax codes, so the {{tax}} return in QuickBooks may leave these sales out. Tell your accountant.', {tax: TAX_TITLE})),
       h('div', {class: 'pair'}, rows.map(row => row.element)), said, h('p', {}, press)));
 }

@@ -1,5 +1,6 @@
 // The kitchen's History view, which searches past orders, and the list of orders that it shares with the Money view.
 
+import {serviceOf} from '../orders/cards.js';
 import {settings} from '../orders/kitchen-accept.js';
 import {openOrder} from '../orders/kitchen-order.js';
 import {methodLabel} from '../payments/methods.js';
@@ -85,8 +86,9 @@ function row(first, changed) {
 }
 
 const brief = order => [
-  h('p', {}, h('bdi', {}, order.erased ? ERASED : order.deliverTo?.name ?? t('No name')),
-    [when(order.placedAt), statusText(order.status), methodLabel(order.payment?.method, order.service), refundsInBrief(order), order.byTelephone && t('By telephone')]
+  h('p', {}, h('bdi', {}, order.erased ? ERASED : order.deliverTo?.name ?? (order.atCounter ? serviceOf(order) : t('No name'))),
+    [order.atCounter && (order.erased || order.deliverTo?.name) && serviceOf(order),
+      when(order.placedAt), statusText(order.status), methodLabel(order.payment?.method, order.service), refundsInBrief(order), order.byTelephone && t('By telephone')]
       .filter(Boolean).map(text => ` · ${text}`).join('')),
   h('p', {class: 'soft small'}, order.lines.filter(line => line.quantity > 0).map(line => `${line.quantity} × ${dishName(line)}`).join(', ')),
 ];

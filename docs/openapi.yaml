@@ -393,7 +393,8 @@ paths:
       summary: Export up to 31 days of orders as a CSV file (owner, managers, operators)
       description: >-
         The export contains all orders of the chosen days, up to 20,000, as they are now. Its completed orders add up to the takings, unless an
-        operator has corrected an order on a later day. The VAT columns describe each order's total before refunds, whatever its
+        operator has corrected an order on a later day, or an order was handed over before its day.
+        The VAT columns describe each order's total before refunds, whatever its
         status, and `VAT before refunds (£)` is empty if no part has a stated rate. For a tax return, use `exportTakings` or `exportLedgerEntries`.
       x-roles: [its-owner, its-manager, OPERATOR]
       security: [{session: []}]
@@ -654,7 +655,7 @@ paths:
       summary: Export gross, net and VAT by day and rate for up to 366 days (owner, managers, operators)
       description: >-
         The columns are `Day`, `Currency`, `Part`, `VAT rate` (in percent), `Gross`, `Net`, `VAT`, `Payment method` and `Paid`. `Part` is RATED for
-        the sales at one rate, UNRATED for sales with no stated rate (their `Net` and `VAT` are empty), TIP, PAYMENT for the money that came in by
+        the sales at one rate, UNRATED for sales with no stated rate (their `Net` and `VAT` are empty), ROUNDING for cash, TIP, PAYMENT for the money that came in by
         one method, or NOTHING if all amounts are zero. Each amount is in one row, and is negative if it was taken back, so every column can be
         added up. The sum of `Gross` less the sum of `Paid` is outstanding. Later releases add columns only at the end.
       x-roles: [its-owner, its-manager, OPERATOR]
@@ -2468,6 +2469,120 @@ paths:
         '413': {$ref: '#/components/responses/TooLarge'}
         '415': {$ref: '#/components/responses/NotJson'}
         '422': {$ref: '#/components/responses/NotAPostcode'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+
+  /v1/telephone-orders/callers:
+    parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    post:
+      operationId: findCaller
+      tags: [kitchen]
+      summary: Find what the restaurant knows about a telephone number (owner, managers, cooks, operators)
+      x-roles: [its-owner, its-manager, its-cook, OPERATOR]
+      description: >-
+        Searches the number's 100 newest telephone orders, and the restaurant's 2,000 newest orders of any kind. Only this restaurant's orders count,
+        and erased orders are not found. This request changes nothing; it is a POST so that the number is in no URL.
+      security: [{session: []}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [restaurantId, phone]
+              properties: {restaurantId: {$ref: '#/components/schemas/Id'}, phone: {type: string, pattern: '\d', maxLength: 100}}
+            example: {restaurantId: vine, phone: 0191 334 2000}
+      responses:
+        '200':
+          description: What is known; an empty object for an unknown number.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Caller'}}}
+        '400': {$ref: '#/components/responses/BadBody'}
+        '401': {$ref: '#/components/responses/NoAccount'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoSuchRestaurant'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+
+  /v1/counter-orders:
+    parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    post:
+      operationId: placeCounterOrder
+      tags: [kitchen]
+      summary: Enter an order for a customer at the counter or at a table (owner, managers, cooks, operators)
+      x-roles: [its-owner, its-manager, its-cook, OPERATOR]
+      description: >-
+        The order is a COLLECTION with `atCounter`, and is accepted immediately. If it names a `paymentMethod`, it is paid at once, so its sale and its
+        payment are in the books before it is cooked. Opening hours, a pause and the limit for each 15 minutes do not apply, and it needs no majority
+        unless it has a code whose uses are counted. Only vouchers and offers with `atCounter` apply. Needs feature level 8.
+      security: [{session: []}]
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/CounterOrderRequest'}
+            example: {restaurantId: vine, lines: [{itemId: chana, quantity: 2}], paymentMethod: CASH}
+      responses:
+        '200':
+          description: The order was already placed with this idempotency key. The body is the order's current state.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'},
+            Idempotent-Replayed: {$ref: '#/components/headers/Replayed'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Order'}}}
+        '201':
+          description: The order.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'},
+            Location: {$ref: '#/components/headers/Location'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Order'}}}
+        '400': {$ref: '#/components/responses/BadWrite'}
+        '401': {$ref: '#/components/responses/NoAccount'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoSuchRestaurant'}
+        '409': {$ref: '#/components/responses/OrderRefused'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
+        '422': {$ref: '#/components/responses/NotOrderable'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+
+  /v1/counter-orders/quotes:
+    parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    post:
+      operationId: createCounterQuote
+      tags: [kitchen]
+      summary: Price an order at the counter or at a table (owner, managers, cooks, operators)
+      x-roles: [its-owner, its-manager, its-cook, OPERATOR]
+      description: This request changes nothing.
+      security: [{session: []}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/CounterOrderRequest'}
+            example: {restaurantId: vine, lines: [{itemId: chana, quantity: 2}]}
+      responses:
+        '200':
+          description: The quote.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/TelephoneQuote'}}}
+        '400': {$ref: '#/components/responses/BadBody'}
+        '401': {$ref: '#/components/responses/NoAccount'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoSuchRestaurant'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
         '429': {$ref: '#/components/responses/TooMany'}
         '503': {$ref: '#/components/responses/Undecided'}
         default: {$ref: '#/components/responses/AnyRequest'}
@@ -7777,6 +7892,29 @@ components:
             puts olives on the second pizza. It costs its price for the part's variant on top of the deal, at the part's VAT rate. If a required one is
             missing, the quote has the issue CHOICES_TOO_FEW, which names the option and the part
         note: {type: [string, 'null'], maxLength: 200, description: 'A note for the kitchen, such as "no onions"'}
+    CounterOrderRequest:
+      type: object
+      additionalProperties: false
+      required: [restaurantId]
+      properties:
+        restaurantId: {$ref: '#/components/schemas/Id'}
+        service: {enum: [COLLECTION, null]}
+        lines: {type: [array, 'null'], maxItems: 50, items: {$ref: '#/components/schemas/BasketLine'}}
+        table: {type: [string, 'null'], maxLength: 100, description: "The table's name. Dishes then have their `tablePercent`, if one is stated"}
+        paymentMethod: {anyOf: [{$ref: '#/components/schemas/PaymentMethod'}, {type: 'null'}],
+          description: "How the customer has just paid: CASH, or CARD_AT_DOOR for the restaurant's terminal. If absent, the order is paid at `collect`"}
+        voucher: {type: [string, 'null'], maxLength: 100}
+        tipPence: {$ref: '#/components/schemas/SmallPence'}
+        deliverTo: {anyOf: [{$ref: '#/components/schemas/DeliverTo'}, {type: 'null'}]}
+        note: {anyOf: [{$ref: '#/components/schemas/Note'}, {type: 'null'}]}
+        expectedTotalPence: {$ref: '#/components/schemas/SmallPence', description: 'If set, the order is refused when its total is different'}
+    Caller:
+      type: object
+      additionalProperties: false
+      properties:
+        lastOrder: {$ref: '#/components/schemas/Order'}
+        lastDelivery: {$ref: '#/components/schemas/Order', description: The newest order that has an address}
+        basket: {$ref: '#/components/schemas/Basket', description: "The dishes of `lastOrder` on today's menu"}
     QuoteRequest:
       type: object
       additionalProperties: false
@@ -8018,6 +8156,8 @@ components:
           description: "Present if the order's personal data is erased. The name, first address line and reasons then read Erased; postcode, phone and
             notes are null"}
         byTelephone: {const: true, description: Present if the restaurant entered the order for a telephone customer}
+        atCounter: {const: true, description: Present if the restaurant entered the order for a customer at the counter or at a table}
+        table: {type: string, description: The name of the order's table}
         checkId:
           description: Present if something in the order is for adults only. Whoever hands it over must check the customer's ID
           type: object
@@ -8145,6 +8285,7 @@ components:
               option: {type: string, maxLength: 100, description: "For OPTION: the id of one of the dish's choices. The rate applies to the price that it adds"}
               percent: {$ref: '#/components/schemas/VatPercent',
                 description: "Without a rate, a dish has none, an option has its dish's rate, and a fee is split between the food's rates"}
+              atTable: {type: boolean, description: 'For ALL_DISHES, HEADING and DISH: the rate is for orders at a table. Needs feature level 8'}
               firstDay: {type: string, maxLength: 100,
                 description: 'The first business day of the rate, such as 2027-04-01, from today to five years ahead. The default is today. An order gets
                   the rates of the day that it is for. At most 2,000 rates can wait for their first day'}
@@ -8171,7 +8312,7 @@ components:
             required: [firstDay, of]
             properties:
               firstDay: {type: string, format: date}
-              of: {enum: [DISH, OPTION, DELIVERY, SERVICE_FEE]}
+              of: {enum: [DISH, OPTION, DELIVERY, SERVICE_FEE, DISH_AT_TABLE]}
               which: {$ref: '#/components/schemas/Id'}
               option: {type: string}
               percent: {$ref: '#/components/schemas/VatPercent'}
@@ -8186,6 +8327,7 @@ components:
               category: {type: string}
               name: {type: string}
               percent: {$ref: '#/components/schemas/VatPercent'}
+              tablePercent: {$ref: '#/components/schemas/VatPercent', description: Replaces `percent` in an order for a table}
               options:
                 type: array
                 description: The dish's choices that add to its price
@@ -8285,6 +8427,14 @@ components:
             additionalProperties: false
             required: [service, orders, totalPence]
             properties: {service: {$ref: '#/components/schemas/Service'}, orders: {type: integer}, totalPence: {type: integer}}
+        channels:
+          type: array
+          description: The completed orders by how they were placed. Absent if there are none, and below feature level 8
+          items:
+            type: object
+            additionalProperties: false
+            required: [channel, orders, totalPence]
+            properties: {channel: {enum: [ONLINE, TELEPHONE, COUNTER, TABLE]}, orders: {type: integer}, totalPence: {type: integer}}
         dishes:
           type: array
           maxItems: 20
@@ -8359,23 +8509,25 @@ components:
         grossPence: {type: integer, description: 'What was sold, with tax and tips. Negative for what was taken back'}
         taxPence: {type: integer}
         rates: {type: array, items: {$ref: '#/components/schemas/LedgerRate'}, description: The highest rate comes first}
-        unratedPence: {type: integer, description: Food and fees that have no stated rate}
+        unratedPence: {type: integer, description: 'Food and fees that have no stated rate, and `roundingPence`'}
+        roundingPence: {type: integer, description: What was gained or lost because cash is rounded. Absent if it is 0}
         tipPence: {type: integer, description: Tips are outside tax}
         payments: {type: array, items: {$ref: '#/components/schemas/LedgerPayment'}}
         outstandingPence: {type: integer,
           description: 'Positive if the restaurant lacks money, as after a dispute. Negative if it owes money, as after a failed refund'}
     LedgerEntryKind:
       enum: [SALE, SHORTENING, PAYMENT, CORRECTION, CANCELLATION, REFUND, REFUND_FAILED, REFUND_REPAID, REFUND_CANCELLED, DISPUTE, DISPUTE_WON,
-        CASH_HANDED_IN, ADJUSTMENT]
+        CASH_HANDED_IN, ADJUSTMENT, CASH_ROUNDING]
       description: >-
-        SALE: an order as it was placed, once it is completed or its card is charged. SHORTENING: the kitchen removed dishes. PAYMENT: a card was
+        SALE: an order as it was placed, once it is completed or paid. SHORTENING: the kitchen removed dishes. PAYMENT: a card was
         charged, or money was collected at the door. These three have the time at which the order reached the kitchen. CORRECTION: an operator
         removed dishes from a completed order. CANCELLATION: an order with a sale came to nothing; it has the time of the sale unless an operator
         cancelled a completed order. If a concurrent completion or cancellation wins, a second CANCELLATION with opposite amounts reverses it.
         REFUND: money went back; it reduces the sale unless a correction or cancellation has done so. REFUND_FAILED:
         that money came back, and is owed. REFUND_REPAID: it was paid after all. REFUND_CANCELLED: the refund is neither paid nor owed. DISPUTE and
         DISPUTE_WON: a bank took money back, or returned it; the sale and its tax stay. ADJUSTMENT: see `cashUpDay`. Whatever happened below feature
-        level 7 has the time of its sale.
+        level 7 has the time of its sale. CASH_ROUNDING: what was gained or lost because cash is rounded, in `roundingPence`. An order that is handed
+        over before the day that it is for is sold at that time, if a majority can be reached.
     LedgerEntry:
       type: object
       additionalProperties: false
@@ -8503,6 +8655,7 @@ components:
         refundablePence: {$ref: '#/components/schemas/Pence'}
         overpaidPence: {$ref: '#/components/schemas/Pence',
           description: The part that is owed because of a correction. It has to be refunded before any line}
+        refundableDeliveryPence: {type: integer, minimum: 1, description: What can still be refunded of the delivery fee. Absent if nothing can}
         refundableLines:
           type: array
           items:
@@ -8567,6 +8720,7 @@ components:
             additionalProperties: false
             required: [line, quantity]
             properties: {line: {type: integer, minimum: 0, maximum: 49}, quantity: {type: integer, minimum: 1, maximum: 99}}
+        deliveryFee: {type: [boolean, 'null'], description: 'Refunds what is left of the delivery fee, alone or with `lines`. Needs feature level 8'}
         reason: {allOf: [{$ref: '#/components/schemas/Note'}, {pattern: '\S'}],
           description: 'The reason for the refund, which is shown to the customer'}
     OrderPayment:
@@ -8588,7 +8742,8 @@ components:
         dispute: {type: string, description: 'The status of a dispute, as Stripe names it. Couriers do not see it'}
         handedOverAsPaid: {const: true, description: 'Present if the order was shown as paid online when it was completed'}
         collectedPence: {$ref: '#/components/schemas/Pence',
-          description: The amount collected at the door. Present only after a correction or a concurrent change has altered the amount due}
+          description: 'The amount paid at the counter, or collected at the door before a correction or a concurrent change altered the amount due'}
+        cashStepPence: {type: integer, minimum: 2, description: 'Present if the amount in cash is rounded to a multiple of this. `toCollectPence` is rounded'}
     Refund:
       type: object
       additionalProperties: false
@@ -8780,8 +8935,8 @@ components:
       description: >-
         An order must meet all the conditions that are present. A free dish does not count towards `minimumPence` or `dishes`, except with
         `everyNthOrder`. The last four conditions count uses, so an order that gets the reward needs a majority of the replica managers; an order
-        that ends without being completed gives its use back. A guest counts as one customer for as long as the guest id is kept. Automatic offers
-        that depend on the customer do not apply to telephone orders.
+        that ends without being completed gives its use back. A guest counts as one customer for as long as the guest id is kept. A code's limit
+        for each customer also holds for each telephone number. Automatic offers that depend on the customer do not apply to orders that staff enter.
       properties:
         minimumPence: {type: [integer, 'null'], minimum: 0, maximum: 100000000000, description: 'The least that the food must cost, before discounts'}
         service: {anyOf: [{$ref: '#/components/schemas/Service'}, {type: 'null'}]}
@@ -8807,6 +8962,7 @@ components:
           description: 'When the offer applies, judged by the time that the order is for. A line may have only days or only times. Absent for always'}
         combines: {type: [boolean, 'null'], default: false, description: 'Whether the offer applies on top of others. Of the offers that do not combine, only the best applies'}
         showsCode: {type: [boolean, 'null'], default: false, description: Whether the shop lists the offer with its code}
+        atCounter: {type: [boolean, 'null'], default: false, description: Whether it also applies at the counter and at tables. Needs feature level 8}
         active: {type: [boolean, 'null'], default: true, description: False pauses the offer}
     Offer:
       type: object
@@ -8822,6 +8978,7 @@ components:
         hoursLine: {type: string, description: 'The same hours as one line, which a request can send as `hours`'}
         combines: {type: boolean}
         showsCode: {type: boolean}
+        atCounter: {const: true}
         active: {type: boolean}
         status: {enum: [ACTIVE, PAUSED, NOT_STARTED, ENDED, USED_UP]}
         used: {type: integer, minimum: 0, description: Present for the restaurant if the offer has a `limit`}
@@ -8864,7 +9021,7 @@ components:
         reward: {$ref: '#/components/schemas/Reward'}
         reason:
           enum: [OTHER_RESTAURANT, ENDED, NOT_STARTED, USED_UP, NOT_FIRST_ORDER, OUTSIDE_HOURS, OTHER_SERVICE, DISH_MISSING, BELOW_MINIMUM,
-            REWARD_DISH_MISSING, ORDERS_MISSING, NOTHING_TO_SAVE, BETTER_OFFER, NO_MAJORITY]
+            REWARD_DISH_MISSING, ORDERS_MISSING, NOTHING_TO_SAVE, BETTER_OFFER, NO_MAJORITY, NOT_AT_COUNTER]
           description: >-
             DISH_MISSING: the basket has no dish that the conditions ask for. REWARD_DISH_MISSING: the basket lacks the dishes that the reward is taken
             off. ORDERS_MISSING: this order counts towards an offer for every nth order. NOTHING_TO_SAVE: for example, delivery is free already.

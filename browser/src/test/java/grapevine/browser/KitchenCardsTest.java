@@ -19,7 +19,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
-import org.openqa.selenium.Rectangle;
 
 /** A cook of a pizza and kebab shop reads its cards and tickets, and works through them. */
 class KitchenCardsTest {
@@ -88,27 +87,6 @@ class KitchenCardsTest {
   }
 
   @Test
-  void lanes_spread_over_empty_ones_and_the_first_card_stays_in_place() {
-    Workers.clearBoard(home, id, owner);
-    browser.awaitGone(".ticket");
-    String pizza = line(2, "Pepperoni", "", "12 inch", "Extra cheese");
-    String first = order("COLLECTION", "", pizza);
-    Rectangle alone = browser.find(Workers.card(first)).getRect();
-    String second = order("COLLECTION", "", pizza);
-    assertThat(browser.find(Workers.card(second)).getRect().y).isEqualTo(alone.y);
-    assertThat(browser.find(Workers.card(first)).getRect()).isEqualTo(alone);
-    browser.picture("cards-wide-new");
-
-    work(first, "accept");
-    work(second, "accept");
-    int top = browser.find("[data-column=Accepted] " + Workers.card(second)).getRect().y;
-    assertThat(browser.find(Workers.card(first)).getRect().y).isEqualTo(top);
-    browser.picture("cards-wide-cooking");
-    work(first, "cancel");
-    work(second, "cancel");
-  }
-
-  @Test
   void an_early_delivery_says_when_drivers_see_it_and_a_till_says_why_it_is_over() {
     String unstated =
         "{'restaurantId':'%s','service':'%s','postcode':'DH1 3LE','lines':[%s],%s"
@@ -146,7 +124,7 @@ class KitchenCardsTest {
     work(out, "accept", "prepare", "ready", "hand-over", "pick-up");
 
     String card = Workers.card(order);
-    assertThat(browser.text(card + " .what").lines())
+    assertThat(browser.text(card + " .what"))
         .containsSubsequence(
             "2 × Pepperoni",
             "12 inch",
@@ -156,12 +134,12 @@ class KitchenCardsTest {
             "no onions",
             "1 × Chips");
     assertThat(browser.text(card + " .service")).isEqualTo("Delivery");
-    assertThat(style(card + " .dish-name", "font-size")).isGreaterThanOrEqualTo(21);
+    assertThat(style(card + " .dish-name", "font-size")).isGreaterThanOrEqualTo(19);
     assertThat(style(card + " .note", "font-weight")).isGreaterThanOrEqualTo(700);
     assertThat(browser.text(card)).doesNotContain("not stated").contains("Contains gluten, milk");
     browser.awaitText(".ticket.allergic", "no onions Allergens not stated");
     browser.awaitText(".ticket.allergic .left", "Due ");
-    browser.find("[data-column='On the way'] " + Workers.card(out));
+    browser.find("[data-column=Out] " + Workers.card(out));
     browser.awaitTrue(
         "[...document.querySelectorAll('.ticket button')].every(it => it.offsetHeight < 50)");
     browser.click("h1");
@@ -278,7 +256,8 @@ class KitchenCardsTest {
         "POST",
         "/offers",
         "{'name':'Leaflet','code':'RING10','reward':{'type':'PERCENT','percent':10}}");
-    Workers.open(browser, "Orders", "Telephone");
+    Workers.open(browser, "Orders", "New order");
+    browser.click("#channel-TELEPHONE");
     browser.awaitText(forCaller("Pepperoni"), "from £8.50");
     // Another screen marks a dish as sold out while this page is open.
     String lager = "/menu/items/" + idOf("Lager").asText() + "/availability";

@@ -87,7 +87,7 @@ class KitchenNewsTest {
     browser.picture("kitchen-opened");
     browser.click(Workers.pressOpened(order, "close"));
     Workers.move(home, order, "pick-up", courier);
-    assertThat(browser.text("[data-column='On the way'] .courier"))
+    assertThat(browser.text("[data-column=Out] .courier"))
         .matches("Picked up by Cora at \\d\\d:\\d\\d");
     browser.picture("kitchen-left");
     assertThat(browser.complaints()).isEmpty();
@@ -152,7 +152,7 @@ class KitchenNewsTest {
   void an_order_that_another_device_cancels_is_not_missed_in_another_view() {
     String order = order(null);
     browser.click(Workers.press(order, "accept"));
-    browser.find("[data-column=Accepted] " + Workers.card(order));
+    browser.find(".cooking [data-status=ACCEPTED]" + Workers.card(order));
     view("menu");
     browser.find(".dishes");
     Workers.move(home, order, "cancel", owner);

@@ -57,7 +57,7 @@ class KitchenPageTest {
     browser.run(
         "const accept = document.querySelector(arguments[0]); accept.click(); accept.click();",
         Workers.press(order, "accept"));
-    browser.find("[data-column=Accepted] " + Workers.card(order));
+    browser.find(".cooking [data-status=ACCEPTED]" + Workers.card(order));
     awaitStatus(order, "ACCEPTED");
     assertThat(Workers.seen(home, order, customer).path("readyAt").asText()).isNotEmpty();
     browser.click(Workers.press(order, "open"));

@@ -56,7 +56,7 @@ class KitchenSidesTest {
     String there = Workers.order(second, customer);
     for (String order : new String[] {before, here, there}) {
       browser.click(Workers.press(order, "accept"));
-      browser.find("[data-column=Accepted] " + Workers.card(order));
+      browser.find(".cooking [data-status=ACCEPTED]" + Workers.card(order));
     }
     awaitAccepted(first, here);
     awaitAccepted(second, there);
@@ -67,7 +67,7 @@ class KitchenSidesTest {
     cluster.cutOffFirstMachine(false);
     cluster.awaitConvergence();
     browser.click(Workers.press(there, "prepare"));
-    browser.find("[data-column=Preparing] " + Workers.card(there));
+    browser.find(".cooking [data-status=PREPARING]" + Workers.card(there));
     assertThat(browser.count(".ticket")).isEqualTo(3);
   }
 

@@ -91,7 +91,7 @@ class ManyTabsTest {
     browser.toTab(kitchen);
     for (String order : orders.keySet()) {
       browser.click(Workers.press(order, "accept"));
-      browser.find("[data-column=Accepted] " + Workers.card(order));
+      browser.find(".cooking [data-status=ACCEPTED]" + Workers.card(order));
     }
     for (String tab : orders.values()) {
       browser.toTab(tab);

@@ -119,7 +119,7 @@ class NothingHiddenTest {
     browser.click(Workers.press(order, "open"));
     browser.click(Workers.pressOpened(order, "prepare"));
     browser.click(question + " .main");
-    browser.find("[data-column=Preparing] " + Workers.card(order));
+    browser.find(".cooking [data-status=PREPARING]" + Workers.card(order));
     assertThat(browser.count(Workers.card(order))).isOne();
     assertThat(browser.complaints()).isEmpty();
   }

@@ -64,11 +64,11 @@ class OrderForLaterTest {
     assertThat(seen(order).path("wantedAt").asText()).isEqualTo(time);
     assertThat(seen(order).at("/lines/0/note").asText()).isEqualTo("Extra crispy");
     kitchen.awaitText("[data-column='Scheduled'] " + Workers.card(order), "For ");
-    assertThat(kitchen.count("[data-column=New] " + Workers.card(order))).isZero();
+    assertThat(kitchen.count(".cooking [data-status=PLACED]" + Workers.card(order))).isZero();
     Workers.look(kitchen, "board with orders for later");
     kitchen.click(Workers.press(order, "accept"));
     customer.awaitText("#status", "Accepted");
-    assertThat(kitchen.count("[data-column=Accepted] " + Workers.card(order))).isZero();
+    assertThat(kitchen.count(".cooking [data-status=ACCEPTED]" + Workers.card(order))).isZero();
     assertThat(seen(order).path("readyAt").isNull()).isTrue();
     assertThat(kitchen.complaints()).isEmpty();
     assertThat(customer.complaints()).isEmpty();

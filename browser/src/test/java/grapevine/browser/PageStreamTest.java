@@ -55,10 +55,11 @@ class PageStreamTest {
     browser.find(Workers.card(accepted));
     String next = holdBack(() -> Workers.order(home, customer));
     browser.click(Workers.press(accepted, "accept"));
-    browser.find("[data-column=Accepted] " + Workers.card(accepted));
+    browser.find(".cooking [data-status=ACCEPTED]" + Workers.card(accepted));
     browser.run("tap.pass(earlier)");
     browser.find(Workers.card(next));
-    assertThat(browser.isShown("[data-column=Accepted] " + Workers.card(accepted))).isTrue();
+    assertThat(browser.isShown(".cooking [data-status=ACCEPTED]" + Workers.card(accepted)))
+        .isTrue();
   }
 
   @Test
@@ -82,11 +83,11 @@ class PageStreamTest {
     browser.find(Workers.card(order));
     browser.run("tap.held = []; " + KEEP_TIMERS);
     browser.click(Workers.press(order, "accept"));
-    browser.find("[data-column=Accepted] " + Workers.card(order));
+    browser.find(".cooking [data-status=ACCEPTED]" + Workers.card(order));
     Workers.move(home, order, "prepare", owner);
     browser.awaitTrue("tap.held.join('').includes('PREPARING')");
     browser.run("tap.held = null; timers.find(each => each.millis === 15000).work();");
-    browser.find("[data-column=Preparing] " + Workers.card(order));
+    browser.find(".cooking [data-status=PREPARING]" + Workers.card(order));
   }
 
   @Test

@@ -149,7 +149,7 @@ class SetUpPageTest {
     browser.visit(home + "/kitchen");
     browser.click(Workers.press(order, "accept"));
     assertThat(browser.url()).isEqualTo(inbox);
-    browser.find("[data-column=Accepted] " + Workers.card(order));
+    browser.find(".cooking [data-status=ACCEPTED]" + Workers.card(order));
     assertThat(Workers.seen(home, order, Workers.session(home, "Boss")).path("drivers").asText())
         .isEqualTo("OWN");
     browser.click("#account-link");

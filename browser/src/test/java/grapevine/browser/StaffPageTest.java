@@ -45,9 +45,9 @@ class StaffPageTest {
     openBoard("Cem");
     String order = order();
     browser.click(Workers.press(order, "accept"));
-    browser.find("[data-column=Accepted] " + Workers.card(order));
+    browser.find(".cooking [data-status=ACCEPTED]" + Workers.card(order));
     assertThat(tabs())
-        .contains("Orders", "Telephone", "Menu", "Settings", "Reviews", "History")
+        .contains("Orders", "New order", "Menu", "Settings", "Reviews", "History")
         .doesNotContain("Money", "Offers");
     view("menu");
     browser.find("[data-stock]");
@@ -136,7 +136,7 @@ class StaffPageTest {
     browser.click(Workers.press(order, "take-back"));
     browser.awaitText(card, "No courier yet");
     browser.click(Workers.press(order, "take-out"));
-    browser.awaitText("[data-column='On the way'] " + card, "1 North Road");
+    browser.awaitText("[data-column=Out] " + card, "1 North Road");
     browser.awaitText(card, "Delivery instructions: Gate 4711 <b>");
     Workers.look(browser, "an order that the owner takes out");
     browser.picture("kitchen-takes-out");

@@ -33,11 +33,11 @@ public final class InvalidFieldException extends IllegalArgumentException {
     return field;
   }
 
-  String key() {
+  public String key() {
     return key;
   }
 
-  Map<String, ?> values() {
+  public Map<String, ?> values() {
     return values;
   }
 }

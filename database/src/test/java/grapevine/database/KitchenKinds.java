@@ -119,7 +119,8 @@ final class KitchenKinds {
           Reward reward =
               new Reward(Reward.Type.PERCENT, some.pick(List.of(10, 50)), null, null, null, null);
           Offer offer =
-              new Offer(id, some.text(), null, reward, null, null, some.chance(0.5), false, true);
+              new Offer(
+                  id, some.text(), null, reward, null, null, some.chance(0.5), false, true, null);
           return new SetOffer(restaurant(some), id, some.chance(0.2) ? null : offer, Universe.NOW);
         });
     all.put(

@@ -93,7 +93,10 @@ class OrderLedgerTest {
       }
     }
     assertThat(EnumSet.complementOf(EnumSet.copyOf(seen)))
-        .containsExactly(LedgerEntry.Kind.CASH_HANDED_IN, LedgerEntry.Kind.ADJUSTMENT);
+        .containsExactly(
+            LedgerEntry.Kind.CASH_HANDED_IN,
+            LedgerEntry.Kind.ADJUSTMENT,
+            LedgerEntry.Kind.CASH_ROUNDING);
   }
 
   /** One order in one replica manager. */

@@ -28,6 +28,7 @@ import grapevine.ordering.payments.PaymentIssue;
 import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.payments.ProviderStatus;
 import grapevine.ordering.payments.Reconciliation;
+import grapevine.ordering.payments.RecordEarlySale;
 import grapevine.ordering.payments.RecordPaymentIssue;
 import grapevine.ordering.payments.RecordProviderStatus;
 import grapevine.ordering.payments.RecordReconciliation;
@@ -80,6 +81,9 @@ final class PaymentKinds {
                 order(some),
                 some.pick(REFUNDS),
                 some.chance(0.5) ? Long.valueOf(some.millis()) : null));
+    all.put(
+        RecordEarlySale.class,
+        (some, call) -> new RecordEarlySale(order(some), RESTAURANT, some.millis()));
     all.put(
         RecordPaymentIssue.class,
         (some, call) ->

@@ -44,7 +44,7 @@ export async function dishDialog(dish, more = {}) {
   const dialog = h('dialog', {class: photo ? 'sheet pictured' : 'sheet', 'aria-labelledby': id}, h('form', {onsubmit: submitted(() => {
     const open = groups.open();
     if (open) {
-      fill(wrong, notice('bad', h('p', {}, `${open.option.name}: ${rule(open.option)}.`)));
+      fill(wrong, notice('bad', h('p', {}, `${t('{{label}}: {{amount}}', {label: open.option.name, amount: rule(open.option)})}.`)));
       open.querySelector('input:enabled')?.focus({preventScroll: true});
       open.scrollIntoView({block: 'center'});
       return;

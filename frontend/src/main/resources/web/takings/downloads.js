@@ -41,7 +41,7 @@ const xeroFields = days => [
   !XERO.outsideTax && days.some(day => day.tipPence !== 0) && {name: 'tipsTaxRate', label: t('Xero’s tax rate for tips')},
   ...[...new Set(days.flatMap(day => day.rates.map(each => each.rate)))].filter(rate => !XERO.rateNames[rate])
     .map(rate => ({name: 'taxRate', prefix: `${rate}=`, label: t('Xero’s name for the {{rate}} rate', {rate: briefPercent(rate)})})),
-  days.some(day => day.unratedPence !== 0) && {name: 'unratedTaxRate', label: t('Xero’s tax rate for sales without a stated rate'),
+  days.some(day => day.unratedPence !== (day.roundingPence ?? 0)) && {name: 'unratedTaxRate', label: t('Xero’s tax rate for sales without a stated rate'),
     hint: XERO.outsideTax && t('For example, {{example}}.', {example: XERO.outsideTax})},
 ];
 

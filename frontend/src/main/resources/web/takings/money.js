@@ -120,9 +120,8 @@ const warnings = ({underWayPence, owedPence, overpaidPence, unpaidPence}) => h('
 const TOTAL = {class: 'total'};
 
 /** Tips and sales without a rate have no net amount. They follow a subtotal, so that each row adds up across. */
-function vatPanel({totals, kinds}) {
-  // The ledger counts cash rounding among the amounts without a rate. If they are nil, an adjustment has moved it to another day.
-  const roundingPence = totals.unratedPence === 0 ? 0 : kinds.find(each => each.kind === 'CASH_ROUNDING')?.grossPence ?? 0;
+function vatPanel({totals}) {
+  const {roundingPence = 0} = totals;
   const unratedPence = totals.unratedPence - roundingPence;
   const netPence = totals.rates.reduce((pence, rate) => pence + rate.netPence, 0);
   const isAllRated = totals.unratedPence === 0 && totals.tipPence === 0;

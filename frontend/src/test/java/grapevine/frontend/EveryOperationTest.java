@@ -370,6 +370,13 @@ class EveryOperationTest {
     String[] owner = {"Authorization", frontEnd.bearer("owner", Role.RESTAURANT)};
     done(frontEnd.post("/v1/telephone-orders/quotes", Basket.quote("chana", "1"), owner));
     post("/v1/telephone-orders", Basket.order(), owner);
+    String vine = "{\"restaurantId\":\"vine\",";
+    done(
+        frontEnd.post(
+            "/v1/telephone-orders/callers", vine + "\"phone\":\"0191 334 2000\"}", owner));
+    String atTable = vine + "\"table\":\"4\",\"lines\":[{\"itemId\":\"chana\",\"quantity\":1}]}";
+    done(frontEnd.post("/v1/counter-orders/quotes", atTable, owner));
+    post("/v1/counter-orders", atTable, owner);
     post(
         RESTAURANT + "/vouchers", "{\"code\":\"VINE-3\",\"discountPence\":300,\"limit\":1}", owner);
     done(frontEnd.get(RESTAURANT + "/vouchers", owner));

@@ -196,7 +196,8 @@ final class Scene {
     }
     if (path.contains("{offerId}")) {
       Reward free = new Reward(Reward.Type.FREE_DELIVERY, null, null, null, null, null);
-      Offer offer = new Offer("o" + number, "Free", null, free, null, null, false, false, false);
+      Offer offer =
+          new Offer("o" + number, "Free", null, free, null, null, false, false, false, null);
       names.put("offerId", offer.id());
       frontEnd.cluster().make(new SetOffer(FakeCluster.RESTAURANT, offer.id(), offer, 1));
     }

@@ -2,8 +2,10 @@ package grapevine.menus;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.common.region.Region;
+import grapevine.common.region.Translator;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -47,29 +49,33 @@ final class Allergens {
     List<String> allergens = read(text, findings.region);
     if (allergens == null && MenuTextCleaner.plain(text) != null) {
       findings.unreadAllergens(
-          where, MenuTextCleaner.plain(text), whyUnread(text, findings.region), row);
+          where, MenuTextCleaner.plain(text), whyUnread(text, findings.ownerTranslator), row);
     }
     return allergens;
   }
 
   /** Of the field that a dish or a choice has in JSON. */
   static List<String> read(JsonNode list, ImportCollector findings, String owner) {
-    return read(LenientJson.joined(list), findings, "Allergens of " + owner, null);
+    return read(
+        LenientJson.joined(list), findings, findings.text("Allergens of {{dish}}", owner), null);
   }
 
   /** Of a list that {@link #read} does not understand. */
-  static String whyUnread(String text, Region region) {
+  static String whyUnread(String text, Translator translator) {
+    Region region = translator.region();
     return entries(text).stream()
         .filter(entry -> named(entry, region).isEmpty())
         .findFirst()
         .map(
             entry ->
-                "\""
-                    + MenuTextCleaner.shown(entry)
-                    + "\" is not one of the "
-                    + region.conventions().allergens().size()
-                    + " allergens")
-        .orElse("it names no allergen");
+                translator.text(
+                    "\"{{entry}}\" is not one of the {{number}} allergens",
+                    Map.of(
+                        "entry",
+                        MenuTextCleaner.shown(entry),
+                        "number",
+                        region.conventions().allergens().size())))
+        .orElse(translator.text("it names no allergen"));
   }
 
   /** The region's allergens that a word means: its own, and that of its group. */

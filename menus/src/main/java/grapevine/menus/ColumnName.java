@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A column name, normalised for case and punctuation: "ItemName", "item_name" and "ITEM-NAME (EN)"
@@ -130,10 +131,18 @@ record ColumnName(
     if (theirLanguage.equals("en")) {
       return language == null ? isTranslated : !ENGLISH.contains(language);
     }
-    return language != null
-        && !language.equals(theirLanguage)
-        && !language.equalsIgnoreCase(
-            Locale.forLanguageTag(theirLanguage).getDisplayLanguage(Locale.ENGLISH));
+    return language != null && !namesLanguage(language, theirLanguage);
+  }
+
+  /** As "el", "ell", "Greek" and "Ελληνικά" do for the tag el. */
+  static boolean namesLanguage(String word, String tag) {
+    Locale locale = Locale.forLanguageTag(tag);
+    return Stream.of(
+            locale.getLanguage(),
+            locale.getISO3Language(),
+            locale.getDisplayLanguage(Locale.ENGLISH),
+            locale.getDisplayLanguage(locale))
+        .anyMatch(word::equalsIgnoreCase);
   }
 
   /** The words count too, because "priceWithTax" has no spaces. */
@@ -143,7 +152,16 @@ record ColumnName(
   }
 
   boolean isWithoutTax() {
-    return !words.isEmpty() && ParsedPrice.saysWithoutTax(written);
+    return !words.isEmpty()
+        && (ParsedPrice.saysWithoutTax(written)
+            || ParsedPrice.saysWithoutTax(String.join(" ", words)));
+  }
+
+  /** The name without "excl. VAT". */
+  ColumnName withoutTaxMark() {
+    return of(
+        ParsedPrice.withoutTaxMark(
+            ParsedPrice.saysWithoutTax(written) ? written : String.join(" ", words)));
   }
 
   /** Another currency that it names, or null. */

@@ -1,5 +1,6 @@
 package grapevine.menus;
 
+import grapevine.common.region.Translator;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -181,8 +182,10 @@ final class Columns {
   }
 
   /** Its name, or else its letter. */
-  String label(int column) {
-    return name(column).written() == null ? "Column " + letter(column) : name(column).written();
+  String label(int column, Translator translator) {
+    return name(column).written() == null
+        ? translator.text("Column {{letter}}", Map.of("letter", letter(column)))
+        : name(column).written();
   }
 
   ImportReport.Column described(int column, String example) {

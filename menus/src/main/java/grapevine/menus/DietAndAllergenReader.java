@@ -258,11 +258,11 @@ final class DietAndAllergenReader {
     if (text != null && !text.matches("[-–]")) {
       String name = dish.name == null ? row.text(columns.of(ColumnRole.NAME)) : dish.name;
       findings.unreadAllergens(
-          (name == null ? "" : name + ", ") + columns.label(column),
+          (name == null ? "" : name + ", ") + findings.label(columns, column),
           text,
           allergenMarks.containsKey(column)
-              ? "it is not a clear yes or no"
-              : Allergens.whyUnread(cell, findings.region),
+              ? findings.ownerTranslator.text("it is not a clear yes or no")
+              : Allergens.whyUnread(cell, findings.ownerTranslator),
           row.number());
     }
   }
@@ -270,7 +270,8 @@ final class DietAndAllergenReader {
   private void unread(TableRow row, int column, String cell) {
     String text = MenuTextCleaner.plain(MenuTextCleaner.shown(cell));
     if (text != null && !text.matches("[-–]") && !MenuWords.PHRASES.means(text, "none")) {
-      findings.unused(Kind.VALUE, columns.label(column) + ": " + text, row.number());
+      findings.unused(
+          Kind.VALUE, findings.labelled(findings.label(columns, column), text), row.number());
     }
   }
 }

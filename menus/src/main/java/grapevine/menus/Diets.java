@@ -68,7 +68,8 @@ final class Diets {
       Integer row) {
     ParsedDiets stated = read(text, letters);
     if (!stated.unread().isEmpty() && !stated.unread().equals(List.of("none"))) {
-      findings.unused(Kind.VALUE, where + ": " + String.join(", ", stated.unread()), row);
+      findings.unused(
+          Kind.VALUE, findings.labelled(where, String.join(", ", stated.unread())), row);
     }
     return stated.diets();
   }

@@ -264,7 +264,7 @@ final class GenericJsonReader {
   /** What a size says itself replaces what its dish says. */
   private Map<String, String> withSize(Map<String, String> dish, JsonNode size) {
     Map<String, String> cells = new LinkedHashMap<>(dish);
-    cells.put("size", "Regular");
+    cells.put("size", findings.translator.text("Regular"));
     for (Map.Entry<String, JsonNode> field : size.properties()) {
       boolean isName = TITLES.contains(name(field.getKey()).key());
       addCells(cells, isName ? "size" : field.getKey(), size.path(field.getKey()));

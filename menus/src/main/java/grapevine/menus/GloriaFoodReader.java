@@ -55,7 +55,10 @@ final class GloriaFoodReader {
         } else {
           findings.unused(
               Kind.PART,
-              LenientJson.text(item, "name") + " under " + LenientJson.text(category, "name"),
+              findings.text(
+                  "{{dish}} under {{heading}}",
+                  LenientJson.text(item, "name"),
+                  LenientJson.text(category, "name")),
               null);
         }
       }
@@ -71,7 +74,10 @@ final class GloriaFoodReader {
             || owner.hasNonNull("active_end");
     if (isLimited) {
       findings.unused(
-          Kind.VALUE, "Set these hours after the import: " + LenientJson.text(owner, "name"), null);
+          Kind.VALUE,
+          findings.text(
+              "Set these hours after the import: {{name}}", LenientJson.text(owner, "name")),
+          null);
     }
   }
 
@@ -86,13 +92,14 @@ final class GloriaFoodReader {
             LenientJson.joined(item.path("tags")),
             Map.of(),
             findings,
-            "Tags of " + dish.name,
+            findings.text("Tags of {{dish}}", dish.name),
             null);
     dish.allergens =
         Allergens.read(item.path("extras").path("menu_item_allergens_values"), findings, dish.name);
     String orderTypes = LenientJson.joined(item.path("extras").path("menu_item_order_types"));
     List<String> services =
-        TermsReader.services(orderTypes, findings, "Order types of " + dish.name, null);
+        TermsReader.services(
+            orderTypes, findings, findings.text("Order types of {{dish}}", dish.name), null);
     // Such a dish is only for guests at a table.
     dish.onMenu &= orderTypes.isEmpty() || services != null;
     dish.terms = new ImportedTerms(null, services, null, null, null, null);
@@ -120,7 +127,9 @@ final class GloriaFoodReader {
   private List<ImportedOption> optionsOfSizes(List<JsonNode> sizes, String dish) {
     Map<String, List<ImportedOption>> bySize = new LinkedHashMap<>();
     for (JsonNode size : sizes) {
-      String name = Objects.requireNonNullElse(LenientJson.text(size, "name"), "Regular");
+      String name =
+          Objects.requireNonNullElse(
+              LenientJson.text(size, "name"), findings.translator.text("Regular"));
       bySize.put(DietMarks.in(name).name(), options(size.path("groups")));
     }
     List<ImportedOption> merged = new ArrayList<>();
@@ -146,7 +155,12 @@ final class GloriaFoodReader {
     }
     bySize.values().stream()
         .flatMap(List::stream)
-        .forEach(option -> findings.unused(Kind.OPTION, option.name() + " of " + dish, null));
+        .forEach(
+            option ->
+                findings.unused(
+                    Kind.OPTION,
+                    findings.text("{{option}} of {{dish}}", option.name(), dish),
+                    null));
     merged.removeIf(option -> option.choices().isEmpty());
     return merged;
   }
@@ -176,7 +190,11 @@ final class GloriaFoodReader {
           if (prices.size() < twins.size()) {
             findings.unused(
                 Kind.OPTION,
-                name + " of " + dish + ": " + choice + ", which some sizes lack",
+                findings.text(
+                    "{{option}} of {{dish}}: {{choice}}, which some sizes lack",
+                    name,
+                    dish,
+                    choice),
                 null);
           } else {
             boolean differ = Set.copyOf(prices.values()).size() > 1;
@@ -195,10 +213,13 @@ final class GloriaFoodReader {
     if (twins.values().stream()
         .anyMatch(twin -> twin.min() != first.min() || most(twin) != most(first))) {
       findings.unused(
-          Kind.VALUE, name + " of " + dish + ": another number of choices for some sizes", null);
+          Kind.VALUE,
+          findings.text(
+              "{{option}} of {{dish}}: another number of choices for some sizes", name, dish),
+          null);
     }
     return ImportedOptionFactory.of(
-        name, Math.min(first.min(), choices.size()), most(first), choices);
+        name, Math.min(first.min(), choices.size()), most(first), choices, findings.translator);
   }
 
   /** 0 if a customer may take every choice. */
@@ -241,7 +262,8 @@ final class GloriaFoodReader {
         if (name != null && pence != null) {
           choices.add(new ImportedChoice(name, pence));
         } else {
-          findings.unused(Kind.OPTION, LenientJson.text(group, "name") + ": " + name, null);
+          findings.unused(
+              Kind.OPTION, findings.labelled(LenientJson.text(group, "name"), name), null);
         }
       }
       String name = LenientJson.text(group, "name");
@@ -249,7 +271,7 @@ final class GloriaFoodReader {
         boolean isRequired = group.path("required").asBoolean();
         int min = isRequired ? Math.max(1, group.path("force_min").asInt(1)) : 0;
         int max = group.path("force_max").asInt(0);
-        options.add(ImportedOptionFactory.of(name, min, max, choices));
+        options.add(ImportedOptionFactory.of(name, min, max, choices, findings.translator));
         ImportLimits.atMost(ImportLimits.OPTIONS_A_DISH, options.size());
       } else {
         findings.unused(Kind.OPTION, name, null);

@@ -67,7 +67,8 @@ final class GrapevineJsonReader {
   }
 
   private static List<String> services(JsonNode list, String dish, ImportCollector findings) {
-    return TermsReader.services(LenientJson.joined(list), findings, "Services of " + dish, null);
+    return TermsReader.services(
+        LenientJson.joined(list), findings, findings.text("Services of {{dish}}", dish), null);
   }
 
   private static Integer collectionPence(JsonNode priced, String name, ImportCollector findings) {
@@ -75,7 +76,8 @@ final class GrapevineJsonReader {
         LenientJson.amount(priced.path("collectionPricePence"), findings.currencies)
             .pence(PriceUnit.PENCE);
     if (pence == null && priced.hasNonNull("collectionPricePence")) {
-      findings.unused(Kind.VALUE, name + ": an unclear price for collection", null);
+      findings.unused(
+          Kind.VALUE, findings.text("{{dish}}: an unclear price for collection", name), null);
     }
     return pence;
   }
@@ -99,7 +101,7 @@ final class GrapevineJsonReader {
       Integer pence = pence(choice, findings);
       Map<String, Integer> byVariant = pricesByVariant(choice.path("pricesByVariant"), findings);
       if ((pence == null && choice.hasNonNull("pricePence")) || byVariant.containsValue(null)) {
-        findings.unused(Kind.OPTION, text(option, "name") + ": " + name, null);
+        findings.unused(Kind.OPTION, findings.labelled(text(option, "name"), name), null);
         continue;
       }
       JsonNode onMenu = choice.path("onMenu");
@@ -144,7 +146,7 @@ final class GrapevineJsonReader {
         ? Diets.read(
             LenientJson.joined(owner.path("diet")),
             findings,
-            "Diet of " + text(owner, "name"),
+            findings.text("Diet of {{dish}}", text(owner, "name")),
             null)
         : null;
   }

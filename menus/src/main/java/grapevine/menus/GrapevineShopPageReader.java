@@ -68,7 +68,11 @@ public final class GrapevineShopPageReader {
       Integer pence = price(choice, findings).pence(PriceUnit.POUNDS);
       if (name == null || pence == null) {
         findings.unused(
-            Kind.OPTION, optionName + ": " + Objects.requireNonNullElse(name, "a choice"), null);
+            Kind.OPTION,
+            findings.labelled(
+                optionName,
+                Objects.requireNonNullElse(name, findings.ownerTranslator.text("a choice"))),
+            null);
         continue;
       }
       JsonNode diet = choice.path("suitableForDiet");

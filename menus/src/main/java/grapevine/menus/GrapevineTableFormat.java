@@ -245,7 +245,7 @@ final class GrapevineTableFormat {
       }
       String cell = cell(row, column);
       if (!cell.isBlank() && !cell.equals(cell(dishRow, column))) {
-        findings.unused(Kind.VALUE, named(column) + ": " + cell, row.number());
+        findings.unused(Kind.VALUE, findings.labelled(named(column), cell), row.number());
       }
     }
   }
@@ -361,7 +361,7 @@ final class GrapevineTableFormat {
     String cell = cell(row, column);
     Integer pence = ParsedPrice.read(cell, findings.currencies).pence(PriceUnit.POUNDS);
     if (pence == null && !cell.isBlank()) {
-      findings.unused(Kind.VALUE, named(column) + ": " + cell, row.number());
+      findings.unused(Kind.VALUE, findings.labelled(named(column), cell), row.number());
     }
     return pence;
   }

@@ -118,7 +118,7 @@ final class HandMadeTableReader {
     String size = known == null ? null : known.size();
     if (size == null && columns.all(ColumnRole.PRICE).size() > 1) {
       boolean isNamed = known == null || columns.isChosen(ColumnRole.PRICE);
-      String label = name.written() == null ? columns.label(column) : name.written();
+      String label = columns.label(column, findings.translator);
       size = !isNamed ? null : known == null ? PriceGrid.variant(label, columns.currencies) : label;
     }
     return new PriceColumn(column, size, unit, true);
@@ -274,7 +274,7 @@ final class HandMadeTableReader {
       } else if (!PriceGrid.isLeftEmpty(row.text(price.column()))) {
         findings.unused(
             Kind.VALUE,
-            columns.label(price.column()) + ": " + row.text(price.column()),
+            findings.labelled(findings.label(columns, price.column()), row.text(price.column())),
             row.number());
       }
     }

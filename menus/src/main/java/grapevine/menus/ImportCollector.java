@@ -9,10 +9,13 @@ import grapevine.menus.SkippedRow.Reason;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -26,11 +29,16 @@ final class ImportCollector {
     }
   }
 
+  private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\{(\\w+)}}");
+
   final Region region;
   final Currencies currencies;
 
   /** For the names that an import gives to options, which customers read. */
   final Translator translator;
+
+  /** For the report, which the owner reads. */
+  final Translator ownerTranslator;
 
   private final List<DishAtRow> dishes = new ArrayList<>();
   private final List<SkippedRow> left = new ArrayList<>();
@@ -42,10 +50,11 @@ final class ImportCollector {
   private List<String> sheets = List.of();
   private List<ImportReport.Column> columns = List.of();
 
-  ImportCollector(Currencies currencies) {
+  ImportCollector(Currencies currencies, Language ofOwner) {
     this.region = currencies.region;
     this.currencies = currencies;
     this.translator = new Translator(region, Language.of(region));
+    this.ownerTranslator = new Translator(region, ofOwner);
   }
 
   void form(String name) {
@@ -92,7 +101,8 @@ final class ImportCollector {
     left(new SkippedRow(row, name, price.reason(), price.currency()));
     hasPriceWithoutTax |= price.kind() == ParsedPrice.Kind.WITHOUT_TAX;
     if (price.doubt() != null) {
-      String text = MenuTextCleaner.shown(name) + ": " + price.doubt() + ".";
+      String doubt = ownerTranslator.text(price.doubt().key(), price.doubt().values());
+      String text = labelled(MenuTextCleaner.shown(name), doubt + ".");
       unused.add(new UnusedContent(Kind.VALUE, text, row));
     }
   }
@@ -105,21 +115,50 @@ final class ImportCollector {
   void unused(Kind kind, String name, Integer row) {
     ImportLimits.atMost(ImportLimits.CELLS, unused.size());
     unused.add(
-        new UnusedContent(kind, name == null ? "no name" : MenuTextCleaner.shown(name), row));
+        new UnusedContent(
+            kind,
+            name == null ? ownerTranslator.text("no name") : MenuTextCleaner.shown(name),
+            row));
   }
 
   /** Only the file's own words are cut short, so that the reason and the advice stay whole. */
   void unreadAllergens(String where, String cell, String why, Integer row) {
     ImportLimits.atMost(ImportLimits.CELLS, unused.size());
     String text =
-        "%s: \"%s\" was not imported as allergen information, because %s. Correct the file, or edit the dish after the import. Other warnings belong in its description."
-            .formatted(MenuTextCleaner.shown(where), MenuTextCleaner.shown(cell), why);
+        text(
+            "{{where}}: \"{{cell}}\" was not imported as allergen information, because {{why}}. Correct the file, or edit the dish after the import. Other warnings belong in its description.",
+            MenuTextCleaner.shown(where),
+            MenuTextCleaner.shown(cell),
+            why);
     unused.add(new UnusedContent(Kind.VALUE, text, row));
   }
 
   void unused(TableRow row) {
     unused(
         Kind.ROW, String.join(", ", row.filled().stream().map(row::text).toList()), row.number());
+  }
+
+  /**
+   * A text of the report.
+   *
+   * @param values one for each placeholder, in the key's order; a file may have left it null
+   */
+  String text(String key, Object... values) {
+    Map<String, String> named = new HashMap<>();
+    Matcher placeholder = PLACEHOLDER.matcher(key);
+    for (int i = 0; placeholder.find(); i++) {
+      named.put(placeholder.group(1), String.valueOf(values[i]));
+    }
+    return ownerTranslator.text(key, named);
+  }
+
+  /** As in "Diet: paleo". French has a space before the colon. */
+  String labelled(String label, String text) {
+    return text("{{label}}: {{text}}", label, text);
+  }
+
+  String label(Columns of, int column) {
+    return of.label(column, ownerTranslator);
   }
 
   boolean isEmpty() {

@@ -40,7 +40,10 @@ public record ImportOverrides(String sheet, Map<ColumnRole, List<String>> column
       if (!column.equalsIgnoreCase("none")) {
         ofUse.add(column);
       } else if (use == ColumnRole.NAME || use == ColumnRole.PRICE) {
-        throw new IllegalArgumentException("A menu needs a column for the " + use.word() + ".");
+        throw new IllegalArgumentException(
+            use == ColumnRole.NAME
+                ? "A menu needs a column for the name."
+                : "A menu needs a column for the price.");
       }
       if (ofUse.size() > 1
           && List.of(

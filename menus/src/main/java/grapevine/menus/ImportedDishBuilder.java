@@ -105,7 +105,10 @@ final class ImportedDishBuilder {
         priced.add(size);
         ParsedPrice collection = size.details.collectionPrice;
         if (collection.kind() != ParsedPrice.Kind.MISSING && collection.pence(unit) == null) {
-          findings.unused(Kind.VALUE, name + ": an unclear price for collection", size.row);
+          findings.unused(
+              Kind.VALUE,
+              findings.text("{{dish}}: an unclear price for collection", name),
+              size.row);
         }
       }
     }
@@ -132,7 +135,9 @@ final class ImportedDishBuilder {
         Claims own = isBySize ? claims.get(i) : new Claims(marked(size), null);
         choices.add(
             new ImportedChoice(
-                size.name == null ? "Regular" : DietMarks.in(size.name, letters).name(),
+                size.name == null
+                    ? translator.text("Regular")
+                    : DietMarks.in(size.name, letters).name(),
                 size.price.pence(unit) - cheapest,
                 (isAnyOn && size.details.isOff) ? false : null,
                 own.diet.isEmpty() && !(dietsDiffer && isBySize) ? null : own.diet,

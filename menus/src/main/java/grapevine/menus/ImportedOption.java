@@ -36,7 +36,10 @@ public record ImportedOption(
         }
       }
       if (!word.isEmpty()) {
-        findings.unused(ImportReport.Kind.VALUE, "Option kind (variants or shared): " + word, row);
+        findings.unused(
+            ImportReport.Kind.VALUE,
+            findings.text("Option kind (variants or shared): {{word}}", word),
+            row);
       }
       return null;
     }

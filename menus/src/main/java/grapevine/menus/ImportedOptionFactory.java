@@ -1,5 +1,6 @@
 package grapevine.menus;
 
+import grapevine.common.region.Translator;
 import java.util.List;
 
 /**
@@ -12,11 +13,12 @@ final class ImportedOptionFactory {
   /**
    * @param max 0 or less when the file sets no limit
    */
-  static ImportedOption of(String name, int min, int max, List<ImportedChoice> choices) {
+  static ImportedOption of(
+      String name, int min, int max, List<ImportedChoice> choices, Translator translator) {
     ImportLimits.atMost(ImportLimits.CHOICES_AN_OPTION, choices.size());
     int atMost = max <= 0 ? choices.size() : max;
     int atLeast = Math.max(0, Math.min(min, atMost));
     return new ImportedOption(
-        name == null ? "Options" : name, atLeast, atMost, List.copyOf(choices));
+        name == null ? translator.text("Options") : name, atLeast, atMost, List.copyOf(choices));
   }
 }

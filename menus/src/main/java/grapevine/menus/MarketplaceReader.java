@@ -80,9 +80,10 @@ final class MarketplaceReader {
         } else {
           findings.unused(
               Kind.PART,
-              (item == null ? "Item " + itemId : reader.name(item))
-                  + " under "
-                  + reader.name(category),
+              findings.text(
+                  "{{dish}} under {{heading}}",
+                  item == null ? findings.text("Item {{id}}", itemId) : reader.name(item),
+                  reader.name(category)),
               null);
         }
       }
@@ -162,7 +163,9 @@ final class MarketplaceReader {
         (id, item) -> {
           if (!placed.contains(id)) {
             findings.unused(
-                Kind.PART, name(item) + ", which is not listed under any heading", null);
+                Kind.PART,
+                findings.text("{{dish}}, which is not listed under any heading", name(item)),
+                null);
           }
         });
   }
@@ -185,7 +188,7 @@ final class MarketplaceReader {
         Diets.read(
             LenientJson.joined(item.has("diets") ? item.path("diets") : labels),
             findings,
-            "Diet of " + dish.name,
+            findings.text("Diet of {{dish}}", dish.name),
             null);
     dish.allergens = Allergens.read(either(item, "allergies", "allergens"), findings, dish.name);
     dish.addSize(
@@ -234,7 +237,8 @@ final class MarketplaceReader {
       Integer pence = name == null ? null : priceInside(id, bundle, choice).pence(PriceUnit.PENCE);
       placed.add(choiceId);
       if (pence == null) {
-        findings.unused(Kind.OPTION, name(group) + ": " + (name == null ? choiceId : name), null);
+        findings.unused(
+            Kind.OPTION, findings.labelled(name(group), name == null ? choiceId : name), null);
         continue;
       }
       if (bundle != null && dishIds.contains(choiceId)) {
@@ -247,7 +251,8 @@ final class MarketplaceReader {
                   + LenientJson.joined(choice.path("diets")))
               .isEmpty()
           || choice.has("dish_info")) {
-        findings.unused(Kind.VALUE, "Diets and allergens of the choice " + name, null);
+        findings.unused(
+            Kind.VALUE, findings.text("Diets and allergens of the choice {{choice}}", name), null);
       }
     }
     JsonNode quantity = group.path("quantity_info").path("quantity");
@@ -257,7 +262,7 @@ final class MarketplaceReader {
     int max =
         either(group, "max_selection", "max_permitted")
             .asInt(quantity.path("max_permitted").asInt(0));
-    return ImportedOptionFactory.of(name(group), min, max, choices);
+    return ImportedOptionFactory.of(name(group), min, max, choices, findings.translator);
   }
 
   private ParsedPrice priceInside(String groupId, String bundle, JsonNode choice) {

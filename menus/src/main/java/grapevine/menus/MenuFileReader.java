@@ -1,6 +1,7 @@
 package grapevine.menus;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import grapevine.common.region.Language;
 import grapevine.common.region.Region;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -33,14 +34,25 @@ public final class MenuFileReader {
   /** The same, with the sheet and the columns that the owner chose. */
   public static MenuImportResult read(
       byte[] file, Region region, PriceUnit prices, ImportOverrides corrections) {
+    return read(file, region, prices, corrections, Language.english());
+  }
+
+  /** The same, with the report in the owner's language. The dishes do not depend on it. */
+  public static MenuImportResult read(
+      byte[] file,
+      Region region,
+      PriceUnit prices,
+      ImportOverrides corrections,
+      Language language) {
     Currencies currencies = new Currencies(region);
     try {
       ImportLimits.atMost(ImportLimits.FILE_BYTES, file.length);
       if (XlsxReader.isOne(file)) {
-        return XlsxReader.read(file, currencies, prices, corrections);
+        return XlsxReader.read(file, currencies, prices, corrections, language);
       }
       return corrections.sheet() == null
-          ? readText(CharsetDetector.decode(file, region), currencies, prices, corrections)
+          ? readText(
+              CharsetDetector.decode(file, region), currencies, prices, corrections, language)
           : MenuImportResult.refused(FileRejectionReason.NO_SUCH_SHEET);
     } catch (FileRejectedException refused) {
       return MenuImportResult.refused(refused.reason());
@@ -48,10 +60,14 @@ public final class MenuFileReader {
   }
 
   private static MenuImportResult readText(
-      String table, Currencies currencies, PriceUnit prices, ImportOverrides corrections) {
+      String table,
+      Currencies currencies,
+      PriceUnit prices,
+      ImportOverrides corrections,
+      Language language) {
     String text = table.strip();
     JsonFieldTracker parts = new JsonFieldTracker();
-    ImportCollector findings = new ImportCollector(currencies);
+    ImportCollector findings = new ImportCollector(currencies, language);
     if (text.startsWith("<")) {
       findings.form("schema.org");
       SchemaOrgReader.readPage(text, parts, findings);
@@ -79,7 +95,7 @@ public final class MenuFileReader {
       return finished(findings, parts, corrections);
     }
     parts.forget();
-    ImportCollector ofList = new ImportCollector(currencies);
+    ImportCollector ofList = new ImportCollector(currencies, language);
     List<TableRow> rows = GenericJsonReader.rows(tree, ofList);
     parts.account(ofList);
     return rows.isEmpty()
@@ -99,7 +115,7 @@ public final class MenuFileReader {
       findings.form("GloriaFood");
       GloriaFoodReader.read(tree, findings);
     } else if (MarketplaceReader.wrote(tree)) {
-      findings.form("Uber Eats or Deliveroo");
+      findings.form(findings.ownerTranslator.anyOf(List.of("Uber Eats", "Deliveroo")));
       MarketplaceReader.read(tree, findings);
     } else {
       findings.form("schema.org");

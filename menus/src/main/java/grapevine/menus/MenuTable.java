@@ -129,7 +129,9 @@ final class MenuTable {
       dish.terms = stated;
     } else if (!stated.equals(dish.terms) && !stated.equals(ImportedTerms.NONE)) {
       findings.unused(
-          Kind.VALUE, dish.name + ": the hours, services or age limit of one size", row.number());
+          Kind.VALUE,
+          findings.text("{{dish}}: the hours, services or age limit of one size", dish.name),
+          row.number());
     }
     return new SizeDetails(claims.of(dish, row), isOff || isChosenOff(row), collectionPrice(row));
   }
@@ -146,7 +148,10 @@ final class MenuTable {
   /** A dish has one description, that of its first row. */
   void otherDescription(ImportedDishBuilder dish, String description, TableRow row) {
     if (description != null && !description.equals(dish.description)) {
-      findings.unused(Kind.VALUE, "Description of one size: " + description, row.number());
+      findings.unused(
+          Kind.VALUE,
+          findings.text("Description of one size: {{description}}", description),
+          row.number());
     }
   }
 
@@ -161,7 +166,10 @@ final class MenuTable {
                   || (AvailabilityParser.isOff(cell) && !AvailabilityParser.isNo(cell))
               : AvailabilityParser.isOff(cell);
       if (!AvailabilityParser.isKnown(cell)) {
-        findings.unused(Kind.VALUE, columns.label(column) + ": " + row.text(column), row.number());
+        findings.unused(
+            Kind.VALUE,
+            findings.labelled(findings.label(columns, column), row.text(column)),
+            row.number());
       }
     }
     return isOff;
@@ -184,7 +192,9 @@ final class MenuTable {
       described.add(one);
       if (one.use() == null && !(expectsEmptyColumns && one.example() == null)) {
         findings.unused(
-            one.example() == null ? Kind.EMPTY_COLUMN : Kind.COLUMN, columns.label(column), null);
+            one.example() == null ? Kind.EMPTY_COLUMN : Kind.COLUMN,
+            findings.label(columns, column),
+            null);
         modifierSets(column);
       }
     }
@@ -206,7 +216,7 @@ final class MenuTable {
    * file.
    */
   private void modifierSets(int column) {
-    Matcher set = MODIFIER_SET.matcher(MenuTextCleaner.shown(columns.label(column)));
+    Matcher set = MODIFIER_SET.matcher(MenuTextCleaner.shown(findings.label(columns, column)));
     if (!set.matches()) {
       return;
     }

@@ -4,6 +4,7 @@ import grapevine.menus.SkippedRow.Reason;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -25,7 +26,10 @@ record ParsedPrice(
     long maxPence,
     boolean saysMajor,
     String currency,
-    String doubt) {
+    Doubt doubt) {
+  /** A text of the catalogue. */
+  record Doubt(String key, Map<String, ?> values) {}
+
   enum Kind {
     MISSING,
     UNCLEAR,
@@ -45,7 +49,8 @@ record ParsedPrice(
           0,
           true,
           null,
-          "the price is marked as without tax. Write the price that customers pay");
+          new Doubt(
+              "the price is marked as without tax. Write the price that customers pay", Map.of()));
 
   private static final MenuWords TAX = new MenuWords("tax");
   private static final Pattern TAX_INCLUDED =
@@ -72,12 +77,11 @@ record ParsedPrice(
       return new ParsedPrice(
           kind, number, currencies.digits(), currencies.maxPence(), saysMajor, null, null);
     }
-    String doubt =
+    Doubt doubt =
         hasFraction(number) && hasFraction(number.round(MathContext.DECIMAL32))
-            ? number
-                + " has decimals, but "
-                + currencies.words.major()
-                + " have none. Write a whole number"
+            ? new Doubt(
+                "{{number}} has decimals, but {{currency}} have none. Write a whole number",
+                Map.of("number", number, "currency", currencies.words.major()))
             : null;
     return new ParsedPrice(
         kind,
@@ -89,7 +93,7 @@ record ParsedPrice(
         doubt);
   }
 
-  private static ParsedPrice unclear(boolean saysMajor, String doubt) {
+  private static ParsedPrice unclear(boolean saysMajor, Doubt doubt) {
     return new ParsedPrice(Kind.UNCLEAR, null, 0, 0, saysMajor, null, doubt);
   }
 

@@ -24,8 +24,7 @@ final class PriceColumnName {
 
   /** Null when the name is not that of a column of prices. */
   static PriceColumn read(int column, ColumnName whole, Currencies currencies) {
-    ColumnName name =
-        whole.isWithoutTax() ? ColumnName.of(ParsedPrice.withoutTaxMark(whole.written())) : whole;
+    ColumnName name = whole.isWithoutTax() ? whole.withoutTaxMark() : whole;
     PriceUnit unit = PriceUnit.UNKNOWN;
     boolean isPrice = false;
     List<String> size = new ArrayList<>();

@@ -1,6 +1,7 @@
 package grapevine.menus;
 
 import java.math.BigDecimal;
+import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
@@ -67,11 +68,11 @@ final class PriceNumberParser {
   }
 
   /** Why a number such as "1.200" cannot be read; null for any other text. */
-  static String doubt(String text) {
+  static ParsedPrice.Doubt doubt(String text) {
     return AMBIGUOUS.matcher(text).matches()
-        ? "the mark in "
-            + text
-            + " may separate thousands or decimals. Write the price with two decimals, or without the mark"
+        ? new ParsedPrice.Doubt(
+            "the mark in {{number}} may separate thousands or decimals. Write the price with two decimals, or without the mark",
+            Map.of("number", text))
         : null;
   }
 

@@ -40,14 +40,18 @@ final class SchemaOrgReader {
   }
 
   static void readPage(String html, JsonFieldTracker parts, ImportCollector findings) {
-    findings.unused(Kind.PART, "The page's visible text (only its schema.org data is read)", null);
+    findings.unused(
+        Kind.PART,
+        findings.ownerTranslator.text("The page's visible text (only its schema.org data is read)"),
+        null);
     List<JsonNode> scripts = new ArrayList<>();
     for (String data : JsonLdExtractor.jsonLd(html)) {
       JsonNode tree = parts.tree(data);
       if (tree != null) {
         scripts.add(tree);
       } else {
-        findings.unused(Kind.PART, "A script that is not JSON: " + data.strip(), null);
+        findings.unused(
+            Kind.PART, findings.text("A script that is not JSON: {{script}}", data.strip()), null);
       }
     }
     read(scripts, findings);
@@ -108,7 +112,8 @@ final class SchemaOrgReader {
     }
     String name = is(node, field, "MenuSection") ? LenientJson.text(node, "name") : null;
     if (name != null && PARTS.stream().noneMatch(node::has)) {
-      findings.unused(Kind.PART, "The heading " + name + ", which has no dishes", null);
+      findings.unused(
+          Kind.PART, findings.text("The heading {{heading}}, which has no dishes", name), null);
     }
     String heading = name == null ? section : name;
     for (JsonNode part : node.isArray() ? node : List.<JsonNode>of()) {
@@ -166,7 +171,8 @@ final class SchemaOrgReader {
       String word = lastPart(diet.isObject() ? diet.path("@id").asText() : diet.asText());
       words.add(word.endsWith("Diet") ? word.substring(0, word.length() - 4) : word);
     }
-    return Diets.read(String.join(",", words), findings, "Diet of " + dish, null);
+    return Diets.read(
+        String.join(",", words), findings, findings.text("Diet of {{dish}}", dish), null);
   }
 
   private static String offerName(JsonNode offer) {

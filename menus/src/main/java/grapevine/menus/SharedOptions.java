@@ -39,7 +39,10 @@ final class SharedOptions {
         if (!option.choices().isEmpty() && !option.equals(group)) {
           findings.unused(
               ImportReport.Kind.OPTION,
-              option.name() + " of " + dish.name() + ", which differs from its first listing",
+              findings.text(
+                  "{{option}} of {{dish}}, which differs from its first listing",
+                  option.name(),
+                  dish.name()),
               null);
         }
         options.add(group);

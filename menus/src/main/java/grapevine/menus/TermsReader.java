@@ -112,7 +112,8 @@ final class TermsReader {
       String cell = row.cell(column);
       String marked = serviceMarks.get(column);
       if (marked == null) {
-        List<String> listed = services(cell, findings, columns.label(column), row.number());
+        List<String> listed =
+            services(cell, findings, findings.label(columns, column), row.number());
         services.retainAll(listed == null ? BOTH : listed);
         isStated |= listed != null;
       } else if (AvailabilityParser.isNo(cell) || AvailabilityParser.isYes(cell)) {
@@ -123,7 +124,10 @@ final class TermsReader {
       }
     }
     if (services.isEmpty()) {
-      findings.unused(Kind.VALUE, "Neither delivery nor collection", row.number());
+      findings.unused(
+          Kind.VALUE,
+          findings.ownerTranslator.text("Neither delivery nor collection"),
+          row.number());
     }
     return isStated && !services.isEmpty() ? List.copyOf(services) : null;
   }
@@ -138,7 +142,7 @@ final class TermsReader {
       } else if (named(word) != null) {
         services.add(named(word));
       } else {
-        findings.unused(Kind.VALUE, where + ": " + entry, row);
+        findings.unused(Kind.VALUE, findings.labelled(where, entry), row);
       }
     }
     return services.isEmpty() ? null : BOTH.stream().filter(services::contains).toList();
@@ -169,7 +173,10 @@ final class TermsReader {
 
   private void unread(TableRow row, int column) {
     if (row.text(column) != null) {
-      findings.unused(Kind.VALUE, columns.label(column) + ": " + row.text(column), row.number());
+      findings.unused(
+          Kind.VALUE,
+          findings.labelled(findings.label(columns, column), row.text(column)),
+          row.number());
     }
   }
 }

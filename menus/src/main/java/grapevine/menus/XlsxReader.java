@@ -1,5 +1,6 @@
 package grapevine.menus;
 
+import grapevine.common.region.Language;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -48,7 +49,11 @@ final class XlsxReader {
   }
 
   static MenuImportResult read(
-      byte[] file, Currencies currencies, PriceUnit prices, ImportOverrides corrections) {
+      byte[] file,
+      Currencies currencies,
+      PriceUnit prices,
+      ImportOverrides corrections,
+      Language language) {
     try (ReadableWorkbook workbook =
         new ReadableWorkbook(
             new ByteArrayInputStream(XlsxSafetyCheck.passed(file)), WITH_FORMATS)) {
@@ -61,7 +66,7 @@ final class XlsxReader {
         if (best != null && best.refused() == null && isHidden(sheets.get(sheet))) {
           break;
         }
-        ImportCollector findings = new ImportCollector(currencies);
+        ImportCollector findings = new ImportCollector(currencies, language);
         findings.sheet(sheet, names);
         MenuImportResult read =
             new TableFormatDetector(

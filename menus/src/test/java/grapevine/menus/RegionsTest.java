@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.region.Language;
 import grapevine.common.region.Region;
+import grapevine.common.region.Translator;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -197,6 +198,8 @@ class RegionsTest {
 
   @Test
   void an_allergen_counts_only_as_the_regions_list_names_it() {
+    assertThat(Allergens.read("wheat", Region.of("CA", "America/Toronto")))
+        .containsExactly("wheat", "gluten");
     assertThat(Allergens.read("wheat, prawns, walnut", region("IE")))
         .containsExactly("gluten", "crustaceans", "nuts");
     assertThat(Allergens.read("wheat, prawns, walnut", region("US")))
@@ -205,7 +208,7 @@ class RegionsTest {
         .containsExactly("wheat", "shrimp", "walnuts");
     // Gluten may or may not come from wheat.
     assertThat(Allergens.read("milk, gluten", region("US"))).isNull();
-    assertThat(Allergens.whyUnread("milk, gluten", region("US")))
+    assertThat(Allergens.whyUnread("milk, gluten", Translator.english(region("US"))))
         .isEqualTo("\"gluten\" is not one of the 9 allergens");
   }
 
@@ -294,6 +297,54 @@ class RegionsTest {
 
     assertThat(dishes(menu)).containsExactly("Σαλάτα 650", "Ψωμί 120");
     assertThat(unused(menu)).singleElement().asString().endsWith("(2)");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          Name;Price;Language/Σαλάτα;6,50;el/Ψωμί;1,20;el/Salad;6.50;en/Tea;2,00;en | Tea 200
+          Id;Name;Price;Language/1;Σαλάτα;6,50;el/2;Ψωμί;1,20;el/1;Salad;7,00;en/3;Tea;1,20;en | Tea 120
+          """)
+  void a_dish_that_exists_only_in_the_other_language_is_kept(String rows, String kept) {
+    MenuImportResult menu = read("GR", rows.replace('/', '\n'));
+
+    assertThat(dishes(menu)).containsExactly("Σαλάτα 650", "Ψωμί 120", kept);
+    assertThat(unused(menu)).anyMatch(text -> text.endsWith("\"en\" that repeat a dish (1)"));
+  }
+
+  @Test
+  void a_column_may_name_the_regions_language_in_that_language() {
+    String file = "Name (English);Name (Deutsch);Preis\nSoup;Suppe;4,50";
+
+    assertThat(dishes(read("DE", file))).containsExactly("Suppe 450");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"priceExclVat", "priceWithoutTax", "price_ex_tax"})
+  void a_joined_name_can_say_that_prices_are_without_tax(String name) {
+    assertThat(read("IE", "name," + name + "\nSoup,4.50").refused())
+        .isEqualTo(FileRejectionReason.PRICES_WITHOUT_TAX);
+  }
+
+  @Test
+  void the_report_is_in_the_owners_language_and_the_dishes_are_not() {
+    byte[] file =
+        "Plat;Prix;Taille;Allergènes\nSoupe;4,50;;sable\nSoupe;6,50;Grande;sable"
+            .getBytes(StandardCharsets.UTF_8);
+    MenuImportResult inEnglish = MenuFileReader.read(file, region("FR"), PriceUnit.UNKNOWN);
+    MenuImportResult inFrench =
+        MenuFileReader.read(
+            file,
+            region("FR"),
+            PriceUnit.UNKNOWN,
+            ImportOverrides.NONE,
+            Language.find("fr").orElseThrow());
+
+    assertThat(unused(inEnglish)).anyMatch(text -> text.contains("is not one of the 14 allergens"));
+    assertThat(unused(inFrench)).anyMatch(text -> text.contains("ne fait pas partie des 14"));
+    assertThat(inFrench.dishes()).isEqualTo(inEnglish.dishes());
   }
 
   @Test

@@ -93,6 +93,7 @@ import grapevine.ordering.payments.PaymentIssue;
 import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.payments.ProviderStatus;
 import grapevine.ordering.payments.Reconciliation;
+import grapevine.ordering.payments.RecordEarlySale;
 import grapevine.ordering.payments.RecordPaymentIssue;
 import grapevine.ordering.payments.RecordProviderStatus;
 import grapevine.ordering.payments.RecordReconciliation;
@@ -280,7 +281,7 @@ class VocabularyJsonTest {
         new OfferConditions(2000L, null, null, null, "2027-01-31", null, null, 50, 1);
     assertReadsBack(
         new SetOffer(
-            "r", "o", new Offer("o", "Two", "TWO", second, few, null, true, false, true), 5),
+            "r", "o", new Offer("o", "Two", "TWO", second, few, null, true, false, true, null), 5),
         Operation.class,
         """
         {"op":"set-offer","restaurantId":"r","offerId":"o","offer":{"id":"o","name":"Two",\
@@ -383,6 +384,13 @@ class VocabularyJsonTest {
         """
             .replace("PAID", PAID));
     assertReadsBack(
+        new RecordEarlySale(PAID, "r", 5),
+        Operation.class,
+        """
+        {"op":"record-early-sale","orderId":"PAID","restaurantId":"r","atMillis":5}\
+        """
+            .replace("PAID", PAID));
+    assertReadsBack(
         new MarkRefundRepaid(PAID, "f", null),
         Operation.class,
         """
@@ -423,7 +431,8 @@ class VocabularyJsonTest {
             0,
             0,
             List.of(new LedgerAmounts.Paid(ReportedPaymentMethod.CASH, "d", 120)),
-            0);
+            0,
+            null);
     assertReadsBack(
         new CashUpDay("r", "2027-01-11", new CashUp(sold, List.of(), 7L, 5)),
         Operation.class,

@@ -2,6 +2,7 @@ package grapevine.serve;
 
 import grapevine.common.Json;
 import grapevine.common.machine.OfficeCall;
+import grapevine.common.region.Language;
 import grapevine.replica.process.ExitCode;
 import grapevine.serve.host.ShopDirectory;
 import grapevine.serve.problems.Problem;
@@ -58,7 +59,8 @@ final class DoctorCommand extends ShopCommand {
       return List.of(
           Problem.Code.SHOP_NOT_RUNNING
               .serious("The shop does not answer (" + e.getMessage() + ").", howToStart())
-              .startingAt(now));
+              .startingAt(now)
+              .in(Language.english()));
     }
   }
 }

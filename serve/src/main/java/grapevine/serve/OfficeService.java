@@ -2,8 +2,11 @@ package grapevine.serve;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import grapevine.common.Json;
 import grapevine.common.machine.OfficeCall;
 import grapevine.common.net.OutboundDestination;
+import grapevine.common.region.Language;
 import grapevine.common.time.HostClock;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.Rfc3339;
@@ -12,6 +15,7 @@ import grapevine.ordering.connections.Connections;
 import grapevine.ordering.connections.Safeguards;
 import grapevine.ordering.connections.SetSafeguards;
 import grapevine.ordering.state.CommittedStateSource;
+import grapevine.ordering.text.Phrase;
 import grapevine.ordering.text.TextCleaner;
 import grapevine.ordering.webhooks.WebhookStorageSchema;
 import grapevine.replica.RunningReplica;
@@ -97,23 +101,33 @@ final class OfficeService {
     return monitor.report();
   }
 
-  Object answer(OfficeCall call) throws MachineEndpoint.Refused {
+  /**
+   * @param request an {@link OfficeCall}, with the field "language" unless its reader wants English
+   */
+  Object answer(ObjectNode request) throws MachineEndpoint.Refused {
+    Language language =
+        Language.find(request.path("language").asText()).orElseGet(Language::english);
+    request.remove("language");
+    OfficeCall call = Json.read(Json.bytes(request), OfficeCall.class);
     try {
       return switch (call.kind()) {
-        case PROBLEMS -> problems();
+        case PROBLEMS -> problems(language);
         case BACKUPS -> backups();
         case DRILL -> drill();
-        case SET_PING, SET_BACKUPS, DECLINE_BACKUPS, KIT -> change(call);
+        case SET_PING, SET_BACKUPS, DECLINE_BACKUPS, KIT -> change(call, language);
       };
-    } catch (BackupFailure | IllegalArgumentException | IOException e) {
-      throw new MachineEndpoint.Refused(String.valueOf(e.getMessage()));
+    } catch (BackupFailure e) {
+      throw new MachineEndpoint.Refused(e.phrase().in(language));
+    } catch (IllegalArgumentException | IOException e) {
+      throw new MachineEndpoint.Refused(Phrase.of(e).in(language));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new MachineEndpoint.Refused("The machine is stopping. Try again.");
     }
   }
 
-  private Object change(OfficeCall call) throws BackupFailure, IOException, InterruptedException {
+  private Object change(OfficeCall call, Language language)
+      throws BackupFailure, IOException, InterruptedException {
     if (!changing.tryLock()) {
       throw new IOException("Another change is being checked just now. Try again in a moment.");
     }
@@ -124,7 +138,7 @@ final class OfficeService {
       }
       if (call.kind() == OfficeCall.Kind.SET_PING) {
         store(before.withPingUrl(pingUrl(call.pingUrl())), call);
-        return problems();
+        return problems(language);
       }
       store(
           before.withBackups(call.backups() == null ? null : tried(call.backups(), before)), call);
@@ -198,8 +212,12 @@ final class OfficeService {
         .isPresent();
   }
 
-  private Problems problems() {
-    return new Problems(true, monitor.refresh(), monitor.reach(), stored().pingUrl());
+  private Problems problems(Language language) {
+    return new Problems(
+        true,
+        monitor.refresh().stream().map(problem -> problem.in(language)).toList(),
+        monitor.reach(),
+        stored().pingUrl());
   }
 
   private Backups backups() throws IOException {

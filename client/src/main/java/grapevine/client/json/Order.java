@@ -100,6 +100,14 @@ public record Order(
     return service.equals("DELIVERY");
   }
 
+  /** How the food gets to the customer, as a heading. */
+  public String handOver() {
+    if (atCounter) {
+      return table.lines().isEmpty() ? "Counter" : "Table: " + table;
+    }
+    return isDelivery() ? "Delivery" : "Collection";
+  }
+
   public boolean isAwaitingPayment() {
     return status.equals("AWAITING_PAYMENT");
   }

@@ -135,6 +135,9 @@ public final class OrderText {
     if (order.byTelephone()) {
       lines.add("Ordered by telephone");
     }
+    if (order.atCounter()) {
+      lines.add(order.handOver());
+    }
     if (order.checkId() != null) {
       lines.add("CHECK ID: some items are for adults only.");
     }

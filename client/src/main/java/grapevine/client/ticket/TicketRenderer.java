@@ -189,8 +189,7 @@ public final class TicketRenderer {
     String ready = order.readyAt();
     paper.line(
         Size.TALL,
-        (order.isDelivery() ? "Delivery" : "Collection")
-            + (ready.isEmpty() ? "" : ", ready at " + formats().clock(ready)));
+        order.handOver() + (ready.isEmpty() ? "" : ", ready at " + formats().clock(ready)));
     String wanted = order.wantedAt();
     if (!wanted.isEmpty()) {
       paper.line(Size.TALL, true, "For " + formats().dated(wanted));

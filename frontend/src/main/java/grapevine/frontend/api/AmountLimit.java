@@ -8,6 +8,7 @@ import grapevine.frontend.http.ProblemCode;
 import grapevine.ordering.Bounds;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Map;
 
 /**
  * The limit on every amount in a request's body. It depends on the region, which the records that a
@@ -26,7 +27,8 @@ public record AmountLimit(long pence, ProblemCode code) {
         if (size > (double) pence && size > (double) call.region().scaled(pence)) {
           throw code.refusedAt(
               at.pathAsPointer().toString(),
-              at.getCurrentName() + " must be at most " + call.region().scaled(pence) + ".");
+              "{{field}} must be at most {{max}}.",
+              Map.of("field", at.getCurrentName(), "max", call.region().scaled(pence)));
         }
       }
     } catch (IOException e) {

@@ -36,6 +36,12 @@ public record Problem(
   /** RFC 9110 requires a challenge with every 401. */
   private static final String CHALLENGE = "Bearer";
 
+  /** A detail, or the value of a placeholder, that is written once the language is known. */
+  @FunctionalInterface
+  public interface Wording {
+    String in(Language language);
+  }
+
   public Problem {
     members = Collections.unmodifiableMap(new LinkedHashMap<>(members));
     headers = List.copyOf(headers);
@@ -51,6 +57,11 @@ public record Problem(
 
   public static Problem of(ProblemCode code, String detail, Map<String, ?> values) {
     return new Problem(code, detail, values, Map.of(), List.of());
+  }
+
+  /** For a detail that needs more than one text of the catalogue. */
+  public static Problem of(ProblemCode code, Wording detail) {
+    return of(code, "{{detail}}", Map.of("detail", detail));
   }
 
   public Problem with(String member, Object value) {
@@ -80,7 +91,9 @@ public record Problem(
 
   /** The detail as a reader of this language gets it. */
   public String detailIn(Language language) {
-    return language.text(detail, values);
+    Map<String, Object> written = new LinkedHashMap<>(values);
+    written.replaceAll((name, value) -> value instanceof Wording part ? part.in(language) : value);
+    return language.text(detail, written);
   }
 
   public Reply toReply(ApiRequest request) {

@@ -1,5 +1,7 @@
 package grapevine.frontend.http;
 
+import java.util.Map;
+
 /**
  * All error codes of API v1, each with its HTTP status and advice for the client. Clients depend on
  * the error codes' names, so codes may be added but never renamed or removed.
@@ -245,8 +247,7 @@ public enum ProblemCode {
   INTERNAL_ERROR(
       500,
       "Internal error",
-      "Repeat the request with the same Idempotency-Key. "
-          + "If it fails again, report the time of the error to the operator."),
+      "Repeat the request with the same Idempotency-Key. If it fails again, report the time of the error to the operator."),
   NO_REPLICA_AVAILABLE(503, "The service is not available", "Nothing was changed. Try again soon."),
   OVERLOADED(503, "The service is overloaded", "Nothing was changed. Try again soon."),
   NOT_COVERED(
@@ -319,10 +320,22 @@ public enum ProblemCode {
     return Problem.of(this, detail).refused();
   }
 
+  public RequestRefused refused(String key, Map<String, ?> values) {
+    return Problem.of(this, key, values).refused();
+  }
+
   /**
    * @param pointer names the field of the body that is wrong (RFC 6901)
    */
   public RequestRefused refusedAt(String pointer, String detail) {
+    return refusedAt(pointer, detail, Map.of());
+  }
+
+  public RequestRefused refusedAt(String pointer, String key, Map<String, ?> values) {
+    return Problem.of(this, key, values).with("pointer", pointer).refused();
+  }
+
+  public RequestRefused refusedAt(String pointer, Problem.Wording detail) {
     return Problem.of(this, detail).with("pointer", pointer).refused();
   }
 }

@@ -104,6 +104,10 @@ public final class QueryParameters {
   }
 
   public static RequestRefused refusal(String detail) {
-    return ProblemCode.PARAMETER_INVALID.refused(detail);
+    return refusal(detail, Map.of());
+  }
+
+  public static RequestRefused refusal(String key, Map<String, ?> values) {
+    return ProblemCode.PARAMETER_INVALID.refused(key, values);
   }
 }

@@ -33,8 +33,7 @@ public final class PhotoConverter {
           missing.toString());
       throw new PhotoRefused(
           Reason.NO_DECODER,
-          "This server's Java runtime cannot read pictures. Ask the operator to install a complete"
-              + " one; the front end's log says what is missing.");
+          "This server's Java runtime cannot read pictures. Ask the operator to install a complete one; the front end's log says what is missing.");
     }
   }
 }

@@ -1,5 +1,8 @@
 package grapevine.frontend.photo;
 
+import grapevine.ordering.text.Phrase;
+import java.util.Map;
+
 /**
  * Thrown when an uploaded file cannot be converted into a photo. The message tells the uploader
  * why, and what to do.
@@ -18,10 +21,20 @@ public final class PhotoRefused extends RuntimeException {
   }
 
   private final Reason reason;
+  private final transient Phrase detail;
 
   PhotoRefused(Reason reason, String message) {
-    super(message, null, false, false);
+    this(reason, Phrase.of(message));
+  }
+
+  private PhotoRefused(Reason reason, Phrase detail) {
+    super(detail.toString(), null, false, false);
     this.reason = reason;
+    this.detail = detail;
+  }
+
+  public Phrase detail() {
+    return detail;
   }
 
   public Reason reason() {
@@ -46,11 +59,15 @@ public final class PhotoRefused extends RuntimeException {
   static PhotoRefused tooManyPixels(long pixels, String what, long pixelsMax, String remedy) {
     return new PhotoRefused(
         Reason.TOO_MANY_PIXELS,
-        "This picture has %d megapixels, but the limit for %s is %d. %s"
-            .formatted(
-                Math.max(Math.round(pixels / 1e6), pixelsMax / 1_000_000 + 1),
-                what,
-                pixelsMax / 1_000_000,
-                remedy));
+        Phrase.of(
+                "This picture has {{size}} megapixels, but the limit for {{what}} is {{max}}.",
+                Map.of(
+                    "size",
+                    Math.max(Math.round(pixels / 1e6), pixelsMax / 1_000_000 + 1),
+                    "what",
+                    Phrase.of(what),
+                    "max",
+                    pixelsMax / 1_000_000))
+            .then(Phrase.of(remedy)));
   }
 }

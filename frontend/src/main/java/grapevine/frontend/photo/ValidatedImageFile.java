@@ -97,15 +97,13 @@ record ValidatedImageFile(
     String start =
         new String(file, 0, Math.min(file.length, 1024), StandardCharsets.ISO_8859_1)
             .toLowerCase(Locale.ROOT);
-    String again = " Save the picture as a JPEG or PNG, and upload the new file.";
     if (has(file, 4, "ftyp")) {
       String brands = start.substring(0, Math.min(start.length(), 40));
       if (brands.contains("avif")) {
-        return "This is an AVIF picture, which cannot be read here." + again;
+        return "This is an AVIF picture, which cannot be read here. Save the picture as a JPEG or PNG, and upload the new file.";
       }
       return brands.contains("hei") || brands.contains("mif1")
-          ? "This is a HEIC photo, which cannot be read here. Export it as a JPEG, and upload the new file. An"
-              + " iPhone takes JPEG photos with Settings > Camera > Formats > Most Compatible."
+          ? "This is a HEIC photo, which cannot be read here. Export it as a JPEG, and upload the new file. An iPhone takes JPEG photos with Settings > Camera > Formats > Most Compatible."
           : "This is a video. Upload a still photo as a JPEG.";
     }
     if (start.startsWith("%pdf")) {
@@ -118,10 +116,10 @@ record ValidatedImageFile(
       return "This is an SVG drawing. Export it as a PNG, about 1,000 pixels wide, and upload the new file.";
     }
     if (start.startsWith("gif8")) {
-      return "This is a GIF picture, which cannot be read here." + again;
+      return "This is a GIF picture, which cannot be read here. Save the picture as a JPEG or PNG, and upload the new file.";
     }
     if (has(file, 0, "II*\0") || has(file, 0, "MM\0*")) {
-      return "This is a TIFF or RAW picture, which cannot be read here." + again;
+      return "This is a TIFF or RAW picture, which cannot be read here. Save the picture as a JPEG or PNG, and upload the new file.";
     }
     if (start.startsWith("--") && start.contains("content-disposition")) {
       return "The request body is a form. Send only the picture's bytes, as curl --data-binary does.";

@@ -129,6 +129,8 @@ class ContractTest {
         .containsExactlyInAnyOrder(
             "/v1/quotes",
             "/v1/telephone-orders/quotes",
+            "/v1/telephone-orders/callers",
+            "/v1/counter-orders/quotes",
             "/v1/hours/reading",
             "/v1/orders/{orderId}/payment/check",
             "/v1/stripe/events",
@@ -155,6 +157,8 @@ class ContractTest {
               && !List.of(
                       "/v1/quotes",
                       "/v1/telephone-orders/quotes",
+                      "/v1/telephone-orders/callers",
+                      "/v1/counter-orders/quotes",
                       "/v1/hours/reading",
                       "/v1/sessions",
                       "/v1/links/look",

@@ -21,6 +21,8 @@ import java.util.TreeSet;
  * @param unratedPence for food and fees that have no stated rate
  * @param payments the money that came in; negative for money that went out. None is zero
  * @param outstandingPence positive if the restaurant lacks money, negative if it owes money
+ * @param roundingPence the part of {@code unratedPence} that comes from rounding cash. Null, and
+ *     then not written, if there is none, as below feature level 8
  */
 public record LedgerAmounts(
     long grossPence,
@@ -29,7 +31,8 @@ public record LedgerAmounts(
     long unratedPence,
     long tipPence,
     List<Paid> payments,
-    long outstandingPence) {
+    long outstandingPence,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Long roundingPence) {
   public static final LedgerAmounts ZERO = new Sum().amounts();
 
   public LedgerAmounts {
@@ -58,6 +61,11 @@ public record LedgerAmounts(
     return new Sum().add(this, 1).add(other, -1).amounts();
   }
 
+  /** The food and fees that have no stated rate. */
+  public long unratedSalesPence() {
+    return roundingPence == null ? unratedPence : unratedPence - roundingPence;
+  }
+
   /** The sum of all payments. */
   public long paidPence() {
     return grossPence - outstandingPence;
@@ -79,7 +87,14 @@ public record LedgerAmounts(
     payments.forEach(paid -> byMethod.pay(paid.way, null, paid.pence));
     List<Paid> merged = byMethod.amounts().payments;
     return new LedgerAmounts(
-        grossPence, taxPence, rates, unratedPence, tipPence, merged, outstandingPence);
+        grossPence,
+        taxPence,
+        rates,
+        unratedPence,
+        tipPence,
+        merged,
+        outstandingPence,
+        roundingPence);
   }
 
   /** Adds up amounts. Not thread-safe. */
@@ -98,6 +113,7 @@ public record LedgerAmounts(
     private final Set<String> drivers = new TreeSet<>();
     private long unratedPence;
     private long tipPence;
+    private long roundingPence;
 
     /**
      * @param sign 1 to add, -1 to subtract
@@ -105,7 +121,13 @@ public record LedgerAmounts(
     public Sum add(LedgerAmounts other, int sign) {
       other.rates.forEach(part -> sell(part.rate, sign * part.grossPence, sign * part.taxPence));
       other.payments.forEach(paid -> pay(paid.way, paid.driverId, sign * paid.pence));
-      return sellUntaxed(sign * other.unratedPence, sign * other.tipPence);
+      return sellUntaxed(sign * other.unratedSalesPence(), sign * other.tipPence)
+          .round(sign * (other.unratedPence - other.unratedSalesPence()));
+    }
+
+    Sum round(long pence) {
+      roundingPence += pence;
+      return sellUntaxed(pence, 0);
     }
 
     Sum sell(TaxRate rate, long grossPence, long taxPence) {
@@ -151,7 +173,14 @@ public record LedgerAmounts(
         outstandingPence -= held.getValue();
       }
       return new LedgerAmounts(
-          grossPence, taxPence, byRate, unratedPence, tipPence, paid, outstandingPence);
+          grossPence,
+          taxPence,
+          byRate,
+          unratedPence,
+          tipPence,
+          paid,
+          outstandingPence,
+          roundingPence == 0 ? null : roundingPence);
     }
   }
 }

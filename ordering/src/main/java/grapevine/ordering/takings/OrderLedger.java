@@ -201,7 +201,7 @@ public final class OrderLedger {
     }
     long openPence = entries.stream().mapToLong(it -> it.amounts().outstandingPence()).sum();
     if (Math.abs(openPence) < payment.cashStepPence()) {
-      LedgerAmounts amounts = new LedgerAmounts.Sum().sellUntaxed(-openPence, 0).amounts();
+      LedgerAmounts amounts = new LedgerAmounts.Sum().round(-openPence).amounts();
       enter(place + "-rounding", Kind.CASH_ROUNDING, item, amounts);
       balance.countAsPaid(openPence);
     }

@@ -58,9 +58,8 @@ public final class HoursParser {
       int first = day(ends[0]);
       int last = day(ends[ends.length - 1]);
       if (first < 0 || last < 0 || ends.length > 2) {
-        throw new IllegalArgumentException(
-            cannotRead(part)
-                + "Write days like mon, mon-thu or fri-sun, and separate several with commas.");
+        throw cannotRead(
+            part, "Write days like mon, mon-thu or fri-sun, and separate several with commas.");
       }
       for (int day = first; day != last; day = (day + 1) % DAYS.size()) {
         days.add(day);
@@ -155,9 +154,17 @@ public final class HoursParser {
       return written(from, new ClockTime(from.minute() + minutes, to.style()));
     }
     ClockTime later = from.minute() < MORNING ? from.opposite() : from;
-    throw new IllegalArgumentException(
-        "Are these times before or after noon? Write %s-%s or %s-%s."
-            .formatted(from.written(), to.written(), later.written(), to.opposite().written()));
+    throw new Phrase.Refusal(
+        "Are these times before or after noon? Write {{from}}-{{to}} or {{laterFrom}}-{{laterTo}}.",
+        Map.of(
+            "from",
+            from.written(),
+            "to",
+            to.written(),
+            "laterFrom",
+            later.written(),
+            "laterTo",
+            to.opposite().written()));
   }
 
   /**
@@ -212,14 +219,17 @@ public final class HoursParser {
     return TextCleaner.narrow(typed).toLowerCase(Locale.ROOT);
   }
 
-  /** The first sentence of a message. */
-  static String cannotRead(String unread) {
-    return unread.isEmpty() ? "" : "Cannot read \"" + unread + "\". ";
+  static IllegalArgumentException cannotRead(String unread, String advice) {
+    return new Phrase.Refusal(
+        unread.isEmpty()
+            ? Phrase.of(advice)
+            : Phrase.of("Cannot read \"{{text}}\".", Map.of("text", unread))
+                .then(Phrase.of(advice)));
   }
 
   private static IllegalArgumentException malformed(String unread) {
-    return new IllegalArgumentException(
-        cannotRead(unread)
-            + "Write opening hours like 12:00-14:30, 17:00-22:00 or 5pm-10pm; past midnight, 18:00-02:00.");
+    return cannotRead(
+        unread,
+        "Write opening hours like 12:00-14:30, 17:00-22:00 or 5pm-10pm; past midnight, 18:00-02:00.");
   }
 }

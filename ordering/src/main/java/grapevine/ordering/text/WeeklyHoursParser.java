@@ -5,7 +5,6 @@ import java.time.DayOfWeek;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SortedSet;
@@ -52,6 +51,8 @@ public final class WeeklyHoursParser {
           "%s|(?<![a-z])(?:%s|%s|[ap]m?|[mh]|noon|midday|midnight|hours?|all day|closed|open|from|on|at|and)(?![a-z])"
               .formatted(DAY, HoursParser.TILL, EXCEPT));
   private static final Pattern WORD = Pattern.compile("\\p{L}+");
+  private static final List<String> NAMES =
+      List.of("Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun");
   private static final String EXAMPLE =
       "Write opening hours like Tue-Sun 5pm-10:30pm, Fri Sat till 11pm.";
 
@@ -99,12 +100,10 @@ public final class WeeklyHoursParser {
     } catch (IllegalArgumentException e) {
       // A word that is not known explains more than what went wrong because of it.
       Matcher unknown = WORD.matcher(KNOWN.matcher(text).replaceAll(" "));
-      throw unknown.find()
-          ? new IllegalArgumentException(HoursParser.cannotRead(unknown.group()) + EXAMPLE, e)
-          : e;
+      throw unknown.find() ? HoursParser.cannotRead(unknown.group(), EXAMPLE) : e;
     }
     if (week.isEmpty()) {
-      throw new IllegalArgumentException("Say on which days you open, and when. " + EXAMPLE);
+      throw withExample("Say on which days you open, and when.");
     }
     Map<String, List<List<String>>> all = new LinkedHashMap<>();
     for (int day = 0; day < HoursParser.DAYS.size(); day++) {
@@ -176,7 +175,7 @@ public final class WeeklyHoursParser {
     List<String> hours = Stream.of(DAYS.split(part, -1)).map(WeeklyHoursParser::bare).toList();
     boolean areDaysFirst = hours.get(0).isEmpty();
     if (!areDaysFirst && !hours.get(days.size()).isEmpty()) {
-      throw new IllegalArgumentException("Some hours have no days. Add the days. " + EXAMPLE);
+      throw withExample("Some hours have no days. Add the days.");
     }
     for (int i = 0; i < days.size(); i++) {
       SortedSet<Integer> named = days(days.get(i).group(1));
@@ -198,7 +197,7 @@ public final class WeeklyHoursParser {
   private void set(SortedSet<Integer> days, String hours) {
     try {
       if (hours.isEmpty()) {
-        throw new IllegalArgumentException("The hours are missing. " + EXAMPLE);
+        throw withExample("The hours are missing.");
       }
       Matcher till = TILL.matcher(hours);
       for (int day : days) {
@@ -210,18 +209,22 @@ public final class WeeklyHoursParser {
       if (days.size() == HoursParser.DAYS.size()) {
         throw e; // A list of all days would not help to find the mistake.
       }
-      throw new IllegalArgumentException(
-          days.stream().map(WeeklyHoursParser::name).collect(Collectors.joining(", "))
-              + ": "
-              + e.getMessage(),
-          e);
+      Phrase named =
+          days.stream()
+              .map(day -> Phrase.of(name(day)))
+              .reduce(
+                  (some, next) ->
+                      Phrase.of("{{some}}, {{next}}", Map.of("some", some, "next", next)))
+              .orElseThrow();
+      throw new Phrase.Refusal("{{label}}: {{text}}", Map.of("label", named, "text", Phrase.of(e)));
     }
   }
 
   private List<List<String>> till(int day, String closes) {
     List<List<String>> spans = new ArrayList<>(spans(day));
     if (spans.isEmpty()) {
-      throw new IllegalArgumentException("When does " + name(day) + " open? Write both times.");
+      throw new Phrase.Refusal(
+          "When does {{day}} open? Write both times.", Map.of("day", Phrase.of(name(day))));
     }
     String opens = spans.remove(spans.size() - 1).get(0);
     spans.add(HoursParser.till(opens, closes));
@@ -242,8 +245,9 @@ public final class WeeklyHoursParser {
                     || before.spans.stream()
                         .allMatch(old -> spans.stream().anyMatch(span -> overlap(old, span)))));
     if (!isClear) {
-      throw new IllegalArgumentException(
-          name(day) + " is named twice. Name it once, with all its hours, like 12-2pm, 5pm-10pm.");
+      throw new Phrase.Refusal(
+          "{{day}} is named twice. Name it once, with all its hours, like 12-2pm, 5pm-10pm.",
+          Map.of("day", Phrase.of(name(day))));
     }
     return spans;
   }
@@ -268,8 +272,11 @@ public final class WeeklyHoursParser {
     return FILLING.matcher(hours).replaceAll("");
   }
 
+  private static IllegalArgumentException withExample(String mistake) {
+    return new Phrase.Refusal(Phrase.of(mistake).then(Phrase.of(EXAMPLE)));
+  }
+
   private static String name(int day) {
-    String name = HoursParser.DAYS.get(day);
-    return name.substring(0, 1).toUpperCase(Locale.ROOT) + name.substring(1);
+    return NAMES.get(day);
   }
 }

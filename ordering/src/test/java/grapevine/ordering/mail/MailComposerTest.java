@@ -185,7 +185,18 @@ class MailComposerTest {
         List.of(new OrderPayment.Refunded("r", 215, state, "冷たい", AT, false));
     OrderPayment payment =
         new OrderPayment(
-            PaymentMethod.ONLINE, online, 1250, 1250, null, null, AT, refunds, null, null, null);
+            PaymentMethod.ONLINE,
+            online,
+            1250,
+            1250,
+            null,
+            null,
+            AT,
+            refunds,
+            null,
+            null,
+            null,
+            null);
     ObjectNode json = Json.mapper().valueToTree(order);
     json.set("payment", Json.mapper().valueToTree(payment));
     return read(json.toString(), Order.class);

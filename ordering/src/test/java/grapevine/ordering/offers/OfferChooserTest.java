@@ -64,7 +64,7 @@ class OfferChooserTest {
   @Test
   void a_free_dish_shares_its_discount_with_the_dishes_that_have_earned_it() {
     OfferConditions withPizza = conditions(null, PIZZAS, null, null);
-    Offer offer = new Offer("o", "O", null, FREE_BREAD, withPizza, null, false, false, true);
+    Offer offer = new Offer("o", "O", null, FREE_BREAD, withPizza, null, false, false, true, null);
     Line cola = new Line("cola", "Drinks", 200, 1);
 
     List<AppliedOffer> applied =
@@ -103,7 +103,8 @@ class OfferChooserTest {
             day -> {
               OpeningHours hours =
                   OpeningHours.ofTemplate(Map.of(day, List.of(List.of("00:00", "00:00"))));
-              Offer offer = new Offer("o", "O", null, percent(5), null, hours, false, false, true);
+              Offer offer =
+                  new Offer("o", "O", null, percent(5), null, hours, false, false, true, null);
               return choose(List.of(new OfferCandidate(offer, null, null, null)), LARGE)
                   .applies(offer);
             })
@@ -155,7 +156,9 @@ class OfferChooserTest {
                     conditions(null, sides, null, null),
                     conditions(null, null, "2027-01-05", null),
                     conditions(null, null, null, "2027-01-03"))
-                .map(it -> new Offer("o", "O", "CODE", percent(5), it, null, false, false, true))
+                .map(
+                    it ->
+                        new Offer("o", "O", "CODE", percent(5), it, null, false, false, true, null))
                 .map(offer -> choose(List.of(new OfferCandidate(offer, null, null, null)), LARGE))
                 .map(choice -> choice.hints().get(0).reason()))
         .containsExactly(
@@ -178,7 +181,10 @@ class OfferChooserTest {
   private static OfferCandidate offer(String id, Reward reward, long minimum, boolean combines) {
     OfferConditions conditions = OfferConditions.of(minimum, null, null);
     return new OfferCandidate(
-        new Offer(id, id, null, reward, conditions, null, combines, false, true), null, null, null);
+        new Offer(id, id, null, reward, conditions, null, combines, false, true, null),
+        null,
+        null,
+        null);
   }
 
   private static AppliedOffer only(Reward reward, Line... lines) {
@@ -191,7 +197,7 @@ class OfferChooserTest {
     return OfferChooser.choose(
         offers,
         new OfferBasket(
-            List.of(lines), FulfilmentType.DELIVERY, 250, night, Region.byDefault().zone()),
+            List.of(lines), FulfilmentType.DELIVERY, 250, night, Region.byDefault().zone(), 1),
         Translator.english(Region.byDefault()));
   }
 }

@@ -53,7 +53,10 @@ class PriceBreakdownTest {
       AppliedRates rates = rates(random, amounts, isFreeDelivery);
       PriceBreakdown stored = PriceBreakdownCalculator.calculate("GBP", amounts, rates).compact();
       Order order =
-          order(amounts, null, new OrderBillingTerms(null, null, null, null, stored, null, null));
+          order(
+              amounts,
+              null,
+              new OrderBillingTerms(null, null, null, null, stored, null, null, null, null));
 
       for (int round = 0; round < 4; round++) {
         assertAddsUp(order, seed);
@@ -76,7 +79,12 @@ class PriceBreakdownTest {
               .toList();
       OfferBasket basket =
           new OfferBasket(
-              lines, FulfilmentType.DELIVERY, plain.deliveryFeePence, 0, Region.byDefault().zone());
+              lines,
+              FulfilmentType.DELIVERY,
+              plain.deliveryFeePence,
+              0,
+              Region.byDefault().zone(),
+              1);
       List<AppliedOffer> offers =
           OfferChooser.choose(candidates(random), basket, Translator.english(Region.byDefault()))
               .applied();
@@ -91,7 +99,10 @@ class PriceBreakdownTest {
       PriceBreakdown quoted = PriceBreakdownCalculator.calculate("GBP", amounts, rates, offers);
       PriceBreakdown stored = Json.readOwn(Json.bytes(quoted.compact()), PriceBreakdown.class);
       Order order =
-          order(amounts, null, new OrderBillingTerms(null, null, null, null, stored, null, null));
+          order(
+              amounts,
+              null,
+              new OrderBillingTerms(null, null, null, null, stored, null, null, null, null));
       assertThat(order.breakdown()).as("seed %d equals its quote", seed).isEqualTo(quoted);
 
       for (int round = 0; round < 4; round++) {
@@ -126,7 +137,16 @@ class PriceBreakdownTest {
               hasDishes ? new DishSelection(dishes, null) : null);
       Offer offer =
           new Offer(
-              "o" + count, "Offer", null, reward, null, null, random.nextInt(3) > 0, false, true);
+              "o" + count,
+              "Offer",
+              null,
+              reward,
+              null,
+              null,
+              random.nextInt(3) > 0,
+              false,
+              true,
+              null);
       candidates.add(new OfferCandidate(offer, null, null, null));
     }
     return candidates;

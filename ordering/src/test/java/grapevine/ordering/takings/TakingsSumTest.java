@@ -14,7 +14,20 @@ class TakingsSumTest {
             .mapToObj(n -> new Takings.Dish("d" + n, "Dish " + n, null, 1, 100, null))
             .toList();
     return new Takings(
-        1, dishes * 100L + 50, 0, 0, serviceFeePence, 0, 0, 0, List.of(), sold, null, null, null);
+        1,
+        dishes * 100L + 50,
+        0,
+        0,
+        serviceFeePence,
+        0,
+        0,
+        0,
+        List.of(),
+        sold,
+        null,
+        null,
+        null,
+        null);
   }
 
   private static Long serviceFees(Takings one, Takings other) {

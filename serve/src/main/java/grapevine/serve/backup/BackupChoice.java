@@ -3,7 +3,9 @@ package grapevine.serve.backup;
 import grapevine.common.machine.OfficeCall;
 import grapevine.common.security.SecretBox;
 import grapevine.ordering.connections.Safeguards;
+import grapevine.ordering.text.Phrase;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -55,8 +57,9 @@ public final class BackupChoice {
         Objects.requireNonNullElse(
             edit.keepDays(), stored == null ? USUAL_KEEP_DAYS : stored.keepDays());
     if (keepDays < KEEP_DAYS_MIN || keepDays > KEEP_DAYS_MAX) {
-      throw new IllegalArgumentException(
-          "Keep the backups for %d to %d days.".formatted(KEEP_DAYS_MIN, KEEP_DAYS_MAX));
+      throw new Phrase.Refusal(
+          "Keep the backups for {{min}} to {{max}} days.",
+          Map.of("min", KEEP_DAYS_MIN, "max", KEEP_DAYS_MAX));
     }
     String region = isS3 ? text("region", edit.region()) : null;
     boolean isKitValid =
@@ -74,8 +77,9 @@ public final class BackupChoice {
             ? ""
             : typed.replaceAll("\\p{Cf}", "").replaceAll("^[\\h\\v]+|[\\h\\v]+$", "");
     if (bare.length() > TEXT_CHARS_MAX || !bare.matches("[^\\p{Cc}\\v]*")) {
-      throw new IllegalArgumentException(
-          "The %s must be one line of at most %d characters.".formatted(name, TEXT_CHARS_MAX));
+      throw new Phrase.Refusal(
+          "The {{field}} must be one line of at most {{max}} characters.",
+          Map.of("field", Phrase.of(name), "max", TEXT_CHARS_MAX));
     }
     return bare.isEmpty() ? null : bare;
   }

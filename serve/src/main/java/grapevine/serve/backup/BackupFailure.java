@@ -1,6 +1,8 @@
 package grapevine.serve.backup;
 
 import grapevine.database.DiskFullCheck;
+import grapevine.ordering.text.Phrase;
+import java.util.Map;
 
 /** A backup or a restore has failed. The message holds no secret. */
 public final class BackupFailure extends Exception {
@@ -15,11 +17,21 @@ public final class BackupFailure extends Exception {
   }
 
   private final Kind kind;
+  private final transient Phrase phrase;
 
   /** The message names the cause, and then says what to do. */
-  BackupFailure(Kind kind, String message) {
-    super(message, null, false, false);
+  BackupFailure(Kind kind, Phrase message) {
+    super(message.toString(), null, false, false);
     this.kind = kind;
+    this.phrase = message;
+  }
+
+  BackupFailure(Kind kind, String message) {
+    this(kind, Phrase.of(message));
+  }
+
+  BackupFailure(Phrase message) {
+    this(Kind.OTHER, message);
   }
 
   BackupFailure(String message) {
@@ -33,12 +45,19 @@ public final class BackupFailure extends Exception {
     }
     return new BackupFailure(
         DiskFullCheck.isMissingFor(e)
-            ? "This machine's disk has no room for a copy of the database. Free some space."
-            : "The files cannot be read or written (" + e + "). Check this machine's disk.");
+            ? Phrase.of(
+                "This machine's disk has no room for a copy of the database. Free some space.")
+            : Phrase.of(
+                "The files cannot be read or written ({{error}}). Check this machine's disk.",
+                Map.of("error", e)));
   }
 
   Kind kind() {
     return kind;
+  }
+
+  public Phrase phrase() {
+    return phrase;
   }
 
   public String reason() {

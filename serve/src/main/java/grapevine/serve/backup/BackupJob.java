@@ -272,7 +272,7 @@ public final class BackupJob implements PurgeJob.Backups {
         drill(repository, sent.id(), staged.takings());
       }
     } catch (BackupFailure | IOException | RuntimeException e) {
-      state = state.failed(BackupFailure.of(e).reason());
+      state = state.failed(BackupFailure.of(e).phrase());
       backupRetry.failed();
       LOG.warn("the backup has failed: {}", state.failure());
     }
@@ -297,7 +297,7 @@ public final class BackupJob implements PurgeJob.Backups {
       state =
           state.with(
               new BackupState.Drill(
-                  clock.millis(), state.drill().passedMillis(), BackupFailure.of(e).reason()));
+                  clock.millis(), state.drill().passedMillis(), BackupFailure.of(e).phrase()));
       drillRetry.failed();
       // The damage may be in the files here, which every later backup would send again.
       staging.startAfresh();
@@ -311,7 +311,7 @@ public final class BackupJob implements PurgeJob.Backups {
       state = state.with(new BackupState.Expiry(clock.millis(), null));
       expiryRetry.reset();
     } catch (BackupFailure e) {
-      state = state.with(new BackupState.Expiry(clock.millis(), e.reason()));
+      state = state.with(new BackupState.Expiry(clock.millis(), e.phrase()));
       expiryRetry.failed();
       LOG.warn("old backups cannot be deleted: {}", e.reason());
     }

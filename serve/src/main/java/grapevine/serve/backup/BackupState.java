@@ -1,6 +1,7 @@
 package grapevine.serve.backup;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import grapevine.ordering.text.Phrase;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +18,7 @@ public record BackupState(
     int machine,
     String destination,
     long savedMillis,
-    @Nullable String failure,
+    @Nullable Phrase failure,
     Last last,
     Drill drill,
     Expiry expiry) {
@@ -36,10 +37,10 @@ public record BackupState(
    * @param failure of the newest drill
    */
   @JsonIgnoreProperties(ignoreUnknown = true)
-  public record Drill(long atMillis, long passedMillis, @Nullable String failure) {}
+  public record Drill(long atMillis, long passedMillis, @Nullable Phrase failure) {}
 
   @JsonIgnoreProperties(ignoreUnknown = true)
-  public record Expiry(long atMillis, @Nullable String failure) {}
+  public record Expiry(long atMillis, @Nullable Phrase failure) {}
 
   static BackupState first(int machine, String destination) {
     return new BackupState(
@@ -61,7 +62,7 @@ public record BackupState(
     return new BackupState(machine, destination, atMillis, null, newest, drill, expiry);
   }
 
-  BackupState failed(@Nullable String reason) {
+  BackupState failed(@Nullable Phrase reason) {
     return new BackupState(machine, destination, savedMillis, reason, last, drill, expiry);
   }
 

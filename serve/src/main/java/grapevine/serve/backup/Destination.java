@@ -2,9 +2,11 @@ package grapevine.serve.backup;
 
 import grapevine.common.HostPort;
 import grapevine.ordering.Bounds;
+import grapevine.ordering.text.Phrase;
 import grapevine.ordering.text.TextCleaner;
 import java.nio.file.Path;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -14,8 +16,6 @@ import java.util.regex.Pattern;
  * message is for people.
  */
 public sealed interface Destination {
-  String EXAMPLES =
-      "https://s3.example.org/bucket, sftp://user@backup.example.org/backups or /mnt/backups";
 
   /** As restic names a repository. Parsing it gives the same destination. */
   String text();
@@ -88,8 +88,8 @@ public sealed interface Destination {
       String typedPort = Objects.requireNonNullElse(address.group(3), "");
       int port = typedPort.isEmpty() ? USUAL_PORT : Integer.parseInt(typedPort);
       if (port < 1 || port > HostPort.PORT_MAX) {
-        throw new IllegalArgumentException(
-            "A port is a number from 1 to " + HostPort.PORT_MAX + ".");
+        throw new Phrase.Refusal(
+            "A port is a number from 1 to {{max}}.", Map.of("max", HostPort.PORT_MAX));
       }
       return new Sftp(address.group(1), address.group(2).toLowerCase(Locale.ROOT), port, path);
     }
@@ -115,10 +115,9 @@ public sealed interface Destination {
         TextCleaner.plain(typed)
             .replaceAll("^[\\h\"'\\p{Pi}\\p{Pf}]+|[\\h\"'\\p{Pi}\\p{Pf}]+$", "");
     if (text.length() > Bounds.NOTE_CHARS / 2) {
-      throw new IllegalArgumentException(
-          "The destination has more than "
-              + Bounds.NOTE_CHARS / 2
-              + " characters. Choose a shorter one.");
+      throw new Phrase.Refusal(
+          "The destination has more than {{max}} characters. Choose a shorter one.",
+          Map.of("max", Bounds.NOTE_CHARS / 2));
     }
     if (text.startsWith("/")) {
       return new Folder(Path.of(text).normalize());
@@ -129,6 +128,7 @@ public sealed interface Destination {
     if (text.matches("(?i)sftp:.*|.*@.*")) {
       return Sftp.parse(text);
     }
-    throw new IllegalArgumentException("Enter a destination such as " + EXAMPLES + ".");
+    throw new IllegalArgumentException(
+        "Enter a destination such as https://s3.example.org/bucket, sftp://user@backup.example.org/backups or /mnt/backups.");
   }
 }

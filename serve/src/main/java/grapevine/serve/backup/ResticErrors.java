@@ -1,9 +1,11 @@
 package grapevine.serve.backup;
 
+import grapevine.ordering.text.Phrase;
 import grapevine.ordering.text.TextCleaner;
 import grapevine.serve.backup.BackupFailure.Kind;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 
 /** Turns restic's error output into a cause, and one sentence that says what to do. */
@@ -22,47 +24,50 @@ final class ResticErrors {
           new Cause(
               Kind.LOCKED,
               "already locked",
-              "is locked",
+              "{{destination}} is locked ({{quote}}).",
               "Stop any other restic that uses it; the lock of a dead machine ends within 30 minutes."),
           new Cause(
               Kind.WRONG_PASSWORD,
               "wrong password",
-              "holds backups with another password",
+              "{{destination}} holds backups with another password ({{quote}}).",
               "Check the backup password if you are restoring, and otherwise choose an empty folder."),
           new Cause(
               "no space left|quota|storage ?full|cap exceeded|SSH_FX_FAILURE|no (more )?(writable|free) volumes",
-              "is full",
+              "{{destination}} is full ({{quote}}).",
               "Give it more space, or keep the backups for fewer days."),
           new Cause(
               "host key|host identification",
-              "has another host key than before",
+              "{{destination}} has another host key than before ({{quote}}).",
               "If you expect that, delete backup/restic/known_hosts in the data directory."),
           new Cause(
               "access denied|access ?key|signature|permission denied \\(|authentication failures",
-              "refuses the login",
+              "{{destination}} refuses the login ({{quote}}).",
               "Check the user, the key or the password."),
           new Cause(
               "permission denied|read-only file system",
-              "cannot be written",
+              "{{destination}} cannot be written ({{quote}}).",
               "Give the folder to the user who makes the backups; the service grapevine can use folders in /mnt, /media and /srv."),
           new Cause(
               Kind.DAMAGED,
               "ciphertext verification|invalid data|does not match|contains errors|not found in repository",
-              "has damaged data",
+              "{{destination}} has damaged data ({{quote}}).",
               "Choose a new destination, and keep the old one until a drill has passed."),
           new Cause(
               "\"ssh\": executable",
-              "needs the program ssh",
+              "{{destination}} needs the program ssh ({{quote}}).",
               "Install it, for example with 'apt-get install openssh-client'."),
           new Cause(
               "dial tcp|connect to host|resolve host|timed? ?out|connection (refused|reset|closed|lost)|x509|tls:|unable to start the sftp session",
-              "cannot be reached",
+              "{{destination}} cannot be reached ({{quote}}).",
               "Check its address, and that its server runs."),
           new Cause(
               "is there a repository|no such file|does not exist",
-              "has no backups",
+              "{{destination}} has no backups ({{quote}}).",
               "Check its address, and mount its disk; if it was emptied, save it again in the office."),
-          new Cause("", "reports an error", "Check that it runs, and that it has free space."));
+          new Cause(
+              "",
+              "{{destination}} reports an error ({{quote}}).",
+              "Check that it runs, and that it has free space."));
 
   private ResticErrors() {}
 
@@ -78,18 +83,21 @@ final class ResticErrors {
         TextCleaner.plain(kit.secret() == null ? line : line.replace(kit.secret(), "(secret)"));
     return new BackupFailure(
         cause.kind,
-        "%s %s (%s). %s"
-            .formatted(
-                kit.destination().text(),
+        Phrase.of(
                 cause.what,
-                quote.substring(Math.max(0, quote.length() - QUOTE_CHARS_MAX)),
-                cause.advice));
+                Map.of(
+                    "destination",
+                    kit.destination().text(),
+                    "quote",
+                    quote.substring(Math.max(0, quote.length() - QUOTE_CHARS_MAX))))
+            .then(Phrase.of(cause.advice)));
   }
 
   static BackupFailure tooSlow(Duration limit, EmergencyKit kit) {
     return new BackupFailure(
-        "%s did not finish within %d seconds. Check its address, its network and its load."
-            .formatted(kit.destination().text(), limit.toSeconds()));
+        Phrase.of(
+            "{{destination}} did not finish within {{seconds}} seconds. Check its address, its network and its load.",
+            Map.of("destination", kit.destination().text(), "seconds", limit.toSeconds())));
   }
 
   private static boolean isIn(String text, Cause cause) {

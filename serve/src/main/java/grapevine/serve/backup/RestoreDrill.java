@@ -2,10 +2,12 @@ package grapevine.serve.backup;
 
 import grapevine.database.Folders;
 import grapevine.ordering.erasure.ErasureList;
+import grapevine.ordering.text.Phrase;
 import grapevine.replica.RunningReplica;
 import grapevine.serve.host.ShopDirectory;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Map;
 
 /**
  * Proves that a backup restores: fetches it from the destination, restores it beside the shop, and
@@ -52,8 +54,9 @@ record RestoreDrill(Path data, RunningReplica replica) {
     // A restore also executes the records that were still held back, which can add to the takings.
     if (!found.equals(expected) && shop.lateRecords() == 0) {
       throw new BackupFailure(
-          "The restored takings differ (%s for %s). Save a copy with 'grapevine backup FILE', and report this as a defect."
-              .formatted(found, expected));
+          Phrase.of(
+              "The restored takings differ ({{found}} for {{expected}}). Save a copy with 'grapevine backup FILE', and report this as a defect.",
+              Map.of("found", found, "expected", expected)));
     }
   }
 

@@ -4,6 +4,7 @@ import grapevine.common.security.ClusterKey;
 import grapevine.common.time.HostClock;
 import grapevine.ordering.connections.Connections;
 import grapevine.ordering.state.CommittedStateSource;
+import grapevine.ordering.text.Phrase;
 import grapevine.ordering.webhooks.WebhookStorageSchema;
 import grapevine.replica.RunningReplica;
 import grapevine.replica.outside.SsrfSafeHttpClient;
@@ -11,6 +12,7 @@ import grapevine.serve.host.RetryTimer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +32,7 @@ public final class AlertJob {
   private final RetryTimer retry;
   private @Nullable String pingedUrl;
   private long pingedNanos;
-  private volatile Optional<String> pingFailure = Optional.empty();
+  private volatile Optional<Phrase> pingFailure = Optional.empty();
   private volatile OperatorAlerts.Recipients recipients =
       new OperatorAlerts.Recipients(false, List.of(), List.of());
 
@@ -92,14 +94,14 @@ public final class AlertJob {
             found.add(
                 Problem.Code.PING_FAILED
                     .serious(
-                        "Your monitoring service gets no ping. " + cause,
+                        Phrase.of("Your monitoring service gets no ping.").then(cause),
                         "Check its address in the office, under Settings, Alerts.")
                     .asWarning()));
     return found;
   }
 
   /** Returns the failure, without the address, which is a secret. */
-  private Optional<String> ping(String url) {
+  private Optional<Phrase> ping(String url) {
     SsrfSafeHttpClient.Outcome outcome =
         replica
             .outside()
@@ -107,11 +109,13 @@ public final class AlertJob {
     if (outcome instanceof SsrfSafeHttpClient.Answered answer) {
       return answer.status() / 100 == 2
           ? Optional.empty()
-          : Optional.of("It answers with status " + answer.status() + ".");
+          : Optional.of(
+              Phrase.of("It answers with status {{status}}.", Map.of("status", answer.status())));
     }
     return Optional.of(
-        outcome instanceof SsrfSafeHttpClient.Unanswered none
-            ? none.reason()
-            : ((SsrfSafeHttpClient.Refused) outcome).reason());
+        Phrase.of(
+            outcome instanceof SsrfSafeHttpClient.Unanswered none
+                ? none.reason()
+                : ((SsrfSafeHttpClient.Refused) outcome).reason()));
   }
 }

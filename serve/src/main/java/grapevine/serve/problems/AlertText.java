@@ -1,34 +1,39 @@
 package grapevine.serve.problems;
 
+import grapevine.common.region.Translator;
 import java.net.URI;
 import java.time.Instant;
-import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.stream.Stream;
 
-/** The words of one alert. They are English, like the office. */
-record AlertText(AlertSchedule.Alert alert, String shopUrl, ZoneId zone) {
+/** The words of one alert. */
+record AlertText(AlertSchedule.Alert alert, String shopUrl, Translator translator) {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("d MMMM, HH:mm", Locale.ENGLISH);
   private static final int SUBJECT_CHARS_MAX = 80;
 
   String title() {
-    String what =
-        !alert.begun().isEmpty()
-            ? "Problem"
-            : !alert.lasting().isEmpty() ? "Still a problem" : "Problem ended";
-    return what + " at " + URI.create(shopUrl).getHost();
+    Map<String, ?> shop = Map.of("host", String.valueOf(URI.create(shopUrl).getHost()));
+    if (!alert.begun().isEmpty()) {
+      return translator.text("Problem at {{host}}", shop);
+    }
+    return alert.lasting().isEmpty()
+        ? translator.text("Problem ended at {{host}}", shop)
+        : translator.text("Still a problem at {{host}}", shop);
   }
 
   String subject() {
     int others = all().size() - 1;
-    String first = all().get(0).message().replaceFirst("\\. .*", ".");
-    return title()
-        + ": "
-        + cut(first, SUBJECT_CHARS_MAX)
-        + (others == 0 ? "" : " (and " + others + " more)");
+    String first = cut(all().get(0).message().replaceFirst("\\. .*", "."), SUBJECT_CHARS_MAX);
+    String subject =
+        translator.text("{{label}}: {{text}}", Map.of("label", title(), "text", first));
+    return others == 0
+        ? subject
+        : translator.text(
+            "{{subject}} (and {{others}} more)", Map.of("subject", subject, "others", others));
   }
 
   String summary(int charsMax) {
@@ -37,28 +42,42 @@ record AlertText(AlertSchedule.Alert alert, String shopUrl, ZoneId zone) {
 
   String body() {
     StringBuilder text = new StringBuilder();
-    alert.begun().forEach(problem -> text.append(paragraph("New", problem)));
-    alert.lasting().forEach(problem -> text.append(paragraph("Still there", problem)));
-    alert
-        .ended()
-        .forEach(
-            problem ->
-                text.append(
-                    "This has ended (%s):\n%s\n\n".formatted(problem.code(), problem.message())));
-    return text
-        + "See all problems:\n"
-        + shopUrl
-        + "/office#/problems\n\nYou get this email because you are an operator of this shop.\n";
+    for (Problem problem : alert.begun()) {
+      text.append(paragraph("New, since {{time}} ({{code}}):", problem));
+    }
+    for (Problem problem : alert.lasting()) {
+      text.append(paragraph("Still there, since {{time}} ({{code}}):", problem));
+    }
+    for (Problem problem : alert.ended()) {
+      String heading =
+          translator.text("This has ended ({{code}}):", Map.of("code", problem.code()));
+      text.append("%s\n%s\n\n".formatted(heading, problem.in(translator.language()).message()));
+    }
+    return "%s%s\n%s/office#/problems\n\n%s\n"
+        .formatted(
+            text,
+            translator.text("See all problems:"),
+            shopUrl,
+            translator.text("You get this email because you are an operator of this shop."));
   }
 
   private String paragraph(String heading, Problem problem) {
-    String since = TIME.format(Instant.parse(problem.since()).atZone(zone));
-    return "%s, since %s (%s):\n%s\n%s\n\n"
-        .formatted(heading, since, problem.code(), problem.message(), problem.advice());
+    String since =
+        TIME.withLocale(Locale.forLanguageTag(translator.language().tag()))
+            .format(Instant.parse(problem.since()).atZone(translator.region().zone()));
+    Problem shown = problem.in(translator.language());
+    return "%s\n%s\n%s\n\n"
+        .formatted(
+            translator.text(heading, Map.of("time", since, "code", problem.code())),
+            shown.message(),
+            shown.advice());
   }
 
   private List<Problem> all() {
-    return Stream.of(alert.begun(), alert.lasting(), alert.ended()).flatMap(List::stream).toList();
+    return Stream.of(alert.begun(), alert.lasting(), alert.ended())
+        .flatMap(List::stream)
+        .map(problem -> problem.in(translator.language()))
+        .toList();
   }
 
   private static String cut(String text, int charsMax) {

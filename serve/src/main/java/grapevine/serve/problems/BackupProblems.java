@@ -1,6 +1,7 @@
 package grapevine.serve.problems;
 
 import grapevine.ordering.connections.Safeguards;
+import grapevine.ordering.text.Phrase;
 import grapevine.serve.backup.BackupJob;
 import grapevine.serve.backup.BackupState;
 import java.io.IOException;
@@ -9,10 +10,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** The problems that follow from the settings of the backups, and from how they are going. */
 final class BackupProblems {
-  private static final String PAGE = "in the office, under Settings, Backups.";
+
   private static final Duration DRILL_AGE_MAX = BackupJob.DRILL_INTERVAL.plusDays(2);
 
   private BackupProblems() {}
@@ -28,7 +30,7 @@ final class BackupProblems {
               : "Your orders have no backup.";
       return List.of(
           Problem.Code.NO_BACKUP
-              .serious(message, "Choose a destination " + PAGE)
+              .serious(message, "Choose a destination in the office, under Settings, Backups.")
               .seriousOnlyIf(isOneMachine && !safeguards.declined()));
     }
     List<Problem> found = new ArrayList<>();
@@ -37,7 +39,7 @@ final class BackupProblems {
           Problem.Code.KIT_NOT_SAVED
               .serious(
                   "Nobody has saved the emergency kit, and the backups cannot be restored without it.",
-                  "Save or print it " + PAGE)
+                  "Save or print it in the office, under Settings, Backups.")
               .seriousOnlyIf(isOneMachine));
     }
     BackupState state = known.about(backups.destination());
@@ -45,19 +47,20 @@ final class BackupProblems {
     if (drill.failure() != null) {
       found.add(
           Problem.Code.DRILL_FAILED.because(
-              "The last test of a restore has failed.", drill.failure()));
+              Phrase.of("The last test of a restore has failed."), drill.failure()));
     } else if (drill.passedMillis() > 0
         && nowMillis - drill.passedMillis() > DRILL_AGE_MAX.toMillis()) {
       found.add(
           Problem.Code.DRILL_OLD
               .serious(
-                  "No restore has been tested for over a week.", "Press Test a restore " + PAGE)
+                  "No restore has been tested for over a week.",
+                  "Press Test a restore in the office, under Settings, Backups.")
               .asWarning());
     }
     if (state.expiry().failure() != null) {
       found.add(
           Problem.Code.BACKUP_EXPIRY_FAILED
-              .because("Old backups cannot be deleted.", state.expiry().failure())
+              .because(Phrase.of("Old backups cannot be deleted."), state.expiry().failure())
               .asWarning());
     }
     return found;
@@ -75,19 +78,25 @@ final class BackupProblems {
     long waitedSeconds = (nowMillis - Math.max(state.savedMillis(), turnBeganMillis)) / 1_000;
     if (state.failure() != null) {
       found.add(
-          Problem.Code.BACKUP_FAILED.because(machine + " cannot make a backup.", state.failure()));
+          Problem.Code.BACKUP_FAILED.because(
+              Phrase.of("{{machine}} cannot make a backup.", Map.of("machine", machine)),
+              state.failure()));
     } else if (waitedSeconds > 2 * state.last().intervalSeconds()) {
       found.add(
           Problem.Code.BACKUP_OLD.serious(
-              "No backup has been finished for " + waitedSeconds / 60 + " minutes.",
-              "Check the network and the load of " + state.destination() + "."));
+              Phrase.of(
+                  "No backup has been finished for {{minutes}} minutes.",
+                  Map.of("minutes", waitedSeconds / 60)),
+              Phrase.of(
+                  "Check the network and the load of {{destination}}.",
+                  Map.of("destination", state.destination()))));
     }
     if (state.destination().startsWith("/") && isSameDisk(Path.of(state.destination()), data)) {
       found.add(
           Problem.Code.BACKUP_ON_SAME_DISK
               .serious(
                   "The backups are on the same disk as the shop, and would be lost with it.",
-                  "Choose a destination elsewhere " + PAGE)
+                  "Choose a destination elsewhere in the office, under Settings, Backups.")
               .asWarning());
     }
     return found;

@@ -1,12 +1,14 @@
 package grapevine.serve.problems;
 
 import grapevine.common.time.HostClock;
+import grapevine.ordering.text.Phrase;
 import grapevine.serve.host.RetryTimer;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
@@ -83,14 +85,19 @@ final class ClockCheck {
     if (ahead.isEmpty() || !ahead.stream().allMatch(ClockCheck::isTooMuch)) {
       return Optional.empty();
     }
+    Phrase difference =
+        Phrase.of(
+            ahead.get(0) > 0
+                ? "The clock of {{machine}} is {{minutes}} minutes fast"
+                : "The clock of {{machine}} is {{minutes}} minutes slow",
+            Map.of("machine", machine, "minutes", Math.round(Math.abs(ahead.get(0)) / 60_000.0)));
     return Optional.of(
         Problem.Code.CLOCK_WRONG.serious(
-            "The clock of %s is %d minutes %s%s."
-                .formatted(
-                    machine,
-                    Math.round(Math.abs(ahead.get(0)) / 60_000.0),
-                    ahead.get(0) > 0 ? "fast" : "slow",
-                    known == null ? ", compared with the other machines" : ""),
+            Phrase.of(
+                known == null
+                    ? "{{difference}}, compared with the other machines."
+                    : "{{difference}}.",
+                Map.of("difference", difference)),
             "Turn on time synchronisation on every machine, for example with 'apt-get install systemd-timesyncd'."));
   }
 

@@ -1,11 +1,13 @@
 package grapevine.serve.problems;
 
 import grapevine.common.machine.MachineSettings;
+import grapevine.ordering.text.Phrase;
 import grapevine.protocol.Member;
 import grapevine.replica.member.MemberListResponse;
 import grapevine.serve.https.CertificateKeeper;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -43,11 +45,19 @@ final class MachineProblems {
             .toList();
     if (!silent.isEmpty() && 2 * (active.size() - silent.size()) <= active.size()) {
       String me = MachineSettings.labelOf(list.name());
+      Phrase anyOfThem =
+          silent.stream()
+              .map(Phrase::of)
+              .reduce(
+                  (one, other) ->
+                      Phrase.of("{{one}} or {{other}}", Map.of("one", one, "other", other)))
+              .orElseThrow();
       return List.of(
           Problem.Code.MACHINE_CUT_OFF
               .serious(
-                  "%s cannot reach %s. It still takes orders, but online payments and customers' emails have to wait."
-                      .formatted(me, String.join(" or ", silent)),
+                  Phrase.of(
+                      "{{machine}} cannot reach {{others}}. It still takes orders, but online payments and customers' emails have to wait.",
+                      Map.of("machine", me, "others", anyOfThem)),
                   "Start the machines that are down, and check that all machines reach each other at port 7100.")
               .about(me)
               .seenBy(me));
@@ -57,10 +67,12 @@ final class MachineProblems {
             machine ->
                 Problem.Code.MACHINE_DOWN
                     .serious(
-                        machine + " does not answer. Orders and payments carry on.",
-                        "Start it and check its network, or replace it with 'grapevine cluster add-machine --replace "
-                            + machine
-                            + "'.")
+                        Phrase.of(
+                            "{{machine}} does not answer. Orders and payments carry on.",
+                            Map.of("machine", machine)),
+                        Phrase.of(
+                            "Start it and check its network, or replace it with 'grapevine cluster add-machine --replace {{machine}}'.",
+                            Map.of("machine", machine)))
                     .about(machine))
         .toList();
   }
@@ -72,11 +84,11 @@ final class MachineProblems {
     }
     return Optional.of(
         Problem.Code.DISK_ALMOST_FULL.serious(
-            "The disk of %s has only %d MiB left.%s"
-                .formatted(
-                    machine,
-                    freeBytes / MEBIBYTE,
-                    isRefusing ? " That machine takes no orders." : ""),
+            Phrase.of(
+                isRefusing
+                    ? "The disk of {{machine}} has only {{free}} MiB left. That machine takes no orders."
+                    : "The disk of {{machine}} has only {{free}} MiB left.",
+                Map.of("machine", machine, "free", freeBytes / MEBIBYTE)),
             "Delete files that you do not need, or enlarge the disk."));
   }
 
@@ -88,11 +100,16 @@ final class MachineProblems {
                 Problem.Code.CERTIFICATE_NOT_RENEWED
                     .serious(
                         (state.validUntil() == null
-                                ? state.host() + " has no certificate. "
-                                : "The certificate of %s ends on %s, and cannot be renewed. "
-                                    .formatted(
-                                        state.host(), state.validUntil().replaceAll("T.*", "")))
-                            + state.problem(),
+                                ? Phrase.of(
+                                    "{{host}} has no certificate.", Map.of("host", state.host()))
+                                : Phrase.of(
+                                    "The certificate of {{host}} ends on {{day}}, and cannot be renewed.",
+                                    Map.of(
+                                        "host",
+                                        state.host(),
+                                        "day",
+                                        state.validUntil().replaceAll("T.*", ""))))
+                            .then(Phrase.of(String.valueOf(state.problem()))),
                         "Make sure that this name points to the shop, and that port 80 is open.")
                     .about(state.host()));
   }

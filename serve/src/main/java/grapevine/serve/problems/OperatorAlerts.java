@@ -1,5 +1,7 @@
 package grapevine.serve.problems;
 
+import grapevine.common.region.Language;
+import grapevine.common.region.Translator;
 import grapevine.common.security.ClusterKey;
 import grapevine.common.time.HostClock;
 import grapevine.common.tls.VapidKey;
@@ -78,7 +80,8 @@ final class OperatorAlerts {
     searchOperators();
     Recipients to = recipients();
     Settings settings = states.newest(state -> new FactReader(state, false).settings());
-    AlertText text = new AlertText(alert, shopUrl, settings.region().zone());
+    Language language = Language.of(settings.region());
+    AlertText text = new AlertText(alert, shopUrl, new Translator(settings.region(), language));
     int reached = 0;
     for (PushSubscription device : to.devices) {
       reached +=
@@ -98,7 +101,7 @@ final class OperatorAlerts {
               text.subject(),
               text.body(),
               null,
-              "en");
+              language.tag());
       reached += replica.services().send(mail, states).ending() == MailSender.Status.TAKEN ? 1 : 0;
     }
     if (!to.isEmpty()) {
@@ -106,7 +109,7 @@ final class OperatorAlerts {
           "an alert has reached {} of {} addresses and devices: {}",
           reached,
           to.emails.size() + to.devices.size(),
-          text.subject());
+          new AlertText(alert, shopUrl, Translator.english(settings.region())).subject());
     }
     return reached > 0;
   }

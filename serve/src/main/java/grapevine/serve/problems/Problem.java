@@ -3,6 +3,8 @@ package grapevine.serve.problems;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.common.region.Language;
+import grapevine.ordering.text.Phrase;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param since an ISO time
  * @param message what is wrong
  * @param advice one sentence that says what to do
+ * @param wording for readers of other languages; null once the language is chosen
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @JsonIgnoreProperties(ignoreUnknown = true)
@@ -24,7 +27,15 @@ public record Problem(
     @Nullable String machine,
     String since,
     String message,
-    String advice) {
+    String advice,
+    @Nullable Wording wording) {
+  /**
+   * @param advice null if it is the message's last sentence
+   */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  public record Wording(Phrase message, @Nullable Phrase advice) {}
+
   public enum Severity {
     /** Orders, money or data are at risk. The operator is alerted. */
     SERIOUS,
@@ -57,16 +68,38 @@ public record Problem(
 
     /** Its start is set when it enters the list. */
     public Problem serious(String message, String advice) {
-      return new Problem(name(), Severity.SERIOUS, null, null, "", message, advice);
+      return serious(Phrase.of(message), advice);
+    }
+
+    Problem serious(Phrase message, String advice) {
+      return serious(message, Phrase.of(advice));
+    }
+
+    Problem serious(Phrase message, @Nullable Phrase advice) {
+      Wording wording = new Wording(message, advice);
+      return new Problem(name(), Severity.SERIOUS, null, null, "", "", "", null)
+          .saying(wording, Language.english(), wording);
     }
 
     /**
      * @param reason its last sentence says what to do
      */
-    Problem because(String message, String reason) {
-      int advice = reason.lastIndexOf(". ") + 1;
-      return serious(message + " " + reason.substring(0, advice), reason.substring(advice).strip());
+    Problem because(Phrase message, Phrase reason) {
+      return serious(message.then(reason), (Phrase) null);
     }
+  }
+
+  /** As a reader gets it, without its wording. */
+  public Problem in(Language language) {
+    return wording == null ? this : saying(wording, language, null);
+  }
+
+  private Problem saying(Wording words, Language language, @Nullable Wording kept) {
+    String text = words.message.in(language);
+    int end = words.advice == null ? text.lastIndexOf(". ") + 1 : text.length();
+    String remedy = words.advice == null ? text.substring(end).strip() : words.advice.in(language);
+    return new Problem(
+        code, severity, subject, machine, since, text.substring(0, end), remedy, kept);
   }
 
   /** The same for as long as the problem lasts, on every machine. */
@@ -87,7 +120,8 @@ public record Problem(
         machine,
         since,
         message,
-        advice);
+        advice,
+        wording);
   }
 
   Problem asWarning() {
@@ -95,14 +129,14 @@ public record Problem(
   }
 
   Problem about(String other) {
-    return new Problem(code, severity, other, machine, since, message, advice);
+    return new Problem(code, severity, other, machine, since, message, advice, wording);
   }
 
   Problem seenBy(String other) {
-    return new Problem(code, severity, subject, other, since, message, advice);
+    return new Problem(code, severity, subject, other, since, message, advice, wording);
   }
 
   public Problem startingAt(String start) {
-    return new Problem(code, severity, subject, machine, start, message, advice);
+    return new Problem(code, severity, subject, machine, start, message, advice, wording);
   }
 }

@@ -9,6 +9,7 @@ import grapevine.ordering.mail.MailSender;
 import grapevine.ordering.payments.PaymentProvider;
 import grapevine.ordering.payments.ProviderListPage;
 import grapevine.ordering.state.CommittedStateSource;
+import grapevine.ordering.text.Phrase;
 import grapevine.replica.RunningReplica;
 import grapevine.replica.connections.OutsideServices;
 import grapevine.replica.mail.SmtpSender;
@@ -17,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -95,13 +97,16 @@ final class ServiceChecks {
             cause ->
                 found.add(
                     Problem.Code.MAIL_FAILING.serious(
-                        machine + " cannot send email. " + cause,
+                        Phrase.of("{{machine}} cannot send email.", Map.of("machine", machine))
+                            .then(Phrase.of(cause)),
                         "Check the mail server in the office, under Settings, Email, and send a test email.")));
     stripe.failure.ifPresent(
         cause ->
             found.add(
                 Problem.Code.STRIPE_FAILING.serious(
-                    machine + " cannot take online payments. " + cause,
+                    Phrase.of(
+                            "{{machine}} cannot take online payments.", Map.of("machine", machine))
+                        .then(Phrase.of(cause)),
                     "Test the connection in the office, under Settings, Stripe.")));
     return found;
   }

@@ -9,10 +9,12 @@ import grapevine.ordering.restaurants.Restaurant;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.state.WorkListRange;
+import grapevine.ordering.text.Phrase;
 import grapevine.ordering.text.TextCleaner;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** The problems that the replicated state shows. */
 final class ShopProblems {
@@ -46,13 +48,13 @@ final class ShopProblems {
   }
 
   private static Problem ofPause(Restaurant restaurant) {
-    String cause =
+    String message =
         restaurant.autoPause() == AutoPause.NO_KITCHEN
-            ? "no kitchen screen is connected"
-            : "two orders in a row were not answered";
+            ? "{{restaurant}} is paused, because no kitchen screen is connected."
+            : "{{restaurant}} is paused, because two orders in a row were not answered.";
     return Problem.Code.RESTAURANT_PAUSED
         .serious(
-            TextCleaner.plain(restaurant.name()) + " is paused, because " + cause + ".",
+            Phrase.of(message, Map.of("restaurant", TextCleaner.plain(restaurant.name()))),
             "Open the kitchen's page, and leave it open.")
         .about(restaurant.id());
   }

@@ -2,8 +2,11 @@ package grapevine.serve.problems;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import grapevine.common.Json;
+import grapevine.common.region.Language;
 import grapevine.common.time.VirtualTime;
 import grapevine.ordering.connections.Safeguards;
+import grapevine.ordering.text.Phrase;
 import grapevine.protocol.Member;
 import grapevine.replica.member.MemberListResponse;
 import grapevine.serve.backup.BackupState;
@@ -11,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -67,6 +71,28 @@ class ProblemRulesTest {
     assertThat(keys(BackupProblems.ofMachine(state(NOW - 11 * MINUTE, NOW), 1, data, NOW)))
         .containsExactly("BACKUP_OLD");
     assertThat(BackupProblems.ofMachine(state(1, NOW), NOW - MINUTE, data, NOW)).isEmpty();
+  }
+
+  @Test
+  void a_problem_from_another_machine_can_be_read_in_french() {
+    Phrase failure =
+        Phrase.of(
+                "{{destination}} is full ({{quote}}).",
+                Map.of("destination", "s3:b", "quote", "quota"))
+            .then(Phrase.of("Give it more space, or keep the backups for fewer days."));
+    BackupState fine = state(NOW, NOW);
+    BackupState failing =
+        new BackupState(1, "s3:b", NOW, failure, fine.last(), fine.drill(), fine.expiry());
+    Problem sent = BackupProblems.ofMachine(failing, 1, Path.of("data"), NOW).get(0);
+
+    Problem heard = Json.read(Json.bytes(sent), Problem.class);
+    Problem french = heard.in(Language.find("fr").orElseThrow());
+
+    assertThat(heard.message()).isEqualTo("m1 cannot make a backup. s3:b is full (quota).");
+    assertThat(french.message())
+        .isEqualTo("m1 ne peut pas faire de sauvegarde. s3:b est plein (quota).");
+    assertThat(french.advice()).startsWith("Donnez-lui plus d’espace");
+    assertThat(Json.text(french)).doesNotContain("wording");
   }
 
   @Test

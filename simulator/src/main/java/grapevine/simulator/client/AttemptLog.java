@@ -1,6 +1,7 @@
 package grapevine.simulator.client;
 
 import grapevine.ordering.Rfc3339;
+import grapevine.ordering.orders.Channel;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.protocol.FrontEndInput;
@@ -49,7 +50,7 @@ final class AttemptLog {
       Try found = tries.get(event.at());
       if (found == null) {
         ids.add("an unknown write of " + event.at());
-      } else if (!found.write.byTelephone() || !event.status().equals("PLACED")) {
+      } else if (found.write.channel() == Channel.ONLINE || !event.status().equals("PLACED")) {
         // A telephone order is one write with two events.
         ids.add(found.write.id());
         status = StatusPrecedence.higher(status, found.write.target());

@@ -94,7 +94,7 @@ public record Basket(
         orderId, customer, hash, atMillis, Extras.NONE, billing, isAnnounced ? true : null);
   }
 
-  private PlaceOrder order(
+  PlaceOrder order(
       String orderId,
       String customer,
       Hash128 hash,

@@ -4,6 +4,7 @@ import grapevine.common.Hash128;
 import grapevine.ordering.Answer;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Query;
+import grapevine.ordering.orders.Channel;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderStatus;
@@ -41,7 +42,7 @@ final class ExpiryWorkload extends Workload {
     private boolean isShownExpired;
 
     Meal(String customer, String key) {
-      this.placing = ClientWrite.placing(customer, key, "one soup", false);
+      this.placing = ClientWrite.placing(customer, key, "one soup", Channel.ONLINE);
       this.hash = DerivedIds.callId(customer, key);
     }
 

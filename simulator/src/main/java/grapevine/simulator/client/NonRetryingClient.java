@@ -1,5 +1,6 @@
 package grapevine.simulator.client;
 
+import grapevine.ordering.orders.Channel;
 import grapevine.protocol.FrontEndEffect.Acknowledged;
 import grapevine.protocol.FrontEndEffect.Answered;
 import grapevine.protocol.FrontEndInput;
@@ -58,7 +59,8 @@ public final class NonRetryingClient {
   }
 
   private void write() {
-    ClientWrite write = ClientWrite.placing(name, name + "-" + writes++, "one burger", false);
+    ClientWrite write =
+        ClientWrite.placing(name, name + "-" + writes++, "one burger", Channel.ONLINE);
     call(true, attemptLog.newTry(write, token, world.timeline().nowMicros()), () -> read(write));
   }
 

@@ -84,6 +84,10 @@ public final class OrderWorkload extends Workload {
     return isRestaurantRun && isAgreed(FeatureLevel.SIXTH);
   }
 
+  boolean takesCounterOrders() {
+    return isAgreed(FeatureLevel.EIGHTH);
+  }
+
   /** Called when a read failed. After the faults that means that the session's token is stuck. */
   void refused(String session, List<String> orders, FrontEndMachine.Outcome outcome) {
     if (isHealed) {

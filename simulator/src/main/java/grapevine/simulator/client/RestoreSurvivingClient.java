@@ -2,6 +2,7 @@ package grapevine.simulator.client;
 
 import grapevine.common.Json;
 import grapevine.ordering.Answer;
+import grapevine.ordering.orders.Channel;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.protocol.FrontEndEffect.Acknowledged;
 import grapevine.protocol.FrontEndEffect.Answered;
@@ -72,7 +73,7 @@ public final class RestoreSurvivingClient {
   }
 
   private void write(World in) {
-    place(in, ClientWrite.placing(name, name + "-" + writes++, "one burger", false));
+    place(in, ClientWrite.placing(name, name + "-" + writes++, "one burger", Channel.ONLINE));
   }
 
   private void place(World in, ClientWrite write) {

@@ -3,6 +3,7 @@ package grapevine.simulator.client;
 import grapevine.common.Json;
 import grapevine.ordering.Answer;
 import grapevine.ordering.FulfilmentType;
+import grapevine.ordering.orders.Channel;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderTransition;
 import grapevine.protocol.FrontEndEffect.Acknowledged;
@@ -111,9 +112,12 @@ final class SimulatedSession {
 
   private void place(SeededRandom own, boolean isInHaste, Runnable then) {
     String key = name + "-" + position;
-    boolean byTelephone = workload.takesTelephoneOrders() && own.chance(0.2);
+    boolean byStaff = workload.takesTelephoneOrders() && own.chance(0.2);
+    // The position decides, so that seeds keep their other random choices.
+    boolean isAtCounter = position % 3 == 0 && workload.takesCounterOrders();
+    Channel channel = !byStaff ? Channel.ONLINE : isAtCounter ? Channel.COUNTER : Channel.TELEPHONE;
     ClientWrite write =
-        ClientWrite.placing(name, key, own.between(1, 9) + " burgers for " + key, byTelephone);
+        ClientWrite.placing(name, key, own.between(1, 9) + " burgers for " + key, channel);
     placedOrders.add(write.order());
     known.add(write.order());
     perform(
@@ -123,7 +127,7 @@ final class SimulatedSession {
         isDone -> {
           if (isDone) {
             placed.add(write);
-            workload.telephoneOrders += byTelephone ? 1 : 0;
+            workload.telephoneOrders += byStaff ? 1 : 0;
           }
           then.run();
         });

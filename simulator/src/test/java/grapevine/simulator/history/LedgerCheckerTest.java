@@ -58,7 +58,7 @@ class LedgerCheckerTest {
 
   private static LedgerAmounts sale(long pence, long paidPence) {
     LedgerAmounts.Paid paid = new LedgerAmounts.Paid(ReportedPaymentMethod.CASH, null, paidPence);
-    return new LedgerAmounts(pence, 0, List.of(), pence, 0, List.of(paid), 0);
+    return new LedgerAmounts(pence, 0, List.of(), pence, 0, List.of(paid), 0, null);
   }
 
   private static LedgerEntry entry(LedgerAmounts amounts) {

@@ -163,8 +163,7 @@ record OneTimeLinkApi(
             ruled -> {
               if (ruled.result() instanceof ForcedResult.LinkGone) {
                 throw ProblemCode.LINK_GONE.refused(
-                    "The invitation was not withdrawn, because somebody has already used it. "
-                        + "Remove that person instead.");
+                    "The invitation was not withdrawn, because somebody has already used it. Remove that person instead.");
               }
               ForcedCall.requireDone(ruled.result());
               return Reply.json(200, new Withdrawn(id, true));

@@ -19,6 +19,7 @@ import grapevine.ordering.cluster.Settings;
 import grapevine.ordering.payments.OnlineCurrencies;
 import grapevine.ordering.text.EmailParser;
 import grapevine.ordering.text.OriginParser;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
@@ -96,9 +97,8 @@ record SettingsApi(ClusterEndpointWrapper calls, OperatorPermissions operators) 
     if (Boolean.TRUE.equals(body.onlinePayments()) && !OnlineCurrencies.supports(region)) {
       throw ProblemCode.FIELD_INVALID.refusedAt(
           "/onlinePayments",
-          "Online payments are not available in "
-              + region.currency()
-              + ", because Stripe cannot charge and refund every amount in it exactly.");
+          "Online payments are not available in {{currency}}, because Stripe cannot charge and refund every amount in it exactly.",
+          Map.of("currency", region.currency()));
     }
     return requireUrlForMail(call, changes)
         .thenCompose(checked -> requireNoDemo(call, changes.region()))
@@ -161,9 +161,8 @@ record SettingsApi(ClusterEndpointWrapper calls, OperatorPermissions operators) 
     if (months != null && (months < 0 || months > Settings.RETENTION_MONTHS_MAX)) {
       throw ProblemCode.FIELD_INVALID.refusedAt(
           "/retentionMonths",
-          "Enter 1 to "
-              + Settings.RETENTION_MONTHS_MAX
-              + " months, or 0 to keep personal data until its erasure is requested.");
+          "Enter 1 to {{max}} months, or 0 to keep personal data until its erasure is requested.",
+          Map.of("max", Settings.RETENTION_MONTHS_MAX));
     }
     return months;
   }

@@ -8,6 +8,7 @@ import grapevine.ordering.connections.MailServer;
 import grapevine.ordering.connections.MailServer.Encryption;
 import grapevine.ordering.text.OriginParser;
 import grapevine.ordering.text.TextCleaner;
+import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -92,7 +93,8 @@ record MailServerEdit(
 
   private static @Nullable String text(String pointer, @Nullable String typed) {
     if (typed != null && typed.length() > MailServer.TEXT_CHARS) {
-      throw wrong(pointer, "Enter at most " + MailServer.TEXT_CHARS + " characters.");
+      throw ProblemCode.FIELD_INVALID.refusedAt(
+          pointer, "Enter at most {{max}} characters.", Map.of("max", MailServer.TEXT_CHARS));
     }
     String bare = typed == null ? "" : typed.replaceAll("^[\\h\\p{Cf}]+|[\\h\\p{Cf}]+$", "");
     return bare.isEmpty() ? null : bare;

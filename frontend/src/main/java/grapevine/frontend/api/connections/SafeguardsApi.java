@@ -1,10 +1,12 @@
 package grapevine.frontend.api.connections;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.common.Json;
 import grapevine.common.kitchen.Side;
 import grapevine.common.machine.OfficeCall;
 import grapevine.common.machine.OfficeCall.Kind;
+import grapevine.common.region.Language;
 import grapevine.frontend.api.ApiCallContext;
 import grapevine.frontend.api.ClusterEndpointWrapper;
 import grapevine.frontend.api.PrivilegedActionAuditor;
@@ -57,8 +59,13 @@ record SafeguardsApi(ClusterEndpointWrapper calls, ConnectionClient cluster) {
       Kind kind,
       OfficeCall.@Nullable BackupEdit backups,
       @Nullable String pingUrl) {
-    byte[] request =
-        Json.bytes(new OfficeCall(kind, PrivilegedActionAuditor.by(call), backups, pingUrl));
+    ObjectNode fields =
+        Json.mapper()
+            .valueToTree(new OfficeCall(kind, PrivilegedActionAuditor.by(call), backups, pingUrl));
+    if (!call.request().language().equals(Language.english())) {
+      fields.put("language", call.request().language().tag());
+    }
+    byte[] request = Json.bytes(fields);
     return cluster
         .loop()
         .view()

@@ -97,7 +97,12 @@ record StripeConnectionApi(
             seen -> {
               Connections stored = seen.answer().connections();
               if (stored.stripeRevision() >= done.revision()) {
-                Object shown = before.with(stored).shown(box, done.warning());
+                Object shown =
+                    before
+                        .with(stored)
+                        .shown(
+                            box,
+                            done.warning() == null ? null : call.translator().text(done.warning()));
                 return CompletableFuture.completedFuture(Reply.json(200, shown));
               }
               if (looksLeft == 0) {

@@ -75,7 +75,8 @@ record PaymentMethodsApi(ClusterEndpointWrapper calls, OperatorPermissions opera
 
   private CompletableFuture<Reply> show(ApiCallContext call) {
     String id = PathIds.restaurant(call.request());
-    return terms(call, id).thenApply(terms -> reply(id, terms, call.viewer().is(Role.OPERATOR)));
+    return terms(call, id)
+        .thenApply(terms -> reply(call, id, terms, call.viewer().is(Role.OPERATOR)));
   }
 
   private CompletableFuture<Reply> state(ApiCallContext call) {
@@ -88,7 +89,7 @@ record PaymentMethodsApi(ClusterEndpointWrapper calls, OperatorPermissions opera
                     call,
                     body,
                     new RestaurantEdit.SetPaymentMethods(id, body.methods(), call.nowMillis())))
-        .thenApply(terms -> reply(id, terms, call.viewer().is(Role.OPERATOR)));
+        .thenApply(terms -> reply(call, id, terms, call.viewer().is(Role.OPERATOR)));
   }
 
   private CompletableFuture<Reply> connect(ApiCallContext call) {
@@ -97,7 +98,7 @@ record PaymentMethodsApi(ClusterEndpointWrapper calls, OperatorPermissions opera
     String id = PathIds.restaurant(call.request());
     return change(
             call, body, new RestaurantEdit.SetStripeAccount(id, body.account(), call.nowMillis()))
-        .thenApply(terms -> reply(id, terms, true));
+        .thenApply(terms -> reply(call, id, terms, true));
   }
 
   private static CompletableFuture<PaymentTerms> change(
@@ -114,8 +115,8 @@ record PaymentMethodsApi(ClusterEndpointWrapper calls, OperatorPermissions opera
                     .orElseThrow(ProblemCode.OUTCOME_UNKNOWN::refused));
   }
 
-  private Reply reply(String id, PaymentTerms terms, boolean isOperator) {
-    Optional<String> obstacle = terms.obstacle(calls.isPlayground());
+  private Reply reply(ApiCallContext call, String id, PaymentTerms terms, boolean isOperator) {
+    Optional<String> obstacle = terms.obstacle(calls.isPlayground()).map(call.translator()::text);
     String account = isOperator && !"".equals(terms.account()) ? terms.account() : null;
     return Reply.json(
         200, new Shown(id, terms.methods(), obstacle.isEmpty(), obstacle.orElse(null), account));

@@ -84,7 +84,7 @@ public final class PhotoApi {
     try {
       return PhotoConverter.blobOf(file);
     } catch (PhotoRefused refused) {
-      throw Problem.of(ProblemCode.PHOTO_REFUSED, refused.getMessage())
+      throw Problem.of(ProblemCode.PHOTO_REFUSED, refused.detail()::in)
           .with("reason", refused.reason().name())
           .refused();
     }

@@ -9,6 +9,7 @@ import grapevine.ordering.restaurants.Menu;
 import grapevine.ordering.restaurants.RestaurantEdit.MenuDish;
 import grapevine.ordering.restaurants.StaffDishView;
 import grapevine.ordering.restaurants.Variants;
+import grapevine.ordering.text.Phrase;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -27,7 +28,7 @@ final class DealParts {
   /** The ids of the file's meal deals, which do not name their dishes yet. */
   private final Set<String> deals = new HashSet<>();
 
-  private final Set<String> warnings = new LinkedHashSet<>();
+  private final Set<Phrase> warnings = new LinkedHashSet<>();
 
   /**
    * @param named the dishes of the file after the import, in the same order
@@ -52,7 +53,7 @@ final class DealParts {
   }
 
   /** What the owner must mend in the deals. Other services allow it, so no file is refused. */
-  List<String> warnings() {
+  List<Phrase> warnings() {
     return List.copyOf(warnings);
   }
 
@@ -69,22 +70,21 @@ final class DealParts {
     MenuDish dish =
         byId.getOrDefault(part.dish(), byName.getOrDefault(MenuMerge.key(part.dish()), unmarked));
     if (dish == null) {
-      throw new IllegalArgumentException(
-          "the meal deal "
-              + deal.name()
-              + " names the dish "
-              + part.dish()
-              + ", which is neither in the file nor on the menu");
+      throw new Phrase.Refusal(
+          "the meal deal {{deal}} names the dish {{dish}}, which is neither in the file nor on the menu",
+          Map.of("deal", deal.name(), "dish", part.dish()));
     }
     List<Menu.Option> options = dish.dish().options();
     if (deals.contains(dish.itemId()) || MealDeals.isDeal(options)) {
       warnings.add(
-          "The meal deal %s cannot contain the meal deal %s, so customers do not see that choice."
-              .formatted(deal.name(), dish.dish().name()));
+          Phrase.of(
+              "The meal deal {{deal}} cannot contain the meal deal {{other}}, so customers do not see that choice.",
+              Map.of("deal", deal.name(), "other", dish.dish().name())));
     } else if (part.variant() == null && !Variants.of(options).isEmpty()) {
       warnings.add(
-          "The meal deal %s names no variant of %s, so the kitchen is not told which one to make."
-              .formatted(deal.name(), dish.dish().name()));
+          Phrase.of(
+              "The meal deal {{deal}} names no variant of {{dish}}, so the kitchen is not told which one to make.",
+              Map.of("deal", deal.name(), "dish", dish.dish().name())));
     }
     if (part.variant() == null) {
       return new Menu.DishReference(dish.itemId(), null);
@@ -95,13 +95,14 @@ final class DealParts {
         .map(variant -> new Menu.DishReference(dish.itemId(), variant.id()))
         .orElseThrow(
             () ->
-                new IllegalArgumentException(
-                    "the meal deal "
-                        + deal.name()
-                        + " names the variant "
-                        + part.variant()
-                        + ", which "
-                        + dish.dish().name()
-                        + " does not have"));
+                new Phrase.Refusal(
+                    "the meal deal {{deal}} names the variant {{variant}}, which {{dish}} does not have",
+                    Map.of(
+                        "deal",
+                        deal.name(),
+                        "variant",
+                        part.variant(),
+                        "dish",
+                        dish.dish().name())));
   }
 }

@@ -12,6 +12,7 @@ import grapevine.ordering.restaurants.StaffDishView;
 import grapevine.ordering.restaurants.Variants;
 import grapevine.ordering.text.TextCleaner;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -90,7 +91,8 @@ public record DishRequest(
         optionGroupIds.size() <= Bounds.DISH_OPTIONS
             && optionGroupIds.stream().allMatch(Objects::nonNull),
         "/optionGroupIds",
-        "A dish can have the ids of at most " + Bounds.DISH_OPTIONS + " shared option groups.");
+        "A dish can have the ids of at most {{max}} shared option groups.",
+        Map.of("max", Bounds.DISH_OPTIONS));
     return optionGroupIds.stream().distinct().toList();
   }
 
@@ -169,7 +171,8 @@ public record DishRequest(
     RestaurantEditErrors.unless(
         !text.isEmpty() && TextCleaner.length(text) <= Bounds.NAME_CHARS,
         pointer,
-        "This field is required, and can have at most " + Bounds.NAME_CHARS + " characters.");
+        "This field is required, and can have at most {{max}} characters.",
+        Map.of("max", Bounds.NAME_CHARS));
     return text;
   }
 

@@ -44,14 +44,18 @@ final class ImportedHours {
   private final Map<String, String> ofHeadings = new HashMap<>();
   private final Set<String> unused = new LinkedHashSet<>();
 
-  private ImportedHours() {}
+  private final Language language;
+
+  private ImportedHours(Language language) {
+    this.language = language;
+  }
 
   /**
    * The file with its hours as they were understood. Other hours stay as written, and are reported
    * as unused.
    */
-  static MenuImportResult checked(MenuImportResult file) {
-    ImportedHours hours = new ImportedHours();
+  static MenuImportResult checked(MenuImportResult file, Language language) {
+    ImportedHours hours = new ImportedHours(language);
     return file.with(file.dishes().stream().map(hours::checked).toList(), hours.unused);
   }
 
@@ -63,7 +67,9 @@ final class ImportedHours {
           ofHeadings.computeIfAbsent(MenuSorting.key(MenuMerge.heading(dish)), any -> ofHeading);
       if (!first.equals(ofHeading)) {
         unused.add(
-            "The section hours " + ofHeading + " differ from those of the section's first dish.");
+            language.text(
+                "The section hours {{hours}} differ from those of the section's first dish.",
+                Map.of("hours", ofHeading)));
       }
     }
     return dish.with(
@@ -76,7 +82,7 @@ final class ImportedHours {
   private String line(String text) {
     if (text != null && !lines.containsKey(text)) {
       try {
-        lines.put(text, WeeklyHoursParser.written(parse(text).toTemplate()));
+        lines.put(text, WeeklyHoursParser.written(parse(text, language).toTemplate()));
       } catch (IllegalArgumentException unread) {
         lines.put(text, null);
         String start =
@@ -84,7 +90,10 @@ final class ImportedHours {
                 .limit(Bounds.NAME_CHARS)
                 .mapToObj(Character::toString)
                 .collect(Collectors.joining());
-        unused.add("The hours \"" + start + "\" were not imported. " + unread.getMessage());
+        unused.add(
+            language.text(
+                "The hours \"{{hours}}\" were not imported. {{reason}}",
+                Map.of("hours", start, "reason", unread.getMessage())));
       }
     }
     return lines.get(text);
@@ -93,21 +102,21 @@ final class ImportedHours {
   /**
    * @throws IllegalArgumentException with a message for the owner
    */
-  private static OpeningHours parse(String text) {
+  private static OpeningHours parse(String text, Language language) {
     if (text.length() > Bounds.TEXT_CHARS) {
-      throw new IllegalArgumentException("The text is too long.");
+      throw new IllegalArgumentException(language.text("The text is too long.", Map.of()));
     }
     try {
       return RestaurantSettingsRequest.Hours.limit("/hours", BRACKET.matcher(text).replaceAll(" "));
     } catch (RequestRefused refused) {
-      throw new IllegalArgumentException(refused.problem().detailIn(Language.english()), refused);
+      throw new IllegalArgumentException(refused.problem().detailIn(language), refused);
     }
   }
 
   /** Hours that cannot be read leave the stored ones, so that a typing error lifts no limit. */
   static OpeningHours parseOr(String text, OpeningHours stored) {
     try {
-      return parse(text);
+      return parse(text, Language.english());
     } catch (IllegalArgumentException reported) {
       return stored;
     }
@@ -148,7 +157,10 @@ final class ImportedHours {
     Matcher starts = START.matcher(heading);
     for (int tried = 0; tried < STARTS_MAX && starts.find(); tried++) {
       String end = heading.substring(starts.start());
-      String line = end.chars().anyMatch(Character::isDigit) ? new ImportedHours().line(end) : null;
+      String line =
+          end.chars().anyMatch(Character::isDigit)
+              ? new ImportedHours(Language.english()).line(end)
+              : null;
       if (line != null) {
         return Optional.of(new Proposal(heading, line));
       }

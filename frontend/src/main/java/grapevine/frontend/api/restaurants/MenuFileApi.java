@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import grapevine.common.Json;
 import grapevine.common.region.CurrencyWords;
+import grapevine.common.region.Language;
 import grapevine.common.region.Region;
 import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.ApiCallContext;
@@ -33,8 +34,10 @@ import grapevine.ordering.DerivedIds;
 import grapevine.ordering.accounts.Permission;
 import grapevine.ordering.restaurants.RestaurantConfiguration;
 import grapevine.ordering.restaurants.RestaurantEdit;
+import grapevine.ordering.text.Phrase;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -122,12 +125,7 @@ final class MenuFileApi {
                           .run(
                               () ->
                                   preview(
-                                      request.body(),
-                                      region,
-                                      wanted,
-                                      kitchen,
-                                      hasTerms(call),
-                                      isDryRun))
+                                      request, region, wanted, kitchen, hasTerms(call), isDryRun))
                           .thenCompose(
                               file ->
                                   isDryRun
@@ -141,13 +139,15 @@ final class MenuFileApi {
   }
 
   private static Preview preview(
-      byte[] body,
+      ApiRequest request,
       Region region,
       ImportOptions wanted,
       RestaurantConfiguration kitchen,
       boolean hasTerms,
       boolean isDryRun) {
-    MenuImportResult read = MenuFileReader.read(body, region, wanted.prices, wanted.corrections);
+    Language language = request.language();
+    MenuImportResult read =
+        MenuFileReader.read(request.body(), region, wanted.prices, wanted.corrections, language);
     if (read.refused() != null) {
       return new Preview(read, List.of());
     }
@@ -155,9 +155,9 @@ final class MenuFileApi {
       if (!wanted.acceptedHours.isEmpty()) {
         throw ProblemCode.UPGRADE_UNDER_WAY.refused();
       }
-      return new Preview(PlainDishes.of(read), List.of());
+      return new Preview(PlainDishes.of(read, language), List.of());
     }
-    MenuImportResult file = ImportedHours.checked(read);
+    MenuImportResult file = ImportedHours.checked(read, language);
     List<Proposal> accepted = new ArrayList<>();
     for (String heading : wanted.acceptedHours) {
       accepted.add(
@@ -169,18 +169,24 @@ final class MenuFileApi {
     }
     List<ImportedDish> dishes = ImportedHours.with(file.dishes(), accepted);
     return new Preview(
-        file.with(dishes, isDryRun ? warnings(kitchen, dishes, wanted.replaces) : List.of()),
+        file.with(
+            dishes, isDryRun ? warnings(kitchen, dishes, wanted.replaces, language) : List.of()),
         ImportedHours.proposed(dishes, kitchen));
   }
 
   /** What saving the dishes would report, or why it would be refused. */
   private static List<String> warnings(
-      RestaurantConfiguration kitchen, List<ImportedDish> dishes, boolean replaces) {
+      RestaurantConfiguration kitchen,
+      List<ImportedDish> dishes,
+      boolean replaces,
+      Language language) {
     try {
-      return MenuMerge.of(kitchen, dishes, replaces).warnings();
+      return MenuMerge.of(kitchen, dishes, replaces).warningsIn(language);
     } catch (IllegalArgumentException invalid) {
       return List.of(
-          "The file cannot be saved, because a dish is not valid: " + invalid.getMessage() + ".");
+          language.text(
+              "The file cannot be saved, because a dish is not valid: {{reason}}.",
+              Map.of("reason", Phrase.of(invalid).in(language))));
     }
   }
 
@@ -212,7 +218,7 @@ final class MenuFileApi {
       ApiCallContext call, RestaurantConfiguration kitchen, Preview preview, ImportOptions wanted) {
     MenuImportResult file = preview.file;
     if (file.refused() != null) {
-      throw refusal(file.refused().name(), whatToDo(file.refused(), call.region())).refused();
+      throw refusal(file.refused(), call.region()).refused();
     }
     MenuMerge.Merged merged = merge(kitchen, file.dishes(), wanted.replaces);
     Reply done =
@@ -225,7 +231,10 @@ final class MenuFileApi {
                 merged.removed(),
                 merged.unchanged(),
                 file.left(),
-                file.with(file.dishes(), hasTerms(call) ? merged.warnings() : List.of()).reading(),
+                file.with(
+                        file.dishes(),
+                        hasTerms(call) ? merged.warningsIn(call.request().language()) : List.of())
+                    .reading(),
                 preview.proposedHours));
     if (merged.changesNothing()) {
       return CompletableFuture.completedFuture(done);
@@ -236,9 +245,9 @@ final class MenuFileApi {
     if (merged.headings().size() > Bounds.LIMITED_HEADINGS) {
       throw refusal(
               "TOO_LARGE",
-              "At most "
-                  + Bounds.LIMITED_HEADINGS
-                  + " headings can have their own hours or services.")
+              Phrase.of(
+                  "At most {{max}} headings can have their own hours or services.",
+                  Map.of("max", Bounds.LIMITED_HEADINGS)))
           .refused();
     }
     RestaurantEdit edit =
@@ -250,10 +259,7 @@ final class MenuFileApi {
             merged.headings());
     MenuSize.check(kitchen, edit);
     if (Json.bytes(edit).length > MenuFileReader.BYTES_MAX) {
-      throw refusal(
-              FileRejectionReason.TOO_LARGE.name(),
-              whatToDo(FileRejectionReason.TOO_LARGE, call.region()))
-          .refused();
+      throw refusal(FileRejectionReason.TOO_LARGE, call.region()).refused();
     }
     ApiRequest request = call.request();
     // The same file means something else with other parameters, so it is another request.
@@ -267,12 +273,20 @@ final class MenuFileApi {
     try {
       return MenuMerge.of(kitchen, dishes, replaces);
     } catch (IllegalArgumentException tooLong) {
-      throw refusal("TOO_LARGE", "A dish is not valid: " + tooLong.getMessage() + ".").refused();
+      throw refusal(
+              "TOO_LARGE",
+              Phrase.of("A dish is not valid: {{reason}}.", Map.of("reason", Phrase.of(tooLong))))
+          .refused();
     }
   }
 
-  private static Problem refusal(String reason, String detail) {
-    return Problem.of(ProblemCode.MENU_FILE_REFUSED, detail).with("reason", reason);
+  private static Problem refusal(String reason, Phrase detail) {
+    return Problem.of(ProblemCode.MENU_FILE_REFUSED, detail::in).with("reason", reason);
+  }
+
+  /** The pages have their own words for these reasons. */
+  private static Problem refusal(FileRejectionReason reason, Region region) {
+    return refusal(reason.name(), Phrase.of(whatToDo(reason, region)));
   }
 
   private static String whatToDo(FileRejectionReason refusal, Region region) {

@@ -1,5 +1,6 @@
 package grapevine.frontend.api.restaurants;
 
+import grapevine.common.region.Language;
 import grapevine.menus.DietMarks;
 import grapevine.menus.ImportedDish;
 import grapevine.menus.ImportedTerms;
@@ -14,6 +15,7 @@ import grapevine.ordering.restaurants.RestaurantConfiguration;
 import grapevine.ordering.restaurants.RestaurantEdit.MenuDish;
 import grapevine.ordering.restaurants.Slug;
 import grapevine.ordering.restaurants.StaffDishView;
+import grapevine.ordering.text.Phrase;
 import grapevine.ordering.text.TextCleaner;
 import java.text.Normalizer;
 import java.util.ArrayList;
@@ -81,7 +83,11 @@ final class MenuMerge {
       int changed,
       int removed,
       int unchanged,
-      List<String> warnings) {
+      List<Phrase> warnings) {
+    List<String> warningsIn(Language language) {
+      return warnings.stream().map(warning -> warning.in(language)).toList();
+    }
+
     boolean changesNothing() {
       return added + changed + removed == 0;
     }
@@ -100,7 +106,7 @@ final class MenuMerge {
     // A meal deal refers to the ids of dishes and variants, which only a first pass tells.
     OptionMerge options = new OptionMerge(kitchen, file, (deal, part) -> null);
     List<MenuDish> named = merge.named(file, found, options);
-    List<String> warnings = new ArrayList<>();
+    List<Phrase> warnings = new ArrayList<>();
     if (DealParts.areIn(file)) {
       DealParts parts = new DealParts(file, named, others);
       options = new OptionMerge(kitchen, file, parts::find);
@@ -131,8 +137,8 @@ final class MenuMerge {
   }
 
   /** A dish's text is only a hint, so the owner decides. A file that says yes or no has decided. */
-  private static List<String> unmarkedAgeLimits(List<ImportedDish> file, List<MenuDish> named) {
-    List<String> warnings = new ArrayList<>();
+  private static List<Phrase> unmarkedAgeLimits(List<ImportedDish> file, List<MenuDish> named) {
+    List<Phrase> warnings = new ArrayList<>();
     for (int i = 0; i < file.size(); i++) {
       ImportedDish dish = file.get(i);
       Matcher limit =
@@ -143,8 +149,9 @@ final class MenuMerge {
           && !Boolean.TRUE.equals(DishRules.orNone(named.get(i).dish().rules()).adultsOnly())
           && limit.find()) {
         warnings.add(
-            "The file says \"%s\" of %s, but the dish is not marked for adults only. Edit the dish after the import, or add a column \"Adults only\"."
-                .formatted(limit.group(), dish.name()));
+            Phrase.of(
+                "The file says \"{{words}}\" of {{dish}}, but the dish is not marked for adults only. Edit the dish after the import, or add a column \"Adults only\".",
+                Map.of("words", limit.group(), "dish", dish.name())));
       }
     }
     return warnings;

@@ -16,6 +16,7 @@ import grapevine.ordering.restaurants.RestaurantConfiguration;
 import grapevine.ordering.restaurants.RestaurantEdit;
 import grapevine.ordering.restaurants.StaffDishView;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -61,9 +62,8 @@ record MenuPartApi(ClusterEndpointWrapper calls) {
               if (kitchen.optionGroup(id).isEmpty()
                   && kitchen.optionGroups().size() >= Bounds.OPTION_GROUPS) {
                 throw ProblemCode.MENU_FULL.refused(
-                    "A menu can have "
-                        + Bounds.OPTION_GROUPS
-                        + " shared option groups. Delete one that you no longer use.");
+                    "A menu can have {{max}} shared option groups. Delete one that you no longer use.",
+                    Map.of("max", Bounds.OPTION_GROUPS));
               }
               return new RestaurantEdit.SetOptionGroup(
                   kitchen.restaurantId(),
@@ -190,10 +190,8 @@ record MenuPartApi(ClusterEndpointWrapper calls) {
     if (kitchen.headings().size() >= Bounds.LIMITED_HEADINGS
         && kitchen.headings().stream().noneMatch(it -> MenuSorting.key(it.name()).equals(key))) {
       throw ProblemCode.MENU_FULL.refused(
-          "At most "
-              + Bounds.LIMITED_HEADINGS
-              + " headings can have hours or services. Remove those of a heading that you no longer"
-              + " use.");
+          "At most {{max}} headings can have hours or services. Remove those of a heading that you no longer use.",
+          Map.of("max", Bounds.LIMITED_HEADINGS));
     }
   }
 

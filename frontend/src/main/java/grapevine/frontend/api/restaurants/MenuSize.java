@@ -34,8 +34,7 @@ final class MenuSize {
     long bytes = after.bytes();
     if (bytes > BYTES_MAX && bytes > new MenuSize(kitchen).bytes()) {
       throw ProblemCode.MENU_FULL.refused(
-          "The menu would be larger than 3.5 MiB. Each shared option group counts once for each of"
-              + " its dishes, so use fewer choices, or give large groups to fewer dishes.");
+          "The menu would be larger than 3.5 MiB. Each shared option group counts once for each of its dishes, so use fewer choices, or give large groups to fewer dishes.");
     }
   }
 

@@ -12,6 +12,7 @@ import grapevine.ordering.restaurants.RestaurantConfiguration;
 import grapevine.ordering.restaurants.Slug;
 import grapevine.ordering.restaurants.StaffDishView;
 import grapevine.ordering.text.FoldedText;
+import grapevine.ordering.text.Phrase;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -110,8 +111,9 @@ final class OptionMerge {
           before
               .orElseThrow(
                   () ->
-                      new IllegalArgumentException(
-                          "the shared option " + option.name() + " has no choices"))
+                      new Phrase.Refusal(
+                          "the shared option {{option}} has no choices",
+                          Map.of("option", String.valueOf(option.name()))))
               .id());
     }
     if (before.isEmpty() && groups.size() >= Bounds.OPTION_GROUPS) {

@@ -74,7 +74,8 @@ record OptionRequest(
     unless(
         sent.size() <= Bounds.DISH_OPTIONS,
         "/options",
-        "A dish can have at most " + Bounds.DISH_OPTIONS + " options.");
+        "A dish can have at most {{max}} options.",
+        Map.of("max", Bounds.DISH_OPTIONS));
     Slug optionIds = new Slug(Set.of());
     Slug choiceIds = new Slug(Set.of());
     List<Menu.Option> all = new ArrayList<>();
@@ -216,7 +217,8 @@ record OptionRequest(
     unless(
         !sent.isEmpty() && sent.size() <= Bounds.OPTION_CHOICES,
         pointer + "/choices",
-        "An option needs 1 to " + Bounds.OPTION_CHOICES + " choices.");
+        "An option needs 1 to {{max}} choices.",
+        Map.of("max", Bounds.OPTION_CHOICES));
     boolean isVariants =
         variants == null ? now.filter(Menu.Option::hasVariants).isPresent() : variants;
     List<Menu.Choice> old = now.map(Menu.Option::choices).orElse(List.of());

@@ -1,5 +1,6 @@
 package grapevine.frontend.api.restaurants;
 
+import grapevine.common.region.Language;
 import grapevine.menus.ImportedChoice;
 import grapevine.menus.ImportedDish;
 import grapevine.menus.ImportedOption;
@@ -7,6 +8,7 @@ import grapevine.menus.ImportedTerms;
 import grapevine.menus.MenuImportResult;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 
@@ -17,10 +19,11 @@ final class PlainDishes {
 
   private PlainDishes() {}
 
-  static MenuImportResult of(MenuImportResult file) {
+  static MenuImportResult of(MenuImportResult file, Language language) {
     boolean losesAny = file.dishes().stream().anyMatch(PlainDishes::losesAny);
     return file.with(
-        file.dishes().stream().map(PlainDishes::of).toList(), losesAny ? List.of(LOST) : List.of());
+        file.dishes().stream().map(PlainDishes::of).toList(),
+        losesAny ? List.of(language.text(LOST, Map.of())) : List.of());
   }
 
   private static boolean losesAny(ImportedDish dish) {

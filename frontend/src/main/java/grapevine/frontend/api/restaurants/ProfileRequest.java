@@ -2,6 +2,7 @@ package grapevine.frontend.api.restaurants;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.region.Country;
+import grapevine.common.region.Language;
 import grapevine.common.region.PostcodeFormat;
 import grapevine.common.region.Region;
 import grapevine.common.region.Translator;
@@ -13,8 +14,10 @@ import grapevine.ordering.places.Postcode;
 import grapevine.ordering.restaurants.RestaurantProfile;
 import grapevine.ordering.text.EmailParser;
 import grapevine.ordering.text.ParsedDistricts;
+import grapevine.ordering.text.Phrase;
 import grapevine.ordering.text.TextCleaner;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -42,8 +45,9 @@ public record ProfileRequest(
     @JsonInclude(JsonInclude.Include.NON_NULL) List<String> fallbackOutcodes,
     @JsonInclude(JsonInclude.Include.NON_NULL) String email,
     @JsonInclude(JsonInclude.Include.NON_NULL) Boolean customerPhoneOptional) {
-  static final String NO_DISTANCES =
-      "No distance can be measured in this country, because the positions of its postcodes are not known.";
+  static final Phrase NO_DISTANCES =
+      Phrase.of(
+          "No distance can be measured in this country, because the positions of its postcodes are not known.");
 
   private static final int FIRST_RADIUS_METRES = 3_000;
   private static final int FIRST_PREPARATION_MINUTES = 20;
@@ -72,13 +76,14 @@ public record ProfileRequest(
       PostcodeFormat format = region.conventions().postcode();
       throw ProblemCode.EDIT_INVALID.refusedAt(
           "/postcode",
-          region.conventions().hasNamedAreas()
-              ? PostcodeField.form(Translator.english(region))
-              : "This is not "
-                  + format.called()
-                  + ". Enter a postcode such as "
-                  + format.example()
-                  + ".");
+          language ->
+              region.conventions().hasNamedAreas() || !language.equals(Language.english())
+                  ? PostcodeField.form(new Translator(region, language))
+                  : "This is not "
+                      + format.called()
+                      + ". Enter a postcode such as "
+                      + format.example()
+                      + ".");
     }
     return parsed;
   }
@@ -161,7 +166,10 @@ public record ProfileRequest(
 
   private static int number(String pointer, int value, int max) {
     RestaurantEditErrors.unless(
-        value >= 0 && value <= max, pointer, "This value must be from 0 to " + max + ".");
+        value >= 0 && value <= max,
+        pointer,
+        "This value must be from 0 to {{max}}.",
+        Map.of("max", max));
     return value;
   }
 
@@ -185,7 +193,8 @@ public record ProfileRequest(
             && cuisines.stream()
                 .allMatch(each -> each != null && TextCleaner.length(each) <= Bounds.NAME_CHARS),
         "/cuisines",
-        "Enter at most " + Bounds.CUISINES + " cuisines.");
+        "Enter at most {{max}} cuisines.",
+        Map.of("max", Bounds.CUISINES));
     return cuisines.stream().map(String::strip).filter(each -> !each.isEmpty()).distinct().toList();
   }
 
@@ -202,11 +211,12 @@ public record ProfileRequest(
     RestaurantEditErrors.unless(
         radiusMetres == null,
         "/radiusMetres",
-        region.conventions().hasPositions()
-            ? "The position of "
-                + own.get()
-                + " is not known, so no distance can be measured. List the districts that you deliver to."
-            : NO_DISTANCES + " List the areas that you deliver to.");
+        (region.conventions().hasPositions()
+                ? Phrase.of(
+                    "The position of {{area}} is not known, so no distance can be measured. List the districts that you deliver to.",
+                    Map.of("area", own.get()))
+                : NO_DISTANCES.then(Phrase.of("List the areas that you deliver to.")))
+            ::in);
     return List.of(own.get().outcode());
   }
 
@@ -235,17 +245,17 @@ public record ProfileRequest(
       if (read.unread() != null) {
         throw ProblemCode.EDIT_INVALID.refusedAt(
             pointer + "/" + i,
-            PostcodeField.areaComplaint(read.unread(), Translator.english(region)));
+            language ->
+                PostcodeField.areaComplaint(read.unread(), new Translator(region, language)));
       }
       districts.addAll(read.districts());
       RestaurantEditErrors.unless(
           districts.size() <= Bounds.OUTCODES,
           pointer,
-          "Enter at most "
-              + Bounds.OUTCODES
-              + (country.hasDistricts()
-                  ? " districts."
-                  : " areas. The beginning of a postcode covers all that begin with it."));
+          country.hasDistricts()
+              ? "Enter at most {{max}} districts."
+              : "Enter at most {{max}} areas. The beginning of a postcode covers all that begin with it.",
+          Map.of("max", Bounds.OUTCODES));
     }
     return List.copyOf(districts);
   }

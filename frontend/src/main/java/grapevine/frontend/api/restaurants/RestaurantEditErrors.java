@@ -1,9 +1,11 @@
 package grapevine.frontend.api.restaurants;
 
 import grapevine.frontend.api.AmountLimit;
+import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.text.TextCleaner;
+import java.util.Map;
 import java.util.Optional;
 
 /** Builds the error for an invalid change to a restaurant. The error names the invalid field. */
@@ -13,6 +15,16 @@ final class RestaurantEditErrors {
   private RestaurantEditErrors() {}
 
   static void unless(boolean isValid, String pointer, String otherwise) {
+    unless(isValid, pointer, otherwise, Map.of());
+  }
+
+  static void unless(boolean isValid, String pointer, String key, Map<String, ?> values) {
+    if (!isValid) {
+      throw ProblemCode.EDIT_INVALID.refusedAt(pointer, key, values);
+    }
+  }
+
+  static void unless(boolean isValid, String pointer, Problem.Wording otherwise) {
     if (!isValid) {
       throw ProblemCode.EDIT_INVALID.refusedAt(pointer, otherwise);
     }
@@ -26,7 +38,8 @@ final class RestaurantEditErrors {
     unless(
         TextCleaner.length(text) <= max,
         pointer,
-        "This field can have at most " + max + " characters.");
+        "This field can have at most {{max}} characters.",
+        Map.of("max", max));
     return text.isEmpty() ? null : text;
   }
 

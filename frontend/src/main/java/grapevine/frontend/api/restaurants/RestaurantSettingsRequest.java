@@ -14,6 +14,7 @@ import grapevine.ordering.restaurants.DeliveryTerms.Band;
 import grapevine.ordering.restaurants.DeliveryTerms.DistrictFee;
 import grapevine.ordering.restaurants.DeliveryTerms.Zone;
 import grapevine.ordering.text.HoursParser;
+import grapevine.ordering.text.Phrase;
 import grapevine.ordering.text.WeeklyHoursParser;
 import java.time.DateTimeException;
 import java.time.ZoneId;
@@ -64,14 +65,14 @@ public final class RestaurantSettingsRequest {
       unless(
           special.size() <= Bounds.SPECIAL_DATES,
           DATES,
-          "There can be at most "
-              + Bounds.SPECIAL_DATES
-              + " dates with special hours. Remove the dates that have passed.");
+          "There can be at most {{max}} dates with special hours. Remove the dates that have passed.",
+          Map.of("max", Bounds.SPECIAL_DATES));
       int last = lastOrdersMinutes == null ? lastOrders(now) : lastOrdersMinutes;
       unless(
           last >= 0 && last <= Bounds.LAST_ORDERS_MINUTES,
           "/lastOrdersMinutes",
-          "This value must be from 0 to " + Bounds.LAST_ORDERS_MINUTES + " minutes.");
+          "This value must be from 0 to {{max}} minutes.",
+          Map.of("max", Bounds.LAST_ORDERS_MINUTES));
       return read(
           DATES,
           () -> parsed(HOURS, WeeklyHoursParser::read).with(special, last == 0 ? null : last));
@@ -108,13 +109,17 @@ public final class RestaurantSettingsRequest {
         unless(
             day.size() <= Bounds.SPANS_A_DAY,
             pointer,
-            "A day can have at most " + Bounds.SPANS_A_DAY + " opening periods.");
+            "A day can have at most {{max}} opening periods.",
+            Map.of("max", Bounds.SPANS_A_DAY));
       }
       Optional<String> overlap = parsed.overlappingDay();
       unless(
           overlap.isEmpty(),
           pointer,
-          "Two opening periods overlap on " + overlap.orElse("no day") + ".");
+          Phrase.of(
+                  "Two opening periods overlap on {{day}}.",
+                  Map.of("day", Phrase.of(overlap.orElse(""))))
+              ::in);
       return parsed;
     }
 
@@ -164,7 +169,7 @@ public final class RestaurantSettingsRequest {
       try {
         return reader.get();
       } catch (IllegalArgumentException e) {
-        throw ProblemCode.EDIT_INVALID.refusedAt(pointer, e.getMessage());
+        throw ProblemCode.EDIT_INVALID.refusedAt(pointer, Phrase.of(e)::in);
       }
     }
   }
@@ -198,7 +203,8 @@ public final class RestaurantSettingsRequest {
     unless(
         millis > nowMillis && millis <= nowMillis + TimeUnit.DAYS.toMillis(Bounds.PAUSE_DAYS),
         "/until",
-        "This time must be within the next " + Bounds.PAUSE_DAYS + " days.");
+        "This time must be within the next {{max}} days.",
+        Map.of("max", Bounds.PAUSE_DAYS));
     return millis;
   }
 
@@ -210,11 +216,12 @@ public final class RestaurantSettingsRequest {
       unless(
           !read.isEmpty(),
           pointer + "/outcodes",
-          region.conventions().hasDistricts()
-              ? "Enter at least one district, like "
-                  + PostcodeField.oneArea(region.conventions())
-                  + "."
-              : "Enter at least one area.");
+          language ->
+              region.conventions().hasDistricts()
+                  ? language.text(
+                      "Enter at least one district, like {{example}}.",
+                      Map.of("example", PostcodeField.oneArea(region.conventions())))
+                  : language.text("Enter at least one area.", Map.of()));
       RestaurantEditErrors.pence(pointer + "/feePence", feePence);
       RestaurantEditErrors.pence(pointer + "/minimumOrderPence", minimumOrderPence);
       return new DistrictFee(read, feePence, minimumOrderPence);
@@ -238,9 +245,8 @@ public final class RestaurantSettingsRequest {
       unless(
           districts.size() <= Bounds.DISTRICT_FEES,
           "/districts",
-          "There can be at most "
-              + Bounds.DISTRICT_FEES
-              + " district fees. One fee can list several districts.");
+          "There can be at most {{max}} district fees. One fee can list several districts.",
+          Map.of("max", Bounds.DISTRICT_FEES));
       List<DistrictFee> fees = new ArrayList<>();
       Set<String> priced = new HashSet<>();
       for (TypedDistrictFee typed : districts) {
@@ -251,14 +257,16 @@ public final class RestaurantSettingsRequest {
           unless(
               priced.add(outcode),
               pointer + "/outcodes",
-              outcode + " already has a fee. List each district once.");
+              "{{area}} already has a fee. List each district once.",
+              Map.of("area", outcode));
         }
         fees.add(fee);
       }
       unless(
           priced.size() <= Bounds.OUTCODES,
           "/districts",
-          "Enter at most " + Bounds.OUTCODES + " districts.");
+          "Enter at most {{max}} districts.",
+          Map.of("max", Bounds.OUTCODES));
       return fees;
     }
 
@@ -269,11 +277,12 @@ public final class RestaurantSettingsRequest {
       unless(
           zones.isEmpty() || region.conventions().hasPositions(),
           "/zones",
-          ProfileRequest.NO_DISTANCES + " Set fees by area instead.");
+          ProfileRequest.NO_DISTANCES.then(Phrase.of("Set fees by area instead."))::in);
       unless(
           zones.size() <= Bounds.FEE_BANDS,
           "/zones",
-          "There can be at most " + Bounds.FEE_BANDS + " delivery zones.");
+          "There can be at most {{max}} delivery zones.",
+          Map.of("max", Bounds.FEE_BANDS));
 
       for (int i = 0; i < zones.size(); i++) {
         Zone zone = zones.get(i);
@@ -296,7 +305,8 @@ public final class RestaurantSettingsRequest {
       unless(
           bands != null && !bands.isEmpty() && bands.size() <= Bounds.FEE_BANDS,
           "/bands",
-          "Enter 1 to " + Bounds.FEE_BANDS + " delivery fee bands.");
+          "Enter 1 to {{max}} delivery fee bands.",
+          Map.of("max", Bounds.FEE_BANDS));
       for (int i = 0; i < bands.size(); i++) {
         Band band = bands.get(i);
         String pointer = "/bands/" + i;

@@ -2,6 +2,7 @@ package grapevine.frontend.api.restaurants;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.region.Country;
+import grapevine.common.region.Language;
 import grapevine.common.region.TaxNumberFormat;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.BusinessDay;
@@ -11,6 +12,7 @@ import grapevine.ordering.restaurants.MenuSorting;
 import grapevine.ordering.restaurants.RestaurantConfiguration;
 import grapevine.ordering.restaurants.StaffDishView;
 import grapevine.ordering.restaurants.Vat;
+import grapevine.ordering.text.Phrase;
 import grapevine.ordering.text.VatNumberParser;
 import java.math.BigDecimal;
 import java.time.LocalDate;
@@ -130,19 +132,20 @@ record VatRequest(
     RestaurantEditErrors.unless(
         vat.number() == null || vat.address() != null || kitchen.profile().address() != null,
         "/address",
-        "A "
-            + country.taxName()
-            + " receipt needs your address, and your profile has none. Enter the address here.");
+        Phrase.of(
+                "A {{tax}} receipt needs your address, and your profile has none. Enter the address here.",
+                Map.of("tax", Phrase.of(country.taxName())))
+            ::in);
     RestaurantEditErrors.unless(
         vat.optionCount() <= Vat.RATES_MAX,
         "/rates",
-        "At most " + Vat.RATES_MAX + " options can have a rate of their own.");
+        "At most {{max}} options can have a rate of their own.",
+        Map.of("max", Vat.RATES_MAX));
     RestaurantEditErrors.unless(
         vat.changes().size() <= Vat.RATES_MAX,
         "/rates",
-        "At most "
-            + Vat.RATES_MAX
-            + " rates can wait for their first day. Each dish counts as one.");
+        "At most {{max}} rates can wait for their first day. Each dish counts as one.",
+        Map.of("max", Vat.RATES_MAX));
     return vat;
   }
 
@@ -222,7 +225,8 @@ record VatRequest(
     RestaurantEditErrors.unless(
         !date.isAfter(today.date().plusYears(YEARS_AHEAD_MAX)),
         pointer,
-        "The day must be within the next " + YEARS_AHEAD_MAX + " years.");
+        "The day must be within the next {{max}} years.",
+        Map.of("max", YEARS_AHEAD_MAX));
     return date.toString();
   }
 
@@ -246,7 +250,10 @@ record VatRequest(
     }
     List<StaffDishView> found = headings.get(MenuSorting.key(rate.which));
     RestaurantEditErrors.unless(
-        found != null, pointer, "The menu has no heading \"" + rate.which + "\".");
+        found != null,
+        pointer,
+        "The menu has no heading \"{{heading}}\".",
+        Map.of("heading", rate.which));
     return found.stream().map(StaffDishView::id).toList();
   }
 
@@ -255,9 +262,21 @@ record VatRequest(
     RestaurantEditErrors.unless(
         number.isBlank() || parsed.isPresent(),
         "/number",
-        format == null
-            ? "A tax number has at least 5 digits, and at most 30 digits, letters and separators."
-            : format.rule() + " Write it like " + format.example() + ".");
+        language -> numberAdvice(format, language));
     return parsed.orElse(null);
+  }
+
+  /** Only English has the country's rule. */
+  private static String numberAdvice(TaxNumberFormat format, Language language) {
+    if (format == null) {
+      return language.text(
+          "A tax number has at least 5 digits, and at most 30 digits, letters and separators.",
+          Map.of());
+    }
+    return language.equals(Language.english())
+        ? format.rule() + " Write it like " + format.example() + "."
+        : language.text(
+            "This is not a valid tax number. Write it like {{example}}.",
+            Map.of("example", format.example()));
   }
 }

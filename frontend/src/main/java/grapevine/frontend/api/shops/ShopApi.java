@@ -141,9 +141,8 @@ public record ShopApi(ClusterEndpointWrapper calls, PhotoStore photos) {
               if (ruled.result() instanceof ForcedResult.NotUnderstood) {
                 throw ProblemCode.FIELD_INVALID.refusedAt(
                     "/address",
-                    "This shop has had "
-                        + SetShopSlug.ADDRESSES_MAX
-                        + " addresses. Choose one of those.");
+                    "This shop has had {{max}} addresses. Choose one of those.",
+                    Map.of("max", SetShopSlug.ADDRESSES_MAX));
               }
               ForcedCall.requireDone(ruled.result());
             });
@@ -200,6 +199,8 @@ public record ShopApi(ClusterEndpointWrapper calls, PhotoStore photos) {
 
   private static RequestRefused taken(String wish) {
     return ProblemCode.NAME_TAKEN.refusedAt(
-        "/address", "Another shop has the address " + wish + ", or had it. Try adding your town.");
+        "/address",
+        "Another shop has the address {{address}}, or had it. Try adding your town.",
+        Map.of("address", wish));
   }
 }

@@ -9,6 +9,7 @@ import grapevine.ordering.shops.Shop;
 import grapevine.ordering.shops.ShopSlug;
 import grapevine.ordering.text.TextCleaner;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -75,11 +76,8 @@ record ShopEdit(String address, String colour, String logo, String cover) {
   private static RequestRefused wrongLength() {
     return ProblemCode.FIELD_INVALID.refusedAt(
         "/address",
-        "An address has "
-            + ShopSlug.CHARS_MIN
-            + " to "
-            + ShopSlug.CHARS_MAX
-            + " letters, digits and dashes.");
+        "An address has {{min}} to {{max}} letters, digits and dashes.",
+        Map.of("min", ShopSlug.CHARS_MIN, "max", ShopSlug.CHARS_MAX));
   }
 
   /** A drawing that is sent back as it was shown stays the demo's, and is not stored. */

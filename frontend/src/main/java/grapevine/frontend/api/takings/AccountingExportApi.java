@@ -14,6 +14,7 @@ import grapevine.ordering.takings.LedgerQuery;
 import grapevine.ordering.takings.LedgerReport;
 import grapevine.ordering.takings.Takings;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 
@@ -94,7 +95,8 @@ public record AccountingExportApi(ClusterEndpointWrapper calls) {
     if (takings.ledger().kinds().stream().mapToLong(LedgerReport.KindTotal::entries).sum()
         > ENTRIES_MAX) {
       throw QueryParameters.refusal(
-          "These days have more than " + ENTRIES_MAX + " ledger entries. Ask for fewer days.");
+          "These days have more than {{max}} ledger entries. Ask for fewer days.",
+          Map.of("max", ENTRIES_MAX));
     }
     return addPages(
         call,

@@ -2,17 +2,21 @@ package grapevine.frontend.api.takings;
 
 import grapevine.common.region.AccountingDefaults;
 import grapevine.common.region.Region;
+import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.QueryParameters;
 import grapevine.menus.CsvFileWriter;
 import grapevine.ordering.takings.LedgerReport;
+import grapevine.ordering.text.Phrase;
 import java.time.LocalDate;
 import java.time.format.DateTimeFormatter;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * A file with one document for each day, which an accounting program imports. The owner names the
@@ -31,7 +35,7 @@ final class ImportFile {
   private final QueryParameters parameters;
   private final String prefix;
   private final DateTimeFormatter dates;
-  private final Set<String> missing = new LinkedHashSet<>();
+  private final Set<Phrase> missing = new LinkedHashSet<>();
 
   ImportFile(Format format, QueryParameters parameters, Region region) {
     AccountingDefaults defaults = region.conventions().accounting();
@@ -58,12 +62,16 @@ final class ImportFile {
   }
 
   String required(String parameter, String meaning) {
+    return required(parameter, Phrase.of(meaning));
+  }
+
+  String required(String parameter, Phrase meaning) {
     return optional(parameter).orElseGet(() -> lacks(parameter, meaning));
   }
 
   /** Makes {@link #write} refuse the request. Returns a cell for the meantime. */
-  String lacks(String parameter, String meaning) {
-    missing.add(meaning + " (" + parameter + ")");
+  String lacks(String parameter, Phrase meaning) {
+    missing.add(meaning.then(Phrase.of("(" + parameter + ")")));
     return "";
   }
 
@@ -75,19 +83,26 @@ final class ImportFile {
       rows += ofDay.size();
       if (rows > format.rowsMax) {
         throw QueryParameters.refusal(
-            ("%s imports at most %d rows from one file, and these days have more. Export the days"
-                    + " up to %s first, and then those from %s.")
-                .formatted(
-                    format.program,
-                    format.rowsMax,
-                    LocalDate.parse(day.day()).minusDays(1),
-                    day.day()));
+            "{{program}} imports at most {{max}} rows from one file, and these days have more. Export the days up to {{last}} first, and then those from {{next}}.",
+            Map.of(
+                "program",
+                format.program,
+                "max",
+                format.rowsMax,
+                "last",
+                LocalDate.parse(day.day()).minusDays(1),
+                "next",
+                day.day()));
       }
       ofDay.forEach(file::add);
     }
     if (!missing.isEmpty()) {
+      Problem.Wording all =
+          language ->
+              missing.stream().map(one -> one.in(language)).collect(Collectors.joining("; "));
       throw QueryParameters.refusal(
-          "For these days, " + format.program + " needs " + String.join("; ", missing) + ".");
+          "For these days, {{program}} needs {{missing}}.",
+          Map.of("program", format.program, "missing", all));
     }
     return file.bytes();
   }

@@ -150,9 +150,8 @@ public record LedgerApi(ClusterEndpointWrapper calls) {
     if (month.money().drivers().stream().noneMatch(driver -> driverId.equals(driver.id()))) {
       throw ProblemCode.FIELD_INVALID.refusedAt(
           "/driverId",
-          "This driver has collected no money for the restaurant in the "
-              + GetTakings.DAYS_MAX
-              + " days up to this day. Use an id from the takings.");
+          "This driver has collected no money for the restaurant in the {{days}} days up to this day. Use an id from the takings.",
+          Map.of("days", GetTakings.DAYS_MAX));
     }
   }
 
@@ -196,11 +195,8 @@ public record LedgerApi(ClusterEndpointWrapper calls) {
         || day.date().isBefore(today.plus(-TakingsApi.DAYS_MAX).date())) {
       throw ProblemCode.FIELD_INVALID.refusedAt(
           "/day",
-          "day must be today ("
-              + today.date()
-              + ") or one of the "
-              + TakingsApi.DAYS_MAX
-              + " days before it.");
+          "day must be today ({{today}}) or one of the {{days}} days before it.",
+          Map.of("today", today.date(), "days", TakingsApi.DAYS_MAX));
     }
     return day;
   }

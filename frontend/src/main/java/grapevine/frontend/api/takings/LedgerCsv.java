@@ -121,9 +121,12 @@ final class LedgerCsv {
       parts.add(
           Part.sold(format, "RATED", rate.rate().percent(), rate.grossPence(), rate.taxPence()));
     }
-    if (amounts.unratedPence() != 0) {
+    if (amounts.unratedSalesPence() != 0) {
       // Without a stated rate, the tax is unknown and not zero.
-      parts.add(Part.sold(format, "UNRATED", null, amounts.unratedPence(), null));
+      parts.add(Part.sold(format, "UNRATED", null, amounts.unratedSalesPence(), null));
+    }
+    if (amounts.roundingPence() != null) {
+      parts.add(Part.sold(format, "ROUNDING", null, amounts.roundingPence(), 0L));
     }
     if (amounts.tipPence() != 0) {
       parts.add(Part.sold(format, "TIP", null, amounts.tipPence(), 0L));

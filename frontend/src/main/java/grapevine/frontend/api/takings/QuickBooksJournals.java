@@ -5,9 +5,11 @@ import grapevine.frontend.http.QueryParameters;
 import grapevine.ordering.takings.LedgerAmounts;
 import grapevine.ordering.takings.LedgerReport;
 import grapevine.ordering.takings.ReportedPaymentMethod;
+import grapevine.ordering.text.Phrase;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 
 /**
  * One journal entry for each day, in the columns of the template of QuickBooks Online. Each journal
@@ -105,7 +107,10 @@ final class QuickBooksJournals {
         new Line(
             Account.SALES,
             "sales with no stated " + format.taxName() + " rate",
-            -totals.unratedPence()));
+            -totals.unratedSalesPence()));
+    if (totals.roundingPence() != null) {
+      lines.add(new Line(Account.SALES, "cash rounding", -totals.roundingPence()));
+    }
     lines.add(new Line(Account.TIPS, -totals.tipPence()));
     lines.removeIf(line -> line.debitPence == 0);
     return lines;
@@ -118,8 +123,12 @@ final class QuickBooksJournals {
         file.date(day),
         file.required(
             line.account.parameter,
-            "the account for "
-                + (line.account == Account.VAT ? format.taxName() : line.account.contents)),
+            Phrase.of(
+                "the account for {{contents}}",
+                Map.of(
+                    "contents",
+                    Phrase.of(
+                        line.account == Account.VAT ? format.taxName() : line.account.contents)))),
         line.debitPence > 0 ? format.amount(line.debitPence) : null,
         line.debitPence < 0 ? format.amount(-line.debitPence) : null,
         "Takings: " + line.contents,

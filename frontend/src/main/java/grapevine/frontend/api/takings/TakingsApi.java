@@ -25,6 +25,7 @@ import grapevine.ordering.takings.Takings;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
@@ -82,7 +83,8 @@ public record TakingsApi(ClusterEndpointWrapper calls) {
     BusinessDay to = day(call, "to", day(call, "from", today));
     Days days = new Days(day(call, "from", to), to);
     if (days.count() < 1 || days.count() > most) {
-      throw QueryParameters.refusal("'to' must be 0 to " + (most - 1) + " days after 'from'.");
+      throw QueryParameters.refusal(
+          "'to' must be 0 to {{days}} days after 'from'.", Map.of("days", most - 1));
     }
     return days;
   }

@@ -6,6 +6,7 @@ import grapevine.frontend.http.QueryParameters;
 import grapevine.ordering.TaxRate;
 import grapevine.ordering.takings.LedgerAmounts;
 import grapevine.ordering.takings.LedgerReport;
+import grapevine.ordering.text.Phrase;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -94,7 +95,7 @@ final class XeroInvoices {
               part.grossPence(),
               format.amount(part.taxPence())));
     }
-    if (totals.unratedPence() != 0) {
+    if (totals.unratedSalesPence() != 0) {
       String rate =
           file.required("unratedTaxRate", "the tax rate for sales that have no stated rate");
       lines.add(
@@ -103,8 +104,16 @@ final class XeroInvoices {
               "Sales with no stated " + format.taxName() + " rate",
               sales,
               rate,
-              totals.unratedPence(),
+              totals.unratedSalesPence(),
               null));
+    }
+    if (totals.roundingPence() != null) {
+      // No parameter is required for it, because programs from before cash was rounded send none.
+      String rate =
+          file.optional("tipsTaxRate")
+              .or(() -> defaults.map(AccountingDefaults::outsideTax))
+              .orElse("Tax Exempt");
+      lines.add(line(day, "Cash rounding", sales, rate, totals.roundingPence(), format.amount(0)));
     }
     if (totals.tipPence() != 0) {
       String tips = file.required("tipsAccount", "the account code for tips");
@@ -119,14 +128,15 @@ final class XeroInvoices {
       String parameter, Function<AccountingDefaults, String> usual, String meaning) {
     return file.optional(parameter)
         .or(() -> defaults.map(usual))
-        .orElseGet(() -> file.lacks(parameter, meaning));
+        .orElseGet(() -> file.lacks(parameter, Phrase.of(meaning)));
   }
 
   private String nameOf(TaxRate rate) {
     return rateNames.containsKey(rate)
         ? rateNames.get(rate)
         : file.lacks(
-            "taxRate=" + rate.percent() + "=NAME", "the name of the " + rate + " tax rate");
+            "taxRate=" + rate.percent() + "=NAME",
+            Phrase.of("the name of the {{rate}} tax rate", Map.of("rate", rate)));
   }
 
   /**

@@ -10,10 +10,12 @@ import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
 import grapevine.ordering.Bounds;
+import grapevine.ordering.text.Phrase;
 import grapevine.ordering.webhooks.SetAddressAllowlist;
 import grapevine.ordering.webhooks.WebhookQuery;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
@@ -55,7 +57,10 @@ record WebhookAllowlistApi(ClusterEndpointWrapper calls, OperatorPermissions ope
         clean.add(OutboundDestination.exception(typed.get(i)));
       } catch (IllegalArgumentException e) {
         throw ProblemCode.FIELD_INVALID.refusedAt(
-            "/addresses/" + i, "Address exception " + (i + 1) + " is not valid. " + e.getMessage());
+            "/addresses/" + i,
+            Phrase.of("Address exception {{number}} is not valid.", Map.of("number", i + 1))
+                    .then(Phrase.of(e))
+                ::in);
       }
     }
     SetAddressAllowlist operation = new SetAddressAllowlist(List.copyOf(clean));

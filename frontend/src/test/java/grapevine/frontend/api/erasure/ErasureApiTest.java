@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Who can erase whom, and what they see meanwhile. */
-class ErasureApiTest {
+public class ErasureApiTest {
   private static final String ERASURES = "/v1/erasures";
   private static final String PASSWORD = "{'password':'" + FakeCluster.PASSWORD + "'}";
 
@@ -36,7 +36,7 @@ class ErasureApiTest {
   }
 
   /** Takes all steps that open orders allow. */
-  static void finish(RunningFrontEnd frontEnd) {
+  public static void finish(RunningFrontEnd frontEnd) {
     frontEnd.cluster().erase();
     frontEnd.skipMillis(Duration.ofSeconds(10).toMillis());
     frontEnd.cluster().erase();

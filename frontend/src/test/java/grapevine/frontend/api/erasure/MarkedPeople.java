@@ -52,6 +52,7 @@ final class MarkedPeople {
   private String[] customer;
   private String[] driver;
   private String callersOrder;
+  private String tableOrder;
 
   MarkedPeople(RunningFrontEnd frontEnd, String mark, String phone) {
     this.frontEnd = frontEnd;
@@ -108,6 +109,10 @@ final class MarkedPeople {
       callersOrder = done("POST", "/v1/telephone-orders", order(more), cook).text("id");
       done("POST", "/v1/orders/" + callersOrder + "/cancel", "{'reason':'@MARK rang'}", cook);
     }
+    String atTable =
+        "{'restaurantId':'vine','lines':[{'itemId':'chana','quantity':1}],'table':'By @MARK'}";
+    tableOrder = done("POST", "/v1/counter-orders", atTable, cook).text("id");
+    done("POST", "/v1/orders/" + tableOrder + "/cancel", "{'reason':'@MARK left'}", cook);
     assertThat(send("POST", "/v1/telephone-orders", order(""), friend).status()).isEqualTo(403);
 
     done("POST", "/v1/accounts", credentials("Owner @MARK", ",'role':'RESTAURANT'"), operator);
@@ -212,7 +217,8 @@ final class MarkedPeople {
     done("POST", "/v1/erasures", password, driver);
     done("POST", "/v1/erasures", "{}", guest("g-guest"));
     done("POST", "/v1/erasures", "{'account':'Owner @MARK'}", operator);
-    String caller = "{'orderIds':['" + callersOrder + "'],'wholeCustomer':true}";
+    String caller =
+        "{'orderIds':['" + callersOrder + "','" + tableOrder + "'],'wholeCustomer':true}";
     done("POST", "/v1/erasures", caller, operator);
     runJob(() -> ErasureApiTest.finish(frontEnd));
     assertThat(done("GET", "/v1/erasures", null, operator).json().findValuesAsText("stage"))

@@ -109,6 +109,9 @@ class OutagesTest {
         .isTrue();
     assertThat(Shop.done(byTelephone("/v1/telephone-orders")).path("status").asText())
         .isEqualTo("ACCEPTED");
+    ObjectNode walkIn = shop.basket(pie).put("paymentMethod", "CASH").without("postcode");
+    assertThat(shop.post("/v1/counter-orders", walkIn.toString(), shop.owner()).status())
+        .isEqualTo(201);
   }
 
   @Test

@@ -67,6 +67,19 @@ class MenusAbroadTest {
         .isEqualTo(300);
   }
 
+  @Test
+  void a_french_owner_reads_refusals_and_the_preview_in_french() {
+    open("FR", "75001");
+    String[] french = {"Authorization", bearer, "Idempotency-Key", "fr", "Content-Language", "fr"};
+    String dish = "{\"name\":\"\",\"category\":\"Plats\",\"pricePence\":800}";
+    String file = "Plat;Prix;Hours\nSoupe;4,50;lundi xyz";
+
+    assertThat(frontEnd.post(menu + "/items", dish, french).text("detail"))
+        .matches("Ce champ est obligatoire, et limité à \\d+ caractères.");
+    assertThat(frontEnd.file(menu + "/import?dryRun=true", file, french).json().toString())
+        .contains("n’ont pas été importés", "Écrivez les horaires comme");
+  }
+
   private HttpAnswer importing(String query, String file) {
     return frontEnd.file(menu + "/import" + query, file, owner());
   }

@@ -129,7 +129,7 @@ class OfferApiTest {
   void a_restaurant_has_a_limited_number_of_offers() {
     for (int i = 0; i < Bounds.OFFERS; i++) {
       Reward pound = new Reward(Reward.Type.AMOUNT, null, 100L, null, null, null);
-      Offer offer = new Offer("o" + i, "Pound", null, pound, null, null, false, false, true);
+      Offer offer = new Offer("o" + i, "Pound", null, pound, null, null, false, false, true, null);
       frontEnd.cluster().make(new SetOffer(shop.id(), offer.id(), offer, 1));
     }
     assertThat(post(TWENTY_OFF).refusal()).isEqualTo("409 OFFERS_FULL");

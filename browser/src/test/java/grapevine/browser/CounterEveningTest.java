@@ -1,0 +1,211 @@
+package grapevine.browser;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import grapevine.client.endtoend.RunningCluster;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.Rectangle;
+
+/**
+ * An evening on a French shop's tablet, with orders at the counter, at tables, by telephone and
+ * online.
+ */
+@NullMarked
+class CounterEveningTest {
+  /** How many cards show their number, all their dishes and their button, with nothing on top. */
+  private static final String WHOLE_CARDS =
+      """
+      const isSeen = (part, box = part.getBoundingClientRect()) =>
+        [box.top + 3, box.bottom - 3].every(y => part.contains(document.elementFromPoint(box.x + box.width / 2, y)));
+      return [...document.querySelectorAll('.cooking .ticket')]
+        .filter(card => [...card.querySelectorAll('.number, .what, .next button')].every(part => isSeen(part))).length""";
+
+  @TempDir static Path folder;
+
+  @RegisterExtension
+  private static final RunningCluster cluster =
+      new RunningCluster(() -> folder, 1, 1).in(LyonShop.FRANCE);
+
+  private static LyonShop shop;
+
+  @AutoClose private final Browser browser = Browser.open(Browser.TABLET);
+
+  @BeforeAll
+  static void openTheShop() {
+    shop = new LyonShop(cluster.frontEnd(1), "RESTAURANT");
+  }
+
+  @BeforeEach
+  void openTheBoard() {
+    Workers.clearBoard(shop.home, shop.id, shop.owner);
+    browser.readIn("fr");
+    Workers.logIn(browser, shop.home + "/kitchen", "Karim");
+    tap("#restaurants a", "#ring");
+    browser.awaitText("#live", "En direct");
+  }
+
+  @Test
+  void the_till_matches_after_orders_of_every_kind() {
+    String online = shop.order("DELIVERY", "Reine", "Margherita");
+    List<String> entered = new ArrayList<>();
+
+    // Four taps from the board to paid.
+    tap(newOrder(), dish("Kebab"), "#pay-cash", "[data-given='1000']");
+    browser.awaitText("#change", "2,50");
+    browser.awaitText("#not-certified", "caisse");
+    entered.add(placed());
+    look("paid");
+
+    tap("#channel-TABLE");
+    browser.type("#caller-table", "4");
+    tap(dish("Reine"), dish("Tiramisu"));
+    browser.awaitText("#to-pay", "15,00");
+    look("table");
+    tap("#pay-card", "dialog .main");
+    entered.add(placed());
+    assertThat(
+            Workers.seen(shop.home, entered.get(1), shop.owner)
+                .path("vat")
+                .findValuesAsText("percent"))
+        .containsExactly("10");
+
+    tap("#channel-TELEPHONE");
+    browser.type("#caller-phone", "+33 6 12 34 56 78");
+    tap("#same-again", "#caller-service option[value=DELIVERY]");
+    assertThat(browser.property("#caller-name", "value")).isEqualTo("Elodie Martin");
+    assertThat(browser.property("#caller-line1", "value")).isEqualTo("4 rue Duguesclin");
+    browser.awaitText("#to-pay", "21,50");
+    look("regular");
+    tap("#caller-paymentMethod option[value=CARD_AT_DOOR]", "#place");
+    String byTelephone = placed();
+
+    Workers.open(browser, "Commandes");
+    browser.awaitText(Workers.card(entered.get(1)), "Table 4");
+    for (String order : entered) {
+      tap(
+          Workers.press(order, "prepare"),
+          Workers.press(order, "ready"),
+          Workers.press(order, "collect"));
+      browser.awaitGone(Workers.card(order));
+    }
+    shop.work(online, "accept");
+    for (String order : List.of(online, byTelephone)) {
+      shop.work(order, "prepare", "ready", "hand-over", "pick-up", "deliver");
+    }
+
+    Workers.open(browser, "Finances");
+    browser.awaitText("#channels", "Comptoir 1 7,50");
+    browser.awaitText("#channels", "Table 1 15,00");
+    tap("#hand-in button[type=submit], #hand-in .main");
+    browser.awaitText("#cash-up-panel", "29,00");
+    browser.type("#counted", "29");
+    look("money");
+    assertThat(shop.at("GET", "/takings", "").at("/ledger/cashInTillPence").asInt())
+        .isEqualTo(750 + 2150);
+    assertThat(browser.complaints()).isEmpty();
+  }
+
+  @Test
+  void a_rush_shows_six_whole_cards_and_no_card_moves_under_a_finger() {
+    List<String> orders =
+        IntStream.range(0, 12)
+            .mapToObj(
+                i ->
+                    shop.order(
+                        i % 2 == 0 ? "DELIVERY" : "COLLECTION",
+                        "Margherita",
+                        LyonShop.DISHES.get(1 + i % 3),
+                        "Tiramisu"))
+            .toList();
+    shop.work(orders.get(0), "accept", "prepare");
+    shop.work(orders.get(1), "accept");
+    browser.awaitText("#to-cook", "12 × Margherita 12 × Tiramisu 4 × Frites");
+    browser.awaitText("#to-new", "10");
+    look("rush");
+    assertThat(browser.run(WHOLE_CARDS)).isEqualTo(6L);
+
+    // The gap stays for as long as the board's clock stands still.
+    browser.run(
+        "window.realNow = performance.now; const at = performance.now(); performance.now = () => at");
+    List<Rectangle> before = places(orders.subList(1, 6));
+    tap(
+        Workers.press(orders.get(2), "accept"),
+        Workers.press(orders.get(2), "prepare"),
+        Workers.press(orders.get(0), "ready"));
+    browser.find("[data-column=Ready] " + Workers.card(orders.get(0)));
+    browser.awaitText("#to-cook", "11 × Margherita");
+    assertThat(places(orders.subList(1, 6))).isEqualTo(before);
+    browser.picture("counter-gap");
+
+    browser.run("performance.now = realNow");
+    browser.awaitTrue("!document.querySelector('.gap')");
+  }
+
+  @Test
+  void a_card_that_is_longer_than_the_screen_keeps_its_number_and_its_button_in_view() {
+    String[] dishes =
+        IntStream.range(0, 30).mapToObj(i -> LyonShop.DISHES.get(i % 5)).toArray(String[]::new);
+    String order = shop.order("COLLECTION", dishes);
+    browser.find(Workers.card(order));
+
+    for (int top : List.of(0, 400)) {
+      browser.run("scrollTo(0, arguments[0])", top);
+      browser.awaitTrue(
+          """
+          [...document.querySelectorAll('.ticket .number, .ticket .next button')].every((part, index, all, box = part.getBoundingClientRect()) =>
+            part.contains(document.elementFromPoint(box.x + box.width / 2, box.y + box.height / 2)))""");
+    }
+  }
+
+  @Test
+  void a_phones_first_screen_shows_four_dishes() {
+    browser.resize(Browser.PHONE);
+    browser.visit(shop.home + shop.at("GET", "/shop", "").path("path").asText());
+    browser.find(".shop[data-live] #unstated");
+    browser.find("#shop-offers");
+    browser.picture("counter-shop");
+
+    assertThat(
+            browser.run(
+                "return [...document.querySelectorAll('.dish')].filter(it => it.getBoundingClientRect().bottom <= innerHeight).length"))
+        .isIn(4L, 5L);
+  }
+
+  private List<Rectangle> places(List<String> orders) {
+    return orders.stream()
+        .map(order -> browser.find(Workers.card(order) + " .next button").getRect())
+        .toList();
+  }
+
+  private static String newOrder() {
+    return "#tabs a[href^='#/new/']";
+  }
+
+  private static String dish(String name) {
+    return "[data-dish='" + shop.dish(name) + "']";
+  }
+
+  private String placed() {
+    return String.valueOf(browser.find("#placed").getDomAttribute("data-order"));
+  }
+
+  private void tap(String... targets) {
+    Stream.of(targets).forEach(browser::click);
+  }
+
+  private void look(String view) {
+    browser.picture("counter-" + view);
+    Workers.look(browser, view);
+  }
+}

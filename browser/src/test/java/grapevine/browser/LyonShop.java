@@ -1,0 +1,97 @@
+package grapevine.browser;
+
+
+import com.fasterxml.jackson.databind.JsonNode;
+import grapevine.common.region.Region;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/** A pizza and kebab shop in Lyon, opened through the API. Its owner is Karim. */
+@NullMarked
+final class LyonShop {
+  static final Region FRANCE = Region.of("FR", null);
+  static final List<String> DISHES = List.of("Margherita", "Reine", "Kebab", "Frites", "Tiramisu");
+
+  final String home;
+  final String id;
+  final String[] owner;
+  private final Map<String, String> dishes = new TreeMap<>();
+
+  /**
+   * @param role of the owner's account
+   */
+  LyonShop(String home, String role) {
+    this.home = home;
+    Workers.account(home, "Karim", role);
+    owner = Workers.session(home, "Karim");
+    String profile =
+        "{'name':'Chez Karim','cuisines':['pizza','kebab'],'address':'12 rue Paul Bert, Lyon','postcode':'69003',"
+            + "'outcodes':['69003','69007','69008'],'phone':'04 78 58 12 34',"
+            + "'description':'Pizzas au feu de bois et kebab maison depuis 2009.'}";
+    id = send("POST", "/v1/restaurants", profile).path("restaurantId").asText();
+    at("PUT", "/hours", "{'hours':'24/7'}");
+    at("PUT", "/drivers", "{'drivers':'OWN'}");
+    at("PUT", "/payments", "{'methods':['CASH','CARD_AT_DOOR']}");
+    at(
+        "PUT",
+        "/terms",
+        "{'minimumOrderPence':1500,'bands':[{'minimumAmountPence':1500,'feePence':250}]}");
+    add(
+        "Pizzas",
+        "Margherita",
+        850,
+        ",'allergens':['gluten','milk'],'description':'Tomate, mozzarella, basilic'");
+    add(
+        "Pizzas",
+        "Reine",
+        1050,
+        ",'allergens':['gluten','milk'],'description':'Tomate, mozzarella, jambon'");
+    add("Pizzas", "Kebab", 750, ",'allergens':['gluten'],'description':'Salade, tomate, oignon'");
+    add("Pizzas", "Frites", 300, ",'description':'Maison'");
+    add("Desserts", "Tiramisu", 450, ",'allergens':['eggs','milk']");
+    at(
+        "PUT",
+        "/vat",
+        "{'number':'FR40303265045','rates':[{'of':'ALL_DISHES','percent':10},{'of':'HEADING','which':'Desserts','percent':5.5},"
+            + "{'of':'ALL_DISHES','percent':10,'atTable':true}]}");
+    at(
+        "POST",
+        "/offers",
+        "{'name':'Emporter','reward':{'type':'PERCENT','percent':10},'conditions':{'service':'COLLECTION'}}");
+  }
+
+  String dish(String name) {
+    return dishes.getOrDefault(name, name);
+  }
+
+  /** Places an online order, to be paid in cash, and returns its id. */
+  String order(String service, String... names) {
+    List<String> lines =
+        Stream.of(names).map(name -> "{'itemId':'" + dish(name) + "','quantity':1}").toList();
+    String order =
+        "{'restaurantId':'%s','service':'%s','postcode':'69003','paymentMethod':'CASH','lines':%s,"
+            + "'deliverTo':{'name':'Elodie Martin','line1':'4 rue Duguesclin','phone':'06 12 34 56 78'}}";
+    return send("POST", "/v1/orders", order.formatted(id, service, lines)).path("id").asText();
+  }
+
+  void work(String order, String... commands) {
+    Stream.of(commands).forEach(command -> Workers.move(home, order, command, owner));
+  }
+
+  JsonNode at(String method, String path, String json) {
+    return send(method, "/v1/restaurants/" + id + path, json);
+  }
+
+  private void add(String heading, String name, int pence, String more) {
+    String dish =
+        "{'category':'%s','name':'%s','pricePence':%d%s}".formatted(heading, name, pence, more);
+    dishes.put(name, at("POST", "/menu/items", dish).path("id").asText());
+  }
+
+  private JsonNode send(String method, String path, String json) {
+    return Customer.send(method, home + path, json.replace('\'', '"'), owner);
+  }
+}

@@ -2499,7 +2499,7 @@ paths:
           description: What is known; an empty object for an unknown number.
           headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
             Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
-          content: {application/json: {schema: {$ref: '#/components/schemas/Caller'}}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Regular'}}}
         '400': {$ref: '#/components/responses/BadBody'}
         '401': {$ref: '#/components/responses/NoAccount'}
         '403': {$ref: '#/components/responses/NotAllowed'}
@@ -7908,7 +7908,7 @@ components:
         deliverTo: {anyOf: [{$ref: '#/components/schemas/DeliverTo'}, {type: 'null'}]}
         note: {anyOf: [{$ref: '#/components/schemas/Note'}, {type: 'null'}]}
         expectedTotalPence: {$ref: '#/components/schemas/SmallPence', description: 'If set, the order is refused when its total is different'}
-    Caller:
+    Regular:
       type: object
       additionalProperties: false
       properties:

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
-import org.openqa.selenium.Rectangle;
+import org.openqa.selenium.Point;
 
 /**
  * An evening on a French shop's tablet, with orders at the counter, at tables, by telephone and
@@ -50,6 +50,7 @@ class CounterEveningTest {
   void openTheBoard() {
     Workers.clearBoard(shop.home, shop.id, shop.owner);
     browser.readIn("fr");
+    browser.clockOf(LyonShop.FRANCE.timeZone());
     Workers.logIn(browser, shop.home + "/kitchen", "Karim");
     tap("#restaurants a", "#ring");
     browser.awaitText("#live", "En direct");
@@ -106,7 +107,7 @@ class CounterEveningTest {
 
     Workers.open(browser, "Finances");
     browser.awaitText("#channels", "Comptoir 1 7,50");
-    browser.awaitText("#channels", "Table 1 15,00");
+    browser.awaitText("#channels", "table 1 15,00");
     tap("#hand-in button[type=submit], #hand-in .main");
     browser.awaitText("#cash-up-panel", "29,00");
     browser.type("#counted", "29");
@@ -138,7 +139,7 @@ class CounterEveningTest {
     // The gap stays for as long as the board's clock stands still.
     browser.run(
         "window.realNow = performance.now; const at = performance.now(); performance.now = () => at");
-    List<Rectangle> before = places(orders.subList(1, 6));
+    List<Point> before = places(orders.subList(1, 6));
     tap(
         Workers.press(orders.get(2), "accept"),
         Workers.press(orders.get(2), "prepare"),
@@ -171,7 +172,7 @@ class CounterEveningTest {
   @Test
   void a_phones_first_screen_shows_four_dishes() {
     browser.resize(Browser.PHONE);
-    browser.visit(shop.home + shop.at("GET", "/shop", "").path("path").asText());
+    browser.visit(shop.at("GET", "/shop", "").path("url").asText());
     browser.find(".shop[data-live] #unstated");
     browser.find("#shop-offers");
     browser.picture("counter-shop");
@@ -182,9 +183,9 @@ class CounterEveningTest {
         .isIn(4L, 5L);
   }
 
-  private List<Rectangle> places(List<String> orders) {
+  private List<Point> places(List<String> orders) {
     return orders.stream()
-        .map(order -> browser.find(Workers.card(order) + " .next button").getRect())
+        .map(order -> browser.find(Workers.card(order) + " .next button").getLocation())
         .toList();
   }
 

@@ -1,6 +1,5 @@
 package grapevine.browser;
 
-
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.common.region.Region;
 import java.util.List;
@@ -32,6 +31,7 @@ final class LyonShop {
             + "'outcodes':['69003','69007','69008'],'phone':'04 78 58 12 34',"
             + "'description':'Pizzas au feu de bois et kebab maison depuis 2009.'}";
     id = send("POST", "/v1/restaurants", profile).path("restaurantId").asText();
+    Workers.give(home, id, "Karim");
     at("PUT", "/hours", "{'hours':'24/7'}");
     at("PUT", "/drivers", "{'drivers':'OWN'}");
     at("PUT", "/payments", "{'methods':['CASH','CARD_AT_DOOR']}");

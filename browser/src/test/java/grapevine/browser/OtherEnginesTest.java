@@ -53,7 +53,7 @@ class OtherEnginesTest {
       browser.click("#tabs a[href^='#/new/']", dish, "#pay-cash", "[data-given]");
       browser.awaitText("#change", "Change: £");
 
-      browser.click("#tabs a[href^='#/ledger/']", Workers.press(paid, "refund"));
+      browser.click("#tabs a[href^='#/ledger/']", Workers.press(paid, "start-refund"));
       browser.awaitTrue(
           "(box => box?.top > 0 && box.bottom < innerHeight)(document.querySelector('[data-refund=amount]')?.getBoundingClientRect())");
     }

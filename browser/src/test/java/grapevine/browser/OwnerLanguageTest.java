@@ -1,6 +1,5 @@
 package grapevine.browser;
 
-
 import grapevine.client.endtoend.RunningCluster;
 import grapevine.common.region.Language;
 import java.nio.file.Path;
@@ -74,7 +73,17 @@ class OwnerLanguageTest {
     "rue Paul Bert",
     "Lyon",
     "Paris",
-    "France"
+    "France",
+    "Euro",
+    "EUR",
+    "Europe",
+    "Stripe",
+    "Xero",
+    "QuickBooks",
+    "grapevine serve",
+    "grapevine cluster add-machine",
+    "http",
+    "/r/chez-karim"
   };
 
   @TempDir static Path folder;

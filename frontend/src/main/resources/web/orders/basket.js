@@ -32,7 +32,12 @@ export function serviceOf({services = ['DELIVERY', 'COLLECTION']}) {
   return services.includes(wanted) ? wanted : services[0];
 }
 
-/** Calls the listener when the basket changes, in this tab or another. */
+/**
+ * Calls the listener when the basket changes, in this tab or another.
+ *
+ * @param {() => void} listener
+ * @param {AbortSignal} [signal]
+ */
 export function onBasket(listener, signal = undefined) {
   listeners.add(listener);
   signal?.addEventListener('abort', () => listeners.delete(listener), {once: true});

@@ -35,14 +35,15 @@ export async function takeCash(totalPence) {
   /** @param {number} pence */
   const changeFor = pence => t('Change: {{amount}}', {amount: money(pence - duePence)});
   const other = field(t('Other amount received'), {id: 'cash-given', ...amountInput(undefined, {minPence: duePence, maxPence: 100 * duePence + 100_000})});
+  const typedPence = () => penceIn(other.input.value) ?? -1;
   const change = h('p', {class: 'stands', role: 'status'}, '\u00a0');
-  other.input.addEventListener('input', () => setText(change, (penceIn(other.input.value) ?? -1) >= duePence ? changeFor(penceIn(other.input.value)) : '\u00a0'));
+  other.input.addEventListener('input', () => setText(change, typedPence() >= duePence ? changeFor(typedPence()) : '\u00a0'));
   const dialog = h('dialog', {'aria-labelledby': 'cash-due'},
     h('h2', {id: 'cash-due'}, t('To pay: {{amount}}', {amount: money(duePence)})),
     duePence !== totalPence && h('p', {class: 'soft'}, t('Payments in cash are rounded to {{amount}}.', {amount: money(region.cashStep)})),
     h('p', {class: 'tenders'}, button(t('Exact amount'), () => take(duePence), {class: 'main', id: 'cash-exact'}),
       likelySums(duePence).map(pence => button([h('strong', {}, brief(pence)), h('small', {}, changeFor(pence))], () => take(pence), {'data-given': pence}))),
-    h('form', {onsubmit: submitted(() => take(penceIn(other.input.value)))}, other, change,
+    h('form', {onsubmit: submitted(() => take(typedPence()))}, other, change,
       h('p', {class: 'actions'}, h('button', {type: 'submit'}, t('Cash received')), button(t('Back'), () => dialog.close(), {class: 'quiet'}))));
   await answerOf(dialog);
   return changePence;

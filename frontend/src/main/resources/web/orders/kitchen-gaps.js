@@ -28,7 +28,7 @@ export function keepGaps(board, leaving) {
   }, leaving);
   return (/** @type {HTMLElement} */ card) => {
     const gap = h('li', {class: 'gap', 'aria-hidden': 'true'});
-    gap.style.height = `${card.offsetHeight}px`;
+    gap.style.height = `${card.getBoundingClientRect().height}px`;
     card.before(gap);
     busyAt = performance.now();
   };

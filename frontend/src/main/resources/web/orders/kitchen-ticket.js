@@ -27,7 +27,7 @@ export function ticket(first, board) {
   const action = h('div', {class: 'next'});
   const badges = h('div', {class: 'badges'});
   const what = h('div', {class: 'what'});
-  const courier = h('span', {class: 'courier'});
+  const courier = h('p', {class: 'courier'});
   const marks = h('div', {class: 'marks'});
   const due = h('p', {class: 'owing'});
   const isWorker = cooksAt(first.restaurantId);
@@ -35,7 +35,7 @@ export function ticket(first, board) {
   const element = h('li', {class: first.service === 'DELIVERY' ? 'ticket delivery-card' : 'ticket', 'data-order': first.id},
     h('div', {class: 'top'}, box,
       button(first.number, () => board.open(now), {class: 'number', 'data-do': 'open', 'aria-haspopup': 'dialog'}), time),
-    badges, what, marks, h('p', {class: 'whose'}, nameAndPhone(first), courier), h('div', {class: 'bottom'}, due, action, delivery, said));
+    badges, what, marks, courier, h('div', {class: 'bottom'}, due, action, delivery, said));
   let now = first;
   let talk = {unread: 0, mentionsAllergy: false};
   let shown = '';
@@ -46,7 +46,8 @@ export function ticket(first, board) {
       mentionsAllergy() && h('strong', {class: 'mark bad'}, t('Allergy')),
       now.checkId && h('strong', {class: 'mark bad check-id'}, t('Check ID')),
       talk.unread > 0 && h('strong', {class: 'mark warn'}, t('{{count}} new messages', {count: talk.unread})),
-      now.byTelephone && h('span', {class: 'soft'}, t('By telephone')));
+      now.byTelephone && h('span', {class: 'soft'}, t('By telephone')),
+      h('span', {class: 'whose'}, nameAndPhone(now)));
     const soldOut = UNCOOKED.includes(now.status) ? linesLeft(now).flatMap(dishesIn).filter(dish => board.isSoldOut(dish.itemId)) : [];
     const unlisted = now.service === 'DELIVERY' && unlistedPostcode(now.postcode, board.areas());
     fill(marks, outdatedMark(now),

@@ -41,9 +41,9 @@ export async function staffOrderView({name, argument: id, leaving, again}) {
   const customer = callerForm(restaurant.services, name === 'telephone' ? 'TELEPHONE' : 'COUNTER');
   const dishes = dishGrid(restaurant, menu, customer.service, leaving);
   customer.onChange(dishes.show);
-  customer.phone.parentElement.after(regularOf(restaurant, customer, dishes.menu, leaving));
+  customer.fieldOf('name').after(regularOf(restaurant, customer, dishes.menu, leaving));
   if (hasNamedAreas) {
-    Promise.resolve(profileOf(restaurant)).then(({outcodes}) => customer.offerAreas(outcodes ?? []));
+    Promise.resolve(profileOf(restaurant)).then((/** @type {{outcodes?: string[]}} */ {outcodes}) => customer.offerAreas(outcodes ?? []));
   }
   return [title, h('div', {class: 'staff-order'}, dishes, orderForm(restaurant.id, customer, told, leaving, redraw))];
 }

@@ -26,7 +26,7 @@ export function regularOf(restaurant, form, menu, leaving) {
     const phone = form.phone.value.trim();
     const isCurrent = () => phone === form.phone.value.trim() && !leaving.aborted;
     try {
-      /** @type {Api<'Caller'>} */
+      /** @type {Api<'Regular'>} */
       const {lastOrder, lastDelivery, basket} = phone.replace(/\D/g, '').length < DIGITS_MIN ? {}
         : await ask('/v1/telephone-orders/callers', {restaurantId: restaurant.id, phone}, {signal: leaving});
       if (isCurrent()) {
@@ -38,11 +38,11 @@ export function regularOf(restaurant, form, menu, leaving) {
       isCurrent() && fill(element, complaint(problem));
     }
   };
-  /** @type {(order: Api<'Order'>, basket: NonNullable<Api<'Caller'>['basket']>) => HTMLElement} */
+  /** @type {(order: Api<'Order'>, basket: NonNullable<Api<'Regular'>['basket']>) => HTMLElement} */
   const offer = (order, {request, missing}) => {
     const repeat = () => {
       const dishes = new Map(menu().categories.flatMap(category => category.items).map(dish => [dish.id, dish]));
-      (request.lines ?? []).filter(line => dishes.has(line.itemId)).forEach(line => add(restaurant, lineAgain(line, dishes, menu())));
+      (request.lines ?? []).filter(line => dishes.has(line.itemId)).forEach(line => add(restaurant, lineAgain({choices: [], note: undefined, ...line}, dishes, menu())));
       const gone = [...order.lines.filter(line => !dishes.has(line.itemId)).map(line => line.name), ...missing.map(each => each.choice ?? each.name)];
       fill(element, gone.length > 0 && notice('warn', h('p', {}, t('No longer on the menu: {{dishes}}', {dishes: [...new Set(gone)].join(', ')}))));
     };

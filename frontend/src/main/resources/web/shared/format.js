@@ -57,7 +57,7 @@ export const typed = text => RIGHT_TO_LEFT.test(text) ? `\u2068${text}\u2069` : 
 export const partLabel = ({choice, choices = []}) => [choice, ...choices].join(' + ');
 
 /** The dish of a line, with its heading if another dish has the same name. */
-export const dishName = ({name, heading}) => heading ? `${typed(name)} (${typed(heading)})` : typed(name);
+export const dishName = ({name, heading = ''}) => heading ? `${typed(name)} (${typed(heading)})` : typed(name);
 
 /** The minutes and seconds that are left, like 8:05; 0:00 if the time is over. */
 export function clockLeft(millis) {

@@ -166,8 +166,7 @@ class WebPagesTest {
     assertThat(dutch.path("locale").asText()).isEqualTo("nl-GB");
     assertThat(dutch.at("/region/currency").asText()).isEqualTo("GBP");
     assertThat(dutch.path("taxName").asText()).isEqualTo("btw");
-    assertThat(dutch.at("/english/taxName").asText()).isEqualTo("VAT");
-    assertThat(dutch.at("/english/texts/Delivery_fee").asText()).isEqualTo("Delivery");
+    assertThat(dutch.path("texts").has("Cash up")).as("an owner's text").isFalse();
     assertThat(dutch.at("/texts/Tip").asText()).isEqualTo("Fooi");
     assertThat(dutch.path("texts").has("There is no shop at this address")).isFalse();
     JsonNode english = localeOf("/", BROWSER);

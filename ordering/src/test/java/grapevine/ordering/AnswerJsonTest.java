@@ -204,6 +204,8 @@ class AnswerJsonTest {
         null,
         null,
         null,
+        null,
+        null,
         null);
   }
 

@@ -31,7 +31,7 @@ record CounterOrderRequest(OrderRequest order, Counter counter) {
       throw new IllegalArgumentException(
           "service must be COLLECTION; enter a delivery as a telephone order");
     }
-    String name = table == null ? "" : TextCleaner.line(table);
+    String name = table == null ? "" : TextCleaner.line(table).strip();
     return new CounterOrderRequest(
         new OrderRequest(
             restaurantId,

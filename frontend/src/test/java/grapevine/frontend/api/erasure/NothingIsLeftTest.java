@@ -81,7 +81,7 @@ class NothingIsLeftTest {
         .noneMatch(shown -> shown.toString().contains(MARK));
     assertThat(people.read(VINE + "/takings").toString())
         .isEqualTo(takings.replace("Driver " + MARK, "Erased"));
-    assertThat(totals(receipts)).hasSize(5).isEqualTo(totals);
+    assertThat(totals(receipts)).hasSize(6).isEqualTo(totals);
     assertThat(people.read(VINE).path("reviewCount").asInt()).isZero();
     assertThat(people.read(paths.get(0)).path("items"))
         .allMatch(order -> order.path("erased").asBoolean() && order.path("postcode").isNull());

@@ -8,6 +8,7 @@ import grapevine.frontend.http.RequestRefused;
 import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.orders.ArrivalEstimate;
 import grapevine.ordering.orders.BasketLine;
+import grapevine.ordering.orders.Channel;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderRequest;
 import grapevine.ordering.orders.Quote;
@@ -56,6 +57,9 @@ class OrderToPlaceTest {
         new Hash128(1, 2),
         new Hash128(3, 4),
         NOW,
+        Channel.ONLINE,
+        null,
+        null,
         null,
         null,
         null);

@@ -393,8 +393,7 @@ paths:
       summary: Export up to 31 days of orders as a CSV file (owner, managers, operators)
       description: >-
         The export contains all orders of the chosen days, up to 20,000, as they are now. Its completed orders add up to the takings, unless an
-        operator has corrected an order on a later day, or an order was handed over before its day.
-        The VAT columns describe each order's total before refunds, whatever its
+        operator has corrected an order on a later day. The VAT columns describe each order's total before refunds, whatever its
         status, and `VAT before refunds (£)` is empty if no part has a stated rate. For a tax return, use `exportTakings` or `exportLedgerEntries`.
       x-roles: [its-owner, its-manager, OPERATOR]
       security: [{session: []}]
@@ -8527,7 +8526,7 @@ components:
         that money came back, and is owed. REFUND_REPAID: it was paid after all. REFUND_CANCELLED: the refund is neither paid nor owed. DISPUTE and
         DISPUTE_WON: a bank took money back, or returned it; the sale and its tax stay. ADJUSTMENT: see `cashUpDay`. Whatever happened below feature
         level 7 has the time of its sale. CASH_ROUNDING: what was gained or lost because cash is rounded, in `roundingPence`. An order that is handed
-        over before the day that it is for is sold at that time, if a majority can be reached.
+        over before the day that it is for has its entries at that time, if a majority can be reached.
     LedgerEntry:
       type: object
       additionalProperties: false

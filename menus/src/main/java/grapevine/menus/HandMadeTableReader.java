@@ -118,7 +118,8 @@ final class HandMadeTableReader {
     String size = known == null ? null : known.size();
     if (size == null && columns.all(ColumnRole.PRICE).size() > 1) {
       boolean isNamed = known == null || columns.isChosen(ColumnRole.PRICE);
-      String label = columns.label(column, findings.translator);
+      String label =
+          name.written() == null ? columns.label(column, findings.translator) : name.written();
       size = !isNamed ? null : known == null ? PriceGrid.variant(label, columns.currencies) : label;
     }
     return new PriceColumn(column, size, unit, true);

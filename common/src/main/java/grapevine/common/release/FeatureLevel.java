@@ -27,7 +27,8 @@ package grapevine.common.release;
  *       email address logs in, and a restaurant has an email address. Refunds, disputes and
  *       corrections have dates in a ledger, drivers hand in cash, and days are cashed up.
  *   <li>8: the fifth release. The cluster stores whether it is the demo, and its mail server and
- *       Stripe key.
+ *       Stripe key. Staff enter orders at the counter and for tables, cash is rounded, and a
+ *       delivery fee can be refunded by itself.
  * </ul>
  */
 public final class FeatureLevel {

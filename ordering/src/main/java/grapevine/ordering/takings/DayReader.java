@@ -62,9 +62,7 @@ record DayReader(
         until,
         row -> ledger(orders.of(row, Optional.empty())).ifPresent(visitor));
     for (String orderId : changedOrders()) {
-      ledger(orders.find(orderId))
-          .filter(order -> order.filedMillis() < from || order.filedMillis() > until)
-          .ifPresent(visitor);
+      ledger(orders.find(orderId)).filter(order -> !order.day().equals(day)).ifPresent(visitor);
     }
     each(
         RowIndex.SUBJECT,

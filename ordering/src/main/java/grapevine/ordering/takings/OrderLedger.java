@@ -117,12 +117,12 @@ public final class OrderLedger {
     return found;
   }
 
+  /** The day under which the order is filed. Its entries can be earlier. */
   BusinessDay day() {
-    return BusinessDay.at(orderMillis, zone);
+    return BusinessDay.at(filedMillis(), zone);
   }
 
-  /** The time under which the restaurant's list has the order. */
-  long filedMillis() {
+  private long filedMillis() {
     return found.progress().placed().indexEntry().atMillis();
   }
 

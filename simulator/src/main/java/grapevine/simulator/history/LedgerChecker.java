@@ -4,6 +4,7 @@ import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderPayment;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.orders.PriceBreakdown;
+import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.payments.ProviderStatus;
 import grapevine.ordering.payments.ProviderStatus.Refunded;
 import grapevine.ordering.takings.CashUp;
@@ -154,7 +155,11 @@ public final class LedgerChecker {
             .filter(OrderPayment.Refunded::automatic)
             .mapToLong(OrderPayment.Refunded::pence)
             .sum();
-    boolean wasPaidInFull = of(paid, PAID) - automaticPence >= order.totalPence();
+    // After a switch to paying at the door, all that is left of the card's money goes back by
+    // itself. That pays for nothing, however small a correction has made the total.
+    boolean isSwitched = order.payment().method() != PaymentMethod.ONLINE && automaticPence > 0;
+    long forOrderPence = isSwitched ? atDoorPence : of(paid, PAID) - automaticPence;
+    boolean wasPaidInFull = forOrderPence >= order.totalPence();
     if (status.isLost() || (wasPaidInFull && keptPence <= 0)) {
       require(of(left, GROSS) == 0 && of(left, TAX) == 0, WRONG_SALE, what, "is still sold");
     } else {

@@ -18,11 +18,13 @@ import grapevine.ordering.orders.QuoteRequest;
 import grapevine.ordering.payments.PaymentMethod;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * {@code /v1/telephone-orders} and {@code /v1/counter-orders}: let staff enter an order. Such an
  * order is priced and placed like any other, but is accepted immediately.
  */
+@NullMarked
 record StaffOrderApi(
     ClusterEndpointWrapper calls, PlaceOrderApi placing, OpenDataQueries openData) {
   void addTo(Router router) {

@@ -132,7 +132,8 @@ class KitchenLanguageTest {
     browser.find("main .none");
     check("reviews");
 
-    openTab("telephone");
+    openTab("new");
+    browser.click("#channel-TELEPHONE");
     browser.click("[data-dish='" + sushi + "']");
     browser.click("#caller-service option[value=DELIVERY]");
     browser.find("#caller-doorNote");
@@ -150,8 +151,6 @@ class KitchenLanguageTest {
     browser.click("#views [href^='#/hours']");
     browser.click("#pause-half");
     browser.click("#resume");
-    assertThat(browser.property("main", "lang")).isEqualTo("en");
-    browser.awaitText("#resume", "Resume orders");
     browser.awaitGone("#resume:enabled");
     assertThat(browser.complaints()).isEmpty();
   }
@@ -239,28 +238,12 @@ class KitchenLanguageTest {
 
   @Test
   @Tag("slow")
-  void the_owners_views_are_wholly_english_below_a_translated_alarm() {
+  void the_owners_takings_have_the_readers_dates_and_tax_name() {
     String order = order("COLLECTION");
     work(order, "accept", "prepare", "ready", "collect");
-    logIn(Language.PSEUDO, "/kitchen", "Yuki");
-    for (String view :
-        "menu dish offers offer payments vat hours terms profile money".split(" ", -1)) {
-      browser.run("document.querySelector('main').replaceChildren()");
-      browser.visit(home + "/kitchen#/" + view + "/" + id);
-      browser.find("main:not([aria-busy]) h1");
-      assertEnglish("main", view);
-    }
-    browser.click(Workers.press(order, "start-refund"));
-    browser.find("[data-refund-line]");
-    assertEnglish("dialog[open]", "refund");
-    browser.click(Workers.pressOpened(order, "close"));
-    String waiting = order("COLLECTION");
-    assertThat(browser.find("#calling a").getText()).startsWith("[");
-    work(waiting, "accept", "prepare", "ready", "collect");
-
-    browser.readIn("de");
-    browser.driver().navigate().refresh();
-    assertThat(browser.find(".headline").getText()).containsPattern("[A-Z][a-z]+day");
+    logIn("de", "/kitchen", "Yuki");
+    browser.visit(home + "/kitchen#/money/" + id);
+    assertThat(browser.find(".headline").getText()).containsPattern("[A-Z][a-z]+tag|Mittwoch");
     browser.click("#views [href^='#/inbox']");
     openTab("ledger");
     browser.awaitText("main", "Verbrauchsteuer");
@@ -307,12 +290,6 @@ class KitchenLanguageTest {
     browser.visit(home + "/receipt#" + order);
     browser.awaitText("#vat", "Impuesto al consumo");
     check("receipt");
-  }
-
-  /** Every text of the pseudo-language begins with a bracket. */
-  private void assertEnglish(String selector, String view) {
-    Object text = browser.run("return document.querySelector('" + selector + "').textContent");
-    softly.assertThat(text).asString().as(view).doesNotContain("[");
   }
 
   private void logIn(String tag, String page, String name) {

@@ -27,15 +27,15 @@ export function ticket(first, board) {
   const action = h('div', {class: 'next'});
   const badges = h('div', {class: 'badges'});
   const what = h('div', {class: 'what'});
-  const courier = h('p', {class: 'courier'});
+  const courier = h('span', {class: 'courier'});
   const marks = h('div', {class: 'marks'});
   const due = h('p', {class: 'owing'});
   const isWorker = cooksAt(first.restaurantId);
   const delivery = isWorker ? deliverySteps(command, false) : null;
-  const element = h('li', {class: first.service === 'DELIVERY' ? 'ticket delivery-card' : 'ticket', 'data-order': first.id},
+  const element = h('li', {class: 'ticket', 'data-order': first.id},
     h('div', {class: 'top'}, box,
       button(first.number, () => board.open(now), {class: 'number', 'data-do': 'open', 'aria-haspopup': 'dialog'}), time),
-    badges, what, marks, courier, h('div', {class: 'bottom'}, due, action, delivery, said));
+    badges, what, marks, h('p', {class: 'reach'}, phoneOf(first), courier), h('div', {class: 'bottom'}, due, action, delivery, said));
   let now = first;
   let talk = {unread: 0, mentionsAllergy: false};
   let shown = '';
@@ -47,7 +47,7 @@ export function ticket(first, board) {
       now.checkId && h('strong', {class: 'mark bad check-id'}, t('Check ID')),
       talk.unread > 0 && h('strong', {class: 'mark warn'}, t('{{count}} new messages', {count: talk.unread})),
       now.byTelephone && h('span', {class: 'soft'}, t('By telephone')),
-      h('span', {class: 'whose'}, nameAndPhone(now)));
+      h('span', {class: 'whose'}, nameOf(now)));
     const soldOut = UNCOOKED.includes(now.status) ? linesLeft(now).flatMap(dishesIn).filter(dish => board.isSoldOut(dish.itemId)) : [];
     const unlisted = now.service === 'DELIVERY' && unlistedPostcode(now.postcode, board.areas());
     fill(marks, outdatedMark(now),
@@ -106,8 +106,9 @@ const timeLeft = millis => millis < WARN_MILLIS ? t('{{time}} left', {time: cloc
 const serviceBadge = order => h('strong', order.service === 'DELIVERY' ? {class: 'service delivery', 'data-icon': 'bike'}
   : {class: 'service', 'data-icon': order.table ? 'home' : 'bag'}, serviceOf(order));
 
-const nameAndPhone = order => order.erased ? ERASED : order.deliverTo
-  ? [h('bdi', {}, order.deliverTo.name), order.deliverTo.phone && h('bdi', {}, order.deliverTo.phone)] : !order.atCounter && t('No name');
+const nameOf = order => order.erased ? ERASED : order.deliverTo ? h('bdi', {}, order.deliverTo.name) : !order.atCounter && t('No name');
+
+const phoneOf = ({deliverTo}) => deliverTo?.phone && h('bdi', {}, deliverTo.phone);
 
 function next(order, command, promised) {
   const press = (label, name, body) => button(label, () => command(name, body), {class: 'main', 'data-do': name});

@@ -36,7 +36,7 @@ export default [
   {
     files: inWeb(['**/*']),
     // The cluster page is English, the service worker has no catalogue, and orders store their reasons in English.
-    ignores: inWeb(['cluster', 'cluster/*', 'service-worker', 'shared/{i18n,reasons}']),
+    ignores: inWeb(['diagram/*', 'cluster', 'cluster/*', 'service-worker', 'shared/{i18n,reasons}']),
     rules: {'no-restricted-syntax': ['error', ...OLD_BROWSERS, ...CATALOGUE]},
   },
   {

@@ -7,6 +7,7 @@ import grapevine.frontend.api.CallerPermissions;
 import grapevine.frontend.api.ClusterEndpointWrapper;
 import grapevine.frontend.api.Paging;
 import grapevine.frontend.api.PathIds;
+import grapevine.frontend.api.orders.PastOrders;
 import grapevine.frontend.http.ApiRequest;
 import grapevine.frontend.http.QueryParameters;
 import grapevine.frontend.http.Reply;

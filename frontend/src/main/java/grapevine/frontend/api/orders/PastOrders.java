@@ -1,4 +1,4 @@
-package grapevine.frontend.api.takings;
+package grapevine.frontend.api.orders;
 
 import grapevine.frontend.api.ApiCallContext;
 import grapevine.frontend.http.QueryParameters;
@@ -14,8 +14,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** Reads a restaurant's orders page by page, newest first, starting at a given day. */
+@NullMarked
 public record PastOrders(ApiCallContext call, String restaurantId) {
   /** The most orders that one request searches. */
   public static final int SEARCHED_MAX = 2_000;
@@ -27,7 +30,7 @@ public record PastOrders(ApiCallContext call, String restaurantId) {
   }
 
   /** The cursor of a list that starts with the last order of this day. */
-  static String cursorAtEndOf(BusinessDay day) {
+  public static String cursorAtEndOf(BusinessDay day) {
     return CursorCodec.encode(ListCursor.endOf(day.endMillis() - 1));
   }
 
@@ -41,7 +44,7 @@ public record PastOrders(ApiCallContext call, String restaurantId) {
    *
    * @param most this refuses the request if the days have more orders
    */
-  CompletableFuture<List<Order>> ofDays(BusinessDay from, BusinessDay to, int most) {
+  public CompletableFuture<List<Order>> ofDays(BusinessDay from, BusinessDay to, int most) {
     List<Order> orders = new ArrayList<>();
     return readSince(
             from,
@@ -58,7 +61,8 @@ public record PastOrders(ApiCallContext call, String restaurantId) {
    * day under which it is filed: when the kitchen has to see it. The order itself does not say that
    * time, so the list is cut where the list of the day before begins.
    */
-  CompletableFuture<Void> readSince(BusinessDay from, String cursor, Reader reader) {
+  public CompletableFuture<Void> readSince(
+      BusinessDay from, @Nullable String cursor, Reader reader) {
     Set<String> earlier = new HashSet<>();
     Reader cutting =
         (page, durability) -> {
@@ -89,7 +93,7 @@ public record PastOrders(ApiCallContext call, String restaurantId) {
   /**
    * @param cursor null for the newest orders
    */
-  public CompletableFuture<Void> read(String cursor, Reader reader) {
+  public CompletableFuture<Void> read(@Nullable String cursor, Reader reader) {
     OrderQuery.ListKitchenOrders query =
         new OrderQuery.ListKitchenOrders(
             restaurantId, call.viewer(), false, Query.MAX_LIMIT, cursor);

@@ -61,8 +61,8 @@ final class OtherEngine implements AutoCloseable {
             .redirectErrorStream(true)
             .redirectOutput(home.resolve("driver.log").toFile())
             .start();
-    // A proxy at a closed port keeps Firefox from calling its maker. It does not apply to
-    // 127.0.0.1.
+    // The driver's port is no real proxy, so naming it keeps Firefox from calling its maker.
+    // A proxy does not apply to 127.0.0.1.
     Map<String, Object> firefox =
         Map.of(
             "args",

@@ -110,8 +110,6 @@ export function restaurantLines(address, postcode) {
   return postcode && town && region.address === 'STREET_POSTCODE_TOWN' ? [street, `${postcode} ${town}`] : addressLines({line1: address}, postcode);
 }
 
-export const plural = (count, one, many = one + 's') => `${count} ${count === 1 ? one : many}`;
-
 export const rating = (value, count) => value === null ? t('No reviews yet') : `★ ${tenths(value)} (${count})`;
 
 export const capital = text => text.charAt(0).toUpperCase() + text.slice(1);

@@ -43,7 +43,7 @@ const SELECTED = {
 export function copying(input, what) {
   const said = h('span', {role: 'status'});
   const copy = async () => {
-    said.textContent = await isCopied(input) ? t('Copied.') : SELECTED[what] ?? SELECTED.text;
+    said.textContent = await isCopied(input) ? t('Copied.') : SELECTED[what];
   };
   return [button(t('Copy'), copy, {'data-do': 'copy'}), said];
 }

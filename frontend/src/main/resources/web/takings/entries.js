@@ -16,7 +16,7 @@ const ENTRIES_AT_ONCE = 50;
 /** The label of one entry and of several, if that differs. */
 const KINDS = {
   SALE: [t('Sale'), t('Sales')],
-  SHORTENING: [t('Items removed'), t('Items removed')],
+  SHORTENING: [t('Items removed')],
   CORRECTION: [t('Correction'), t('Corrections')],
   CANCELLATION: [t('Cancellation'), t('Cancellations')],
   REFUND: [t('Refund'), t('Refunds')],

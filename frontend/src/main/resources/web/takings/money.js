@@ -84,7 +84,7 @@ function sections({takings, entries, debts}, orders, {id, path, period, leaving,
   const day = entries && {path, day: period.from, read: () => read(path, period, leaving), changed};
   const isEmpty = ledger ? ledger.kinds.length === 0 : takings.orders === 0;
   const hours = ledger?.hours.length > 0 && hourChart(ledger);
-  const vat = ledger && !isEmpty && vatPanel(ledger);
+  const vat = ledger && !isEmpty && vatPanel(ledger.totals);
   return [
     headline(takings, period, drivers), debtsNotice(id, debts, period), takings.money && warnings(takings.money), ledger && adjustmentsNotice(ledger, entries, drivers),
     day ? [sideBySide(hours, vat), sideBySide(driversPanel(drivers, day), cashUpPanel(takings, day))]
@@ -120,7 +120,7 @@ const warnings = ({underWayPence, owedPence, overpaidPence, unpaidPence}) => h('
 const TOTAL = {class: 'total'};
 
 /** Tips and sales without a rate have no net amount. They follow a subtotal, so that each row adds up across. */
-function vatPanel({totals}) {
+function vatPanel(totals) {
   const {roundingPence = 0} = totals;
   const unratedPence = totals.unratedPence - roundingPence;
   const netPence = totals.rates.reduce((pence, rate) => pence + rate.netPence, 0);

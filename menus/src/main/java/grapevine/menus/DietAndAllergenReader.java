@@ -1,6 +1,5 @@
 package grapevine.menus;
 
-import grapevine.menus.ImportReport.Kind;
 import grapevine.menus.ImportedDishBuilder.Claims;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -270,8 +269,7 @@ final class DietAndAllergenReader {
   private void unread(TableRow row, int column, String cell) {
     String text = MenuTextCleaner.plain(MenuTextCleaner.shown(cell));
     if (text != null && !text.matches("[-–]") && !MenuWords.PHRASES.means(text, "none")) {
-      findings.unused(
-          Kind.VALUE, findings.labelled(findings.label(columns, column), text), row.number());
+      findings.unusedCell(columns, column, text, row.number());
     }
   }
 }

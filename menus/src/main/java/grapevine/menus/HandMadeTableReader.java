@@ -1,6 +1,5 @@
 package grapevine.menus;
 
-import grapevine.menus.ImportReport.Kind;
 import grapevine.menus.ImportedDishBuilder.SizeDetails;
 import grapevine.menus.PriceColumnName.PriceColumn;
 import grapevine.menus.SkippedRow.Reason;
@@ -273,10 +272,7 @@ final class HandMadeTableReader {
         dish.addSize(row.number(), sizeName(size, price.size()), amount, details);
         priced++;
       } else if (!PriceGrid.isLeftEmpty(row.text(price.column()))) {
-        findings.unused(
-            Kind.VALUE,
-            findings.labelled(findings.label(columns, price.column()), row.text(price.column())),
-            row.number());
+        findings.unusedCell(columns, price.column(), row.text(price.column()), row.number());
       }
     }
     if (priced == 0) {

@@ -101,7 +101,7 @@ final class ImportCollector {
     left(new SkippedRow(row, name, price.reason(), price.currency()));
     hasPriceWithoutTax |= price.kind() == ParsedPrice.Kind.WITHOUT_TAX;
     if (price.doubt() != null) {
-      String doubt = ownerTranslator.text(price.doubt().key(), price.doubt().values());
+      String doubt = price.doubt().in(ownerTranslator.language());
       String text = labelled(MenuTextCleaner.shown(name), doubt + ".");
       unused.add(new UnusedContent(Kind.VALUE, text, row));
     }
@@ -155,6 +155,11 @@ final class ImportCollector {
   /** As in "Diet: paleo". French has a space before the colon. */
   String labelled(String label, String text) {
     return text("{{label}}: {{text}}", label, text);
+  }
+
+  /** Reports a cell that was not understood, under its column's label. */
+  void unusedCell(Columns of, int column, String text, Integer row) {
+    unused(Kind.VALUE, labelled(label(of, column), text), row);
   }
 
   String label(Columns of, int column) {

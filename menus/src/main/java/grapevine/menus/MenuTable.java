@@ -166,10 +166,7 @@ final class MenuTable {
                   || (AvailabilityParser.isOff(cell) && !AvailabilityParser.isNo(cell))
               : AvailabilityParser.isOff(cell);
       if (!AvailabilityParser.isKnown(cell)) {
-        findings.unused(
-            Kind.VALUE,
-            findings.labelled(findings.label(columns, column), row.text(column)),
-            row.number());
+        findings.unusedCell(columns, column, row.text(column), row.number());
       }
     }
     return isOff;

@@ -1,5 +1,6 @@
 package grapevine.menus;
 
+import grapevine.common.region.Phrase;
 import grapevine.menus.SkippedRow.Reason;
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -26,9 +27,7 @@ record ParsedPrice(
     long maxPence,
     boolean saysMajor,
     String currency,
-    Doubt doubt) {
-  /** A text of the catalogue. */
-  record Doubt(String key, Map<String, ?> values) {}
+    Phrase doubt) {
 
   enum Kind {
     MISSING,
@@ -49,8 +48,7 @@ record ParsedPrice(
           0,
           true,
           null,
-          new Doubt(
-              "the price is marked as without tax. Write the price that customers pay", Map.of()));
+          Phrase.of("the price is marked as without tax. Write the price that customers pay"));
 
   private static final MenuWords TAX = new MenuWords("tax");
   private static final Pattern TAX_INCLUDED =
@@ -77,9 +75,9 @@ record ParsedPrice(
       return new ParsedPrice(
           kind, number, currencies.digits(), currencies.maxPence(), saysMajor, null, null);
     }
-    Doubt doubt =
+    Phrase doubt =
         hasFraction(number) && hasFraction(number.round(MathContext.DECIMAL32))
-            ? new Doubt(
+            ? Phrase.of(
                 "{{number}} has decimals, but {{currency}} have none. Write a whole number",
                 Map.of("number", number, "currency", currencies.words.major()))
             : null;
@@ -93,7 +91,7 @@ record ParsedPrice(
         doubt);
   }
 
-  private static ParsedPrice unclear(boolean saysMajor, Doubt doubt) {
+  private static ParsedPrice unclear(boolean saysMajor, Phrase doubt) {
     return new ParsedPrice(Kind.UNCLEAR, null, 0, 0, saysMajor, null, doubt);
   }
 

@@ -1,5 +1,6 @@
 package grapevine.menus;
 
+import grapevine.common.region.Phrase;
 import java.math.BigDecimal;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -68,9 +69,9 @@ final class PriceNumberParser {
   }
 
   /** Why a number such as "1.200" cannot be read; null for any other text. */
-  static ParsedPrice.Doubt doubt(String text) {
+  static Phrase doubt(String text) {
     return AMBIGUOUS.matcher(text).matches()
-        ? new ParsedPrice.Doubt(
+        ? Phrase.of(
             "the mark in {{number}} may separate thousands or decimals. Write the price with two decimals, or without the mark",
             Map.of("number", text))
         : null;

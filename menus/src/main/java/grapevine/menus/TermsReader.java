@@ -173,10 +173,7 @@ final class TermsReader {
 
   private void unread(TableRow row, int column) {
     if (row.text(column) != null) {
-      findings.unused(
-          Kind.VALUE,
-          findings.labelled(findings.label(columns, column), row.text(column)),
-          row.number());
+      findings.unusedCell(columns, column, row.text(column), row.number());
     }
   }
 }

@@ -82,7 +82,7 @@ final class BackupOptions {
     OfficeService.Chosen chosen =
         Objects.requireNonNull(
             api.office(
-                    new OfficeCall(OfficeCall.Kind.SET_BACKUPS, null, edit, null),
+                    new OfficeCall(OfficeCall.Kind.SET_BACKUPS, null, edit, null, null),
                     OfficeService.Backups.class)
                 .settings());
     System.out.println("Backups go to " + chosen.destination() + ".");

@@ -1,6 +1,5 @@
 package grapevine.serve;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.common.HostPort;
 import grapevine.common.Json;
 import grapevine.common.machine.MachineSettings;
@@ -189,7 +188,7 @@ final class Machine implements AutoCloseable {
           admission.answer(Json.read(body, MachineAdmission.Request.class), members);
       case STATUS -> MachineStatus.of(settings, members, https);
       case OfficeCall.PATH ->
-          Objects.requireNonNull(office).answer(Json.read(body, ObjectNode.class));
+          Objects.requireNonNull(office).answer(Json.read(body, OfficeCall.class));
       case MachineReport.PATH -> Objects.requireNonNull(office).report();
       case CERTIFICATE ->
           https

@@ -2,11 +2,10 @@ package grapevine.serve;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import grapevine.common.Json;
 import grapevine.common.machine.OfficeCall;
 import grapevine.common.net.OutboundDestination;
 import grapevine.common.region.Language;
+import grapevine.common.region.Phrase;
 import grapevine.common.time.HostClock;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.Rfc3339;
@@ -15,7 +14,6 @@ import grapevine.ordering.connections.Connections;
 import grapevine.ordering.connections.Safeguards;
 import grapevine.ordering.connections.SetSafeguards;
 import grapevine.ordering.state.CommittedStateSource;
-import grapevine.ordering.text.Phrase;
 import grapevine.ordering.text.TextCleaner;
 import grapevine.ordering.webhooks.WebhookStorageSchema;
 import grapevine.replica.RunningReplica;
@@ -101,14 +99,9 @@ final class OfficeService {
     return monitor.report();
   }
 
-  /**
-   * @param request an {@link OfficeCall}, with the field "language" unless its reader wants English
-   */
-  Object answer(ObjectNode request) throws MachineEndpoint.Refused {
+  Object answer(OfficeCall call) throws MachineEndpoint.Refused {
     Language language =
-        Language.find(request.path("language").asText()).orElseGet(Language::english);
-    request.remove("language");
-    OfficeCall call = Json.read(Json.bytes(request), OfficeCall.class);
+        Optional.ofNullable(call.language()).flatMap(Language::find).orElseGet(Language::english);
     try {
       return switch (call.kind()) {
         case PROBLEMS -> problems(language);

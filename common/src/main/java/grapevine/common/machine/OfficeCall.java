@@ -1,5 +1,6 @@
 package grapevine.common.machine;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,9 +10,14 @@ import org.jspecify.annotations.Nullable;
  * @param by the operator's account; null for the cluster's credential
  * @param backups only with {@link Kind#SET_BACKUPS}
  * @param pingUrl only with {@link Kind#SET_PING}; null stops the pings
+ * @param language the tag of the reader's language; null, and then not written, for English
  */
 public record OfficeCall(
-    Kind kind, @Nullable String by, @Nullable BackupEdit backups, @Nullable String pingUrl) {
+    Kind kind,
+    @Nullable String by,
+    @Nullable BackupEdit backups,
+    @Nullable String pingUrl,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String language) {
   public static final String PATH = "/machine/office";
 
   public enum Kind {
@@ -42,6 +48,6 @@ public record OfficeCall(
   }
 
   public static OfficeCall of(Kind kind) {
-    return new OfficeCall(kind, null, null, null);
+    return new OfficeCall(kind, null, null, null, null);
   }
 }

@@ -1,6 +1,6 @@
 package grapevine.frontend.photo;
 
-import grapevine.ordering.text.Phrase;
+import grapevine.common.region.Phrase;
 import java.util.Map;
 
 /**

@@ -1,5 +1,6 @@
 package grapevine.ordering.text;
 
+import grapevine.common.region.Phrase;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

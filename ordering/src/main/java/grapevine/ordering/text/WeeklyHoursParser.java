@@ -1,5 +1,6 @@
 package grapevine.ordering.text;
 
+import grapevine.common.region.Phrase;
 import grapevine.common.region.Translator;
 import java.time.DayOfWeek;
 import java.util.ArrayList;

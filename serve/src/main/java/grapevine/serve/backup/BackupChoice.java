@@ -1,9 +1,9 @@
 package grapevine.serve.backup;
 
 import grapevine.common.machine.OfficeCall;
+import grapevine.common.region.Phrase;
 import grapevine.common.security.SecretBox;
 import grapevine.ordering.connections.Safeguards;
-import grapevine.ordering.text.Phrase;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;

@@ -1,7 +1,7 @@
 package grapevine.serve.backup;
 
+import grapevine.common.region.Phrase;
 import grapevine.database.DiskFullCheck;
-import grapevine.ordering.text.Phrase;
 import java.util.Map;
 
 /** A backup or a restore has failed. The message holds no secret. */

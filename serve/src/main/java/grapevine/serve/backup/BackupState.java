@@ -1,7 +1,7 @@
 package grapevine.serve.backup;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import grapevine.ordering.text.Phrase;
+import grapevine.common.region.Phrase;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 

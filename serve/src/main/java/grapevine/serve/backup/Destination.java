@@ -1,8 +1,8 @@
 package grapevine.serve.backup;
 
 import grapevine.common.HostPort;
+import grapevine.common.region.Phrase;
 import grapevine.ordering.Bounds;
-import grapevine.ordering.text.Phrase;
 import grapevine.ordering.text.TextCleaner;
 import java.nio.file.Path;
 import java.util.Locale;

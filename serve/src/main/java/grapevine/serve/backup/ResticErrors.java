@@ -1,6 +1,6 @@
 package grapevine.serve.backup;
 
-import grapevine.ordering.text.Phrase;
+import grapevine.common.region.Phrase;
 import grapevine.ordering.text.TextCleaner;
 import grapevine.serve.backup.BackupFailure.Kind;
 import java.time.Duration;

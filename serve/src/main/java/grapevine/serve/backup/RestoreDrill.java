@@ -1,8 +1,8 @@
 package grapevine.serve.backup;
 
+import grapevine.common.region.Phrase;
 import grapevine.database.Folders;
 import grapevine.ordering.erasure.ErasureList;
-import grapevine.ordering.text.Phrase;
 import grapevine.replica.RunningReplica;
 import grapevine.serve.host.ShopDirectory;
 import java.io.IOException;

@@ -1,10 +1,10 @@
 package grapevine.serve.problems;
 
+import grapevine.common.region.Phrase;
 import grapevine.common.security.ClusterKey;
 import grapevine.common.time.HostClock;
 import grapevine.ordering.connections.Connections;
 import grapevine.ordering.state.CommittedStateSource;
-import grapevine.ordering.text.Phrase;
 import grapevine.ordering.webhooks.WebhookStorageSchema;
 import grapevine.replica.RunningReplica;
 import grapevine.replica.outside.SsrfSafeHttpClient;

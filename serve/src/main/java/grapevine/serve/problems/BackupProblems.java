@@ -1,7 +1,7 @@
 package grapevine.serve.problems;
 
+import grapevine.common.region.Phrase;
 import grapevine.ordering.connections.Safeguards;
-import grapevine.ordering.text.Phrase;
 import grapevine.serve.backup.BackupJob;
 import grapevine.serve.backup.BackupState;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package grapevine.serve.problems;
 
+import grapevine.common.region.Phrase;
 import grapevine.common.time.HostClock;
-import grapevine.ordering.text.Phrase;
 import grapevine.serve.host.RetryTimer;
 import java.io.IOException;
 import java.net.HttpURLConnection;

@@ -1,7 +1,7 @@
 package grapevine.serve.problems;
 
 import grapevine.common.machine.MachineSettings;
-import grapevine.ordering.text.Phrase;
+import grapevine.common.region.Phrase;
 import grapevine.protocol.Member;
 import grapevine.replica.member.MemberListResponse;
 import grapevine.serve.https.CertificateKeeper;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.region.Language;
-import grapevine.ordering.text.Phrase;
+import grapevine.common.region.Phrase;
 import org.jspecify.annotations.Nullable;
 
 /**

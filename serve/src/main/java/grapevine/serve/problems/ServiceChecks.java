@@ -1,5 +1,6 @@
 package grapevine.serve.problems;
 
+import grapevine.common.region.Phrase;
 import grapevine.common.time.HostClock;
 import grapevine.ordering.accounts.FactReader;
 import grapevine.ordering.cluster.Settings;
@@ -9,7 +10,6 @@ import grapevine.ordering.mail.MailSender;
 import grapevine.ordering.payments.PaymentProvider;
 import grapevine.ordering.payments.ProviderListPage;
 import grapevine.ordering.state.CommittedStateSource;
-import grapevine.ordering.text.Phrase;
 import grapevine.replica.RunningReplica;
 import grapevine.replica.connections.OutsideServices;
 import grapevine.replica.mail.SmtpSender;

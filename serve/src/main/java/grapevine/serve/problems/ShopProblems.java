@@ -1,5 +1,6 @@
 package grapevine.serve.problems;
 
+import grapevine.common.region.Phrase;
 import grapevine.ordering.accounts.FactReader;
 import grapevine.ordering.cluster.Settings;
 import grapevine.ordering.erasure.Erasure;
@@ -9,7 +10,6 @@ import grapevine.ordering.restaurants.Restaurant;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.state.WorkListRange;
-import grapevine.ordering.text.Phrase;
 import grapevine.ordering.text.TextCleaner;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.Json;
 import grapevine.common.region.Language;
+import grapevine.common.region.Phrase;
 import grapevine.common.time.VirtualTime;
 import grapevine.ordering.connections.Safeguards;
-import grapevine.ordering.text.Phrase;
 import grapevine.protocol.Member;
 import grapevine.replica.member.MemberListResponse;
 import grapevine.serve.backup.BackupState;

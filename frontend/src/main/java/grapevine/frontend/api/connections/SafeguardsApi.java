@@ -1,7 +1,6 @@
 package grapevine.frontend.api.connections;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.common.Json;
 import grapevine.common.kitchen.Side;
 import grapevine.common.machine.OfficeCall;
@@ -59,13 +58,10 @@ record SafeguardsApi(ClusterEndpointWrapper calls, ConnectionClient cluster) {
       Kind kind,
       OfficeCall.@Nullable BackupEdit backups,
       @Nullable String pingUrl) {
-    ObjectNode fields =
-        Json.mapper()
-            .valueToTree(new OfficeCall(kind, PrivilegedActionAuditor.by(call), backups, pingUrl));
-    if (!call.request().language().equals(Language.english())) {
-      fields.put("language", call.request().language().tag());
-    }
-    byte[] request = Json.bytes(fields);
+    Language language = call.request().language();
+    String tag = language.equals(Language.english()) ? null : language.tag();
+    byte[] request =
+        Json.bytes(new OfficeCall(kind, PrivilegedActionAuditor.by(call), backups, pingUrl, tag));
     return cluster
         .loop()
         .view()

@@ -1,5 +1,6 @@
 package grapevine.frontend.api.restaurants;
 
+import grapevine.common.region.Phrase;
 import grapevine.menus.DietMarks;
 import grapevine.menus.ImportedChoice;
 import grapevine.menus.ImportedDish;
@@ -9,7 +10,6 @@ import grapevine.ordering.restaurants.Menu;
 import grapevine.ordering.restaurants.RestaurantEdit.MenuDish;
 import grapevine.ordering.restaurants.StaffDishView;
 import grapevine.ordering.restaurants.Variants;
-import grapevine.ordering.text.Phrase;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;

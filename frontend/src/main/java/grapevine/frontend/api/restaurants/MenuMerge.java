@@ -1,6 +1,7 @@
 package grapevine.frontend.api.restaurants;
 
 import grapevine.common.region.Language;
+import grapevine.common.region.Phrase;
 import grapevine.menus.DietMarks;
 import grapevine.menus.ImportedDish;
 import grapevine.menus.ImportedTerms;
@@ -15,7 +16,6 @@ import grapevine.ordering.restaurants.RestaurantConfiguration;
 import grapevine.ordering.restaurants.RestaurantEdit.MenuDish;
 import grapevine.ordering.restaurants.Slug;
 import grapevine.ordering.restaurants.StaffDishView;
-import grapevine.ordering.text.Phrase;
 import grapevine.ordering.text.TextCleaner;
 import java.text.Normalizer;
 import java.util.ArrayList;

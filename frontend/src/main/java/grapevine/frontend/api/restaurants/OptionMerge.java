@@ -1,5 +1,6 @@
 package grapevine.frontend.api.restaurants;
 
+import grapevine.common.region.Phrase;
 import grapevine.menus.ImportedChoice;
 import grapevine.menus.ImportedDish;
 import grapevine.menus.ImportedOption;
@@ -12,7 +13,6 @@ import grapevine.ordering.restaurants.RestaurantConfiguration;
 import grapevine.ordering.restaurants.Slug;
 import grapevine.ordering.restaurants.StaffDishView;
 import grapevine.ordering.text.FoldedText;
-import grapevine.ordering.text.Phrase;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -4,6 +4,7 @@ import static grapevine.frontend.api.restaurants.RestaurantEditErrors.unless;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import grapevine.common.region.Phrase;
 import grapevine.common.region.Region;
 import grapevine.frontend.api.places.PostcodeField;
 import grapevine.frontend.http.ProblemCode;
@@ -14,7 +15,6 @@ import grapevine.ordering.restaurants.DeliveryTerms.Band;
 import grapevine.ordering.restaurants.DeliveryTerms.DistrictFee;
 import grapevine.ordering.restaurants.DeliveryTerms.Zone;
 import grapevine.ordering.text.HoursParser;
-import grapevine.ordering.text.Phrase;
 import grapevine.ordering.text.WeeklyHoursParser;
 import java.time.DateTimeException;
 import java.time.ZoneId;

@@ -1,12 +1,12 @@
 package grapevine.frontend.api.takings;
 
 import grapevine.common.region.AccountingDefaults;
+import grapevine.common.region.Phrase;
 import grapevine.common.region.Region;
 import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.QueryParameters;
 import grapevine.menus.CsvFileWriter;
 import grapevine.ordering.takings.LedgerReport;
-import grapevine.ordering.text.Phrase;
 import java.time.LocalDate;
 import java.time.format.DateTimeFormatter;
 import java.util.LinkedHashSet;

@@ -1,11 +1,11 @@
 package grapevine.frontend.api.takings;
 
+import grapevine.common.region.Phrase;
 import grapevine.common.region.Region;
 import grapevine.frontend.http.QueryParameters;
 import grapevine.ordering.takings.LedgerAmounts;
 import grapevine.ordering.takings.LedgerReport;
 import grapevine.ordering.takings.ReportedPaymentMethod;
-import grapevine.ordering.text.Phrase;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -1,12 +1,12 @@
 package grapevine.frontend.api.takings;
 
 import grapevine.common.region.AccountingDefaults;
+import grapevine.common.region.Phrase;
 import grapevine.common.region.Region;
 import grapevine.frontend.http.QueryParameters;
 import grapevine.ordering.TaxRate;
 import grapevine.ordering.takings.LedgerAmounts;
 import grapevine.ordering.takings.LedgerReport;
-import grapevine.ordering.text.Phrase;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;

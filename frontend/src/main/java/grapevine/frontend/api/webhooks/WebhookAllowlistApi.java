@@ -1,6 +1,7 @@
 package grapevine.frontend.api.webhooks;
 
 import grapevine.common.net.OutboundDestination;
+import grapevine.common.region.Phrase;
 import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.ApiCallContext;
 import grapevine.frontend.api.ClusterEndpointWrapper;
@@ -10,7 +11,6 @@ import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
 import grapevine.ordering.Bounds;
-import grapevine.ordering.text.Phrase;
 import grapevine.ordering.webhooks.SetAddressAllowlist;
 import grapevine.ordering.webhooks.WebhookQuery;
 import java.util.LinkedHashSet;

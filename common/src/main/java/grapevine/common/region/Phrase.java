@@ -1,8 +1,7 @@
-package grapevine.ordering.text;
+package grapevine.common.region;
 
 import grapevine.common.InvalidFieldException;
 import grapevine.common.Placeholders;
-import grapevine.common.region.Language;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;

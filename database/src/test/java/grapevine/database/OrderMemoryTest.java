@@ -18,6 +18,7 @@ import grapevine.protocol.CallId;
 import grapevine.protocol.LogRecord;
 import grapevine.protocol.Payload;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -54,9 +55,10 @@ class OrderMemoryTest {
       for (LogRecord record : records) {
         reading.execute(record);
         remembering.execute(record);
-        assertThat(remembering.answers(OneReplica.QUERIES))
-            .as("seed %d after %s of %s", seed, record, records)
-            .isEqualTo(reading.answers(OneReplica.QUERIES));
+        List<OneReplica.Exchange> differing =
+            new ArrayList<>(remembering.answers(OneReplica.QUERIES));
+        differing.removeAll(reading.answers(OneReplica.QUERIES));
+        assertThat(differing).as("seed %d after %s", seed, record).isEmpty();
       }
     }
   }

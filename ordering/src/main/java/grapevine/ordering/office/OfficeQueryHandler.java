@@ -73,13 +73,16 @@ public record OfficeQueryHandler(
     int looked = 0;
     for (String id :
         restaurantIds().tailSet(Objects.requireNonNullElse(seek.cursor(), ALL), true)) {
+      Optional<Restaurant> restaurant = kitchens.card(id).map(RestaurantSearchEntry::restaurant);
+      // The ids include those of newer states and of replaced updates. They must not show.
+      if (restaurant.isEmpty()) {
+        continue;
+      }
       if (looked == LOOKS_MAX || found.size() == Query.DEFAULT_LIMIT) {
         return new OfficeQuery.RestaurantResults(found, id, looked);
       }
       looked++;
-      Optional<Restaurant> restaurant = kitchens.card(id).map(RestaurantSearchEntry::restaurant);
-      if (restaurant.isPresent()
-          && (id.equals(seek.text()) || matches(text, restaurant.get().shownProfile()))) {
+      if (id.equals(seek.text()) || matches(text, restaurant.get().shownProfile())) {
         found.add(entry(restaurant.get()));
       }
     }

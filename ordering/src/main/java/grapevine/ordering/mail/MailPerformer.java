@@ -1,5 +1,6 @@
 package grapevine.ordering.mail;
 
+import grapevine.common.Placeholders;
 import grapevine.common.region.Language;
 import grapevine.common.region.Translator;
 import grapevine.ordering.accounts.FactReader;
@@ -19,6 +20,7 @@ import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.CommittedStateSource;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
@@ -200,7 +202,7 @@ public record MailPerformer(MailSender sender, MailTokensAndHashes keys, boolean
     }
     return Optional.of(
         taskId.equals(admitted.refusedTask())
-            ? AttemptResult.givenUp("Not sent: " + admitted.hindrance().note())
+            ? AttemptResult.givenUp(notSent(admitted.hindrance()))
             : AttemptResult.later(nowMillis)
                 .finding(
                     new CheckMailRateLimit(
@@ -214,11 +216,15 @@ public record MailPerformer(MailSender sender, MailTokensAndHashes keys, boolean
 
   private static Draft stopped(HashedRecipient to, long nowMillis) {
     return Draft.unsent(
-        AttemptResult.givenUp("Not sent: " + UnsentReason.STOPPED.note())
+        AttemptResult.givenUp(notSent(UnsentReason.STOPPED))
             .finding(keptBack(to, UnsentReason.STOPPED, nowMillis)));
   }
 
   private static RecordUnsentMail keptBack(HashedRecipient to, UnsentReason why, long nowMillis) {
     return new RecordUnsentMail(to.personId(), to.hashes().address(), why, nowMillis);
+  }
+
+  private static String notSent(UnsentReason reason) {
+    return Placeholders.fill("Not sent: {{reason}}", Map.of("reason", reason.note()));
   }
 }

@@ -55,7 +55,8 @@ public record AppliedOffer(
     Optional<Integer> free =
         OfferBasket.cheapestOf(basket.lines(), basket.indexesOf(offer.reward().dishes()));
     boolean isEarned =
-        conditions.everyNthOrder() == null
+        basket.isEighthLevel()
+            && conditions.everyNthOrder() == null
             && (conditions.dishes() != null || conditions.minimumPence() != null);
     List<Long> pence = new ArrayList<>(Collections.nCopies(basket.lines().size(), 0L));
     if (isEarned) {

@@ -14,6 +14,7 @@ import java.util.stream.IntStream;
  *
  * @param forMillis the time that the order is for
  * @param stepPence percentages are rounded down to a multiple of this
+ * @param isEighthLevel whether all replica managers can share the discount of a free dish
  */
 public record OfferBasket(
     List<Line> lines,
@@ -21,7 +22,8 @@ public record OfferBasket(
     long deliveryFeePence,
     long forMillis,
     ZoneId zone,
-    long stepPence) {
+    long stepPence,
+    boolean isEighthLevel) {
 
   public record Line(String itemId, String heading, long unitPence, int quantity) {
     long pence() {
@@ -84,13 +86,15 @@ public record OfferBasket(
     if (line.quantity > 1) {
       fewer.add(new Line(line.itemId, line.heading, line.unitPence, line.quantity - 1));
     }
-    return new OfferBasket(fewer, service, deliveryFeePence, forMillis, zone, stepPence);
+    return new OfferBasket(
+        fewer, service, deliveryFeePence, forMillis, zone, stepPence, isEighthLevel);
   }
 
   /** The basket with more food, which no offer names. */
   OfferBasket plus(long pence) {
     List<Line> more = new ArrayList<>(lines);
     more.add(new Line("", "", pence, 1));
-    return new OfferBasket(more, service, deliveryFeePence, forMillis, zone, stepPence);
+    return new OfferBasket(
+        more, service, deliveryFeePence, forMillis, zone, stepPence, isEighthLevel);
   }
 }

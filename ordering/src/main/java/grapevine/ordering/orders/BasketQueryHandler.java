@@ -365,14 +365,23 @@ public record BasketQueryHandler(
             ? stated.on(BusinessDay.at(atMillis, translator.region().zone())).atTable()
             : stated;
     Pricing.Priced priced =
-        Pricing.price(restaurant, request, place, limits, vat, atMillis, translator);
+        Pricing.price(
+            restaurant, request, place, limits, vat, committed.level(), atMillis, translator);
     if (!priced.quote().orderable() && limits.quarters().isLimited()) {
       // A refusal may name another time, which can be on any day that takes orders.
       RemainingSlotCapacity all =
           limitsReader()
               .quarters(restaurant.id(), atMillis, atMillis + OrderTiming.AHEAD_MILLIS_MAX);
       priced =
-          Pricing.price(restaurant, request, place, limits.with(all), vat, atMillis, translator);
+          Pricing.price(
+              restaurant,
+              request,
+              place,
+              limits.with(all),
+              vat,
+              committed.level(),
+              atMillis,
+              translator);
     }
     return new PricedBasket(priced.quote(), priced.offers(), limits);
   }

@@ -3,6 +3,7 @@ package grapevine.ordering.orders;
 import grapevine.common.region.Country;
 import grapevine.common.region.Region;
 import grapevine.common.region.Translator;
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.BusinessDay;
 import grapevine.ordering.FulfilmentType;
@@ -47,13 +48,12 @@ public final class Pricing {
    *
    * @param cookAtMillis the time by which a dish must be back in stock
    * @param forMillis the time that the customer asked for, or else the time of ordering
-   * @param isSeventhLevel whether lines may have the fields of feature level 7
    */
   private record Occasion(
       FulfilmentType service,
       long cookAtMillis,
       long forMillis,
-      boolean isSeventhLevel,
+      int featureLevel,
       Translator translator) {
     ZoneId zone() {
       return translator.region().zone();
@@ -72,6 +72,7 @@ public final class Pricing {
       Optional<PostcodePositionEstimate> place,
       BasketAvailability limits,
       Vat vat,
+      int featureLevel,
       long atMillis,
       Translator translator) {
     List<QuoteIssue> issues = new ArrayList<>();
@@ -83,7 +84,7 @@ public final class Pricing {
             request.service(),
             timing.cookAt(atMillis),
             Objects.requireNonNullElse(request.wantedAtMillis(), atMillis),
-            vat != null,
+            featureLevel,
             translator);
     List<PricedLine> priced = pricedLines(restaurant, request, occasion, issues);
     List<QuotedLine> lines = priced.stream().map(PricedLine::line).toList();
@@ -161,7 +162,8 @@ public final class Pricing {
         deliveryFee,
         occasion.forMillis(),
         occasion.zone(),
-        occasion.translator().region().priceStep());
+        occasion.translator().region().priceStep(),
+        occasion.featureLevel() >= FeatureLevel.EIGHTH);
   }
 
   private static String notOffered(Restaurant restaurant, Translator translator) {
@@ -246,7 +248,9 @@ public final class Pricing {
             null,
             found.get().isNameShared() ? found.get().category().name() : null,
             choices.variantName(),
-            isReal && isPartlyKnown && occasion.isSeventhLevel() ? allergens : null,
+            isReal && isPartlyKnown && occasion.featureLevel() >= FeatureLevel.SEVENTH
+                ? allergens
+                : null,
             parts.hasAdultsOnly() ? true : null,
             parts.quoted());
     return Optional.of(new PricedLine(quoted, choices.chosen()));

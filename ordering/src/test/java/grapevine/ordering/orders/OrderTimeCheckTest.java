@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.region.Region;
 import grapevine.common.region.Translator;
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.orders.OrderStorageSchema.QuartersFact;
@@ -104,6 +105,7 @@ class OrderTimeCheckTest {
             Optional.empty(),
             BasketAvailability.NONE.with(quarters),
             null,
+            FeatureLevel.SIXTH,
             MORNING,
             Translator.english(Region.byDefault()))
         .quote();

@@ -84,7 +84,8 @@ class PriceBreakdownTest {
               plain.deliveryFeePence,
               0,
               Region.byDefault().zone(),
-              1);
+              1,
+              true);
       List<AppliedOffer> offers =
           OfferChooser.choose(candidates(random), basket, Translator.english(Region.byDefault()))
               .applied();

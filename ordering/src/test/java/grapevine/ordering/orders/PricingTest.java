@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.region.Region;
 import grapevine.common.region.Translator;
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.OpeningHours;
 import grapevine.ordering.offers.Offer;
@@ -180,6 +181,7 @@ class PricingTest {
                     Optional.empty(),
                     BasketAvailability.NONE,
                     null,
+                    FeatureLevel.SIXTH,
                     NIGHT,
                     Translator.english(Region.byDefault()))
                 .quote()
@@ -278,6 +280,7 @@ class PricingTest {
             place,
             BasketAvailability.NONE.with(voucher),
             Vat.NONE,
+            FeatureLevel.EIGHTH,
             atMillis,
             Translator.english(Region.byDefault()))
         .quote();

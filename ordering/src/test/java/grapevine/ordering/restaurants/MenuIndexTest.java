@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.region.Region;
 import grapevine.common.region.Translator;
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.orders.BasketAvailability;
 import grapevine.ordering.orders.BasketLine;
@@ -64,6 +65,7 @@ class MenuIndexTest {
             Optional.empty(),
             BasketAvailability.NONE,
             Vat.NONE,
+            FeatureLevel.EIGHTH,
             0,
             Translator.english(Region.byDefault()))
         .quote();

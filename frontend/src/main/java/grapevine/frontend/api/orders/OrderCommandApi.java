@@ -38,6 +38,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * {@code POST /v1/orders/{id}/{command}}: lets an order's customer, restaurant or courier change
@@ -46,6 +48,8 @@ import java.util.concurrent.CompletableFuture;
  * {@code "settled":false}.
  */
 record OrderCommandApi(ClusterEndpointWrapper calls) {
+  private static final Logger LOG = LoggerFactory.getLogger(OrderCommandApi.class);
+
   private record Command(String orderId, OrderCommandKind kind, CommandBody body) {}
 
   void addTo(Router router) {
@@ -209,7 +213,15 @@ record OrderCommandApi(ClusterEndpointWrapper calls) {
     }
     RecordEarlySale sale = new RecordEarlySale(order.id(), order.restaurantId(), now);
     Hash128 hash = Hash128.of("grapevine/early-sale/1", Json.bytes(sale));
-    return call.force(hash, hash, sale).handle((ruled, failure) -> null);
+    return call.force(hash, hash, sale)
+        .exceptionally(
+            failure -> {
+              LOG.warn(
+                  "order {} was handed over early, but may stay in the takings of the day that it was for: {}",
+                  order.id(),
+                  failure.toString());
+              return null;
+            });
   }
 
   /**

@@ -1,11 +1,15 @@
 package grapevine.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import grapevine.client.endtoend.RunningCluster;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -52,7 +56,8 @@ class CounterEveningTest {
     browser.readIn("fr");
     browser.clockOf(LyonShop.FRANCE.timeZone());
     Workers.logIn(browser, shop.home + "/kitchen", "Karim");
-    tap("#restaurants a", "#ring");
+    // A starved machine stalls the sound, and the warning about that would cover a row of buttons.
+    tap("#restaurants a", "#alarm .answers .quiet");
     browser.awaitText("#live", "En direct");
   }
 
@@ -151,6 +156,70 @@ class CounterEveningTest {
 
     browser.run("performance.now = realNow");
     browser.awaitTrue("!document.querySelector('.gap')");
+  }
+
+  @Test
+  void news_of_a_cancelled_order_is_in_view_and_moves_no_card() {
+    List<String> orders =
+        IntStream.range(0, 12).mapToObj(i -> shop.order("COLLECTION", "Reine", "Kebab")).toList();
+    browser.awaitText("#to-new", "12");
+    List<Point> before = places(orders.subList(0, 6));
+
+    String news = "[data-lost='" + orders.get(11) + "']";
+    Customer.post(
+        shop.home + "/v1/orders/" + orders.get(11) + "/reject",
+        "{\"reason\":\"Trop tard\"}",
+        shop.owner);
+    browser.awaitText(news, "Trop tard");
+    look("cancelled");
+
+    assertThat(places(orders.subList(0, 6))).isEqualTo(before);
+    assertThat(browser.run(WHOLE_CARDS)).isEqualTo(6L);
+    assertThat(browser.find(news).getRect().y).isLessThan(Browser.TABLET.height - 100);
+  }
+
+  @Test
+  void a_new_offer_gets_a_french_name() {
+    Workers.open(browser, "Offres");
+    tap("[aria-labelledby=templates] a");
+    browser.find("#offer-name");
+
+    assertThat(browser.property("#offer-name", "value")).contains("%").doesNotContain("off");
+  }
+
+  @Test
+  void the_button_for_a_website_is_a_plain_link_to_the_shop() {
+    browser.visit(shop.home + "/kitchen#/shop/" + shop.id);
+    browser.find("#website-button");
+
+    assertThat(browser.property("#website-button", "value"))
+        .startsWith("<a href=\"" + shop.at("GET", "/shop", "").path("url").asText() + "\" style=")
+        .endsWith(">Commander en ligne</a>");
+  }
+
+  @Test
+  void the_french_template_imports_and_a_variant_that_is_no_size_gets_a_warning()
+      throws IOException {
+    browser.visit(shop.home + "/kitchen#/file/" + shop.id);
+    browser
+        .driver()
+        .executeCdpCommand(
+            "Browser.setDownloadBehavior",
+            Map.of("behavior", "allow", "downloadPath", folder.toString()));
+    tap("#menu-template");
+    Path template = folder.resolve("menu-template.csv");
+    await("the template").until(() -> Files.exists(template));
+
+    browser.find("#menu-file").sendKeys(template.toString());
+    browser.awaitText("#understood", "11,50");
+    browser.awaitText("#understood", "gluten, lait");
+    assertThat(browser.count("#unused, #left, #unstated-variants")).isZero();
+
+    String file = "Nom;Prix Senior;Prix Calzone;Allergènes\nReine;10,50;12,00;gluten, lait\n";
+    browser
+        .find("#menu-file")
+        .sendKeys(Files.writeString(folder.resolve("carte.csv"), file).toString());
+    browser.awaitText("#unstated-variants", "Calzone");
   }
 
   @Test

@@ -4,7 +4,7 @@ import {METHOD_LABELS} from '../payments/methods.js';
 import {refundState} from '../payments/refunds.js';
 import {h} from '../shared/dom.js';
 import {capital, dishName, ERASED, fullDate, money, statusOf, typed, vatRows, word} from '../shared/format.js';
-import {locale, t, taxName, tParts} from '../shared/i18n.js';
+import {labelled, locale, t, taxName, tParts} from '../shared/i18n.js';
 import {reasonText} from '../shared/reasons.js';
 import {facts, list, oneOf, role, text} from './facts.js';
 
@@ -21,7 +21,7 @@ export const RECIPIENT = {name: t('Name'), line1: t('Address'), line2: t('Flat')
 const dish = line => [line.quantity > 0 ? `${line.quantity} × ${dishName(line)}` : t('Removed: {{dish}}', {dish: dishName(line)}), line.choices.length > 0 && ` (${line.choices.map(typed).join(', ')})`,
   `, ${money(line.linePence)}`, line.ordered > line.quantity && [', ', t('{{quantity}} were ordered', {quantity: line.ordered})], line.note && ['. ', tParts('Note: {{note}}', {note: text(line.note)})]];
 
-const because = reason => reason && [': ', text(reasonText(reason))];
+const because = reason => reason && [labelled(''), text(reasonText(reason))];
 
 const LABELS = {
   placedAt: dated(t('Placed_step')),
@@ -41,7 +41,7 @@ const LABELS = {
   serviceFeePence: amount(t('Service fee')),
   tipPence: amount(t('Tip')),
   totalPence: [t('Total'), money],
-  vat: [capital(taxName()), (_, order) => list(vatRows(order), ([label, pence]) => `${label}: ${money(pence)}`)],
+  vat: [capital(taxName()), (_, order) => list(vatRows(order), ([label, pence]) => labelled(label, money(pence)))],
   method: [t('Payment method'), oneOf(METHOD_LABELS)],
   paid: t('Paid in full'),
   toCollectPence: amount(t('Due on delivery or collection')),

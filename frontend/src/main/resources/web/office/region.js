@@ -13,7 +13,18 @@ const UNSUPPORTED = {
 
 const countryNames = new Intl.DisplayNames(language, {type: 'region'});
 const currencyName = code => `${new Intl.DisplayNames(language, {type: 'currency'}).of(code)} (${code})`;
-const zoneName = zone => zone.replaceAll('_', ' ');
+
+/** A zone's id is English, so other languages get their own name for its time beside it. */
+function zoneName(timeZone) {
+  const id = timeZone.replaceAll('_', ' ');
+  try {
+    const name = new Intl.DateTimeFormat(language, {timeZone, timeZoneName: 'long'}).formatToParts().find(part => part.type === 'timeZoneName').value;
+    return language === 'en' ? id : `${name} (${id})`;
+  } catch {
+    // The browser is older than the zone's id.
+    return id;
+  }
+}
 
 let isFixed = false;
 

@@ -9,7 +9,7 @@ import {rememberPostcode, suggested} from '../places/postcode.js';
 import {ask, get} from '../shared/api.js';
 import {button, checkbox, complaint, field, fill, h, notice, radio, submitted} from '../shared/dom.js';
 import {capital, chargeRows, clock, dishName, money, vatRows, when} from '../shared/format.js';
-import {language, region, t, tParts} from '../shared/i18n.js';
+import {labelled, language, region, t, tParts} from '../shared/i18n.js';
 import {privacyLink} from '../shared/privacy-link.js';
 import {address, go, progress} from '../shared/router.js';
 import {empty} from '../shared/states.js';
@@ -411,7 +411,7 @@ export function named(issue) {
   const [, part, index] = issue.pointer.split('/');
   const line = part === 'lines' && basketNow()?.lines[index];
   const subject = line ? dishName(line) : {voucher: t('Offer code'), postcode: PLACE}[part];
-  return subject && !isPassing(issue) && issue.code !== 'VOUCHER_NOT_APPLICABLE' ? `${subject}: ${faultOf(issue)}` : issue.detail;
+  return subject && !isPassing(issue) && issue.code !== 'VOUCHER_NOT_APPLICABLE' ? labelled(subject, faultOf(issue)) : issue.detail;
 }
 
 function notYetKnown(problem) {

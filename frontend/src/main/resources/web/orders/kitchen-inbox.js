@@ -41,7 +41,7 @@ export async function inboxView({argument: id, leaving}) {
   const showOpened = order => order.id === opened?.id && opened.show(order);
   const lost = lostOrders(path, leaving, showOpened);
   const lane = (name, ...own) => h('div', {class: `lane ${name}`}, own.map(each => each.section));
-  const lanes = h('div', {class: 'lanes'}, lane('cooking', cooking), lane('leaving', ready, out));
+  const lanes = h('div', {class: 'lanes'}, lost.element, lane('cooking', cooking), lane('leaving', ready, out));
   const markAll = () => [...board.all(), ...later.all()].forEach(each => each.mark());
   const {isSoldOut, ask: askStock} = soldOutDishes(path, leaving, markAll);
   const areas = deliveryAreas(restaurant, markAll);
@@ -94,7 +94,7 @@ export async function inboxView({argument: id, leaving}) {
     h('div', {class: 'row board'}, h('h1', {}, restaurant.name), live, isWorker && bar.element), refused, cut, unpaid,
     closedNotice(path, restaurant, leaving),
     !isWorker && notice('info', h('p', {}, t('You are viewing as an operator. Only the owner and staff can accept orders.'))),
-    lost.element, lanes, later.element, isWorker && kitchenPush(id),
+    lanes, later.element, isWorker && kitchenPush(id),
   ];
 }
 

@@ -4,7 +4,7 @@
 import {get, onCommand, wasRestored} from '../shared/api.js';
 import {button, fill, h} from '../shared/dom.js';
 import {dishName, money, when} from '../shared/format.js';
-import {t, tParts} from '../shared/i18n.js';
+import {labelled, t, tParts} from '../shared/i18n.js';
 import {reasonText} from '../shared/reasons.js';
 import {read, write} from '../shared/store.js';
 import {lastStep} from './cards.js';
@@ -106,5 +106,5 @@ function why(order) {
   }
   const {by, reason} = lastStep(order) ?? {};
   const what = OUTCOMES[`${order.status} ${by}`] ?? OUTCOMES[order.status];
-  return reason ? `${what}: ${reasonText(reason)}` : `${what}.`;
+  return reason ? labelled(what, reasonText(reason)) : `${what}.`;
 }

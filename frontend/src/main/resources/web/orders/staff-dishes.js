@@ -15,7 +15,7 @@ import {add, areLeft, headingOf, limitBy, mayFill} from './basket.js';
 const MINUTE_MILLIS = 60_000;
 
 /**
- * Returns an element with show(), which draws the prices again, and menu().
+ * Returns an element with followService(), which draws the prices again if the service has changed, and menu().
  *
  * @param {Api<'Restaurant'>} restaurant
  * @param {Api<'Menu'>} firstMenu
@@ -63,7 +63,9 @@ export function dishGrid(restaurant, firstMenu, service, leaving) {
     return button([h('span', {}, dish.name, rules && h('small', {}, rules)), h('span', {class: 'soft'}, isGone ? t('Sold out') : priceText(dish, service()))],
       () => choose(dish, rules), {class: 'quiet', disabled: isGone, 'data-dish': dish.id});
   };
+  let shownService = '';
   const show = () => {
+    shownService = service();
     const wanted = wordsOf(search.input.value);
     const found = menu.categories
       .map(category => ({category, title: h('h2', {}, category.name), dishes: category.items.filter(dish => finds(wanted, wordsOf(`${category.name} ${dish.name}`)))}))
@@ -74,5 +76,6 @@ export function dishGrid(restaurant, firstMenu, service, leaving) {
   };
   search.input.addEventListener('input', show);
   show();
-  return Object.assign(h('section', {class: 'panel dish-grid', 'aria-label': t('Menu')}, search, headings, list, said), {show, menu: () => menu});
+  const followService = () => shownService === service() || show();
+  return Object.assign(h('section', {class: 'panel dish-grid', 'aria-label': t('Menu')}, search, headings, list, said), {followService, menu: () => menu});
 }

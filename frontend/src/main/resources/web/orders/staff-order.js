@@ -40,7 +40,7 @@ export async function staffOrderView({name, argument: id, leaving, again}) {
   limitBy(menu);
   const customer = callerForm(restaurant.services, name === 'telephone' ? 'TELEPHONE' : 'COUNTER');
   const dishes = dishGrid(restaurant, menu, customer.service, leaving);
-  customer.onChange(dishes.show);
+  customer.onChange(dishes.followService);
   customer.fieldOf('name').after(regularOf(restaurant, customer, dishes.menu, leaving));
   if (hasNamedAreas) {
     Promise.resolve(profileOf(restaurant)).then((/** @type {{outcodes?: string[]}} */ {outcodes}) => customer.offerAreas(outcodes ?? []));

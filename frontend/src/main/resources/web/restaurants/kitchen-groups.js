@@ -3,7 +3,7 @@
 import {variantsOf} from '../dishes/dish-terms.js';
 import {post, put, remove} from '../shared/api.js';
 import {button, confirmed, h, notice, setText, trying} from '../shared/dom.js';
-import {t} from '../shared/i18n.js';
+import {labelled, t} from '../shared/i18n.js';
 import {may} from '../shared/rights.js';
 import {address, go} from '../shared/router.js';
 import {dishPicker} from './dish-picker.js';
@@ -80,7 +80,7 @@ async function attach(id, groupId, entries, progress) {
     const {dish, isChosen} = entry;
     const others = (items.find(each => each.id === dish.id)?.optionGroupIds ?? []).filter(each => each !== groupId);
     await put(menuPath(id, 'items', dish.id), {optionGroupIds: isChosen ? [...others, groupId] : others}).catch(problem => {
-      throw new Error(`${dish.name}: ${problem.message}`);
+      throw new Error(labelled(dish.name, problem.message));
     });
     entry.had = isChosen;
   }

@@ -6,7 +6,7 @@ import {ask, get, post, withQuery} from '../shared/api.js';
 import {allergenName, ALLERGENS, facts, factsText, warned} from '../shared/dish-facts.js';
 import {button, checkbox, complaint, field, fill, h, notice, radio, saveAs, select, trying} from '../shared/dom.js';
 import {capital, money} from '../shared/format.js';
-import {language, region, t} from '../shared/i18n.js';
+import {labelled, language, region, t} from '../shared/i18n.js';
 import {withDayNames} from '../shared/opening.js';
 import {address, progress} from '../shared/router.js';
 import {TAX_TITLE} from '../shared/tax-name.js';
@@ -256,7 +256,7 @@ function row(dish) {
     tag(adultsOnly && t('Adults only')), limits(hours, services), tag(forCollection(dish.pricePence, collectionPricePence)),
     dish.description && h('p', {class: 'soft small'}, dish.description),
     variants.map(variant => variantLine(dish, variant, isByVariant)),
-    dish.options.filter(option => !option.kind).map(option => choices(option, `${option.name}: `)),
+    dish.options.filter(option => !option.kind).map(option => choices(option, labelled(option.name))),
     shared.length > 0 && h('p', {class: 'small'}, t('Shared options: {{names}}', {names: shared.join(', ')})),
     !isByVariant && h('p', {}, facts(dish.diet, dish.allergens, t('Allergens not stated')))),
   h('td', {class: 'figure'}, variants.some(variant => variant.pricePence > 0) ? t('from {{price}}', {price: money(dish.pricePence)}) : money(dish.pricePence)));
@@ -284,7 +284,7 @@ function priced({name, pricePence, pricesByVariant = {}}) {
 function leftOut(left) {
   return left.length > 0 && notice('warn', h('p', {}, t('{{count}} entries skipped:', {count: left.length})),
     h('ul', {id: 'left'}, left.map(({row, name, reason, currency}) =>
-      h('li', {}, `${[row && t('Row {{row}}', {row}), name].filter(Boolean).join(', ') || t('One entry')}: ${why(reason, currency)}.`))));
+      h('li', {}, labelled([row && t('Row {{row}}', {row}), name].filter(Boolean).join(', ') || t('One entry'), `${why(reason, currency)}.`)))));
 }
 
 const why = (reason, currency) => currency ? t('its price is in {{currency}}, not in {{expected}}', {currency, expected: MAJOR}) : LEFT[reason] ?? t('it could not be read');
@@ -296,7 +296,7 @@ function notUsed(reading) {
   const unused = reading?.unused ?? [];
   const ofKind = ([kind, label]) => {
     const names = unused.filter(each => each.kind === kind).map(each => each.name);
-    return names.length > 0 && h('li', {}, h('strong', {}, `${label}: `), names.join('; '));
+    return names.length > 0 && h('li', {}, h('strong', {}, labelled(label)), names.join('; '));
   };
   return unused.length > 0 && notice('warn', h('p', {}, t('In the file, but not used:')),
     h('ul', {id: 'unused'}, Object.entries(KINDS).map(ofKind),

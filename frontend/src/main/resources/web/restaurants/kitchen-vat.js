@@ -5,7 +5,7 @@ import {briefPercent} from '../shared/amounts.js';
 import {get, put} from '../shared/api.js';
 import {button, checkbox, field, fill, h, notice, select} from '../shared/dom.js';
 import {capital, typed} from '../shared/format.js';
-import {dateFormat, region, t} from '../shared/i18n.js';
+import {dateFormat, labelled, region, t} from '../shared/i18n.js';
 import {address as addressOf} from '../shared/router.js';
 import {tax, TAX_TITLE} from '../shared/tax-name.js';
 import {saving} from './kitchen-form.js';
@@ -93,7 +93,7 @@ const rowsOf = ({dishes, deliveryPercent, servicePercent}) => [
   ...dishes.flatMap(({id, category, name, percent, tablePercent, options = []}) => [
     {of: 'DISH', which: id, category, name, percent},
     {of: 'DISH_AT_TABLE', which: id, category, name, percent: tablePercent},
-    ...options.map(option => ({of: 'OPTION', which: id, option: option.id, name: `${option.group}: ${option.name}`, percent: option.percent})),
+    ...options.map(option => ({of: 'OPTION', which: id, option: option.id, name: labelled(option.group, option.name), percent: option.percent})),
   ]),
   {of: 'DELIVERY', name: t('Delivery fee'), percent: deliveryPercent},
   {of: 'SERVICE_FEE', name: t('Service fee'), percent: servicePercent},
@@ -244,7 +244,7 @@ class RatesForm {
     const shown = this.planned.filter(change => names.has(keyOf(change)));
     return shown.length > 0 && h('div', {id: 'vat-planned'}, h('h2', {}, t('Planned changes')),
       grouped(shown, change => change.firstDay).map(([day, changes]) => h('fieldset', {}, h('legend', {}, t('From {{date}}', {date: dayText(day)})),
-        grouped(changes, rateOf).map(([rate, some]) => h('p', {}, `${rate}: ${someOf([...new Set(some.map(change => names.get(keyOf(change))))])}`)),
+        grouped(changes, rateOf).map(([rate, some]) => h('p', {}, labelled(rate, someOf([...new Set(some.map(change => names.get(keyOf(change))))])))),
         checkbox(t('Cancel this change when I save'), {onchange: event => cancel(day, event.target.checked)}))));
   }
 }

@@ -27,6 +27,9 @@ export function tParts(key, values = {}) {
 /** A text in the page's language, with its placeholders filled in. */
 export const t = (key, values) => tParts(key, values).join('');
 
+/** As in "Sauce: choose one". French has a space before the colon. */
+export const labelled = (label, text = '') => t('{{label}}: {{text}}', {label, text});
+
 /** The name of the region's tax inside a sentence. */
 export const taxName = () => page.taxName;
 

@@ -3,7 +3,7 @@
 import {brief} from '../shared/amounts.js';
 import {h} from '../shared/dom.js';
 import {money} from '../shared/format.js';
-import {region, t} from '../shared/i18n.js';
+import {labelled, region, t} from '../shared/i18n.js';
 import {dayCount, dayFormat, plusDays, shortDay} from './periods.js';
 
 const FIRST_HOUR = 4;
@@ -57,7 +57,7 @@ function chart({title, label, bestText}, bars, note) {
     element.style.height = `${100 * sizePence / (top - bottom)}%`;
     return element;
   };
-  const text = ({name, pence, detail}) => `${name}: ${money(pence)}${detail ? `, ${detail}` : ''}`;
+  const text = ({name, pence, detail}) => labelled(name, `${money(pence)}${detail ? `, ${detail}` : ''}`);
   const gridLines = Array.from({length: Math.floor((top - bottom) / step) + 1}, (_, index) => top - index * step);
   const labelEvery = Math.ceil(bars.length / LABELS_MAX);
   return h('section', {class: 'panel'}, h('h2', {}, title),

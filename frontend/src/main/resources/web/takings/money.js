@@ -6,7 +6,7 @@ import {unratedNotice} from '../restaurants/kitchen-vat.js';
 import {get, withQuery} from '../shared/api.js';
 import {fill, h, notice} from '../shared/dom.js';
 import {capital, dishName, money, TIME_ZONE_NAME} from '../shared/format.js';
-import {t} from '../shared/i18n.js';
+import {labelled, t} from '../shared/i18n.js';
 import {today} from '../shared/opening.js';
 import {address, go, progress} from '../shared/router.js';
 import {failed} from '../shared/states.js';
@@ -115,7 +115,7 @@ const warnings = ({underWayPence, owedPence, overpaidPence, unpaidPence}) => h('
   underWayPence > 0 && notice('info', h('p', {}, t('Refunds of {{amount}} are pending.', {amount: money(underWayPence)}))),
   owedPence > 0 && notice('bad', h('p', {}, t('You owe customers {{amount}}, because refunds have failed.', {amount: money(owedPence)}))),
   overpaidPence > 0 && notice('warn', h('p', {}, t('Refund {{amount}}: customers overpaid in person for orders that were corrected later or cancelled.', {amount: money(overpaidPence)}))),
-  unpaidPence > 0 && notice('warn', h('p', {}, `${METHOD_LABELS.UNPAID}: ${money(unpaidPence)}.`)));
+  unpaidPence > 0 && notice('warn', h('p', {}, labelled(METHOD_LABELS.UNPAID, `${money(unpaidPence)}.`))));
 
 const TOTAL = {class: 'total'};
 

@@ -3,7 +3,7 @@
 import {get, post, wait} from '../shared/api.js';
 import {fill, h} from '../shared/dom.js';
 import {clock, when} from '../shared/format.js';
-import {t} from '../shared/i18n.js';
+import {labelled, t} from '../shared/i18n.js';
 
 const STATES = {WAITING: ['warn', t('Waiting')], SENDING: ['', t('Being sent')], DELIVERED: ['good', t('Delivered_webhook')], GIVEN_UP: ['bad', t('Failed')]};
 /** A try takes at most 15 seconds. */
@@ -36,7 +36,7 @@ export function deliveries(path, action, tried, leaving) {
     await tried();
   };
   const row = ({id, type, timestamp, orderNumber, state, tries, nextTryAt, note}) => h('li', {class: 'person', 'data-delivery': id},
-    h('strong', {}, orderNumber && `${orderNumber}: `, type),
+    h('strong', {}, orderNumber && labelled(orderNumber), type),
     h('span', {class: `tag ${STATES[state]?.[0] ?? ''}`}, STATES[state]?.[1] ?? state),
     h('span', {class: 'soft small'}, t('{{time}}, {{count}} attempts.', {time: when(timestamp), count: tries}), ' ', note,
       nextTryAt && [' ', t('Next attempt: {{time}}.', {time: when(nextTryAt)})]),

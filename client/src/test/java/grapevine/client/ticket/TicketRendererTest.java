@@ -146,6 +146,14 @@ class TicketRendererTest {
     assertThat(tickets.modelWarning()).isEmpty();
   }
 
+  @Test
+  void the_kanji_of_surnames_that_only_windows_encodes_are_kept() {
+    String surnames = "\u9ad9\u6a4b \u5c71\ufa11";
+    byte[] bytes = CodePage.JAPANESE.encode(CodePage.JAPANESE.printable(surnames));
+
+    assertThat(new String(bytes, Charset.forName("windows-31j"))).isEqualTo(surnames);
+  }
+
   @ParameterizedTest
   @EnumSource(CodePage.class)
   void no_character_becomes_a_command_in_any_code_page(CodePage page) {

@@ -12,10 +12,12 @@ import com.stripe.param.WebhookEndpointListParams;
 import com.stripe.param.WebhookEndpointUpdateParams;
 import com.stripe.param.checkout.SessionCreateParams;
 import com.stripe.service.V1Services;
+import grapevine.common.Placeholders;
 import grapevine.ordering.payments.PaymentProvider.Failure;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.MatchResult;
@@ -212,9 +214,9 @@ public final class StripeAccount {
 
   private static Failure lacking(String permissions) {
     return new Failure(
-        "This key lacks permissions: "
-            + permissions
-            + ". Add them to the key in Stripe's dashboard, or use the secret key.",
+        Placeholders.fill(
+            "This key lacks permissions: {{permissions}}. Add them to the key in Stripe's dashboard, or use the secret key.",
+            Map.of("permissions", permissions)),
         true);
   }
 

@@ -1,11 +1,13 @@
 package grapevine.stripe;
 
 import grapevine.common.HostPort;
+import grapevine.common.Placeholders;
 import grapevine.common.security.SecretFile;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The Stripe secret key, and the base URL that it is sent to. The secret key never appears in this
@@ -63,8 +65,11 @@ public final class StripeCredentials {
     }
     String what = bare.matches("[sr]k_\\w*") ? "not one whole key" : SecretFile.describe(bare);
     throw new IllegalArgumentException(
-        (bare.isEmpty() || what.equals("other text") ? "" : "This is " + what + ". ")
-            + "Paste Stripe's secret key (sk_...) or a restricted key (rk_...), from API keys in Stripe's dashboard.");
+        bare.isEmpty() || what.equals("other text")
+            ? "Paste Stripe's secret key (sk_...) or a restricted key (rk_...), from API keys in Stripe's dashboard."
+            : Placeholders.fill(
+                "This is {{what}}. Paste Stripe's secret key (sk_...) or a restricted key (rk_...), from API keys in Stripe's dashboard.",
+                Map.of("what", what)));
   }
 
   /** Says for the log whether money moves. */

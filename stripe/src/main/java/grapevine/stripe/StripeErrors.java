@@ -4,9 +4,11 @@ import com.stripe.exception.ApiConnectionException;
 import com.stripe.exception.StripeException;
 import com.stripe.model.StripeError;
 import com.stripe.net.StripeResponse;
+import grapevine.common.Placeholders;
 import grapevine.ordering.payments.PaymentProvider.Failure;
 import java.io.InterruptedIOException;
 import java.net.UnknownHostException;
+import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
@@ -39,13 +41,17 @@ final class StripeErrors {
     String text = KEY.matcher(Objects.toString(error.getMessage(), "")).replaceAll("[key]");
     text = text.replaceAll("\\p{Cntrl}", " ");
     return new Failure(
-        "Stripe answers " + status + ": " + text.substring(0, Math.min(text.length(), TEXT_MAX)),
+        Placeholders.fill(
+            "Stripe answers {{status}}: {{text}}",
+            Map.of("status", status, "text", text.substring(0, Math.min(text.length(), TEXT_MAX)))),
         isRefusal(status, error),
         isReplayed(error.getLastResponse()));
   }
 
   static Failure unreadable(String detail) {
-    return new Failure("Stripe's answer cannot be read" + detail + ".", false);
+    return new Failure(
+        Placeholders.fill("Stripe's answer cannot be read{{detail}}.", Map.of("detail", detail)),
+        false);
   }
 
   /**

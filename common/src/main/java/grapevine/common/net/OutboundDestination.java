@@ -1,11 +1,13 @@
 package grapevine.common.net;
 
+import grapevine.common.Placeholders;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -43,7 +45,7 @@ public record OutboundDestination(boolean isHttps, String host, int port) {
     boolean isHttps = scheme.equals("https");
     int port = uri.getPort() >= 0 ? uri.getPort() : isHttps ? 443 : 80;
     if (port < 1 || port > PORT_MAX) {
-      throw new IllegalArgumentException("A port is a number from 1 to " + PORT_MAX + ".");
+      throw new IllegalArgumentException("A port is a number from 1 to 65535.");
     }
     return new OutboundDestination(isHttps, hostOf(uri), port);
   }
@@ -77,7 +79,7 @@ public record OutboundDestination(boolean isHttps, String host, int port) {
     }
     return isHttps
         ? Optional.empty()
-        : Optional.of("Use https, or ask an operator to allow " + hostAndPort() + ".");
+        : Optional.of(named("Use https, or ask an operator to allow {{address}}."));
   }
 
   /** The same when its name is resolved. One address that is not public is enough to refuse it. */
@@ -89,9 +91,12 @@ public record OutboundDestination(boolean isHttps, String host, int port) {
   }
 
   private String notPublic() {
-    return "The address is not public. Use another, or ask an operator to allow "
-        + hostAndPort()
-        + ".";
+    return named(
+        "The address is not public. Use another, or ask an operator to allow {{address}}.");
+  }
+
+  private String named(String text) {
+    return Placeholders.fill(text, Map.of("address", hostAndPort()));
   }
 
   private static URI parse(String url) {

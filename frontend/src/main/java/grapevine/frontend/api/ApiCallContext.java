@@ -5,6 +5,7 @@ import grapevine.common.InvalidJsonException;
 import grapevine.common.Json;
 import grapevine.common.kitchen.Side;
 import grapevine.common.region.Language;
+import grapevine.common.region.PhraseParser;
 import grapevine.common.region.Region;
 import grapevine.common.region.Translator;
 import grapevine.common.release.FeatureLevel;
@@ -150,6 +151,11 @@ public final class ApiCallContext {
   /** Writes in the language of the header Content-Language, and else in English. */
   public Translator translator() {
     return new Translator(region(), request.language());
+  }
+
+  /** A note that a replica manager has written in English, in the caller's language; or null. */
+  public String translatedNote(String note) {
+    return note == null ? null : PhraseParser.parse(note).in(request.language());
   }
 
   /** Reads the cluster's settings, which needs feature level 6. */

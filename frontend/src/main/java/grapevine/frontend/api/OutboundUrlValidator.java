@@ -1,6 +1,7 @@
 package grapevine.frontend.api;
 
 import grapevine.common.net.OutboundDestination;
+import grapevine.common.region.PhraseParser;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.ordering.webhooks.WebhookQuery;
 import java.util.List;
@@ -24,7 +25,8 @@ public final class OutboundUrlValidator {
             seen -> {
               Optional<String> refusal = refusal(url, seen.answer().addresses());
               if (refusal.isPresent()) {
-                throw ProblemCode.FIELD_INVALID.refusedAt(pointer, refusal.get());
+                throw ProblemCode.FIELD_INVALID.refusedAt(
+                    pointer, PhraseParser.parse(refusal.get())::in);
               }
             });
   }

@@ -1,5 +1,6 @@
 package grapevine.replica.connections;
 
+import grapevine.common.Placeholders;
 import grapevine.common.security.ClusterKey;
 import grapevine.common.security.SecretBox;
 import grapevine.common.time.HostClock;
@@ -20,6 +21,7 @@ import grapevine.stripe.StripeAccount;
 import grapevine.stripe.StripeCredentials;
 import grapevine.stripe.StripeProvider;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
@@ -146,7 +148,9 @@ public final class StripeConnector {
     boolean isLastKey = old != null && !services.options().stripeKey();
     int open = isLastKey ? states.newest(OpenPayments::in).size() : 0;
     if (open > 0 && !change.abandonsOpenPayments()) {
-      throw paymentsOpen(open, "Without a key");
+      throw paymentsOpen(
+          open,
+          "Without a key, Grapevine cannot charge, release or refund the online payments that are still open ({{number}}). Switch online payments off, and wait until their orders are finished.");
     }
     if (!store(new SetStripeConnection(before.stripeRevision(), null, isLastKey), change)) {
       throw Refused.failed(CHANGED_MEANWHILE);
@@ -158,7 +162,10 @@ public final class StripeConnector {
     try {
       return services.credentials(key);
     } catch (IllegalArgumentException e) {
-      throw Refused.failed("This key cannot be used: " + e.getMessage() + ".");
+      throw Refused.failed(
+          Placeholders.fill(
+              "This key cannot be used: {{reason}}.",
+              Map.of("reason", String.valueOf(e.getMessage()))));
     }
   }
 
@@ -173,7 +180,9 @@ public final class StripeConnector {
         if (!failure.isRefusal()) {
           throw failure;
         }
-        throw paymentsOpen(open.size(), "This key is of another account or mode. With it");
+        throw paymentsOpen(
+            open.size(),
+            "This key is of another account or mode. With it, Grapevine cannot charge, release or refund the online payments that are still open ({{number}}). Switch online payments off, and wait until their orders are finished.");
       }
     }
   }
@@ -204,20 +213,22 @@ public final class StripeConnector {
       return Optional.empty();
     } catch (Failure | IllegalArgumentException e) {
       return Optional.of(
-          "The earlier key could not delete its webhook for %s. Delete it in Stripe's dashboard, under Webhooks."
-              .formatted(old.webhooks().get(0).url()));
+          Placeholders.fill(
+              "The earlier key could not delete its webhook for {{url}}. Delete it in Stripe's dashboard, under Webhooks.",
+              Map.of("url", old.webhooks().get(0).url())));
     }
   }
 
   private static Refused undone(WebhookPlan plan, String reason) {
-    return Refused.failed(plan.undo() ? reason : reason + " " + LEFT_OVER);
+    return Refused.failed(
+        plan.undo()
+            ? reason
+            : Placeholders.fill(
+                "{{reason}} A webhook that is not needed is left at Stripe. The next test of the connection deletes it.",
+                Map.of("reason", reason)));
   }
 
-  private static Refused paymentsOpen(int count, String cause) {
-    return new Refused(
-        409,
-        "PAYMENTS_OPEN",
-        "%s, Grapevine cannot charge, release or refund the online payments that are still open (%d). Switch online payments off, and wait until their orders are finished."
-            .formatted(cause, count));
+  private static Refused paymentsOpen(int count, String text) {
+    return new Refused(409, "PAYMENTS_OPEN", Placeholders.fill(text, Map.of("number", count)));
   }
 }

@@ -1,5 +1,6 @@
 package grapevine.replica.mail;
 
+import grapevine.common.Placeholders;
 import grapevine.ordering.connections.MailServer.Encryption;
 import grapevine.ordering.mail.Mail;
 import grapevine.ordering.mail.MailSender;
@@ -13,6 +14,7 @@ import java.io.UnsupportedEncodingException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Date;
+import java.util.Map;
 import java.util.Properties;
 import java.util.regex.Pattern;
 import org.eclipse.angus.mail.smtp.SMTPAddressFailedException;
@@ -68,7 +70,7 @@ public final class SmtpSender implements MailSender {
         return Outcome.TAKEN;
       } catch (MessagingException | UnsupportedEncodingException e) {
         return socket.isOver()
-            ? new Outcome(Status.NOT_NOW, server + " did not answer in time.")
+            ? new Outcome(Status.NOT_NOW, note("{{server}} did not answer in time.", ""))
             : failure(e, transport, mail);
       } finally {
         quit(transport);
@@ -129,21 +131,29 @@ public final class SmtpSender implements MailSender {
     if (String.valueOf(cause.getMessage()).contains("does not support STARTTLS")) {
       return new Outcome(
           Status.NOT_NOW,
-          server
-              + " does not offer STARTTLS. Use a port that does (usually 587), or TLS (smtps://, usually port 465). Only a server at 127.0.0.1 can do without encryption (smtp+plain://).");
+          note(
+              "{{server}} does not offer STARTTLS. Use a port that does (usually 587), or TLS (smtps://, usually port 465). Only a server at 127.0.0.1 can do without encryption (smtp+plain://).",
+              ""));
     }
     if (code < 400) {
       String reason = cause.getClass().getSimpleName() + ": " + cause.getMessage();
       return new Outcome(
-          Status.NOT_NOW, "Cannot send mail through " + server + ". " + told(reason, mail));
+          Status.NOT_NOW,
+          note("Cannot send mail through {{server}}. {{reason}}", told(reason, mail)));
     }
     String answer = told(transport.getLastServerResponse(), mail);
     boolean isAddressWrong = cause instanceof SMTPAddressFailedException && blamesAddress(answer);
     Status ending =
         code < 500 ? Status.NOT_NOW : isAddressWrong ? Status.NO_MAILBOX : Status.REFUSED;
     String what =
-        thrown instanceof AuthenticationFailedException ? " refused the login: " : " answered: ";
-    return new Outcome(ending, server + what + answer);
+        thrown instanceof AuthenticationFailedException
+            ? "{{server}} refused the login: {{reason}}"
+            : "{{server}} answered: {{reason}}";
+    return new Outcome(ending, note(what, answer));
+  }
+
+  private String note(String text, String reason) {
+    return Placeholders.fill(text, Map.of("server", server, "reason", reason));
   }
 
   /** Servers also answer the recipient with a refusal of the sender, such as a missing login. */

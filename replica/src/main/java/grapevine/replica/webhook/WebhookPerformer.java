@@ -3,6 +3,7 @@ package grapevine.replica.webhook;
 import com.standardwebhooks.exceptions.EmptyWebhookSecretException;
 import com.standardwebhooks.exceptions.WebhookSigningException;
 import grapevine.common.Json;
+import grapevine.common.Placeholders;
 import grapevine.ordering.answer.WebhookBody;
 import grapevine.ordering.outbox.Action;
 import grapevine.ordering.outbox.ActionPerformer;
@@ -22,6 +23,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -140,7 +142,8 @@ public final class WebhookPerformer implements ActionPerformer {
   private AttemptResult answered(
       Action action, SsrfSafeHttpClient.Answered answer, long nowMillis) {
     String webhookId = action.task().receiver();
-    String note = "Answered " + answer.status() + ".";
+    Map<String, Integer> status = Map.of("status", answer.status());
+    String note = Placeholders.fill("Answered {{status}}.", status);
     long pauseMillis =
         RetryAfter.millis(answer.headers(), Instant.ofEpochMilli(nowMillis), RETRY_AFTER_MILLIS_MAX)
             .orElse(0);
@@ -150,12 +153,18 @@ public final class WebhookPerformer implements ActionPerformer {
       silent.heard(webhookId);
     }
     if (answer.status() == GONE) {
-      return AttemptResult.givenUp(note + " That has switched the webhook off.")
+      return AttemptResult.givenUp(
+              Placeholders.fill("Answered {{status}}. That has switched the webhook off.", status))
           .finding(new SetWebhookState(webhookId, Webhook.State.OFF));
     }
     return switch (answer.status() / 100) {
       case 2 -> AttemptResult.done(note);
-      case 3 -> failed(action, note + " Redirects are not followed.", pauseMillis, nowMillis);
+      case 3 ->
+          failed(
+              action,
+              Placeholders.fill("Answered {{status}}. Redirects are not followed.", status),
+              pauseMillis,
+              nowMillis);
       default -> failed(action, note, pauseMillis, nowMillis);
     };
   }

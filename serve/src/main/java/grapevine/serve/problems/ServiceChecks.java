@@ -1,6 +1,7 @@
 package grapevine.serve.problems;
 
 import grapevine.common.region.Phrase;
+import grapevine.common.region.PhraseParser;
 import grapevine.common.time.HostClock;
 import grapevine.ordering.accounts.FactReader;
 import grapevine.ordering.cluster.Settings;
@@ -98,7 +99,7 @@ final class ServiceChecks {
                 found.add(
                     Problem.Code.MAIL_FAILING.serious(
                         Phrase.of("{{machine}} cannot send email.", Map.of("machine", machine))
-                            .then(Phrase.of(cause)),
+                            .then(PhraseParser.parse(cause)),
                         "Check the mail server in the office, under Settings, Email, and send a test email.")));
     stripe.failure.ifPresent(
         cause ->
@@ -106,7 +107,7 @@ final class ServiceChecks {
                 Problem.Code.STRIPE_FAILING.serious(
                     Phrase.of(
                             "{{machine}} cannot take online payments.", Map.of("machine", machine))
-                        .then(Phrase.of(cause)),
+                        .then(PhraseParser.parse(cause)),
                     "Test the connection in the office, under Settings, Stripe.")));
     return found;
   }

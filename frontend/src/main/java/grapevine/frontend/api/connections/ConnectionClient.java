@@ -3,6 +3,7 @@ package grapevine.frontend.api.connections;
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.common.Json;
 import grapevine.common.kitchen.Side;
+import grapevine.common.region.PhraseParser;
 import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.ApiCallContext;
 import grapevine.frontend.api.ClusterEndpointWrapper;
@@ -10,6 +11,7 @@ import grapevine.frontend.api.OperatorPermissions;
 import grapevine.frontend.api.cluster.LiveViewFeed;
 import grapevine.frontend.cluster.FrontEndLoop;
 import grapevine.frontend.cluster.ReplicaHttpClient;
+import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.ordering.connections.ConnectionOptions;
 import grapevine.ordering.connections.Connections;
@@ -117,6 +119,6 @@ record ConnectionClient(OperatorPermissions operators, FrontEndLoop loop, LiveVi
         List.of(409, 503, 504).contains(answer.status())
             ? ProblemCode.valueOf(problem.path("code").asText())
             : ProblemCode.INTERNAL_ERROR;
-    throw code.refused(problem.path("detail").asText());
+    throw Problem.of(code, PhraseParser.parse(problem.path("detail").asText())::in).refused();
   }
 }

@@ -1,5 +1,6 @@
 package grapevine.frontend.api.connections;
 
+import grapevine.common.region.PhraseParser;
 import grapevine.common.security.SecretBox;
 import grapevine.frontend.api.ApiCallContext;
 import grapevine.frontend.api.ClusterEndpointWrapper;
@@ -58,7 +59,8 @@ record StripeConnectionApi(
     try {
       key = StripeCredentials.keyIn(pasted);
     } catch (IllegalArgumentException e) {
-      throw ProblemCode.FIELD_INVALID.refusedAt("/key", Objects.toString(e.getMessage()));
+      throw ProblemCode.FIELD_INVALID.refusedAt(
+          "/key", PhraseParser.parse(Objects.toString(e.getMessage()))::in);
     }
     return change(call, Kind.CONNECT, box.seal(StripeConnection.KEY_PURPOSE, key));
   }
@@ -97,12 +99,7 @@ record StripeConnectionApi(
             seen -> {
               Connections stored = seen.answer().connections();
               if (stored.stripeRevision() >= done.revision()) {
-                Object shown =
-                    before
-                        .with(stored)
-                        .shown(
-                            box,
-                            done.warning() == null ? null : call.translator().text(done.warning()));
+                Object shown = before.with(stored).shown(box, call.translatedNote(done.warning()));
                 return CompletableFuture.completedFuture(Reply.json(200, shown));
               }
               if (looksLeft == 0) {

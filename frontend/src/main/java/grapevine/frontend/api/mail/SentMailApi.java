@@ -39,7 +39,7 @@ record SentMailApi(ClusterEndpointWrapper calls, OperatorPermissions operators, 
       String at,
       String nextAt,
       String note) {
-    static Shown of(Action action) {
+    static Shown of(Action action, ApiCallContext call) {
       Optional<AccountMailKind> kind = AccountMailKind.in(action.task());
       return new Shown(
           action.task().id(),
@@ -50,12 +50,12 @@ record SentMailApi(ClusterEndpointWrapper calls, OperatorPermissions operators, 
           action.state() == Action.State.WANTED && action.failures() > 0
               ? Rfc3339.ofMillis(action.dueAtMillis())
               : null,
-          action.note());
+          call.translatedNote(action.note()));
     }
   }
 
   private static CompletableFuture<Reply> list(ApiCallContext call) {
-    return call.ask(new MailQuery.ListMails()).thenApply(SentMailApi::page);
+    return call.ask(new MailQuery.ListMails()).thenApply(seen -> page(seen, call));
   }
 
   private CompletableFuture<Reply> test(ApiCallContext call) {
@@ -63,10 +63,13 @@ record SentMailApi(ClusterEndpointWrapper calls, OperatorPermissions operators, 
     return email
         .mail(call, true)
         .thenCompose(done -> call.readBack(new MailQuery.ListMails()))
-        .thenApply(SentMailApi::page);
+        .thenApply(seen -> page(seen, call));
   }
 
-  private static Reply page(ApiCallContext.QueryResult<MailQuery.FoundMails> seen) {
-    return Reply.json(200, Map.of("items", seen.answer().mails().stream().map(Shown::of).toList()));
+  private static Reply page(
+      ApiCallContext.QueryResult<MailQuery.FoundMails> seen, ApiCallContext call) {
+    return Reply.json(
+        200,
+        Map.of("items", seen.answer().mails().stream().map(mail -> Shown.of(mail, call)).toList()));
   }
 }

@@ -170,7 +170,7 @@ public record WebhookApi(
             webhook ->
                 call.show(
                     new WebhookQuery.ListWebhookDeliveries(webhook.id()),
-                    WebhookApi::deliveryItems));
+                    found -> deliveryItems(found, call)));
   }
 
   private CompletableFuture<Reply> test(ApiCallContext call) {
@@ -196,7 +196,7 @@ public record WebhookApi(
                   .thenCompose(
                       done -> call.readBack(new WebhookQuery.ListWebhookDeliveries(webhook.id())));
             })
-        .thenApply(seen -> Reply.json(200, deliveryItems(seen.answer())));
+        .thenApply(seen -> Reply.json(200, deliveryItems(seen.answer(), call)));
   }
 
   private void requireState(Webhook webhook, Set<Webhook.State> states) {
@@ -257,8 +257,10 @@ public record WebhookApi(
     return new Items(found.webhooks().stream().map(webhook -> shown(webhook, null)).toList());
   }
 
-  private static Items deliveryItems(WebhookQuery.FoundWebhookDeliveries found) {
-    return new Items(found.deliveries().stream().map(WebhookDeliveryResponse::of).toList());
+  private static Items deliveryItems(
+      WebhookQuery.FoundWebhookDeliveries found, ApiCallContext call) {
+    return new Items(
+        found.deliveries().stream().map(it -> WebhookDeliveryResponse.of(it, call)).toList());
   }
 
   private Shown shown(Webhook webhook, String secret) {

@@ -1,6 +1,7 @@
 package grapevine.frontend.api.webhooks;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.frontend.api.ApiCallContext;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.orders.OrderNumber;
 import grapevine.ordering.outbox.Action;
@@ -31,7 +32,7 @@ record WebhookDeliveryResponse(
     GIVEN_UP
   }
 
-  static WebhookDeliveryResponse of(Action action) {
+  static WebhookDeliveryResponse of(Action action, ApiCallContext call) {
     WebhookEvent event = WebhookEvent.in(action.task());
     String orderId = event.type() == EventType.TEST ? null : action.task().subject();
     State state =
@@ -50,6 +51,6 @@ record WebhookDeliveryResponse(
         state,
         action.turn(),
         state == State.WAITING ? Rfc3339.ofMillis(action.dueAtMillis()) : null,
-        action.note());
+        call.translatedNote(action.note()));
   }
 }

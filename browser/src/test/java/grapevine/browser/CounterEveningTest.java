@@ -88,7 +88,8 @@ class CounterEveningTest {
 
     tap("#channel-TELEPHONE");
     browser.type("#caller-phone", "+33 6 12 34 56 78");
-    tap("#same-again", "#caller-service option[value=DELIVERY]");
+    tap("#same-again");
+    assertThat(browser.property("#caller-service", "value")).isEqualTo("DELIVERY");
     assertThat(browser.property("#caller-name", "value")).isEqualTo("Elodie Martin");
     assertThat(browser.property("#caller-line1", "value")).isEqualTo("4 rue Duguesclin");
     browser.awaitText("#to-pay", "21,50");
@@ -113,9 +114,11 @@ class CounterEveningTest {
     Workers.open(browser, "Finances");
     browser.awaitText("#channels", "Comptoir 1 7,50");
     browser.awaitText("#channels", "table 1 15,00");
+    browser.awaitText("#channels", "Total avant remboursements 4 65,50");
+    browser.type("#counted", "29");
     tap("#hand-in button[type=submit], #hand-in .main");
     browser.awaitText("#cash-up-panel", "29,00");
-    browser.type("#counted", "29");
+    browser.awaitText("#cash-up-panel .difference", "La caisse est juste");
     look("money");
     assertThat(shop.at("GET", "/takings", "").at("/ledger/cashInTillPence").asInt())
         .isEqualTo(750 + 2150);
@@ -156,6 +159,22 @@ class CounterEveningTest {
 
     browser.run("performance.now = realNow");
     browser.awaitTrue("!document.querySelector('.gap')");
+  }
+
+  @Test
+  void no_button_moves_when_a_touch_ends_the_alarm_and_a_card_that_is_cut_off_shows_it() {
+    String[] dishes = LyonShop.DISHES.subList(0, 4).toArray(String[]::new);
+    List<String> orders =
+        IntStream.range(0, 6).mapToObj(i -> shop.order("COLLECTION", dishes)).toList();
+    browser.awaitText("#calling", "6");
+    browser.find(Workers.card(orders.get(5)) + ".cut");
+    List<Point> before = places(orders);
+
+    tap("h1");
+    browser.awaitGone("#calling p");
+    look("cut");
+
+    assertThat(places(orders)).isEqualTo(before);
   }
 
   @Test

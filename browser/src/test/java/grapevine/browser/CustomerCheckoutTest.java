@@ -218,8 +218,8 @@ class CustomerCheckoutTest {
             + " return arguments[0].split('|').map(penceIn).map(String).join(' ')";
     assertThat(
             browser.run(
-                read, "60p| 60 P |.6|7|7.|7.5|7,50|\u00a37.50|\u00a3 7.50p|7 pounds|19.99|0"))
-        .isEqualTo("60 60 60 700 700 750 750 750 750 700 1999 0");
+                read, "60p| 60 P |.6|7|7.|7.5|7,50|\u00a37.50|\u00a3 7.50p|7 pounds|19.99|0|6'50"))
+        .isEqualTo("60 60 60 700 700 750 750 750 750 700 1999 0 650");
     assertThat(
             browser
                 .run(read, "|.|p|-1|1e2|7.505|1,000|7 50|0.60p|\u00a360p|$7")

@@ -6,7 +6,7 @@ import {saving} from '../restaurants/kitchen-form.js';
 import {get, put} from '../shared/api.js';
 import {every, field, fill, h, notice} from '../shared/dom.js';
 import {when} from '../shared/format.js';
-import {t, tParts} from '../shared/i18n.js';
+import {language, t, tParts} from '../shared/i18n.js';
 import {address} from '../shared/router.js';
 import {PROBLEMS, problemsChanged} from './problem-strip.js';
 
@@ -20,7 +20,9 @@ export const needsServe = () => notice('info', h('p', {}, tParts('This needs a s
 export function problemCard({code, severity, message, advice, since}) {
   const [, view, label] = VIEWS.find(([codes]) => code.match(codes)) ?? [];
   const card = notice(severity === 'SERIOUS' ? 'bad' : 'warn', h('p', {}, h('strong', {}, message)), h('p', {}, advice),
-    h('p', {class: 'small'}, t('Since {{time}}', {time: when(since)}), ' · ', h('code', {}, code), view && address(view) !== location.hash && [' · ', h('a', {href: address(view)}, label)]));
+    // The code is English, like the documentation that lists it.
+    h('p', {class: 'small'}, t('Since {{time}}', {time: when(since)}), language === 'en' && [' · ', h('code', {}, code)],
+      view && address(view) !== location.hash && [' · ', h('a', {href: address(view)}, label)]));
   return Object.assign(card, {className: `${card.className} problem`});
 }
 

@@ -6,7 +6,7 @@ import {answerOf, button, confirmed, field, h, setText, submitted} from '../shar
 import {inCash, money} from '../shared/format.js';
 import {region, t} from '../shared/i18n.js';
 
-const SUGGESTED_MAX = 4;
+const SUGGESTED_MAX = 6;
 
 /**
  * The sums that people hand over for an amount: the next multiples of the usual banknotes.

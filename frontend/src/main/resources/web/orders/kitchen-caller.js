@@ -23,7 +23,8 @@ function instantOf(date, time) {
 
 /**
  * Returns its three elements, and: priced(), the fields of a quote; rest(), the other fields of an order; onChange(listener), for changes
- * of the price; fieldOf(pointer), the field that a refusal means; suggest(details), which fills in what is known of a regular.
+ * of the price; fieldOf(pointer), the field that a refusal means; suggest(details), which fills in what is known of a regular;
+ * setService(service).
  *
  * @param services those that the restaurant offers
  * @param usualChannel for a new order
@@ -120,6 +121,12 @@ export function callerForm(services, usualChannel) {
     suggested = details;
     changed();
   };
+  const setService = service => {
+    if (services.includes(service)) {
+      fields.service.input.value = service;
+      fields.service.input.dispatchEvent(new Event('change'));
+    }
+  };
   arrange();
   return {
     channels: h('div', {class: 'channels', role: 'radiogroup', 'aria-label': t('Order type')}, Object.entries(CHANNELS).map(([each, label]) =>
@@ -138,6 +145,7 @@ export function callerForm(services, usualChannel) {
     offerMethods,
     offerAreas: place.offer,
     suggest,
+    setService,
     fieldOf: pointer => fields[pointer?.split('/').pop()],
   };
 }

@@ -3,7 +3,7 @@
 import {dueMark} from '../payments/due.js';
 import {unlistedPostcode} from '../places/address.js';
 import {button, fill, h, setText} from '../shared/dom.js';
-import {clockLeft, dishName, ERASED, typed, when} from '../shared/format.js';
+import {clock, clockLeft, dishName, ERASED, typed, when} from '../shared/format.js';
 import {t} from '../shared/i18n.js';
 import {cooksAt} from '../shared/rights.js';
 import {commander, completion, courierOf, dishesIn, dueAt, linesLeft, linesOf, serviceOf, startCooking, stepOf} from './cards.js';
@@ -13,6 +13,7 @@ import {outdatedMark} from './kitchen-print.js';
 
 const MINUTE_MILLIS = 60_000;
 const ANSWER_MILLIS_MAX = 11 * MINUTE_MILLIS;
+const SAME_SHIFT_MILLIS = 180 * MINUTE_MILLIS;
 const UNCOOKED = ['PLACED', 'ACCEPTED'];
 
 /**
@@ -32,10 +33,12 @@ export function ticket(first, board) {
   const due = h('p', {class: 'owing'});
   const isWorker = cooksAt(first.restaurantId);
   const delivery = isWorker ? deliverySteps(command, false) : null;
+  const bottom = h('div', {class: 'bottom'}, due, action, delivery, said);
   const element = h('li', {class: 'ticket', 'data-order': first.id},
     h('div', {class: 'top'}, box,
       button(first.number, () => board.open(now), {class: 'number', 'data-do': 'open', 'aria-haspopup': 'dialog'}), time),
-    badges, what, marks, h('p', {class: 'reach'}, phoneOf(first), courier), h('div', {class: 'bottom'}, due, action, delivery, said));
+    // Notes come before the dishes, because the button covers the end of a card that is longer than the screen.
+    badges, marks, what, h('p', {class: 'reach'}, phoneOf(first), courier), bottom);
   let now = first;
   let talk = {unread: 0, mentionsAllergy: false};
   let shown = '';
@@ -65,10 +68,11 @@ export function ticket(first, board) {
     const left = until > ANSWER_MILLIS_MAX ? null : until;
     const ready = dueAt(now);
     const isLate = ready !== null && Date.parse(ready) + MINUTE_MILLIS < Date.now();
-    setText(time, left !== null ? timeLeft(left) : isLate ? t('Late: due {{time}}', {time: when(ready)}) : ready ? t('Due {{time}}', {time: when(ready)}) : '');
+    setText(time, left !== null ? timeLeft(left) : isLate ? t('Late: due {{time}}', {time: dueTime(ready)}) : ready ? t('Due {{time}}', {time: dueTime(ready)}) : '');
     setText(courier, courierOf(now));
     element.classList.toggle('urgent', left !== null && left < WARN_MILLIS);
     element.classList.toggle('late', isLate);
+    element.classList.toggle('cut', what.getBoundingClientRect().bottom > bottom.getBoundingClientRect().top + 1);
   };
   return {
     element,
@@ -100,6 +104,9 @@ export function ticket(first, board) {
     },
   };
 }
+
+/** Around midnight, the date would only be in the way. */
+const dueTime = instant => Math.abs(Date.parse(instant) - Date.now()) < SAME_SHIFT_MILLIS ? clock(instant) : when(instant);
 
 const timeLeft = millis => millis < WARN_MILLIS ? t('{{time}} left', {time: clockLeft(millis)}) : t('{{minutes}} min left', {minutes: Math.floor(millis / MINUTE_MILLIS)});
 

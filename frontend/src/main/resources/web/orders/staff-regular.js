@@ -15,7 +15,7 @@ const TYPING_MILLIS = 500;
  * Returns the element that shows what is known of the number.
  *
  * @param {Api<'Restaurant'>} restaurant
- * @param {{phone: HTMLInputElement, suggest: (details: Record<string, string | null | undefined>) => void}} form
+ * @param {{phone: HTMLInputElement, suggest: (details: Record<string, string | null | undefined>) => void, setService: (service: string) => void}} form
  * @param {() => Api<'Menu'>} menu
  * @param {AbortSignal} leaving
  */
@@ -41,6 +41,7 @@ export function regularOf(restaurant, form, menu, leaving) {
   /** @type {(order: Api<'Order'>, basket: NonNullable<Api<'Regular'>['basket']>) => HTMLElement} */
   const offer = (order, {request, missing}) => {
     const repeat = () => {
+      form.setService(order.service);
       const dishes = new Map(menu().categories.flatMap(category => category.items).map(dish => [dish.id, dish]));
       (request.lines ?? []).filter(line => dishes.has(line.itemId)).forEach(line => add(restaurant, lineAgain({choices: [], note: undefined, ...line}, dishes, menu())));
       const gone = [...order.lines.filter(line => !dishes.has(line.itemId)).map(line => line.name), ...missing.map(each => each.choice ?? each.name)];

@@ -86,7 +86,8 @@ export const written = pence => (pence / 10 ** digits).toFixed(digits).replace('
 /** Reads an amount as people type it, such as 60p, 8,50 €, 1.234,50 or 1200円. Returns {pence} or {wrong: a message}. */
 function read(typed) {
   const [, before, number = '', after = ''] = AMOUNT.exec(plain(typed)) ?? [];
-  const found = number ? meanings(number) : [];
+  // Spain writes 6'50. In Switzerland, three digits follow an apostrophe.
+  const found = number ? meanings(number.replace(/^(\d{1,3})['’](\d\d)$/, '$1,$2')) : [];
   const isMinor = minorUnitNames.includes(after);
   if (isMinor && before === '' && /^\d+$/.test(number)) {
     return {pence: Number(number)};

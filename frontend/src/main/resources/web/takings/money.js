@@ -47,7 +47,11 @@ function report(id, period, leaving) {
     if (turn === loads) {
       const focused = document.activeElement;
       const opened = [...element.querySelectorAll('details[open][id]')].map(each => each.id);
+      const count = element.querySelector('#counted')?.value;
       fill(element, content).querySelectorAll('details').forEach(each => (each.open = opened.includes(each.id)));
+      // The till may have been counted before a driver's cash was recorded.
+      const counted = element.querySelector('#counted');
+      count && counted && Object.assign(counted, {value: count}).dispatchEvent(new Event('input'));
       (focusId ? document.getElementById(focusId) : focused)?.focus({preventScroll: true});
     }
   };
@@ -157,9 +161,10 @@ function completedPanel(sum) {
   sum.lost > 0 && h('p', {class: 'hint'}, t('{{count}} other orders expired, or were rejected, cancelled or not delivered.', {count: sum.lost})));
 }
 
-const channelsPanel = ({channels = []}) => channels.length > 0 && panel(t('How orders came in'), h('table', {id: 'channels'},
+const channelsPanel = ({channels = [], orders, totalPence}) => channels.length > 0 && panel(t('How orders came in'), h('table', {id: 'channels'},
   tableHead(t('Channel'), t('Orders'), t('Amount')),
-  h('tbody', {}, channels.map(each => tableRow(CHANNELS[each.channel] ?? each.channel, [String(each.orders), each.totalPence])))));
+  h('tbody', {}, channels.map(each => tableRow(CHANNELS[each.channel] ?? each.channel, [String(each.orders), each.totalPence])),
+    tableRow(t('Total before refunds'), [String(orders), totalPence], TOTAL))));
 
 function offersPanel({offers, discountPence}) {
   // Orders from before feature level 7 do not say which voucher they used.

@@ -19,6 +19,9 @@ final class PriceNumberParser {
   private static final Pattern WHOLE =
       Pattern.compile("(?:[0-9]+|[1-9][0-9]{0,2}([., '’])[0-9]{3}(?:\\1[0-9]{3})?)-?");
 
+  /** Spain writes 6'50. In Switzerland, three digits follow an apostrophe. */
+  private static final Pattern APOSTROPHE = Pattern.compile("^([0-9]{1,3})['’]([0-9]{2})$");
+
   private static final Pattern AMBIGUOUS = Pattern.compile("[1-9][0-9]{0,2}[.,][0-9]{3}");
 
   private PriceNumberParser() {}
@@ -31,7 +34,9 @@ final class PriceNumberParser {
   static BigDecimal read(String written, int decimals) {
     boolean isWhole = decimals == 0 && WHOLE.matcher(written).matches();
     String text =
-        isWhole ? written.replaceAll("[^0-9]", "") : DASH.matcher(written).replaceFirst("00");
+        isWhole
+            ? written.replaceAll("[^0-9]", "")
+            : APOSTROPHE.matcher(DASH.matcher(written).replaceFirst("00")).replaceFirst("$1,$2");
     StringBuilder digits = new StringBuilder();
     StringBuilder marks = new StringBuilder();
     int group = 0; // digits since the last mark

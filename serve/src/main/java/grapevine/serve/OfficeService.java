@@ -127,7 +127,7 @@ final class OfficeService {
     try {
       Safeguards before = stored();
       if (call.kind() == OfficeCall.Kind.KIT) {
-        return kit(before, call);
+        return kit(before, call, language);
       }
       if (call.kind() == OfficeCall.Kind.SET_PING) {
         store(before.withPingUrl(pingUrl(call.pingUrl())), call);
@@ -166,13 +166,15 @@ final class OfficeService {
   }
 
   /** The kit is given even if that cannot be noted, because a failing shop needs it most. */
-  private Kit kit(Safeguards before, OfficeCall call)
+  private Kit kit(Safeguards before, OfficeCall call, Language language)
       throws BackupFailure, IOException, InterruptedException {
     Safeguards.Backups chosen = chosen(before);
     LocalDate today =
         LocalDate.ofInstant(
             clock.instant(), read(state -> new FactReader(state, false).region().zone()));
-    Kit kit = new Kit(EmergencyKit.of(chosen, host.key()).text(host.settings().publicUrl(), today));
+    Kit kit =
+        new Kit(
+            EmergencyKit.of(chosen, host.key()).text(host.settings().publicUrl(), today, language));
     if (!chosen.kitSaved()) {
       var unused = isStored(before.withBackups(chosen.withKitSaved(true)), call);
     }

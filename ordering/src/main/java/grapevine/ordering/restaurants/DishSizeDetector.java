@@ -22,7 +22,7 @@ public final class DishSizeDetector {
   private static final String FOREIGN_AMOUNT =
       "junior|senior|sénior|m[eé]ga|maxi|normale?|normaal|petite?|moyen(ne)?|grande?|géante?"
           + "|familiale?|demie?|simple|triple|verre|bouteille|taille|klein|mittel|gro(ß|ss)|familie"
-          + "|glas|flasche|middel|groot|fles|[0-9]+ ?(pièces|stück|stuks|piezas)|pequeñ[oa]|median[oa]|media"
+          + "|glas|flasche|middel|groot|fles|[0-9]+ ?(pièces|stück|stuks|piezas)|pequeñ[oa]|median[oa]|medi[oa]|enter[oa]"
           + "|familiar|ración|tapa|copa|botella|piccol[oa]|[小中大並]|[小並大特]盛り?|[sml]サイズ";
 
   /** Whole words only, so that no part of a food's name passes for an amount. */

@@ -11,6 +11,8 @@ import jakarta.mail.Session;
 import jakarta.mail.internet.InternetAddress;
 import jakarta.mail.internet.MimeMessage;
 import java.io.UnsupportedEncodingException;
+import java.net.ConnectException;
+import java.net.UnknownHostException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Date;
@@ -136,7 +138,12 @@ public final class SmtpSender implements MailSender {
               ""));
     }
     if (code < 400) {
-      String reason = cause.getClass().getSimpleName() + ": " + cause.getMessage();
+      String reason =
+          cause instanceof UnknownHostException
+              ? "The name was not found."
+              : cause instanceof ConnectException
+                  ? "The connection failed."
+                  : cause.getClass().getSimpleName() + ": " + cause.getMessage();
       return new Outcome(
           Status.NOT_NOW,
           note("Cannot send mail through {{server}}. {{reason}}", told(reason, mail)));

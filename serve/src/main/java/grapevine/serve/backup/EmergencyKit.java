@@ -1,6 +1,7 @@
 package grapevine.serve.backup;
 
 import grapevine.common.Sha256;
+import grapevine.common.region.Language;
 import grapevine.common.security.ClusterKey;
 import grapevine.ordering.connections.Safeguards;
 import java.io.IOException;
@@ -127,35 +128,38 @@ public record EmergencyKit(
   }
 
   /**
+   * The lines that {@link #read} needs are the same in every language.
+   *
    * @param shop its address
    */
-  public String text(String shop, LocalDate today) {
+  public String text(String shop, LocalDate today, Language language) {
     StringBuilder fields = new StringBuilder("Destination: " + destination.text() + "\n");
     Optional.ofNullable(accessKeyId).ifPresent(id -> fields.append("Access key ID: " + id + "\n"));
     Optional.ofNullable(secret).ifPresent(it -> fields.append("Secret: " + it + "\n"));
     Optional.ofNullable(region).ifPresent(it -> fields.append("Region: " + it + "\n"));
-    return """
-        Grapevine emergency kit
-        For %s, made on %s
-
-        This page brings your shop back if its server is lost. Keep it away
-        from that server, and as safe as a key: whoever has it can read your
-        customers' data and use your Stripe account.
-
-        %sBackup password: %s
-
-        To restore the shop:
-        1. Rent a server with Debian 12 or newer, and install Grapevine's package:
-             apt-get install -y ./grapevine_*_all.deb
-        2. Copy this file to the server as kit.txt. If you have only paper, type
-           the block of lines above into that file.
-        3. As root, run this command, and do what it prints:
-             grapevine restore --kit kit.txt --data /var/lib/grapevine
-        4. Point the shop's DNS record to the new server.
-
-        The kit stays valid until you change the destination or its login.
-        """
-        .formatted(shop, today, fields, password);
+    Map<String, Object> values =
+        Map.of(
+            "shop",
+            shop,
+            "day",
+            today,
+            "install",
+            "apt-get install -y ./grapevine_*_all.deb",
+            "restore",
+            "grapevine restore --kit kit.txt --data /var/lib/grapevine");
+    return String.join(
+            "\n\n",
+            language.text("Grapevine emergency kit\nFor {{shop}}, made on {{day}}", values),
+            language.text(
+                "This page brings your shop back if its server is lost. Keep it away\nfrom that server, and as safe as a key: whoever has it can read your\ncustomers' data and use your Stripe account.",
+                values),
+            fields + "Backup password: " + password,
+            language.text(
+                "To restore the shop:\n1. Rent a server with Debian 12 or newer, and install Grapevine's package:\n     {{install}}\n2. Copy this file to the server as kit.txt. If you have only paper, type\n   the block of lines above into that file.\n3. As root, run this command, and do what it prints:\n     {{restore}}\n4. Point the shop's DNS record to the new server.",
+                values),
+            language.text(
+                "The kit stays valid until you change the destination or its login.", values))
+        + "\n";
   }
 
   /** The line for an SFTP server's authorized_keys. */

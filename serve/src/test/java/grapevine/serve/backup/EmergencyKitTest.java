@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import grapevine.common.machine.OfficeCall;
+import grapevine.common.region.Language;
 import grapevine.common.security.ClusterKey;
 import grapevine.ordering.connections.Safeguards;
 import java.io.IOException;
@@ -32,10 +33,23 @@ class EmergencyKitTest {
           "eu-1",
           EmergencyKit.passwordOf(KEY));
   private static final String TEXT =
-      KIT.text("https://order.example.org", LocalDate.of(2027, 1, 31));
+      KIT.text("https://order.example.org", LocalDate.of(2027, 1, 31), Language.english());
   private static final Path DATA = Path.of("/var/lib/grapevine");
 
   @TempDir Path folder;
+
+  @ParameterizedTest
+  @ValueSource(strings = {"de", "es", "fr", "nl"})
+  void a_translated_kit_has_the_same_commands_and_can_be_read(String tag) {
+    String text =
+        KIT.text(
+            "https://order.example.org",
+            LocalDate.of(2027, 1, 31),
+            Language.find(tag).orElseThrow());
+
+    assertThat(text).contains("grapevine restore --kit kit.txt").doesNotContain(" the ");
+    assertThat(EmergencyKit.parse(text)).isEqualTo(KIT);
+  }
 
   @ParameterizedTest
   @CsvSource(

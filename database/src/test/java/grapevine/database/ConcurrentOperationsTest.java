@@ -133,6 +133,7 @@ class ConcurrentOperationsTest {
   }
 
   @Test
+  @Tag("slow")
   void a_value_in_which_the_first_of_a_call_id_stays_is_found_out() {
     assertThat(differenceInPairs(OneReplica.FirstStays::new, Side.usual(), SEEDS_PER_PAIR))
         .isPresent();
@@ -146,6 +147,7 @@ class ConcurrentOperationsTest {
 
   /** The tests of all pairs rely on this when they skip queries. */
   @Test
+  @Tag("slow")
   void a_query_whose_reads_are_unaffected_keeps_its_answer() {
     GeneratedRecords records = new GeneratedRecords(new SplittableRandom(1));
     List<LogRecord> before = records.some(BEFORE);

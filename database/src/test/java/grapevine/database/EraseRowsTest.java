@@ -31,6 +31,7 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,6 +44,7 @@ class EraseRowsTest {
   @TempDir Path directory;
 
   @Test
+  @Tag("slow")
   void every_member_erases_the_same_rows_whenever_it_writes_its_tables() {
     try (ErasingDatabase mine = open("mine", ME, NEVER_WRITTEN);
         ErasingDatabase peer = open("peer", OTHER, 7)) {

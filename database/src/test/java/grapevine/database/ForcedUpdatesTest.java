@@ -32,6 +32,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -114,6 +115,7 @@ class ForcedUpdatesTest {
 
   /** Killed after any commit, with the tables written at any: the state is what it was. */
   @Test
+  @Tag("slow")
   void a_restart_after_any_commit_executes_again_in_the_same_order() {
     for (int recentMax : new int[] {1, 3, 7, 1_000}) {
       String name = "killed" + recentMax;

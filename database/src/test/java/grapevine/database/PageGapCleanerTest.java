@@ -30,6 +30,7 @@ class PageGapCleanerTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4})
+  @Tag("slow")
   void no_copy_of_a_deleted_row_is_left_and_no_other_row_is_harmed(long seed) throws IOException {
     Random random = new Random(seed);
     try (PageGapCleaner gaps = new PageGapCleaner(file());

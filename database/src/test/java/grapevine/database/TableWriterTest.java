@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -137,6 +138,7 @@ class TableWriterTest {
   }
 
   @Test
+  @Tag("slow")
   void the_writer_of_the_tables_keeps_the_write_ahead_log_short() {
     try (TailedDatabase tailed = open()) {
       tailed.paddingBytes = 1 << 20;

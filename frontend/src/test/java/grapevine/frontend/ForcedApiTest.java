@@ -12,6 +12,7 @@ import grapevine.protocol.CallOutcome;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import okhttp3.RequestBody;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -241,6 +242,7 @@ class ForcedApiTest {
   }
 
   @Test
+  @Tag("slow")
   void an_update_that_may_still_be_decided_has_an_unknown_outcome() {
     frontEnd.cluster().refuseWith(CallOutcome.OPEN);
     assertThat(post("/v1/names", "k", NAME).refusal()).isEqualTo("504 OUTCOME_UNKNOWN");

@@ -12,6 +12,7 @@ import java.util.Random;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An exported menu is imported unchanged, whatever its dishes are called. */
@@ -86,6 +87,7 @@ class RoundTripTest {
   }
 
   @Test
+  @Tag("slow")
   void a_spreadsheet_gives_the_same_dishes() {
     comesBack(MenuExport::xlsx);
   }

@@ -50,6 +50,7 @@ class CatalogueInClusterTest {
 
   @ParameterizedTest
   @ValueSource(ints = {FeatureLevel.SIXTH, FeatureLevel.SEVENTH, FeatureLevel.KNOWN})
+  @Tag("slow")
   void a_restored_shop_does_not_become_the_demo(int level) throws Exception {
     backUp(cluster("old").withCatalogue(NONE).withLevel("rm1", level));
     assertThat(restore("new")).isZero();

@@ -67,6 +67,7 @@ class ErasureInClusterTest {
   private long calls = 1_000_000;
 
   @Test
+  @Tag("slow")
   void orders_an_account_and_a_message_leave_every_file_and_others_stay() {
     try (TestCluster cluster = started()) {
       leaveTraces(cluster);

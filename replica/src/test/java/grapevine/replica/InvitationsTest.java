@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -57,6 +58,7 @@ class InvitationsTest {
   }
 
   @Test
+  @Tag("slow")
   void an_invited_replica_manager_joins_and_is_shut_out_when_it_is_retired() throws Exception {
     try (TestCluster cluster = new TestCluster(directory, "rm1", "rm3")) {
       HostPort rm1 = cluster.address("rm1");

@@ -39,6 +39,7 @@ class MembersTest {
   @AutoClose private final HeldPort nowhere = new HeldPort();
 
   @Test
+  @Tag("slow")
   void one_joins_under_load_and_all_end_equal() {
     try (TestCluster cluster = new TestCluster(directory, "rm1", "rm2")) {
       TestFrontEnd rm1 = cluster.link("rm1");
@@ -59,6 +60,7 @@ class MembersTest {
   }
 
   @Test
+  @Tag("slow")
   void a_member_that_joined_needs_nobody_named_to_start_again() {
     try (TestCluster cluster = new TestCluster(directory, "rm1", "rm2")) {
       cluster.awaitMajority("rm1");
@@ -129,6 +131,7 @@ class MembersTest {
   }
 
   @Test
+  @Tag("slow")
   void a_name_is_free_only_when_its_member_is_retired() throws IOException {
     try (TestCluster cluster = new TestCluster(directory, "rm1", "rm2", "rm3")) {
       cluster.awaitMajority("rm1");

@@ -124,6 +124,7 @@ class PhotosInClusterTest {
   }
 
   @Test
+  @Tag("slow")
   void a_member_leaves_only_when_the_others_have_its_photos() throws Exception {
     start(new TestCluster(directory), ALL);
     FRONT_END.put(url("rm3"), PIZZA);

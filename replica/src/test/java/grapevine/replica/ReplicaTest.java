@@ -140,6 +140,7 @@ class ReplicaTest {
   }
 
   @Test
+  @Tag("slow")
   void a_disk_that_lacks_own_records_which_a_client_has_seen_stops_without_an_answer() {
     try (TestCluster cluster = new TestCluster(directory, "rm1")) {
       TestFrontEnd rm1 = cluster.link("rm1");

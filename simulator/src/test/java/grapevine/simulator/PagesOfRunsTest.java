@@ -46,6 +46,7 @@ class PagesOfRunsTest {
   }
 
   @Test
+  @Tag("slow")
   void a_seed_becomes_one_file_whose_messages_arrive_after_they_were_sent() throws IOException {
     Path file = folder.resolve("seed.html");
     assertThat(run("--seed", "8", "--html", file.toString())).isZero();

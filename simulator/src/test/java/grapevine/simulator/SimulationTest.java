@@ -20,12 +20,14 @@ class SimulationTest {
 
   /** {@link SimulatorMainTest} runs a few seeds with payments and with erasures. */
   @Test
+  @Tag("slow")
   void a_seed_takes_the_same_steps_on_sqlite() {
     assertThat(SeedRunner.isOnSqlite(20)).isTrue();
     assertThat(new SeedCheck().apply(20)).isNull();
   }
 
   @Test
+  @Tag("slow")
   void a_seed_with_a_restored_backup_keeps_every_promise() {
     assertThat(SeedRunner.restore(1, TraceListener.OFF).placed()).isPositive();
   }

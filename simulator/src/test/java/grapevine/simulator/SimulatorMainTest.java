@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
@@ -67,6 +68,7 @@ class SimulatorMainTest {
   }
 
   @Test
+  @Tag("slow")
   void payments_runs_only_the_seeds_in_which_people_pay() {
     assertThat(run("--seeds", "2..7", "--payments")).isZero();
     assertThat(out.toString()).contains("payment run").doesNotContain("query parked");
@@ -75,6 +77,7 @@ class SimulatorMainTest {
   }
 
   @Test
+  @Tag("slow")
   void erasures_makes_another_run_of_each_seed() {
     assertThat(run("--seeds", "1..2", "--erasures")).isZero();
     assertThat(out.toString()).contains("erasure complete").doesNotContain("query parked");

@@ -12,6 +12,7 @@ import grapevine.ordering.orders.OrderRequest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -91,6 +92,7 @@ class AccountsTest {
   }
 
   @Test
+  @Tag("slow")
   void the_terminal_exports_an_account_and_erases_it_once_its_order_is_over() throws Exception {
     Path session = home.resolve("grapevine").resolve("session.json");
     Customer ida = new Customer(session);

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,6 +31,7 @@ class MembersTest {
   }
 
   @Test
+  @Tag("slow")
   void a_front_end_finds_new_members_and_forgets_removed_ones() throws Exception {
     try (RunningCluster cluster = new RunningCluster(folder.resolve("data"), 2, 0)) {
       String frontEnd = cluster.frontEndThatKnows("rm1", "seed");

@@ -71,6 +71,7 @@ class OpenDataTest {
   }
 
   @Test
+  @Tag("slow")
   void many_searches_at_once_cause_one_request_to_the_map() throws Exception {
     try (FakeOpenDataServer hosts = new FakeOpenDataServer();
         RunningCluster cluster = cluster(hosts)) {

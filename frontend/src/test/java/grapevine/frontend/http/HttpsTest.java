@@ -31,6 +31,7 @@ import okhttp3.Response;
 import okhttp3.tls.HeldCertificate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -143,6 +144,7 @@ class HttpsTest {
 
   /** Java's client takes 16 MiB of a stream that nobody reads, and 32 MiB of a connection. */
   @Test
+  @Tag("slow")
   void a_stream_that_is_not_read_is_cut_off_alone() throws Exception {
     HttpClient client = HttpClient.newBuilder().sslContext(authority.trusting()).build();
     HttpResponse<InputStream> unread =

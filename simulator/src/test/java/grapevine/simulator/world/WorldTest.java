@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class WorldTest {
@@ -104,6 +105,7 @@ class WorldTest {
   }
 
   @Test
+  @Tag("slow")
   void after_the_faults_everything_runs_and_nothing_is_cut() {
     FaultInjector faults =
         new FaultInjector(world, EnumSet.allOf(FaultKind.class), new SeededRandom(9));

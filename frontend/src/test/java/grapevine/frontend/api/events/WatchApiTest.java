@@ -21,6 +21,7 @@ import java.util.Map;
 import okhttp3.Response;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -78,6 +79,7 @@ class WatchApiTest {
   }
 
   @Test
+  @Tag("slow")
   void a_delivery_without_a_courier_is_not_buried_by_250_finished_ones() throws IOException {
     String buried = place();
     frontEnd.cluster().move(buried, OrderStatus.READY);

@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -70,6 +71,7 @@ class PaymentProblemsApiTest {
   }
 
   @Test
+  @Tag("slow")
   void equal_books_are_compared_each_day_in_pages_and_nothing_is_asked() {
     for (int i = 0; i <= ProviderListPage.LINES_MAX; i++) {
       taken();

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import okhttp3.Response;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -117,6 +118,7 @@ class OnlineOrderTest {
   }
 
   @Test
+  @Tag("slow")
   void a_page_ends_early_before_very_many_unpaid_orders_and_its_cursor_goes_on() {
     String held = payments.held(ann);
     for (int i = 0; i < 202; i++) {

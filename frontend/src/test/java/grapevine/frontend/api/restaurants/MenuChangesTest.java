@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -98,6 +99,7 @@ class MenuChangesTest {
   }
 
   @Test
+  @Tag("slow")
   void any_import_or_edit_leaves_the_rest_as_it_was_and_where_it_was() {
     for (int seed = 0; seed < 8; seed++) {
       Random dice = new Random(seed);

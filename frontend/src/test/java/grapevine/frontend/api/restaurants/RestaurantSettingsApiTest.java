@@ -18,6 +18,7 @@ import grapevine.ordering.restaurants.RestaurantEdit;
 import grapevine.protocol.CallId;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -78,6 +79,7 @@ class RestaurantSettingsApiTest {
   }
 
   @Test
+  @Tag("slow")
   void a_full_menu_accepts_only_retries() {
     frontEnd.cluster().hasLevel(FeatureLevel.SIXTH);
     String dish = "{\"category\":\"C\",\"name\":\"N\",\"pricePence\":1}";

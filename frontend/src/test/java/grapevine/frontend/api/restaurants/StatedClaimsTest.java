@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -176,6 +177,7 @@ class StatedClaimsTest {
   }
 
   @Test
+  @Tag("slow")
   void after_any_imports_and_edits_every_face_shows_exactly_what_was_stated() {
     for (int seed = 0; seed < 8; seed++) {
       Random dice = new Random(seed);

@@ -143,6 +143,8 @@ class CounterEveningTest {
     browser.awaitText("#to-new", "10");
     look("rush");
     assertThat(browser.run(WHOLE_CARDS)).isEqualTo(6L);
+    tap("h1");
+    browser.picture("counter-totals");
 
     // The gap stays for as long as the board's clock stands still.
     browser.run(

@@ -19,7 +19,7 @@ function zoneName(timeZone) {
   const id = timeZone.replaceAll('_', ' ');
   try {
     const name = new Intl.DateTimeFormat(language, {timeZone, timeZoneName: 'long'}).formatToParts().find(part => part.type === 'timeZoneName').value;
-    return language === 'en' ? id : `${name} (${id})`;
+    return language.startsWith('en') ? id : `${name} (${id})`;
   } catch {
     // The browser is older than the zone's id.
     return id;

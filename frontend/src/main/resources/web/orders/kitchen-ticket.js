@@ -3,7 +3,7 @@
 import {dueMark} from '../payments/due.js';
 import {unlistedPostcode} from '../places/address.js';
 import {button, fill, h, setText} from '../shared/dom.js';
-import {clock, clockLeft, dishName, ERASED, typed, when} from '../shared/format.js';
+import {clockLeft, dishName, dueTime, ERASED, typed, when} from '../shared/format.js';
 import {t} from '../shared/i18n.js';
 import {cooksAt} from '../shared/rights.js';
 import {commander, completion, courierOf, dishesIn, dueAt, linesLeft, linesOf, serviceOf, startCooking, stepOf} from './cards.js';
@@ -13,7 +13,6 @@ import {outdatedMark} from './kitchen-print.js';
 
 const MINUTE_MILLIS = 60_000;
 const ANSWER_MILLIS_MAX = 11 * MINUTE_MILLIS;
-const SAME_SHIFT_MILLIS = 180 * MINUTE_MILLIS;
 const UNCOOKED = ['PLACED', 'ACCEPTED'];
 
 /**
@@ -104,9 +103,6 @@ export function ticket(first, board) {
     },
   };
 }
-
-/** Around midnight, the date would only be in the way. */
-const dueTime = instant => Math.abs(Date.parse(instant) - Date.now()) < SAME_SHIFT_MILLIS ? clock(instant) : when(instant);
 
 const timeLeft = millis => millis < WARN_MILLIS ? t('{{time}} left', {time: clockLeft(millis)}) : t('{{minutes}} min left', {minutes: Math.floor(millis / MINUTE_MILLIS)});
 

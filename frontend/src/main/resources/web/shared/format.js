@@ -34,6 +34,7 @@ export const fullDate = instant => FULL_DATE.format(new Date(instant));
 /** In place of the name and address of an erased order. */
 export const ERASED = t('Customer’s data erased');
 
+const NEAR_MILLIS = 3 * 3_600_000;
 const WEEK_MILLIS = 7 * 86_400_000;
 
 /** The place in a phrase such as "New York time". */
@@ -47,6 +48,9 @@ export function when(instant) {
   const date = new Date(instant);
   return DAY.format(date) === DAY.format(new Date()) && Math.abs(Date.now() - date) < WEEK_MILLIS ? clock(date) : `${DAY.format(date)}, ${CLOCK.format(date)}`;
 }
+
+/** Like when(), but without the date for the next or last few hours, even across midnight. */
+export const dueTime = instant => Math.abs(Date.parse(instant) - Date.now()) < NEAR_MILLIS ? clock(instant) : when(instant);
 
 const RIGHT_TO_LEFT = /[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc]/;
 

@@ -55,8 +55,10 @@ class CounterEveningTest {
     Workers.clearBoard(shop.home, shop.id, shop.owner);
     browser.readIn("fr");
     browser.clockOf(LyonShop.FRANCE.timeZone());
+    // A headless browser may lose its wake lock or its sound, and the warnings would move cards.
+    browser.beforePages(
+        "Object.defineProperty(navigator, 'wakeLock', {value: {request: async () => ({released: false, release() {}})}})");
     Workers.logIn(browser, shop.home + "/kitchen", "Karim");
-    // A starved machine stalls the sound, and the warning about that would cover a row of buttons.
     tap("#restaurants a", "#alarm .answers .quiet");
     browser.awaitText("#live", "En direct");
   }

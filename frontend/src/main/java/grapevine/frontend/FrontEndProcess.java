@@ -139,8 +139,9 @@ public final class FrontEndProcess {
         scheduler.clock());
   }
 
+  /** A paid order waits for all three, one after the other. */
   private double lateness() {
-    return (server.waitNanos() + Math.max(streams.kitchenWaitNanos(), loop.outboxBacklogNanos()))
+    return (server.waitNanos() + loop.outboxBacklogNanos() + streams.kitchenWaitNanos())
         / ORDER_WAIT_NANOS_MAX;
   }
 

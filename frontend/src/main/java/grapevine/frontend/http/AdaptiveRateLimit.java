@@ -4,9 +4,13 @@ import java.util.function.DoubleSupplier;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Limits the rate of one kind of request while new orders would be served late. It lowers the rate
- * step by step, and raises it again. A gate that only opened and closed would let in all retrying
- * clients at once. Not thread-safe; owned by {@link AdmissionControl}.
+ * Limits the rate of one kind of request while new orders would be served late. Not thread-safe;
+ * owned by {@link AdmissionControl}.
+ *
+ * <p>Most of an order's work comes seconds after its checkout, so a change of the rate shows only
+ * seconds later. A limit that followed the lateness quickly would swing between refusing everybody
+ * and letting in all retrying clients at once. So the estimate of the capacity changes slowly.
+ * While orders are late, the rate is below that capacity, and it returns as soon as they are not.
  */
 @NullMarked
 final class AdaptiveRateLimit {
@@ -17,22 +21,33 @@ final class AdaptiveRateLimit {
   static final long WINDOW_NANOS = 250_000_000;
 
   private static final double UNLIMITED = 1e6;
-  private static final double CUT_MAX = 0.7;
-  private static final double SLOW_GROWTH = 1.03;
 
-  /** Doubles the rate each second. */
-  private static final double QUICK_GROWTH = 1.19;
+  // The part of the capacity that a cut leaves. The later the orders are, the deeper it is.
+  private static final double KEPT_MIN = 0.7;
+  private static final double KEPT_MAX = 0.8;
 
-  /** Most of an order's work comes seconds after its checkout, so a short calm means little. */
-  private static final int CALM_WINDOWS = 8;
+  /** A cut needs three seconds to show. */
+  private static final int WINDOWS_BETWEEN_CUTS = 12;
+
+  /** For each window, which makes 10 % a second. The nearer orders are to being late, the less. */
+  private static final double GROWTH_MAX = 0.025;
+
+  /** After eight calm seconds, the overload is over. */
+  private static final int CALM_WINDOWS = 32;
+
+  /** The weight of the past in the admitted rate, which so averages about a second. */
+  private static final double SMOOTHING = 0.75;
 
   private final double latenessMax;
+  private double capacity = UNLIMITED;
   private double rate = UNLIMITED;
   private double tokens = UNLIMITED;
   private long filledNanos;
   private long windowNanos;
   private int admitted;
+  private double admittedRate;
   private double calmWindows;
+  private double windowsSinceCut = Double.POSITIVE_INFINITY;
   private boolean wasLate;
 
   /**
@@ -66,16 +81,28 @@ final class AdaptiveRateLimit {
 
   private void adapt(double load, long passedNanos) {
     double windows = (double) passedNanos / WINDOW_NANOS;
+    double past = Math.pow(SMOOTHING, windows);
+    admittedRate = past * admittedRate + (1 - past) * admitted * 1e9 / passedNanos;
     calmWindows = load < 1.0 / 3 ? calmWindows + windows : 0;
+    windowsSinceCut += windows;
     // One late window may only be catching up after a garbage collection.
-    boolean isCut = load > 1 && wasLate;
+    boolean isLate = load > 1 && wasLate;
     wasLate = load > 1;
-    if (isCut) {
-      double admittedRate = admitted * 1e9 / passedNanos;
-      rate = Math.max(RATE_MIN, Math.min(rate, admittedRate) * Math.max(CUT_MAX, 1 / load));
-    } else {
-      double growth = calmWindows >= CALM_WINDOWS ? QUICK_GROWTH : SLOW_GROWTH;
-      rate = Math.min(UNLIMITED, rate * Math.pow(growth, windows));
+    if (isLate && windowsSinceCut >= WINDOWS_BETWEEN_CUTS) {
+      cut(load);
+    } else if (calmWindows >= CALM_WINDOWS) {
+      capacity = UNLIMITED;
+    } else if (load < 1) {
+      capacity = Math.min(UNLIMITED, capacity * Math.pow(1 + GROWTH_MAX * (1 - load), windows));
     }
+    rate = isLate ? Math.max(RATE_MIN, capacity / Math.pow(load, 3)) : capacity;
+  }
+
+  private void cut(double load) {
+    // Soon after a cut, the admitted rate shows this limit, and not what the machine can take.
+    boolean isNewOverload = windowsSinceCut > 2 * WINDOWS_BETWEEN_CUTS;
+    double tooMuch = isNewOverload ? Math.min(capacity, admittedRate) : capacity;
+    capacity = Math.max(RATE_MIN, tooMuch * Math.max(KEPT_MIN, Math.min(KEPT_MAX, 1 / load)));
+    windowsSinceCut = 0;
   }
 }

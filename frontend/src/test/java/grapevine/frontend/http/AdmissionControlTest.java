@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.time.VirtualTime;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class AdmissionControlTest {
   private static final Reply OK = Reply.json(200, Map.of());
@@ -37,7 +40,7 @@ class AdmissionControlTest {
   void while_orders_are_a_little_late_only_browsing_is_slowed() {
     lateness = 0.5;
 
-    assertThat(admittedInLastSecond(Priority.BROWSING, 200, 5)).isLessThanOrEqualTo(11);
+    assertThat(admittedInLastSecond(Priority.BROWSING, 200, 5)).isLessThan(100);
     assertThat(admittedInLastSecond(Priority.CHECKOUT, 200, 5)).isEqualTo(200);
   }
 
@@ -45,8 +48,38 @@ class AdmissionControlTest {
   void while_orders_would_be_late_checkouts_are_refused_but_kitchens_are_not() {
     lateness = 1;
 
-    assertThat(admittedInLastSecond(Priority.CHECKOUT, 200, 5)).isLessThanOrEqualTo(11);
+    assertThat(admittedInLastSecond(Priority.CHECKOUT, 200, 30)).isLessThanOrEqualTo(11);
     assertThat(admittedInLastSecond(Priority.UNDER_WAY, 200, 5)).isEqualTo(200);
+  }
+
+  /** The machine serves 100 orders a second. An order's work comes during its first 4 seconds. */
+  @ParameterizedTest
+  @ValueSource(ints = {200, 500, 1_000})
+  void under_lasting_overload_orders_are_not_late_and_the_machine_stays_busy(int offered) {
+    int ticksPerSecond = 100;
+    int[] admitted = new int[120 * ticksPerSecond];
+    int settled = 30 * ticksPerSecond;
+    double underWay = 0;
+    double backlog = 0;
+    double worst = 0;
+    for (int tick = 0; tick < admitted.length; tick++) {
+      time.advance(Duration.ofSeconds(1).dividedBy(ticksPerSecond));
+      for (int i = 0; i < offered / ticksPerSecond; i++) {
+        if (admission.enter(Priority.BROWSING)) {
+          admitted[tick]++;
+          admission.leave(admission.nanos(), OK);
+        }
+      }
+      int ended = tick - 4 * ticksPerSecond;
+      underWay += admitted[tick] - (ended < 0 ? 0 : admitted[ended]);
+      backlog = Math.max(0, backlog + (underWay / 4 - 100) / ticksPerSecond);
+      lateness = backlog / 100;
+      worst = tick < settled ? 0 : Math.max(worst, lateness);
+    }
+
+    assertThat(worst).isLessThan(1);
+    assertThat(Arrays.stream(admitted, settled, admitted.length).average().orElseThrow())
+        .isGreaterThan(0.7 * 100 / ticksPerSecond);
   }
 
   /** A slow disk or a cold process makes orders late too, and refusing a few would not help. */

@@ -45,7 +45,7 @@ public final class OutboxJob {
   private static final int LOOKS_FOR_PAYMENT_PAGE = 4;
 
   /** With such looks, a paid order reaches its kitchen only just in time. */
-  private static final long SLOW_LOOK_NANOS = 2 * GAP_NANOS;
+  private static final long SLOW_LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(125);
 
   /** Webhooks, emails and pushes may wait so many times longer than a payment. */
   private static final int ANNOUNCEMENT_PATIENCE = 5;

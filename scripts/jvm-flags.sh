@@ -28,9 +28,26 @@ heap_flags() {
   heap=$((($(memory_mb) - 128) / 2))
   [ "$heap" -ge 128 ] || heap=128
   [ "$heap" -le 4096 ] || heap=4096
-  echo "-Xmx${heap}m -XX:MaxNewSize=$((heap < 1024 ? heap / 4 : 256))m"
-  # A takeaway's heap reaches this size anyway. Growing to it would cost a full collection while the first orders wait.
-  echo "-Xms$((heap < 160 ? heap : 160))m -XX:NewSize=32m"
+  echo "-Xmx${heap}m -XX:NewSize=32m -XX:MaxNewSize=$((heap < 1024 ? heap / 4 : 256))m"
+  # G1 has shorter pauses than either collector, but would add 100 MB to a takeaway's memory.
+  if [ "$heap" -lt 768 ] || is_one_core; then
+    # A takeaway's heap reaches this size anyway. Growing to it would cost a full collection while the first orders wait.
+    echo "-Xms$((heap < 160 ? heap : 160))m $(serial_collector_flags)"
+  else
+    # This collector enlarges the young generation only while collections take over 4 % of the time. The old generation has room
+    # for a rush, because a full collection would stop the shop for over half a second. Its pages cost nothing until they are used.
+    echo "-Xms$((heap < 3072 ? heap / 4 : 768))m -XX:+UseParallelGC -XX:GCTimeRatio=24"
+  fi
+}
+
+is_one_core() { [ "$(nproc 2>/dev/null)" = 1 ]; }
+
+serial_collector_flags() {
+  echo -XX:+UseSerialGC
+  # The heap grows in large steps, because each costs a full collection.
+  echo -XX:MinHeapFreeRatio=60 -XX:MaxHeapFreeRatio=90
+  # What survives two collections belongs to an open order or a stream. Copying it thirteen more times only lengthens the pauses.
+  echo -XX:MaxTenuringThreshold=2
 }
 
 # The machine's memory, or the lowest limit of this process's control groups, as in a container. 2 GB where neither is known.
@@ -51,16 +68,10 @@ memory_mb() {
 server_flags() {
   # Versions of Java that lack a flag ignore it.
   echo -XX:+IgnoreUnrecognizedVMOptions
-  # G1 has shorter pauses, but would add 100 MB to a takeaway's memory.
-  echo -XX:+UseSerialGC
   # Out of memory, a process answers some calls and loses others. It exits instead, so that the others are asked.
   echo -XX:+ExitOnOutOfMemoryError
-  # The heap grows in large steps, because each costs a full collection.
-  echo -XX:MinHeapFreeRatio=60 -XX:MaxHeapFreeRatio=90
   # The counters for jstat wake a thread twenty times a second.
   echo -XX:-UsePerfData
-  # What survives two collections belongs to an open order or a stream. Copying it thirteen more times only lengthens the pauses.
-  echo -XX:MaxTenuringThreshold=2
   # Gives the memory that the compilers have freed back to the system. Some updates of Java 17 call this experimental.
   ! getconf GNU_LIBC_VERSION >/dev/null 2>&1 || echo -XX:+UnlockExperimentalVMOptions -XX:TrimNativeHeapInterval=5000
   # The protobuf inside Ratis uses sun.misc.Unsafe, which Java 24 and later would warn of at every start.
@@ -71,6 +82,7 @@ server_flags() {
 part_flags() {
   echo -Xms64m -XX:NewSize=24m
   server_flags
+  serial_collector_flags
   compiler_flags
   huge_pages_flag
 }
@@ -86,7 +98,7 @@ compiler_flags() {
 
 # On one core, the second compiler would take half of the processor from the first customers.
 compiler_flags_of_serve() {
-  if [ "$(nproc 2>/dev/null)" = 1 ]; then
+  if is_one_core; then
     echo -XX:TieredStopAtLevel=1
   else
     compiler_flags

@@ -67,6 +67,13 @@ class ScriptsTest {
     assertThat(flagsOfServe(512, 2)).doesNotContain("TieredStopAtLevel");
   }
 
+  @Test
+  void only_a_machine_with_cores_and_memory_to_spare_collects_in_parallel() throws Exception {
+    assertThat(flagsOfServe(2_048, 2)).contains("UseParallelGC").doesNotContain("UseSerialGC");
+    assertThat(flagsOfServe(2_048, 1)).contains("UseSerialGC").doesNotContain("UseParallelGC");
+    assertThat(flagsOfServe(1_024, 2)).contains("UseSerialGC").doesNotContain("UseParallelGC");
+  }
+
   private String flagsOfServe(int memoryMb, int cores) throws Exception {
     String script =
         ". scripts/jvm-flags.sh; memory_mb() { echo "

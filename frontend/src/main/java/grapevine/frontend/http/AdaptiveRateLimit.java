@@ -9,8 +9,9 @@ import org.jspecify.annotations.NullMarked;
  *
  * <p>Most of an order's work comes seconds after its checkout, so a change of the rate shows only
  * seconds later. A limit that followed the lateness quickly would swing between refusing everybody
- * and letting in all retrying clients at once. So the estimate of the capacity changes slowly.
- * While orders are late, the rate is below that capacity, and it returns as soon as they are not.
+ * and letting in all retrying clients at once. So the estimate of the capacity changes slowly:
+ * while orders are late, the machine does all that it can, and the capacity is what it has admitted
+ * on average. The rate is then below the capacity, and returns to it as soon as orders are in time.
  */
 @NullMarked
 final class AdaptiveRateLimit {
@@ -22,21 +23,14 @@ final class AdaptiveRateLimit {
 
   private static final double UNLIMITED = 1e6;
 
-  // The part of the capacity that a cut leaves. The later the orders are, the deeper it is.
-  private static final double KEPT_MIN = 0.7;
-  private static final double KEPT_MAX = 0.8;
-
-  /** A cut needs three seconds to show. */
-  private static final int WINDOWS_BETWEEN_CUTS = 12;
-
   /** For each window, which makes 10 % a second. The nearer orders are to being late, the less. */
   private static final double GROWTH_MAX = 0.025;
 
   /** After eight calm seconds, the overload is over. */
   private static final int CALM_WINDOWS = 32;
 
-  /** The weight of the past in the admitted rate, which so averages about a second. */
-  private static final double SMOOTHING = 0.75;
+  /** The admitted rate is an average over six seconds, in which most of an order's work is done. */
+  private static final double AVERAGED_WINDOWS = 24;
 
   private final double latenessMax;
   private double capacity = UNLIMITED;
@@ -47,7 +41,7 @@ final class AdaptiveRateLimit {
   private int admitted;
   private double admittedRate;
   private double calmWindows;
-  private double windowsSinceCut = Double.POSITIVE_INFINITY;
+  private double lateWindows;
   private boolean wasLate;
 
   /**
@@ -81,28 +75,21 @@ final class AdaptiveRateLimit {
 
   private void adapt(double load, long passedNanos) {
     double windows = (double) passedNanos / WINDOW_NANOS;
-    double past = Math.pow(SMOOTHING, windows);
+    lateWindows = load > 1 ? lateWindows + windows : 0;
+    // The rush that made orders late must stay in the average until its work is done.
+    double past = Math.exp(-windows / (AVERAGED_WINDOWS + lateWindows));
     admittedRate = past * admittedRate + (1 - past) * admitted * 1e9 / passedNanos;
     calmWindows = load < 1.0 / 3 ? calmWindows + windows : 0;
-    windowsSinceCut += windows;
     // One late window may only be catching up after a garbage collection.
     boolean isLate = load > 1 && wasLate;
     wasLate = load > 1;
-    if (isLate && windowsSinceCut >= WINDOWS_BETWEEN_CUTS) {
-      cut(load);
+    if (isLate) {
+      capacity = Math.max(RATE_MIN, Math.min(capacity, admittedRate));
     } else if (calmWindows >= CALM_WINDOWS) {
       capacity = UNLIMITED;
     } else if (load < 1) {
       capacity = Math.min(UNLIMITED, capacity * Math.pow(1 + GROWTH_MAX * (1 - load), windows));
     }
     rate = isLate ? Math.max(RATE_MIN, capacity / Math.pow(load, 3)) : capacity;
-  }
-
-  private void cut(double load) {
-    // Soon after a cut, the admitted rate shows this limit, and not what the machine can take.
-    boolean isNewOverload = windowsSinceCut > 2 * WINDOWS_BETWEEN_CUTS;
-    double tooMuch = isNewOverload ? Math.min(capacity, admittedRate) : capacity;
-    capacity = Math.max(RATE_MIN, tooMuch * Math.max(KEPT_MIN, Math.min(KEPT_MAX, 1 / load)));
-    windowsSinceCut = 0;
   }
 }

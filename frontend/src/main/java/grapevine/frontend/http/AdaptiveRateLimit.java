@@ -26,6 +26,9 @@ final class AdaptiveRateLimit {
   /** For each window, which makes 10 % a second. The nearer orders are to being late, the less. */
   private static final double GROWTH_MAX = 0.025;
 
+  /** A smaller capacity grows as fast as this one. It mostly comes from a process that was cold. */
+  private static final double GROWTH_BASE_MIN = 60;
+
   /** After eight calm seconds, the overload is over. */
   private static final int CALM_WINDOWS = 32;
 
@@ -88,7 +91,8 @@ final class AdaptiveRateLimit {
     } else if (calmWindows >= CALM_WINDOWS) {
       capacity = UNLIMITED;
     } else if (load < 1) {
-      capacity = Math.min(UNLIMITED, capacity * Math.pow(1 + GROWTH_MAX * (1 - load), windows));
+      double growth = Math.pow(1 + GROWTH_MAX * (1 - load), windows) - 1;
+      capacity = Math.min(UNLIMITED, capacity + growth * Math.max(capacity, GROWTH_BASE_MIN));
     }
     rate = isLate ? Math.max(RATE_MIN, capacity / Math.pow(load, 3)) : capacity;
   }

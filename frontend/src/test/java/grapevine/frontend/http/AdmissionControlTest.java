@@ -100,6 +100,15 @@ class AdmissionControlTest {
   }
 
   @Test
+  void a_process_that_was_late_only_at_its_start_soon_admits_several_times_the_least_rate() {
+    lateness = 5;
+    admittedInLastSecond(Priority.BROWSING, 50, 1);
+    lateness = 0.2;
+
+    assertThat(admittedInLastSecond(Priority.BROWSING, 50, 10)).isGreaterThan(30);
+  }
+
+  @Test
   void every_operation_with_a_lower_priority_is_in_the_contract() {
     assertThat(OpenApiRoute.ALL.keySet())
         .containsAll(Priority.OF_BROWSING)

@@ -1,13 +1,12 @@
 package grapevine.client.command;
 
+import grapevine.client.text.RegionFormats;
 import grapevine.client.text.RequestedTimeParser;
 import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.orders.BasketLine;
 import grapevine.ordering.orders.DeliverTo;
 import grapevine.ordering.orders.OrderRequest;
 import grapevine.ordering.payments.PaymentMethod;
-import java.time.Instant;
-import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Mixin;
@@ -80,7 +79,7 @@ final class BasketOptions {
         deliverTo,
         note,
         expectedTotalPence,
-        wantedAt == null ? null : wantedAt(call.formats().region().zone()),
+        wantedAt == null ? null : wantedAt(call.formats()),
         doorNote,
         method);
   }
@@ -90,8 +89,8 @@ final class BasketOptions {
         line.itemId(), line.quantity(), line.choices(), itemNotes.get(line.itemId()));
   }
 
-  private String wantedAt(ZoneId zone) {
-    return RequestedTimeParser.parse(wantedAt, Instant.now(), zone)
+  private String wantedAt(RegionFormats formats) {
+    return RequestedTimeParser.parse(wantedAt, formats.now().instant(), formats.region().zone())
         .orElseThrow(
             () -> new UsageException("--at must be a time like " + RequestedTimeParser.EXAMPLES));
   }

@@ -1,6 +1,7 @@
 package grapevine.client.command;
 
 import grapevine.client.text.Screen;
+import java.time.Instant;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
@@ -28,6 +29,10 @@ class CommandContext {
 
   final Screen screen() {
     return terminal().screen();
+  }
+
+  final Instant now() {
+    return screen().now().instant();
   }
 
   /** All that a group of commands does by itself. */

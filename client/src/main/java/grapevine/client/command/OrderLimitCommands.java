@@ -70,7 +70,7 @@ final class OrderLimitCommands {
                 text ->
                     until != null || RelativeTimeParser.isTomorrow(text)
                         ? RelativeTimeParser.untilWord(text)
-                        : endAfter(text));
+                        : endAfter(text, setting.now()));
     setting.showOrChange(
         "pause",
         now -> end.map(instant -> JsonCodec.write("until", instant)),
@@ -152,8 +152,8 @@ final class OrderLimitCommands {
     call.write(request, (screen, answer) -> List.of(RestaurantSettingsText.stock(screen, answer)));
   }
 
-  private static String endAfter(String time) {
-    return RelativeTimeParser.instant(time, PAUSE_MAX, Instant.now())
+  private static String endAfter(String time, Instant now) {
+    return RelativeTimeParser.instant(time, PAUSE_MAX, now)
         .orElseThrow(() -> new UsageException("give a time like 45m or 1h30m, or tomorrow"))
         .toString();
   }

@@ -31,7 +31,7 @@ final class OrderStatusCommands {
               description = "Time until the order is ready, such as 25m.")
           String readyIn,
       @Mixin ApiWriteMixin call) {
-    move(call, order, readyIn == null ? StatusChange.PLAIN : readyIn(readyIn));
+    move(call, order, readyIn == null ? StatusChange.PLAIN : readyIn(readyIn, call.now()));
   }
 
   @Command(
@@ -47,7 +47,7 @@ final class OrderStatusCommands {
               description = "Time from now until the order is ready, such as 15m.")
           String readyIn,
       @Mixin ApiWriteMixin call) {
-    move(call, order, readyIn(readyIn));
+    move(call, order, readyIn(readyIn, call.now()));
   }
 
   @Command(
@@ -114,9 +114,9 @@ final class OrderStatusCommands {
     move(call, order, StatusChange.PLAIN);
   }
 
-  private static StatusChange readyIn(String time) {
+  private static StatusChange readyIn(String time, Instant now) {
     Instant at =
-        RelativeTimeParser.instant(time, Duration.ofDays(1), Instant.now())
+        RelativeTimeParser.instant(time, Duration.ofDays(1), now)
             .orElseThrow(() -> new UsageException("--ready-in must be a time like 25m or 1h10m"));
     return new StatusChange(at.toString(), null);
   }

@@ -13,7 +13,6 @@ import grapevine.client.text.ProfileText;
 import grapevine.client.text.ProfileText.Profile;
 import grapevine.client.text.RestaurantsText;
 import grapevine.client.text.Screen;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -193,7 +192,7 @@ final class RestaurantCommand {
       lines.add(
           now.openNow()
               ? "Open now"
-              : RestaurantsText.opening(screen.formats(), now, Instant.now()).orElse("Closed"));
+              : RestaurantsText.opening(screen.formats(), now).orElse("Closed"));
     }
     return lines;
   }

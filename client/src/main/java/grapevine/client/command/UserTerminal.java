@@ -12,6 +12,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -49,7 +50,8 @@ public record UserTerminal(
             terminalOut ? width(environment, terminalIn) : DEFAULT_WIDTH,
             colour,
             terminalOut && !speaksUtf8(environment),
-            new AtomicReference<>());
+            new AtomicReference<>(),
+            InstantSource.system());
     WaitIndicator waitDisplay = new WaitIndicator(screen.err(), isTerminal(2));
     waitDisplay.reportOnInterrupt();
     boolean canEdit = terminalIn && terminalOut;

@@ -260,7 +260,7 @@ public final class KitchenConsole extends OrderConsole {
     return until(
         RelativeTimeParser.isTomorrow(time)
             ? RelativeTimeParser.untilWord(time)
-            : OrderActions.time(time, PAUSE_MAX).toString());
+            : moves.time(time, PAUSE_MAX).toString());
   }
 
   /**

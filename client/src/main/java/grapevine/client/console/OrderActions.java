@@ -106,8 +106,8 @@ final class OrderActions {
     return write(Requests.shorten(id(first(arguments)), left, null), this::moved);
   }
 
-  static Instant time(String text, Duration longest) {
-    return RelativeTimeParser.instant(text, longest, Instant.now())
+  Instant time(String text, Duration longest) {
+    return RelativeTimeParser.instant(text, longest, screen.now().instant())
         .orElseThrow(() -> new ConsoleInputCommand.UsageError("Give a time like 25m or 1h10m."));
   }
 

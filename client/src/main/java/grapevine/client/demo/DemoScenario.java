@@ -186,7 +186,13 @@ public final class DemoScenario {
     List<String> both = awaitTexts(ann, Requests.orderMessages(orderId), 2);
     DemoFailed.unless(both.equals(List.of("No onions, please", "None it is")), "Ann reads " + both);
     narrator.tells("Bella", "answers: None it is. Nobody can see this answer before the question.");
-    Instant readyAt = Instant.now().plus(25, ChronoUnit.MINUTES).truncatedTo(ChronoUnit.MINUTES);
+    Instant readyAt =
+        narrator
+            .screen()
+            .now()
+            .instant()
+            .plus(25, ChronoUnit.MINUTES)
+            .truncatedTo(ChronoUnit.MINUTES);
     bella.send(
         Requests.move(orderId, "accept", new Requests.StatusChange(readyAt.toString(), null)));
     narrator.tells("Bella", "accepts.");

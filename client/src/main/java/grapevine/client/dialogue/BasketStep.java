@@ -6,7 +6,6 @@ import grapevine.client.request.Requests;
 import grapevine.client.text.MenuText;
 import grapevine.client.text.RestaurantsText;
 import grapevine.client.text.Screen;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -122,7 +121,7 @@ record BasketStep(DialogueContext conversation) {
   private void showMenu() {
     Screen screen = conversation.screen();
     screen.heading(conversation.draft().restaurant.name());
-    RestaurantsText.opening(screen.formats(), conversation.draft().restaurant, Instant.now())
+    RestaurantsText.opening(screen.formats(), conversation.draft().restaurant)
         .ifPresent(screen::line);
     MenuText.lines(screen, conversation.draft().menu, false).forEach(screen::line);
   }

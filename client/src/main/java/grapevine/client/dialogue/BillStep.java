@@ -9,7 +9,6 @@ import grapevine.client.text.RequestedTimeParser;
 import grapevine.client.text.Screen;
 import grapevine.common.region.Translator;
 import grapevine.ordering.payments.PaymentMethod;
-import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -61,7 +60,7 @@ record BillStep(DialogueContext conversation) {
     switch (space < 0 ? text : text.substring(0, space).toLowerCase(Locale.ROOT)) {
       case "at" -> {
         Optional<String> time =
-            RequestedTimeParser.parse(value, Instant.now(), formats.region().zone());
+            RequestedTimeParser.parse(value, formats.now().instant(), formats.region().zone());
         if (time.isPresent() || value.equals("now")) {
           draft.wantedAt = time.orElse(null);
         } else {

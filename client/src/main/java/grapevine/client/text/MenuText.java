@@ -2,7 +2,6 @@ package grapevine.client.text;
 
 import grapevine.client.json.Dish;
 import grapevine.client.json.Menu;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -69,9 +68,7 @@ public final class MenuText {
     lines.addAll(screen.indented(DISH_MARGIN, rules(screen, item)));
     String backAt = item.backAt();
     if (!backAt.isEmpty()) {
-      lines.addAll(
-          screen.indented(
-              DISH_MARGIN, "Back " + screen.formats().time(backAt, Instant.now()) + "."));
+      lines.addAll(screen.indented(DISH_MARGIN, "Back " + screen.formats().time(backAt) + "."));
     }
     return lines;
   }

@@ -5,7 +5,6 @@ import grapevine.client.json.Bill;
 import grapevine.client.json.Order;
 import grapevine.client.json.Page;
 import grapevine.client.text.Table.Column;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -155,9 +154,7 @@ public final class OrderText {
   /** When it was placed, or for which time it is, as in "for 18:30". */
   public static String when(RegionFormats formats, Order order) {
     String wanted = order.wantedAt();
-    return wanted.isEmpty()
-        ? formats.clock(order.placedAt())
-        : "for " + formats.time(wanted, Instant.now());
+    return wanted.isEmpty() ? formats.clock(order.placedAt()) : "for " + formats.time(wanted);
   }
 
   /** The status of a followed order, as in "PREPARING, ready at 18:25". */

@@ -3,7 +3,6 @@ package grapevine.client.text;
 import grapevine.client.json.Bill;
 import grapevine.client.json.Quote;
 import grapevine.common.region.Region;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -91,8 +90,8 @@ public final class QuoteText {
     if (arrival == null) {
       return Optional.empty();
     }
-    String to = formats.time(arrival.to(), Instant.now());
-    String from = formats.time(arrival.from(), Instant.now());
+    String to = formats.time(arrival.to());
+    String from = formats.time(arrival.from());
     String what = arrival.travelUnknown() ? "Leaves the restaurant " : "Expected ";
     return Optional.of(what + from + " to " + to.substring(to.lastIndexOf(' ') + 1));
   }

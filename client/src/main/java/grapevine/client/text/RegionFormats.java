@@ -5,6 +5,7 @@ import java.math.BigDecimal;
 import java.text.Normalizer;
 import java.time.DateTimeException;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.time.LocalDate;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
@@ -20,7 +21,7 @@ import java.util.function.Function;
  *
  * @param isAscii true if the terminal may be unable to show the currency's symbol
  */
-public record RegionFormats(Region region, boolean isAscii) {
+public record RegionFormats(Region region, boolean isAscii, InstantSource now) {
   /** A typed amount above this must be a mistake. */
   private static final long TYPED_PENCE_MAX = 999_999;
 
@@ -67,8 +68,8 @@ public record RegionFormats(Region region, boolean isAscii) {
   }
 
   /** As in "17:00", "tomorrow 12:00", "Fri 17:00" or "Fri 25 Dec 12:00". */
-  String time(String instant, Instant now) {
-    LocalDate today = now.atZone(region.zone()).toLocalDate();
+  String time(String instant) {
+    LocalDate today = now.instant().atZone(region.zone()).toLocalDate();
     return written(instant, at -> formatAfter(ChronoUnit.DAYS.between(today, at)).format(at));
   }
 

@@ -2,7 +2,6 @@ package grapevine.client.text;
 
 import grapevine.client.json.Restaurant;
 import grapevine.client.text.Table.Column;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -64,25 +63,23 @@ public final class RestaurantsText {
     List<String> rows = table.lines(screen);
     List<String> lines = new ArrayList<>();
     lines.add(rows.get(0));
-    Instant now = Instant.now();
     number = 0;
     for (Restaurant item : items) {
       lines.add(rows.get(++number));
       if (isIdBelow) {
         lines.add("   " + item.id());
       }
-      opening(screen.formats(), item, now).ifPresent(text -> lines.add("   " + text));
+      opening(screen.formats(), item).ifPresent(text -> lines.add("   " + text));
     }
     return lines;
   }
 
   /** As in "Opens tomorrow 12:00". Empty while it is open, and if the time is not known. */
-  public static Optional<String> opening(
-      RegionFormats formats, Restaurant restaurant, Instant now) {
+  public static Optional<String> opening(RegionFormats formats, Restaurant restaurant) {
     String opensAt = restaurant.opensAt();
     return opensAt.isEmpty() || restaurant.openNow()
         ? Optional.empty()
-        : Optional.of("Opens " + formats.time(opensAt, now));
+        : Optional.of("Opens " + formats.time(opensAt));
   }
 
   /** As in "pies, fish and chips". The API joins the words of a cuisine by _ or -. */

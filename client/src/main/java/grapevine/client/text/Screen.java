@@ -3,6 +3,7 @@ package grapevine.client.text;
 import grapevine.client.json.TextSanitizer;
 import grapevine.common.region.Region;
 import java.io.PrintStream;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -14,6 +15,7 @@ import java.util.concurrent.atomic.AtomicReference;
  *
  * @param isAscii true if the terminal may be unable to show other characters
  * @param region the cluster's region; holds null until a response has named it
+ * @param now gives a meaning to times such as "tomorrow" and "in 25m"
  */
 public record Screen(
     PrintStream out,
@@ -21,7 +23,8 @@ public record Screen(
     int width,
     boolean colour,
     boolean isAscii,
-    AtomicReference<Region> region) {
+    AtomicReference<Region> region,
+    InstantSource now) {
 
   public void line(String text) {
     out.println(text);
@@ -88,7 +91,8 @@ public record Screen(
   }
 
   public RegionFormats formats() {
-    return new RegionFormats(Objects.requireNonNullElse(region.get(), Region.byDefault()), isAscii);
+    return new RegionFormats(
+        Objects.requireNonNullElse(region.get(), Region.byDefault()), isAscii, now);
   }
 
   public String money(long pence) {
@@ -97,7 +101,7 @@ public record Screen(
 
   /** The same output without colours, at this width. */
   public Screen plain(int columns) {
-    return new Screen(out, err, columns, false, isAscii, region);
+    return new Screen(out, err, columns, false, isAscii, region, now);
   }
 
   public String bold(String text) {

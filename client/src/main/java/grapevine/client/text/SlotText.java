@@ -1,7 +1,6 @@
 package grapevine.client.text;
 
 import grapevine.client.json.ApiResponse;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -35,11 +34,10 @@ public final class SlotText {
 
   /** As in "tomorrow 18:30, 18:45, 19:15": the day is named once. */
   static String times(RegionFormats formats, List<Slot> slots) {
-    Instant now = Instant.now();
     List<String> times = new ArrayList<>();
     String day = "";
     for (Slot slot : slots) {
-      String time = formats.time(slot.at(), now);
+      String time = formats.time(slot.at());
       String newDay = time.substring(0, time.lastIndexOf(' ') + 1);
       times.add(newDay.equals(day) ? time.substring(newDay.length()) : time);
       day = newDay;

@@ -9,6 +9,7 @@ import grapevine.client.text.QuoteText;
 import grapevine.client.text.RegionFormats;
 import grapevine.client.ticket.EscPos.Size;
 import grapevine.common.region.Region;
+import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -287,8 +288,10 @@ public final class TicketRenderer {
 
   /** Amounts have the currency's code if the code page lacks its sign. */
   private RegionFormats formats() {
-    RegionFormats withSign = new RegionFormats(region.get(), false);
-    return page().isLost(withSign.money(0)) ? new RegionFormats(region.get(), true) : withSign;
+    RegionFormats withSign = new RegionFormats(region.get(), false, InstantSource.system());
+    return page().isLost(withSign.money(0))
+        ? new RegionFormats(region.get(), true, withSign.now())
+        : withSign;
   }
 
   private CodePage page() {

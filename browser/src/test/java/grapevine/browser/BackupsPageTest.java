@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
@@ -30,6 +31,7 @@ class BackupsPageTest {
 
   @Test
   void the_set_up_ends_with_a_saved_kit_which_restores_the_shop() throws Exception {
+    browser.keepTimeWith(InstantSource.system());
     try (Commands commands = new Commands(folder, List.of())) {
       Commands.Running shop = commands.serve("--data", "shop", "--country", "IE", ports);
       shop.awaitOutput(READY);

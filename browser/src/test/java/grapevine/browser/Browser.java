@@ -3,6 +3,7 @@ package grapevine.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.TextNode;
+import grapevine.common.time.TestClock;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -11,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -35,9 +37,9 @@ import org.openqa.selenium.logging.LogEntry;
 import org.openqa.selenium.logging.LogType;
 
 /**
- * A headless Chromium for the exclusive use of one test, with empty storage. Methods that look for
- * an element wait until it appears. The methods that find, click and type take a CSS selector, or
- * an XPath that begins with two slashes.
+ * A headless Chromium for the exclusive use of one test, with empty storage and the time of {@link
+ * TestClock}. Methods that look for an element wait until it appears. The methods that find, click
+ * and type take a CSS selector, or an XPath that begins with two slashes.
  */
 final class Browser implements AutoCloseable {
   static final Dimension PHONE = new Dimension(390, 844);
@@ -117,6 +119,18 @@ final class Browser implements AutoCloseable {
       FIRST_USABLE
           + "first.focus(); first.select(); return first === document.activeElement || null;";
 
+  /** Puts a page's clock forward by some milliseconds. A later use replaces an earlier one. */
+  private static final String SHIFTED_DATE =
+      """
+      {
+        const RealDate = window.RealDate ??= Date;
+        Date = class extends RealDate {
+          constructor(...parts) { super(...parts.length ? parts : [Date.now()]); }
+          static now() { return RealDate.now() + %d; }
+        };
+      }
+      """;
+
   private static final String AXE = readAxe();
 
   private final Chromium pool;
@@ -124,12 +138,14 @@ final class Browser implements AutoCloseable {
 
   private final Set<String> origins = new TreeSet<>();
   private final Dimension size;
+  private String shiftedDate = "";
 
   private Browser(Chromium pool, Dimension size) {
     this.pool = pool;
     this.driver = pool.borrow();
     this.size = size;
     resize(size);
+    keepTimeWith(new TestClock());
   }
 
   static Browser open(Dimension size) {
@@ -160,6 +176,7 @@ final class Browser implements AutoCloseable {
   String newTab() {
     String tab = driver.switchTo().newWindow(WindowType.TAB).getWindowHandle();
     resize(size);
+    beforePages(shiftedDate);
     return tab;
   }
 
@@ -362,6 +379,12 @@ final class Browser implements AutoCloseable {
             200_000,
             "uploadThroughput",
             94_000));
+  }
+
+  /** Pages that load from now on show the time of this clock, which must run at the usual speed. */
+  void keepTimeWith(InstantSource clock) {
+    shiftedDate = SHIFTED_DATE.formatted(clock.millis() - System.currentTimeMillis());
+    beforePages(shiftedDate);
   }
 
   /** The page believes to be in this time zone after its next load. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.icegreen.greenmail.util.GreenMail;
 import grapevine.client.endtoend.MailServers;
 import grapevine.client.endtoend.RunningCluster;
+import grapevine.common.time.TestClock;
 import grapevine.standin.StripeStandIn;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -20,7 +21,7 @@ class ConnectionsPageTest {
   private static final String PASSWORD = "tr0ub4dor-and-three";
 
   @TempDir static Path folder;
-  @AutoClose private final StripeStandIn stripe = new StripeStandIn();
+  @AutoClose private final StripeStandIn stripe = new StripeStandIn(TestClock::nowMillis);
 
   @AutoClose("stop")
   private final GreenMail mail = MailServers.started();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.client.endtoend.RunningCluster;
+import grapevine.common.time.TestClock;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -181,7 +182,7 @@ class CustomerCheckoutTest {
     Workers.move(home, order, "accept", ann);
     String later =
         "{\"readyAt\":\"%s\"}"
-            .formatted(Instant.now().plusSeconds(3_600).truncatedTo(ChronoUnit.MINUTES));
+            .formatted(TestClock.now().plusSeconds(3_600).truncatedTo(ChronoUnit.MINUTES));
     Customer.post(home + "/v1/orders/" + order + "/delay", later, ann);
     browser.awaitText("#delayed", "Sorry, your order is running late.");
     browser.awaitText(
@@ -254,7 +255,7 @@ class CustomerCheckoutTest {
   }
 
   private static boolean isElsewhere() {
-    Instant now = Instant.now();
+    Instant now = TestClock.now();
     ZoneId london = ZoneId.of("Europe/London");
     return !ZoneId.systemDefault()
         .getRules()

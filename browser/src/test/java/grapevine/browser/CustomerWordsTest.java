@@ -3,6 +3,7 @@ package grapevine.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.client.endtoend.RunningCluster;
+import grapevine.common.time.TestClock;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -135,7 +136,7 @@ class CustomerWordsTest {
   void a_courier_sees_the_number_of_dishes_and_no_estimate_for_food_that_is_ready() {
     String order = Workers.order(home, owner);
     int dishes = Workers.seen(home, order, owner).at("/lines/0/quantity").asInt();
-    Instant readyAt = Instant.now().plus(Duration.ofMinutes(20));
+    Instant readyAt = TestClock.now().plus(Duration.ofMinutes(20));
     Customer.post(
         home + "/v1/orders/" + order + "/accept", "{\"readyAt\":\"" + readyAt + "\"}", owner);
     Workers.logIn(browser, home + "/courier", "Cora");
@@ -179,7 +180,7 @@ class CustomerWordsTest {
 
   @Test
   void a_closed_restaurant_is_offered_for_later_but_not_for_now() {
-    Instant until = Instant.now().plus(Duration.ofHours(2)).truncatedTo(ChronoUnit.SECONDS);
+    Instant until = TestClock.now().plus(Duration.ofHours(2)).truncatedTo(ChronoUnit.SECONDS);
     pause("\"" + until + "\"");
     try {
       Customer.fillBasket(browser, home);
@@ -199,7 +200,7 @@ class CustomerWordsTest {
   @Test
   void a_restaurant_that_opens_just_before_midnight_is_offered_for_later() {
     ZoneId london = ZoneId.of("Europe/London");
-    Instant until = LocalDate.now(london).plusDays(1).atTime(23, 55).atZone(london).toInstant();
+    Instant until = TestClock.today(london).plusDays(1).atTime(23, 55).atZone(london).toInstant();
     pause("\"" + until + "\"");
     try {
       Customer.fillBasket(browser, home);
@@ -211,7 +212,7 @@ class CustomerWordsTest {
 
   @Test
   void the_menu_shows_the_hours_and_the_checkout_offers_no_day_that_is_closed() {
-    LocalDate closed = LocalDate.now(ZoneId.of("Europe/London")).plusDays(3);
+    LocalDate closed = TestClock.today(ZoneId.of("Europe/London")).plusDays(3);
     String week = "{\"hours\":{\"mon-sun\":[[\"00:00\",\"00:00\"]]},\"dates\":";
     put("/hours", week + "{\"" + closed + "\":[]}}");
     try {
@@ -253,7 +254,7 @@ class CustomerWordsTest {
 
   @Test
   void no_order_for_later_is_offered_without_a_time_for_it() {
-    Instant until = Instant.now().plus(Duration.ofHours(2)).truncatedTo(ChronoUnit.SECONDS);
+    Instant until = TestClock.now().plus(Duration.ofHours(2)).truncatedTo(ChronoUnit.SECONDS);
     pause("\"" + until + "\"");
     put("/slots", "{\"perQuarter\":0}");
     try {

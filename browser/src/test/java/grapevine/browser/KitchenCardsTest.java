@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.client.endtoend.RunningCluster;
+import grapevine.common.time.TestClock;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -92,7 +93,7 @@ class KitchenCardsTest {
         "{'restaurantId':'%s','service':'%s','postcode':'DH1 3LE','lines':[%s],%s"
             + "'deliverTo':{'name':'Tom','line1':'1 North Road'}}";
     String chips = line(1, "Chips", "");
-    Instant wanted = Instant.now().plus(Duration.ofHours(5)).truncatedTo(ChronoUnit.HOURS);
+    Instant wanted = TestClock.now().plus(Duration.ofHours(5)).truncatedTo(ChronoUnit.HOURS);
     String later = unstated.formatted(id, "DELIVERY", chips, "'wantedAt':'" + wanted + "',");
     String early = send("POST", "/v1/telephone-orders", later).path("id").asText();
     work(early, "prepare", "ready");

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.client.endtoend.RunningCluster;
 import grapevine.common.region.Language;
 import grapevine.common.region.Region;
+import grapevine.common.time.TestClock;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.LocalTime;
@@ -189,7 +190,7 @@ class KitchenLanguageTest {
     logIn("de", "/kitchen", "Yuki");
     String order = order("DELIVERY");
     work(order, "accept");
-    Instant readyAt = Instant.now().plusSeconds(3_600);
+    Instant readyAt = TestClock.now().plusSeconds(3_600);
     send("POST", "/v1/orders/" + order + "/delay", "{'readyAt':'" + readyAt + "'}", owner);
     String clock = readyAt.atZone(JAPAN.zone()).toLocalTime().toString().substring(0, 5);
 

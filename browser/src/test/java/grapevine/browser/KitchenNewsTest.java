@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.client.endtoend.RunningCluster;
+import grapevine.common.time.TestClock;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -187,13 +188,10 @@ class KitchenNewsTest {
     browser.click("#save-hours");
     browser.awaitText("#hours-said", "from now on");
     browser.awaitGone(open);
-    // An order at midnight is cooked on the day before.
-    for (Instant day : List.of(wanted.minus(1, ChronoUnit.DAYS), wanted)) {
-      browser.click("#dates-add");
-      browser.run(
-          "document.activeElement.value = arguments[0]",
-          day.atZone(ZoneId.of("Europe/London")).toLocalDate().toString());
-    }
+    browser.click("#dates-add");
+    browser.run(
+        "document.activeElement.value = arguments[0]",
+        wanted.atZone(ZoneId.of("Europe/London")).toLocalDate().toString());
     browser.click("#save-special");
     browser.find("#special-said " + open);
     owners(
@@ -229,7 +227,7 @@ class KitchenNewsTest {
   }
 
   private static Instant tomorrow() {
-    return Instant.now().plus(20, ChronoUnit.HOURS).truncatedTo(ChronoUnit.HOURS);
+    return TestClock.now().plus(20, ChronoUnit.HOURS).truncatedTo(ChronoUnit.HOURS);
   }
 
   /** Orders both dishes, with a tip, for this time; null for now. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import grapevine.client.endtoend.RunningCluster;
 import grapevine.common.Json;
 import grapevine.common.region.Language;
+import grapevine.common.time.TestClock;
 import grapevine.ordering.restaurants.DishSizeDetector;
 import grapevine.ordering.restaurants.Menu;
 import java.nio.file.Path;
@@ -218,7 +219,9 @@ class MenuFiltersTest {
         {"minimumOrderPence":0,"bands":[{"minimumAmountPence":0,"feePence":250}],
         "zones":[{"fromMetres":2000,"extraFeePence":100,"minimumOrderPence":0}]}""");
     change("PUT", "/profile", "{\"outcodes\":[\"DH1\",\"DH7\"]}");
-    LocalTime now = LocalTime.now(ZoneId.of("Europe/London")).truncatedTo(ChronoUnit.HOURS);
+    LocalTime now =
+        LocalTime.ofInstant(TestClock.now(), ZoneId.of("Europe/London"))
+            .truncatedTo(ChronoUnit.HOURS);
     String week = "{\"hours\":{\"mon-sun\":[[\"%s\",\"%s\"]]}}";
     change("PUT", "/hours", week.formatted(now.minusHours(2), now.plusHours(3)));
     assertKeptInDutchToo("with districts, hours and a fee by distance");
@@ -231,7 +234,7 @@ class MenuFiltersTest {
     browser.picture("demo");
     browser.visit(cluster.frontEnd(1) + "/r/" + Customer.RESTAURANT);
     for (int hours : List.of(1, 24, 72)) {
-      Instant until = Instant.now().plus(Duration.ofHours(hours)).truncatedTo(ChronoUnit.SECONDS);
+      Instant until = TestClock.now().plus(Duration.ofHours(hours)).truncatedTo(ChronoUnit.SECONDS);
       change("PUT", "/pause", "{\"until\":\"" + until + "\"}");
       assertKeptInDutchToo("paused for " + hours + " hours");
       browser.awaitText("#closed", "Opens ");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import grapevine.client.endtoend.RunningCluster;
+import grapevine.common.time.TestClock;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -57,11 +58,11 @@ class MovingPictureTest {
   }
 
   private static void film(Browser browser, MovingPicture picture) throws IOException {
-    long begin = System.currentTimeMillis();
+    long begin = TestClock.nowMillis();
     long ordered = -ORDER_MILLIS;
     boolean isDead = false;
     boolean isBack = false;
-    for (long now = 0; now < LENGTH_MILLIS; now = System.currentTimeMillis() - begin) {
+    for (long now = 0; now < LENGTH_MILLIS; now = TestClock.nowMillis() - begin) {
       if (now - ordered > ORDER_MILLIS) {
         browser.run("document.getElementById('place-order').click();");
         ordered = now;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.client.endtoend.RunningCluster;
+import grapevine.common.time.TestClock;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -50,7 +51,7 @@ class NothingHiddenTest {
   }
 
   private static String collectTomorrow() {
-    Instant wanted = Instant.now().plus(Duration.ofDays(1)).truncatedTo(ChronoUnit.HOURS);
+    Instant wanted = TestClock.now().plus(Duration.ofDays(1)).truncatedTo(ChronoUnit.HOURS);
     String order =
         """
         {"restaurantId":"%s","service":"COLLECTION","wantedAt":"%s","note":"%s",

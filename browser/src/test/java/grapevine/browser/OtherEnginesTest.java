@@ -6,6 +6,7 @@ import grapevine.client.endtoend.RunningCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.BeforeAll;
@@ -20,7 +21,9 @@ class OtherEnginesTest {
   @TempDir static Path folder;
 
   @RegisterExtension
-  private static final RunningCluster cluster = new RunningCluster(() -> folder, 1, 1).withStripe();
+  private static final RunningCluster cluster =
+      // WebDriver cannot set the clock of these browsers.
+      new RunningCluster(() -> folder, 1, 1).withStripe().setTimeOfDay(Instant.now());
 
   private final String home = cluster.frontEnd(1);
 

@@ -3,10 +3,10 @@ package grapevine.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.client.endtoend.RunningCluster;
+import grapevine.common.time.TestClock;
 import grapevine.ordering.Bounds;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.Base64;
 import java.util.Collections;
@@ -61,7 +61,7 @@ class ReceiptPageTest {
         .driver()
         .executeScript(
             "document.querySelector('#vat-first-day').value = arguments[0]",
-            LocalDate.now(ZoneOffset.UTC).plusDays(9).toString());
+            TestClock.today(ZoneOffset.UTC).plusDays(9).toString());
     browser.click("#save-vat");
     browser.awaitText("#vat-planned", "13.5%: Service fee");
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.client.endtoend.RunningCluster;
+import grapevine.common.time.TestClock;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.LocalTime;
@@ -102,7 +103,8 @@ class ShopMenuTest {
 
   @BeforeAll
   static void serve() {
-    lunchTime = LocalTime.now(LONDON).truncatedTo(ChronoUnit.HOURS).plusHours(4);
+    lunchTime =
+        LocalTime.ofInstant(TestClock.now(), LONDON).truncatedTo(ChronoUnit.HOURS).plusHours(4);
     Workers.owner(cluster.frontEnd(1), "Ann");
     ann = Workers.session(cluster.frontEnd(1), "Ann");
     change("POST", "/menu/import?replace=true", FIRST_DISH);

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.client.endtoend.RunningCluster;
 import grapevine.common.region.Region;
-import grapevine.ordering.BusinessDay;
+import grapevine.common.time.TestClock;
 import java.nio.file.Path;
-import java.time.Instant;
+import java.time.LocalDate;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -43,18 +43,14 @@ class TakingsPageTest {
 
   @Test
   void from_the_drivers_cash_to_the_accountants_file() {
+    LocalDate today = TestClock.today(Region.byDefault().zone());
     Workers.owner(home, "Olga");
     Workers.employ(home, "Dev", "DRIVER");
     JsonNode order = deliveredInCash(Workers.session(home, "Olga"));
     long totalPence = order.path("totalPence").asLong();
-    long placedMillis = Instant.parse(order.path("placedAt").asText()).toEpochMilli();
     Workers.logIn(browser, home + "/kitchen", "Olga");
     browser.visit(
-        "%s/kitchen#/money/%s?from=%s"
-            .formatted(
-                home,
-                Customer.RESTAURANT,
-                BusinessDay.at(placedMillis, Region.byDefault().zone()).plus(-1).date()));
+        "%s/kitchen#/money/%s?from=%s".formatted(home, Customer.RESTAURANT, today.minusDays(1)));
     browser.awaitText("#debts", "Dev still owes " + PayOnlineTest.pounds(totalPence));
     browser.click("#debts a");
 
@@ -69,18 +65,9 @@ class TakingsPageTest {
     Workers.look(browser, "a day that is cashed up");
 
     refundOneDish(order.path("id").asText());
-    // After 04:00, the refund counts on the next day by itself.
-    if (BusinessDay.at(System.currentTimeMillis(), Region.byDefault().zone())
-        .equals(BusinessDay.at(placedMillis, Region.byDefault().zone()))) {
-      browser.visit(
-          "%s/kitchen#/money/%s?from=%s"
-              .formatted(
-                  home,
-                  Customer.RESTAURANT,
-                  BusinessDay.at(placedMillis, Region.byDefault().zone()).date()));
-      browser.awaitText("#hours-note", "The net takings are " + PayOnlineTest.pounds(totalPence));
-      browser.awaitText("#kinds", "Added back, to count on the next open day");
-    }
+    browser.visit("%s/kitchen#/money/%s?from=%s".formatted(home, Customer.RESTAURANT, today));
+    browser.awaitText("#hours-note", "The net takings are " + PayOnlineTest.pounds(totalPence));
+    browser.awaitText("#kinds", "Added back, to count on the next open day");
     Workers.openMoney(browser, home);
     browser.awaitText("#hand-in", "To record a hand-in");
     browser.awaitText("#hand-in", "Dev Owes nothing");

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.client.endtoend.RunningCluster;
 import grapevine.common.region.Region;
-import grapevine.ordering.BusinessDay;
+import grapevine.common.time.TestClock;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.Comparator;
@@ -210,9 +210,9 @@ final class Workers {
     browser.awaitText("#views [aria-current]", place);
   }
 
-  /** Shows yesterday and today, because a day can end during a test. */
+  /** Shows the takings of yesterday and today. */
   static void openMoney(Browser browser, String frontEnd) {
-    LocalDate today = BusinessDay.at(System.currentTimeMillis(), Region.byDefault().zone()).date();
+    LocalDate today = TestClock.today(Region.byDefault().zone());
     browser.visit(
         "%s/kitchen#/money/%s?from=%s&to=%s"
             .formatted(frontEnd, Customer.RESTAURANT, today.minusDays(1), today));

@@ -11,11 +11,11 @@ import grapevine.client.endtoend.RunningCluster;
 import grapevine.client.request.WaitIndicator;
 import grapevine.client.text.Screen;
 import grapevine.common.region.Region;
+import grapevine.common.time.TestClock;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;
-import java.time.LocalDate;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.BeforeAll;
@@ -93,10 +93,10 @@ class YenTest {
             none,
             () -> LineSource.of(none),
             false,
-            new Screen(out, out, 100, false, false, new AtomicReference<>()),
+            new Screen(out, out, 100, false, false, new AtomicReference<>(), new TestClock()),
             Map.of("GRAPEVINE_FRONT_ENDS", home, "HOME", folder.toString()),
             new WaitIndicator(out, false));
-    String evening = LocalDate.now(JAPAN.zone()).plusDays(2) + " 18:30";
+    String evening = TestClock.today(JAPAN.zone()).plusDays(2) + " 18:30";
 
     RootCommand.run(
         terminal, "quote", restaurant, "--collection", "--item", ramen, "--at", evening);

@@ -8,6 +8,7 @@ import grapevine.client.request.Connection;
 import grapevine.client.request.WaitIndicator;
 import grapevine.client.text.Screen;
 import grapevine.common.region.Region;
+import grapevine.common.time.TestClock;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -174,7 +175,8 @@ public final class ClientFixture implements BeforeEachCallback, AfterEachCallbac
             width,
             colour,
             false,
-            new AtomicReference<>(Region.byDefault()));
+            new AtomicReference<>(Region.byDefault()),
+            new TestClock());
     UserTerminal terminal =
         new UserTerminal(
             input,

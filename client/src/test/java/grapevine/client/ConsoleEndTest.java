@@ -12,6 +12,7 @@ import grapevine.client.request.Connection;
 import grapevine.client.request.ExitCode;
 import grapevine.client.text.Screen;
 import grapevine.common.region.Region;
+import grapevine.common.time.TestClock;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -78,7 +79,14 @@ class ConsoleEndTest extends ClientTestBase {
   private ExitCode run(String... words) {
     PrintStream out = new PrintStream(shown, true, StandardCharsets.UTF_8);
     Screen screen =
-        new Screen(out, out, 200, false, false, new AtomicReference<>(Region.byDefault()));
+        new Screen(
+            out,
+            out,
+            200,
+            false,
+            false,
+            new AtomicReference<>(Region.byDefault()),
+            new TestClock());
     Prompt prompt = new Prompt(new ScriptedInput(new ArrayDeque<>(List.of(words))), screen);
     try (Connection api = client.connect()) {
       return new CourierConsole(api, prompt, screen, Optional.empty()).run();

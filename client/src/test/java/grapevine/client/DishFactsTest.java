@@ -3,6 +3,7 @@ package grapevine.client;
 import static grapevine.client.ClientFixture.url;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import grapevine.common.time.TestClock;
 import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
@@ -89,7 +90,7 @@ class DishFactsTest extends ClientTestBase {
   }
 
   private static String closed() {
-    Instant opening = Instant.now().plus(Duration.ofDays(3));
+    Instant opening = TestClock.now().plus(Duration.ofDays(3));
     return ApiBodies.RESTAURANTS.replace(
         "\"openNow\":false", "\"openNow\":false,\"opensAt\":\"" + opening + "\"");
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.common.Json;
+import grapevine.common.time.TestClock;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -113,13 +114,14 @@ class KitchenCommandsTest extends ClientTestBase {
   @ParameterizedTest
   @ValueSource(strings = {"accept", "delay"})
   void a_time_from_now_is_sent_as_an_instant(String command) throws Exception {
-    Instant before = Instant.now();
+    Instant before = TestClock.now();
     client.respond(ApiBodies.ORDER);
     assertThat(client.runFirst(command, "o-77", "--ready-in", "1h5m")).isZero();
     String body = client.nextBody();
     Instant readyAt = Instant.parse(Json.read(body, JsonNode.class).path("readyAt").asText());
     assertThat(readyAt)
-        .isBetween(before.plus(Duration.ofMinutes(65)), Instant.now().plus(Duration.ofMinutes(66)));
+        .isBetween(
+            before.plus(Duration.ofMinutes(65)), TestClock.now().plus(Duration.ofMinutes(66)));
   }
 
   @ParameterizedTest

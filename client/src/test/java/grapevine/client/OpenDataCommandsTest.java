@@ -9,6 +9,7 @@ import grapevine.client.text.ClusterText;
 import grapevine.client.text.Screen;
 import grapevine.common.region.Region;
 import grapevine.common.security.ClusterKey;
+import grapevine.common.time.TestClock;
 import grapevine.common.tls.ClusterTls;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -63,7 +64,14 @@ class OpenDataCommandsTest extends ClientTestBase {
     assertThat(request.getHeaders().get("Authorization")).isEqualTo(key.linkAuthorization());
     PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream(), true, UTF_8);
     Screen screen =
-        new Screen(nowhere, nowhere, 100, false, false, new AtomicReference<>(Region.byDefault()));
+        new Screen(
+            nowhere,
+            nowhere,
+            100,
+            false,
+            false,
+            new AtomicReference<>(Region.byDefault()),
+            new TestClock());
     assertThat(String.join("\n", ClusterText.providers(screen, answer)))
         .contains("TIMEOUT at 2026-11-22T12:00:00.000Z", "OPEN", "1200", "Food Standards Agency");
   }

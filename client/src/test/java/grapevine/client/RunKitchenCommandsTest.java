@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.common.Json;
 import grapevine.common.security.ClusterKey;
+import grapevine.common.time.TestClock;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -119,12 +120,13 @@ class RunKitchenCommandsTest extends ClientTestBase {
   @Test
   void a_pause_can_be_given_as_a_duration() throws Exception {
     client.becomeGuest();
-    Instant before = Instant.now();
+    Instant before = TestClock.now();
     client.respond("{\"until\":null}");
     assertThat(client.runFirst("pause", "r-1", "--for", "1h5m")).isZero();
     String body = client.nextBody();
     assertThat(Instant.parse(Json.read(body, JsonNode.class).path("until").asText()))
-        .isBetween(before.plus(Duration.ofMinutes(65)), Instant.now().plus(Duration.ofMinutes(66)));
+        .isBetween(
+            before.plus(Duration.ofMinutes(65)), TestClock.now().plus(Duration.ofMinutes(66)));
   }
 
   @ParameterizedTest

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.common.ByteSearch;
 import grapevine.common.Json;
 import grapevine.common.release.FeatureLevel;
+import grapevine.common.time.TestClock;
 import grapevine.common.time.VirtualTime;
 import grapevine.ordering.Operation;
 import grapevine.ordering.cluster.ChangeSettings;
@@ -37,7 +38,6 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -63,7 +63,7 @@ class ErasureInClusterTest {
   private static final CallId ACCOUNT = new CallId(103, 1);
 
   @TempDir private Path directory;
-  private final VirtualTime time = new VirtualTime(Instant.now());
+  private final VirtualTime time = new VirtualTime(TestClock.now());
   private long calls = 1_000_000;
 
   @Test

@@ -2,6 +2,7 @@ package grapevine.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import grapevine.common.time.TestClock;
 import grapevine.database.ReplicaDatabase;
 import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.OpeningHours;
@@ -35,7 +36,6 @@ import grapevine.replica.provider.TestProviders;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -171,7 +171,7 @@ class OpenDataTest {
       server.enqueue(
           json(
               200,
-              "{\"osm3s\":{\"timestamp_osm_base\":\"" + Instant.now() + "\"},\"elements\":[]}"));
+              "{\"osm3s\":{\"timestamp_osm_base\":\"" + TestClock.now() + "\"},\"elements\":[]}"));
       server.enqueue(new MockResponse.Builder().code(429).body("slow down").build());
       FetchResult fetched =
           fetch(

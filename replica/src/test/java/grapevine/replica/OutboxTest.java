@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import grapevine.common.Hash128;
 import grapevine.common.Json;
-import grapevine.common.time.HostClock;
+import grapevine.common.time.TestClock;
 import grapevine.ordering.Answer;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Operation;
@@ -39,7 +39,7 @@ class OutboxTest {
 
   @TempDir Path directory;
   private final InMemoryPaymentProvider provider =
-      new InMemoryPaymentProvider(HostClock.SYSTEM::millis);
+      new InMemoryPaymentProvider(TestClock::nowMillis);
   private final AtomicReference<String> firstCaller = new AtomicReference<>();
 
   @Test
@@ -55,8 +55,7 @@ class OutboxTest {
           .contains("grapevine_actions_total{ending=\"later\",kind=\"payment\"} 1.0");
 
       assertThat(provider.pay(provider.statementsOf(ORDER_ID).get(0).checkoutId())).isTrue();
-      Update ask =
-          update(new CallId(2, 2), new RefreshPayment(ORDER_ID, HostClock.SYSTEM.millis()));
+      Update ask = update(new CallId(2, 2), new RefreshPayment(ORDER_ID, TestClock.nowMillis()));
       link.call(new ReplicaCall.ForcedCall(1_000_001, ask, TestFrontEnd.DEADLINE_TICKS));
 
       await().until(() -> order(link).status().equals("PLACED"));
@@ -103,7 +102,7 @@ class OutboxTest {
 
   private static void place(TestFrontEnd link) {
     PlaceOrder order =
-        new SoupOrder(ORDER_ID, TestFrontEnd.CUSTOMER, HostClock.SYSTEM.millis()).paidOnline();
+        new SoupOrder(ORDER_ID, TestFrontEnd.CUSTOMER, TestClock.nowMillis()).paidOnline();
     ReplicaCall call =
         new ReplicaCall.UpdateCall(1_000_000, update(ORDER, order), TestFrontEnd.DEADLINE_TICKS);
     assertThat(link.call(call).outcome()).isEqualTo(CallOutcome.DONE);

@@ -34,7 +34,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -67,7 +66,7 @@ class PhotosInClusterTest {
 
   @Test
   void a_used_photo_spreads_at_once_and_a_damaged_one_is_replaced() throws Exception {
-    VirtualTime time = new VirtualTime(Instant.now());
+    VirtualTime time = new VirtualTime();
     start(new TestCluster(directory).stepping("photos", time), ALL);
     time.runDue();
     FRONT_END.put(url("rm1"), PIZZA);
@@ -100,7 +99,8 @@ class PhotosInClusterTest {
   @Test
   @Tag("slow")
   void unused_photos_go_after_a_week_but_not_while_a_member_is_away() throws Exception {
-    VirtualTime time = new VirtualTime(Instant.now());
+    // The sweep compares its clock with the times of files.
+    VirtualTime time = new VirtualTime(Files.getLastModifiedTime(directory).toInstant());
     start(new TestCluster(directory).stepping("photo-sweep", time), "rm1", "rm2");
     FRONT_END.put(url("rm1"), SOUP);
     FRONT_END.put(url("rm1"), PIZZA);

@@ -7,7 +7,7 @@ import grapevine.common.link.LinkMessage;
 import grapevine.common.release.FeatureLevel;
 import grapevine.common.release.ProcessRelease;
 import grapevine.common.time.Scheduler;
-import grapevine.common.time.ThreadScheduler;
+import grapevine.common.time.TestClock;
 import grapevine.common.time.VirtualTime;
 import grapevine.protocol.CallId;
 import grapevine.protocol.CallOutcome;
@@ -72,7 +72,7 @@ class ReleasesTest {
   @Tag("slow")
   void r26_the_level_rises_when_the_last_member_and_the_last_front_end_know_it() {
     try (TestCluster cluster = new TestCluster(directory).withLevel("rm3", 1).start(NAMES);
-        Scheduler scheduler = new ThreadScheduler("test")) {
+        Scheduler scheduler = TestClock.scheduler("test")) {
       TestFrontEnd watcher = cluster.link("rm1");
       TestFrontEnd older = new TestFrontEnd(cluster.address("rm2"), TestCluster.KEY, 1);
       TestFrontEnd newer = cluster.link("rm2");

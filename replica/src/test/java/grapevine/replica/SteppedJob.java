@@ -2,7 +2,7 @@ package grapevine.replica;
 
 import grapevine.common.time.HostClock;
 import grapevine.common.time.Scheduler;
-import grapevine.common.time.ThreadScheduler;
+import grapevine.common.time.TestClock;
 import grapevine.common.time.VirtualTime;
 import java.time.Instant;
 import java.util.concurrent.ScheduledExecutorService;
@@ -21,7 +21,7 @@ final class SteppedJob implements Scheduler, HostClock {
     this.job = job;
     this.time = time;
     this.stepped = time.scheduler();
-    this.real = new ThreadScheduler(process);
+    this.real = TestClock.scheduler(process);
   }
 
   @Override

@@ -10,9 +10,8 @@ import grapevine.common.port.HeldPort;
 import grapevine.common.region.Region;
 import grapevine.common.release.FeatureLevel;
 import grapevine.common.security.ClusterKey;
-import grapevine.common.time.HostClock;
 import grapevine.common.time.Scheduler;
-import grapevine.common.time.ThreadScheduler;
+import grapevine.common.time.TestClock;
 import grapevine.common.time.VirtualTime;
 import grapevine.ordering.payments.PaymentProvider;
 import grapevine.protocol.Member;
@@ -71,8 +70,8 @@ public final class TestCluster implements AutoCloseable {
 
   private final Path directory;
   private Function<String, EnabledOpenDataSources> providers =
-      name -> EnabledOpenDataSources.of(ProviderSettings.OFFLINE, HostClock.SYSTEM);
-  private Function<String, Scheduler> schedulers = ThreadScheduler::new;
+      name -> EnabledOpenDataSources.of(ProviderSettings.OFFLINE, new TestClock());
+  private Function<String, Scheduler> schedulers = TestClock::scheduler;
   private Function<String, Optional<PaymentProvider>> payments = name -> Optional.empty();
   private Function<String, SsrfSafeHttpClient> outside;
   private CatalogueFlags catalogue = CatalogueFlags.ABSENT;
@@ -153,7 +152,7 @@ public final class TestCluster implements AutoCloseable {
 
   /** Those that start from now on run all jobs in real time. */
   TestCluster inRealTime() {
-    schedulers = ThreadScheduler::new;
+    schedulers = TestClock::scheduler;
     return this;
   }
 
@@ -221,8 +220,8 @@ public final class TestCluster implements AutoCloseable {
         Replica.listen(
             configuration(name, address, key, List.of(member)),
             ForcedLogFactory.ratis(key),
-            EnabledOpenDataSources.of(ProviderSettings.OFFLINE, HostClock.SYSTEM),
-            new ThreadScheduler(name),
+            EnabledOpenDataSources.of(ProviderSettings.OFFLINE, new TestClock()),
+            TestClock.scheduler(name),
             TestFrontEnd.PATIENCE);
     running.put(name, replica);
     addresses.put(name, new HostPort("127.0.0.1", replica.port()));

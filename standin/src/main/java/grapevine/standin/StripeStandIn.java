@@ -36,12 +36,10 @@ public final class StripeStandIn implements AutoCloseable {
   private final String url;
   private final ScheduledExecutorService ticks = Executors.newSingleThreadScheduledExecutor();
 
-  /** For tests: on a free port, with new secrets, and with its ledger in memory. */
-  public StripeStandIn() throws IOException {
-    this(System::currentTimeMillis);
-  }
-
-  /** The same with the caller's clock, which also gives the time of signatures. */
+  /**
+   * For tests: on a free port, with new secrets, and with its ledger in memory. The clock also
+   * gives the time of signatures.
+   */
   public StripeStandIn(LongSupplier clockMillis) throws IOException {
     this(0, secret("sk_test_"), secret("whsec_"), null, clockMillis);
   }

@@ -10,6 +10,7 @@ import grapevine.client.text.RequestedTimeParser;
 import grapevine.common.InvalidFieldException;
 import grapevine.common.fuzz.Fuzz;
 import grapevine.common.region.Region;
+import grapevine.common.time.TestClock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -18,7 +19,8 @@ import org.junit.jupiter.api.Test;
 
 /** Any generated command argument is either accepted or rejected with a readable message. */
 class GeneratedArgumentsTest {
-  private static final RegionFormats FORMATS = new RegionFormats(Region.byDefault(), false);
+  private static final RegionFormats FORMATS =
+      new RegionFormats(Region.byDefault(), false, new TestClock());
   private static final int ROUNDS = 1_500;
   private static final Instant NOW = Instant.ofEpochSecond(1_800_000_000);
 

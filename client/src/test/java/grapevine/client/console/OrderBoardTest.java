@@ -9,6 +9,7 @@ import grapevine.client.json.Order;
 import grapevine.client.json.Page;
 import grapevine.client.text.Screen;
 import grapevine.common.region.Region;
+import grapevine.common.time.TestClock;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -22,7 +23,14 @@ class OrderBoardTest {
   private static final PrintStream NOWHERE =
       new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8);
   private static final Screen SCREEN =
-      new Screen(NOWHERE, NOWHERE, 80, false, false, new AtomicReference<>(Region.byDefault()));
+      new Screen(
+          NOWHERE,
+          NOWHERE,
+          80,
+          false,
+          false,
+          new AtomicReference<>(Region.byDefault()),
+          new TestClock());
 
   private final OrderBoard board = new OrderBoard();
 

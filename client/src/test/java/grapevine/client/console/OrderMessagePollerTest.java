@@ -8,6 +8,7 @@ import grapevine.client.json.Page;
 import grapevine.client.json.UserMessage;
 import grapevine.client.text.Screen;
 import grapevine.common.region.Region;
+import grapevine.common.time.TestClock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
@@ -22,7 +23,13 @@ class OrderMessagePollerTest {
     OrderBoard board = OrderBoard.ofKitchen();
     Screen screen =
         new Screen(
-            System.out, System.err, 80, false, false, new AtomicReference<>(Region.byDefault()));
+            System.out,
+            System.err,
+            80,
+            false,
+            false,
+            new AtomicReference<>(Region.byDefault()),
+            new TestClock());
     board.update(
         screen, "orders", json("{'items':[{'id':'o-1','number':'KD 471'}]}").asPageOf(Order.class));
     try (OrderMessagePoller messages = new OrderMessagePoller(board, id -> page(), news::add)) {

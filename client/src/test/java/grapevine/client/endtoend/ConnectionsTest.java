@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.icegreen.greenmail.util.GreenMail;
 import grapevine.common.Json;
 import grapevine.common.security.ClusterKey;
+import grapevine.common.time.TestClock;
 import grapevine.database.ClusterRestore;
 import grapevine.ordering.mail.MailSender;
 import grapevine.protocol.MemberId;
@@ -42,7 +43,7 @@ class ConnectionsTest {
   private static final String CREDENTIAL = RunningCluster.KEY.linkCredential();
 
   @TempDir Path folder;
-  @AutoClose private final StripeStandIn stripe = new StripeStandIn();
+  @AutoClose private final StripeStandIn stripe = new StripeStandIn(TestClock::nowMillis);
 
   @AutoClose("stop")
   private final GreenMail mail = MailServers.started();

@@ -25,14 +25,17 @@ final class DataLossFinder {
           "expiresAt");
 
   private final List<String> found = new ArrayList<>();
+  private final Instant readAt;
 
-  private DataLossFinder() {}
+  private DataLossFinder(Instant readAt) {
+    this.readAt = readAt;
+  }
 
   /**
    * @param where the prefix of each message
    */
-  static List<String> between(JsonNode before, JsonNode now, String where) {
-    DataLossFinder losses = new DataLossFinder();
+  static List<String> between(JsonNode before, JsonNode now, Instant readAt, String where) {
+    DataLossFinder losses = new DataLossFinder(readAt);
     losses.compare(before, now, where);
     return losses.found;
   }
@@ -59,15 +62,13 @@ final class DataLossFinder {
   /**
    * Today's closing time is shown only within the opening hours, and a pause only until it ends.
    */
-  private static boolean movesByItself(String field, JsonNode before, String where) {
+  private boolean movesByItself(String field, JsonNode before, String where) {
     if (MOVING.contains(field) || (field.equals("until") && where.endsWith("/opening"))) {
       return true;
     }
     boolean isEndOfPause =
         field.equals("opensAt") || (field.equals("until") && where.endsWith("/pause"));
-    return isEndOfPause
-        && before.isTextual()
-        && Instant.parse(before.asText()).isBefore(Instant.now());
+    return isEndOfPause && before.isTextual() && Instant.parse(before.asText()).isBefore(readAt);
   }
 
   /**

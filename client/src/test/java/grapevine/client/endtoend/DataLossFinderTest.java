@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import grapevine.common.time.TestClock;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -48,6 +49,7 @@ class DataLossFinderTest {
     return DataLossFinder.between(
         mapper.readTree(ORDERS.replace('\'', '"')),
         mapper.readTree(now.replace('\'', '"')),
+        TestClock.START,
         "orders");
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import grapevine.client.demo.DemoCluster;
 import grapevine.client.demo.DemoScenario;
 import grapevine.client.text.Screen;
+import grapevine.common.time.TestClock;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -25,7 +26,8 @@ class EveningTest {
     PrintStream out = new PrintStream(told, true, StandardCharsets.UTF_8);
     try (RunningCluster cluster = new RunningCluster(folder.resolve("data"), 3, 2)) {
 
-      Screen screen = new Screen(out, out, 100, false, false, new AtomicReference<>());
+      Screen screen =
+          new Screen(out, out, 100, false, false, new AtomicReference<>(), new TestClock());
       new DemoScenario(
               new InProcessCluster(cluster, folder.resolve("people")), screen, Duration.ZERO)
           .tell();

@@ -1,5 +1,6 @@
 package grapevine.client.endtoend;
 
+import grapevine.common.time.TestClock;
 import grapevine.ordering.places.OpenDataMode;
 import grapevine.ordering.places.Postcode;
 import grapevine.replica.provider.Example;
@@ -7,8 +8,7 @@ import grapevine.replica.provider.ProviderSettings;
 import grapevine.replica.provider.Providers;
 import java.io.IOException;
 import java.net.URI;
-import java.time.Clock;
-import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -55,7 +55,9 @@ final class FakeOpenDataServer implements AutoCloseable {
         });
     server.start();
     // The first call loads many classes at both ends. A replica manager gives it only two seconds.
-    try (Providers first = new Providers(settings("rm0", OpenDataMode.AUTO), Clock.systemUTC())) {
+    try (Providers first =
+        new Providers(
+            settings("rm0", OpenDataMode.AUTO), new TestClock().withZone(ZoneOffset.UTC))) {
       first.postcodes().resolve(new Postcode("DH1 3LE"));
     }
     asked.clear();
@@ -119,7 +121,7 @@ final class FakeOpenDataServer implements AutoCloseable {
       map.await(PATIENCE_SECONDS, TimeUnit.SECONDS);
       Example found = Example.of("overpass/around_200.json");
       // The example has an old time stamp.
-      String now = Instant.now().toString();
+      String now = TestClock.now().toString();
       return found
           .response(found.body().replaceAll("(timestamp_osm_base\":\")[^\"]*", "$1" + now))
           .build();

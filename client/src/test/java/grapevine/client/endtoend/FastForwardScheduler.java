@@ -2,7 +2,7 @@ package grapevine.client.endtoend;
 
 import grapevine.common.time.HostClock;
 import grapevine.common.time.Scheduler;
-import grapevine.common.time.ThreadScheduler;
+import grapevine.common.time.TestClock;
 import java.time.Duration;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
@@ -15,16 +15,16 @@ final class FastForwardScheduler implements Scheduler {
   private static final Duration PURGE_REST_MIN = Duration.ofMillis(500);
 
   private final Scheduler real;
-  private final FastForwardClock clock;
+  private final TestClock clock;
   private final boolean checksStreams;
 
   /**
    * @param checksStreams whether streams are checked every ten seconds for changes that nobody
    *     announced
    */
-  FastForwardScheduler(String process, FastForwardClock clock, boolean checksStreams) {
+  FastForwardScheduler(String process, TestClock clock, boolean checksStreams) {
     this.checksStreams = checksStreams;
-    this.real = new ThreadScheduler(process);
+    this.real = TestClock.scheduler(process);
     this.clock = clock;
   }
 

@@ -5,6 +5,7 @@ import grapevine.common.security.ClusterKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.InstantSource;
 
 /** Fills the cluster for {@code scripts/keep-released-data.sh}. */
 final class KeepReleasedData {
@@ -16,7 +17,8 @@ final class KeepReleasedData {
    */
   public static void main(String[] arguments) throws IOException {
     String credential = ClusterKey.read(Path.of(arguments[1])).linkCredential();
-    SampleData town = new SampleData(arguments[0], Path.of(arguments[2]), credential);
+    SampleData town =
+        new SampleData(arguments[0], Path.of(arguments[2]), credential, InstantSource.system());
     town.live();
     Files.writeString(
         Path.of(arguments[3]),

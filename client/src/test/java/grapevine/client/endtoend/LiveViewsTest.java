@@ -3,6 +3,7 @@ package grapevine.client.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import grapevine.common.time.TestClock;
 import grapevine.ordering.orders.OrderRequest;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -10,7 +11,6 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -154,7 +154,7 @@ class LiveViewsTest {
   void an_order_for_later_gets_its_ticket_when_it_is_started_however_early() throws Exception {
     OrderRequest now = basketIn(YORK);
     String tomorrow =
-        Instant.now().truncatedTo(ChronoUnit.HOURS).plus(1, ChronoUnit.DAYS).toString();
+        TestClock.now().truncatedTo(ChronoUnit.HOURS).plus(1, ChronoUnit.DAYS).toString();
     OrderRequest basket =
         new OrderRequest(
             now.restaurantId(),

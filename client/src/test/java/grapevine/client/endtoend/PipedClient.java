@@ -10,6 +10,7 @@ import grapevine.client.command.UserTerminal;
 import grapevine.client.dialogue.LineSource;
 import grapevine.client.request.WaitIndicator;
 import grapevine.client.text.Screen;
+import grapevine.common.time.TestClock;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PipedInputStream;
@@ -39,7 +40,7 @@ final class PipedClient implements AutoCloseable {
             input,
             () -> LineSource.of(input),
             true,
-            new Screen(out, out, 160, false, false, new AtomicReference<>()),
+            new Screen(out, out, 160, false, false, new AtomicReference<>(), new TestClock()),
             Map.of("GRAPEVINE_FRONT_ENDS", frontEnd),
             new WaitIndicator(out, false));
     String[] words =

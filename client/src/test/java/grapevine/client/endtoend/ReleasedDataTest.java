@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.common.Json;
+import grapevine.common.time.TestClock;
 import grapevine.common.tls.ProcessIdentity;
 import grapevine.database.ReplicaDatabase;
 import grapevine.ordering.cluster.RetiredProcesses;
@@ -13,12 +14,17 @@ import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,7 +56,7 @@ class ReleasedDataTest {
     unzip(released().resolve(archive), data);
     JsonNode people =
         Json.mapper().readTree(released().resolve(archive).resolveSibling("people.json").toFile());
-    assertThat(losses(data, people)).isEmpty();
+    assertThat(losses(data, people, noonAfter(archive))).isEmpty();
     Path retired = released().resolve(archive).resolveSibling("retired.txt");
     if (Files.exists(retired)) {
       assertThat(retiredIn(data.resolve("rm1")))
@@ -65,19 +71,20 @@ class ReleasedDataTest {
     JsonNode people;
     try (RunningCluster cluster = new RunningCluster(data, 3, 1)) {
       SampleData town =
-          new SampleData(cluster.frontEnd(1), folder, RunningCluster.KEY.linkCredential());
+          new SampleData(
+              cluster.frontEnd(1), folder, RunningCluster.KEY.linkCredential(), cluster.clock());
       town.live();
       people = Json.mapper().readTree(town.kept().toString());
     }
     Files.writeString(data.resolve("cluster.key"), RunningCluster.KEY_TEXT);
 
     assertThat(photosIn(people)).hasSize(2);
-    assertThat(losses(data, people)).isEmpty();
+    assertThat(losses(data, people, TestClock.now())).isEmpty();
   }
 
-  private List<String> losses(Path data, JsonNode people) throws Exception {
+  private List<String> losses(Path data, JsonNode people, Instant now) throws Exception {
     List<String> losses = new ArrayList<>();
-    try (RunningCluster cluster = RunningCluster.reopened(data, 3, 1)) {
+    try (RunningCluster cluster = RunningCluster.reopened(data, 3, 1, now)) {
       String frontEnd = cluster.frontEnd(1);
       // Some replica managers may have been behind when the cluster was stopped.
       new Customer(folder.resolve("operator.json")).awaitConvergence(frontEnd);
@@ -91,7 +98,7 @@ class ReleasedDataTest {
                 (path, seen) ->
                     losses.addAll(
                         DataLossFinder.between(
-                            seen, resident.get(path), person.getKey() + ": " + path)));
+                            seen, resident.get(path), now, person.getKey() + ": " + path)));
       }
       for (String photo : photosIn(people)) {
         if (PlainHttp.get(frontEnd + photo + "/small").statusCode() != 200) {
@@ -116,6 +123,16 @@ class ReleasedDataTest {
             ReplicaDatabase.open(replica, replica.getFileName().toString(), () -> 1);
         RetiredProcesses retired = new RetiredProcesses(database.newReader())) {
       return retired.now();
+    }
+  }
+
+  /**
+   * Noon on the day after the archive was made. Later, its sessions and pauses would have ended.
+   */
+  static Instant noonAfter(String archive) throws IOException {
+    try (ZipFile zip = new ZipFile(released().resolve(archive).toFile())) {
+      LocalDate made = zip.entries().nextElement().getTimeLocal().toLocalDate();
+      return made.plusDays(1).atTime(LocalTime.NOON).toInstant(ZoneOffset.UTC);
     }
   }
 

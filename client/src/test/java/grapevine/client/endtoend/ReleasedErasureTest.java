@@ -14,6 +14,7 @@ import grapevine.protocol.MemberId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -41,13 +42,14 @@ class ReleasedErasureTest {
   @TempDir private Path folder;
   private Path data;
   private JsonNode people;
+  private Instant now;
 
   @ParameterizedTest
   @ValueSource(strings = {"5558f39/stopped.zip", "cb231e3/killed.zip"})
   void no_byte_of_the_erased_is_left_and_the_takings_stay(String archive) throws Exception {
     open(archive);
     MARKS.forEach(mark -> assertThat(ByteSearch.filesWith(data, mark)).as(mark).isNotEmpty());
-    try (RunningCluster cluster = RunningCluster.reopened(data, 3, 1)) {
+    try (RunningCluster cluster = RunningCluster.reopened(data, 3, 1, now)) {
       cluster.awaitConvergence();
       OldReleaseUser boss = resident("boss", cluster);
       OldReleaseUser vine = resident("vine", cluster);
@@ -100,7 +102,7 @@ class ReleasedErasureTest {
     assertNothingIsFoundIn(restored);
     assertThat(cluster.repeated().orders())
         .isEqualTo(ordersOf(ANN).size() + ordersOf("guest").size());
-    try (RunningCluster running = RunningCluster.reopened(restored, 1, 1)) {
+    try (RunningCluster running = RunningCluster.reopened(restored, 1, 1, now)) {
       running.awaitConvergence();
       OldReleaseUser vine = resident("vine", running);
       for (JsonNode before : ordersOf(ANN)) {
@@ -112,6 +114,7 @@ class ReleasedErasureTest {
   }
 
   private void open(String archive) throws IOException {
+    now = ReleasedDataTest.noonAfter(archive);
     Path zip = ReleasedDataTest.released().resolve(archive);
     data = folder.resolve("data");
     ReleasedDataTest.unzip(zip, data);

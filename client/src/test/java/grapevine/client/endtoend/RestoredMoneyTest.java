@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.api.internal.Answer;
 import grapevine.common.Json;
+import grapevine.common.time.TestClock;
 import grapevine.database.ClusterRestore;
 import grapevine.protocol.MemberId;
 import grapevine.standin.Payment;
@@ -49,7 +50,7 @@ class RestoredMoneyTest {
 
   @BeforeEach
   void open() throws IOException {
-    stripe = new StripeStandIn();
+    stripe = new StripeStandIn(TestClock::nowMillis);
     System.setErr(new PrintStream(log, true, StandardCharsets.UTF_8));
   }
 

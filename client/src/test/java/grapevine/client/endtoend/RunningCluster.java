@@ -12,7 +12,7 @@ import grapevine.common.release.FeatureLevel;
 import grapevine.common.security.ClusterKey;
 import grapevine.common.snapshot.SnapshotDownload;
 import grapevine.common.time.HostClock;
-import grapevine.common.time.ThreadScheduler;
+import grapevine.common.time.TestClock;
 import grapevine.common.tls.ClusterTls;
 import grapevine.frontend.FrontEndProcess;
 import grapevine.frontend.cluster.NetworkReplicaLinks;
@@ -44,6 +44,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -69,7 +70,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  * Replica managers and front ends in this JVM with real disks, ports and links. A closed replica
  * manager restarts with its old directory and port. A second cluster in the same directory
  * continues with the data of the first. As an extension of JUnit it runs during all tests of a
- * class. Its timeouts are {@link LongTimeouts}.
+ * class. Its timeouts are {@link LongTimeouts}, and its time is that of {@link TestClock}.
  */
 public final class RunningCluster implements AutoCloseable, BeforeAllCallback, AfterAllCallback {
   static final String KEY_TEXT = "ffeeddccbbaa99887766554433221100";
@@ -93,8 +94,8 @@ public final class RunningCluster implements AutoCloseable, BeforeAllCallback, A
   private final List<FrontEndProcess> frontEnds = new ArrayList<>();
   private final Set<String> halted = ConcurrentHashMap.newKeySet();
   private final Map<String, RatisForcedLog> forcedLogs = new ConcurrentHashMap<>();
-  private final FastForwardClock frontEndsClock = new FastForwardClock();
-  private final FastForwardClock replicasClock = new FastForwardClock();
+  private final TestClock frontEndsClock = new TestClock();
+  private final TestClock replicasClock = new TestClock();
   private Optional<PaymentProvider> payments = Optional.empty();
   private Optional<Function<String, MailSender>> mail = Optional.empty();
   private Optional<String> standInUrl = Optional.empty();
@@ -138,12 +139,13 @@ public final class RunningCluster implements AutoCloseable, BeforeAllCallback, A
   }
 
   /** Opens the data of a cluster that {@code launch.sh} started, with the key in its directory. */
-  static RunningCluster reopened(Path directory, int replicaCount, int frontEndCount)
+  static RunningCluster reopened(Path directory, int replicaCount, int frontEndCount, Instant now)
       throws Exception {
     ClusterKey key = ClusterKey.read(directory.resolve("cluster.key"));
     RunningCluster cluster =
         new RunningCluster(
             () -> directory, key, replicaCount, frontEndCount, name -> ProviderSettings.OFFLINE);
+    cluster.setTimeOfDay(now);
     cluster.start();
     return cluster;
   }
@@ -378,6 +380,17 @@ public final class RunningCluster implements AutoCloseable, BeforeAllCallback, A
     frontEndsClock.skip(time);
   }
 
+  /** The time of day at the front ends. */
+  public HostClock clock() {
+    return frontEndsClock;
+  }
+
+  /** Sets the time of day at all processes, from where it runs on. */
+  public RunningCluster setTimeOfDay(Instant now) {
+    skipTimeOfDay(Duration.between(frontEndsClock.instant(), now));
+    return this;
+  }
+
   /** Puts the time of day forward at all processes. Timeouts are not affected. */
   void skipTimeOfDay(Duration time) {
     frontEndsClock.skipTimeOfDay(time);
@@ -466,7 +479,7 @@ public final class RunningCluster implements AutoCloseable, BeforeAllCallback, A
             LongTimeouts.frontEnd(List.of(asName), FAN_OUT),
             new NetworkReplicaLinks("fe9", known, key, limit -> LongTimeouts.CALL_MAX),
             key,
-            new ThreadScheduler("fe9"));
+            new FastForwardScheduler("fe9", frontEndsClock, checksStreams));
     frontEnds.add(frontEnd);
     return frontEnd.url();
   }
@@ -491,7 +504,7 @@ public final class RunningCluster implements AutoCloseable, BeforeAllCallback, A
         Replica.listen(
             configuration,
             this::openForcedLog,
-            EnabledOpenDataSources.of(configuration.providers(), HostClock.SYSTEM),
+            EnabledOpenDataSources.of(configuration.providers(), replicasClock),
             new FastForwardScheduler(configuration.name(), replicasClock, checksStreams),
             LongTimeouts.CALL_MAX);
     payments.ifPresent(replica::payThrough);

@@ -6,6 +6,7 @@ import grapevine.common.Json;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +26,7 @@ final class SampleData {
   private final Path folder;
   private final String credential;
   private final TreeMap<String, OldReleaseUser> residents = new TreeMap<>();
+  private final InstantSource clock;
   private final OldReleaseUser boss;
   private final OldReleaseUser vine;
   private final OldReleaseUser rider;
@@ -37,7 +39,8 @@ final class SampleData {
    * @param folder the folder for the session files
    * @param credential the cluster's credential
    */
-  SampleData(String frontEnd, Path folder, String credential) {
+  SampleData(String frontEnd, Path folder, String credential, InstantSource clock) {
+    this.clock = clock;
     this.frontEnd = frontEnd;
     this.folder = folder;
     this.credential = credential;
@@ -125,8 +128,8 @@ final class SampleData {
     boss.see("/v1/erasures/" + asked.path("id").asText());
   }
 
-  private static Instant in(int amount, ChronoUnit unit) {
-    return Instant.now().plus(amount, unit).truncatedTo(ChronoUnit.SECONDS);
+  private Instant in(int amount, ChronoUnit unit) {
+    return clock.instant().plus(amount, unit).truncatedTo(ChronoUnit.SECONDS);
   }
 
   private void order() {

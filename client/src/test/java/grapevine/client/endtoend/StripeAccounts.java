@@ -2,6 +2,7 @@ package grapevine.client.endtoend;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import grapevine.common.time.TestClock;
 import grapevine.standin.StripeStandIn;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -37,7 +38,7 @@ final class StripeAccounts implements AutoCloseable {
   /** A new account with these keys. */
   StripeStandIn open(String... keys) {
     try {
-      StripeStandIn account = new StripeStandIn();
+      StripeStandIn account = new StripeStandIn(TestClock::nowMillis);
       List.of(keys).forEach(key -> byAuthorization.put("Bearer " + key, account));
       return account;
     } catch (IOException e) {

@@ -2,7 +2,6 @@ package grapevine.client.endtoend;
 
 import static grapevine.client.endtoend.Polling.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.ordering.orders.OrderRequest;
@@ -42,7 +41,7 @@ class TerminalTest {
 
   @BeforeAll
   static void requireTmux() {
-    assumeTrue(Tmux.isThere(), "tmux is not installed: the terminal is not tested");
+    assertThat(Tmux.isThere()).as("tmux is missing: apt-get install tmux").isTrue();
   }
 
   @Test

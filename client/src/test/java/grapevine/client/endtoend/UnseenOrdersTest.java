@@ -13,13 +13,13 @@ import grapevine.api.Subscription;
 import grapevine.api.Watcher;
 import grapevine.common.Json;
 import grapevine.common.kitchen.KitchenPresence;
+import grapevine.common.time.TestClock;
 import grapevine.ordering.mail.Mail;
 import grapevine.ordering.mail.MailSender;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.UUID;
@@ -168,7 +168,7 @@ class UnseenOrdersTest {
   void a_telephone_order_without_a_majority_counts_against_the_limit_after_the_merge() {
     asOwner(1, "PUT", PATH + "/slots", "{'perQuarter':3}");
     cluster.awaitConvergence();
-    String tomorrow = PATH + "/slots?date=" + LocalDate.now(ZoneOffset.UTC).plusDays(2);
+    String tomorrow = PATH + "/slots?date=" + TestClock.today(ZoneOffset.UTC).plusDays(2);
     String at = asOwner(1, "GET", tomorrow, "").at("/slots/0/at").asText();
     cluster.cutOffFirstMachine(true);
     asOwner(1, "POST", "/v1/telephone-orders", "{'wantedAt':'" + at + "'," + basket.substring(1));

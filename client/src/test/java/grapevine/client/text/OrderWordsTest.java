@@ -7,6 +7,7 @@ import grapevine.client.json.Order;
 import grapevine.client.json.Quote;
 import grapevine.client.json.Restaurant;
 import grapevine.common.region.Region;
+import grapevine.common.time.TestClock;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -19,7 +20,14 @@ class OrderWordsTest {
   private static final PrintStream NOWHERE =
       new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8);
   private static final Screen SCREEN =
-      new Screen(NOWHERE, NOWHERE, 120, false, false, new AtomicReference<>(Region.byDefault()));
+      new Screen(
+          NOWHERE,
+          NOWHERE,
+          120,
+          false,
+          false,
+          new AtomicReference<>(Region.byDefault()),
+          new TestClock());
 
   private static ApiResponse json(String text) {
     return new ApiResponse(text.replace('\'', '"'), false);
@@ -38,7 +46,13 @@ class OrderWordsTest {
     assertThat(
             QuoteText.issues(
                 new Screen(
-                    NOWHERE, NOWHERE, 120, false, true, new AtomicReference<>(Region.byDefault())),
+                    NOWHERE,
+                    NOWHERE,
+                    120,
+                    false,
+                    true,
+                    new AtomicReference<>(Region.byDefault()),
+                    new TestClock()),
                 quote))
         .contains("! add GBP 2.05 (BELOW_MINIMUM)");
   }

@@ -3,7 +3,9 @@ package grapevine.client.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.region.Region;
+import grapevine.common.time.TestClock;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.OptionalLong;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,7 +22,8 @@ class RegionFormatsTest {
     "2026-12-01T10:00:00Z, soon, soon"
   })
   void a_time_is_as_short_as_it_can_be(String now, String instant, String said) {
-    assertThat(in("GB").time(instant, Instant.parse(now))).isEqualTo(said);
+    InstantSource clock = InstantSource.fixed(Instant.parse(now));
+    assertThat(new RegionFormats(Region.byDefault(), false, clock).time(instant)).isEqualTo(said);
   }
 
   @ParameterizedTest
@@ -33,7 +36,8 @@ class RegionFormatsTest {
   void money_and_clock_are_the_region_s(String country, String money, String ascii, String clock) {
     RegionFormats formats = in(country);
     assertThat(formats.money(1250)).isEqualTo(money);
-    assertThat(new RegionFormats(formats.region(), true).money(1250)).isEqualTo(ascii);
+    assertThat(new RegionFormats(formats.region(), true, formats.now()).money(1250))
+        .isEqualTo(ascii);
     assertThat(formats.clock("2026-07-01T10:00:00Z")).isEqualTo(clock);
   }
 
@@ -59,6 +63,7 @@ class RegionFormatsTest {
   }
 
   private static RegionFormats in(String country) {
-    return new RegionFormats(Region.of(country, Region.timeZonesOf(country).get(0)), false);
+    return new RegionFormats(
+        Region.of(country, Region.timeZonesOf(country).get(0)), false, new TestClock());
   }
 }

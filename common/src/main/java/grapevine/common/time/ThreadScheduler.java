@@ -20,18 +20,25 @@ public final class ThreadScheduler implements Scheduler {
   private static final Logger LOG = LoggerFactory.getLogger(ThreadScheduler.class);
 
   private final String process;
+  private final HostClock clock;
 
   private final List<ScheduledExecutorService> executors = new ArrayList<>();
   private boolean isClosed;
 
   /** The names of the threads begin with the name of the process. */
   public ThreadScheduler(String process) {
+    this(process, HostClock.SYSTEM);
+  }
+
+  /** The clock must run at the system's speed, because the threads wait in real time. */
+  ThreadScheduler(String process, HostClock clock) {
     this.process = process;
+    this.clock = clock;
   }
 
   @Override
   public HostClock clock() {
-    return HostClock.SYSTEM;
+    return clock;
   }
 
   @Override

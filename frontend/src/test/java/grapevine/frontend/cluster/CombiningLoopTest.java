@@ -3,7 +3,7 @@ package grapevine.frontend.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.time.Scheduler;
-import grapevine.common.time.ThreadScheduler;
+import grapevine.common.time.TestClock;
 import grapevine.common.time.VirtualTime;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -93,7 +93,7 @@ class CombiningLoopTest {
     int[] handled = new int[threads];
     int[] disorder = new int[1];
     CountDownLatch done = new CountDownLatch(threads * each);
-    Scheduler scheduler = new ThreadScheduler("test");
+    Scheduler scheduler = TestClock.scheduler("test");
     CombiningLoop real = new CombiningLoop(scheduler, "loop", loop);
     real.start();
     List<Thread> senders = new ArrayList<>();

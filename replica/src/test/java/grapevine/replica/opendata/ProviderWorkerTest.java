@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import grapevine.common.Json;
 import grapevine.common.time.HostClock;
+import grapevine.common.time.TestClock;
 import grapevine.common.time.VirtualTime;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Query;
@@ -99,7 +100,7 @@ class ProviderWorkerTest {
     CountDownLatch never = new CountDownLatch(1);
     answer = call -> asked.size() == 1 ? hang(never) : area(call.want);
     // A job that hangs needs a thread of its own.
-    clock = HostClock.SYSTEM;
+    clock = new TestClock();
     try (TestCluster cluster = withStubs().start(NAMES)) {
       want(cluster.link("rm1"), TILE);
       await().until(() -> asked.size() == 1);

@@ -6,6 +6,7 @@ import static grapevine.replica.provider.ProviderId.POSTCODES_IO;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import grapevine.common.time.TestClock;
 import grapevine.ordering.places.OpenDataMode;
 import grapevine.ordering.places.Postcode;
 import grapevine.replica.provider.ProviderHealth.State;
@@ -13,8 +14,8 @@ import grapevine.replica.provider.ProviderResult.Failed;
 import grapevine.replica.provider.ProviderResult.Found;
 import grapevine.replica.provider.ProviderResult.NotFound;
 import grapevine.replica.provider.ProviderResult.NotFoundReason;
-import java.time.Clock;
 import java.time.Duration;
+import java.time.ZoneOffset;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -307,7 +308,7 @@ class ProviderLimitsTest {
                 settings.overpass(),
                 settings.fsa(),
                 settings.contact()),
-            Clock.systemUTC())) {
+            new TestClock().withZone(ZoneOffset.UTC))) {
       assertThat(offline.postcodes().resolve(TestProviders.DURHAM))
           .isEqualTo(ProviderResult.failed(FailureReason.OFFLINE));
       assertThat(offline.map().restaurants(TestProviders.TILE))

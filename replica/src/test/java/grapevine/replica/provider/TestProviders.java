@@ -1,6 +1,7 @@
 package grapevine.replica.provider;
 
 import grapevine.common.port.HeldPort;
+import grapevine.common.time.TestClock;
 import grapevine.ordering.places.OpenDataMode;
 import grapevine.ordering.places.Postcode;
 import grapevine.ordering.places.Tile;
@@ -74,7 +75,8 @@ public final class TestProviders implements AutoCloseable {
 
   /** Providers on the real clock, for tests that have a server of their own. */
   public static Providers withPatience(ProviderSettings settings) {
-    return new Providers(settings, Clock.systemUTC(), Thread::sleep, TestProviders::patient);
+    return new Providers(
+        settings, new TestClock().withZone(ZoneOffset.UTC), Thread::sleep, TestProviders::patient);
   }
 
   ProviderSettings settings() {

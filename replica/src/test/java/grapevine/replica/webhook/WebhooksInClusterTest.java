@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import grapevine.common.Hash128;
 import grapevine.common.Json;
-import grapevine.common.time.HostClock;
+import grapevine.common.time.TestClock;
 import grapevine.ordering.Operation;
 import grapevine.ordering.outbox.OutboxSettings;
 import grapevine.ordering.webhooks.SetAddressAllowlist;
@@ -132,7 +132,7 @@ class WebhooksInClusterTest {
   }
 
   private void place(CallId id) {
-    Update order = update(id, Till.order(id, HostClock.SYSTEM.millis()));
+    Update order = update(id, Till.order(id, TestClock.nowMillis()));
     assertThat(
             link.call(new ReplicaCall.UpdateCall(++calls, order, TestFrontEnd.DEADLINE_TICKS))
                 .outcome())

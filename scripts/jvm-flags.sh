@@ -14,7 +14,10 @@ find_flags() { # part; sets flags
     # With as little inlining as a replica manager, a front end would stay a tenth slower.
     frontend) flags="-Xmx256m $(part_flags) -XX:FreqInlineSize=200 -XX:InlineSmallCode=1500" ;;
     # Loading the classes of a replica manager and a front end would cause two full collections.
-    serve) flags="$(server_flags) $(heap_flags) -XX:MetaspaceSize=160m $(compiler_flags_of_serve)" ;;
+    serve)
+      heap=$(heap_mb)
+      flags="$(server_flags) $(heap_flags "$heap") $(collector_flags "$heap") -XX:MetaspaceSize=160m $(compiler_flags_of_serve)"
+      ;;
     # Enough for a full ledger. It takes only what it needs.
     standin) flags="-Xms16m -Xmx640m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xshare:auto -XX:+ExitOnOutOfMemoryError" ;;
     # A client runs for seconds: the JVM's first compiler is enough and starts sooner.
@@ -24,19 +27,27 @@ find_flags() { # part; sets flags
 
 # Java needs about 128 MB beside its heap. Half of the rest stays free for backups and for the system's file cache. A heap above
 # 4 GB would take seconds to collect.
-heap_flags() {
+heap_mb() {
   heap=$((($(memory_mb) - 128) / 2))
   [ "$heap" -ge 128 ] || heap=128
   [ "$heap" -le 4096 ] || heap=4096
-  echo "-Xmx${heap}m -XX:NewSize=32m -XX:MaxNewSize=$((heap < 1024 ? heap / 4 : 256))m"
+  echo "$heap"
+}
+
+heap_flags() { # largest heap in MB
+  echo "-Xmx${1}m -XX:NewSize=32m -XX:MaxNewSize=$(($1 < 1024 ? $1 / 4 : 256))m"
+}
+
+# The best size of the heap at the start depends on the collector.
+collector_flags() { # largest heap in MB
   # G1 has shorter pauses than either collector, but would add 100 MB to a takeaway's memory.
-  if [ "$heap" -lt 768 ] || is_one_core; then
+  if [ "$1" -lt 768 ] || is_one_core; then
     # A takeaway's heap reaches this size anyway. Growing to it would cost a full collection while the first orders wait.
-    echo "-Xms$((heap < 160 ? heap : 160))m $(serial_collector_flags)"
+    echo "-Xms$(($1 < 160 ? $1 : 160))m $(serial_collector_flags)"
   else
     # This collector enlarges the young generation only while collections take over 4 % of the time. The old generation has room
     # for a rush, because a full collection would stop the shop for over half a second. Its pages cost nothing until they are used.
-    echo "-Xms$((heap < 3072 ? heap / 4 : 768))m -XX:+UseParallelGC -XX:GCTimeRatio=24"
+    echo "-Xms$(($1 < 3072 ? $1 / 4 : 768))m -XX:+UseParallelGC -XX:GCTimeRatio=24"
   fi
 }
 

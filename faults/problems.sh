@@ -82,17 +82,18 @@ kit_works() {
 }
 
 # A backup is asked for, where the shop would wait up to five minutes for its next one.
-trouble() { # heading, code, function that causes it, function that mends it
-  local began
+trouble() { # heading, code, function that causes it, function that mends it, what else is checked: kit (the default) or alerts
+  local began checked=${5:-kit}
   step "$1"
   "$3"
   began=$(date +%s)
   drill
   appears "$2" "$began"
+  [ "$checked" != alerts ] || told_once New "$2"
   "$4"
   drill_and_wait
   clears "$2"
-  on 1 kit_works
+  if [ "$checked" = alerts ]; then told_once This "$2"; else on 1 kit_works; fi
 }
 
 fill_sftp() { cat /dev/zero >"$place/sftp/filler" 2>/dev/null || true; }
@@ -334,20 +335,6 @@ is_healthy() { on "$asked" inside grapevine doctor --json | jq -e '.problems == 
 # Each look at the problems starts a JVM, so none is made while a problem cannot be there yet.
 wait_until() { until [ "$(date +%s)" -ge "$1" ]; do sleep 5; done; } # time
 
-alerted_trouble() { # heading, code, function that causes it, function that mends it
-  local began
-  step "$1"
-  "$3"
-  began=$(date +%s)
-  drill
-  appears "$2" "$began"
-  told_once New "$2"
-  "$4"
-  drill_and_wait
-  clears "$2"
-  told_once This "$2"
-}
-
 # A backup may take as long as its size explains, so a large one on a slow line gets old before it fails.
 slow_large_backup() {
   local saved
@@ -393,8 +380,8 @@ try_delays() {
   unless_failing on 2 typed 'grapevine serve'
   due=$(($(date +%s) + 3600)) url=https://m1.$site
   forget_alerts
-  alerted_trouble "the destination's server is gone" BACKUP_FAILED stop_sftp start_sftp
-  alerted_trouble "a bit is flipped" DRILL_FAILED flip_bit flip_bit
+  trouble "the destination's server is gone" BACKUP_FAILED stop_sftp start_sftp alerts
+  trouble "a bit is flipped" DRILL_FAILED flip_bit flip_bit alerts
   slow_large_backup
   ten_days_without_drill
   step "waits for the hour to end"

@@ -41,19 +41,16 @@ main() {
 # --- customers -----------------------------------------------------------------------------------------------------
 
 # Each customer starts at another machine, and tries the next one with the same key if that fails. A paused shop refuses them.
-customers() { # number of the cycle
-  local count=0 key attempt id
-  until [ -e "$place/stop-flow" ]; do
-    count=$((count + 1)) key=$(cat /proc/sys/kernel/random/uuid)
-    for attempt in 0 1 2; do
-      if id=$(outside curl -fs --cacert "$place/trusted.pem" --connect-timeout 0.5 --max-time 5 -H "Idempotency-Key: $key" \
-        -H 'Content-Type: application/json' -d "$(order_json "flow $1.$count")" "https://m$(((count + attempt) % 3 + 1)).$site/v1/orders" | jq -er .id); then
-        echo "{\"cycle\": $1, \"id\": \"$id\", \"at\": $(now)}" >>"$place/orders"
-        break
-      fi
-    done
-    sleep 1 # the customers' pace
+roaming_customer() { # number of the cycle, their number
+  local attempt id
+  for attempt in 0 1 2; do
+    if id=$(outside curl -fs --cacert "$place/trusted.pem" --connect-timeout 0.5 --max-time 5 -H "Idempotency-Key: $call_key" \
+      -H 'Content-Type: application/json' -d "$(order_json "flow $1.$2")" "https://m$((($2 + attempt) % 3 + 1)).$site/v1/orders" | jq -er .id); then
+      echo "{\"cycle\": $1, \"id\": \"$id\", \"at\": $(now)}" >>"$place/orders"
+      break
+    fi
   done
+  sleep 1 # the customers' pace
 }
 
 # --- faults --------------------------------------------------------------------------------------------------------
@@ -66,9 +63,7 @@ one_cycle() { # its number, fault
   local victim began
   victim=$(in_page 'return base()' | sed -E 's|.*//m([1-3])\..*|\1|')
   [ "$2" != tablet_off ] || victim=$tablet
-  rm -f "$place/stop-flow"
-  customers "$1" &
-  flow=$!
+  start_flow roaming_customer "$1"
   sleep 3 # some orders come before the fault
   began=$(now)
   on "$victim" "$2"

@@ -1,10 +1,8 @@
 package grapevine.benchmark.evening;
 
 import grapevine.benchmark.http.FrontEndAddress;
-import grapevine.common.Json;
 import grapevine.common.security.ClusterKey;
 import java.io.IOException;
-import java.io.StringReader;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -13,9 +11,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
 import java.util.TreeMap;
-import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -25,52 +21,65 @@ import java.util.stream.Stream;
  * exiting this program, stops the processes that it started and deletes the directory if it is
  * temporary. Thread-safe.
  */
-final class Cluster implements AutoCloseable {
+abstract class Cluster implements AutoCloseable {
   static final Path PROJECT = Path.of(System.getProperty("grapevine.project", "."));
   private static final Path JAVA = Path.of(System.getProperty("java.home"), "bin", "java");
-  private static final String SIZES_FILE = "evening.json";
   private static final int STAND_IN_PORT_OFFSET = 50;
   private static final long COMMAND_MINUTES_MAX = 60;
 
-  private final Path clone;
-  private final Path data;
+  final Path clone;
+  final Path data;
   private final boolean isKept;
-
-  /** Null for the separate processes of launch.sh. */
-  final ServeMachines machines;
-
-  private List<FrontEndAddress> machineAddresses;
   private Process command;
   private StripeStandInProcess standIn;
-  private boolean isStartedHere;
   private boolean isEnded;
+
+  Cluster(Path clone, Path kept) throws IOException {
+    this.clone = clone.toAbsolutePath();
+    isKept = kept != null;
+    data = isKept ? kept.toAbsolutePath() : Files.createTempDirectory("grapevine-evening");
+  }
 
   /**
    * @param kept null for a temporary directory
    * @param machineCount 0 for launch.sh, which a release without {@code serve} uses in any case
    * @param prefix as in {@link ServeMachines}
    */
-  Cluster(Path clone, Path kept, int machineCount, List<String> prefix) throws IOException {
-    this.clone = clone.toAbsolutePath();
-    isKept = kept != null;
-    data = isKept ? kept.toAbsolutePath() : Files.createTempDirectory("grapevine-evening");
-    boolean isServed = machineCount > 0 && Files.isDirectory(clone.resolve("serve"));
-    machines = isServed ? new ServeMachines(this.clone, data, machineCount, prefix) : null;
-    Runtime.getRuntime().addShutdownHook(new Thread(this::close));
+  static Cluster of(Path clone, Path kept, int machineCount, List<String> prefix)
+      throws IOException {
+    Cluster cluster =
+        machineCount > 0 && Files.isDirectory(clone.resolve("serve"))
+            ? new ServeMachines(clone, kept, machineCount, prefix)
+            : new LaunchedCluster(clone, kept);
+    Runtime.getRuntime().addShutdownHook(new Thread(cluster::close));
+    return cluster;
   }
+
+  /** Whether an earlier run has filled the directory. Fails if it did so with other sizes. */
+  abstract boolean isPrepared(DataSetSizes sizes) throws IOException;
+
+  /** Fills the directory from a backup of these sizes. The folder {@code work} is for scratch. */
+  abstract void restore(Path backup, DataSetSizes sizes, Path work) throws IOException;
+
+  /** Where the front ends will listen after a {@link #start} with the same arguments. */
+  abstract List<FrontEndAddress> plannedFrontEnds(int port, int frontEnds);
+
+  /** Returns when the cluster takes orders. */
+  abstract void startProcesses(int port, int frontEnds, List<Object> options) throws IOException;
+
+  /** The processes that run now, by name. */
+  abstract List<ClusterProcess> processes() throws IOException;
+
+  abstract List<FrontEndAddress> frontEnds() throws IOException;
+
+  abstract ClusterKey key() throws IOException;
+
+  /** Stops only the processes that this object has started. */
+  abstract void stop() throws IOException;
 
   /** Fills the directory, unless an earlier run has done that. */
   void prepare(SyntheticCountry country) throws IOException {
-    Path sizesFile = data.resolve(SIZES_FILE);
-    if (machines == null && Files.exists(sizesFile)) {
-      DataSetSizes sizes = Json.read(Files.readAllBytes(sizesFile), DataSetSizes.class);
-      if (!sizes.equals(country.sizes)) {
-        throw new IOException(
-            data
-                + " was prepared with "
-                + sizes.asOptions()
-                + ": give the same, or another --data");
-      }
+    if (isPrepared(country.sizes)) {
       return;
     }
     try (Stream<Path> files = Files.list(Files.createDirectories(data))) {
@@ -84,42 +93,8 @@ final class Cluster implements AutoCloseable {
     Path backup = work.resolve("backup.db");
     Report.say("writing " + country.sizes.asOptions());
     writeBackup(country, work.resolve("database"), backup);
-    if (machines == null) {
-      restoreForLauncher(backup, work);
-      Files.write(sizesFile, Json.bytes(country.sizes));
-    } else {
-      restoreForMachines(backup, work);
-    }
+    restore(backup, country.sizes, work);
     delete(work);
-  }
-
-  private void restoreForLauncher(Path backup, Path work) throws IOException {
-    Report.say("restoring that for three replica managers");
-    Path restored = work.resolve("restored");
-    run(script("grapevine", "restore", backup, "--data", restored));
-    for (String name : List.of("rm1", "rm2", "rm3", "cluster.conf")) {
-      Files.move(restored.resolve(name), data.resolve(name));
-    }
-  }
-
-  private void restoreForMachines(Path backup, Path work) throws IOException {
-    Report.say("restoring that for the first machine");
-    run(script("grapevine", "serve", "--help")); // builds it, which is no part of the start
-    // Only its owner can read a temporary file.
-    Path key = Files.createTempFile(work, "cluster", ".key");
-    Files.writeString(key, UUID.randomUUID() + "-" + UUID.randomUUID());
-    Path first = machines.first();
-    run(
-        script(
-            "grapevine",
-            "restore",
-            backup,
-            "--data",
-            first,
-            "--replicas",
-            1,
-            "--cluster-key",
-            key));
   }
 
   /** Call it before {@link #start}. Webhooks would slow later runs, so none can use this data. */
@@ -130,15 +105,18 @@ final class Cluster implements AutoCloseable {
     useUp();
     standIn =
         new StripeStandInProcess(
-            data,
-            port + STAND_IN_PORT_OFFSET,
-            machines == null ? addresses(port, frontEnds) : machines.frontEnds(port));
+            data, port + STAND_IN_PORT_OFFSET, plannedFrontEnds(port, frontEnds));
     return standIn;
   }
 
   /** No later run can use this data. */
   void useUp() throws IOException {
-    Files.deleteIfExists(data.resolve(SIZES_FILE));
+    Files.deleteIfExists(sizesFile());
+  }
+
+  /** It marks data that a later run can use. */
+  Path sizesFile() {
+    return data.resolve("evening.json");
   }
 
   /** The size of each member's database, with its write-ahead log. */
@@ -159,48 +137,19 @@ final class Cluster implements AutoCloseable {
       return null;
     }
     Report.say("starting the cluster");
-    synchronized (this) {
-      isStartedHere = true;
-    }
     long began = System.nanoTime();
     List<Object> arguments = new ArrayList<>(List.of("--no-demo"));
     if (standIn != null) {
       arguments.addAll(standIn.launchOptions());
     }
-    if (machines == null) {
-      arguments.addAll(List.of("--detach", "--data", data, "--port", port, frontEnds, 3, 0));
-      run(script("launch.sh", arguments.toArray()));
-    } else {
-      machineAddresses = machines.frontEnds(port);
-      machines.start(port, arguments);
-    }
+    startProcesses(port, frontEnds, arguments);
     return (System.nanoTime() - began) / 1e9;
-  }
-
-  /** The processes that run now, by name. */
-  List<ClusterProcess> processes() throws IOException {
-    return machines == null ? ClusterProcess.allIn(data.resolve("run")) : machines.processes();
-  }
-
-  List<FrontEndAddress> frontEnds() throws IOException {
-    if (machines != null) {
-      return machineAddresses;
-    }
-    Properties settings = new Properties();
-    settings.load(new StringReader(Files.readString(data.resolve("cluster.conf"))));
-    return addresses(
-        Integer.parseInt(settings.getProperty("port")),
-        Integer.parseInt(settings.getProperty("frontends")));
   }
 
   static List<FrontEndAddress> addresses(int port, int frontEnds) {
     return IntStream.range(0, frontEnds)
         .mapToObj(i -> FrontEndAddress.parse("http://127.0.0.1:" + (port + i)))
         .toList();
-  }
-
-  ClusterKey key() throws IOException {
-    return ClusterKey.read((machines == null ? data : machines.first()).resolve("cluster.key"));
   }
 
   private void writeBackup(SyntheticCountry country, Path database, Path backup)
@@ -228,7 +177,7 @@ final class Cluster implements AutoCloseable {
     delete(database);
   }
 
-  private ProcessBuilder script(String name, Object... arguments) {
+  ProcessBuilder script(String name, Object... arguments) {
     return command(clone.resolve(name), arguments).redirectOutput(Redirect.DISCARD);
   }
 
@@ -237,7 +186,7 @@ final class Cluster implements AutoCloseable {
     return new ProcessBuilder(words.map(Object::toString).toList()).redirectError(Redirect.INHERIT);
   }
 
-  private void run(ProcessBuilder builder) throws IOException {
+  void run(ProcessBuilder builder) throws IOException {
     await(begin(builder), String.join(" ", builder.command()));
   }
 
@@ -249,7 +198,7 @@ final class Cluster implements AutoCloseable {
     return command;
   }
 
-  private static void await(Process process, String what) throws IOException {
+  static void await(Process process, String what) throws IOException {
     if (!hasEnded(process) || process.exitValue() != 0) {
       throw new IOException(what + " has failed");
     }
@@ -278,11 +227,7 @@ final class Cluster implements AutoCloseable {
       if (standIn != null) {
         standIn.close();
       }
-      if (machines != null) {
-        machines.stop();
-      } else if (isStartedHere) {
-        await(script("launch.sh", "--stop", "--data", data).start(), "launch.sh --stop");
-      }
+      stop();
       if (!isKept) {
         delete(data);
       }

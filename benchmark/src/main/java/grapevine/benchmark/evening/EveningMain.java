@@ -112,7 +112,7 @@ public final class EveningMain implements Callable<Integer> {
 
   private int measureAll(SyntheticCountry country) throws IOException {
     if (options.isOnlyPreparing) {
-      try (Cluster cluster = new Cluster(Cluster.PROJECT, options.data, 0, List.of())) {
+      try (Cluster cluster = Cluster.of(Cluster.PROJECT, options.data, 0, List.of())) {
         cluster.prepare(country);
       }
       return 0;
@@ -148,7 +148,7 @@ public final class EveningMain implements Callable<Integer> {
     Report report = report();
     Run run;
     try (WebhookReceiver receiver = withPayments ? new WebhookReceiver() : null;
-        Cluster cluster = new Cluster(clone, data, options.machines, options.machinePrefix);
+        Cluster cluster = Cluster.of(clone, data, options.machines, options.machinePrefix);
         SelectorLoop loop = new SelectorLoop()) {
       cluster.prepare(country);
       int frontEnds = options.victims.isEmpty() ? 1 : 2;
@@ -169,8 +169,8 @@ public final class EveningMain implements Callable<Integer> {
         evening.uploadPhotos(options.photos);
       }
       Double firstOrderSeconds = null;
-      if (options.isCold && cluster.machines != null) {
-        firstOrderSeconds = evening.restart(cluster.machines);
+      if (options.isCold && cluster instanceof ServeMachines machines) {
+        firstOrderSeconds = evening.restart(machines);
         report.firstOrder(firstOrderSeconds);
       }
       Report.say("opening the streams");
@@ -190,7 +190,7 @@ public final class EveningMain implements Callable<Integer> {
         if (!options.isCold) {
           evening.leaveOrdersOpen();
         }
-        steps = steps(evening, cluster.machines, options.rates(withPayments), report);
+        steps = steps(evening, cluster, options.rates(withPayments), report);
       }
       Report.say("checking orders and screens");
       evening.leaveOrdersOpen();
@@ -252,11 +252,8 @@ public final class EveningMain implements Callable<Integer> {
     return steps;
   }
 
-  /**
-   * @param machines null for the processes of launch.sh
-   */
   private List<StepResult> steps(
-      EveningBenchmark evening, ServeMachines machines, List<Double> rates, Report report)
+      EveningBenchmark evening, Cluster cluster, List<Double> rates, Report report)
       throws IOException {
     List<StepResult> steps = warmUp(evening, rates, report);
     int misses = 0;
@@ -271,7 +268,7 @@ public final class EveningMain implements Callable<Integer> {
         report.step(step);
         evening.resources().forEach(report::resources);
         misses += step.held() ? 0 : 1;
-        if (machines != null && options.backupDestination != null) {
+        if (cluster instanceof ServeMachines machines && options.backupDestination != null) {
           if (i == 0) {
             machines.backUpTo(options.backupDestination);
           }

@@ -3,6 +3,7 @@ package grapevine.benchmark.evening;
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.benchmark.http.FrontEndAddress;
 import grapevine.common.Json;
+import grapevine.common.security.ClusterKey;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -14,19 +15,21 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A shop of {@code grapevine serve} machines on this computer. Machine 2 has its data in the folder
  * m2, and its log in m2.log. Thread-safe.
  */
 @NullMarked
-final class ServeMachines {
+final class ServeMachines extends Cluster {
   private static final String READY = "  orders  ";
   private static final Duration START_MAX = Duration.ofMinutes(10);
   private static final long LOOK_MILLIS = 20;
@@ -34,7 +37,6 @@ final class ServeMachines {
       Pattern.compile("(backed up|the drill has|the backup has failed).*");
 
   private final Path grapevine;
-  private final Path data;
   private final int count;
   private final Map<String, Process> running = new ConcurrentSkipListMap<>();
   private final List<String> prefix;
@@ -44,24 +46,53 @@ final class ServeMachines {
   /**
    * @param prefix the words before each machine's command, such as {@code taskset -c 0}
    */
-  ServeMachines(Path clone, Path data, int count, List<String> prefix) {
+  ServeMachines(Path clone, @Nullable Path kept, int count, List<String> prefix)
+      throws IOException {
+    super(clone, kept);
     this.prefix = prefix;
-    grapevine = clone.resolve("grapevine");
-    this.data = data;
+    grapevine = this.clone.resolve("grapevine");
     this.count = count;
   }
 
+  /** Machines cannot use the data of an earlier run. */
+  @Override
+  boolean isPrepared(DataSetSizes sizes) {
+    return false;
+  }
+
+  @Override
+  void restore(Path backup, DataSetSizes sizes, Path work) throws IOException {
+    Report.say("restoring that for the first machine");
+    run(script("grapevine", "serve", "--help")); // builds it, which is no part of the start
+    // Only its owner can read a temporary file.
+    Path key = Files.createTempFile(work, "cluster", ".key");
+    Files.writeString(key, UUID.randomUUID() + "-" + UUID.randomUUID());
+    run(
+        script(
+            "grapevine",
+            "restore",
+            backup,
+            "--data",
+            first(),
+            "--replicas",
+            1,
+            "--cluster-key",
+            key));
+  }
+
   /** Where the data must be before the start. The other machines copy it when they join. */
-  Path first() {
+  private Path first() {
     return data.resolve("m1");
   }
 
-  List<FrontEndAddress> frontEnds(int firstPort) {
-    return Cluster.addresses(firstPort, count);
+  /** Each machine has one front end, however many are asked for. */
+  @Override
+  List<FrontEndAddress> plannedFrontEnds(int port, int frontEnds) {
+    return addresses(port, count);
   }
 
-  /** Returns when all take orders. */
-  void start(int firstPort, List<Object> options) throws IOException {
+  @Override
+  void startProcesses(int firstPort, int frontEnds, List<Object> options) throws IOException {
     this.firstPort = firstPort;
     for (int i = 0; i < count; i++) {
       String name = "m" + (i + 1);
@@ -91,7 +122,7 @@ final class ServeMachines {
 
   private void launch(String name, List<Object> arguments) throws IOException {
     List<String> words = new ArrayList<>(prefix);
-    words.addAll(Cluster.command(grapevine, arguments.toArray()).command());
+    words.addAll(command(grapevine, arguments.toArray()).command());
     running.put(
         name,
         new ProcessBuilder(words)
@@ -108,10 +139,21 @@ final class ServeMachines {
     }
   }
 
+  @Override
   List<ClusterProcess> processes() {
     return running.entrySet().stream()
         .flatMap(each -> ClusterProcess.of(each.getKey(), each.getValue().pid()).stream())
         .toList();
+  }
+
+  @Override
+  List<FrontEndAddress> frontEnds() {
+    return addresses(firstPort, count);
+  }
+
+  @Override
+  ClusterKey key() throws IOException {
+    return ClusterKey.read(first().resolve("cluster.key"));
   }
 
   /** The first backup, and a drill, begin at once. */
@@ -127,6 +169,7 @@ final class ServeMachines {
     return news;
   }
 
+  @Override
   void stop() {
     running.values().forEach(Process::destroy);
     running.values().forEach(process -> process.onExit().join());
@@ -148,7 +191,7 @@ final class ServeMachines {
   }
 
   private String output(Object... arguments) throws IOException {
-    Process process = Cluster.command(grapevine, arguments).start();
+    Process process = command(grapevine, arguments).start();
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     if (process.onExit().join().exitValue() != 0) {
       throw new IOException("grapevine " + arguments[0] + " has failed: " + output);

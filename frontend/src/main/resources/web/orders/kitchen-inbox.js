@@ -16,7 +16,7 @@ import {closedNotice} from './kitchen-closed.js';
 import {keepGaps} from './kitchen-gaps.js';
 import {lostOrders} from './kitchen-lost.js';
 import {openOrder} from './kitchen-order.js';
-import {ticket} from './kitchen-ticket.js';
+import {markCut, ticket} from './kitchen-ticket.js';
 import {cookingTotals} from './kitchen-totals.js';
 import {onOrders} from './kitchen-watch.js';
 
@@ -42,7 +42,8 @@ export async function inboxView({argument: id, leaving}) {
   const lost = lostOrders(path, leaving, showOpened);
   const lane = (name, ...own) => h('div', {class: `lane ${name}`}, own.map(each => each.section));
   const lanes = h('div', {class: 'lanes'}, lost.element, lane('cooking', cooking), lane('leaving', ready, out));
-  const markAll = () => [...board.all(), ...later.all()].forEach(each => each.mark());
+  const tickets = () => [...board.all(), ...later.all()];
+  const markAll = () => tickets().forEach(each => each.mark());
   const {isSoldOut, ask: askStock} = soldOutDishes(path, leaving, markAll);
   const areas = deliveryAreas(restaurant, markAll);
   const open = order => {
@@ -82,8 +83,12 @@ export async function inboxView({argument: id, leaving}) {
       lost.see(all);
       unpaid.show(all);
     }
+    markCut(tickets());
   }, leaving);
-  every(SECOND_MILLIS, () => board.all().forEach(each => each.tick()), leaving);
+  every(SECOND_MILLIS, () => {
+    board.all().forEach(each => each.tick());
+    markCut(tickets());
+  }, leaving);
   const look = listen(() => board.all().map(each => each.order().id), (order, heard) => {
     board.card(order)?.said(heard);
     bar.count();

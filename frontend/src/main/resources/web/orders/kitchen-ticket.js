@@ -71,12 +71,12 @@ export function ticket(first, board) {
     setText(courier, courierOf(now));
     element.classList.toggle('urgent', left !== null && left < WARN_MILLIS);
     element.classList.toggle('late', isLate);
-    element.classList.toggle('cut', what.getBoundingClientRect().bottom > bottom.getBoundingClientRect().top + 1);
   };
   return {
     element,
     tick,
     mark,
+    isCut: () => what.getBoundingClientRect().bottom > bottom.getBoundingClientRect().top + 1,
     isChosen: () => now.status === 'PLACED' && box.checked,
     accept: () => command('accept', () => board.promised(now)),
     order: () => now,
@@ -102,6 +102,12 @@ export function ticket(first, board) {
       }
     },
   };
+}
+
+/** Marks the cards whose button covers dishes. It measures all before it changes any, because each change would force another layout. */
+export function markCut(tickets) {
+  const areCut = tickets.map(each => each.isCut());
+  tickets.forEach((each, index) => each.element.classList.toggle('cut', areCut[index]));
 }
 
 const timeLeft = millis => millis < WARN_MILLIS ? t('{{time}} left', {time: clockLeft(millis)}) : t('{{minutes}} min left', {minutes: Math.floor(millis / MINUTE_MILLIS)});

@@ -8,7 +8,7 @@ import {hasNamedAreas, PLACE} from '../places/address.js';
 import {rememberPostcode, suggested} from '../places/postcode.js';
 import {ask, get} from '../shared/api.js';
 import {button, checkbox, complaint, field, fill, h, notice, radio, submitted} from '../shared/dom.js';
-import {capital, chargeRows, clock, dishName, dueTime, money, vatRows} from '../shared/format.js';
+import {capital, chargeRows, dishName, dueTime, money, timeSpan, vatRows} from '../shared/format.js';
 import {labelled, language, region, t, tParts} from '../shared/i18n.js';
 import {privacyLink} from '../shared/privacy-link.js';
 import {address, go, progress} from '../shared/router.js';
@@ -140,7 +140,7 @@ class Checkout {
   showTime() {
     const arrival = this.quote?.arrival;
     const minutes = !this.choice.wantedAt && this.quote?.orderable && basketNow()?.etaMinutes;
-    const time = arrival && `${dueTime(arrival.from)}–${clock(arrival.to)}`;
+    const time = arrival && timeSpan(arrival, dueTime);
     this.eta.textContent = this.time.lacksTime() ? '' : arrival ? (arrival.travelUnknown ? `${t('Leaves the restaurant')}\n${time}` : time)
       : minutes ? t('{{minutes}} min', {minutes: minutes.join('–')}) : '';
   }

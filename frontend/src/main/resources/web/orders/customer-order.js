@@ -9,7 +9,7 @@ import {reviewForm} from '../reviews/review.js';
 import {get, newKey, post, wasRestored} from '../shared/api.js';
 import {callLine, lineFacts} from '../shared/dish-facts.js';
 import {button, complaint, confirmed, fill, h, notice, parts, setText} from '../shared/dom.js';
-import {addressLines, clock, dishName, endedUnpaid, ERASED, isOver, money, statusOf, when} from '../shared/format.js';
+import {addressLines, dishName, endedUnpaid, ERASED, isOver, money, statusOf, timeSpan, when} from '../shared/format.js';
 import {t, tParts} from '../shared/i18n.js';
 import {lastOf} from '../shared/old-browsers.js';
 import {reasonText} from '../shared/reasons.js';
@@ -164,7 +164,7 @@ function expected({status, arrival, readyAt, service}) {
     return h('p', {id: 'arrival', class: 'expected'}, t('Your order has left the restaurant.'));
   }
   if (arrival) {
-    const time = h('strong', {}, h('time', {datetime: arrival.from}, when(arrival.from)), `–${clock(arrival.to)}`);
+    const time = h('strong', {}, h('time', {datetime: arrival.from}, timeSpan(arrival)));
     const text = arrival.travelUnknown ? tParts('Leaves the restaurant {{time}}', {time})
       : status === 'PLACED' ? tParts('Expected {{time}}', {time}) : service === 'DELIVERY' ? tParts('Arrives {{time}}', {time}) : tParts('Ready {{time}}', {time});
     return [h('p', {id: 'arrival', class: 'expected'}, text),
@@ -196,7 +196,7 @@ function newTime({status, arrival, readyAt, service}) {
   if (!arrival) {
     return readyAt && ['ACCEPTED', 'PREPARING'].includes(status) && h('p', {}, t('Your order should now be ready at about {{time}}.', {time: when(readyAt)}));
   }
-  const time = `${when(arrival.from)}–${clock(arrival.to)}`;
+  const time = timeSpan(arrival);
   const text = arrival.travelUnknown ? status !== 'OUT_FOR_DELIVERY' && t('Your order should now leave the restaurant {{time}}.', {time})
     : service === 'DELIVERY' ? t('Your order should now arrive {{time}}.', {time}) : t('Your order should now be ready {{time}}.', {time});
   return text && h('p', {id: 'new-time'}, text);

@@ -4,7 +4,7 @@
 import {hasNamedAreas} from '../places/address.js';
 import {ask, get} from '../shared/api.js';
 import {button, complaint, confirmed, fill, h, notice, submitted} from '../shared/dom.js';
-import {money} from '../shared/format.js';
+import {money, timeSpan} from '../shared/format.js';
 import {region, t} from '../shared/i18n.js';
 import {learnFacts, lineList, profileOf} from './basket-lines.js';
 import {basketNow, keepBasketAs, limitBy, linesOf, onBasket} from './basket.js';
@@ -13,7 +13,7 @@ import {takeCard, takeCash} from './counter-payment.js';
 import {callerForm} from './kitchen-caller.js';
 import {dishGrid} from './staff-dishes.js';
 import {regularOf} from './staff-regular.js';
-import {forgetOrder, hasOutcome, isSending, refusal, sendOrder, spanOf, takeOutcome, unanswered} from './staff-sending.js';
+import {forgetOrder, hasOutcome, isSending, refusal, sendOrder, takeOutcome, unanswered} from './staff-sending.js';
 
 /** @type {Record<string, string>} */
 const WAIVED = {BELOW_MINIMUM: t('This is below your minimum order for delivery.'), CLOSED: t('You are closed or paused for online orders at this time.')};
@@ -170,6 +170,6 @@ function shownPrice(restaurantId, {quote, waived}, customer) {
       customer.isInPerson() ? t('Some items are for adults only. Check the customer’s age.') : t('Some items are for adults only. Tell the caller to have ID ready.'))),
     !lacksPostcode && sums(quote, customer.service()),
     quote.orderable && arrival && !customer.isInPerson() && h('p', {},
-      arrival.travelUnknown ? t('Expected to leave {{time}}.', {time: spanOf(arrival)}) : t('Expected {{time}}.', {time: spanOf(arrival)})),
+      arrival.travelUnknown ? t('Expected to leave {{time}}.', {time: timeSpan(arrival)}) : t('Expected {{time}}.', {time: timeSpan(arrival)})),
   ];
 }

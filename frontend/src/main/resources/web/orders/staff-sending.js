@@ -4,7 +4,7 @@
 
 import {newKey, post} from '../shared/api.js';
 import {button, h, notice} from '../shared/dom.js';
-import {clock, money, when} from '../shared/format.js';
+import {money, timeSpan} from '../shared/format.js';
 import {t, tParts} from '../shared/i18n.js';
 import {address} from '../shared/router.js';
 import {forget, read, write} from '../shared/store.js';
@@ -13,7 +13,6 @@ import {named} from './checkout.js';
 import {printOrder} from './kitchen-print.js';
 
 /** @typedef {{message: string, isOpen?: boolean, retryable?: boolean, wasOpen?: boolean, document?: {pointer?: string, issues?: Api<'QuoteIssue'>[]}}} Refusal */
-/** @typedef {{from: string, to: string, travelUnknown?: boolean}} Arrival */
 
 const SENT = 'caller-sent';
 
@@ -74,9 +73,6 @@ export function forgetOrder() {
   empty();
 }
 
-/** @param {Arrival} arrival */
-export const spanOf = ({from, to}) => `${when(from)}–${clock(to)}`;
-
 /** @param {Api<'Order'>} order */
 function totalAndTime({totalPence, arrival, atCounter, payment}) {
   if (atCounter) {
@@ -85,7 +81,7 @@ function totalAndTime({totalPence, arrival, atCounter, payment}) {
   if (!arrival) {
     return `${money(totalPence)}.`;
   }
-  const values = {total: money(totalPence), time: spanOf(arrival)};
+  const values = {total: money(totalPence), time: timeSpan(arrival)};
   return arrival.travelUnknown ? t('{{total}}, expected to leave {{time}}.', values) : t('{{total}}, expected {{time}}.', values);
 }
 

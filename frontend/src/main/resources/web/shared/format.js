@@ -52,6 +52,9 @@ export function when(instant) {
 /** Like when(), but without the date for the next or last few hours, even across midnight. */
 export const dueTime = instant => Math.abs(Date.parse(instant) - Date.now()) < NEAR_MILLIS ? clock(instant) : when(instant);
 
+/** A span of times, like 18:30–18:45. Only its start can have a date, and `start` formats it. */
+export const timeSpan = ({from, to}, start = when) => `${start(from)}–${clock(to)}`;
+
 const RIGHT_TO_LEFT = /[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc]/;
 
 /** People's words inside a sentence: Arabic or Hebrew must not move the numbers around it. */

@@ -74,22 +74,22 @@ order_has() { call GET "/v1/orders/$1" '' "${@:3}" | jq -er "$2"; } # order, fil
 
 mail_to() { outside curl -fsS "http://127.0.0.1:8025/api/v1/search?query=to:$1" | jq -er '.messages[0].Subject'; }
 
-# Customers order one after another until stop_flow, each with an idempotency key in call_key.
-start_flow() { # command for one customer, which also gets their number; patient_customer by default
+# Customers order one after another until stop_flow.
+start_flow() { # command for one customer, which also gets their number and an idempotency key
   : >"$place/confirmed"
   rm -f "$place/stop-flow"
   (
     for ((count = 1; count <= 10000; count++)); do
       [ ! -e "$place/stop-flow" ] || exit 0
-      call_key=$(cat /proc/sys/kernel/random/uuid)
-      "${@:-patient_customer}" "$count" || exit 1
+      "$@" "$count" "$(cat /proc/sys/kernel/random/uuid)" || exit 1
     done
   ) &
   flow=$!
 }
 
 # The order's note is written down once it is confirmed.
-patient_customer() { # their number
+patient_customer() { # their number, idempotency key
+  local call_key=$2
   sleep 0.3 # the customers' pace
   for _ in 1 2 3 4 5; do
     if place_order "flow $1" >/dev/null; then echo "flow $1" >>"$place/confirmed"; return; fi

@@ -77,7 +77,7 @@ try_shop() {
   [ -z "${JAVA_25-}" ] || on 3 use_java "$JAVA_25"
   on 1 goes_live
   on 1 reboots
-  start_flow
+  start_flow patient_customer
   grows
   on 4 makes_mistakes
   upgrades_one_by_one

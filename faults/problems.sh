@@ -144,7 +144,7 @@ speed_up() { ip netns exec "$network" nft delete table inet slow; }
 try_destinations() {
   local began
   unless_failing on 1 back_up_to s3 shop
-  start_flow
+  start_flow patient_customer
   trouble "the S3 server refuses the login" BACKUP_FAILED change_s3_secret restore_s3_secret
   stop_service s3
   unless_failing on 1 back_up_to sftp shop
@@ -233,7 +233,7 @@ healthy_evening() {
   newer_package "$place/newer.deb"
   forget_alerts
   pings=$(requests ping)
-  start_flow
+  start_flow patient_customer
   for host in 1 2 3; do
     unless_failing on "$host" install_package "$place/newer.deb"
     # The renewal of one certificate becomes due a few minutes from now.

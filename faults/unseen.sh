@@ -41,10 +41,10 @@ main() {
 # --- customers -----------------------------------------------------------------------------------------------------
 
 # Each customer starts at another machine, and tries the next one with the same key if that fails. A paused shop refuses them.
-roaming_customer() { # number of the cycle, their number
+roaming_customer() { # number of the cycle, their number, idempotency key
   local attempt id
   for attempt in 0 1 2; do
-    if id=$(outside curl -fs --cacert "$place/trusted.pem" --connect-timeout 0.5 --max-time 5 -H "Idempotency-Key: $call_key" \
+    if id=$(outside curl -fs --cacert "$place/trusted.pem" --connect-timeout 0.5 --max-time 5 -H "Idempotency-Key: $3" \
       -H 'Content-Type: application/json' -d "$(order_json "flow $1.$2")" "https://m$((($2 + attempt) % 3 + 1)).$site/v1/orders" | jq -er .id); then
       echo "{\"cycle\": $1, \"id\": \"$id\", \"at\": $(now)}" >>"$place/orders"
       break

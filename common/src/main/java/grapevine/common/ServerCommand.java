@@ -2,6 +2,7 @@ package grapevine.common;
 
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
+import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
@@ -12,6 +13,17 @@ import picocli.CommandLine.Spec;
  */
 public abstract class ServerCommand implements Callable<Integer> {
   @Spec protected CommandSpec spec;
+
+  /** Reports wrong arguments in one line, with exit code 2. */
+  public static CommandLine commandLine(Object command) {
+    CommandLine line = new CommandLine(command);
+    return line.setParameterExceptionHandler(
+        (e, arguments) -> {
+          String reason = String.valueOf(e.getMessage()).lines().findFirst().orElse("");
+          line.getErr().println(line.getCommandName() + ": " + reason + " (see --help)");
+          return CommandLine.ExitCode.USAGE;
+        });
+  }
 
   protected final ParameterException wrong(String message) {
     return new ParameterException(spec.commandLine(), message);

@@ -9,6 +9,8 @@ import grapevine.common.time.ThreadScheduler;
 import grapevine.common.tls.ProcessIdentity;
 import grapevine.frontend.cluster.NetworkReplicaLinks;
 import grapevine.frontend.http.AccessSettings;
+import grapevine.frontend.tls.CertificateRefused;
+import grapevine.frontend.tls.ServedCertificate;
 import grapevine.frontend.tls.ServerCertificates;
 import grapevine.protocol.FrontEndSettings;
 import grapevine.protocol.MemberId;
@@ -22,7 +24,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -79,7 +80,30 @@ public final class FrontEndMain extends ServerCommand {
   @Option(names = "--url", description = "URL for clients (default: the address of --listen)")
   private String url;
 
+  @Option(
+      names = "--tls-certificate",
+      paramLabel = "FILE",
+      description = {
+        "certificate for https, with its chain, in PEM. Read again when it changes.",
+        "Unencrypted HTTP is then only for this machine and trusted proxies"
+      })
+  private Path certificate;
+
+  @Option(
+      names = "--tls-key",
+      paramLabel = "FILE",
+      description = "private key of the certificate, in PEM")
+  private Path tlsKey;
+
   @Mixin private AccessOptions accessOptions;
+
+  @Option(
+      names = "--playground",
+      description = {
+        "let anyone inject faults into replica managers that run with --chaos, on the page /cluster.",
+        "For teaching, never for production"
+      })
+  private boolean isPlayground;
 
   public static void main(String[] args) {
     System.exit(run(args));
@@ -98,46 +122,40 @@ public final class FrontEndMain extends ServerCommand {
   }
 
   /**
-   * For a program that runs a front end beside other things. Calling the result starts it.
+   * Starts a front end that calls real replica managers. Throws an exception if it cannot listen.
    *
-   * @throws ParameterException if the arguments are wrong
+   * @param local the one of the replica managers that runs in this process
    */
-  public static Callable<FrontEndProcess> prepare(
-      List<String> arguments, Optional<ServerCertificates> certificates, LocalReplica local) {
-    FrontEndMain main = new FrontEndMain();
-    new CommandLine(main).setExpandAtFiles(false).parseArgs(arguments.toArray(String[]::new));
-    return main.prepare(certificates, Optional.of(local));
-  }
-
-  private Callable<FrontEndProcess> prepare(
-      Optional<ServerCertificates> certificates, Optional<LocalReplica> local) {
-    FrontEndProcess.Identity identity = identity();
-    Map<String, HostPort> addresses = addresses();
-    ClusterKey key = readKey();
-    AccessSettings access = checked(() -> accessOptions.access(certificates));
-    List<String> names = List.copyOf(addresses.keySet());
-    FrontEndSettings settings =
-        FrontEndSettings.standard(names, fanOut).withLocal(local.map(LocalReplica::name));
-    return () -> {
-      FrontEndProcess process =
-          FrontEndProcess.start(
-              identity,
-              access,
-              settings,
-              new NetworkReplicaLinks(identity.name(), addresses, key, local),
-              key,
-              new ThreadScheduler(name));
-      warmUpPages();
-      return process;
-    };
+  public static FrontEndProcess start(
+      FrontEndProcess.Identity identity,
+      AccessSettings access,
+      Map<String, HostPort> replicas,
+      Optional<LocalReplica> local,
+      int fanOut,
+      ClusterKey key)
+      throws Exception {
+    FrontEndProcess process =
+        FrontEndProcess.start(
+            identity,
+            access,
+            FrontEndSettings.standard(List.copyOf(replicas.keySet()), fanOut)
+                .withLocal(local.map(LocalReplica::name)),
+            new NetworkReplicaLinks(identity.name(), replicas, key, local),
+            key,
+            new ThreadScheduler(identity.name()));
+    warmUpPages();
+    return process;
   }
 
   @Override
   public Integer call() {
-    Callable<FrontEndProcess> start = prepare(Optional.empty(), Optional.empty());
+    FrontEndProcess.Identity identity = identity();
+    Map<String, HostPort> addresses = addresses();
+    ClusterKey key = readKey();
+    AccessSettings access = checked(() -> accessOptions.access(certificates(), isPlayground));
     FrontEndProcess process;
     try {
-      process = start.call();
+      process = start(identity, access, addresses, Optional.empty(), fanOut, key);
     } catch (Exception e) {
       spec.commandLine()
           .getErr()
@@ -156,11 +174,8 @@ public final class FrontEndMain extends ServerCommand {
     if (!name.matches(NAME_SHAPE)) {
       throw wrong("--name must have 1 to " + MemberId.NAME_LENGTH_MAX + " letters, digits, - or _");
     }
-    if (url != null && !url.matches("https?://[^\\s\"<>]{1,200}")) {
-      throw wrong("--url must start with http:// or https://, with at most 200 characters");
-    }
-    return new FrontEndProcess.Identity(
-        name, address("--listen", listen), Optional.ofNullable(url));
+    HostPort address = address("--listen", listen);
+    return checked(() -> new FrontEndProcess.Identity(name, address, Optional.ofNullable(url)));
   }
 
   private Map<String, HostPort> addresses() {
@@ -188,6 +203,19 @@ public final class FrontEndMain extends ServerCommand {
       throw wrong("--cluster-key: cannot read " + clusterKey + ": " + reason(e));
     } catch (IllegalArgumentException e) {
       throw wrong("--cluster-key: " + e.getMessage());
+    }
+  }
+
+  private Optional<ServerCertificates> certificates() {
+    if ((certificate == null) != (tlsKey == null)) {
+      throw wrong("--tls-certificate and --tls-key need each other; both may name the same file");
+    }
+    try {
+      return certificate == null
+          ? Optional.empty()
+          : Optional.of(ServedCertificate.read(certificate, tlsKey));
+    } catch (CertificateRefused e) {
+      throw wrong("--tls-certificate: " + e.getMessage());
     }
   }
 

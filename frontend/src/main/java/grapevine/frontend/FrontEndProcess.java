@@ -78,7 +78,14 @@ public final class FrontEndProcess {
    *
    * @param publicUrl the URL for clients; if empty, the address it listens on
    */
-  public record Identity(String name, HostPort listen, Optional<String> publicUrl) {}
+  public record Identity(String name, HostPort listen, Optional<String> publicUrl) {
+    public Identity {
+      if (publicUrl.isPresent() && !publicUrl.get().matches("https?://[^\\s\"<>]{1,200}")) {
+        throw new IllegalArgumentException(
+            "--url must start with http:// or https://, with at most 200 characters");
+      }
+    }
+  }
 
   /**
    * Starts a front end. Throws an exception if it cannot listen.

@@ -10,9 +10,11 @@ import grapevine.common.time.Scheduler;
 import grapevine.common.time.ThreadScheduler;
 import grapevine.common.tls.ClusterTls;
 import grapevine.common.tls.ReplicaCaller;
+import grapevine.frontend.AccessOptions;
 import grapevine.frontend.FrontEndMain;
 import grapevine.frontend.FrontEndProcess;
-import grapevine.replica.ReplicaMain;
+import grapevine.frontend.http.AccessSettings;
+import grapevine.replica.ReplicaOptions;
 import grapevine.replica.ReplicaProcess;
 import grapevine.replica.RunningReplica;
 import grapevine.replica.endpoint.MachineEndpoint;
@@ -20,17 +22,20 @@ import grapevine.replica.member.MemberListResponse;
 import grapevine.replica.process.ExitCode;
 import grapevine.replica.process.ReplicaFailure;
 import grapevine.serve.backup.BackupJob;
-import grapevine.serve.host.PartArguments;
 import grapevine.serve.host.ServeFailure;
 import grapevine.serve.host.ShopDirectory;
+import grapevine.serve.host.StoredOptions;
 import grapevine.serve.https.CertificateKeeper.Copy;
 import grapevine.serve.https.SiteHttps;
 import grapevine.serve.join.MachineAdmission;
 import grapevine.serve.problems.MachineReport;
 import grapevine.serve.problems.ProblemMonitor;
 import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
@@ -69,14 +74,16 @@ final class Machine implements AutoCloseable {
   /**
    * Starts nothing yet.
    *
-   * @throws picocli.CommandLine.ParameterException if an option is wrong
+   * @throws IllegalArgumentException if an option is wrong
    */
   Machine(ShopDirectory directory, MachineSettings settings) throws IOException {
     this.settings = settings;
     key = directory.key();
     peers = new ReplicaCaller(ClusterTls.ofOperator(key).context(), PEER_PATIENCE);
     admission = new MachineAdmission(settings, directory.keyFile(), key, HostClock.SYSTEM);
-    replica = ReplicaMain.prepare(PartArguments.ofReplica(directory, settings));
+    ReplicaOptions options = StoredOptions.fill(new ReplicaOptions(), settings);
+    replica =
+        options.process(placeOf(directory, settings), ReplicaOptions.Teaching.NONE, () -> key);
     https =
         Optional.ofNullable(settings.site())
             .map(
@@ -88,11 +95,17 @@ final class Machine implements AutoCloseable {
                         key,
                         () -> !otherMembers().isEmpty(),
                         this::copiesOfPeers));
+    FrontEndProcess.Identity identity =
+        new FrontEndProcess.Identity(
+            settings.frontEnd(), settings.frontEndListen(), Optional.of(settings.publicUrl()));
+    AccessSettings access =
+        StoredOptions.fill(new AccessOptions(), settings)
+            .access(https.map(SiteHttps::certificates), /* isPlayground= */ false);
+    Map<String, HostPort> replicas = Map.of(settings.replicaManager(), settings.localReplica());
     frontEnd =
-        FrontEndMain.prepare(
-            PartArguments.ofFrontEnd(directory, settings),
-            https.map(SiteHttps::certificates),
-            replica);
+        () ->
+            FrontEndMain.start(
+                identity, access, replicas, Optional.of(replica), options.fanOut(), key);
     host =
         new ProblemMonitor.Host(
             directory.path(),
@@ -102,6 +115,24 @@ final class Machine implements AutoCloseable {
             () -> https.map(SiteHttps::states).orElse(List.of()),
             https.map(site -> SiteHttps.acmeDirectory(settings)),
             peers);
+  }
+
+  private static ReplicaOptions.Place placeOf(ShopDirectory directory, MachineSettings settings) {
+    Path data = directory.replica(settings);
+    List<URI> join =
+        settings
+            .option(StoredOptions.JOIN)
+            .filter(members -> !ShopDirectory.hasDatabase(data))
+            .stream()
+            .flatMap(members -> Arrays.stream(members.split(",")))
+            .map(URI::create)
+            .toList();
+    return new ReplicaOptions.Place(
+        settings.replicaManager(),
+        settings.replicaListen(),
+        Optional.of(settings.replicaAddress()),
+        data,
+        join);
   }
 
   /** After a failure, close the machine. */

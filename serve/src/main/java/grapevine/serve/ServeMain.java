@@ -8,6 +8,7 @@ import grapevine.replica.process.ExitCode;
 import grapevine.replica.process.ReplicaFailure;
 import grapevine.serve.host.ServeFailure;
 import grapevine.serve.host.ShopDirectory;
+import grapevine.serve.host.StoredOptions;
 import grapevine.serve.move.Move;
 import grapevine.serve.move.OldInstallation;
 import java.io.IOException;
@@ -201,7 +202,7 @@ public final class ServeMain extends ShopCommand {
       Optional<MachineSettings> before = directory.settings();
       MachineSettings settings = prepare(preparation, false);
       int exitCode;
-      try (Machine machine = new Machine(directory, settings)) {
+      try (Machine machine = machine(directory, settings)) {
         if (!before.equals(Optional.of(settings))) {
           directory.save(settings);
         }
@@ -245,7 +246,7 @@ public final class ServeMain extends ShopCommand {
     MachineSettings settings;
     try (FileChannel unused = isRunning ? null : lock(directory)) {
       settings = prepare(preparation, isRunning);
-      new Machine(directory, settings).close(); // refuses wrong options while the shop still runs
+      machine(directory, settings).close(); // refuses wrong options while the shop still runs
       settings = service.withOwnFiles(settings);
       directory.save(settings);
     }
@@ -267,6 +268,14 @@ public final class ServeMain extends ShopCommand {
     printNextStep(status.get());
     backups.carryOut(report.api(), dataOption());
     return status.get().hasCertificates() ? 0 : ExitCode.FAILED.number();
+  }
+
+  private Machine machine(ShopDirectory directory, MachineSettings settings) throws IOException {
+    try {
+      return new Machine(directory, settings);
+    } catch (IllegalArgumentException e) {
+      throw wrong(e.getMessage());
+    }
   }
 
   private void printNextStep(MachineStatus status) {

@@ -26,15 +26,8 @@ abstract class ShopCommand extends ServerCommand {
   @Option(names = "--help", usageHelp = true, description = "show this help")
   private boolean isHelpWanted;
 
-  /** Reports wrong arguments in one line. */
   final CommandLine commandLine() {
-    CommandLine line = new CommandLine(this).setExpandAtFiles(false);
-    return line.setParameterExceptionHandler(
-        (e, arguments) -> {
-          String reason = String.valueOf(e.getMessage()).lines().findFirst().orElse("");
-          line.getErr().println(line.getCommandName() + ": " + reason + " (see --help)");
-          return ExitCode.WRONG_ARGUMENTS.number();
-        });
+    return commandLine(this).setExpandAtFiles(false);
   }
 
   /** Returns the exit code. */

@@ -7,6 +7,7 @@ import grapevine.common.HostPort;
 import grapevine.common.machine.JoinCode;
 import grapevine.common.machine.MachineSettings;
 import grapevine.common.security.ClusterKey;
+import grapevine.serve.host.StoredOptions;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
@@ -85,6 +86,8 @@ class TypedInputTest {
     "--advertise nowhere, is not an address",
     "--join nonsense, not a complete code",
     "--catalogue demo, Unknown option",
+    "--chaos, Unknown option",
+    "--tls-key a.pem, Unknown option",
     "--playground, Unknown option"
   })
   void a_wrong_option_is_refused_in_one_line(String words, String message, @TempDir Path data) {

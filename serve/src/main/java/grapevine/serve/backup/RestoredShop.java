@@ -25,8 +25,8 @@ import grapevine.ordering.state.WorkListRange;
 import grapevine.protocol.MemberId;
 import grapevine.replica.photo.PhotoRestorer;
 import grapevine.replica.start.ClusterJoin;
-import grapevine.serve.host.PartArguments;
 import grapevine.serve.host.ShopDirectory;
+import grapevine.serve.host.StoredOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -108,7 +108,7 @@ public record RestoredShop(
     Files.createDirectories(target.path());
     MachineSettings settings =
         old.withNumber(1)
-            .with(Map.of(PartArguments.JOIN, "none"))
+            .with(Map.of(StoredOptions.JOIN, "none"))
             .with(copyOptionFiles(files, old, target));
     cluster.plant(
         target.replica(settings),

@@ -7,10 +7,10 @@ import grapevine.common.tls.ReplicaCaller;
 import grapevine.replica.endpoint.MachineEndpoint;
 import grapevine.replica.member.MemberClient;
 import grapevine.replica.start.ClusterJoin;
-import grapevine.serve.host.PartArguments;
 import grapevine.serve.host.ServeFailure;
 import grapevine.serve.host.ShopDirectory;
 import grapevine.serve.host.StartChecks;
+import grapevine.serve.host.StoredOptions;
 import grapevine.serve.join.MachineAdmission.Request;
 import grapevine.serve.join.MachineAdmission.Response;
 import java.io.IOException;
@@ -54,7 +54,7 @@ public record MachineJoin(ShopDirectory directory, JoinCode code) {
     MachineSettings settings =
         new MachineSettings(code.number(), shop.site(), shop.options())
             .with(givenOptions)
-            .with(Map.of(PartArguments.JOIN, members));
+            .with(Map.of(StoredOptions.JOIN, members));
     StartChecks.requireFreePorts(settings, Set.of());
     Optional<String> ownHost = settings.ownHost();
     if (ownHost.isPresent()) {

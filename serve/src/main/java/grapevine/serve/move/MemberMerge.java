@@ -6,10 +6,10 @@ import grapevine.common.tls.ClusterTls;
 import grapevine.common.tls.ReplicaCaller;
 import grapevine.protocol.Member;
 import grapevine.replica.ReplicaMain;
+import grapevine.replica.ReplicaOptions;
 import grapevine.replica.endpoint.MemberEndpoint;
 import grapevine.replica.member.MemberClient;
 import grapevine.replica.member.MemberListResponse;
-import grapevine.serve.host.PartArguments;
 import grapevine.serve.host.ServeFailure;
 import grapevine.serve.host.ShopDirectory;
 import java.io.IOException;
@@ -22,6 +22,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 
 /**
  * Turns the replica managers of one directory into one. They all run for a last time, and all but
@@ -141,11 +143,19 @@ final class MemberMerge {
                 "-XX:TieredStopAtLevel=1",
                 "-cp",
                 System.getProperty("java.class.path"),
-                ReplicaMain.class.getName()));
-    command.addAll(
-        PartArguments.ofReplica(
-            directory,
-            member.with(Map.of(OldInstallation.PEERS, peers.isEmpty() ? "none" : peers))));
+                ReplicaMain.class.getName(),
+                "--name=" + member.replicaManager(),
+                "--listen=" + member.replicaListen(),
+                "--advertise=" + member.replicaAddress(),
+                "--data=" + directory.replica(member),
+                "--cluster-key=" + directory.keyFile(),
+                "--catalogue=none"));
+    MachineSettings withPeers =
+        member.with(Map.of(OldInstallation.PEERS, peers.isEmpty() ? "none" : peers));
+    for (OptionSpec option : CommandSpec.forAnnotatedObject(new ReplicaOptions()).options()) {
+      String name = option.longestName();
+      withPeers.option(name).ifPresent(value -> command.add(name + "=" + value));
+    }
     processes.add(
         new ProcessBuilder(command)
             .redirectErrorStream(true)

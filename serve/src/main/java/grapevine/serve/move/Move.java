@@ -5,11 +5,10 @@ import grapevine.database.DurableFiles;
 import grapevine.database.Folders;
 import grapevine.replica.start.LauncherSettings;
 import grapevine.replica.start.StoppedCatalogue;
-import grapevine.serve.host.PartArguments;
 import grapevine.serve.host.Programs;
 import grapevine.serve.host.ServeFailure;
 import grapevine.serve.host.ShopDirectory;
-import grapevine.serve.https.SiteHttps;
+import grapevine.serve.host.StoredOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,8 +28,6 @@ import org.jspecify.annotations.Nullable;
 public record Move(OldInstallation old, ShopDirectory target, boolean isDemoAccepted) {
   private static final String STAGING = "moving";
   private static final String KEPT = "before-serve";
-  private static final Set<String> OWN_OPTIONS =
-      Set.of(MachineSettings.PORT, SiteHttps.ACME_DIRECTORY, SiteHttps.HTTP_PORT);
 
   /** These describe how customers came in before the shop had a name and its own https. */
   private static final Set<String> WITHOUT_NAME_ONLY =
@@ -52,8 +49,7 @@ public record Move(OldInstallation old, ShopDirectory target, boolean isDemoAcce
     if (site != null && before == null) {
       options.keySet().removeAll(WITHOUT_NAME_ONLY);
     }
-    Set<String> forwarded = PartArguments.forwarded().keySet();
-    options.keySet().removeIf(name -> !forwarded.contains(name) && !OWN_OPTIONS.contains(name));
+    options.keySet().removeIf(name -> !StoredOptions.isStored(name));
     return new MachineSettings(members.get(0), site == null ? before : site, options);
   }
 

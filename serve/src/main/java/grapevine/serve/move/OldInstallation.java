@@ -3,10 +3,10 @@ package grapevine.serve.move;
 import grapevine.common.HostPort;
 import grapevine.common.machine.MachineSettings;
 import grapevine.replica.start.LauncherSettings;
-import grapevine.serve.host.PartArguments;
 import grapevine.serve.host.Programs;
 import grapevine.serve.host.ServeFailure;
 import grapevine.serve.host.ShopDirectory;
+import grapevine.serve.host.StoredOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -107,7 +107,7 @@ public record OldInstallation(
       // All members are on this machine, and will become one.
       options.remove(PEERS);
     }
-    options.remove(PartArguments.JOIN);
+    options.remove(StoredOptions.JOIN);
     boolean isDemo = !"none".equals(options.remove("--catalogue"));
     List<String> stop = new ArrayList<>(List.of("systemctl", "disable", "--quiet", "--now"));
     stop.addAll(units);

@@ -1,16 +1,20 @@
-package grapevine.serve;
+package grapevine.serve.host;
 
 import grapevine.common.HostPort;
 import grapevine.common.machine.MachineSettings;
 import grapevine.common.net.AddressRange;
+import grapevine.frontend.AccessOptions;
 import grapevine.ordering.text.OriginParser;
-import grapevine.serve.host.PartArguments;
+import grapevine.replica.ReplicaOptions;
 import grapevine.serve.https.SiteHttps;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
@@ -18,7 +22,10 @@ import picocli.CommandLine.Model.OptionSpec;
  * The part of the command line that a directory remembers. Each method refuses wrong input with an
  * {@link IllegalArgumentException}, whose message is for people.
  */
-final class StoredOptions {
+public final class StoredOptions {
+  /** The members through which a new machine joins. It is stored like an option. */
+  public static final String JOIN = "--join";
+
   private static final Map<String, String> SHOWN =
       new TreeMap<>(
           Map.of(
@@ -40,19 +47,29 @@ final class StoredOptions {
           SiteHttps.HTTP_PORT,
           "PORT",
           SiteHttps.ACME_DIRECTORY,
+          "URL",
+          MachineSettings.ADVERTISE,
+          "HOST:PORT",
+          "--url",
           "URL");
+
+  /** The options of the replica manager and the front end, by name. */
+  private static final Map<String, OptionSpec> SHARED =
+      Stream.of(new ReplicaOptions(), new AccessOptions())
+          .flatMap(group -> CommandSpec.forAnnotatedObject(group).options().stream())
+          .collect(Collectors.toMap(OptionSpec::longestName, option -> option));
+
   private static final Set<String> PORTS = Set.of(MachineSettings.PORT, SiteHttps.HTTP_PORT);
   private static final int PORT_MAX = HostPort.PORT_MAX - MachineSettings.REPLICA_PORT_OFFSET;
 
   private StoredOptions() {}
 
-  static void addTo(CommandSpec command) {
+  public static void addTo(CommandSpec command) {
     Map<String, String> labels = new TreeMap<>(OWN_LABELS);
-    Map<String, OptionSpec> forwarded = PartArguments.forwarded();
-    forwarded.forEach((name, option) -> labels.put(name, option.paramLabel()));
+    SHARED.forEach((name, option) -> labels.put(name, option.paramLabel()));
     labels.forEach(
         (name, label) -> {
-          boolean isFlag = forwarded.containsKey(name) && forwarded.get(name).arity().max() == 0;
+          boolean isFlag = SHARED.containsKey(name) && SHARED.get(name).arity().max() == 0;
           command.addOption(
               OptionSpec.builder(name)
                   .type(String.class)
@@ -65,17 +82,37 @@ final class StoredOptions {
         });
   }
 
-  static Map<String, String> given(CommandSpec command) {
-    Set<String> forwarded = PartArguments.forwarded().keySet();
+  public static Map<String, String> given(CommandSpec command) {
     Map<String, String> options = new TreeMap<>();
     for (OptionSpec option : command.commandLine().getParseResult().matchedOptions()) {
       String name = option.longestName();
-      if (forwarded.contains(name) || OWN_LABELS.containsKey(name)) {
+      if (isStored(name)) {
         String value = option.<String>getValue().strip();
         options.put(name, value.equals("none") ? value : checked(name, value));
       }
     }
     return options;
+  }
+
+  public static boolean isStored(String name) {
+    return SHARED.containsKey(name) || OWN_LABELS.containsKey(name);
+  }
+
+  /**
+   * Sets the fields of a group of options to the stored values, and the others to their defaults. A
+   * value of the wrong type is refused with picocli's {@code ParameterException}.
+   */
+  public static <T> T fill(T group, MachineSettings settings) {
+    // Without the doubling, picocli would expand ${...} in a user name or a path.
+    new CommandLine(group)
+        .setDefaultValueProvider(
+            option ->
+                settings
+                    .option(((OptionSpec) option).longestName())
+                    .map(value -> value.replace("$", "$$"))
+                    .orElse(null))
+        .parseArgs();
+    return group;
   }
 
   /** The replica manager and the front end check the other options. */
@@ -96,7 +133,7 @@ final class StoredOptions {
   }
 
   /** Reads a host name as people paste it, such as {@code https://Order.Example.org/}. */
-  static String site(String typed) {
+  public static String site(String typed) {
     String host =
         OriginParser.parse(typed.strip().replaceFirst("\\.$", ""))
             .map(origin -> origin.replaceFirst("^https?://", ""))

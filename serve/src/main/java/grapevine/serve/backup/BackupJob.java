@@ -3,6 +3,7 @@ package grapevine.serve.backup;
 import grapevine.common.machine.MachineSettings;
 import grapevine.common.security.ClusterKey;
 import grapevine.common.time.HostClock;
+import grapevine.ordering.accounts.FactReader;
 import grapevine.ordering.connections.Connections;
 import grapevine.ordering.connections.Safeguards;
 import grapevine.ordering.state.CommittedStateSource;
@@ -13,6 +14,7 @@ import grapevine.serve.host.StateFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -205,12 +207,13 @@ public final class BackupJob implements PurgeJob.Backups {
             || state.savedMillis() < wantedMillis
             || isOlder(state.savedMillis(), Duration.ofSeconds(state.last().intervalSeconds()));
     boolean isSame = replica.database().lastCommit().sequence() == savedSequence;
-    // One backup a day shows that the destination works, and lets old backups expire.
+    // Even without changes, the night's backup is made. Otherwise the day's first order would bring
+    // the snapshot. It also shows that the destination works, and lets old backups expire.
     if (isDue
         && isSame
         && !isDrillDue
         && state.failure() == null
-        && !isOlder(state.last().atMillis(), DAY)) {
+        && !BackupStaging.isSnapshotDue(state.last().atMillis(), clock.millis(), zone())) {
       state = state.saved(clock.millis(), state.last());
     } else if (isAsked || (isDue && backupRetry.isDue())) {
       backUp(backups, isDrillDue);
@@ -240,12 +243,16 @@ public final class BackupJob implements PurgeJob.Backups {
     return Math.abs(clock.millis() - millis) >= age.toMillis();
   }
 
+  private ZoneId zone() {
+    return states.newest(committed -> new FactReader(committed, false).region().zone());
+  }
+
   private void backUp(Safeguards.Backups backups, boolean withDrill) throws InterruptedException {
     long beganMillis = clock.millis();
     long beganNanos = clock.nanos();
     try {
       BackupRepository repository = new BackupRepository(data, EmergencyKit.of(backups, key));
-      BackupStaging.Staged staged = staging.update(withDrill);
+      BackupStaging.Staged staged = staging.update(withDrill, zone());
       BackupRepository.Sent sent =
           repository.send(
               settings.label(), new BackupFiles(data).toSend(settings), staged.newBytes());

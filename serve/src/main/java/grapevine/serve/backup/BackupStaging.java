@@ -8,13 +8,14 @@ import grapevine.database.DatabaseCopy;
 import grapevine.database.DurableFiles;
 import grapevine.database.Folders;
 import grapevine.database.ReplicaDatabase;
+import grapevine.ordering.BusinessDay;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.CommittedStateSource;
 import grapevine.replica.RunningReplica;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
+import java.time.ZoneId;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -25,8 +26,6 @@ import org.jspecify.annotations.Nullable;
  * that are new, so a backup costs about as much as has changed. Not thread-safe.
  */
 final class BackupStaging {
-  private static final Duration SNAPSHOT_AGE_MAX = Duration.ofDays(1);
-
   /** A write of the tables can come between reading a commit and copying it, but seldom twice. */
   private static final int ATTEMPTS = 3;
 
@@ -38,7 +37,7 @@ final class BackupStaging {
 
   private DatabaseChanges.@Nullable Position position;
   private int changeFiles;
-  private long snapshotNanos;
+  private long snapshotMillis;
 
   /**
    * @param takings as of the commit; empty unless they were asked for, and the backup ends there
@@ -57,11 +56,18 @@ final class BackupStaging {
     clock = replica.scheduler().clock();
   }
 
-  Staged update(boolean wantsTakings) throws IOException, BackupFailure {
+  /**
+   * A snapshot slows the shop down, so it is due at night, when the business day changes. A last
+   * one on a later day comes from a clock that was wrong.
+   */
+  static boolean isSnapshotDue(long lastMillis, long nowMillis, ZoneId zone) {
+    return !BusinessDay.at(lastMillis, zone).equals(BusinessDay.at(nowMillis, zone));
+  }
+
+  Staged update(boolean wantsTakings, ZoneId zone) throws IOException, BackupFailure {
     long atMillis = clock.millis();
     long sequence = replica.database().lastCommit().sequence();
-    boolean isFresh =
-        position != null && clock.nanos() - snapshotNanos < SNAPSHOT_AGE_MAX.toNanos();
+    boolean isFresh = position != null && !isSnapshotDue(snapshotMillis, atMillis, zone);
     Optional<Moment> end = isFresh ? addChanges(wantsTakings, atMillis) : Optional.empty();
     boolean hasNewSnapshot = end.isEmpty();
     if (hasNewSnapshot) {
@@ -116,7 +122,7 @@ final class BackupStaging {
     // A damaged database must not become the newest backup.
     DatabaseCopy.verify(files.snapshot());
     position = DatabaseChanges.Position.of(files.snapshot());
-    snapshotNanos = clock.nanos();
+    snapshotMillis = clock.millis();
   }
 
   /** Empty if only a new snapshot will do. */

@@ -10,11 +10,10 @@ import java.io.IOException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code grapevine doctor}: prints the list of problems. */
+/** {@code grapevine doctor}: prints the list of problems, and when the last backup succeeded. */
 @Command(
     name = "grapevine doctor",
     description = "Lists what is wrong with the shop on this machine, and what to do about it.",
@@ -31,36 +30,26 @@ final class DoctorCommand extends ShopCommand {
   @Override
   int run() throws IOException {
     ShopDirectory directory = directory();
-    List<Problem> problems = problems(new LocalApi(settingsIn(directory), directory.key()));
-    if (isJson) {
-      System.out.println(Json.text(Map.of("problems", problems)));
-    } else if (problems.isEmpty()) {
-      System.out.println("No problems.");
-    } else {
-      for (Problem problem : problems) {
-        System.out.printf(
-            "%s: %s%n  %s%n  (%s, since %s)%n",
-            problem.isSerious() ? "Serious" : "Warning",
-            problem.message(),
-            problem.advice(),
-            problem.code(),
-            problem.since());
-      }
-    }
-    return problems.stream().anyMatch(Problem::isSerious) ? ExitCode.FAILED.number() : 0;
+    DoctorReport report = report(new LocalApi(settingsIn(directory), directory.key()));
+    System.out.print(isJson ? Json.text(report) + "\n" : report.text());
+    return report.problems().stream().anyMatch(Problem::isSerious) ? ExitCode.FAILED.number() : 0;
   }
 
-  private List<Problem> problems(LocalApi api) {
+  private DoctorReport report(LocalApi api) {
     try {
-      return api.office(OfficeCall.of(OfficeCall.Kind.PROBLEMS), OfficeService.Problems.class)
-          .problems();
+      return new DoctorReport(
+          api.office(OfficeCall.of(OfficeCall.Kind.PROBLEMS), OfficeService.Problems.class)
+              .problems(),
+          api.office(OfficeCall.of(OfficeCall.Kind.BACKUPS), OfficeService.Backups.class)
+              .progress());
     } catch (IOException e) {
       String now = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
-      return List.of(
+      Problem problem =
           Problem.Code.SHOP_NOT_RUNNING
               .serious("The shop does not answer (" + e.getMessage() + ").", howToStart())
               .startingAt(now)
-              .in(Language.english()));
+              .in(Language.english());
+      return new DoctorReport(List.of(problem), null);
     }
   }
 }

@@ -155,14 +155,14 @@ public final class ServeMain extends ShopCommand {
         return 0;
       }
       MachineStatus status = api.status();
-      if (isJson) {
-        System.out.println(Json.text(status));
-      } else {
-        report(directory, settings).print(status);
-      }
+      System.out.println(isJson ? Json.text(status) : report(directory, settings).text(status));
       return status.isHealthy() ? 0 : ExitCode.FAILED.number();
     } catch (IOException e) {
-      return fail("The shop does not answer (" + e.getMessage() + "). " + howToStart());
+      return fail(
+          directory.isInUse()
+              ? "The shop is starting, and does not answer yet (%s). Try again in a moment. If this lasts, its log says why."
+                  .formatted(e.getMessage())
+              : "The shop does not answer (" + e.getMessage() + "). " + howToStart());
     }
   }
 
@@ -225,7 +225,7 @@ public final class ServeMain extends ShopCommand {
     try {
       Optional<MachineStatus> status = report.awaitReady(() -> !exitCode.isDone());
       if (status.isPresent()) {
-        report.print(status.get());
+        System.out.println(report.text(status.get()));
         printNextStep(status.get());
         backups.carryOut(report.api(), dataOption());
       }
@@ -263,7 +263,7 @@ public final class ServeMain extends ShopCommand {
       }
       return fail("The service has stopped. Its log ends with:\n" + log);
     }
-    report.print(status.get());
+    System.out.println(report.text(status.get()));
     System.out.println("  service It starts at every boot. Its log: journalctl -u grapevine");
     printNextStep(status.get());
     backups.carryOut(report.api(), dataOption());

@@ -9,6 +9,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /** Waits for a machine to be ready, and tells the operator where it stands and what comes next. */
@@ -84,38 +86,46 @@ final class StatusReport {
     return Optional.empty();
   }
 
-  void print(MachineStatus status) throws IOException {
+  /** The whole report. It fails while the front end starts, so that nobody sees half of one. */
+  String text(MachineStatus status) throws IOException {
+    // A machine that is still copying cannot tell, and its front end may not answer for long.
+    boolean needsSetUp = status.active() && api.shopSettings().path("needsSetUp").asBoolean();
+    List<String> lines = new ArrayList<>();
     if (!status.active()) {
-      System.out.println(status.machine() + " is still copying the shop's data.");
+      lines.add(status.machine() + " is still copying the shop's data.");
     } else if (status.hasCertificates()) {
-      System.out.println(status.machine() + " is ready at " + status.url());
+      lines.add(status.machine() + " is ready at " + status.url());
     } else {
-      System.out.println(status.machine() + " runs, but lacks a certificate. It keeps trying.");
+      lines.add(status.machine() + " runs, but lacks a certificate. It keeps trying.");
     }
-    status.certificates().forEach(state -> line("https", describe(state)));
+    status.certificates().forEach(state -> lines.add(line("https", describe(state))));
     if (status.terms() != null) {
-      line("terms", "Using a certificate accepts its authority's terms: " + status.terms());
+      lines.add(
+          line("terms", "Using a certificate accepts its authority's terms: " + status.terms()));
     }
-    int machines = api.machines();
-    boolean isWhole = status.silent().isEmpty();
-    line(
-        "orders",
-        isWhole
-            ? describeMachines(machines)
-            : "They are on fewer machines than usual. Payments go on only while more than half of the machines run.");
+    if (status.active()) {
+      lines.add(
+          line(
+              "orders",
+              status.silent().isEmpty()
+                  ? describeMachines(api.machines())
+                  : "They are on fewer machines than usual. Payments go on only while more than half of the machines run."));
+    }
     for (String silent : status.silent()) {
-      line(
-          "warning",
-          "%s does not answer. Start it, or replace it: grapevine cluster add-machine --replace %1$s%s"
-              .formatted(silent, dataOption));
+      lines.add(
+          line(
+              "warning",
+              "%s does not answer. Start it, or replace it: grapevine cluster add-machine --replace %1$s%s"
+                  .formatted(silent, dataOption)));
     }
-    if (api.shopSettings().path("needsSetUp").asBoolean()) {
-      line("set up", setUpLine());
+    if (needsSetUp) {
+      lines.add(line("set up", setUpLine()));
     }
+    return String.join("\n", lines);
   }
 
-  private static void line(String topic, String text) {
-    System.out.printf("  %-7s %s%n", topic, text);
+  private static String line(String topic, String text) {
+    return "  %-7s %s".formatted(topic, text);
   }
 
   private static String describe(CertificateKeeper.State state) {

@@ -8,6 +8,7 @@ import grapevine.replica.process.ExitCode;
 import grapevine.replica.process.ReplicaFailure;
 import grapevine.serve.host.ServeFailure;
 import grapevine.serve.host.ShopDirectory;
+import grapevine.serve.host.StoredOptions;
 import grapevine.serve.move.Move;
 import grapevine.serve.move.OldInstallation;
 import java.io.IOException;
@@ -154,14 +155,14 @@ public final class ServeMain extends ShopCommand {
         return 0;
       }
       MachineStatus status = api.status();
-      if (isJson) {
-        System.out.println(Json.text(status));
-      } else {
-        report(directory, settings).print(status);
-      }
+      System.out.println(isJson ? Json.text(status) : report(directory, settings).text(status));
       return status.isHealthy() ? 0 : ExitCode.FAILED.number();
     } catch (IOException e) {
-      return fail("The shop does not answer (" + e.getMessage() + "). " + howToStart());
+      return fail(
+          directory.isInUse()
+              ? "The shop is starting, and does not answer yet (%s). Try again in a moment. If this lasts, its log says why."
+                  .formatted(e.getMessage())
+              : "The shop does not answer (" + e.getMessage() + "). " + howToStart());
     }
   }
 
@@ -201,7 +202,7 @@ public final class ServeMain extends ShopCommand {
       Optional<MachineSettings> before = directory.settings();
       MachineSettings settings = prepare(preparation, false);
       int exitCode;
-      try (Machine machine = new Machine(directory, settings)) {
+      try (Machine machine = machine(directory, settings)) {
         if (!before.equals(Optional.of(settings))) {
           directory.save(settings);
         }
@@ -224,7 +225,7 @@ public final class ServeMain extends ShopCommand {
     try {
       Optional<MachineStatus> status = report.awaitReady(() -> !exitCode.isDone());
       if (status.isPresent()) {
-        report.print(status.get());
+        System.out.println(report.text(status.get()));
         printNextStep(status.get());
         backups.carryOut(report.api(), dataOption());
       }
@@ -245,7 +246,7 @@ public final class ServeMain extends ShopCommand {
     MachineSettings settings;
     try (FileChannel unused = isRunning ? null : lock(directory)) {
       settings = prepare(preparation, isRunning);
-      new Machine(directory, settings).close(); // refuses wrong options while the shop still runs
+      machine(directory, settings).close(); // refuses wrong options while the shop still runs
       settings = service.withOwnFiles(settings);
       directory.save(settings);
     }
@@ -262,11 +263,19 @@ public final class ServeMain extends ShopCommand {
       }
       return fail("The service has stopped. Its log ends with:\n" + log);
     }
-    report.print(status.get());
+    System.out.println(report.text(status.get()));
     System.out.println("  service It starts at every boot. Its log: journalctl -u grapevine");
     printNextStep(status.get());
     backups.carryOut(report.api(), dataOption());
     return status.get().hasCertificates() ? 0 : ExitCode.FAILED.number();
+  }
+
+  private Machine machine(ShopDirectory directory, MachineSettings settings) throws IOException {
+    try {
+      return new Machine(directory, settings);
+    } catch (IllegalArgumentException e) {
+      throw wrong(e.getMessage());
+    }
   }
 
   private void printNextStep(MachineStatus status) {

@@ -1,11 +1,13 @@
 package grapevine.client.text;
 
+import grapevine.ordering.BusinessDay;
 import java.time.DateTimeException;
 import java.time.DayOfWeek;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalTime;
 import java.time.ZoneId;
+import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.time.format.TextStyle;
 import java.time.temporal.TemporalAdjusters;
@@ -34,11 +36,26 @@ public final class RequestedTimeParser {
       int space = text.lastIndexOf(' ');
       LocalTime time = LocalTime.parse(text.substring(space + 1), CLOCK);
       LocalDate today = now.atZone(zone).toLocalDate();
-      LocalDate day = space < 0 ? today : day(text.substring(0, space).strip(), today);
-      return Optional.of(day.atTime(time).atZone(zone).toInstant().toString());
+      LocalDate day =
+          space < 0 ? dayOf(time, now, zone) : day(text.substring(0, space).strip(), today);
+      ZonedDateTime wanted = day.atTime(time).atZone(zone);
+      // When the clocks go back, a time that has passed can come again.
+      boolean hasPassed = wanted.toInstant().isBefore(now);
+      return Optional.of(
+          (hasPassed ? wanted.withLaterOffsetAtOverlap() : wanted).toInstant().toString());
     } catch (DateTimeException e) {
       return Optional.empty();
     }
+  }
+
+  /**
+   * A time without a day is today, unless it is in the coming night: after midnight, before 04:00.
+   */
+  private static LocalDate dayOf(LocalTime time, Instant now, ZoneId zone) {
+    LocalDate today = LocalDate.ofInstant(now, zone);
+    long tomorrowMillis = today.plusDays(1).atTime(time).atZone(zone).toInstant().toEpochMilli();
+    boolean isTonight = tomorrowMillis < BusinessDay.at(now.toEpochMilli(), zone).endMillis();
+    return isTonight ? today.plusDays(1) : today;
   }
 
   private static LocalDate day(String text, LocalDate today) {

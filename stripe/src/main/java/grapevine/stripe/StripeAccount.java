@@ -12,7 +12,7 @@ import com.stripe.param.WebhookEndpointListParams;
 import com.stripe.param.WebhookEndpointUpdateParams;
 import com.stripe.param.checkout.SessionCreateParams;
 import com.stripe.service.V1Services;
-import grapevine.common.Placeholders;
+import grapevine.common.region.Phrase;
 import grapevine.ordering.payments.PaymentProvider.Failure;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -214,10 +214,11 @@ public final class StripeAccount {
 
   private static Failure lacking(String permissions) {
     return new Failure(
-        Placeholders.fill(
+        Phrase.of(
             "This key lacks permissions: {{permissions}}. Add them to the key in Stripe's dashboard, or use the secret key.",
             Map.of("permissions", permissions)),
-        true);
+        true,
+        false);
   }
 
   private static boolean hasStatus(StripeException e, int status) {

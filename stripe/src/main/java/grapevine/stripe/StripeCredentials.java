@@ -1,7 +1,7 @@
 package grapevine.stripe;
 
 import grapevine.common.HostPort;
-import grapevine.common.Placeholders;
+import grapevine.common.region.Phrase;
 import grapevine.common.security.SecretFile;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -56,7 +56,7 @@ public final class StripeCredentials {
   /**
    * The key in what somebody has pasted, without spaces, line breaks and quotes.
    *
-   * @throws IllegalArgumentException if it is no key; the message is for people
+   * @throws Phrase.Refusal if it is no key
    */
   public static String keyIn(String pasted) {
     String bare = pasted.replaceAll("[\\s\\p{Z}\\p{Cf}\\p{Pi}\\p{Pf}\"'`]", "");
@@ -64,12 +64,13 @@ public final class StripeCredentials {
       return bare;
     }
     String what = bare.matches("[sr]k_\\w*") ? "not one whole key" : SecretFile.describe(bare);
-    throw new IllegalArgumentException(
+    throw new Phrase.Refusal(
         bare.isEmpty() || what.equals("other text")
-            ? "Paste Stripe's secret key (sk_...) or a restricted key (rk_...), from API keys in Stripe's dashboard."
-            : Placeholders.fill(
+            ? Phrase.of(
+                "Paste Stripe's secret key (sk_...) or a restricted key (rk_...), from API keys in Stripe's dashboard.")
+            : Phrase.of(
                 "This is {{what}}. Paste Stripe's secret key (sk_...) or a restricted key (rk_...), from API keys in Stripe's dashboard.",
-                Map.of("what", what)));
+                Map.of("what", Phrase.of(what))));
   }
 
   /** Says for the log whether money moves. */

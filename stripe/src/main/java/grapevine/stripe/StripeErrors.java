@@ -4,7 +4,7 @@ import com.stripe.exception.ApiConnectionException;
 import com.stripe.exception.StripeException;
 import com.stripe.model.StripeError;
 import com.stripe.net.StripeResponse;
-import grapevine.common.Placeholders;
+import grapevine.common.region.Phrase;
 import grapevine.ordering.payments.PaymentProvider.Failure;
 import java.io.InterruptedIOException;
 import java.net.UnknownHostException;
@@ -41,7 +41,7 @@ final class StripeErrors {
     String text = KEY.matcher(Objects.toString(error.getMessage(), "")).replaceAll("[key]");
     text = text.replaceAll("\\p{Cntrl}", " ");
     return new Failure(
-        Placeholders.fill(
+        Phrase.of(
             "Stripe answers {{status}}: {{text}}",
             Map.of("status", status, "text", text.substring(0, Math.min(text.length(), TEXT_MAX)))),
         isRefusal(status, error),
@@ -50,7 +50,8 @@ final class StripeErrors {
 
   static Failure unreadable(String detail) {
     return new Failure(
-        Placeholders.fill("Stripe's answer cannot be read{{detail}}.", Map.of("detail", detail)),
+        Phrase.of("Stripe's answer cannot be read{{detail}}.", Map.of("detail", detail)),
+        false,
         false);
   }
 

@@ -319,7 +319,7 @@ public final class StripeProvider implements PaymentProvider {
           disputesOf(intent, options));
     } catch (StripeException e) {
       // The write before these calls was made, so it must not look refused.
-      throw new Failure(StripeErrors.of(e).getMessage(), false);
+      throw new Failure(StripeErrors.of(e).phrase(), false, false);
     }
   }
 

@@ -1,6 +1,6 @@
 package grapevine.common.net;
 
-import grapevine.common.Placeholders;
+import grapevine.common.region.Phrase;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -68,8 +68,32 @@ public record OutboundDestination(boolean isHttps, String host, int port) {
     return AddressRange.address(host);
   }
 
-  /** Why the cluster may not call it, in words for people. Empty if its text shows no reason. */
+  /**
+   * For an address that somebody has just typed.
+   *
+   * @throws Phrase.Refusal if its text shows that the cluster may not call it
+   */
+  public void requireAllowed(List<String> exceptions) {
+    Optional<Phrase> objection = objection(exceptions);
+    if (objection.isPresent()) {
+      throw new Phrase.Refusal(objection.get());
+    }
+  }
+
+  /** Why the cluster may not call it, as a note in English. Empty if its text shows no reason. */
   public Optional<String> refusal(List<String> exceptions) {
+    return objection(exceptions).map(Phrase::toString);
+  }
+
+  /** The same when its name is resolved. One address that is not public is enough to refuse it. */
+  public Optional<String> refusal(List<String> exceptions, List<InetAddress> addresses) {
+    return exceptions.contains(hostAndPort())
+            || addresses.stream().allMatch(PublicAddresses::isPublic)
+        ? refusal(exceptions)
+        : Optional.of(notPublic().toString());
+  }
+
+  private Optional<Phrase> objection(List<String> exceptions) {
     if (exceptions.contains(hostAndPort())) {
       return Optional.empty();
     }
@@ -82,21 +106,13 @@ public record OutboundDestination(boolean isHttps, String host, int port) {
         : Optional.of(named("Use https, or ask an operator to allow {{address}}."));
   }
 
-  /** The same when its name is resolved. One address that is not public is enough to refuse it. */
-  public Optional<String> refusal(List<String> exceptions, List<InetAddress> addresses) {
-    return exceptions.contains(hostAndPort())
-            || addresses.stream().allMatch(PublicAddresses::isPublic)
-        ? refusal(exceptions)
-        : Optional.of(notPublic());
-  }
-
-  private String notPublic() {
+  private Phrase notPublic() {
     return named(
         "The address is not public. Use another, or ask an operator to allow {{address}}.");
   }
 
-  private String named(String text) {
-    return Placeholders.fill(text, Map.of("address", hostAndPort()));
+  private Phrase named(String text) {
+    return Phrase.of(text, Map.of("address", hostAndPort()));
   }
 
   private static URI parse(String url) {

@@ -9,9 +9,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Finds the {@link Phrase} that an English text was written from, so that the text can be
- * translated. Notes about Stripe, mail servers and webhooks need this, because replica managers
- * store and send them as plain English. Where the phrase itself is at hand, pass that on instead.
+ * Finds the {@link Phrase} that the stored note of an email or a webhook call was written from. The
+ * outbox keeps that note ({@code Action.note}) as plain English in the replicated state, a released
+ * format, so this is the only way to translate it. Everywhere else, pass the phrase itself on.
  */
 @NullMarked
 public final class PhraseParser {

@@ -153,7 +153,7 @@ public final class ApiCallContext {
     return new Translator(region(), request.language());
   }
 
-  /** A note that a replica manager has written in English, in the caller's language; or null. */
+  /** A note that the outbox has stored in English, in the caller's language; or null. */
   public String translatedNote(String note) {
     return note == null ? null : PhraseParser.parse(note).in(request.language());
   }

@@ -1,11 +1,9 @@
 package grapevine.frontend.api;
 
 import grapevine.common.net.OutboundDestination;
-import grapevine.common.region.PhraseParser;
+import grapevine.common.region.Phrase;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.ordering.webhooks.WebhookQuery;
-import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -23,19 +21,11 @@ public final class OutboundUrlValidator {
     return call.ask(new WebhookQuery.GetAddressAllowlist())
         .thenAccept(
             seen -> {
-              Optional<String> refusal = refusal(url, seen.answer().addresses());
-              if (refusal.isPresent()) {
-                throw ProblemCode.FIELD_INVALID.refusedAt(
-                    pointer, PhraseParser.parse(refusal.get())::in);
+              try {
+                OutboundDestination.ofUrl(url).requireAllowed(seen.answer().addresses());
+              } catch (IllegalArgumentException e) {
+                throw ProblemCode.FIELD_INVALID.refusedAt(pointer, Phrase.of(e)::in);
               }
             });
-  }
-
-  private static Optional<String> refusal(String url, List<String> exceptions) {
-    try {
-      return OutboundDestination.ofUrl(url).refusal(exceptions);
-    } catch (IllegalArgumentException e) {
-      return Optional.of(e.getMessage());
-    }
   }
 }

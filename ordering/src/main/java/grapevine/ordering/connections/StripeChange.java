@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param events null if no webhook is wanted
  * @param revision the {@link Connections#stripeRevision} that the operator has seen
  * @param by the operator's account; null for the cluster's credential
+ * @param language the tag of the operator's language, for the warning or the refusal
  */
 public record StripeChange(
     Kind kind,
@@ -18,7 +19,8 @@ public record StripeChange(
     @Nullable Events events,
     boolean abandonsOpenPayments,
     long revision,
-    @Nullable String by) {
+    @Nullable String by,
+    String language) {
   public static final String PATH = "/internal/stripe";
 
   public enum Kind {

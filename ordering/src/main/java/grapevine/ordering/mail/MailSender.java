@@ -1,5 +1,7 @@
 package grapevine.ordering.mail;
 
+import grapevine.common.region.Phrase;
+
 /**
  * Delivers an email to a mail server, with a timeout of 30 seconds. Several threads send email
  * concurrently.
@@ -25,9 +27,18 @@ public interface MailSender {
   }
 
   /**
-   * @param note for the operator. It is stored, so it holds no address and no password
+   * @param phrase for the operator. It is stored, so it holds no address and no password
    */
-  record Outcome(Status ending, String note) {
+  record Outcome(Status ending, Phrase phrase) {
     public static final Outcome TAKEN = new Outcome(Status.TAKEN, "The mail server has taken it.");
+
+    public Outcome(Status ending, String note) {
+      this(ending, Phrase.of(note));
+    }
+
+    /** In English, as it is stored. */
+    public String note() {
+      return phrase.toString();
+    }
   }
 }

@@ -1,5 +1,6 @@
 package grapevine.ordering.payments;
 
+import grapevine.common.region.Phrase;
 import grapevine.ordering.payments.ProviderStatus.Dispute;
 import grapevine.ordering.payments.ProviderStatus.Refunded;
 import grapevine.ordering.payments.ProviderStatus.Stage;
@@ -258,7 +259,7 @@ public final class InMemoryPaymentProvider implements PaymentProvider {
       throw new Failure("The key was used with other parameters.", false);
     }
     if (stored.answer == null) {
-      throw new Failure("The provider has had an error.", false, isReplayed);
+      throw new Failure(Phrase.of("The provider has had an error."), false, isReplayed);
     }
     return stored.answer;
   }

@@ -1,5 +1,7 @@
 package grapevine.ordering.payments;
 
+import grapevine.common.region.Phrase;
+
 /**
  * The service that processes payments: Stripe, or the simulator's fake. Thread-safe. Each write
  * call takes an idempotency key, and returns the payment's status after the write.
@@ -15,6 +17,7 @@ public interface PaymentProvider {
   final class Failure extends Exception {
     private static final long serialVersionUID = 1;
 
+    private final transient Phrase phrase;
     private final boolean isRefusal;
     private final boolean isReplayed;
 
@@ -23,17 +26,23 @@ public interface PaymentProvider {
      *     the outcome is unknown
      */
     public Failure(String message, boolean isRefusal) {
-      this(message, isRefusal, false);
+      this(Phrase.of(message), isRefusal, false);
     }
 
     /**
      * @param isReplayed true if the provider has stored this error under the call's idempotency
      *     key, and repeats it for each call with that key
      */
-    public Failure(String message, boolean isRefusal, boolean isReplayed) {
-      super(message, null, false, false);
+    public Failure(Phrase phrase, boolean isRefusal, boolean isReplayed) {
+      super(phrase.toString(), null, false, false);
+      this.phrase = phrase;
       this.isRefusal = isRefusal;
       this.isReplayed = isReplayed;
+    }
+
+    /** The message, for a reader of any language. */
+    public Phrase phrase() {
+      return phrase;
     }
 
     public boolean isReplayed() {

@@ -1,6 +1,7 @@
 package grapevine.replica.connections;
 
-import grapevine.common.Placeholders;
+import grapevine.common.region.Language;
+import grapevine.common.region.Phrase;
 import grapevine.common.security.ClusterKey;
 import grapevine.common.security.SecretBox;
 import grapevine.common.time.HostClock;
@@ -22,7 +23,6 @@ import grapevine.stripe.StripeCredentials;
 import grapevine.stripe.StripeProvider;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 
@@ -35,10 +35,12 @@ public final class StripeConnector {
   /** So many open payments show whether a new key belongs to their account. */
   private static final int SAMPLES = 3;
 
-  private static final String CHANGED_MEANWHILE =
-      "Somebody else has just changed the connection to Stripe. Check it, and try again.";
-  private static final String LEFT_OVER =
-      "A webhook that is not needed is left at Stripe. The next test of the connection deletes it.";
+  private static final Phrase CHANGED_MEANWHILE =
+      Phrase.of(
+          "Somebody else has just changed the connection to Stripe. Check it, and try again.");
+  private static final Phrase LEFT_OVER =
+      Phrase.of(
+          "A webhook that is not needed is left at Stripe. The next test of the connection deletes it.");
 
   private final OutsideServices services;
   private final SecretBox box;
@@ -56,19 +58,21 @@ public final class StripeConnector {
 
     private final int status;
     private final String code;
+    private final transient Phrase detail;
 
-    private Refused(int status, String code, String detail) {
-      super(detail, null, false, false);
+    private Refused(int status, String code, Phrase detail) {
+      super(detail.toString(), null, false, false);
       this.status = status;
       this.code = code;
+      this.detail = detail;
     }
 
-    private static Refused failed(String detail) {
+    private static Refused failed(Phrase detail) {
       return new Refused(409, "STRIPE_FAILED", detail);
     }
 
-    public HttpProblemDetails problem() {
-      return HttpProblemDetails.of(status, code, String.valueOf(getMessage()));
+    public HttpProblemDetails problem(StripeChange change) {
+      return HttpProblemDetails.of(status, code, detail.in(languageOf(change)));
     }
   }
 
@@ -88,29 +92,33 @@ public final class StripeConnector {
 
   public StripeChange.Done carryOut(StripeChange change) throws Refused, InterruptedException {
     if (!running.tryLock()) {
-      throw new Refused(503, "OVERLOADED", "Stripe is being set up just now. Try again soon.");
+      throw new Refused(
+          503, "OVERLOADED", Phrase.of("Stripe is being set up just now. Try again soon."));
     }
     try {
       Connections before = states.newest(Connections::in);
       if (before.stripeRevision() < change.revision()) {
-        throw new Refused(503, "NOT_COVERED", "The last change is still spreading. Try again.");
+        throw new Refused(
+            503, "NOT_COVERED", Phrase.of("The last change is still spreading. Try again."));
       }
-      Optional<String> warning =
+      Optional<Phrase> warning =
           change.kind() == StripeChange.Kind.REMOVE
               ? remove(change, before)
               : connect(change, before);
-      return new StripeChange.Done(before.stripeRevision() + 1, warning.orElse(null));
+      return new StripeChange.Done(
+          before.stripeRevision() + 1,
+          warning.map(text -> text.in(languageOf(change))).orElse(null));
     } finally {
       running.unlock();
     }
   }
 
-  private Optional<String> connect(StripeChange change, Connections before)
+  private Optional<Phrase> connect(StripeChange change, Connections before)
       throws Refused, InterruptedException {
     StripeConnection old = before.stripe();
     SecretBox.Sealed key = change.key() == null && old != null ? old.key() : change.key();
     if (key == null) {
-      throw Refused.failed("There is no key to test. Paste one first.");
+      throw Refused.failed(Phrase.of("There is no key to test. Paste one first."));
     }
     StripeCredentials credentials = credentials(key);
     StripeAccount account = new StripeAccount(credentials, clusterId);
@@ -128,21 +136,21 @@ public final class StripeConnector {
       next =
           new StripeConnection(key, identity.id(), identity.name(), credentials.isLive(), webhooks);
     } catch (Failure failure) {
-      throw undone(plan, Objects.toString(failure.getMessage()));
+      throw undone(plan, failure.phrase());
     }
     if (!store(new SetStripeConnection(before.stripeRevision(), next, false), change)) {
       throw undone(plan, CHANGED_MEANWHILE);
     }
     boolean isTidy = plan.finish();
     // Webhooks that the new key has not found may be in another account.
-    Optional<String> warning =
+    Optional<Phrase> warning =
         old == null || old.webhooks().stream().anyMatch(plan::covers)
             ? Optional.empty()
             : deleteWebhooks(old);
     return isTidy ? warning : warning.or(() -> Optional.of(LEFT_OVER));
   }
 
-  private Optional<String> remove(StripeChange change, Connections before)
+  private Optional<Phrase> remove(StripeChange change, Connections before)
       throws Refused, InterruptedException {
     StripeConnection old = before.stripe();
     boolean isLastKey = old != null && !services.options().stripeKey();
@@ -163,9 +171,7 @@ public final class StripeConnector {
       return services.credentials(key);
     } catch (IllegalArgumentException e) {
       throw Refused.failed(
-          Placeholders.fill(
-              "This key cannot be used: {{reason}}.",
-              Map.of("reason", String.valueOf(e.getMessage()))));
+          Phrase.of("This key cannot be used: {{reason}}.", Map.of("reason", Phrase.of(e))));
     }
   }
 
@@ -193,13 +199,15 @@ public final class StripeConnector {
     Optional<ForcedResult> result = updates.forceAudited(operation, change.by(), clock.millis());
     if (result.isEmpty()) {
       throw new Refused(
-          504, "OUTCOME_UNKNOWN", "The cluster has not confirmed the change in time. Repeat it.");
+          504,
+          "OUTCOME_UNKNOWN",
+          Phrase.of("The cluster has not confirmed the change in time. Repeat it."));
     }
     return result.get() instanceof ForcedResult.Done;
   }
 
   /** Returns a warning if the old key cannot do that any more. */
-  private Optional<String> deleteWebhooks(StripeConnection old) {
+  private Optional<Phrase> deleteWebhooks(StripeConnection old) {
     if (old.webhooks().isEmpty()) {
       return Optional.empty();
     }
@@ -213,22 +221,21 @@ public final class StripeConnector {
       return Optional.empty();
     } catch (Failure | IllegalArgumentException e) {
       return Optional.of(
-          Placeholders.fill(
+          Phrase.of(
               "The earlier key could not delete its webhook for {{url}}. Delete it in Stripe's dashboard, under Webhooks.",
               Map.of("url", old.webhooks().get(0).url())));
     }
   }
 
-  private static Refused undone(WebhookPlan plan, String reason) {
-    return Refused.failed(
-        plan.undo()
-            ? reason
-            : Placeholders.fill(
-                "{{reason}} A webhook that is not needed is left at Stripe. The next test of the connection deletes it.",
-                Map.of("reason", reason)));
+  private static Refused undone(WebhookPlan plan, Phrase reason) {
+    return Refused.failed(plan.undo() ? reason : reason.then(LEFT_OVER));
   }
 
   private static Refused paymentsOpen(int count, String text) {
-    return new Refused(409, "PAYMENTS_OPEN", Placeholders.fill(text, Map.of("number", count)));
+    return new Refused(409, "PAYMENTS_OPEN", Phrase.of(text, Map.of("number", count)));
+  }
+
+  private static Language languageOf(StripeChange change) {
+    return Language.find(change.language()).orElseGet(Language::english);
   }
 }

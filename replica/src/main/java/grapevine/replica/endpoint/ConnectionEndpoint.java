@@ -17,10 +17,11 @@ public record ConnectionEndpoint(
       exchange.refuse(503, "UPGRADE_UNDER_WAY", "The cluster is being upgraded. Try again later.");
       return;
     }
+    StripeChange change = Json.read(body, StripeChange.class);
     try {
-      exchange.give(stripe.carryOut(Json.read(body, StripeChange.class)));
+      exchange.give(stripe.carryOut(change));
     } catch (StripeConnector.Refused refused) {
-      refused.problem().write(exchange.response(), exchange.callback());
+      refused.problem(change).write(exchange.response(), exchange.callback());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       exchange.refuse(504, "OUTCOME_UNKNOWN", "The replica manager is stopping. Try again.");

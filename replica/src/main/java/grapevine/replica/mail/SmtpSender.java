@@ -1,6 +1,6 @@
 package grapevine.replica.mail;
 
-import grapevine.common.Placeholders;
+import grapevine.common.region.Phrase;
 import grapevine.ordering.connections.MailServer.Encryption;
 import grapevine.ordering.mail.Mail;
 import grapevine.ordering.mail.MailSender;
@@ -138,15 +138,15 @@ public final class SmtpSender implements MailSender {
               ""));
     }
     if (code < 400) {
-      String reason =
+      Phrase reason =
           cause instanceof UnknownHostException
-              ? "The name was not found."
+              ? Phrase.of("The name was not found.")
               : cause instanceof ConnectException
-                  ? "The connection failed."
-                  : cause.getClass().getSimpleName() + ": " + cause.getMessage();
+                  ? Phrase.of("The connection failed.")
+                  : Phrase.of(
+                      told(cause.getClass().getSimpleName() + ": " + cause.getMessage(), mail));
       return new Outcome(
-          Status.NOT_NOW,
-          note("Cannot send mail through {{server}}. {{reason}}", told(reason, mail)));
+          Status.NOT_NOW, note("Cannot send mail through {{server}}. {{reason}}", reason));
     }
     String answer = told(transport.getLastServerResponse(), mail);
     boolean isAddressWrong = cause instanceof SMTPAddressFailedException && blamesAddress(answer);
@@ -159,8 +159,8 @@ public final class SmtpSender implements MailSender {
     return new Outcome(ending, note(what, answer));
   }
 
-  private String note(String text, String reason) {
-    return Placeholders.fill(text, Map.of("server", server, "reason", reason));
+  private Phrase note(String text, Object reason) {
+    return Phrase.of(text, Map.of("server", server, "reason", reason));
   }
 
   /** Servers also answer the recipient with a refusal of the sender, such as a missing login. */

@@ -1,5 +1,6 @@
 package grapevine.serve.problems;
 
+import grapevine.common.region.Phrase;
 import grapevine.ordering.mail.MailSender.Outcome;
 import grapevine.ordering.mail.MailSender.Status;
 import java.util.Optional;
@@ -10,10 +11,10 @@ import java.util.Optional;
  * shows that this has ended. One thread changes it; any may read it.
  */
 final class MailRefusal {
-  private volatile Optional<String> note = Optional.empty();
+  private volatile Optional<Phrase> note = Optional.empty();
   private boolean wasFailingElsewhere;
 
-  Optional<String> note() {
+  Optional<Phrase> note() {
     return note;
   }
 
@@ -30,7 +31,7 @@ final class MailRefusal {
     if (ending == Status.TAKEN || ending == Status.NO_MAILBOX) {
       forget();
     } else if (ending == Status.REFUSED && !isKnown) {
-      note = last.map(Outcome::note);
+      note = last.map(Outcome::phrase);
     }
   }
 

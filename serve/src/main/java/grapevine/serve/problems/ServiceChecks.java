@@ -1,7 +1,6 @@
 package grapevine.serve.problems;
 
 import grapevine.common.region.Phrase;
-import grapevine.common.region.PhraseParser;
 import grapevine.common.time.HostClock;
 import grapevine.ordering.accounts.FactReader;
 import grapevine.ordering.cluster.Settings;
@@ -44,13 +43,13 @@ final class ServiceChecks {
         new RetryTimer(clock, Duration.ofSeconds(20), Duration.ofMinutes(10));
     private List<?> settings = List.of();
     private long triedNanos;
-    private volatile Optional<String> failure = Optional.empty();
+    private volatile Optional<Phrase> failure = Optional.empty();
 
     boolean hasChanged(List<?> now) {
       return !now.equals(settings);
     }
 
-    void look(List<?> now, boolean isSuspect, Supplier<Optional<String>> attempt) {
+    void look(List<?> now, boolean isSuspect, Supplier<Optional<Phrase>> attempt) {
       boolean isDue =
           failure.isPresent()
               ? retry.isDue()
@@ -99,7 +98,7 @@ final class ServiceChecks {
                 found.add(
                     Problem.Code.MAIL_FAILING.serious(
                         Phrase.of("{{machine}} cannot send email.", Map.of("machine", machine))
-                            .then(PhraseParser.parse(cause)),
+                            .then(cause),
                         "Check the mail server in the office, under Settings, Email, and send a test email.")));
     stripe.failure.ifPresent(
         cause ->
@@ -107,7 +106,7 @@ final class ServiceChecks {
                 Problem.Code.STRIPE_FAILING.serious(
                     Phrase.of(
                             "{{machine}} cannot take online payments.", Map.of("machine", machine))
-                        .then(PhraseParser.parse(cause)),
+                        .then(cause),
                     "Test the connection in the office, under Settings, Stripe.")));
     return found;
   }
@@ -130,7 +129,7 @@ final class ServiceChecks {
     }
   }
 
-  private Optional<String> logIn(String from) {
+  private Optional<Phrase> logIn(String from) {
     Mail unsent =
         new Mail("check", clock.millis(), from, "Grapevine", from, null, "Check", "", null, "en");
     MailSender sender = services.mail(states);
@@ -139,19 +138,19 @@ final class ServiceChecks {
         sender instanceof SmtpSender server ? server.logIn(unsent) : sender.send(unsent);
     return outcome.ending() == MailSender.Status.TAKEN
         ? Optional.empty()
-        : Optional.of(outcome.note());
+        : Optional.of(outcome.phrase());
   }
 
-  private Optional<String> askStripe() {
+  private Optional<Phrase> askStripe() {
     Optional<PaymentProvider> provider = services.payments(states);
     if (provider.isEmpty()) {
-      return Optional.of("It has no Stripe key that it can use.");
+      return Optional.of(Phrase.of("It has no Stripe key that it can use."));
     }
     try {
       provider.get().list("", ProviderListPage.Kind.DISPUTES, clock.millis(), null);
       return Optional.empty();
     } catch (PaymentProvider.Failure e) {
-      return Optional.of(String.valueOf(e.getMessage()));
+      return Optional.of(e.phrase());
     }
   }
 }

@@ -2,6 +2,7 @@ package grapevine.serve.problems;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import grapevine.common.region.Phrase;
 import grapevine.ordering.mail.MailSender.Outcome;
 import grapevine.ordering.mail.MailSender.Status;
 import java.util.Optional;
@@ -20,7 +21,7 @@ class MailRefusalTest {
     refusal.look(REFUSED, false);
     refusal.look(Optional.empty(), false);
     refusal.look(Optional.of(new Outcome(Status.NOT_NOW, "busy")), false);
-    assertThat(refusal.note()).contains("unknown sender");
+    assertThat(refusal.note()).contains(Phrase.of("unknown sender"));
 
     refusal.look(Optional.of(Outcome.TAKEN), false);
     assertThat(refusal.note()).isEmpty();
@@ -36,6 +37,6 @@ class MailRefusalTest {
     assertThat(refusal.note()).isEmpty();
 
     refusal.look(REFUSED, false);
-    assertThat(refusal.note()).contains("unknown sender");
+    assertThat(refusal.note()).contains(Phrase.of("unknown sender"));
   }
 }

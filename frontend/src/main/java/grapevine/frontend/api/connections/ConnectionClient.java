@@ -3,7 +3,7 @@ package grapevine.frontend.api.connections;
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.common.Json;
 import grapevine.common.kitchen.Side;
-import grapevine.common.region.PhraseParser;
+import grapevine.common.region.Phrase;
 import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.ApiCallContext;
 import grapevine.frontend.api.ClusterEndpointWrapper;
@@ -119,6 +119,7 @@ record ConnectionClient(OperatorPermissions operators, FrontEndLoop loop, LiveVi
         List.of(409, 503, 504).contains(answer.status())
             ? ProblemCode.valueOf(problem.path("code").asText())
             : ProblemCode.INTERNAL_ERROR;
-    throw Problem.of(code, PhraseParser.parse(problem.path("detail").asText())::in).refused();
+    // A replica manager translates what the change itself says, but not its general refusals.
+    throw Problem.of(code, Phrase.of(problem.path("detail").asText())::in).refused();
   }
 }

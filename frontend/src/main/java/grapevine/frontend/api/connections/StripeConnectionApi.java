@@ -1,6 +1,6 @@
 package grapevine.frontend.api.connections;
 
-import grapevine.common.region.PhraseParser;
+import grapevine.common.region.Phrase;
 import grapevine.common.security.SecretBox;
 import grapevine.frontend.api.ApiCallContext;
 import grapevine.frontend.api.ClusterEndpointWrapper;
@@ -59,8 +59,7 @@ record StripeConnectionApi(
     try {
       key = StripeCredentials.keyIn(pasted);
     } catch (IllegalArgumentException e) {
-      throw ProblemCode.FIELD_INVALID.refusedAt(
-          "/key", PhraseParser.parse(Objects.toString(e.getMessage()))::in);
+      throw ProblemCode.FIELD_INVALID.refusedAt("/key", Phrase.of(e)::in);
     }
     return change(call, Kind.CONNECT, box.seal(StripeConnection.KEY_PURPOSE, key));
   }
@@ -86,7 +85,8 @@ record StripeConnectionApi(
                             before.events().orElse(null),
                             abandons,
                             before.stored().stripeRevision(),
-                            PrivilegedActionAuditor.by(call)),
+                            PrivilegedActionAuditor.by(call),
+                            call.request().language().tag()),
                         before.members())
                     .thenCompose(done -> reply(call, before, done, LOOKS_MAX)));
   }
@@ -99,7 +99,7 @@ record StripeConnectionApi(
             seen -> {
               Connections stored = seen.answer().connections();
               if (stored.stripeRevision() >= done.revision()) {
-                Object shown = before.with(stored).shown(box, call.translatedNote(done.warning()));
+                Object shown = before.with(stored).shown(box, done.warning());
                 return CompletableFuture.completedFuture(Reply.json(200, shown));
               }
               if (looksLeft == 0) {

@@ -73,6 +73,21 @@ class StripeConnectionApiTest {
   }
 
   @Test
+  void what_is_no_key_is_named_in_the_operators_language() {
+    HttpAnswer refused = operator.speaking("es").put(PATH, "{'key':'sk_51Abc'}");
+
+    assertThat(refused.text("detail"))
+        .startsWith("Has pegado algo que no es una sola clave completa.");
+  }
+
+  @Test
+  void the_replica_manager_is_told_the_operators_language() {
+    operator.speaking("es").put(PATH, "{'key':'" + KEY + "'}");
+
+    assertThat(asked().language()).isEqualTo("es");
+  }
+
+  @Test
   void stripe_gets_a_webhook_only_for_an_https_address_and_a_stand_in_for_any() {
     operator.put("/v1/settings", "{'publicUrl':'http://shop.example'}");
     paste(KEY);

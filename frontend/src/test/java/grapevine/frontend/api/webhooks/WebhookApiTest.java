@@ -220,6 +220,8 @@ class WebhookApiTest {
     HttpAnswer refused = owner.post(ALL, wanted(plain, ""));
     assertThat(refused.refusal()).isEqualTo("400 FIELD_INVALID");
     assertThat(refused.text("detail")).contains("ask an operator to allow 10.0.0.5:8080");
+    assertThat(owner.speaking("es").post(ALL, wanted("http://till.example", "")).text("detail"))
+        .isEqualTo("Usa https o pide a un operador que permita till.example:80.");
 
     Person operator = takeaway.operator();
     assertThat(

@@ -1,41 +1,67 @@
 package grapevine.serve.problems;
 
 import grapevine.common.region.Phrase;
+import grapevine.common.time.HostClock;
 import grapevine.ordering.mail.MailSender.Outcome;
 import grapevine.ordering.mail.MailSender.Status;
+import grapevine.serve.host.RetryTimer;
+import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Remembers that the mail server has refused this machine's last email. A server may accept the
  * login and still refuse each email, for example for its sender, so only an email that gets through
- * shows that this has ended. One thread changes it; any may read it.
+ * shows that this has ended. A machine that has no other email to send therefore sends a test. One
+ * thread changes it; any may read it.
  */
+@NullMarked
 final class MailRefusal {
+  /** Longer than an alert waits, because a server may take the test and refuse all other email. */
+  private static final Duration TEST_PAUSE_MIN = Duration.ofMinutes(2);
+
+  private static final Duration TEST_PAUSE_MAX = Duration.ofMinutes(30);
+
+  private final RetryTimer retry;
   private volatile Optional<Phrase> note = Optional.empty();
-  private boolean wasFailingElsewhere;
+
+  MailRefusal(HostClock clock) {
+    retry = new RetryTimer(clock, TEST_PAUSE_MIN, TEST_PAUSE_MAX);
+  }
 
   Optional<Phrase> note() {
     return note;
   }
 
   /**
-   * A refusal does not count while another machine reports failing mail. This machine then sends
-   * the alerts in its place, and may send nothing afterwards, so its refusal would never end.
-   *
-   * @param last the outcome of the newest email since the last call
+   * @param last the outcome of the newest real email since the last call
    */
-  void look(Optional<Outcome> last, boolean isFailingElsewhere) {
-    boolean isKnown = isFailingElsewhere || wasFailingElsewhere;
-    wasFailingElsewhere = isFailingElsewhere;
-    Status ending = last.map(Outcome::ending).orElse(Status.NOT_NOW);
-    if (ending == Status.TAKEN || ending == Status.NO_MAILBOX) {
+  void look(Optional<Outcome> last) {
+    if (last.filter(MailRefusal::isSenderAccepted).isPresent()) {
       forget();
-    } else if (ending == Status.REFUSED && !isKnown) {
+    } else if (last.filter(outcome -> outcome.ending() == Status.REFUSED).isPresent()) {
       note = last.map(Outcome::phrase);
+      retry.failed();
+    }
+  }
+
+  /** A test that passes does not shorten the pauses, so a refusal that returns brings few tests. */
+  void testIfDue(Supplier<Outcome> test) {
+    if (note.isPresent() && retry.isDue()) {
+      retry.failed();
+      if (isSenderAccepted(test.get())) {
+        note = Optional.empty();
+      }
     }
   }
 
   void forget() {
     note = Optional.empty();
+    retry.reset();
+  }
+
+  private static boolean isSenderAccepted(Outcome outcome) {
+    return outcome.ending() == Status.TAKEN || outcome.ending() == Status.NO_MAILBOX;
   }
 }

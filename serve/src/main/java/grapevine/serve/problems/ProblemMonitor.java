@@ -131,7 +131,7 @@ public final class ProblemMonitor {
         PAUSE,
         PAUSE,
         () -> {
-          services.look(peers.stream().anyMatch(peer -> peer.report.hasFailingMail()));
+          services.look();
           clockCheck.look();
         });
   }

@@ -1,6 +1,8 @@
 package grapevine.serve.problems;
 
+import grapevine.common.region.Language;
 import grapevine.common.region.Phrase;
+import grapevine.common.region.Translator;
 import grapevine.common.time.HostClock;
 import grapevine.ordering.accounts.FactReader;
 import grapevine.ordering.cluster.Settings;
@@ -20,12 +22,13 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Supplier;
 
 /**
  * Tries the mail server and Stripe without sending or charging anything: after a start, after a
- * change, after a real call has failed, and otherwise once an hour. One thread calls {@link #look};
- * any may read the problems.
+ * change, after a real call has failed, and otherwise once an hour. Only a {@link MailRefusal} is
+ * tested with an email. One thread calls {@link #look}; any may read the problems.
  */
 final class ServiceChecks {
   private static final Duration HEALTHY_PAUSE = Duration.ofHours(1);
@@ -36,7 +39,7 @@ final class ServiceChecks {
   private final String machine;
   private final Check mail;
   private final Check stripe;
-  private final MailRefusal mailRefusal = new MailRefusal();
+  private final MailRefusal mailRefusal;
 
   private final class Check {
     private final RetryTimer retry =
@@ -70,18 +73,13 @@ final class ServiceChecks {
     clock = replica.scheduler().clock();
     mail = new Check();
     stripe = new Check();
+    mailRefusal = new MailRefusal(clock);
   }
 
-  /**
-   * @param isMailFailingElsewhere whether another machine reports that
-   */
-  void look(boolean isMailFailingElsewhere) {
+  void look() {
     Settings settings = states.newest(state -> new FactReader(state, false).settings());
     Connections connections = states.newest(Connections::in);
-    lookAtMail(
-        Arrays.asList(settings.mailFrom(), connections.mailServer()),
-        settings,
-        isMailFailingElsewhere);
+    lookAtMail(Arrays.asList(settings.mailFrom(), connections.mailServer()), settings);
     boolean isPaying = Boolean.TRUE.equals(settings.onlinePayments());
     stripe.look(
         List.of(isPaying, connections.stripeRevision()),
@@ -111,10 +109,10 @@ final class ServiceChecks {
     return found;
   }
 
-  private void lookAtMail(List<?> chosen, Settings settings, boolean isFailingElsewhere) {
+  private void lookAtMail(List<?> chosen, Settings settings) {
     Optional<MailSender.Outcome> last = services.takeLastMail();
-    mailRefusal.look(last, isFailingElsewhere);
-    if (mail.hasChanged(chosen)) {
+    mailRefusal.look(last);
+    if (mail.hasChanged(chosen) || !settings.sendsMail()) {
       mailRefusal.forget();
     }
     boolean isSuspect =
@@ -126,7 +124,27 @@ final class ServiceChecks {
     if (mail.failure.isPresent()) {
       // The failed login explains the refusal, and the next good one ends both.
       mailRefusal.forget();
+    } else if (settings.sendsMail()) {
+      mailRefusal.testIfDue(() -> services.mail(states).send(testMail(settings)));
     }
+  }
+
+  /** It goes to the shop's own address. It is a whole email, as some servers refuse only then. */
+  private Mail testMail(Settings settings) {
+    Translator translator = new Translator(settings.region(), Language.of(settings.region()));
+    return new Mail(
+        "check_" + UUID.randomUUID(),
+        clock.millis(),
+        settings.mailFrom(),
+        "Grapevine",
+        settings.mailFrom(),
+        null,
+        translator.text("A test of the mail server"),
+        translator.text(
+            "The mail server had refused an email from {{machine}}, so Grapevine sent this test to the shop's own address. The server has accepted it.",
+            Map.of("machine", machine)),
+        null,
+        translator.language().tag());
   }
 
   private Optional<Phrase> logIn(String from) {

@@ -1,5 +1,6 @@
 package grapevine.menus;
 
+import grapevine.common.Placeholders;
 import grapevine.common.region.Language;
 import grapevine.common.region.Region;
 import grapevine.common.region.Translator;
@@ -14,8 +15,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -28,8 +27,6 @@ final class ImportCollector {
       return Arrays.asList(dish.section(), dish.name());
     }
   }
-
-  private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\{(\\w+)}}");
 
   final Region region;
   final Currencies currencies;
@@ -145,9 +142,9 @@ final class ImportCollector {
    */
   String text(String key, Object... values) {
     Map<String, String> named = new HashMap<>();
-    Matcher placeholder = PLACEHOLDER.matcher(key);
-    for (int i = 0; placeholder.find(); i++) {
-      named.put(placeholder.group(1), String.valueOf(values[i]));
+    List<String> names = Placeholders.names(key);
+    for (int i = 0; i < names.size(); i++) {
+      named.put(names.get(i), String.valueOf(values[i]));
     }
     return ownerTranslator.text(key, named);
   }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.ibm.icu.text.PluralRules;
 import com.ibm.icu.util.ULocale;
+import grapevine.common.Placeholders;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -15,7 +16,6 @@ import org.junit.jupiter.api.Test;
 /** The catalogues agree with each other, and with the code that uses them. */
 class CatalogueTest {
   private static final String JAVA_STRING = "\"([^\"\\\\\\n]*+(?:\\\\.[^\"\\\\\\n]*+)*+)\"";
-  private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\{(\\w+)}}");
 
   private static final Set<String> KEYS =
       Language.english().texts().keySet().stream()
@@ -85,10 +85,7 @@ class CatalogueTest {
   /** A plural form may spell out its number, or leave it out. */
   private static Set<String> placeholders(String key, String text) {
     boolean isPlural = !Language.withoutPluralForm(key).equals(key);
-    return PLACEHOLDER
-        .matcher(text)
-        .results()
-        .map(found -> found.group(1))
+    return Placeholders.names(text).stream()
         .filter(name -> !isPlural || !name.equals("count"))
         .collect(Collectors.toSet());
   }

@@ -6,8 +6,6 @@ import {answerOf, button, confirmed, field, h, setText, submitted} from '../shar
 import {inCash, money} from '../shared/format.js';
 import {region, t} from '../shared/i18n.js';
 
-const SUGGESTED_MAX = 6;
-
 /**
  * The sums that people hand over for an amount: the next multiples of the usual banknotes.
  *
@@ -16,7 +14,7 @@ const SUGGESTED_MAX = 6;
 function likelySums(duePence) {
   const unit = 10 ** Math.max(region.currencyDigits, String(duePence).length - 2);
   const sums = [1, 5, 10, 20, 50, 100].map(note => Math.ceil(duePence / (note * unit)) * note * unit);
-  return [...new Set(sums)].filter(pence => pence > duePence).slice(0, SUGGESTED_MAX);
+  return [...new Set(sums)].filter(pence => pence > duePence);
 }
 
 /**

@@ -12,6 +12,9 @@ export const {language} = page;
 /** For Intl: the reader's language with the region's country, such as nl-NL. */
 export const {locale} = page;
 
+/** The words by which a size is known, in all languages: {amount, sizeWords, asking} of DishSizeDetector.java. */
+export const {sizes} = page;
+
 const texts = new Map(Object.entries(page.texts));
 const plurals = new Intl.PluralRules(locale);
 

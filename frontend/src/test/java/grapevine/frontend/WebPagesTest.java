@@ -174,6 +174,15 @@ class WebPagesTest {
     assertThat(english.path("texts").has("Tip")).isFalse();
   }
 
+  @Test
+  void a_page_carries_the_words_for_sizes() throws IOException {
+    JsonNode sizes = localeOf("/", BROWSER).path("sizes");
+
+    assertThat("mittel").matches(sizes.path("amount").asText());
+    assertThat(sizes.path("sizeWords")).map(JsonNode::asText).contains("taille");
+    assertThat(sizes.path("asking")).map(JsonNode::asText).contains("choose");
+  }
+
   @ParameterizedTest
   @CsvSource({"/, 503", "/office, 503", "/cluster, 200"})
   void only_the_cluster_page_is_served_before_the_region_is_known(String path, int status)

@@ -2,6 +2,7 @@ package grapevine.menus;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.common.Json;
+import grapevine.common.SizeWords;
 import java.text.Normalizer;
 import java.util.Collection;
 import java.util.Comparator;
@@ -11,6 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * One section of {@code words.json}: the words that menu files use, listed by their meaning. All
@@ -31,10 +33,16 @@ final class MenuWords {
 
   MenuWords(String section) {
     for (Map.Entry<String, JsonNode> entry : FILE.required(section).properties()) {
-      List<String> words = List.of(entry.getValue().asText().split(", ", -1));
-      byMeaning.put(entry.getKey(), words);
-      words.forEach(word -> meanings.put(key(word), entry.getKey()));
+      add(entry.getKey(), List.of(entry.getValue().asText().split(", ", -1)));
     }
+  }
+
+  /** The words beside a price. The file has only those sizes that {@link SizeWords} lacks. */
+  static MenuWords besidePrice() {
+    MenuWords words = new MenuWords("besidePrice");
+    words.add("size", SizeWords.ORIGINAL);
+    words.add("size", SizeWords.FURTHER);
+    return words;
   }
 
   /** In the file's order; empty if the section has no such meaning. */
@@ -81,6 +89,11 @@ final class MenuWords {
   /** In lower case, with full-width letters, digits and signs as plain ones. */
   static String narrow(String text) {
     return Normalizer.normalize(text, Normalizer.Form.NFKC).toLowerCase(Locale.ROOT);
+  }
+
+  private void add(String meaning, List<String> more) {
+    byMeaning.put(meaning, Stream.concat(words(meaning).stream(), more.stream()).toList());
+    more.forEach(word -> meanings.put(key(word), meaning));
   }
 
   private static String key(String word) {

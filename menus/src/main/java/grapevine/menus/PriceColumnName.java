@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 /** Parses the name of a price column, such as "Price (€)", "Large price" or "12oz". */
 final class PriceColumnName {
   /** Sizes, and fillers that change nothing about a price. */
-  private static final MenuWords WORDS = new MenuWords("besidePrice");
+  private static final MenuWords WORDS = MenuWords.besidePrice();
 
   /**
    * A column of prices in a menu table.

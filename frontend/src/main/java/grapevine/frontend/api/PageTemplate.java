@@ -11,6 +11,7 @@ import grapevine.common.region.Language;
 import grapevine.common.region.Region;
 import grapevine.common.region.Translator;
 import grapevine.frontend.http.ApiRequest;
+import grapevine.ordering.restaurants.DishSizeDetector;
 import java.io.StringReader;
 import java.io.StringWriter;
 import java.util.List;
@@ -113,6 +114,7 @@ public final class PageTemplate {
     region.put("browserTimeZone", translator.region().timeZoneForBrowsers());
     ObjectNode page = catalogue(translator);
     page.set("region", region);
+    page.set("sizes", Json.mapper().valueToTree(DishSizeDetector.VOCABULARY));
     return scriptData(page);
   }
 

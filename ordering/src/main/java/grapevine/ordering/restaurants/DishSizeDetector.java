@@ -1,9 +1,9 @@
 package grapevine.ordering.restaurants;
 
+import grapevine.common.SizeWords;
 import grapevine.ordering.text.SearchWords;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -14,28 +14,38 @@ import java.util.regex.Pattern;
 public final class DishSizeDetector {
   private static final Pattern AMOUNT =
       Pattern.compile(
-          "(extra |x)?(small|medium|large|regular|standard|single|double|half|full|whole|mini|kids"
-              + "|pint|half pint|glass|bottle|can|mug|cup|bowl|plate|portion|slice)"
+          "(extra |x)?("
+              + String.join("|", SizeWords.ORIGINAL)
+              + "|half pint|plate|portion)"
               + "|\\d+([.,]\\d+)?\\s?(\"|''|in|inch|inches|cm|ml|cl|l|g|kg|oz|pieces|pcs)");
 
-  /** French, German, Dutch, Spanish, Italian and Japanese. No word may name a food in another. */
-  private static final String FOREIGN_AMOUNT =
-      "junior|senior|sénior|m[eé]ga|maxi|normale?|normaal|petite?|moyen(ne)?|grande?|géante?"
-          + "|familiale?|demie?|simple|triple|verre|bouteille|taille|klein|mittel|gro(ß|ss)|familie"
-          + "|glas|flasche|middel|groot|fles|[0-9]+ ?(pièces|stück|stuks|piezas)|pequeñ[oa]|median[oa]|medi[oa]|enter[oa]"
-          + "|familiar|ración|tapa|copa|botella|piccol[oa]|[小中大並]|[小並大特]盛り?|[sml]サイズ";
+  /** Also with the words that mean something else over a column of a menu file, such as gross. */
+  private static final String ANY_AMOUNT =
+      String.join(
+          "|",
+          AMOUNT.pattern(),
+          String.join("|", SizeWords.FURTHER),
+          "big|family|size|simple|taille|gross|[0-9]+ ?(pièces|stück|stuks|piezas)");
 
   /** Whole words only, so that no part of a food's name passes for an amount. */
   private static final Pattern AMOUNT_IN_NAME =
-      Pattern.compile(
-          "(?<![\\p{L}\\d])(%s|s|m|l|xx?l|big|family|size|%s)(?![\\p{L}\\d])"
-              .formatted(AMOUNT.pattern(), FOREIGN_AMOUNT));
+      Pattern.compile("(?<![\\p{L}\\d])(" + ANY_AMOUNT + ")(?![\\p{L}\\d])");
 
   private static final Pattern BETWEEN_AMOUNTS = Pattern.compile("[\\s(),/-]*");
-  private static final Set<String> SIZE_WORDS =
-      Set.of(
+  private static final List<String> SIZE_WORDS =
+      List.of(
           "size", "sizes", "portion", "portions", "taille", "grosse", "maat", "formaat", "tamano");
-  private static final Set<String> ASKING = Set.of("choose", "select", "pick", "a", "your", "of");
+  private static final List<String> ASKING = List.of("choose", "select", "pick", "a", "your", "of");
+
+  /** The words for {@code customer-sizes.js}, which applies the same rules in the browser. */
+  public static final Vocabulary VOCABULARY = new Vocabulary(ANY_AMOUNT, SIZE_WORDS, ASKING);
+
+  /**
+   * The words by which a size is known.
+   *
+   * @param amount a regular expression that means the same in Java and in JavaScript
+   */
+  public record Vocabulary(String amount, List<String> sizeWords, List<String> asking) {}
 
   private DishSizeDetector() {}
 

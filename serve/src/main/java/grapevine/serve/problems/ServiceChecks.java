@@ -1,7 +1,8 @@
 package grapevine.serve.problems;
 
+import grapevine.common.region.Language;
 import grapevine.common.region.Phrase;
-import grapevine.common.region.PhraseParser;
+import grapevine.common.region.Translator;
 import grapevine.common.time.HostClock;
 import grapevine.ordering.accounts.FactReader;
 import grapevine.ordering.cluster.Settings;
@@ -21,12 +22,13 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Supplier;
 
 /**
  * Tries the mail server and Stripe without sending or charging anything: after a start, after a
- * change, after a real call has failed, and otherwise once an hour. One thread calls {@link #look};
- * any may read the problems.
+ * change, after a real call has failed, and otherwise once an hour. Only a {@link MailRefusal} is
+ * tested with an email. One thread calls {@link #look}; any may read the problems.
  */
 final class ServiceChecks {
   private static final Duration HEALTHY_PAUSE = Duration.ofHours(1);
@@ -37,20 +39,20 @@ final class ServiceChecks {
   private final String machine;
   private final Check mail;
   private final Check stripe;
-  private final MailRefusal mailRefusal = new MailRefusal();
+  private final MailRefusal mailRefusal;
 
   private final class Check {
     private final RetryTimer retry =
         new RetryTimer(clock, Duration.ofSeconds(20), Duration.ofMinutes(10));
     private List<?> settings = List.of();
     private long triedNanos;
-    private volatile Optional<String> failure = Optional.empty();
+    private volatile Optional<Phrase> failure = Optional.empty();
 
     boolean hasChanged(List<?> now) {
       return !now.equals(settings);
     }
 
-    void look(List<?> now, boolean isSuspect, Supplier<Optional<String>> attempt) {
+    void look(List<?> now, boolean isSuspect, Supplier<Optional<Phrase>> attempt) {
       boolean isDue =
           failure.isPresent()
               ? retry.isDue()
@@ -71,18 +73,13 @@ final class ServiceChecks {
     clock = replica.scheduler().clock();
     mail = new Check();
     stripe = new Check();
+    mailRefusal = new MailRefusal(clock);
   }
 
-  /**
-   * @param isMailFailingElsewhere whether another machine reports that
-   */
-  void look(boolean isMailFailingElsewhere) {
+  void look() {
     Settings settings = states.newest(state -> new FactReader(state, false).settings());
     Connections connections = states.newest(Connections::in);
-    lookAtMail(
-        Arrays.asList(settings.mailFrom(), connections.mailServer()),
-        settings,
-        isMailFailingElsewhere);
+    lookAtMail(Arrays.asList(settings.mailFrom(), connections.mailServer()), settings);
     boolean isPaying = Boolean.TRUE.equals(settings.onlinePayments());
     stripe.look(
         List.of(isPaying, connections.stripeRevision()),
@@ -99,7 +96,7 @@ final class ServiceChecks {
                 found.add(
                     Problem.Code.MAIL_FAILING.serious(
                         Phrase.of("{{machine}} cannot send email.", Map.of("machine", machine))
-                            .then(PhraseParser.parse(cause)),
+                            .then(cause),
                         "Check the mail server in the office, under Settings, Email, and send a test email.")));
     stripe.failure.ifPresent(
         cause ->
@@ -107,15 +104,15 @@ final class ServiceChecks {
                 Problem.Code.STRIPE_FAILING.serious(
                     Phrase.of(
                             "{{machine}} cannot take online payments.", Map.of("machine", machine))
-                        .then(PhraseParser.parse(cause)),
+                        .then(cause),
                     "Test the connection in the office, under Settings, Stripe.")));
     return found;
   }
 
-  private void lookAtMail(List<?> chosen, Settings settings, boolean isFailingElsewhere) {
+  private void lookAtMail(List<?> chosen, Settings settings) {
     Optional<MailSender.Outcome> last = services.takeLastMail();
-    mailRefusal.look(last, isFailingElsewhere);
-    if (mail.hasChanged(chosen)) {
+    mailRefusal.look(last);
+    if (mail.hasChanged(chosen) || !settings.sendsMail()) {
       mailRefusal.forget();
     }
     boolean isSuspect =
@@ -127,10 +124,30 @@ final class ServiceChecks {
     if (mail.failure.isPresent()) {
       // The failed login explains the refusal, and the next good one ends both.
       mailRefusal.forget();
+    } else if (settings.sendsMail()) {
+      mailRefusal.testIfDue(() -> services.mail(states).send(testMail(settings)));
     }
   }
 
-  private Optional<String> logIn(String from) {
+  /** It goes to the shop's own address. It is a whole email, as some servers refuse only then. */
+  private Mail testMail(Settings settings) {
+    Translator translator = new Translator(settings.region(), Language.of(settings.region()));
+    return new Mail(
+        "check_" + UUID.randomUUID(),
+        clock.millis(),
+        settings.mailFrom(),
+        "Grapevine",
+        settings.mailFrom(),
+        null,
+        translator.text("A test of the mail server"),
+        translator.text(
+            "The mail server had refused an email from {{machine}}, so Grapevine sent this test to the shop's own address. The server has accepted it.",
+            Map.of("machine", machine)),
+        null,
+        translator.language().tag());
+  }
+
+  private Optional<Phrase> logIn(String from) {
     Mail unsent =
         new Mail("check", clock.millis(), from, "Grapevine", from, null, "Check", "", null, "en");
     MailSender sender = services.mail(states);
@@ -139,19 +156,19 @@ final class ServiceChecks {
         sender instanceof SmtpSender server ? server.logIn(unsent) : sender.send(unsent);
     return outcome.ending() == MailSender.Status.TAKEN
         ? Optional.empty()
-        : Optional.of(outcome.note());
+        : Optional.of(outcome.phrase());
   }
 
-  private Optional<String> askStripe() {
+  private Optional<Phrase> askStripe() {
     Optional<PaymentProvider> provider = services.payments(states);
     if (provider.isEmpty()) {
-      return Optional.of("It has no Stripe key that it can use.");
+      return Optional.of(Phrase.of("It has no Stripe key that it can use."));
     }
     try {
       provider.get().list("", ProviderListPage.Kind.DISPUTES, clock.millis(), null);
       return Optional.empty();
     } catch (PaymentProvider.Failure e) {
-      return Optional.of(String.valueOf(e.getMessage()));
+      return Optional.of(e.phrase());
     }
   }
 }

@@ -156,12 +156,8 @@ final class OfficeService {
     if (url.isEmpty()) {
       return null;
     }
-    Optional<String> refusal =
-        OutboundDestination.ofUrl(url)
-            .refusal(read(state -> WebhookStorageSchema.in(state).exceptions()));
-    if (refusal.isPresent()) {
-      throw new IllegalArgumentException(refusal.get());
-    }
+    OutboundDestination.ofUrl(url)
+        .requireAllowed(read(state -> WebhookStorageSchema.in(state).exceptions()));
     return url;
   }
 

@@ -89,7 +89,7 @@ public final class FakeReplicaPort implements AutoCloseable {
         });
   }
 
-  /** Method, path, credential and body of each request. */
+  /** Method, path with query, credential and body of each request. */
   public List<String> asked() {
     return asked;
   }
@@ -100,7 +100,7 @@ public final class FakeReplicaPort implements AutoCloseable {
     asked.add(
         exchange.getRequestMethod()
             + " "
-            + path
+            + exchange.getRequestURI()
             + " "
             + exchange.getRequestHeaders().getFirst("Authorization")
             + " "

@@ -11,7 +11,6 @@ import org.jspecify.annotations.Nullable;
  * @param events null if no webhook is wanted
  * @param revision the {@link Connections#stripeRevision} that the operator has seen
  * @param by the operator's account; null for the cluster's credential
- * @param language the tag of the operator's language, for the warning or the refusal
  */
 public record StripeChange(
     Kind kind,
@@ -19,9 +18,14 @@ public record StripeChange(
     @Nullable Events events,
     boolean abandonsOpenPayments,
     long revision,
-    @Nullable String by,
-    String language) {
+    @Nullable String by) {
   public static final String PATH = "/internal/stripe";
+
+  /**
+   * The query parameter with the operator's language. It is no field, because release 0.4.0 refuses
+   * a field that it does not know.
+   */
+  public static final String LANGUAGE = "language";
 
   public enum Kind {
     CONNECT,

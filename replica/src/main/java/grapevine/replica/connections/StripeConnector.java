@@ -71,8 +71,8 @@ public final class StripeConnector {
       return new Refused(409, "STRIPE_FAILED", detail);
     }
 
-    public HttpProblemDetails problem(StripeChange change) {
-      return HttpProblemDetails.of(status, code, detail.in(languageOf(change)));
+    public HttpProblemDetails problem(Language language) {
+      return HttpProblemDetails.of(status, code, detail.in(language));
     }
   }
 
@@ -90,7 +90,8 @@ public final class StripeConnector {
     updates = new InternalUpdateSubmitter(queue);
   }
 
-  public StripeChange.Done carryOut(StripeChange change) throws Refused, InterruptedException {
+  public StripeChange.Done carryOut(StripeChange change, Language language)
+      throws Refused, InterruptedException {
     if (!running.tryLock()) {
       throw new Refused(
           503, "OVERLOADED", Phrase.of("Stripe is being set up just now. Try again soon."));
@@ -106,8 +107,7 @@ public final class StripeConnector {
               ? remove(change, before)
               : connect(change, before);
       return new StripeChange.Done(
-          before.stripeRevision() + 1,
-          warning.map(text -> text.in(languageOf(change))).orElse(null));
+          before.stripeRevision() + 1, warning.map(text -> text.in(language)).orElse(null));
     } finally {
       running.unlock();
     }
@@ -233,9 +233,5 @@ public final class StripeConnector {
 
   private static Refused paymentsOpen(int count, String text) {
     return new Refused(409, "PAYMENTS_OPEN", Phrase.of(text, Map.of("number", count)));
-  }
-
-  private static Language languageOf(StripeChange change) {
-    return Language.find(change.language()).orElseGet(Language::english);
   }
 }

@@ -1,11 +1,13 @@
 package grapevine.replica.endpoint;
 
 import grapevine.common.Json;
+import grapevine.common.region.Language;
 import grapevine.common.release.ClusterFeatureLevel;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.connections.ConnectionOptions;
 import grapevine.ordering.connections.StripeChange;
 import grapevine.replica.connections.StripeConnector;
+import org.eclipse.jetty.server.Request;
 import org.jspecify.annotations.NullMarked;
 
 /** Serves the office's pages for mail and Stripe, on behalf of a front end. */
@@ -17,11 +19,12 @@ public record ConnectionEndpoint(
       exchange.refuse(503, "UPGRADE_UNDER_WAY", "The cluster is being upgraded. Try again later.");
       return;
     }
-    StripeChange change = Json.read(body, StripeChange.class);
+    String tag = Request.extractQueryParameters(exchange.request()).getValue(StripeChange.LANGUAGE);
+    Language language = Language.find(tag).orElseGet(Language::english);
     try {
-      exchange.give(stripe.carryOut(change));
+      exchange.give(stripe.carryOut(Json.read(body, StripeChange.class), language));
     } catch (StripeConnector.Refused refused) {
-      refused.problem(change).write(exchange.response(), exchange.callback());
+      refused.problem(language).write(exchange.response(), exchange.callback());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       exchange.refuse(504, "OUTCOME_UNKNOWN", "The replica manager is stopping. Try again.");

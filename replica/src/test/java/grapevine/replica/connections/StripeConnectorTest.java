@@ -3,6 +3,7 @@ package grapevine.replica.connections;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import grapevine.common.region.Language;
 import grapevine.common.security.SecretBox;
 import grapevine.common.time.VirtualTime;
 import grapevine.ordering.connections.StripeChange;
@@ -37,13 +38,14 @@ class StripeConnectorTest {
             "No se puede usar esta clave: se guardó con otra clave del clúster, así que pégala de nuevo.");
   }
 
-  private String refusalOfUnreadableKey(String language) {
+  private String refusalOfUnreadableKey(String tag) {
+    Language language = Language.find(tag).orElseThrow();
     SecretBox.Sealed key =
         TestCluster.KEY.secretBox().seal(StripeConnection.SECRET_PURPOSE, "sk_test_a");
-    StripeChange change =
-        new StripeChange(StripeChange.Kind.CONNECT, key, null, false, 0, null, language);
-    return catchThrowableOfType(StripeConnector.Refused.class, () -> connector.carryOut(change))
-        .problem(change)
+    StripeChange change = new StripeChange(StripeChange.Kind.CONNECT, key, null, false, 0, null);
+    return catchThrowableOfType(
+            StripeConnector.Refused.class, () -> connector.carryOut(change, language))
+        .problem(language)
         .detail();
   }
 }

@@ -3,6 +3,7 @@ package grapevine.frontend.api.connections;
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.common.Json;
 import grapevine.common.kitchen.Side;
+import grapevine.common.region.Language;
 import grapevine.common.region.Phrase;
 import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.ApiCallContext;
@@ -75,12 +76,14 @@ record ConnectionClient(OperatorPermissions operators, FrontEndLoop loop, LiveVi
   }
 
   /** The members are asked in turn, as long as they refuse without having changed anything. */
-  CompletableFuture<StripeChange.Done> change(StripeChange change, List<Member> members) {
+  CompletableFuture<StripeChange.Done> change(
+      StripeChange change, Language language, List<Member> members) {
     if (members.isEmpty()) {
       throw ProblemCode.NO_REPLICA_AVAILABLE.refused();
     }
+    String path = StripeChange.PATH + "?" + StripeChange.LANGUAGE + "=" + language.tag();
     return feed.port()
-        .put(feed.urlOf(members.get(0).name()), StripeChange.PATH, Json.bytes(change), CHANGE_MAX)
+        .put(feed.urlOf(members.get(0).name()), path, Json.bytes(change), CHANGE_MAX)
         .exceptionally(
             failure -> {
               throw ReplicaHttpClient.isUnreached(failure)
@@ -91,7 +94,7 @@ record ConnectionClient(OperatorPermissions operators, FrontEndLoop loop, LiveVi
         .thenCompose(
             answer ->
                 answer.status() == 503 && members.size() > 1
-                    ? change(change, members.subList(1, members.size()))
+                    ? change(change, language, members.subList(1, members.size()))
                     : CompletableFuture.completedFuture(done(answer)));
   }
 

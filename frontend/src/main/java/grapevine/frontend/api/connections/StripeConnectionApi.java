@@ -85,8 +85,8 @@ record StripeConnectionApi(
                             before.events().orElse(null),
                             abandons,
                             before.stored().stripeRevision(),
-                            PrivilegedActionAuditor.by(call),
-                            call.request().language().tag()),
+                            PrivilegedActionAuditor.by(call)),
+                        call.request().language(),
                         before.members())
                     .thenCompose(done -> reply(call, before, done, LOOKS_MAX)));
   }

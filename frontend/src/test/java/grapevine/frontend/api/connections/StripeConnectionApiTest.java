@@ -81,10 +81,14 @@ class StripeConnectionApiTest {
   }
 
   @Test
-  void the_replica_manager_is_told_the_operators_language() {
+  void the_replica_manager_is_told_the_operators_language_in_a_way_that_older_ones_ignore() {
     operator.speaking("es").put(PATH, "{'key':'" + KEY + "'}");
 
-    assertThat(asked().language()).isEqualTo("es");
+    assertThat(port.asked())
+        .last()
+        .asString()
+        .startsWith("PUT /internal/stripe?language=es ")
+        .doesNotContain("\"language\"");
   }
 
   @Test

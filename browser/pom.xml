@@ -7,7 +7,7 @@
   <name>Grapevine browser</name>
   <description>Tests of the pages in a real browser; built with -Pbrowser only</description>
   <!-- The tests wait most of the time, so two of them share the machine well. -->
-  <properties><skipTests>true</skipTests><test.tags/><test.jvms>2</test.jvms></properties>
+  <properties><skipTests>true</skipTests><test.tags/><test.jvms>3</test.jvms></properties>
   <dependencies>
     <dependency><groupId>grapevine</groupId><artifactId>replica</artifactId><scope>test</scope></dependency>
     <dependency><groupId>grapevine</groupId><artifactId>frontend</artifactId><scope>test</scope></dependency>
@@ -25,6 +25,13 @@
     <dependency><groupId>com.icegreen</groupId><artifactId>greenmail</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
   </dependencies>
+  <build>
+    <plugins>
+      <!-- These two record times and pictures, and run only when -Dtest names them. -->
+      <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId>
+        <configuration><excludes><exclude>**/FirstDishesTest.java</exclude><exclude>**/MovingPictureTest.java</exclude></excludes></configuration></plugin>
+    </plugins>
+  </build>
   <profiles>
     <!-- The profile "lint" alone only compiles the tests, which needs no browser. -->
     <profile>

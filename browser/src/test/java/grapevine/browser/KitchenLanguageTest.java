@@ -16,7 +16,6 @@ import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -85,7 +84,6 @@ class KitchenLanguageTest {
 
   @ParameterizedTest
   @CsvSource({"en-XA, 390, 844", "en-XA, 1024, 768", "de, 1024, 768"})
-  @Tag("slow")
   void a_cook_works_through_the_board_and_takes_a_telephone_order(
       String tag, int width, int height) {
     browser.resize(new Dimension(width, height));
@@ -158,7 +156,6 @@ class KitchenLanguageTest {
 
   @ParameterizedTest
   @ValueSource(strings = {Language.PSEUDO, "de"})
-  @Tag("slow")
   void a_driver_claims_and_delivers(String tag) {
     logIn(tag, "/courier", "Kenji");
     String order = order("DELIVERY");
@@ -185,7 +182,6 @@ class KitchenLanguageTest {
   }
 
   @Test
-  @Tag("slow")
   void tickets_have_the_kitchens_language_and_the_regions_letters_money_and_clock() {
     logIn("de", "/kitchen", "Yuki");
     String order = order("DELIVERY");
@@ -238,7 +234,6 @@ class KitchenLanguageTest {
   }
 
   @Test
-  @Tag("slow")
   void the_owners_takings_have_the_readers_dates_and_tax_name() {
     String order = order("COLLECTION");
     work(order, "accept", "prepare", "ready", "collect");
@@ -253,7 +248,6 @@ class KitchenLanguageTest {
   }
 
   @Test
-  @Tag("slow")
   void a_cook_joins_and_marks_a_dish_as_sold_out() {
     String wanted = "{'purpose':'STAFF','job':'COOK','restaurantId':'" + id + "'}";
     String secret = send("POST", "/v1/links", wanted, owner).path("secret").asText();
@@ -279,7 +273,6 @@ class KitchenLanguageTest {
   }
 
   @Test
-  @Tag("slow")
   void a_receipt_names_the_tax_in_the_readers_language_and_fits_a_phone() {
     atShop(
         "PUT",

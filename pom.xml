@@ -33,8 +33,10 @@
     <maven.compiler.release>17</maven.compiler.release>
     <test.tags>!slow</test.tags>
     <test.jvms>1</test.jvms>
-    <!-- Most tests are over before the JVM's second compiler pays off. -->
-    <test.compilers>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m</test.compilers>
+    <!-- Only Linux knows the option for huge pages. -->
+    <test.memory>-XX:+UseSerialGC -XX:MetaspaceSize=200m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</test.memory>
+    <!-- Most tests are over before the JVM's second compiler pays off. Each JVM, and each mutant, would verify the same classes again. -->
+    <test.compilers>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.compilers>
     <!-- For the few tests that run for minutes. With its usual inlining, the second compiler would be busy for most of that time. -->
     <test.compilers.long>-XX:InlineSmallCode=500 -XX:FreqInlineSize=100</test.compilers.long>
     <argLine/>
@@ -228,7 +230,7 @@
           <redirectTestOutputToFile>true</redirectTestOutputToFile>
           <!-- Test classes with clusters mostly wait: several run at a time, each in a JVM of its own. -->
           <forkCount>${test.jvms}</forkCount>
-          <argLine>-XX:+UseSerialGC -XX:MetaspaceSize=200m ${test.compilers} ${argLine}</argLine>
+          <argLine>${test.memory} ${test.compilers} ${argLine}</argLine>
         </configuration></plugin>
       <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-enforcer-plugin</artifactId><version>3.6.3</version>
         <executions>
@@ -246,12 +248,11 @@
               </rules>
             </configuration></execution>
         </executions></plugin>
-      <!-- ./mvnw spotless:apply writes the format that -Plint checks. google-java-format 1.29 and later need Java 21. -->
+      <!-- ./mvnw spotless:apply writes the format that -Plint checks, without unused imports. google-java-format 1.29 and later need Java 21. -->
       <plugin><groupId>com.diffplug.spotless</groupId><artifactId>spotless-maven-plugin</artifactId><version>3.11.0</version>
         <configuration>
           <java>
             <googleJavaFormat><version>${google-java-format.version}</version></googleJavaFormat>
-            <removeUnusedImports/>
           </java>
         </configuration></plugin>
     </plugins>

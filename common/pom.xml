@@ -24,9 +24,9 @@
     <plugins>
       <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId>
         <executions>
-          <!-- Every module's parsers are driven with generated inputs, and its jobs in virtual time. Tests also hold ports, and search files. -->
+          <!-- Every module's parsers are driven with generated inputs, and its jobs in virtual time. Tests also hold ports, search files and start JVMs. -->
           <execution><id>fuzz</id><goals><goal>test-jar</goal></goals>
-            <configuration><includes><include>grapevine/common/ByteSearch*</include><include>grapevine/common/fuzz/*</include><include>grapevine/common/port/*</include><include>grapevine/common/time/*</include></includes><excludes><exclude>**/*Test.class</exclude></excludes></configuration></execution>
+            <configuration><includes><include>grapevine/common/ByteSearch*</include><include>grapevine/common/ShortLivedJvm*</include><include>grapevine/common/fuzz/*</include><include>grapevine/common/port/*</include><include>grapevine/common/time/*</include></includes><excludes><exclude>**/*Test.class</exclude></excludes></configuration></execution>
         </executions></plugin>
     </plugins>
   </build>

@@ -28,12 +28,15 @@
       <id>slow</id>
       <build>
         <plugins>
-          <!-- The second compiler pays off for hundreds of seeds, but not for mutants, which each load the classes again. -->
+          <!-- The second compiler pays off for hundreds of seeds, but not for mutants, which each load the classes again.
+               For the same reason, inlining much and generating classes for reflection do not pay off there. -->
           <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId>
             <executions>
-              <execution><id>default-test</id><configuration><excludes><exclude>**/SimulationTest.java</exclude></excludes></configuration></execution>
+              <execution><id>default-test</id>
+                <configuration><excludes><exclude>**/SimulationTest.java</exclude></excludes>
+                  <argLine>${test.memory} ${test.compilers} -XX:C1MaxInlineSize=12 -Dsun.reflect.inflationThreshold=2000 ${argLine}</argLine></configuration></execution>
               <execution><id>seeds</id><goals><goal>test</goal></goals>
-                <configuration><includes><include>**/SimulationTest.java</include></includes><argLine>-XX:+UseSerialGC ${test.compilers.long} ${argLine}</argLine></configuration></execution>
+                <configuration><includes><include>**/SimulationTest.java</include></includes><argLine>${test.memory} ${test.compilers.long} ${argLine}</argLine></configuration></execution>
             </executions></plugin>
         </plugins>
       </build>

@@ -21,14 +21,14 @@ class OtherEnginesTest {
   @TempDir static Path folder;
 
   @RegisterExtension
-  private static final RunningCluster cluster =
-      // WebDriver cannot set the clock of these browsers.
-      new RunningCluster(() -> folder, 1, 1).withStripe().setTimeOfDay(Instant.now());
+  private static final RunningCluster cluster = new RunningCluster(() -> folder, 1, 1).withStripe();
 
   private final String home = cluster.frontEnd(1);
 
   @BeforeAll
   static void open() {
+    // WebDriver cannot set the clock of these browsers.
+    cluster.setTimeOfDay(Instant.now());
     Workers.putAsOperator(cluster.frontEnd(1) + "/v1/settings", "{\"onlinePayments\":true}");
     Workers.owner(cluster.frontEnd(1), "Olga");
   }

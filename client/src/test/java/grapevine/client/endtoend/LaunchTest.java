@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.api.internal.RequestFailed;
 import grapevine.client.ClientMain;
 import grapevine.common.Json;
+import grapevine.common.ShortLivedJvm;
 import grapevine.frontend.FrontEndMain;
 import grapevine.launcher.LauncherMain;
 import grapevine.ordering.orders.OrderRequest;

@@ -2,6 +2,7 @@ package grapevine.client.endtoend;
 
 import static grapevine.client.endtoend.Polling.await;
 
+import grapevine.common.ShortLivedJvm;
 import grapevine.frontend.FrontEndMain;
 import grapevine.replica.ReplicaMain;
 import java.io.IOException;

@@ -4,6 +4,7 @@ import static grapevine.client.endtoend.Polling.PATIENCE;
 import static grapevine.client.endtoend.Polling.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import grapevine.common.ShortLivedJvm;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -41,6 +41,7 @@ class RealClockRuleTest {
           "OtherEnginesTest",
           // Certificates, which the JVM checks.
           "InvitationsTest",
+          "InvitedFrontEndTest",
           "JoinTest",
           "ServedCertificateTest",
           // Libraries that write or check the time of a signature.

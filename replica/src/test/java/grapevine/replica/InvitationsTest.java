@@ -8,6 +8,7 @@ import grapevine.common.release.ClusterFeatureLevel;
 import grapevine.common.release.FeatureLevel;
 import grapevine.common.security.ClusterKey;
 import grapevine.common.security.ProcessCredentials;
+import grapevine.common.time.ThreadScheduler;
 import grapevine.common.tls.CertificateClient;
 import grapevine.common.tls.CertificateIssuer;
 import grapevine.common.tls.ClusterTls;
@@ -36,7 +37,7 @@ class InvitationsTest {
 
   @Test
   void an_invited_front_end_places_orders_until_it_is_retired() throws Exception {
-    try (TestCluster cluster = new TestCluster(directory, "rm1")) {
+    try (TestCluster cluster = onRealClock().start("rm1")) {
       HostPort rm1 = cluster.address("rm1");
       ClusterKey key = invited(rm1, FE3);
       try (TestFrontEnd link = new TestFrontEnd(rm1, tls(key, FE3))) {
@@ -60,7 +61,7 @@ class InvitationsTest {
   @Test
   @Tag("slow")
   void an_invited_replica_manager_joins_and_is_shut_out_when_it_is_retired() throws Exception {
-    try (TestCluster cluster = new TestCluster(directory, "rm1", "rm3")) {
+    try (TestCluster cluster = onRealClock().start("rm1", "rm3")) {
       HostPort rm1 = cluster.address("rm1");
       ClusterKey key = invited(rm1, RM2);
       cluster.join("rm2", "rm1", key);
@@ -83,7 +84,7 @@ class InvitationsTest {
 
   @Test
   void an_unused_invitation_is_withdrawn_by_retiring_its_process() {
-    try (TestCluster cluster = new TestCluster(directory, "rm1")) {
+    try (TestCluster cluster = onRealClock().start("rm1")) {
       for (ProcessIdentity process : List.of(FE3, RM2)) {
         String code =
             Invitation.code(
@@ -104,7 +105,7 @@ class InvitationsTest {
 
   @Test
   void a_code_counts_for_its_own_cluster_and_time_only() {
-    try (TestCluster cluster = new TestCluster(directory, "rm1")) {
+    try (TestCluster cluster = onRealClock().start("rm1")) {
       HostPort rm1 = cluster.address("rm1");
       long now = System.currentTimeMillis();
       Duration hour = Duration.ofHours(1);
@@ -124,7 +125,7 @@ class InvitationsTest {
 
   @Test
   void nobody_gets_a_certificate_without_encryption_or_invitation() {
-    try (TestCluster cluster = new TestCluster(directory, "rm1")) {
+    try (TestCluster cluster = onRealClock().start("rm1")) {
       String asked = "{\"code\":null,\"publicKey\":\"\"}";
       assertThat(cluster.post("rm1", CertificateIssuer.PATH, asked).body())
           .contains("ENCRYPTION_REQUIRED");
@@ -136,7 +137,7 @@ class InvitationsTest {
   void an_older_release_in_the_cluster_rules_invitations_out() {
 
     try (TestCluster cluster =
-        new TestCluster(directory).withLevel("rm1", ClusterTls.INVITATION_LEVEL - 1).start("rm1")) {
+        onRealClock().withLevel("rm1", ClusterTls.INVITATION_LEVEL - 1).start("rm1")) {
       assertThatThrownBy(() -> invited(cluster.address("rm1"), FE3))
           .hasMessageContaining("upgrade them first");
     }
@@ -160,5 +161,10 @@ class InvitationsTest {
 
   private static ClusterTls tls(ClusterKey key, ProcessIdentity identity) {
     return new ClusterTls(key, identity, new ClusterFeatureLevel(FeatureLevel.KNOWN));
+  }
+
+  /** The cluster issues certificates, which TLS checks against the real clock. */
+  private TestCluster onRealClock() {
+    return new TestCluster(directory).withSchedulers(ThreadScheduler::new);
   }
 }

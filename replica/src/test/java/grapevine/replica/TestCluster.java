@@ -156,6 +156,12 @@ public final class TestCluster implements AutoCloseable {
     return this;
   }
 
+  /** Gives each one that starts from now on its threads and its clock. */
+  TestCluster withSchedulers(Function<String, Scheduler> byName) {
+    schedulers = byName;
+    return this;
+  }
+
   /** Starts them together, and waits until all take calls and reach each other. */
   public TestCluster start(String... names) {
     boolean isNewMajority = names.length > 2 && Files.notExists(directory.resolve(names[0]));

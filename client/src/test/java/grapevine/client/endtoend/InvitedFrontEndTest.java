@@ -8,6 +8,7 @@ import grapevine.client.ClientFixture;
 import grapevine.common.security.ClusterKey;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -25,7 +26,8 @@ class InvitedFrontEndTest {
     Path whole = Files.writeString(folder.resolve("key"), "ffeeddccbbaa99887766554433221100");
     Path own = folder.resolve("fe3.key");
     try (RunningCluster cluster = new RunningCluster(folder.resolve("data"), 2, 1)) {
-
+      // The cluster issues a certificate, which TLS checks against the real clock.
+      cluster.setTimeOfDay(Instant.now());
       Customer customer = new Customer(folder.resolve("session.json"));
       String fe1 = cluster.frontEnd(1);
       String order = customer.order(fe1, customer.basket(fe1), "one", 2);

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import grapevine.client.endtoend.ProcessCluster;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -34,9 +35,9 @@ class FridayNightTest {
   /** Nobody tells the page, or the person, that a replica manager is gone. */
   @Test
   void one_person_cooks_fifteen_orders_while_a_replica_manager_dies() throws Exception {
-
     try (ProcessCluster cluster = new ProcessCluster(folder);
         Browser browser = Browser.open(Browser.DESK)) {
+      browser.keepTimeWith(InstantSource.system());
       String home = cluster.frontEnd();
       Workers.owner(home, "Olga");
       Workers.account(home, "Ann", "CUSTOMER");

@@ -35,6 +35,7 @@ class RealClockRuleTest {
           // Real processes of serve and launch.sh.
           "BackupProcessTest",
           "BackupsPageTest",
+          "FridayNightTest",
           "KeepReleasedData",
           // Browsers.
           "Browser",

@@ -2354,7 +2354,8 @@ paths:
               deliverTo: {name: Ada, line1: 1 Stockton Road, phone: 0191 334 2000}, expectedTotalPence: 2035}
       responses:
         '200':
-          description: The order was already placed with this idempotency key. The body is the order's current state.
+          description: The order was already placed with this idempotency key. The body is the order's current state. If several tries
+            run at the same time, all of them may get this answer.
           headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
             Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'},
             Idempotent-Replayed: {$ref: '#/components/headers/Replayed'}}
@@ -2415,7 +2416,8 @@ paths:
             example: {restaurantId: vine, service: COLLECTION, lines: [{itemId: chana, quantity: 2}], deliverTo: {name: Ada, phone: 0191 334 2000}}
       responses:
         '200':
-          description: The order was already placed with this idempotency key. The body is the order's current state.
+          description: The order was already placed with this idempotency key. The body is the order's current state. If several tries
+            run at the same time, all of them may get this answer.
           headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
             Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'},
             Idempotent-Replayed: {$ref: '#/components/headers/Replayed'}}
@@ -2530,7 +2532,8 @@ paths:
             example: {restaurantId: vine, lines: [{itemId: chana, quantity: 2}], paymentMethod: CASH}
       responses:
         '200':
-          description: The order was already placed with this idempotency key. The body is the order's current state.
+          description: The order was already placed with this idempotency key. The body is the order's current state. If several tries
+            run at the same time, all of them may get this answer.
           headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
             Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'},
             Idempotent-Replayed: {$ref: '#/components/headers/Replayed'}}
@@ -5758,7 +5761,8 @@ paths:
             example: {}
       responses:
         '200':
-          description: The order was already placed with this idempotency key. The body is the order's current state.
+          description: The order was already placed with this idempotency key. The body is the order's current state. If several tries
+            run at the same time, all of them may get this answer.
           headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
             Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'},
             Idempotent-Replayed: {$ref: '#/components/headers/Replayed'}}

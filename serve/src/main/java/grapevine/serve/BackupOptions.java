@@ -51,6 +51,7 @@ final class BackupOptions {
         choose(api, dataOption);
       }
       if (kit != null) {
+        requireFolderOf(kit);
         saveKit(
             kit, api.office(OfficeCall.of(OfficeCall.Kind.KIT), OfficeService.Kit.class).text());
       }
@@ -99,6 +100,17 @@ final class BackupOptions {
         : "\nTo log in with a key, add this line to the user's .ssh/authorized_keys:\n"
             + api.office(OfficeCall.of(OfficeCall.Kind.BACKUPS), OfficeService.Backups.class)
                 .sshPublicKey();
+  }
+
+  /** Comes first, because the shop notes that the kit is saved as soon as it gives it out. */
+  private static void requireFolderOf(Path kit) {
+    Path folder = kit.toAbsolutePath().resolveSibling(".").normalize();
+    if (!Files.isDirectory(folder) || !Files.isWritable(folder)) {
+      throw new ServeFailure(
+          "Cannot write the kit into "
+              + folder
+              + ". Give --save-kit a file in a folder that exists, and that you can write to.");
+    }
   }
 
   private static void saveKit(Path file, String text) throws IOException {

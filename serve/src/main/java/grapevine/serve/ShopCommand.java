@@ -58,7 +58,10 @@ abstract class ShopCommand extends ServerCommand {
     return directory
         .settings()
         .orElseThrow(
-            () -> new ServeFailure(directory + " holds no shop. Name its directory with --data."));
+            () ->
+                new ServeFailure(
+                    directory
+                        + " holds no shop. If you have just started one there, try again in a moment. Otherwise name its directory with --data."));
   }
 
   /** What other commands need to find the directory; empty for the usual one. */

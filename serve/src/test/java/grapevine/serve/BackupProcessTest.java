@@ -62,8 +62,10 @@ class BackupProcessTest {
     signUp("Xavier");
     String erased = signUp("Zebedee");
     chooseFolder();
+    assertThat(commands.serve("--data", "shop", "--save-kit", "missing/kit.txt").awaitExit(1))
+        .contains("Cannot write the kit into");
     assertThat(commands.serve("doctor", "--data", "shop").awaitExit(0))
-        .contains("BACKUP_ON_SAME_DISK");
+        .contains("BACKUP_ON_SAME_DISK", "The last backup succeeded at");
     LocalDate earlier = LocalDate.now(ZoneId.systemDefault()).minusDays(3);
     EarlierBackups.repeatLast(folder.resolve("shop"), folder.resolve("kit.txt"), earlier);
     List<Path> beforeErasure = snapshots();

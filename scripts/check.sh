@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # Compiles, lints and tests only what a change touches. .ci/run remains the complete check.
 set -euf -o pipefail
-cd "$(dirname "${BASH_SOURCE[0]}")/.."
+caller=$PWD
+cd -P "$(dirname "${BASH_SOURCE[0]}")/.."
 
 usage() {
   cat <<'END'
@@ -13,7 +14,7 @@ changed pages, and every test that reads a changed file.
   --slow          also run these modules' slow tests
   --dry-run       print what would be checked, and stop
   --since COMMIT  check all changes since this commit (default: all that is not pushed, or else not committed)
-  FILE...         check as if these files had changed; paths begin at the project's folder
+  FILE...         check as if these files had changed
 
 Exits with 0 if all checks pass, 1 if one fails, and 2 if the arguments are wrong.
 END
@@ -32,14 +33,16 @@ main() {
     case $1 in
       --slow) tags='' ;;
       --dry-run) dry_run=true ;;
-      --since) since=$(git rev-parse --verify --quiet "${2-}^{commit}") || refuse "--since needs a commit."; shift ;;
-      --help) usage; return ;;
+      --since) since=$(git rev-parse --verify --quiet "${2-}^{commit}") || refuse "--since needs a commit, not '${2-}'."; shift ;;
+      -h | --help) usage; return ;;
       -*) refuse "There is no option $1." ;;
-      *) [ -f "$1" ] || refuse "There is no file $1 in $PWD."; files+=("${1#./}") ;;
+      *) file=$(in_project "$1") || refuse "$1 is no file of this project."; files+=("$file") ;;
     esac
     shift
   done
-  if [ ${#files[@]} -eq 0 ]; then
+  if [ ${#files[@]} -gt 0 ]; then
+    [ -z "$since" ] || refuse "Give --since or files, not both."
+  else
     since=${since:-$(git merge-base HEAD '@{upstream}' 2> /dev/null || echo HEAD)}
     while IFS= read -r file; do files+=("$file"); done \
       < <(git diff --name-only --no-renames "$since"; git ls-files --others --exclude-standard)
@@ -49,7 +52,11 @@ main() {
   for file in "${files[@]}"; do select_for "$file"; done
   add_dependants
   changed=$(distinct "$changed") compiled=$(distinct "$changed $compiled") tests=$(distinct "$tests")
-  printf 'Lint: %s\nTest modules: %s\nTest classes: %s\n' "${compiled:-none}" "${changed:-none}" "${tests:-none}"
+  echo "Changed${since:+ since $(git rev-parse --short "$since")}:"
+  printf '  %s\n' "${files[@]}"
+  echo "Java to compile, lint and check for its format: ${compiled:-none}"
+  echo "Modules to test, $([ -n "$tags" ] && echo without || echo with) their slow tests: ${changed:-none}"
+  echo "Other tests and linters: ${tests:-none}"
   if $dry_run; then return; fi
   run "$tags"
   echo "All checks of the change passed in $SECONDS s."
@@ -58,6 +65,12 @@ main() {
 refuse() {
   echo "check.sh: $1 See --help." >&2
   exit 2
+}
+
+# Prints the path from the project's folder.
+in_project() { # path from the caller's folder
+  local path
+  path=$(cd "$caller" && [ -f "$1" ] && cd -P "$(dirname "$1")" && echo "$PWD/${1##*/}") && [[ $path == "$PWD"/* ]] && echo "${path#"$PWD"/}"
 }
 
 select_for() { # file

@@ -23,27 +23,35 @@ class CheckScriptTest {
   @Test
   void a_class_selects_its_module_and_all_that_depend_on_it() throws Exception {
     assertThat(plan("stripe/src/main/java/grapevine/stripe/StripeProvider.java"))
-        .contains("Lint: benchmark browser client frontend replica serve stripe\n")
-        .contains("Test modules: benchmark client frontend replica serve stripe\n");
-    assertThat(plan("api/pom.xml")).contains("Test modules: api client serve\n");
+        .contains("format: benchmark browser client frontend replica serve stripe\n")
+        .contains("slow tests: benchmark client frontend replica serve stripe\n");
+    assertThat(plan("api/pom.xml")).contains("slow tests: api client serve\n");
   }
 
   @Test
   void a_page_selects_its_browser_tests_and_the_linters_but_no_module() throws Exception {
     assertThat(plan(WEB + "offers/offer-form.js"))
-        .contains("Test modules: none", "OffersPageTest", "LintersTest#eslint", "WebPagesTest")
+        .contains("slow tests: none", "OffersPageTest", "LintersTest#eslint", "WebPagesTest")
         .doesNotContain("KitchenBoardTest");
   }
 
   @Test
   void a_document_selects_the_tests_that_read_it() throws Exception {
-    assertThat(plan("docs/terminal.md")).contains("Test modules: none", "ExitCodesTest");
+    assertThat(plan("docs/terminal.md")).contains("slow tests: none", "ExitCodesTest");
+  }
+
+  @Test
+  void a_file_means_the_same_however_its_path_is_written() throws Exception {
+    String absolute = PROJECT.toRealPath().resolve("api/pom.xml").toString();
+
+    assertThat(planAt(absolute)).isEqualTo(plan("docs/../api/pom.xml"));
+    assertThat(planAt("pom.xml")).isEqualTo(plan("launcher/pom.xml"));
   }
 
   @Test
   void a_test_selects_itself_and_a_fixture_of_the_browser_selects_its_users() throws Exception {
     String tests = "browser/src/test/java/grapevine/browser/";
-    assertThat(plan(tests + "YenTest.java")).contains("Lint: browser\n", "none", "YenTest");
+    assertThat(plan(tests + "YenTest.java")).contains("format: browser\n", "none", "YenTest");
     assertThat(plan(tests + "Nginx.java")).contains("NginxTest").doesNotContain("YenTest");
   }
 
@@ -52,7 +60,7 @@ class CheckScriptTest {
     List<String> listed =
         rows().flatMap(row -> row.stream().skip(1)).map(it -> it.replaceAll("#.*", "")).toList();
     List<String> modules =
-        List.of("browser", "client", "common", "frontend", "launcher", "serve", "simulator");
+        List.of("api", "browser", "client", "common", "frontend", "launcher", "serve", "simulator");
     List<String> existing = modules.stream().flatMap(CheckScriptTest::testsOf).toList();
 
     assertThat(testsOf("browser").filter(test -> !RECORDERS.contains(test))).isSubsetOf(listed);
@@ -75,8 +83,12 @@ class CheckScriptTest {
   }
 
   private static String plan(String file) throws Exception {
+    return planAt("../" + file);
+  }
+
+  private static String planAt(String path) throws Exception {
     Process script =
-        new ProcessBuilder("../scripts/check.sh", "--dry-run", file)
+        new ProcessBuilder("../scripts/check.sh", "--dry-run", path)
             .redirectErrorStream(true)
             .start();
     String output = new String(script.getInputStream().readAllBytes(), UTF_8);

@@ -32,11 +32,12 @@ class RealClockRuleTest {
   /** These share the time with something whose clock a test cannot set. */
   private static final List<String> WITH_REAL_CLOCK =
       List.of(
-          // Real processes of serve and launch.sh.
+          // Real processes.
           "BackupProcessTest",
           "BackupsPageTest",
           "FridayNightTest",
           "KeepReleasedData",
+          "TerminalTest",
           // Browsers.
           "Browser",
           "OtherEnginesTest",
@@ -48,6 +49,7 @@ class RealClockRuleTest {
           // Libraries that write or check the time of a signature.
           "ForeignPushTest",
           "WebhookPerformerTest",
+          "WebhooksInClusterTest",
           // The times of files.
           "ScriptsTest",
           // The real scheduler, on whose threads TestClock runs.

@@ -157,7 +157,7 @@ public final class TestCluster implements AutoCloseable {
   }
 
   /** Gives each one that starts from now on its threads and its clock. */
-  TestCluster withSchedulers(Function<String, Scheduler> byName) {
+  public TestCluster withSchedulers(Function<String, Scheduler> byName) {
     schedulers = byName;
     return this;
   }

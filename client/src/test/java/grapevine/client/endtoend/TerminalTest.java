@@ -11,6 +11,7 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +43,12 @@ class TerminalTest {
   @BeforeAll
   static void requireTmux() {
     assertThat(Tmux.isThere()).as("tmux is missing: apt-get install tmux").isTrue();
+  }
+
+  /** The client is a real process. */
+  @BeforeAll
+  static void useRealClock() {
+    cluster.setTimeOfDay(Instant.now());
   }
 
   @Test

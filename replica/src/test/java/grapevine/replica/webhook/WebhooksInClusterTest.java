@@ -5,7 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import grapevine.common.Hash128;
 import grapevine.common.Json;
-import grapevine.common.time.TestClock;
+import grapevine.common.time.HostClock;
+import grapevine.common.time.ThreadScheduler;
 import grapevine.ordering.Operation;
 import grapevine.ordering.outbox.OutboxSettings;
 import grapevine.ordering.webhooks.SetAddressAllowlist;
@@ -48,7 +49,12 @@ class WebhooksInClusterTest {
 
   @BeforeEach
   void start() {
-    cluster = new TestCluster(directory).withOutside(this::clientOf).start("rm1", "rm2", "rm3");
+    // The library that verifies signatures reads the real clock.
+    cluster =
+        new TestCluster(directory)
+            .withSchedulers(ThreadScheduler::new)
+            .withOutside(this::clientOf)
+            .start("rm1", "rm2", "rm3");
     link = cluster.link("rm1");
     force(new CallId(9, 9), new SetAddressAllowlist(till.exception()));
     force(FIRST, till.webhook(FIRST, "/first", TestCluster.KEY));
@@ -132,7 +138,7 @@ class WebhooksInClusterTest {
   }
 
   private void place(CallId id) {
-    Update order = update(id, Till.order(id, TestClock.nowMillis()));
+    Update order = update(id, Till.order(id, HostClock.SYSTEM.millis()));
     assertThat(
             link.call(new ReplicaCall.UpdateCall(++calls, order, TestFrontEnd.DEADLINE_TICKS))
                 .outcome())

@@ -50,8 +50,6 @@ class RealClockRuleTest {
           "ForeignPushTest",
           "WebhookPerformerTest",
           "WebhooksInClusterTest",
-          // The times of files.
-          "ScriptsTest",
           // The real scheduler, on whose threads TestClock runs.
           "TestClock",
           "ThreadSchedulerTest");

@@ -127,7 +127,8 @@ class ScriptsTest {
   }
 
   private static Path setAhead(Path file, int seconds) throws IOException {
-    return Files.setLastModifiedTime(file, FileTime.from(Instant.now().plusSeconds(seconds)));
+    Instant written = Files.getLastModifiedTime(file).toInstant();
+    return Files.setLastModifiedTime(file, FileTime.from(written.plusSeconds(seconds)));
   }
 
   private String withDefaultFlags(Object... words) throws Exception {

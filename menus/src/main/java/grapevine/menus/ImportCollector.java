@@ -1,6 +1,5 @@
 package grapevine.menus;
 
-import grapevine.common.Placeholders;
 import grapevine.common.region.Language;
 import grapevine.common.region.Region;
 import grapevine.common.region.Translator;
@@ -142,7 +141,7 @@ final class ImportCollector {
    */
   String text(String key, Object... values) {
     Map<String, String> named = new HashMap<>();
-    List<String> names = Placeholders.names(key);
+    List<String> names = Translator.placeholdersOf(key);
     for (int i = 0; i < names.size(); i++) {
       named.put(names.get(i), String.valueOf(values[i]));
     }

@@ -2,7 +2,7 @@ package grapevine.menus;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.common.Json;
-import grapevine.common.SizeWords;
+import grapevine.common.region.SizeWords;
 import java.text.Normalizer;
 import java.util.Collection;
 import java.util.Comparator;

@@ -9,6 +9,7 @@ import com.ibm.icu.util.Currency;
 import com.ibm.icu.util.NoUnit;
 import com.ibm.icu.util.SimpleTimeZone;
 import com.ibm.icu.util.ULocale;
+import grapevine.common.Placeholders;
 import java.math.BigDecimal;
 import java.time.DayOfWeek;
 import java.time.Instant;
@@ -38,6 +39,11 @@ public record Translator(Region region, Language language) {
   /** For a stored language tag. Null and unknown tags mean English. */
   public static Translator of(Region region, String tag) {
     return new Translator(region, Language.find(tag).orElseGet(Language::english));
+  }
+
+  /** The names of a key's placeholders, in their order. */
+  public static List<String> placeholdersOf(String key) {
+    return Placeholders.names(key);
   }
 
   public String text(String key) {

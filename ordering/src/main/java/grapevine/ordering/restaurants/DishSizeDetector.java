@@ -1,6 +1,6 @@
 package grapevine.ordering.restaurants;
 
-import grapevine.common.SizeWords;
+import grapevine.common.region.SizeWords;
 import grapevine.ordering.text.SearchWords;
 import java.util.List;
 import java.util.Locale;

@@ -1,4 +1,4 @@
-package grapevine.common;
+package grapevine.common.region;
 
 import java.util.List;
 import org.jspecify.annotations.NullMarked;

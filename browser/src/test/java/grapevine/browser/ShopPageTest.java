@@ -105,10 +105,10 @@ class ShopPageTest {
   @Test
   void nothing_moves_for_a_visitor_with_a_postcode_and_a_basket() {
     Customer.fillBasket(browser, home);
-    browser.clockOf("America/New_York");
-    browser.beforePages(WATCH);
     for (Dimension size : List.of(Browser.PHONE, Browser.DESK)) {
-      browser.driver().get("about:blank");
+      browser.newTab();
+      browser.clockOf("America/New_York");
+      browser.beforePages(WATCH);
       browser.resize(size);
       browser.slowNetwork();
       browser.visit(shop);

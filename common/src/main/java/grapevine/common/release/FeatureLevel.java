@@ -29,6 +29,7 @@ package grapevine.common.release;
  *   <li>8: the fifth release. The cluster stores whether it is the demo, and its mail server and
  *       Stripe key. Staff enter orders at the counter and for tables, cash is rounded, and a
  *       delivery fee can be refunded by itself.
+ *   <li>9: the sixth release. The cluster key can be replaced.
  * </ul>
  */
 public final class FeatureLevel {
@@ -53,8 +54,11 @@ public final class FeatureLevel {
   /** What the additions of the fifth release need. */
   public static final int EIGHTH = 8;
 
+  /** What the additions of the sixth release need. */
+  public static final int NINTH = 9;
+
   /** The highest that this release knows. */
-  public static final int KNOWN = EIGHTH;
+  public static final int KNOWN = NINTH;
 
   /** Sent by both ends of a link before it opens; a process of the first release sends none. */
   public static final String HEADER = "Grapevine-Level";

@@ -48,7 +48,7 @@ class EmergencyKitTest {
             Language.find(tag).orElseThrow());
 
     assertThat(text).contains("grapevine restore --kit kit.txt").doesNotContain(" the ");
-    assertThat(EmergencyKit.parse(text)).isEqualTo(KIT);
+    assertThat(KitReader.parse(text)).isEqualTo(KIT);
   }
 
   @ParameterizedTest
@@ -113,7 +113,7 @@ class EmergencyKitTest {
             .replace('1', 'l');
 
     assertThat(
-            EmergencyKit.parse(
+            KitReader.parse(
                 "destination : s3:https://s3.example.org/shop\n  ACCESS KEY ID:AKIA1\nsecret: se cr/et:+\nregion: eu-1\nbackup password: "
                     + password))
         .isEqualTo(KIT);
@@ -121,9 +121,9 @@ class EmergencyKitTest {
 
   @Test
   void a_kit_that_lacks_something_says_what() {
-    assertThatThrownBy(() -> EmergencyKit.parse(TEXT.replace("Secret:", "")))
+    assertThatThrownBy(() -> KitReader.parse(TEXT.replace("Secret:", "")))
         .hasMessageContaining("'Secret: ...' is missing");
-    assertThatThrownBy(() -> EmergencyKit.parse(TEXT.replace(KIT.password(), "12ab")))
+    assertThatThrownBy(() -> KitReader.parse(TEXT.replace(KIT.password(), "12ab")))
         .hasMessageContaining("eight groups");
   }
 

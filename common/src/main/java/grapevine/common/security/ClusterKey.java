@@ -9,6 +9,10 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFilePermission;
 import java.security.MessageDigest;
+import java.security.SecureRandom;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.HexFormat;
@@ -26,11 +30,18 @@ import org.slf4j.LoggerFactory;
  * The secret that all processes of a cluster share. The cluster key is never used directly. A
  * separate key is derived from the cluster key for each purpose, so that a leaked key is useless
  * for any other purpose.
+ *
+ * <p>A key is replaced by adding a line with a new secret to its file. Whatever gives power comes
+ * from the newest secret. Whatever identifies something comes from the first, and so never changes.
  */
 public final class ClusterKey {
   public static final int KEY_BYTES_MIN = 16;
   public static final int FILE_BYTES_MAX = 16 << 10;
 
+  /** So many lines fit into a file. */
+  public static final int REVISION_MAX = 100;
+
+  private static final int SECRET_BYTES = 32;
   private static final Logger LOG = LoggerFactory.getLogger(ClusterKey.class);
   private static final Pattern HEX = Pattern.compile("(?:[0-9a-fA-F]{2})+");
   private static final String BEARER = "Bearer ";
@@ -47,6 +58,10 @@ public final class ClusterKey {
   /** Says the same about an existing key, and keeps its secret: the word is not part of it. */
   private static final Pattern MARKED = Pattern.compile("(\\p{XDigit}+)\\s+encrypted");
 
+  /** The key as it was, and a line with the number, time and secret of the next revision. */
+  private static final Pattern REVISED =
+      Pattern.compile("(?s)(.+)\\nrevision (\\d{1,3}) (\\S+) (\\p{XDigit}{64})");
+
   private final String clusterId;
   private final Function<KeyPurpose, Optional<byte[]>> keys;
   private final String linkCredential;
@@ -57,6 +72,8 @@ public final class ClusterKey {
   private final boolean isEncrypted;
   private final ProcessCredentials ofProcess;
   private final Path file;
+  private final ClusterKey previous;
+  private final Instant revisedAt;
 
   /**
    * @param firstReleaseSecret what the first release reads from the same file
@@ -75,6 +92,24 @@ public final class ClusterKey {
     this.isEncrypted = isEncrypted;
     ofProcess = null;
     file = null;
+    previous = null;
+    revisedAt = null;
+  }
+
+  private ClusterKey(ClusterKey previous, Instant revisedAt, byte[] secret) {
+    ClusterKey newest = new ClusterKey(secret, secret, true);
+    clusterId = previous.clusterId;
+    keys = purpose -> (purpose.isPermanent() ? previous : newest).keys.apply(purpose);
+    linkCredential = newest.linkCredential;
+    metricsCredential = newest.metricsCredential;
+    linkDigest = newest.linkDigest;
+    firstReleaseDigest = linkDigest;
+    metricsDigest = newest.metricsDigest;
+    isEncrypted = true;
+    ofProcess = null;
+    file = null;
+    this.previous = previous;
+    this.revisedAt = revisedAt;
   }
 
   private ClusterKey(ProcessCredentials key, Path file) {
@@ -88,6 +123,8 @@ public final class ClusterKey {
     isEncrypted = true;
     ofProcess = key;
     this.file = file;
+    previous = null;
+    revisedAt = null;
   }
 
   /**
@@ -121,6 +158,10 @@ public final class ClusterKey {
 
   private static ClusterKey of(String text, String source) {
     String trimmed = text.strip();
+    Matcher revised = REVISED.matcher(trimmed);
+    if (revised.matches()) {
+      return revised(revised, source);
+    }
     Matcher marked = MARKED.matcher(trimmed);
     byte[] secret = secret(marked.matches() ? marked.group(1) : trimmed);
     if (secret.length < KEY_BYTES_MIN) {
@@ -132,6 +173,59 @@ public final class ClusterKey {
     }
     boolean isEncrypted = marked.matches() || ENCRYPTED.matcher(trimmed).matches();
     return new ClusterKey(secret, secret(trimmed), isEncrypted);
+  }
+
+  private static ClusterKey revised(Matcher line, String source) {
+    ClusterKey previous = of(line.group(1), source);
+    if (Integer.parseInt(line.group(2)) != previous.revision() + 1) {
+      throw new IllegalArgumentException(
+          source + " is damaged: revision " + (previous.revision() + 1) + " is missing");
+    }
+    try {
+      return new ClusterKey(previous, Instant.parse(line.group(3)), secret(line.group(4)));
+    } catch (DateTimeParseException e) {
+      throw new IllegalArgumentException(source + " is damaged: " + e.getMessage(), e);
+    }
+  }
+
+  /**
+   * The text of the key file that replaces the one with this text. Releases before feature level 9
+   * take it for the key of another cluster.
+   */
+  public static String nextText(String text, Instant now) {
+    int revision = of(text).revision() + 1;
+    if (revision > REVISION_MAX) {
+      throw new IllegalArgumentException(
+          "a cluster key cannot have more than " + REVISION_MAX + " revisions");
+    }
+    byte[] secret = new byte[SECRET_BYTES];
+    new SecureRandom().nextBytes(secret);
+    return String.join(
+            " ",
+            text.strip() + "\nrevision",
+            Integer.toString(revision),
+            now.truncatedTo(ChronoUnit.SECONDS).toString(),
+            HexFormat.of().formatHex(secret))
+        + "\n";
+  }
+
+  /** 1 for a key that was never replaced. */
+  public int revision() {
+    return previous == null ? 1 : previous.revision() + 1;
+  }
+
+  /** The whole key as it was one revision earlier. */
+  public Optional<ClusterKey> previous() {
+    return Optional.ofNullable(previous);
+  }
+
+  /** When this key replaced the previous one. */
+  public Optional<Instant> revisedAt() {
+    return Optional.ofNullable(revisedAt);
+  }
+
+  private ClusterKey first() {
+    return previous == null ? this : previous.first();
   }
 
   private static byte[] secret(String text) {
@@ -186,12 +280,12 @@ public final class ClusterKey {
    * know.
    */
   public MacKey webhookKey() {
-    return new MacKey(ofEveryProcess("grapevine/webhook/1"));
+    return new MacKey(first().ofEveryProcess("grapevine/webhook/1"));
   }
 
   /** What the key for push messages is made from. Every process has it, as it has the webhooks'. */
   public byte[] pushSecret() {
-    return ofEveryProcess("grapevine/push/1");
+    return first().ofEveryProcess("grapevine/push/1");
   }
 
   private byte[] ofEveryProcess(String purpose) {
@@ -200,12 +294,15 @@ public final class ClusterKey {
 
   /** For the links in mails, and the hashes of addresses. Derived as {@link #webhookKey} is. */
   public MacKey mailKey() {
-    return new MacKey(ofEveryProcess("grapevine/mail/1"));
+    return new MacKey(first().ofEveryProcess("grapevine/mail/1"));
   }
 
   /** For the secrets that operators enter in the office. Derived as {@link #webhookKey} is. */
   public SecretBox secretBox() {
-    return new SecretBox(clusterId, new MacKey(ofEveryProcess("grapevine/secrets/1")));
+    return new SecretBox(
+        clusterId,
+        new MacKey(ofEveryProcess("grapevine/secrets/1")),
+        previous().map(ClusterKey::secretBox));
   }
 
   /** What the password of the backups is made from. Only the whole key has it. */

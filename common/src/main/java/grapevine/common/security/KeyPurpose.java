@@ -27,6 +27,11 @@ public enum KeyPurpose {
     return text;
   }
 
+  /** Whether its key stays when the cluster key is replaced, because stored ids follow from it. */
+  boolean isPermanent() {
+    return this == GUEST_OF_KEY;
+  }
+
   /** What a front end needs to know its customers again. */
   public static Set<KeyPurpose> ofFrontEnds() {
     return EnumSet.of(SESSION, GUEST_SIGNATURE, GUEST_OF_KEY, TOKEN);

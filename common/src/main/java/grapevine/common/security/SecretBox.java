@@ -24,6 +24,7 @@ public final class SecretBox {
   private final String clusterId;
   private final SecretKeySpec key;
   private final MacKey nonces;
+  private final Optional<SecretBox> previous;
 
   /**
    * An encrypted secret, as it is stored.
@@ -42,7 +43,11 @@ public final class SecretBox {
     }
   }
 
-  SecretBox(String clusterId, MacKey root) {
+  /**
+   * @param previous opens what was sealed before the cluster key was replaced
+   */
+  SecretBox(String clusterId, MacKey root, Optional<SecretBox> previous) {
+    this.previous = previous;
     this.clusterId = clusterId;
     key = new SecretKeySpec(root.mac("encryption"), "AES");
     nonces = new MacKey(root.mac("nonces"));
@@ -75,7 +80,7 @@ public final class SecretBox {
               .doFinal(both, NONCE_BYTES, both.length - NONCE_BYTES);
       return Optional.of(new String(secret, StandardCharsets.UTF_8));
     } catch (AEADBadTagException e) {
-      return Optional.empty();
+      return previous.flatMap(box -> box.open(purpose, sealed));
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("every Java runtime has AES-GCM", e);
     }

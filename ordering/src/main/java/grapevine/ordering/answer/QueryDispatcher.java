@@ -79,10 +79,11 @@ record QueryDispatcher(
     if (query != null) {
       Answer answer =
           query instanceof OrderQuery.GetOrder get ? orders().order(get) : answer(query);
-      // Below the newest feature level, encoding leaves out the fields that are not agreed yet.
-      return committed.level() < FeatureLevel.KNOWN
-          ? encode(answer)
-          : Payload.lazy(answer, () -> Json.bytes(answer, FeatureLevel.viewOf(FeatureLevel.KNOWN)));
+      // Only encoding leaves out the fields that are not agreed yet.
+      Class<?> allFields = FeatureLevel.viewOf(FeatureLevel.KNOWN);
+      return FeatureLevel.viewOf(committed.level()).equals(allFields)
+          ? Payload.lazy(answer, () -> Json.bytes(answer, allFields))
+          : encode(answer);
     }
     try {
       query = Json.readOwn(payload.bytes(), Query.class);

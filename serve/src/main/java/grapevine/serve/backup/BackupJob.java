@@ -3,13 +3,14 @@ package grapevine.serve.backup;
 import grapevine.common.machine.MachineSettings;
 import grapevine.common.security.ClusterKey;
 import grapevine.common.time.HostClock;
+import grapevine.common.upkeep.BackupState;
+import grapevine.common.upkeep.RetryTimer;
 import grapevine.ordering.accounts.FactReader;
 import grapevine.ordering.connections.Connections;
 import grapevine.ordering.connections.Safeguards;
 import grapevine.ordering.state.CommittedStateSource;
 import grapevine.replica.RunningReplica;
 import grapevine.replica.erasure.PurgeJob;
-import grapevine.serve.host.RetryTimer;
 import grapevine.serve.host.StateFile;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -80,9 +81,9 @@ public final class BackupJob implements PurgeJob.Backups {
     restoreDrill = new RestoreDrill(data, replica);
     file = new StateFile<>(data.resolve("backup.json"), BackupState.class);
     state = file.read().orElse(BackupState.first(settings.number(), ""));
-    backupRetry = new RetryTimer(clock, Duration.ofSeconds(20), BackupState.INTERVAL);
-    drillRetry = new RetryTimer(clock, Duration.ofSeconds(30), Duration.ofHours(6));
-    expiryRetry = new RetryTimer(clock, Duration.ofSeconds(30), Duration.ofHours(6));
+    backupRetry = new RetryTimer(Duration.ofSeconds(20), BackupState.INTERVAL);
+    drillRetry = new RetryTimer(Duration.ofSeconds(30), Duration.ofHours(6));
+    expiryRetry = new RetryTimer(Duration.ofSeconds(30), Duration.ofHours(6));
   }
 
   public void start() {
@@ -200,7 +201,7 @@ public final class BackupJob implements PurgeJob.Backups {
     boolean isDrillDue =
         isAsked
             || ((drill.failure() != null || isOlder(drill.atMillis(), DRILL_INTERVAL))
-                && drillRetry.isDue());
+                && drillRetry.isDue(clock.nanos()));
     boolean isDue =
         isDrillDue
             || state.failure() != null
@@ -215,7 +216,7 @@ public final class BackupJob implements PurgeJob.Backups {
         && state.failure() == null
         && !BackupStaging.isSnapshotDue(state.last().atMillis(), clock.millis(), zone())) {
       state = state.saved(clock.millis(), state.last());
-    } else if (isAsked || (isDue && backupRetry.isDue())) {
+    } else if (isAsked || (isDue && backupRetry.isDue(clock.nanos()))) {
       backUp(backups, isDrillDue);
       if (state.failure() != null && turnBeganMillis == 0) {
         // Only the failures of the machine whose turn it is are listed, but an operator is waiting.
@@ -232,7 +233,7 @@ public final class BackupJob implements PurgeJob.Backups {
             && !isOlder(state.drill().passedMillis(), DRILL_INTERVAL.plus(DAY));
     if (isProven
         && (state.expiry().failure() != null || isOlder(state.expiry().atMillis(), DAY))
-        && expiryRetry.isDue()) {
+        && expiryRetry.isDue(clock.nanos())) {
       expire(backups);
       file.write(state);
     }
@@ -280,7 +281,7 @@ public final class BackupJob implements PurgeJob.Backups {
       }
     } catch (BackupFailure | IOException | RuntimeException e) {
       state = state.failed(BackupFailure.of(e).phrase());
-      backupRetry.failed();
+      backupRetry.failed(clock.nanos());
       LOG.warn("the backup has failed: {}", state.failure());
     }
   }
@@ -289,7 +290,7 @@ public final class BackupJob implements PurgeJob.Backups {
       throws InterruptedException {
     if (takings.isEmpty()) {
       // The backup ends at no known commit, so there is nothing to compare it with.
-      drillRetry.failed();
+      drillRetry.failed(clock.nanos());
       return;
     }
     long beganNanos = clock.nanos();
@@ -305,7 +306,7 @@ public final class BackupJob implements PurgeJob.Backups {
           state.with(
               new BackupState.Drill(
                   clock.millis(), state.drill().passedMillis(), BackupFailure.of(e).phrase()));
-      drillRetry.failed();
+      drillRetry.failed(clock.nanos());
       // The damage may be in the files here, which every later backup would send again.
       staging.startAfresh();
       LOG.warn("the drill has failed: {}", state.drill().failure());
@@ -319,7 +320,7 @@ public final class BackupJob implements PurgeJob.Backups {
       expiryRetry.reset();
     } catch (BackupFailure e) {
       state = state.with(new BackupState.Expiry(clock.millis(), e.phrase()));
-      expiryRetry.failed();
+      expiryRetry.failed(clock.nanos());
       LOG.warn("old backups cannot be deleted: {}", e.reason());
     }
   }

@@ -3,12 +3,12 @@ package grapevine.serve.problems;
 import grapevine.common.region.Phrase;
 import grapevine.common.security.ClusterKey;
 import grapevine.common.time.HostClock;
+import grapevine.common.upkeep.RetryTimer;
 import grapevine.ordering.connections.Connections;
 import grapevine.ordering.state.CommittedStateSource;
 import grapevine.ordering.webhooks.WebhookStorageSchema;
 import grapevine.replica.RunningReplica;
 import grapevine.replica.outside.SsrfSafeHttpClient;
-import grapevine.serve.host.RetryTimer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,7 +45,7 @@ public final class AlertJob {
     states = replica.readers().get();
     operators = new OperatorAlerts(replica, key, shopUrl);
     clock = replica.scheduler().clock();
-    retry = new RetryTimer(clock, Duration.ofSeconds(30), Duration.ofMinutes(10));
+    retry = new RetryTimer(Duration.ofSeconds(30), Duration.ofMinutes(10));
   }
 
   /**
@@ -57,11 +57,11 @@ public final class AlertJob {
     Optional<AlertSchedule.Alert> due = schedule.due(problems, unheard);
     if (!isMyTurn || due.isEmpty() || recipients.isEmpty()) {
       retry.reset();
-    } else if (retry.isDue()) {
+    } else if (retry.isDue(clock.nanos())) {
       if (operators.send(due.get())) {
         schedule.told(due.get());
       } else {
-        retry.failed();
+        retry.failed(clock.nanos());
       }
     }
     String url = states.newest(Connections::in).safeguardsOrNone().pingUrl();

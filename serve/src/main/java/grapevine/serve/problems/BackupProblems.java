@@ -1,9 +1,9 @@
 package grapevine.serve.problems;
 
 import grapevine.common.region.Phrase;
+import grapevine.common.upkeep.BackupState;
 import grapevine.ordering.connections.Safeguards;
 import grapevine.serve.backup.BackupJob;
-import grapevine.serve.backup.BackupState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

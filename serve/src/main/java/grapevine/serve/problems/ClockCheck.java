@@ -2,7 +2,7 @@ package grapevine.serve.problems;
 
 import grapevine.common.region.Phrase;
 import grapevine.common.time.HostClock;
-import grapevine.serve.host.RetryTimer;
+import grapevine.common.upkeep.RetryTimer;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
@@ -42,7 +42,7 @@ final class ClockCheck {
   ClockCheck(HostClock clock, Supplier<OptionalLong> reference) {
     this.clock = clock;
     this.reference = reference;
-    retry = new RetryTimer(clock, Duration.ofSeconds(20), PAUSE);
+    retry = new RetryTimer(Duration.ofSeconds(20), PAUSE);
   }
 
   static OptionalLong dateAt(String url) {
@@ -65,14 +65,14 @@ final class ClockCheck {
   void look() {
     // The steady clock stands still while a virtual machine is suspended, so a difference is
     // checked.
-    if (isConfirmed() || !retry.isDue()) {
+    if (isConfirmed() || !retry.isDue(clock.nanos())) {
       return;
     }
     reference.get().ifPresent(millis -> last = new Reading(millis, clock.nanos()));
     if (isConfirmed()) {
       retry.reset();
     } else {
-      retry.failed();
+      retry.failed(clock.nanos());
     }
   }
 

@@ -1,8 +1,8 @@
 package grapevine.serve.problems;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import grapevine.common.upkeep.BackupState;
 import grapevine.replica.endpoint.MachineEndpoint;
-import grapevine.serve.backup.BackupState;
 import java.util.List;
 
 /**

@@ -2,9 +2,9 @@ package grapevine.serve.problems;
 
 import grapevine.common.region.Phrase;
 import grapevine.common.time.HostClock;
+import grapevine.common.upkeep.RetryTimer;
 import grapevine.ordering.mail.MailSender.Outcome;
 import grapevine.ordering.mail.MailSender.Status;
-import grapevine.serve.host.RetryTimer;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -23,11 +23,12 @@ final class MailRefusal {
 
   private static final Duration TEST_PAUSE_MAX = Duration.ofMinutes(30);
 
-  private final RetryTimer retry;
+  private final HostClock clock;
+  private final RetryTimer retry = new RetryTimer(TEST_PAUSE_MIN, TEST_PAUSE_MAX);
   private volatile Optional<Phrase> note = Optional.empty();
 
   MailRefusal(HostClock clock) {
-    retry = new RetryTimer(clock, TEST_PAUSE_MIN, TEST_PAUSE_MAX);
+    this.clock = clock;
   }
 
   Optional<Phrase> note() {
@@ -42,14 +43,14 @@ final class MailRefusal {
       forget();
     } else if (last.filter(outcome -> outcome.ending() == Status.REFUSED).isPresent()) {
       note = last.map(Outcome::phrase);
-      retry.failed();
+      retry.failed(clock.nanos());
     }
   }
 
   /** A test that passes does not shorten the pauses, so a refusal that returns brings few tests. */
   void testIfDue(Supplier<Outcome> test) {
-    if (note.isPresent() && retry.isDue()) {
-      retry.failed();
+    if (note.isPresent() && retry.isDue(clock.nanos())) {
+      retry.failed(clock.nanos());
       if (isSenderAccepted(test.get())) {
         note = Optional.empty();
       }

@@ -4,6 +4,7 @@ import grapevine.common.region.Language;
 import grapevine.common.region.Phrase;
 import grapevine.common.region.Translator;
 import grapevine.common.time.HostClock;
+import grapevine.common.upkeep.RetryTimer;
 import grapevine.ordering.accounts.FactReader;
 import grapevine.ordering.cluster.Settings;
 import grapevine.ordering.connections.Connections;
@@ -15,7 +16,6 @@ import grapevine.ordering.state.CommittedStateSource;
 import grapevine.replica.RunningReplica;
 import grapevine.replica.connections.OutsideServices;
 import grapevine.replica.mail.SmtpSender;
-import grapevine.serve.host.RetryTimer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -42,8 +42,7 @@ final class ServiceChecks {
   private final MailRefusal mailRefusal;
 
   private final class Check {
-    private final RetryTimer retry =
-        new RetryTimer(clock, Duration.ofSeconds(20), Duration.ofMinutes(10));
+    private final RetryTimer retry = new RetryTimer(Duration.ofSeconds(20), Duration.ofMinutes(10));
     private List<?> settings = List.of();
     private long triedNanos;
     private volatile Optional<Phrase> failure = Optional.empty();
@@ -55,13 +54,13 @@ final class ServiceChecks {
     void look(List<?> now, boolean isSuspect, Supplier<Optional<Phrase>> attempt) {
       boolean isDue =
           failure.isPresent()
-              ? retry.isDue()
+              ? retry.isDue(clock.nanos())
               : isSuspect || clock.nanos() - triedNanos > HEALTHY_PAUSE.toNanos();
       if (hasChanged(now) || isDue) {
         settings = now;
         triedNanos = clock.nanos();
         failure = attempt.get();
-        failure.ifPresentOrElse(any -> retry.failed(), retry::reset);
+        failure.ifPresentOrElse(any -> retry.failed(clock.nanos()), retry::reset);
       }
     }
   }

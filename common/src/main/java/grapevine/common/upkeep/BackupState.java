@@ -1,4 +1,4 @@
-package grapevine.serve.backup;
+package grapevine.common.upkeep;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import grapevine.common.region.Phrase;
@@ -22,7 +22,7 @@ public record BackupState(
     Last last,
     Drill drill,
     Expiry expiry) {
-  static final Duration INTERVAL = Duration.ofMinutes(5);
+  public static final Duration INTERVAL = Duration.ofMinutes(5);
 
   /**
    * The newest backup.
@@ -42,7 +42,7 @@ public record BackupState(
   @JsonIgnoreProperties(ignoreUnknown = true)
   public record Expiry(long atMillis, @Nullable Phrase failure) {}
 
-  static BackupState first(int machine, String destination) {
+  public static BackupState first(int machine, String destination) {
     return new BackupState(
         machine,
         destination,
@@ -58,24 +58,24 @@ public record BackupState(
     return chosen.equals(destination) ? this : first(machine, chosen);
   }
 
-  BackupState saved(long atMillis, Last newest) {
+  public BackupState saved(long atMillis, Last newest) {
     return new BackupState(machine, destination, atMillis, null, newest, drill, expiry);
   }
 
-  BackupState failed(@Nullable Phrase reason) {
+  public BackupState failed(@Nullable Phrase reason) {
     return new BackupState(machine, destination, savedMillis, reason, last, drill, expiry);
   }
 
-  BackupState with(Drill newest) {
+  public BackupState with(Drill newest) {
     return new BackupState(machine, destination, savedMillis, failure, last, newest, expiry);
   }
 
-  BackupState with(Expiry newest) {
+  public BackupState with(Expiry newest) {
     return new BackupState(machine, destination, savedMillis, failure, last, drill, newest);
   }
 
   /** Takes over what another machine has done since. */
-  BackupState merge(BackupState other) {
+  public BackupState merge(BackupState other) {
     return new BackupState(
         machine,
         destination,

@@ -1,6 +1,5 @@
-package grapevine.serve.host;
+package grapevine.common.upkeep;
 
-import grapevine.common.time.HostClock;
 import java.time.Duration;
 
 /**
@@ -8,28 +7,26 @@ import java.time.Duration;
  * lasted, so a short failure clears quickly, and a long one burdens nobody. Not thread-safe.
  */
 public final class RetryTimer {
-  private final HostClock clock;
   private final Duration least;
   private final Duration most;
   private boolean isFailing;
   private long sinceNanos;
   private long nextNanos;
 
-  public RetryTimer(HostClock clock, Duration least, Duration most) {
-    this.clock = clock;
+  public RetryTimer(Duration least, Duration most) {
     this.least = least;
     this.most = most;
   }
 
-  public boolean isDue() {
-    return !isFailing || clock.nanos() - nextNanos >= 0;
+  public boolean isDue(long nowNanos) {
+    return !isFailing || nowNanos - nextNanos >= 0;
   }
 
-  public void failed() {
-    long now = clock.nanos();
-    sinceNanos = isFailing ? sinceNanos : now;
+  public void failed(long nowNanos) {
+    sinceNanos = isFailing ? sinceNanos : nowNanos;
     isFailing = true;
-    nextNanos = now + Math.min(most.toNanos(), Math.max(least.toNanos(), (now - sinceNanos) / 2));
+    long pauseNanos = Math.max(least.toNanos(), (nowNanos - sinceNanos) / 2);
+    nextNanos = nowNanos + Math.min(most.toNanos(), pauseNanos);
   }
 
   public void reset() {

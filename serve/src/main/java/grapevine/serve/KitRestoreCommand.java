@@ -10,6 +10,7 @@ import grapevine.ordering.payments.ProviderStatus;
 import grapevine.protocol.DiskFullException;
 import grapevine.serve.backup.BackupFailure;
 import grapevine.serve.backup.EmergencyKit;
+import grapevine.serve.backup.KitReader;
 import grapevine.serve.backup.KitRestore;
 import grapevine.serve.backup.LostPayments;
 import grapevine.serve.backup.RestoredShop;
@@ -85,7 +86,7 @@ final class KitRestoreCommand extends ShopCommand {
       throw wrong(kitFile + " is not a file. Copy the emergency kit there.");
     }
     try {
-      return EmergencyKit.read(kitFile);
+      return KitReader.readAndTry(kitFile);
     } catch (IllegalArgumentException e) {
       throw wrong(kitFile + ": " + e.getMessage());
     }

@@ -64,12 +64,12 @@ public record EmergencyKit(
   }
 
   /**
-   * Reads a kit that was saved, or typed from paper.
+   * The most likely reading of a kit that was saved, or typed from paper. See {@link KitReader}.
    *
    * @throws IllegalArgumentException with a message for people
    */
   public static EmergencyKit read(Path file) throws IOException {
-    return KitReader.read(file);
+    return KitReader.readings(file).get(0);
   }
 
   /**

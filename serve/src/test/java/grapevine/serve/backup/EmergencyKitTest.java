@@ -9,6 +9,7 @@ import grapevine.common.security.ClusterKey;
 import grapevine.ordering.connections.Safeguards;
 import java.io.IOException;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -48,7 +49,7 @@ class EmergencyKitTest {
             Language.find(tag).orElseThrow());
 
     assertThat(text).contains("grapevine restore --kit kit.txt").doesNotContain(" the ");
-    assertThat(KitReader.parse(text)).isEqualTo(KIT);
+    assertThat(parse(text)).isEqualTo(KIT);
   }
 
   @ParameterizedTest
@@ -113,7 +114,7 @@ class EmergencyKitTest {
             .replace('1', 'l');
 
     assertThat(
-            KitReader.parse(
+            parse(
                 "destination : s3:https://s3.example.org/shop\n  ACCESS KEY ID:AKIA1\nsecret: se cr/et:+\nregion: eu-1\nbackup password: "
                     + password))
         .isEqualTo(KIT);
@@ -121,9 +122,9 @@ class EmergencyKitTest {
 
   @Test
   void a_kit_that_lacks_something_says_what() {
-    assertThatThrownBy(() -> KitReader.parse(TEXT.replace("Secret:", "")))
+    assertThatThrownBy(() -> parse(TEXT.replace("Secret:", "")))
         .hasMessageContaining("'Secret: ...' is missing");
-    assertThatThrownBy(() -> KitReader.parse(TEXT.replace(KIT.password(), "12ab")))
+    assertThatThrownBy(() -> parse(TEXT.replace(KIT.password(), "12ab")))
         .hasMessageContaining("eight groups");
   }
 
@@ -159,6 +160,10 @@ class EmergencyKitTest {
     assertThat(ResticErrors.failure("Fatal: Access Denied for se cr/et:+\n", KIT).reason())
         .contains("refuses the login", "(secret)")
         .doesNotContain("cr/et");
+  }
+
+  private static EmergencyKit parse(String text) {
+    return KitReader.readings(text.getBytes(StandardCharsets.UTF_8)).get(0);
   }
 
   private static Safeguards.Backups choose(

@@ -110,8 +110,9 @@ export function destinationForm({settings, declined, sshPublicKey}, changed) {
   const password = field(t('Password'), {id: 'backup-password', ...kept}, t('To log in with a key instead, leave this blank and add the line below to the user’s authorized_keys.'));
   const keepDays = field(t('Days to keep backups'), {id: 'backup-days', inputmode: 'numeric', pattern: '\\s*\\d{1,4}\\s*', required: true, value: String(settings?.keepDays ?? 30)},
     t('An erased customer stays in the backups for this long.'));
+  const versions = h('p', {class: 'hint'}, t('Turn off versioning for the bucket, or erased customers stay in it for ever. At Backblaze B2, set its lifecycle to “Keep only the last version of the file”.'));
   /** @type {Record<string, HTMLElement>} */
-  const logins = {S3: h('div', {}, h('div', {class: 'pair'}, accessKeyId, secretKey), region), SFTP: h('div', {}, password, h('pre', {class: 'kit small'}, sshPublicKey))};
+  const logins = {S3: h('div', {}, versions, h('div', {class: 'pair'}, accessKeyId, secretKey), region), SFTP: h('div', {}, password, h('pre', {class: 'kit small'}, sshPublicKey))};
   const turn = () => {
     hint.textContent = HINTS[kind.input.value];
     Object.entries(logins).forEach(([name, fields]) => (fields.hidden = name !== kind.input.value));

@@ -2,6 +2,7 @@ package grapevine.serve.backup;
 
 import grapevine.common.machine.OfficeCall;
 import grapevine.common.region.Phrase;
+import grapevine.common.release.FeatureLevel;
 import grapevine.common.security.SecretBox;
 import grapevine.ordering.connections.Safeguards;
 import java.nio.file.Path;
@@ -30,7 +31,10 @@ public final class BackupChoice {
    */
   public static Safeguards.Backups of(
       OfficeCall.BackupEdit edit, Safeguards.@Nullable Backups stored, SecretBox box, Path data) {
-    Destination destination = Destination.parse(Objects.requireNonNullElse(edit.destination(), ""));
+    String typed = Objects.requireNonNullElse(edit.destination(), "");
+    boolean isUnchanged = stored != null && stored.destination().equals(typed.strip());
+    Destination destination =
+        isUnchanged ? Destination.parse(typed.strip()) : Destination.parseNew(typed);
     if (destination instanceof Destination.Folder folder && folder.path().startsWith(data)) {
       throw new IllegalArgumentException(
           "That folder is part of the shop's own data. Choose one on another disk.");
@@ -69,6 +73,16 @@ public final class BackupChoice {
                     destination.text(), accessKeyId, secret, region, stored.keepDays(), true));
     return new Safeguards.Backups(
         destination.text(), accessKeyId, secret, region, keepDays, isKitValid);
+  }
+
+  /** Below feature level 9, a machine may run a release that cannot read such a user name. */
+  public static void requireStorable(Safeguards.Backups wanted, int level) {
+    if (level < FeatureLevel.NINTH
+        && Destination.parse(wanted.destination()) instanceof Destination.Sftp server
+        && server.user().matches(".*[@+].*")) {
+      throw new IllegalArgumentException(
+          "A user name with @ or + works only once the upgrade is finished. Run 'grapevine serve --finish-upgrade', and try again.");
+    }
   }
 
   private static @Nullable String text(String name, @Nullable String typed) {

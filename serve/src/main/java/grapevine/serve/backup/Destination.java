@@ -35,7 +35,21 @@ public sealed interface Destination {
         Pattern.compile(
             "(?i)(s3://|(?:s3:)?https?://|s3:)([a-z0-9][a-z0-9.-]*(?::[0-9]{1,5})?)((?:/[\\w.~+=-]+)*)/*");
 
-    private static S3 parse(String text) {
+    /** Providers show a bucket as BUCKET.SERVER, but restic works only with SERVER/BUCKET. */
+    private static final Pattern OWN_ADDRESS =
+        Pattern.compile(
+            "(.+)\\.((?:"
+                + String.join(
+                    "|",
+                    "s3(?:[.-][a-z0-9-]+){0,2}\\.(?:amazonaws|backblazeb2|wasabisys|ionoscloud)\\.com",
+                    "s3\\.[a-z0-9-]+\\.(?:scw\\.cloud|(?:io\\.|perf\\.)?cloud\\.ovh\\.net)",
+                    "[a-z0-9-]+\\.(?:your-objectstorage|digitaloceanspaces|linodeobjects|vultrobjects)\\.com",
+                    "[0-9a-f]{32}(?:\\.eu)?\\.r2\\.cloudflarestorage\\.com",
+                    "sos-[a-z0-9-]+\\.exo\\.io",
+                    "storage\\.googleapis\\.com")
+                + ")(?::[0-9]+)?)");
+
+    private static S3 parse(String text, boolean isNew) {
       Matcher address = ADDRESS.matcher(text);
       if (!address.matches()) {
         throw new IllegalArgumentException(
@@ -47,12 +61,19 @@ public sealed interface Destination {
       if (scheme.equals("s3://") && host.matches("[^.:]+")) {
         return new S3("https://s3.amazonaws.com/" + host + address.group(3));
       }
-      if (address.group(3).isEmpty()) {
-        throw new IllegalArgumentException(
-            "Put the bucket's name after the server's, as in https://s3.example.org/bucket.");
+      String start = scheme.endsWith("http://") ? "http://" : "https://";
+      String path = address.group(3);
+      Matcher own = OWN_ADDRESS.matcher(host.replace(".cdn.digitalocean", ".digitalocean"));
+      if (isNew && own.matches()) {
+        String bucket = "/" + own.group(1);
+        boolean isRepeated = (path + "/").startsWith(bucket + "/");
+        return new S3(start + own.group(2) + (isRepeated ? "" : bucket) + path);
       }
-      return new S3(
-          (scheme.endsWith("http://") ? "http://" : "https://") + host + address.group(3));
+      if (path.isEmpty()) {
+        throw new IllegalArgumentException(
+            "Write the address as https://SERVER/BUCKET. If it begins with the bucket's name, move that to the end: https://shop.s3.example.org becomes https://s3.example.org/shop.");
+      }
+      return new S3(start + host + path);
     }
 
     @Override
@@ -68,13 +89,28 @@ public sealed interface Destination {
     private static final int USUAL_PORT = 22;
 
     // Neither name can begin with a hyphen, which ssh would take for an option.
-    private static final String LOGIN = "(\\w[\\w.-]*)@([a-z0-9][a-z0-9.-]*)";
+    private static final String LOGIN = "(\\w[\\w.+@-]*)@([a-z0-9][a-z0-9.-]*)";
     private static final Pattern URL =
-        Pattern.compile("(?i)sftp://" + LOGIN + "(?::([0-9]{1,5}))?(/[\\w./~+=-]*)");
+        Pattern.compile("(?i)(?:sftp|ssh)://" + LOGIN + "(?::([0-9]{1,5}))?:?(/[\\w./~+=-]*)");
     private static final Pattern AS_IN_SCP =
         Pattern.compile("(?i)(?:sftp:)?" + LOGIN + "():([\\w./~+=-]+)");
 
-    private static Sftp parse(String text) {
+    /** scp's form has no port, so it would take the number for a folder. */
+    private static final Pattern PORT_OR_FOLDER =
+        Pattern.compile("(?i)(?:sftp:)?" + LOGIN + ":([0-9]{1,5})(?:[:/]+([\\w./~+=-]*))?");
+
+    private static Sftp parse(String text, boolean isNew) {
+      Matcher unclear = PORT_OR_FOLDER.matcher(text);
+      if (isNew && unclear.matches()) {
+        String login = unclear.group(1) + "@" + unclear.group(2);
+        String rest = unclear.group(3) + "/" + Objects.toString(unclear.group(4), "backups");
+        throw new Phrase.Refusal(
+            "If {{number}} is the port, write {{url}}. If it is a folder, write {{folder}}.",
+            Map.of(
+                "number", unclear.group(3),
+                "url", "sftp://" + login + ":" + rest,
+                "folder", login + ":./" + rest));
+      }
       Matcher url = URL.matcher(text);
       Matcher address = url.matches() ? url : AS_IN_SCP.matcher(text);
       String path =
@@ -109,8 +145,20 @@ public sealed interface Destination {
     }
   }
 
-  /** Reads restic's spelling, a URL, or the path of a folder. */
+  /**
+   * Reads restic's spelling, a URL, or the path of a folder. What {@link #text} has written is
+   * taken literally, because stored settings and kits must keep their meaning.
+   */
   static Destination parse(String typed) {
+    return parse(typed, !typed.matches("(?i)s3:https?://.*|sftp:[^/].*"));
+  }
+
+  /** For an address that a person has just entered, which may not say what was meant. */
+  static Destination parseNew(String typed) {
+    return parse(typed, true);
+  }
+
+  private static Destination parse(String typed, boolean isNew) {
     String text =
         TextCleaner.plain(typed)
             .replaceAll("^[\\h\"'\\p{Pi}\\p{Pf}]+|[\\h\"'\\p{Pi}\\p{Pf}]+$", "");
@@ -123,10 +171,10 @@ public sealed interface Destination {
       return new Folder(Path.of(text).normalize());
     }
     if (text.matches("(?i)(s3|https?):.*")) {
-      return S3.parse(text);
+      return S3.parse(text, isNew);
     }
-    if (text.matches("(?i)sftp:.*|.*@.*")) {
-      return Sftp.parse(text);
+    if (text.matches("(?i)(sftp|ssh):.*|.*@.*")) {
+      return Sftp.parse(text.replace("%40", "@"), isNew);
     }
     throw new IllegalArgumentException(
         "Enter a destination such as https://s3.example.org/bucket, sftp://user@backup.example.org/backups or /mnt/backups.");

@@ -90,7 +90,7 @@ stop_internet() {
 make_test_authority() {
   quietly openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 2 -subj '/CN=Test authority' \
     -keyout "$place/test-authority.key" -out "$place/test-authority.pem"
-  sign_certificate services '1 hour ago' tomorrow acme.test mail.test storage.test
+  sign_certificate services '1 hour ago' tomorrow acme.test mail.test storage.test '*.storage.test'
 }
 
 sign_certificate() { # file name without .pem and .key, start, end, host names

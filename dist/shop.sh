@@ -55,15 +55,20 @@ order_json() { # note, payment method
 
 place_order() { call POST /v1/orders "$(order_json "$1")" | jq -er .id; } # note
 
-# A guest orders, pays at the stand-in and gets an email; the kitchen's "ready" takes the money.
-paid_order() { # the customer's email address
-  local guest id command
+# A guest orders, and pays at the stand-in, which holds the money. Sets the caller's id and guest, for order_has.
+order_by_card() { # the customer's email address
   call PUT /v1/email "{\"email\": \"$1\"}" -D "$place/headers" >/dev/null
   guest=(-H "$(grep -i '^Grapevine-Guest:' "$place/headers" | tail -n 1 | tr -d '\r')")
   id=$(call POST /v1/orders "$(order_json "paid by $1" ONLINE)" "${guest[@]}" | jq -er .id)
   until_true "the order has no payment page" order_has "$id" '.payment.url' "${guest[@]}"
   outside curl -fsS -o /dev/null -d card=accepted "$(order_has "$id" '.payment.url' "${guest[@]}")"
   until_true "the payment did not arrive" order_has "$id" '.status == "PLACED"' "${guest[@]}"
+}
+
+# The same; the kitchen's "ready" takes the money, and the guest gets an email.
+paid_order() { # the customer's email address
+  local guest id command
+  order_by_card "$1"
   for command in accept prepare ready; do as_owner POST "/v1/orders/$id/$command" '{}' >/dev/null; done
   until_true "the money was not taken" order_has "$id" '.payment.online == "TAKEN"' "${guest[@]}"
   until_true "the customer got no email" mail_to "$1"

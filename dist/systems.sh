@@ -31,13 +31,14 @@ make_system() { # tar file, more Debian packages
 depends() { dpkg-deb --field "$package" Depends | sed -E 's/ *(\([^)]*\)|\|[^,]*)//g; s/ //g'; }
 
 # The same files with another version.
-newer_package() { # file to write
+newer_package() { # file to write, command that changes the files
   dpkg-deb --raw-extract "$package" "$place/newer"
   sed -i -E 's/^Version: (.*)/Version: \1+newer/' "$place/newer/DEBIAN/control"
   sed -i 's/$/ (newer)/' "$place/newer/usr/lib/grapevine/release"
   # Processes tell each other the version in this manifest.
   echo 'Implementation-Version: newer' >"$place/manifest"
   jar --update --manifest "$place/manifest" --file "$place"/newer/usr/lib/grapevine/jars/common-[0-9]*.jar 2>/dev/null
+  (cd "$place/newer" && "${2:-true}")
   dpkg-deb --root-owner-group -Zgzip -z1 --build "$place/newer" "$1" >/dev/null
 }
 
@@ -88,7 +89,9 @@ power_off() {
   local container group
   container=$(cat "$root.pid")
   kill -KILL "$(first_process)" 2>/dev/null || kill "$container" 2>/dev/null || true
-  wait "$container" || true
+  wait "$container" 2>/dev/null || true
+  # A subshell cannot wait for a system that it did not boot.
+  while [[ $(ps -o stat= -p "$container") = [^Z]* ]]; do sleep 0.1; done
   rm "$root.pid"
   for group in $(cgroups); do find "$group" -depth -type d -exec rmdir {} + || true; done
 }
@@ -107,8 +110,9 @@ quietly() {
   if ! "$@" >"$place/output" 2>&1; then cat "$place/output" >&2; exit 1; fi
 }
 
+# A caller can set patience_seconds.
 until_true() { # what is wrong if it never becomes true, then the command
-  local message=$1 deadline=$((SECONDS + 90))
+  local message=$1 deadline=$((SECONDS + ${patience_seconds:-90}))
   shift
   until "$@" >/dev/null 2>&1; do
     [ "$SECONDS" -lt "$deadline" ] || { echo "$message" >&2; inside journalctl --no-pager -n 40 >&2; exit 1; }

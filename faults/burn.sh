@@ -9,7 +9,7 @@ here=$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")
 . "$here/storage.sh"
 
 # When the machine burns, in seconds after its first backup. The first time is just before the next backup, which loses the most.
-readonly burn_after=(295 20 320 40 60) lost_seconds_max=360 back_seconds_max=120 retried=3 stripe_version=2025-12-15.clover
+readonly burn_after=(295 20 320 40 60) lost_seconds_max=360 back_seconds_max=120 retried=3
 host=1 most_lost=0 older_lost=0 is_wrong=0
 
 usage() {

@@ -11,7 +11,8 @@ dist=$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/../dist
 # shellcheck source=dist/machines.sh
 . "$dist/machines.sh"
 
-readonly owner_email=owner@example.test
+# shellcheck disable=SC2034 # for the scripts that source this
+readonly owner_email=owner@example.test data=/var/lib/grapevine stripe_version=2025-12-15.clover
 
 now() { date +%s%3N; }
 
@@ -80,3 +81,18 @@ dropping() { drop '' ''; }
 
 readonly machines="$subnet.1-$subnet.3"
 cut_off() { drop "ip saddr $machines" "ip daddr $machines"; }
+
+# From the service's next start on, shift_clock works.
+prepare_clock() {
+  cc -O2 -shared -fPIC -o "$root/usr/lib/clock_shift.so" "$dist/../faults/clock_shift.c" -ldl
+  shift_clock 0
+  mkdir -p "$root/etc/systemd/system/grapevine.service.d"
+  printf '%s\n' '[Service]' 'Environment=LD_PRELOAD=/usr/lib/clock_shift.so CLOCK_SHIFT=/etc/clock-shift' >"$root/etc/systemd/system/grapevine.service.d/clock.conf"
+  inside systemctl daemon-reload
+}
+
+shift_clock() { perl -e 'print pack("q", shift)' -- "$1" | dd of="$root/etc/clock-shift" conv=notrunc status=none; chmod 644 "$root/etc/clock-shift"; } # seconds
+
+use_small_disk() {
+  inside sh -c "systemctl stop grapevine; cp -a $data /root/data; mount -t tmpfs -o size=1500m data $data; cp -a /root/data/. $data"
+}

@@ -8,7 +8,7 @@ here=$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")
 # shellcheck source=faults/storage.sh
 . "$here/storage.sh"
 
-readonly parts=(destinations machines delays) appear_seconds_max=60 listener_port=8099 data=/var/lib/grapevine
+readonly parts=(destinations machines delays) appear_seconds_max=60 listener_port=8099
 asked=1 # the host whose doctor is asked
 failures=0 damaged='' due=''
 
@@ -71,8 +71,6 @@ appears() { # code, when it was caused or became a problem
 clears() { within 400 "$1 did not clear" is_clear "$1"; } # code
 
 # --- destinations --------------------------------------------------------------------------------------------------
-
-drill() { as_owner POST /v1/office/backups/drill >/dev/null; }
 
 drill_and_wait() { drill; within 200 "the drill did not end" backups_have '.progress.drilling | not'; }
 
@@ -212,20 +210,6 @@ told_once() { # New or This, codes
 }
 
 forget_alerts() { outside curl -fsS -o /dev/null -X DELETE http://127.0.0.1:8025/api/v1/messages; }
-
-# From the service's next start on, shift_clock works.
-prepare_clock() {
-  cc -O2 -shared -fPIC -o "$root/usr/lib/clock_shift.so" "$here/clock_shift.c" -ldl
-  shift_clock 0
-  printf '%s\n' '[Service]' 'Environment=LD_PRELOAD=/usr/lib/clock_shift.so CLOCK_SHIFT=/etc/clock-shift' >"$root/etc/systemd/system/grapevine.service.d/clock.conf"
-  inside systemctl daemon-reload
-}
-
-use_small_disk() {
-  inside sh -c "systemctl stop grapevine; cp -a $data /root/data; mount -t tmpfs -o size=1500m data $data; cp -a /root/data/. $data"
-}
-
-shift_clock() { perl -e 'print pack("q", shift)' -- "$1" | dd of="$root/etc/clock-shift" conv=notrunc status=none; chmod 644 "$root/etc/clock-shift"; } # seconds
 
 healthy_evening() {
   local host pings

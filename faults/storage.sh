@@ -24,7 +24,7 @@ start_s3() { # the secret that it accepts
     '{identities: [{name: "shop", credentials: [{accessKey: $id, secretKey: $secret}], actions: ["Admin", "Read", "Write", "List"]}]}' >"$place/s3.json"
   mkdir -p "$place/s3"
   replace_service s3 weed server -dir="$place/s3" -ip="$services_address" -master.volumeSizeLimitMB=100 -volume.max=20 \
-    -s3 -s3.config="$place/s3.json" -s3.localSocket="$place/s3.sock" -filer.localSocket="$place/filer.sock" \
+    -s3 -s3.domainName=storage.test -s3.config="$place/s3.json" -s3.localSocket="$place/s3.sock" -filer.localSocket="$place/filer.sock" \
     -s3.cert.file="$place/services.pem" -s3.key.file="$place/services.key"
   on 1 until_true "the S3 server did not start" outside curl -sS --cacert "$place/trusted.pem" "https://storage.test:$s3_port"
 }
@@ -48,3 +48,5 @@ back_up_to() { # s3 or sftp, name of the folder
 }
 
 backups_have() { as_owner GET /v1/office/backups | jq -e "$1"; } # filter of jq
+
+drill() { as_owner POST /v1/office/backups/drill >/dev/null; }

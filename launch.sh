@@ -15,6 +15,7 @@ case ${1:-} in --version | -V) exec "$root/grapevine" --version ;; esac
 . "$root/scripts/java.sh"
 
 find_java
+mend_locale
 build_if_stale launcher
 command=./grapevine
 ! is_installed || command=${GRAPEVINE_CALLED_AS:-grapevine}

@@ -23,6 +23,16 @@ no_java() {
   exit 2
 }
 
+# Java decodes arguments and file names by the locale. With POSIX, or with a locale that is not installed, it knows only ASCII.
+mend_locale() {
+  case $(locale charmap 2>&1) in UTF-8 | ISO-* | KOI* | CP* | EUC* | GB* | BIG*) ;; *) use_utf8 ;; esac
+}
+
+# The terminal client still needs the user's locale, which says what the terminal can show.
+use_utf8() {
+  export GRAPEVINE_LOCALE="${GRAPEVINE_LOCALE:-${LC_ALL:-${LC_CTYPE:-${LANG:-POSIX}}}}" LC_ALL=C.UTF-8
+}
+
 jar_of() { echo_path "$root/$1/target/grapevine-$1.jar"; }
 
 # A package has this file instead of the sources.

@@ -117,6 +117,13 @@ compiler_flags_of_serve() {
   fi
 }
 
+# Java usually starts programs through a helper, which refuses to work once Java has been updated under a running process.
+# VFORK copies no memory, but only Linux has it, and Java 25 warns of it.
+launch_flag() {
+  case $(uname)/${java_version:-17} in Linux/1[0-9]* | Linux/2[0-4]*) mechanism=VFORK ;; *) mechanism=FORK ;; esac
+  echo "-Djdk.lang.Process.launchMechanism=$mechanism"
+}
+
 # Huge pages save address translations, which cost most in virtual machines. Where there are none, the JVM would warn.
 huge_pages_flag() {
   ! grep -qsF '[madvise]' /sys/kernel/mm/transparent_hugepage/enabled || echo -XX:+UseTransparentHugePages

@@ -28,7 +28,7 @@ record Release(Path root) {
     }
     Release release = new Release(root.toRealPath());
     release.writeJar("launcher", LauncherMain.class.getName());
-    for (String part : List.of("replica", "frontend", "standin", "client")) {
+    for (String part : List.of("replica", "frontend", "standin", "client", "serve")) {
       release.writeJar(part, StandIn.class.getName());
     }
     return release;

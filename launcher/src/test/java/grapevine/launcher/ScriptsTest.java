@@ -11,6 +11,8 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The two scripts, in the system's {@code sh}. */
 class ScriptsTest {
@@ -82,6 +84,32 @@ class ScriptsTest {
             + cores
             + "; }; find_flags serve; echo $flags";
     return Release.run(0, release.command("sh", "-c", script));
+  }
+
+  /** The shell spells the umlaut, so that the locale of this test does not matter. */
+  @ParameterizedTest
+  @CsvSource({
+    "restore --kit k, LANG=xx_XX.UTF-8",
+    "show, LC_ALL=POSIX",
+    "replica, LANG=C.UTF-8 LC_TIME=xx_XX.UTF-8"
+  })
+  void no_text_depends_on_the_locale(String command, String locale) throws Exception {
+    String script =
+        "unset LC_ALL; %s ./grapevine %s --run \"echo 'B$(printf '\\303\\244')ckerei' | od -An -tx1\""
+            .formatted(locale, command);
+    assertThat(Release.run(0, release.command("sh", "-c", script)))
+        .contains("Bäckerei", "42 c3 a4 63");
+  }
+
+  @Test
+  void serve_starts_programs_without_the_helper_that_an_update_of_java_replaces() throws Exception {
+    String output =
+        Release.run(
+            0, release.command("sh", "-x", "grapevine", "serve", "--run", "expr 1000 + 234"));
+    assertThat(output)
+        .containsPattern("launchMechanism=V?FORK -jar")
+        .contains("1234")
+        .doesNotContain("WARNING");
   }
 
   @Test

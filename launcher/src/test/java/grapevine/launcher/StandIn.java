@@ -34,6 +34,10 @@ final class StandIn {
     System.out.println("started with " + String.join(" ", words));
     if (words.contains("--listen") || words.get(0).startsWith("--port=")) {
       serve(words);
+    } else if (words.contains("--run")) {
+      Process program =
+          new ProcessBuilder("sh", "-c", words.get(words.size() - 1)).inheritIO().start();
+      System.exit(program.onExit().join().exitValue());
     } else if (words.get(0).equals("order")) {
       System.exit(CLIENT_EXIT_CODE);
     }

@@ -111,7 +111,8 @@ public record UserTerminal(
   }
 
   private static boolean speaksUtf8(Map<String, String> environment) {
-    for (String name : new String[] {"LC_ALL", "LC_CTYPE", "LANG"}) {
+    // The script grapevine sets the first if it has replaced the user's locale.
+    for (String name : new String[] {"GRAPEVINE_LOCALE", "LC_ALL", "LC_CTYPE", "LANG"}) {
       String locale = environment.getOrDefault(name, "");
       if (!locale.isEmpty()) {
         return locale.toLowerCase(Locale.ROOT).replace("-", "").contains("utf8");

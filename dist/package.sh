@@ -84,7 +84,7 @@ pack_deb() {
   cp "$root/dist/systemd/needrestart.conf" "$deb/etc/needrestart/conf.d/grapevine.conf"
   cp "$root"/dist/debian/*.conf "$deb/usr/share/grapevine"
   cp "$root/dist/debian/grapevine-hosts" "$deb/usr/sbin"
-  cp "$root"/dist/debian/{control,conffiles,postinst,prerm,postrm} "$deb/DEBIAN"
+  cp "$root"/dist/debian/{control,conffiles,preinst,postinst,prerm,postrm} "$deb/DEBIAN"
   chmod 755 "$deb"/DEBIAN/p*
 
   # Packages of one version are ordered by their commits.

@@ -23,6 +23,7 @@ record Release(Path root) {
             "grapevine",
             "scripts/java.sh",
             "scripts/jvm-flags.sh",
+            "scripts/upgrade.sh",
             "scripts/build.sh")) {
       Files.copy(PROJECT.resolve(script), root.resolve(script), StandardCopyOption.COPY_ATTRIBUTES);
     }

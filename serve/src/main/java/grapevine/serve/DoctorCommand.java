@@ -1,6 +1,5 @@
 package grapevine.serve;
 
-import grapevine.common.Json;
 import grapevine.common.machine.OfficeCall;
 import grapevine.common.region.Language;
 import grapevine.replica.process.ExitCode;
@@ -28,10 +27,17 @@ final class DoctorCommand extends ShopCommand {
   private boolean isJson;
 
   @Override
-  int run() throws IOException {
+  int run() throws IOException, InterruptedException {
     ShopDirectory directory = directory();
-    DoctorReport report = report(new LocalApi(settingsIn(directory), directory.key()));
-    System.out.print(isJson ? Json.text(report) + "\n" : report.text());
+    LocalApi api = new LocalApi(settingsIn(directory), directory.key());
+    DoctorReport report = report(api);
+    UpgradeReport upgrade = UpgradeReport.of(directory, api).withSecurityUpdates();
+    if (isJson) {
+      System.out.println(upgrade.addedTo(report));
+    } else {
+      System.out.print(report.text());
+      upgrade.sentences(dataOption()).forEach(System.out::println);
+    }
     return report.problems().stream().anyMatch(Problem::isSerious) ? ExitCode.FAILED.number() : 0;
   }
 

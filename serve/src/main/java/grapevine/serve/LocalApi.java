@@ -26,6 +26,7 @@ final class LocalApi {
   private static final Logger LOG = LoggerFactory.getLogger(LocalApi.class);
   private static final Duration PATIENCE = Duration.ofSeconds(30);
   private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
+  private static final Duration DRILL_MAX = Duration.ofHours(1);
 
   private final MachineSettings settings;
   private final ClusterKey key;
@@ -43,6 +44,35 @@ final class LocalApi {
 
   <T> T office(OfficeCall call, Class<T> answer) throws IOException {
     return replica.post(settings.localReplica(), OfficeCall.PATH, call, answer);
+  }
+
+  MachineUpgrade.Status upgrade() throws IOException {
+    return replica.post(
+        settings.localReplica(), MachineUpgrade.STATUS, Map.of(), MachineUpgrade.Status.class);
+  }
+
+  MachineUpgrade.Status finishUpgrade() throws IOException {
+    return replica.post(
+        settings.localReplica(), MachineUpgrade.FINISH, Map.of(), MachineUpgrade.Status.class);
+  }
+
+  /** Has a backup made and restored. False if that fails, or takes longer than an hour. */
+  boolean drill() throws IOException, InterruptedException {
+    JsonNode before = progress(OfficeCall.Kind.BACKUPS);
+    JsonNode now = progress(OfficeCall.Kind.DRILL);
+    long beganNanos = System.nanoTime();
+    while (now.path("drilling").asBoolean()) {
+      if (System.nanoTime() - beganNanos > DRILL_MAX.toNanos()) {
+        return false;
+      }
+      Thread.sleep(RETRY_PAUSE.toMillis());
+      now = progress(OfficeCall.Kind.BACKUPS);
+    }
+    return !now.path("restoredAt").equals(before.path("restoredAt"));
+  }
+
+  private JsonNode progress(OfficeCall.Kind kind) throws IOException {
+    return office(OfficeCall.of(kind), JsonNode.class).path("progress");
   }
 
   /** It fails until the front end can answer customers. */

@@ -30,6 +30,7 @@ import grapevine.serve.https.SiteHttps;
 import grapevine.serve.join.MachineAdmission;
 import grapevine.serve.problems.MachineReport;
 import grapevine.serve.problems.ProblemMonitor;
+import grapevine.serve.upgrade.AutomaticRestart;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -68,6 +69,7 @@ final class Machine implements AutoCloseable {
   private final MachineAdmission admission;
   private final ProblemMonitor.Host host;
   private volatile @Nullable OfficeService office;
+  private volatile @Nullable MachineUpgrade upgrade;
   private final Deque<AutoCloseable> started = new ConcurrentLinkedDeque<>();
   private final CompletableFuture<Integer> exitCode = new CompletableFuture<>();
 
@@ -185,7 +187,10 @@ final class Machine implements AutoCloseable {
 
   private void startSafeguards(RunningReplica running) {
     BackupJob backups = new BackupJob(host.data(), settings, key, running);
-    ProblemMonitor monitor = new ProblemMonitor(host, running, backups);
+    MachineUpgrade made =
+        MachineUpgrade.of(host, running, () -> exitCode.complete(AutomaticRestart.EXIT_CODE));
+    upgrade = made;
+    ProblemMonitor monitor = new ProblemMonitor(host, running, backups, made.watch());
     office = new OfficeService(host, running, backups, monitor);
     backups.start();
     monitor.start();
@@ -221,6 +226,8 @@ final class Machine implements AutoCloseable {
       case OfficeCall.PATH ->
           Objects.requireNonNull(office).answer(Json.read(body, OfficeCall.class));
       case MachineReport.PATH -> Objects.requireNonNull(office).report();
+      case MachineUpgrade.STATUS, MachineUpgrade.FINISH ->
+          Objects.requireNonNull(upgrade).answer(path);
       case CERTIFICATE ->
           https
               .map(SiteHttps::sharedCopy)

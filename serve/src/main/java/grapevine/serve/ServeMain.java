@@ -1,7 +1,6 @@
 package grapevine.serve;
 
 import grapevine.common.HeapBudget;
-import grapevine.common.Json;
 import grapevine.common.machine.JoinCode;
 import grapevine.common.machine.MachineSettings;
 import grapevine.replica.process.ExitCode;
@@ -11,6 +10,7 @@ import grapevine.serve.host.ShopDirectory;
 import grapevine.serve.host.StoredOptions;
 import grapevine.serve.move.Move;
 import grapevine.serve.move.OldInstallation;
+import grapevine.serve.upgrade.UpgradeTrial;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -48,7 +48,8 @@ import picocli.CommandLine.Parameters;
       "0:done, or this machine has left the shop",
       "1:a check has failed, or something is wrong; the message says what to do",
       "2:wrong arguments",
-      "3-10:the replica manager has stopped; see grapevine replica --help"
+      "3-10:the replica manager has stopped; see grapevine replica --help",
+      "75:the service restarts itself after an update"
     })
 public final class ServeMain extends ShopCommand {
   @Parameters(
@@ -91,6 +92,7 @@ public final class ServeMain extends ShopCommand {
   private boolean isSetUp;
 
   @Mixin private BackupOptions backups;
+  @Mixin private UpgradeOptions upgrades;
 
   /** The script {@code grapevine} sends its commands restore and doctor here too. */
   public static void main(String[] arguments) {
@@ -103,7 +105,7 @@ public final class ServeMain extends ShopCommand {
         };
     System.exit(
         other == null
-            ? serve().execute(arguments)
+            ? UpgradeTrial.around(() -> serve().execute(arguments))
             : other.execute(Arrays.copyOfRange(arguments, 1, arguments.length)));
   }
 
@@ -117,6 +119,10 @@ public final class ServeMain extends ShopCommand {
   int run() throws IOException, InterruptedException {
     ShopDirectory directory =
         isInstall && data == null ? new ShopDirectory(SystemdService.USUAL_DIRECTORY) : directory();
+    if (upgrades.isAnyGiven()) {
+      upgrades.carryOut(spec.commandLine().getParseResult(), directory, dataOption());
+      return 0;
+    }
     if (isStatus || isSetUp) {
       return show(directory);
     }
@@ -155,7 +161,10 @@ public final class ServeMain extends ShopCommand {
         return 0;
       }
       MachineStatus status = api.status();
-      System.out.println(isJson ? Json.text(status) : report(directory, settings).text(status));
+      System.out.println(
+          isJson
+              ? UpgradeReport.of(directory, api).addedTo(status)
+              : report(directory, settings).text(status));
       return status.isHealthy() ? 0 : ExitCode.FAILED.number();
     } catch (IOException e) {
       return fail(
@@ -211,6 +220,7 @@ public final class ServeMain extends ShopCommand {
       } catch (ReplicaFailure e) {
         exitCode = e.report(settings.replicaManager());
       }
+      UpgradeTrial.ended(directory.path(), exitCode);
       // Otherwise every later start would repeat an option that the cluster has refused.
       if (exitCode == ExitCode.WRONG_ARGUMENTS.number() && before.isPresent()) {
         directory.save(before.get());
@@ -225,6 +235,9 @@ public final class ServeMain extends ShopCommand {
     try {
       Optional<MachineStatus> status = report.awaitReady(() -> !exitCode.isDone());
       if (status.isPresent()) {
+        if (UpgradeTrial.isOn()) {
+          UpgradeTrial.pass(directory().path(), report.api().upgrade().level());
+        }
         System.out.println(report.text(status.get()));
         printNextStep(status.get());
         backups.carryOut(report.api(), dataOption());
@@ -243,15 +256,18 @@ public final class ServeMain extends ShopCommand {
     service.requirePossible();
     Optional<MachineSettings> before = directory.settings();
     boolean isRunning = directory.isInUse() && service.isRunning();
+    ServiceUpgrade upgrade = new ServiceUpgrade(directory, dataOption());
     MachineSettings settings;
     try (FileChannel unused = isRunning ? null : lock(directory)) {
       settings = prepare(preparation, isRunning);
       machine(directory, settings).close(); // refuses wrong options while the shop still runs
+      service.copyProgram();
+      upgrade.backUp(isRunning);
       settings = service.withOwnFiles(settings);
       directory.save(settings);
     }
     System.out.println((isRunning ? "Restarting" : "Starting") + " the service grapevine ...");
-    service.restart();
+    upgrade.restart(before);
     StatusReport report = report(directory, settings);
     Optional<MachineStatus> status = report.awaitReady(service::isRunning);
     if (status.isEmpty()) {

@@ -43,6 +43,8 @@ abstract class ShopCommand extends ServerCommand {
       return fail("This user may not use " + e.getFile() + ". Run the command with sudo.");
     } catch (IOException e) {
       return fail(e.toString());
+    } catch (LinkageError e) {
+      return fail("This program is damaged (" + e + "). Install a package that works.");
     }
   }
 

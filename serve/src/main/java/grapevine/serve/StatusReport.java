@@ -24,6 +24,7 @@ final class StatusReport {
   private static final Duration WAIT_MAX = Duration.ofMinutes(10);
   private static final Path OUTPUT = Path.of("/dev/fd/1");
 
+  private final ShopDirectory directory;
   private final MachineSettings settings;
   private final LocalApi api;
   private final String dataOption;
@@ -38,6 +39,7 @@ final class StatusReport {
    */
   StatusReport(ShopDirectory directory, MachineSettings settings, String dataOption)
       throws IOException {
+    this.directory = directory;
     this.settings = settings;
     this.api = new LocalApi(settings, directory.key());
     this.dataOption = dataOption;
@@ -118,6 +120,9 @@ final class StatusReport {
               "%s does not answer. Start it, or replace it: grapevine cluster add-machine --replace %1$s%s"
                   .formatted(silent, dataOption)));
     }
+    UpgradeReport.of(directory, api)
+        .sentences(dataOption)
+        .forEach(sentence -> lines.add(line("upgrade", sentence)));
     if (needsSetUp) {
       lines.add(line("set up", setUpLine()));
     }

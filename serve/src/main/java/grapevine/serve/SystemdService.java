@@ -18,6 +18,7 @@ record SystemdService(ShopDirectory directory) {
   static final Path USUAL_DIRECTORY = Path.of("/var/lib/grapevine");
   static final Path OLD_OPTIONS = Path.of("/etc/grapevine");
   private static final Path PACKAGE = Path.of("/usr/lib/grapevine");
+  private static final int LOG_LINES = 8;
   private static final Pattern OLD_UNIT =
       Pattern.compile("grapevine-(frontend|replica)@[\\w-]+\\.service");
 
@@ -67,6 +68,25 @@ record SystemdService(ShopDirectory directory) {
     return settings.with(copies);
   }
 
+  /** Without the package, the service runs a copy of this program. The last copy is kept. */
+  void copyProgram() throws IOException, InterruptedException {
+    script("copy");
+  }
+
+  /** Makes the backup before an upgrade as the service's user, and returns where it is. */
+  String markBackup() throws IOException, InterruptedException {
+    return script("mark");
+  }
+
+  void restartAsItIs() throws IOException, InterruptedException {
+    Programs.run(List.of("systemctl", "restart", "grapevine"));
+  }
+
+  /** It changes with each start. */
+  String invocation() throws IOException, InterruptedException {
+    return Programs.run(List.of("systemctl", "show", "--value", "-p", "InvocationID", "grapevine"));
+  }
+
   /** Installs the service, gives it the directory, and starts it or starts it again. */
   void restart() throws IOException, InterruptedException {
     script("restart");
@@ -78,12 +98,18 @@ record SystemdService(ShopDirectory directory) {
         .equals("running");
   }
 
+  /** Without the lines of stack traces, which would hide the cause. */
   String lastLogLines() throws IOException, InterruptedException {
-    return Programs.run(List.of("journalctl", "-q", "-u", "grapevine", "-n", "8", "-o", "cat"));
+    List<String> lines =
+        Programs.run(List.of("journalctl", "-q", "-u", "grapevine", "-n", "200", "-o", "cat"))
+            .lines()
+            .filter(line -> !line.matches("\\s*(at \\S+\\(.*|\\.\\.\\. \\d+ .*)"))
+            .toList();
+    return String.join("\n", lines.subList(Math.max(0, lines.size() - LOG_LINES), lines.size()));
   }
 
-  private void script(String step) throws IOException, InterruptedException {
+  private String script(String step) throws IOException, InterruptedException {
     String script = Programs.release().resolve("scripts/service.sh").toString();
-    Programs.run(List.of(script, step, directory.toString()));
+    return Programs.run(List.of(script, step, directory.toString()));
   }
 }

@@ -92,7 +92,7 @@ public final class ClusterText {
     }
     return Optional.of(
         older.isEmpty()
-            ? "The upgrade is nearly done: new features will be enabled within seconds"
+            ? "The upgrade is nearly done: new features will be enabled within seconds, or for a shop of 'grapevine serve' after a day (see serve --status)"
             : "An upgrade is in progress; still to be upgraded: " + String.join(", ", older));
   }
 

@@ -1,5 +1,6 @@
 package grapevine.common.release;
 
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
@@ -16,6 +17,7 @@ public final class ClusterFeatureLevel {
   private final AtomicInteger heard = new AtomicInteger(FeatureLevel.FIRST);
   private final AtomicReference<CompletableFuture<Void>> nextRise =
       new AtomicReference<>(new CompletableFuture<>());
+  private volatile OptionalInt hold = OptionalInt.empty();
 
   /** For a process that learns the agreed level only from others. */
   public ClusterFeatureLevel(int known) {
@@ -34,6 +36,21 @@ public final class ClusterFeatureLevel {
 
   public int known() {
     return known;
+  }
+
+  /** This process proposes no higher level for a cluster with data, but follows one. */
+  public void holdAt(int level) {
+    hold = OptionalInt.of(level);
+  }
+
+  /** The highest level that this process proposes for a cluster with data. */
+  public int wanted() {
+    return Math.min(known, hold.orElse(known));
+  }
+
+  /** Whether this process has had a hold, and has lifted it. Others may still have theirs. */
+  public boolean isHoldLifted() {
+    return hold.orElse(0) >= known;
   }
 
   public int agreed() {

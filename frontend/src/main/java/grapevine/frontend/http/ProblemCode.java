@@ -265,7 +265,7 @@ public enum ProblemCode {
   UPGRADE_UNDER_WAY(
       503,
       "Not possible during the upgrade",
-      "Nothing was changed. Try again after the upgrade; ./grapevine cluster shows its progress."),
+      "Nothing was changed. Try again after the upgrade. On the server, 'grapevine cluster' shows its progress, and 'grapevine serve --finish-upgrade' ends the day of waiting."),
   OUTCOME_UNKNOWN(
       504,
       "It is not known whether the request succeeded",

@@ -27,8 +27,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Sends this process's release to peers and front ends once a second, and receives theirs. The
  * monitor raises the cluster's feature level as soon as all processes support the higher level
- * (R26). The monitor also closes the links of processes that may no longer take part in the
- * cluster.
+ * (R26), unless the level is held. The monitor also closes the links of processes that may no
+ * longer take part in the cluster.
  */
 public final class ReleaseMonitor {
   private static final Duration PAUSE = Duration.ofSeconds(1);
@@ -165,13 +165,14 @@ public final class ReleaseMonitor {
         && hasMajority.getAsBoolean()) {
       due = OptionalInt.of(knownToAll);
     }
-    // Only the first active member proposes, so that the forced sequence gets the command only
-    // once.
-    if (due.isPresent()
-        && isFirstActive(report)
+    boolean isNew = agreed == FeatureLevel.FIRST && isEmpty(report);
+    int to = Math.min(due.orElse(agreed), isNew ? level.known() : level.wanted());
+    // Usually only the first active member proposes, so that the forced sequence gets the command
+    // only once.
+    if (to > agreed
+        && (isFirstActive(report) || level.isHoldLifted())
         && nowMillis() - proposedAtMillis >= PAUSE.toMillis()) {
       proposedAtMillis = nowMillis();
-      int to = due.getAsInt();
       queue.propose(
           (isEmpty(report)
                   ? RaiseFeatureLevel.ofNewCluster(to, catalogue.isDemoAtStart())

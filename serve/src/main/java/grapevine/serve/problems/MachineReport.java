@@ -4,12 +4,14 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import grapevine.common.upkeep.BackupState;
 import grapevine.replica.endpoint.MachineEndpoint;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What one machine tells the others every few seconds.
  *
  * @param settled false just after a start, when it may not have found its problems again
  * @param problems those that only it can see
+ * @param restarting whether it is about to restart itself; null from releases that never do
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record MachineReport(
@@ -19,7 +21,8 @@ public record MachineReport(
     boolean settled,
     List<Problem> problems,
     List<AlertSchedule.Notice> notices,
-    BackupState backups) {
+    BackupState backups,
+    @Nullable Boolean restarting) {
   public static final String PATH = MachineEndpoint.PREFIX + "report";
 
   String label() {

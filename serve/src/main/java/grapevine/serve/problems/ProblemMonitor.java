@@ -79,6 +79,7 @@ public final class ProblemMonitor {
   private final HostClock clock;
   private final long startedNanos;
   private final BackupJob backups;
+  private final UpgradeWatch upgrade;
   private final ServiceChecks services;
   private final ClockCheck clockCheck;
   private final AlertSchedule schedule;
@@ -90,7 +91,9 @@ public final class ProblemMonitor {
   private volatile List<Problem> all = List.of();
   private volatile long sameReleaseNanos;
 
-  public ProblemMonitor(Host host, RunningReplica replica, BackupJob backups) {
+  public ProblemMonitor(
+      Host host, RunningReplica replica, BackupJob backups, UpgradeWatch upgrade) {
+    this.upgrade = upgrade;
     this.host = host;
     this.replica = replica;
     this.backups = backups;
@@ -144,7 +147,8 @@ public final class ProblemMonitor {
         isSettled(),
         all.stream().filter(problem -> host.settings.label().equals(problem.machine())).toList(),
         schedule.notices(),
-        backups.state());
+        backups.state(),
+        upgrade.restart().isAnnounced());
   }
 
   /** How many email addresses and devices get alerts. */
@@ -184,7 +188,7 @@ public final class ProblemMonitor {
     file.write(new Saved(new TreeMap<>(starts), schedule.notices()));
   }
 
-  private void look() {
+  private void look() throws InterruptedException {
     Optional<MemberListResponse> members = host.members.get();
     if (members.isPresent()) {
       List<Heard> heard = new ArrayList<>();
@@ -197,7 +201,11 @@ public final class ProblemMonitor {
       if (heard.size() == others(members.get()).count() || upNanos() > PAUSE.toNanos()) {
         backups.heard(heard.stream().map(peer -> peer.report.backups()).toList());
       }
-      refresh();
+      upgrade.look(
+          host.settings.label(),
+          others(members.get()).toList(),
+          heard.stream().map(Heard::report).toList(),
+          refresh());
     }
   }
 
@@ -260,7 +268,7 @@ public final class ProblemMonitor {
               nowMillis));
     }
     found.addAll(states.newest(state -> ShopProblems.in(state, nowMillis)));
-    if (replica.level().agreed() >= replica.level().known()
+    if (replica.level().agreed() >= replica.level().wanted()
         && peers.stream().allMatch(peer -> peer.report.release().equals(ProcessRelease.HERE))) {
       sameReleaseNanos = clock.nanos();
     } else if (clock.nanos() - sameReleaseNanos > UPGRADE_MAX.toNanos()) {
@@ -273,6 +281,7 @@ public final class ProblemMonitor {
     String me = host.settings.label();
     List<Problem> found = new ArrayList<>(services.problems());
     found.addAll(alerts.problems());
+    found.addAll(upgrade.problems(me));
     backups
         .turnBeganMillis()
         .ifPresent(

@@ -1,0 +1,151 @@
+package grapevine.serve.backup;
+
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.WRITE;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import grapevine.common.Json;
+import grapevine.common.machine.MachineSettings;
+import grapevine.common.security.ClusterKey;
+import grapevine.common.snapshot.SnapshotDownload;
+import grapevine.common.tls.ClusterTls;
+import grapevine.database.ClusterRestore;
+import grapevine.database.DamagedRecordException;
+import grapevine.database.DatabaseRefusedException;
+import grapevine.database.DurableFiles;
+import grapevine.database.Folders;
+import grapevine.database.StorageFailedException;
+import grapevine.ordering.connections.Connections;
+import grapevine.ordering.connections.Safeguards;
+import grapevine.ordering.erasure.ErasureList;
+import grapevine.protocol.DiskFullException;
+import grapevine.serve.host.ServeFailure;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+
+/**
+ * The backup before an upgrade. The running shop may be of an older release, so this uses only what
+ * every release offers: a copy of the database, and a drill. The copy names the destination, and
+ * stays on this disk if that cannot be used. Run it as the user who owns the directory.
+ */
+public record MarkedBackup(Path data, MachineSettings settings, ClusterKey key, Drill drill) {
+  public static final String TAG = "before-upgrade";
+
+  /** A tag needs the repository for itself, and each refusal takes about a second. */
+  private static final int TAG_TRIES = 30;
+
+  private static final Duration TAG_PAUSE = Duration.ofSeconds(3);
+
+  /** Lets the running shop make a backup and restore it. */
+  public interface Drill {
+    /** Returns when it has ended: true if it has passed. */
+    boolean run() throws IOException, InterruptedException;
+  }
+
+  public static Path localCopy(Path data) {
+    return data.resolve(TAG + ".db");
+  }
+
+  /** Returns a sentence that says where the backup is. */
+  public String make() throws IOException, InterruptedException {
+    Path work = data.resolve(TAG + DurableFiles.UNFINISHED);
+    try (FileChannel lock = FileChannel.open(data.resolve(TAG + ".lock"), CREATE, WRITE)) {
+      if (lock.tryLock() == null) {
+        throw new ServeFailure("Another upgrade of this machine is making its backup just now.");
+      }
+      try {
+        Folders.delete(work);
+        return make(Files.createDirectory(work));
+      } catch (DamagedRecordException
+          | DatabaseRefusedException
+          | DiskFullException
+          | StorageFailedException e) {
+        throw new ServeFailure("The database cannot be copied: " + e.getMessage() + ".");
+      } finally {
+        Folders.delete(work);
+      }
+    }
+  }
+
+  private String make(Path work) throws IOException, InterruptedException {
+    Path copy = work.resolve("copy.db");
+    SnapshotDownload.fetch(
+        settings.localReplica().uri("http", "/"),
+        ClusterTls.ofOperator(key),
+        copy,
+        SnapshotDownload.Progress.NONE);
+    Safeguards.Backups chosen = safeguardsIn(copy, work.resolve("read.db")).backups();
+    String reason = "The shop has no destination for backups.";
+    if (chosen != null) {
+      try {
+        sendAndMark(new Restic(data, EmergencyKit.of(chosen, key)));
+        Files.deleteIfExists(localCopy(data));
+        return "A backup marked '%s' is at %s.".formatted(TAG, chosen.destination());
+      } catch (BackupFailure e) {
+        // The upgrade goes on, because it may be what mends the backups.
+        reason = "WARNING: No marked backup has reached the destination. " + e.reason();
+      }
+    }
+    Files.move(copy, localCopy(data), StandardCopyOption.ATOMIC_MOVE);
+    DurableFiles.syncDirectory(data);
+    return "%s A copy of the database is in %s until the upgrade is finished."
+        .formatted(reason, localCopy(data));
+  }
+
+  /** This also proves that the copy can be restored. */
+  private static Safeguards safeguardsIn(Path copy, Path scratch) throws IOException {
+    AtomicReference<Safeguards> found = new AtomicReference<>();
+    ClusterRestore.prepare(
+        copy,
+        scratch,
+        ErasureList.EMPTY,
+        state -> {
+          found.set(Connections.in(state).safeguardsOrNone());
+          return Optional.empty();
+        });
+    Files.delete(scratch);
+    return Optional.ofNullable(found.get()).orElseThrow();
+  }
+
+  /** A tag changes a snapshot's id, so it must wait until the drill has read the snapshot. */
+  private void sendAndMark(Restic restic) throws BackupFailure, IOException, InterruptedException {
+    List<String> before = backupsOfThisMachine(restic);
+    boolean hasPassed = drill.run();
+    List<String> made = new ArrayList<>(backupsOfThisMachine(restic));
+    made.removeAll(before);
+    if (!hasPassed || made.isEmpty()) {
+      throw new BackupFailure("The backup or its drill has failed; 'grapevine doctor' says why.");
+    }
+    for (int tried = 1; ; tried++) {
+      try {
+        restic.run(Restic.BRIEF, List.of("tag", "--add", TAG, made.get(made.size() - 1)));
+        return;
+      } catch (BackupFailure e) {
+        if (e.kind() != BackupFailure.Kind.LOCKED || tried == TAG_TRIES) {
+          throw e;
+        }
+        restic.run(Restic.BRIEF, List.of("unlock"));
+        Thread.sleep(TAG_PAUSE.toMillis());
+      }
+    }
+  }
+
+  /** Their ids, the oldest first. */
+  private List<String> backupsOfThisMachine(Restic restic)
+      throws BackupFailure, InterruptedException {
+    List<String> command = List.of("--no-lock", "snapshots", "--json", "--host", settings.label());
+    return Json.read(restic.run(Restic.BRIEF, command), JsonNode.class)
+        .valueStream()
+        .filter(each -> each.path("paths").toString().contains(BackupFiles.STAGED))
+        .map(each -> each.path("id").asText())
+        .toList();
+  }
+}

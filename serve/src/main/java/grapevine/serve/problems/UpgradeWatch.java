@@ -1,0 +1,108 @@
+package grapevine.serve.problems;
+
+import grapevine.common.machine.MachineSettings;
+import grapevine.common.region.Phrase;
+import grapevine.common.release.ProcessRelease;
+import grapevine.common.upkeep.RestartTurn;
+import grapevine.common.upkeep.UpgradeWait;
+import grapevine.protocol.Member;
+import grapevine.replica.member.MemberListResponse;
+import grapevine.serve.upgrade.AutomaticRestart;
+import grapevine.serve.upgrade.LevelHold;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Tells the feature level's hold and the automatic restart how the shop is, and lists theirs. */
+public record UpgradeWatch(LevelHold hold, AutomaticRestart restart) {
+  private static final Logger LOG = LoggerFactory.getLogger(UpgradeWatch.class);
+
+  /**
+   * @param others all other machines
+   * @param reports just fetched, from those that answer
+   */
+  void look(
+      String me,
+      List<MemberListResponse.Entry> others,
+      List<MachineReport> reports,
+      List<Problem> problems)
+      throws InterruptedException {
+    boolean hasRoom =
+        problems.stream()
+            .noneMatch(it -> me.equals(it.machine()) && isAny(it, Problem.Code.DISK_ALMOST_FULL));
+    try {
+      hold.look(health(others.size(), reports, problems));
+      restart.look(hasRoom, others.stream().map(other -> peer(other, reports)).toList());
+    } catch (IOException e) {
+      LOG.warn("cannot use the files of the upgrade: {}", e.toString());
+    }
+  }
+
+  static UpgradeWait.Health health(
+      int others, List<MachineReport> reports, List<Problem> problems) {
+    if (reports.stream()
+        .anyMatch(it -> !it.settled() || !it.release().equals(ProcessRelease.HERE))) {
+      return UpgradeWait.Health.CHANGING;
+    }
+    return reports.size() < others || problems.stream().anyMatch(UpgradeWatch::isTrouble)
+        ? UpgradeWait.Health.TROUBLED
+        : UpgradeWait.Health.WELL;
+  }
+
+  /** Going back would not mend what the owner has left undone. */
+  private static boolean isTrouble(Problem problem) {
+    return problem.isSerious()
+        && !isAny(
+            problem,
+            Problem.Code.NO_BACKUP,
+            Problem.Code.KIT_NOT_SAVED,
+            Problem.Code.RESTAURANT_PAUSED);
+  }
+
+  static RestartTurn.Peer peer(MemberListResponse.Entry member, List<MachineReport> reports) {
+    int number = MachineSettings.numberOf(member.name());
+    Optional<MachineReport> report = reports.stream().filter(it -> it.number() == number).findAny();
+    return new RestartTurn.Peer(
+        number,
+        member.state() == Member.State.ACTIVE && report.filter(UpgradeWatch::isWell).isPresent(),
+        report.map(MachineReport::restarting).orElse(false));
+  }
+
+  private static boolean isWell(MachineReport report) {
+    return report.settled()
+        && report.problems().stream()
+            .noneMatch(
+                it -> isAny(it, Problem.Code.MACHINE_CUT_OFF, Problem.Code.DISK_ALMOST_FULL));
+  }
+
+  private static boolean isAny(Problem problem, Problem.Code... codes) {
+    return Arrays.stream(codes).anyMatch(code -> code.name().equals(problem.code()));
+  }
+
+  List<Problem> problems(String me) {
+    Map<String, String> values = Map.of("machine", me);
+    List<Problem> found = new ArrayList<>();
+    if (restart.hasUpgradeFailed()) {
+      found.add(
+          Problem.Code.UPGRADE_FAILED.serious(
+              Phrase.of(
+                  "The new release did not start on {{machine}}, so the previous one runs there.",
+                  values),
+              "Run 'grapevine serve' there: it tries again, and shows the cause."));
+    }
+    if (restart.isOverdue()) {
+      found.add(
+          Problem.Code.RESTART_OVERDUE.serious(
+              Phrase.of(
+                  "{{machine}} has waited a week for a restart after an update of Java or Grapevine.",
+                  values),
+              "Restart it at a quiet time with 'grapevine serve'."));
+    }
+    return found.stream().map(problem -> problem.asWarning().about(me)).toList();
+  }
+}

@@ -1,0 +1,107 @@
+package grapevine.serve.upgrade;
+
+import grapevine.common.release.ClusterFeatureLevel;
+import grapevine.common.release.FeatureLevel;
+import grapevine.common.time.HostClock;
+import grapevine.common.upkeep.UpgradeWait;
+import grapevine.serve.backup.MarkedBackup;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+
+/**
+ * Keeps the feature level down until the {@link UpgradeWait} is over, and then removes what was
+ * kept for the way back. Each machine counts by itself, and the first to finish raises the level.
+ * Thread-safe.
+ */
+public final class LevelHold {
+  /** Data of an older level rises to this one at once, because backups need it. */
+  private static final int LOWEST = FeatureLevel.EIGHTH;
+
+  /** Erasures do not reach the local copy, so it goes even if the shop is never well. */
+  private static final Duration COPY_AGE_MAX = Duration.ofDays(7);
+
+  private static final Duration RISE_MAX = Duration.ofSeconds(20);
+  private static final Duration RISE_PAUSE = Duration.ofMillis(100);
+
+  private final Path copy;
+  private final UpgradeFile file;
+  private final ClusterFeatureLevel level;
+  private final HostClock clock;
+  private final UpgradeWait wait = new UpgradeWait();
+  private long lookedNanos;
+  private int finishers;
+
+  /** Call this before the replica manager answers. */
+  public LevelHold(Path data, ClusterFeatureLevel level, HostClock clock) {
+    this.level = level;
+    this.clock = clock;
+    copy = MarkedBackup.localCopy(data);
+    file = new UpgradeFile(data);
+    lookedNanos = clock.nanos();
+    level.holdAt(LOWEST);
+  }
+
+  public synchronized void look(UpgradeWait.Health health) throws IOException {
+    long nowNanos = clock.nanos();
+    wait.look(Duration.ofNanos(nowNanos - lookedNanos), health);
+    lookedNanos = nowNanos;
+    holdOrRelease();
+    tidy();
+  }
+
+  public int agreed() {
+    return level.agreed();
+  }
+
+  /** When the level rises if all goes well; empty if it has risen. */
+  public synchronized Optional<Instant> risesAt() throws IOException {
+    tidy();
+    return Optional.of(clock.instant().plus(wait.left()).truncatedTo(ChronoUnit.SECONDS))
+        .filter(any -> !hasRisen());
+  }
+
+  /** Raises the level now. Returns false, and goes on waiting, if a machine is not ready for it. */
+  public boolean finish() throws InterruptedException {
+    addFinishers(1);
+    try {
+      long beganNanos = clock.nanos();
+      while (!hasRisen() && clock.nanos() - beganNanos < RISE_MAX.toNanos()) {
+        Thread.sleep(RISE_PAUSE.toMillis());
+      }
+      return hasRisen();
+    } finally {
+      addFinishers(-1);
+    }
+  }
+
+  private synchronized void addFinishers(int more) {
+    finishers += more;
+    holdOrRelease();
+  }
+
+  private void holdOrRelease() {
+    level.holdAt(finishers > 0 || wait.isOver() ? level.known() : LOWEST);
+  }
+
+  private boolean hasRisen() {
+    return level.agreed() >= level.known();
+  }
+
+  private void tidy() throws IOException {
+    if (level.agreed() > file.levelOfPrevious().orElse(Integer.MAX_VALUE)) {
+      Files.deleteIfExists(copy);
+      file.write(UpgradeFile.State.NONE);
+    }
+    if (Files.exists(copy)) {
+      Duration age = Duration.between(Files.getLastModifiedTime(copy).toInstant(), clock.instant());
+      if (age.compareTo(COPY_AGE_MAX) > 0 || (wait.isOver() && !file.state().isPending())) {
+        Files.delete(copy);
+      }
+    }
+  }
+}

@@ -11,16 +11,21 @@ here=$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")
 . "$here/shop.sh"
 # shellcheck source=dist/machines.sh
 . "$here/machines.sh"
+# shellcheck source=dist/upgrades.sh
+. "$here/upgrades.sh"
 
-readonly released=721e36c
-system='' archive='' old='' due=''
+readonly released=721e36c # the last one without serve
+released_package='' system='' archive='' old='' due=''
 
 usage() {
   cat <<HELP
-Usage: dist/try-serve.sh shop|moves dist/target/grapevine_VERSION_all.deb [SYSTEM.tar]
+Usage: dist/try-serve.sh shop|moves|updates dist/target/grapevine_VERSION_all.deb [SYSTEM.tar]
+       dist/try-serve.sh upgrade RELEASED.deb dist/target/grapevine_VERSION_all.deb [SYSTEM.tar]
 
-  shop    goes live, grows to three machines, upgrades them, loses one and replaces it, with mistakes and outages on the way
-  moves   moves shops of release $released to serve: from launch.sh, from grapevine up, and from the package on one host and on three
+  shop     goes live, grows to three machines, upgrades them, loses one and replaces it, with mistakes and outages on the way
+  moves    moves shops of release $released to serve: from launch.sh, from grapevine up, and from the package on one host and on three
+  upgrade  upgrades three machines from the package of 8ec74d6 while customers order, goes back, meets broken packages, and finishes
+  updates  updates Java and the package under a shop, which restarts by itself once it is closed
 
 SYSTEM.tar keeps the Debian system between runs. With JAVA_25=DIR, the third machine runs on that Java.
 OLD_CHECKOUT=DIR names a checkout of $released in which ./grapevine build and ./mvnw package -Pdist have run; otherwise one is made.
@@ -28,7 +33,11 @@ HELP
 }
 
 main() {
-  case ${1-} in --help | -h) usage; exit 0 ;; shop | moves) [ -f "${2-}" ] ;; *) false ;; esac || { usage >&2; exit 2; }
+  if [ "${1-}" = upgrade ] && [ -f "${2-}" ]; then
+    released_package=$(readlink -f "$2")
+    set -- upgrade "${@:3}"
+  fi
+  case ${1-} in --help | -h) usage; exit 0 ;; shop | moves | updates | "${released_package:+upgrade}") [ -f "${2-}" ] ;; *) false ;; esac || { usage >&2; exit 2; }
   need_internet
   package=$(readlink -f "$2")
   archive=$(echo "${package%/*}"/grapevine-*.tar.gz)
@@ -162,7 +171,7 @@ upgrades_one_by_one() {
   local host
   step "upgrades one machine after another"
   newer_package "$place/newer.deb"
-  due=$(($(date +%s) + 240))
+  due=$(($(date +%s) + 330))
   for host in 1 2 3; do
     on "$host" age_certificates "$due" "$site" "m$host.$site"
     on "$host" install_package "$place/newer.deb"

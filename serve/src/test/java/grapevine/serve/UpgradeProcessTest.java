@@ -1,0 +1,49 @@
+package grapevine.serve;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import grapevine.common.machine.MachineSettings;
+import grapevine.common.release.FeatureLevel;
+import grapevine.serve.Commands.Running;
+import grapevine.serve.host.ShopDirectory;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The feature level under {@code serve}. {@code dist/try-serve.sh upgrade} tries the service. */
+@NullMarked
+@Tag("slow")
+class UpgradeProcessTest {
+  private static final String READY = "  orders  ";
+
+  @TempDir Path folder;
+
+  @Test
+  void old_data_rises_to_level_8_at_once_and_further_when_the_operator_says_so() throws Exception {
+    try (Commands commands = new Commands(folder, List.of())) {
+      Running old = commands.serve("--data", "shop", "--level-max", "7", Commands.freePorts());
+      old.awaitOutput(READY);
+      old.kill();
+
+      assertThat(
+              commands
+                  .serve("--data", "shop", "--level-max", "none")
+                  .awaitOutput("--finish-upgrade"))
+          .contains("can still be undone, until");
+      ShopDirectory directory = new ShopDirectory(folder.resolve("shop"));
+      MachineSettings settings = directory.settings().orElseThrow();
+      LocalApi api = new LocalApi(settings, directory.key());
+      await().atMost(Commands.PATIENCE).until(() -> api.upgrade().level() > FeatureLevel.SEVENTH);
+      assertThat(api.upgrade().level()).isEqualTo(FeatureLevel.EIGHTH);
+
+      assertThat(commands.serve("--data", "shop", "--finish-upgrade").awaitExit(0))
+          .contains("feature level " + FeatureLevel.KNOWN);
+      assertThat(commands.serve("--data", "shop", "--go-back").awaitExit(1))
+          .contains("Nothing was changed", "restore --kit kit.txt --list", "--at TIME");
+    }
+  }
+}

@@ -1,0 +1,65 @@
+package grapevine.serve.problems;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import grapevine.common.Json;
+import grapevine.common.release.ProcessRelease;
+import grapevine.common.upkeep.BackupState;
+import grapevine.common.upkeep.RestartTurn.Peer;
+import grapevine.common.upkeep.UpgradeWait.Health;
+import grapevine.protocol.Member;
+import grapevine.replica.member.MemberListResponse;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Test;
+
+@NullMarked
+class UpgradeWatchTest {
+  private static final MachineReport WELL = report(ProcessRelease.HERE, true);
+  private static final MemberListResponse.Entry M2 =
+      new MemberListResponse.Entry("rm2", "1", Member.State.ACTIVE, "a:1", 0, null, 1L);
+
+  @Test
+  void the_day_counts_only_while_all_machines_run_this_release() {
+    assertThat(UpgradeWatch.health(1, List.of(WELL), List.of())).isEqualTo(Health.WELL);
+    assertThat(UpgradeWatch.health(2, List.of(WELL), List.of())).isEqualTo(Health.TROUBLED);
+    for (MachineReport other : List.of(report("0.4.0", true), report(ProcessRelease.HERE, false))) {
+      assertThat(UpgradeWatch.health(1, List.of(other), List.of())).isEqualTo(Health.CHANGING);
+    }
+  }
+
+  @Test
+  void what_the_owner_has_left_undone_is_no_trouble() {
+    assertThat(UpgradeWatch.health(0, List.of(), List.of(problem(Problem.Code.NO_BACKUP))))
+        .isEqualTo(Health.WELL);
+    assertThat(UpgradeWatch.health(0, List.of(), List.of(problem(Problem.Code.BACKUP_FAILED))))
+        .isEqualTo(Health.TROUBLED);
+  }
+
+  @Test
+  void a_machine_that_is_silent_new_or_full_cannot_stand_in_during_a_restart() {
+    MachineReport full = report(ProcessRelease.HERE, true, problem(Problem.Code.DISK_ALMOST_FULL));
+    assertThat(UpgradeWatch.peer(M2, List.of(WELL)).isWell()).isTrue();
+    assertThat(UpgradeWatch.peer(M2, List.of()).isWell()).isFalse();
+    assertThat(UpgradeWatch.peer(M2, List.of(report(ProcessRelease.HERE, false))).isWell())
+        .isFalse();
+    assertThat(UpgradeWatch.peer(M2, List.of(full)).isWell()).isFalse();
+  }
+
+  @Test
+  void a_release_that_never_restarts_itself_is_understood() {
+    String old = Json.text(WELL).replace(",\"restarting\":false", "");
+    assertThat(old).doesNotContain("restarting");
+    assertThat(UpgradeWatch.peer(M2, List.of(Json.read(old, MachineReport.class))))
+        .isEqualTo(new Peer(2, true, false));
+  }
+
+  private static Problem problem(Problem.Code code) {
+    return code.serious("It is wrong.", "Mend it.");
+  }
+
+  private static MachineReport report(String release, boolean isSettled, Problem... problems) {
+    return new MachineReport(
+        2, release, 0, isSettled, List.of(problems), List.of(), BackupState.first(2, ""), false);
+  }
+}

@@ -1,0 +1,72 @@
+package grapevine.serve.upgrade;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import grapevine.common.release.ClusterFeatureLevel;
+import grapevine.common.release.FeatureLevel;
+import grapevine.common.time.VirtualTime;
+import grapevine.common.upkeep.UpgradeWait;
+import grapevine.serve.backup.MarkedBackup;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@NullMarked
+class LevelHoldTest {
+  @TempDir Path data;
+  private final VirtualTime time = new VirtualTime();
+  private final ClusterFeatureLevel level =
+      new ClusterFeatureLevel(FeatureLevel.KNOWN, () -> FeatureLevel.EIGHTH);
+  private LevelHold hold;
+  private Path copy;
+
+  @BeforeEach
+  void upgrade() throws IOException {
+    hold = new LevelHold(data, level, time);
+    new UpgradeFile(data).writeStarted(FeatureLevel.EIGHTH);
+    copy = Files.createFile(MarkedBackup.localCopy(data));
+    Files.setLastModifiedTime(copy, FileTime.from(time.instant()));
+  }
+
+  @Test
+  void the_level_is_held_for_a_day_whatever_the_clock_says() throws IOException {
+    time.setInstant(time.instant().plus(Duration.ofDays(2)));
+    run(Duration.ofHours(23), UpgradeWait.Health.WELL);
+    assertThat(level.wanted()).isEqualTo(FeatureLevel.EIGHTH);
+    assertThat(hold.risesAt()).contains(time.instant().plus(Duration.ofHours(1)));
+    assertThat(copy).exists();
+
+    run(Duration.ofHours(1), UpgradeWait.Health.WELL);
+    assertThat(level.wanted()).isEqualTo(FeatureLevel.KNOWN);
+    assertThat(level.isHoldLifted()).isTrue();
+  }
+
+  @Test
+  void the_way_back_ends_when_another_machine_has_raised_the_level() throws IOException {
+    level.learn(FeatureLevel.KNOWN);
+    assertThat(hold.risesAt()).isEmpty();
+    assertThat(new UpgradeFile(data).state()).isEqualTo(UpgradeFile.State.NONE);
+    assertThat(copy).doesNotExist();
+  }
+
+  @Test
+  void lasting_trouble_keeps_the_way_back_but_not_the_copy_that_erasures_miss() throws IOException {
+    time.advance(Duration.ofDays(7));
+    run(Duration.ofHours(1), UpgradeWait.Health.TROUBLED);
+    assertThat(copy).doesNotExist();
+    assertThat(new UpgradeFile(data).state()).isEqualTo(UpgradeFile.State.STARTED);
+  }
+
+  private void run(Duration length, UpgradeWait.Health health) throws IOException {
+    for (long minute = 0; minute < length.toMinutes(); minute++) {
+      time.advance(Duration.ofMinutes(1));
+      hold.look(health);
+    }
+  }
+}

@@ -5,10 +5,10 @@
 try_upgrade() {
   local host
   step "opens a shop of the last release on three machines"
-  for host in 1 2 3; do on "$host" new_host "$system"; done
+  for host in 1 2 3; do on "$host" new_quiet_host; done
   package=$released_package on 1 goes_live
-  for host in 2 3; do package=$released_package add_machine 1 "$host"; done
   on 1 backs_up_to_folder
+  for host in 2 3; do package=$released_package add_machine 1 "$host"; done
   start_flow patient_customer
   upgrades_all
   goes_back
@@ -25,14 +25,20 @@ try_upgrade() {
   on 4 upgrades_without_the_package
 }
 
+# Making class archives for every package on every host would take most of the time.
+new_quiet_host() {
+  new_host "$system"
+  inside systemctl mask --quiet grapevine-archives.service
+}
+
 # Only this machine has the folder, so the others show what happens when the storage fails.
 backs_up_to_folder() {
   inside install -d -o grapevine /srv/backups
   typed 'grapevine serve --backup-to /srv/backups --save-kit kit.txt'
-  until_true "the first drill did not pass" doctor_has .backups.restoredAt
+  until_true "the first drill did not pass" backups_have .progress.restoredAt
 }
 
-doctor_has() { { inside grapevine doctor --json || true; } | jq -en "input | $1"; } # filter of jq
+backups_have() { as_owner GET /v1/office/backups | jq -e "$1"; } # filter of jq
 
 has_marked_backups() { # how many
   local password
@@ -127,7 +133,7 @@ goes_forward() {
 # The files of a package are those of the archive.
 upgrades_without_the_package() {
   step "upgrades a service that was installed from the archive, and goes back"
-  new_host "$system"
+  new_quiet_host
   dpkg-deb --extract "$released_package" "$root/root/old"
   dpkg-deb --extract "$package" "$root/root/new"
   typed 'old/usr/bin/grapevine serve --install'
@@ -144,15 +150,17 @@ try_updates() { on 1 restarts_by_itself; }
 
 restarts_by_itself() {
   local process order drilled command
-  new_host "$system"
+  new_quiet_host
   goes_live
   backs_up_to_folder
   step "makes a backup after Java was updated"
   # The helper of a newer Java refuses an older process.
   inside sh -c 'cd /usr/lib/jvm/default-java/lib && cp modules new && mv new modules && mv jspawnhelper helper && cp /bin/false jspawnhelper'
   drilled=$(as_owner POST /v1/office/backups/drill '{}' | jq .progress.restoredAt)
-  until_true "no drill has passed since" doctor_has ".upgrade.javaUpdated and .backups.restoredAt != $drilled"
+  until_true "no drill has passed since" backups_have ".progress.restoredAt != $drilled"
   inside sh -c 'cd /usr/lib/jvm/default-java/lib && mv helper jspawnhelper'
+  typed 'grapevine serve --status'
+  said 'Java was updated'
   step "gets a new package, and switches to it when the restaurant has closed"
   process=$(inside systemctl show -P MainPID grapevine)
   newer_package "$place/newer.deb"

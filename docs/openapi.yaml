@@ -5246,10 +5246,31 @@ paths:
       summary: Get the emergency kit, and note that it is saved (operators)
       x-roles: [OPERATOR]
       description: >-
-        Whoever has the kit can read all backups, and so the cluster key.
+        Whoever has the kit can read all backups, and so the cluster key. Each call is audited, and the other operators are told.
       security: [{session: []}, {clusterCredential: []}]
       responses:
         '200': {$ref: '#/components/responses/EmergencyKit'}
+        '400': {$ref: '#/components/responses/BadRead'}
+        '401': {$ref: '#/components/responses/NoOperator'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '409': {$ref: '#/components/responses/SettingRefused'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  /v1/office/backups/revocation:
+    parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    post:
+      operationId: revokeEmergencyKit
+      tags: [office]
+      summary: Revoke all emergency kits, by replacing the cluster key (operators)
+      x-roles: [OPERATOR]
+      description: >-
+        Needs every machine, and feature level 9. Within seconds of the response, the machines restart with the new key. All sessions, one-time
+        links and the cluster's credential end then. `revocation.steps` says what is left to do. It also works in a shop without backups.
+      security: [{session: []}, {clusterCredential: []}]
+      responses:
+        '200': {$ref: '#/components/responses/Backups'}
         '400': {$ref: '#/components/responses/BadRead'}
         '401': {$ref: '#/components/responses/NoOperator'}
         '403': {$ref: '#/components/responses/NotAllowed'}
@@ -9350,7 +9371,8 @@ components:
         moreOrders: {type: boolean, description: Whether there are more orders than were counted}
     DeedKind:
       enum: [COURIER_APPROVED, APPROVAL_WITHDRAWN, REFUND, REFUND_REPAID, DAY_CASHED_UP, ORDER_CANCELLED, ORDER_SHORTENED, RESET_LINK, INVITATION,
-        INVITATION_WITHDRAWN, ACCOUNT_CREATED, ACCOUNT_DELETED, RESTAURANT_GIVEN, OWNER_REMOVED, SETTINGS, EXPORT, ERASURE, RETENTION]
+        INVITATION_WITHDRAWN, ACCOUNT_CREATED, ACCOUNT_DELETED, RESTAURANT_GIVEN, OWNER_REMOVED, SETTINGS, EXPORT, ERASURE, RETENTION,
+        KIT_DOWNLOADED, KIT_REVOKED]
       description: ORDER_CANCELLED and ORDER_SHORTENED are an operator's corrections of a completed order
     NamedInRecord:
       type: object
@@ -10017,6 +10039,14 @@ components:
             intervalSeconds: {type: integer, description: 'How often changes are sent, and so how much could be lost'}
             restoredAt: {type: string, format: date-time, description: When a drill last passed}
             drilling: {type: boolean, description: Whether a drill that was asked for at this machine is still running}
+        revocation:
+          type: object
+          description: The last one. Absent if the kit was never revoked
+          additionalProperties: false
+          required: [at, steps]
+          properties:
+            at: {type: string, format: date-time}
+            steps: {type: array, items: {type: string}, description: 'What only an operator can do, such as replacing the Stripe key'}
     BackupEdit:
       type: object
       additionalProperties: false

@@ -2,12 +2,15 @@ package grapevine.database;
 
 import grapevine.common.security.SecretBox;
 import grapevine.ordering.Operation;
+import grapevine.ordering.connections.BeginKeyChange;
+import grapevine.ordering.connections.FinishKeyChange;
 import grapevine.ordering.connections.MailServer;
 import grapevine.ordering.connections.Safeguards;
 import grapevine.ordering.connections.SetMailServer;
 import grapevine.ordering.connections.SetSafeguards;
 import grapevine.ordering.connections.SetStripeConnection;
 import grapevine.ordering.connections.StripeConnection;
+import grapevine.ordering.office.RecordKitDownload;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
@@ -39,6 +42,13 @@ final class ConnectionKinds {
                     new Safeguards.Backups("/mnt/" + some.below(2), null, SECRET, null, 30, false),
                     false,
                     null)));
+    all.put(BeginKeyChange.class, (some, call) -> new BeginKeyChange(1 + some.below(3)));
+    all.put(
+        FinishKeyChange.class,
+        (some, call) -> new FinishKeyChange(some.below(3), "key" + some.below(2)));
+    all.put(
+        RecordKitDownload.class,
+        (some, call) -> new RecordKitDownload("download" + some.below(3), null, some.below(100)));
     all.put(
         SetStripeConnection.class,
         (some, call) ->

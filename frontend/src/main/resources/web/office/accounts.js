@@ -5,6 +5,7 @@ import {confirmed, fill, h, notice} from '../shared/dom.js';
 import {typed, when, word} from '../shared/format.js';
 import {t, tParts} from '../shared/i18n.js';
 import {address} from '../shared/router.js';
+import {revocationOffer} from './backups.js';
 import {dataRequestLinks} from './data-requests.js';
 import {action, issued, saying, sought} from './parts.js';
 
@@ -72,7 +73,7 @@ export function accountCard(first, decided = told => told) {
     }
     await remove(path);
     fill(card);
-    return notice('good', h('p', {}, t('{{name}} has been deleted.', {name})));
+    return [notice('good', h('p', {}, t('{{name}} has been deleted.', {name}))), first.role === 'OPERATOR' && revocationOffer()];
   });
   const show = ({role, approval, jobs, createdAt}) => {
     const work = Object.entries(jobs).map(([id, job]) => [h('a', {href: `/kitchen${address('staff', id)}`}, JOBS[job] ?? word(job)), ' · ']);

@@ -45,6 +45,8 @@ const KINDS = {
   ERASURE: [t('Erasures'), (who, {account, order}) => account ? tParts('{{who}} asked to erase the data of {{person}}.', {who, person: person(account)})
     : order ? tParts('{{who}} asked to erase the data of the customer of {{order}}.', {who, order: orderLink(order)})
       : tParts('{{who}} asked to erase the data of several orders.', {who})],
+  KIT_DOWNLOADED: [t('Emergency kits downloaded'), who => tParts('{{who}} downloaded the emergency kit.', {who})],
+  KIT_REVOKED: [t('Emergency kits revoked'), who => tParts('{{who}} revoked the emergency kit.', {who})],
   RETENTION: [t('Retention clean-ups'), (who, {details}) =>
     tParts('{{who}} started erasing the personal data of orders older than {{count}} months.', {who, count: details.months})],
 };

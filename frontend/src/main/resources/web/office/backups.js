@@ -7,6 +7,7 @@ import {get, post, put, remove} from '../shared/api.js';
 import {button, confirmed, every, field, fill, h, notice, saveAs, select, trying} from '../shared/dom.js';
 import {fullDate} from '../shared/format.js';
 import {t} from '../shared/i18n.js';
+import {address} from '../shared/router.js';
 import {PLAIN, SECRET, stored, upgradeNotice} from './connections.js';
 import {PROBLEMS, problemsChanged} from './problem-strip.js';
 import {needsServe, problemCard} from './problems.js';
@@ -35,7 +36,8 @@ export async function backupsView({leaving, again}) {
   if (!backups?.available) {
     return [h('h1', {}, t('Backups')), backups ? needsServe() : upgradeNotice()];
   }
-  return [h('h1', {}, t('Backups')), backups.settings ? [statusPanel(backups, leaving), kitPanel(backups.settings.kitSaved)] : introduction(), destinationForm(backups, again)];
+  return [h('h1', {}, t('Backups')), stepsAfter(backups.revocation),
+    backups.settings ? [statusPanel(backups, leaving), kitPanel(backups.settings.kitSaved)] : introduction(), destinationForm(backups, again), revocationPanel(backups, leaving)];
 }
 
 export const introduction = () => h('p', {}, t('If this server is lost, a backup brings back your menu, accounts and tax records.'), ' ',
@@ -95,6 +97,38 @@ export function kitPanel(isSaved, next = null) {
       button(t('Print the kit'), withKit(text => printSheet(h('section', {class: 'printout bag'}, h('pre', {class: 'kit'}, text)))), {class: 'quiet', id: 'print-kit'})),
     said);
 }
+
+/** @param {Api<'Backups'>['revocation']} revocation */
+const stepsAfter = revocation => revocation && revocation.steps.length > 0 && h('div', {class: 'editor', id: 'revocation-steps'}, notice('warn',
+  h('p', {}, t('Old kits were revoked on {{time}}. These steps are yours:', {time: fullDate(revocation.at)})),
+  h('ol', {}, revocation.steps.map(step => h('li', {}, h('p', {}, step))))));
+
+/**
+ * @param {Api<'Backups'>} backups
+ * @param {AbortSignal} leaving
+ */
+function revocationPanel({revocation}, leaving) {
+  const said = h('div', {id: 'revocation-said', 'aria-live': 'polite'});
+  const revoke = button(t('Revoke the kit'), () => trying(said, async () => {
+    if (await confirmed(t('Revoke the kit?'),
+      t('The shop restarts, which takes a few seconds. No order is lost. Then everybody must log in again, so tell your kitchens first. Open invitations and reset links stop working.'),
+      t('Revoke the kit'), t('Go back'), {noFirst: true})) {
+      await post(`${BACKUPS}/revocation`, {}, {millis: 30_000});
+      revoke.remove();
+      fill(said, notice('good', h('p', {}, t('The kit is revoked. In a few seconds, log in again to see the next steps.'))));
+      // The refusal of the old session brings the login, which leads back to this page.
+      every(LOOK_MILLIS, () => get(BACKUPS, {signal: leaving}).catch(() => {}), leaving);
+    }
+  }), {class: 'quiet', id: 'revoke-kit'});
+  return h('div', {class: 'panel editor'}, h('h2', {}, t('A lost kit')),
+    h('p', {}, t('A kit gives full control of the shop. If one is lost, or an operator has left, revoke it. All earlier kits and copies of the cluster key then stop working.')),
+    revocation && h('p', {class: 'soft'}, t('Last revoked on {{time}}.', {time: fullDate(revocation.at)})),
+    h('p', {class: 'actions'}, revoke), said);
+}
+
+/** For the moment when an operator is removed. */
+export const revocationOffer = () => h('div', {id: 'revocation-offer'}, notice('warn',
+  h('p', {}, t('This operator may still have an emergency kit, which gives full control of the shop.'), ' ', h('a', {href: address('backups')}, t('Revoke the kit')))));
 
 /**
  * @param {Api<'Backups'>} backups

@@ -62,13 +62,13 @@ export async function eraseView({query, leaving}) {
     id: 'erase', label: t('Erase'),
     read: () => Number(form.querySelector(':checked').value),
     save: async (index, key) => {
-      const {wish, what} = options[index];
+      const {wish, what, role} = options[index];
       if (!await confirmed(t('Permanently erase this data?'), t('This erases {{data}}. It cannot be undone.', {data: what}),
         t('Yes, erase it'), t('No, keep it'), {noFirst: true})) {
         return [null, notice('info', h('p', {}, t('Nothing was erased.')))];
       }
       const {id} = await post('/v1/erasures', wish, {key});
-      go(address('erasures', id), {replace: true});
+      go(address('erasures', id, role === 'OPERATOR' ? {role} : {}), {replace: true});
       return null;
     },
   }, orders.length > 0 && h('ul', {}, orders.map(orderLine)), h('fieldset', {}, h('legend', {}, t('What to erase')), choices),
@@ -86,7 +86,7 @@ const wholeAccount = found => t('the account {{name}}, with {{orders}} and all i
 async function ofAccount(account, leaving) {
   const found = await preview({account}, leaving);
   // By its id: the name could be another's by the time of the click.
-  return {wish: {account: found.account.id}, what: wholeAccount(found),
+  return {wish: {account: found.account.id}, what: wholeAccount(found), role: found.account.role,
     label: t('All of {{data}}. Nobody will be able to log in to it again', {data: wholeAccount(found)})};
 }
 
@@ -103,7 +103,7 @@ async function ofOrders(orderIds, leaving) {
   const all = found.refusal ? t('all data held about {{name}}', {name})
     : found.account ? wholeAccount(found) : t('all data held about {{name}}, with {{orders}}', {name, orders: counted(found)});
   return [orders, [
-    {wish: {orderIds, wholeCustomer: true}, what: all, label: t('Everything: {{data}}', {data: all}), refusal: found.refusal},
+    {wish: {orderIds, wholeCustomer: true}, what: all, role: found.account?.role, label: t('Everything: {{data}}', {data: all}), refusal: found.refusal},
     {wish: {orderIds, wholeCustomer: false}, what: t('the personal data in {{count}} orders of {{name}}', {count: orders.length, name}),
       label: orders.length === 1 ? t('Only this order') : t('Only these {{number}} orders', {number: orders.length})},
   ]];

@@ -8,12 +8,14 @@ import {t, tParts} from '../shared/i18n.js';
 import {publicOrigin} from '../shared/link-box.js';
 import {paged} from '../shared/paged.js';
 import {address, go} from '../shared/router.js';
+import {revocationOffer} from './backups.js';
 import {retentionHint} from './retention.js';
 
 /** With an erasure's id, it follows only that one. */
-export async function erasuresView({argument: id, leaving}) {
+export async function erasuresView({argument: id, query, leaving}) {
   if (id) {
-    return [h('h1', {}, t('Erasure')), await followed(id, leaving), h('p', {}, h('a', {href: address('erasures')}, t('All erasures')))];
+    return [h('h1', {}, t('Erasure')), query.get('role') === 'OPERATOR' && revocationOffer(), await followed(id, leaving),
+      h('p', {}, h('a', {href: address('erasures')}, t('All erasures')))];
   }
   const page = cursor => get(withQuery('/v1/erasures', {cursor}), {signal: leaving});
   const [first, settings] = await Promise.all([page(), get('/v1/settings', {signal: leaving})]);

@@ -559,6 +559,7 @@ class EveryOperationTest {
     done(frontEnd.post("/v1/office/backups/drill", "", OPERATOR));
     delete("/v1/office/backups", OPERATOR);
     done(frontEnd.post("/v1/office/backups/kit", "", OPERATOR));
+    done(frontEnd.post("/v1/office/backups/revocation", "", OPERATOR));
   }
 
   private String metrics() throws IOException {

@@ -37,6 +37,7 @@ class RealClockRuleTest {
           "BackupsPageTest",
           "FridayNightTest",
           "KeepReleasedData",
+          "RevokeKitTest",
           "TerminalTest",
           // Browsers.
           "Browser",

@@ -20,7 +20,9 @@ import grapevine.ordering.audit.AuditedOperation;
 import grapevine.ordering.cluster.ErasureProgress;
 import grapevine.ordering.cluster.RaiseFeatureLevel;
 import grapevine.ordering.cluster.RetireProcess;
+import grapevine.ordering.connections.BeginKeyChange;
 import grapevine.ordering.connections.Connections;
+import grapevine.ordering.connections.FinishKeyChange;
 import grapevine.ordering.connections.MailServer;
 import grapevine.ordering.connections.Safeguards;
 import grapevine.ordering.connections.SetMailServer;
@@ -64,6 +66,7 @@ import grapevine.ordering.office.AuditEntry;
 import grapevine.ordering.office.AuditedAction;
 import grapevine.ordering.office.OfficeQuery;
 import grapevine.ordering.office.RecordDataExport;
+import grapevine.ordering.office.RecordKitDownload;
 import grapevine.ordering.office.StuckReason;
 import grapevine.ordering.orders.ActorRole;
 import grapevine.ordering.orders.BasketLine;
@@ -558,6 +561,20 @@ class VocabularyJsonTest {
             "{'op':'set-safeguards','safeguards':{'revision':1,'backups':{'destination':'s3:u',"
                 + "'accessKeyId':'id','secret':{'clusterId':'c','text':'x'},'region':null,"
                 + "'keepDays':30,'kitSaved':true},'declined':false,'pingUrl':'p'}}");
+  }
+
+  @Test
+  void a_change_of_the_key_is_written_with_only_its_fingerprint() {
+    assertThat(
+            Stream.of(
+                    new BeginKeyChange(1),
+                    new FinishKeyChange(1, "f"),
+                    new RecordKitDownload("e", "a", 5))
+                .map(operation -> Json.text(operation).replace('"', '\'')))
+        .containsExactly(
+            "{'op':'begin-key-change','attempt':1}",
+            "{'op':'finish-key-change','attempt':1,'fingerprint':'f'}",
+            "{'op':'note-kit-download','entryId':'e','by':'a','atMillis':5}");
   }
 
   @Test

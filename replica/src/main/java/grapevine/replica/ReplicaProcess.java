@@ -17,6 +17,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +39,7 @@ public final class ReplicaProcess implements LocalReplica, AutoCloseable {
   private final Map<String, HostPort> peers;
   private Consumer<Replica> beforeStart;
   private volatile @Nullable Replica running;
+  private final CompletableFuture<ReplicaFailure> abandoned = new CompletableFuture<>();
 
   ReplicaProcess(
       ReplicaConfiguration configuration,
@@ -103,7 +105,7 @@ public final class ReplicaProcess implements LocalReplica, AutoCloseable {
   public ReplicaFailure awaitEnd() {
     for (int starts = 1; ; starts++) {
       Replica replica = Objects.requireNonNull(running);
-      ReplicaFailure failure = replica.failure().join();
+      ReplicaFailure failure = replica.failure().applyToEither(abandoned, any -> any).join();
       if (starts == STARTS_MAX || !replica.mayStartAgain(failure)) {
         return failure;
       }
@@ -115,6 +117,14 @@ public final class ReplicaProcess implements LocalReplica, AutoCloseable {
         return e;
       }
     }
+  }
+
+  /**
+   * Makes {@link #awaitEnd} throw a CompletionException. In a process that goes on after {@link
+   * #close}, the waiting thread would otherwise keep the replica manager's memory.
+   */
+  public void abandon() {
+    abandoned.cancel(false);
   }
 
   /** The members as this replica manager knows them; empty while it starts. */

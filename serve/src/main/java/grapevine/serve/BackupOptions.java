@@ -51,7 +51,7 @@ final class BackupOptions {
         choose(api, dataOption);
       }
       if (kit != null) {
-        requireFolderOf(kit);
+        requireFolderOfKit();
         saveKit(
             kit, api.office(OfficeCall.of(OfficeCall.Kind.KIT), OfficeService.Kit.class).text());
       }
@@ -103,7 +103,10 @@ final class BackupOptions {
   }
 
   /** Comes first, because the shop notes that the kit is saved as soon as it gives it out. */
-  private static void requireFolderOf(Path kit) {
+  void requireFolderOfKit() {
+    if (kit == null) {
+      return;
+    }
     Path folder = kit.toAbsolutePath().resolveSibling(".").normalize();
     if (!Files.isDirectory(folder) || !Files.isWritable(folder)) {
       throw new ServeFailure(

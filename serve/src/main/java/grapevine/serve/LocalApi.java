@@ -16,6 +16,7 @@ import java.net.HttpURLConnection;
 import java.net.Proxy;
 import java.net.URI;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.slf4j.Logger;
@@ -101,6 +102,16 @@ final class LocalApi {
   String newSetUpLink() throws IOException {
     return settings.publicUrl()
         + send("POST", "/v1/links", Map.of("purpose", "SET_UP")).path("path").asText();
+  }
+
+  String newResetLink(String username) throws IOException {
+    Map<String, String> link = Map.of("purpose", "RESET", "account", username);
+    return settings.publicUrl() + send("POST", "/v1/links", link).path("path").asText();
+  }
+
+  /** Their usernames. */
+  List<String> operators() throws IOException {
+    return office(OfficeCall.of(OfficeCall.Kind.OPERATORS), OfficeService.Operators.class).names();
   }
 
   /**

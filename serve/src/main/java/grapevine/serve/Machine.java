@@ -28,6 +28,9 @@ import grapevine.serve.host.StoredOptions;
 import grapevine.serve.https.CertificateKeeper.Copy;
 import grapevine.serve.https.SiteHttps;
 import grapevine.serve.join.MachineAdmission;
+import grapevine.serve.key.KeyChanger;
+import grapevine.serve.key.KitDownloads;
+import grapevine.serve.key.NextKey;
 import grapevine.serve.problems.MachineReport;
 import grapevine.serve.problems.ProblemMonitor;
 import grapevine.serve.upgrade.AutomaticRestart;
@@ -44,6 +47,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -56,6 +60,10 @@ import org.slf4j.LoggerFactory;
 final class Machine implements AutoCloseable {
   static final String STATUS = MachineEndpoint.PREFIX + "status";
   static final String CERTIFICATE = MachineEndpoint.PREFIX + "certificate";
+
+  /** In place of an exit code: close the machine, switch to its next key, and start another. */
+  static final int NEXT_KEY = -1;
+
   private static final Duration CERTIFICATE_PAUSE = Duration.ofSeconds(5);
   private static final Duration PEER_PATIENCE = Duration.ofSeconds(5);
   private static final Logger LOG = LoggerFactory.getLogger(Machine.class);
@@ -70,6 +78,7 @@ final class Machine implements AutoCloseable {
   private final ProblemMonitor.Host host;
   private volatile @Nullable OfficeService office;
   private volatile @Nullable MachineUpgrade upgrade;
+  private volatile @Nullable KeyChanger keys;
   private final Deque<AutoCloseable> started = new ConcurrentLinkedDeque<>();
   private final CompletableFuture<Integer> exitCode = new CompletableFuture<>();
 
@@ -149,8 +158,8 @@ final class Machine implements AutoCloseable {
     replica.extendWith(this::startSafeguards);
     started.push(replica);
     replica.start();
-    Thread watcher =
-        new Thread(() -> exitCode.complete(replica.awaitEnd().report(settings.replicaManager())));
+    started.push(replica::abandon);
+    Thread watcher = new Thread(this::awaitReplica);
     watcher.setDaemon(true);
     watcher.start();
     FrontEndProcess running = startFrontEnd();
@@ -169,6 +178,14 @@ final class Machine implements AutoCloseable {
       scheduler.pace("public-address", Duration.ZERO, new LocalApi(settings, key)::storeAddress);
     }
     started.push(scheduler);
+  }
+
+  private void awaitReplica() {
+    try {
+      exitCode.complete(replica.awaitEnd().report(settings.replicaManager()));
+    } catch (CompletionException e) {
+      LOG.debug("the machine was closed", e);
+    }
   }
 
   /**
@@ -191,7 +208,12 @@ final class Machine implements AutoCloseable {
         MachineUpgrade.of(host, running, () -> exitCode.complete(AutomaticRestart.EXIT_CODE));
     upgrade = made;
     ProblemMonitor monitor = new ProblemMonitor(host, running, backups, made.watch());
-    office = new OfficeService(host, running, backups, monitor);
+    KeyChanger changer = new KeyChanger(host, running, () -> exitCode.complete(NEXT_KEY));
+    KitDownloads downloads = new KitDownloads(host, running);
+    keys = changer;
+    office = new OfficeService(host, running, backups, monitor, changer, downloads);
+    changer.start();
+    downloads.start();
     backups.start();
     monitor.start();
   }
@@ -219,9 +241,13 @@ final class Machine implements AutoCloseable {
         replica
             .members()
             .orElseThrow(() -> new MachineEndpoint.Refused("The machine is starting. Try again."));
+    KeyChanger changer = Objects.requireNonNull(keys);
     return switch (path) {
       case MachineEndpoint.JOIN ->
-          admission.answer(Json.read(body, MachineAdmission.Request.class), members);
+          changer.whileUnchanged(
+              () -> admission.answer(Json.read(body, MachineAdmission.Request.class), members));
+      case KeyChanger.MEMBERS -> changer.members();
+      case KeyChanger.STAGE -> changer.stage(Json.read(body, NextKey.class));
       case STATUS -> MachineStatus.of(settings, members, https);
       case OfficeCall.PATH ->
           Objects.requireNonNull(office).answer(Json.read(body, OfficeCall.class));

@@ -6,10 +6,12 @@ import grapevine.common.machine.OfficeCall;
 import grapevine.common.net.OutboundDestination;
 import grapevine.common.region.Language;
 import grapevine.common.region.Phrase;
+import grapevine.common.security.ClusterKey;
 import grapevine.common.time.HostClock;
 import grapevine.common.upkeep.BackupState;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.Rfc3339;
+import grapevine.ordering.accounts.Account;
 import grapevine.ordering.accounts.FactReader;
 import grapevine.ordering.connections.Connections;
 import grapevine.ordering.connections.Safeguards;
@@ -26,8 +28,12 @@ import grapevine.serve.backup.BackupFailure;
 import grapevine.serve.backup.BackupJob;
 import grapevine.serve.backup.BackupRepository;
 import grapevine.serve.backup.EmergencyKit;
+import grapevine.serve.key.KeyChanger;
+import grapevine.serve.key.KitDownloads;
+import grapevine.serve.key.Revocation;
 import grapevine.serve.problems.AlertJob;
 import grapevine.serve.problems.MachineReport;
+import grapevine.serve.problems.OperatorAlerts;
 import grapevine.serve.problems.Problem;
 import grapevine.serve.problems.ProblemMonitor;
 import java.io.IOException;
@@ -43,6 +49,8 @@ final class OfficeService {
   private final ProblemMonitor.Host host;
   private final BackupJob backups;
   private final ProblemMonitor monitor;
+  private final KeyChanger keys;
+  private final KitDownloads downloads;
   private final CommittedStateSource states;
   private final InternalUpdateSubmitter updates;
   private final HostClock clock;
@@ -62,7 +70,8 @@ final class OfficeService {
       boolean declined,
       String sshPublicKey,
       @Nullable Chosen settings,
-      @Nullable Progress progress) {}
+      @Nullable Progress progress,
+      @Nullable Revocation revocation) {}
 
   @JsonInclude(JsonInclude.Include.NON_NULL)
   @JsonIgnoreProperties(ignoreUnknown = true)
@@ -86,8 +95,17 @@ final class OfficeService {
 
   record Kit(String text) {}
 
+  record Operators(List<String> names) {}
+
   OfficeService(
-      ProblemMonitor.Host host, RunningReplica replica, BackupJob backups, ProblemMonitor monitor) {
+      ProblemMonitor.Host host,
+      RunningReplica replica,
+      BackupJob backups,
+      ProblemMonitor monitor,
+      KeyChanger keys,
+      KitDownloads downloads) {
+    this.keys = keys;
+    this.downloads = downloads;
     this.host = host;
     this.backups = backups;
     this.monitor = monitor;
@@ -106,8 +124,10 @@ final class OfficeService {
     try {
       return switch (call.kind()) {
         case PROBLEMS -> problems(language);
-        case BACKUPS -> backups();
-        case DRILL -> drill();
+        case BACKUPS -> backups(language);
+        case REVOKE_KIT -> backups(keys.replaceKey(call.by()), language);
+        case OPERATORS -> operators();
+        case DRILL -> drill(language);
         case SET_PING, SET_BACKUPS, DECLINE_BACKUPS, KIT -> change(call, language);
       };
     } catch (BackupFailure e) {
@@ -137,7 +157,7 @@ final class OfficeService {
       store(
           before.withBackups(call.backups() == null ? null : tried(call.backups(), before)), call);
       backups.lookSoon();
-      return backups();
+      return backups(language);
     } finally {
       changing.unlock();
     }
@@ -173,16 +193,18 @@ final class OfficeService {
     Kit kit =
         new Kit(
             EmergencyKit.of(chosen, host.key()).text(host.settings().publicUrl(), today, language));
-    if (!chosen.kitSaved()) {
+    downloads.note(call.by());
+    // During a change of the key, this kit may be revoked already.
+    if (!chosen.kitSaved() && !keys.isChanging()) {
       var unused = isStored(before.withBackups(chosen.withKitSaved(true)), call);
     }
     return kit;
   }
 
-  private Backups drill() throws IOException {
+  private Backups drill(Language language) throws IOException {
     chosen(stored());
     backups.drillSoon();
-    return backups();
+    return backups(language);
   }
 
   private static Safeguards.Backups chosen(Safeguards stored) throws IOException {
@@ -213,12 +235,23 @@ final class OfficeService {
         stored().pingUrl());
   }
 
-  private Backups backups() throws IOException {
-    Safeguards stored = stored();
+  private synchronized Operators operators() {
+    return new Operators(OperatorAlerts.operatorsIn(states).stream().map(Account::name).toList());
+  }
+
+  private Backups backups(Language language) throws IOException {
+    return backups(host.key(), language);
+  }
+
+  private Backups backups(ClusterKey key, Language language) throws IOException {
+    Connections connections = read(Connections::in);
+    Revocation revocation =
+        Revocation.of(key, connections, host.settings(), clock.instant(), language).orElse(null);
+    Safeguards stored = connections.safeguardsOrNone();
     Safeguards.Backups chosen = stored.backups();
-    String publicKey = EmergencyKit.sshPublicKey(EmergencyKit.passwordOf(host.key()));
+    String publicKey = EmergencyKit.sshPublicKey(EmergencyKit.passwordOf(key));
     if (chosen == null) {
-      return new Backups(true, stored.declined(), publicKey, null, null);
+      return new Backups(true, stored.declined(), publicKey, null, null, revocation);
     }
     BackupState state = backups.state().about(chosen.destination());
     return new Backups(
@@ -238,7 +271,8 @@ final class OfficeService {
             state.last().bytes(),
             state.last().intervalSeconds(),
             time(state.drill().passedMillis()),
-            backups.isDrillWanted()));
+            backups.isDrillWanted()),
+        revocation);
   }
 
   private static @Nullable String time(long millis) {

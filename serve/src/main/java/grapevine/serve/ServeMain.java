@@ -8,6 +8,7 @@ import grapevine.replica.process.ReplicaFailure;
 import grapevine.serve.host.ServeFailure;
 import grapevine.serve.host.ShopDirectory;
 import grapevine.serve.host.StoredOptions;
+import grapevine.serve.key.NextKey;
 import grapevine.serve.move.Move;
 import grapevine.serve.move.OldInstallation;
 import grapevine.serve.upgrade.UpgradeTrial;
@@ -17,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -93,6 +95,9 @@ public final class ServeMain extends ShopCommand {
 
   @Mixin private BackupOptions backups;
   @Mixin private UpgradeOptions upgrades;
+  @Mixin private AccessRecovery recovery;
+
+  private volatile @Nullable Machine running;
 
   /** The script {@code grapevine} sends its commands restore and doctor here too. */
   public static void main(String[] arguments) {
@@ -126,6 +131,9 @@ public final class ServeMain extends ShopCommand {
     if (isStatus || isSetUp) {
       return show(directory);
     }
+    if (recovery.isAnyGiven()) {
+      return recover(directory);
+    }
     checked(backups::destination);
     if (isOnlyAboutBackups() && directory.isInUse()) {
       backups.carryOut(new LocalApi(settingsIn(directory), directory.key()), dataOption());
@@ -143,10 +151,25 @@ public final class ServeMain extends ShopCommand {
 
   /** That needs no restart. */
   private boolean isOnlyAboutBackups() {
-    return backups.isAnyGiven()
-        && name == null
+    return backups.isAnyGiven() && hasOnly(BackupOptions.NAMES);
+  }
+
+  private boolean hasOnly(Set<String> options) {
+    return name == null
         && spec.commandLine().getParseResult().matchedOptions().stream()
-            .allMatch(option -> BackupOptions.NAMES.contains(option.longestName()));
+            .allMatch(option -> options.contains(option.longestName()));
+  }
+
+  private int recover(ShopDirectory directory) throws IOException, InterruptedException {
+    if (!hasOnly(AccessRecovery.NAMES)) {
+      throw wrong("--revoke-kit and --reset-password go only with --data and --save-kit");
+    }
+    MachineSettings settings = settingsIn(directory);
+    if (!directory.isInUse()) {
+      return fail("The shop is not running. " + howToStart());
+    }
+    recovery.carryOut(directory, settings, backups, dataOption());
+    return 0;
   }
 
   private int show(ShopDirectory directory) throws IOException {
@@ -155,7 +178,9 @@ public final class ServeMain extends ShopCommand {
     try {
       if (isSetUp) {
         if (!api.shopSettings().path("needsSetUp").asBoolean()) {
-          return fail("The shop is set up. Log in at " + settings.publicUrl() + "/office");
+          return fail(
+              "The shop is set up. Log in at %s/office. If you have forgotten the password, run: grapevine serve --reset-password%s"
+                  .formatted(settings.publicUrl(), dataOption()));
         }
         System.out.println(api.newSetUpLink());
         return 0;
@@ -188,7 +213,7 @@ public final class ServeMain extends ShopCommand {
       boolean hasJoined =
           stored.isPresent()
               && stored.get().number() == code.number()
-              && code.isFrom(directory.key());
+              && code.isFromAnyRevisionOf(directory.key());
       if (!hasJoined) {
         return preparation.join(code);
       }
@@ -210,15 +235,20 @@ public final class ServeMain extends ShopCommand {
     try (FileChannel unused = lock(directory)) {
       Optional<MachineSettings> before = directory.settings();
       MachineSettings settings = prepare(preparation, false);
+      NextKey.catchUp(directory);
       int exitCode;
       try (Machine machine = machine(directory, settings)) {
         if (!before.equals(Optional.of(settings))) {
           directory.save(settings);
         }
-        Runtime.getRuntime().addShutdownHook(new Thread(machine::close, "stop"));
+        running = machine;
+        Runtime.getRuntime().addShutdownHook(new Thread(this::stop, "stop"));
         exitCode = run(machine, report(directory, settings));
       } catch (ReplicaFailure e) {
         exitCode = e.report(settings.replicaManager());
+      }
+      while (exitCode == Machine.NEXT_KEY) {
+        exitCode = runWithNextKey(directory, settings);
       }
       UpgradeTrial.ended(directory.path(), exitCode);
       // Otherwise every later start would repeat an option that the cluster has refused.
@@ -227,6 +257,22 @@ public final class ServeMain extends ShopCommand {
       }
       return exitCode;
     }
+  }
+
+  /** The process stays, because nothing would start a foreground {@code serve} again. */
+  private int runWithNextKey(ShopDirectory directory, MachineSettings settings) throws IOException {
+    NextKey.switchTo(directory);
+    try (Machine machine = machine(directory, settings)) {
+      running = machine;
+      machine.start();
+      return machine.exitCode().join();
+    } catch (ReplicaFailure e) {
+      return e.report(settings.replicaManager());
+    }
+  }
+
+  private void stop() {
+    Optional.ofNullable(running).ifPresent(Machine::close);
   }
 
   private int run(Machine machine, StatusReport report) throws IOException, InterruptedException {

@@ -51,6 +51,11 @@ public record JoinCode(HostPort cluster, String invitation) {
     return Invitation.isGenuine(invitation, key, KeyPurpose.MACHINE_INVITATION);
   }
 
+  /** A machine may be started again with the code that it joined with, long after. */
+  public boolean isFromAnyRevisionOf(ClusterKey key) {
+    return isFrom(key) || key.previous().filter(this::isFromAnyRevisionOf).isPresent();
+  }
+
   public boolean isExpired(long nowMillis) {
     return Invitation.parse(invitation).isOver(nowMillis);
   }

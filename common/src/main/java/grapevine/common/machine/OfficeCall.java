@@ -27,6 +27,8 @@ public record OfficeCall(
     SET_BACKUPS,
     DECLINE_BACKUPS,
     KIT,
+    REVOKE_KIT,
+    OPERATORS,
     DRILL
   }
 

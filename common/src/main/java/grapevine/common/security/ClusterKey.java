@@ -10,12 +10,15 @@ import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFilePermission;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -23,6 +26,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,7 +45,11 @@ public final class ClusterKey {
   /** So many lines fit into a file. */
   public static final int REVISION_MAX = 100;
 
+  /** For so long, guests and the links to orders are still known by a key that was replaced. */
+  public static final Duration GRACE = Duration.ofDays(7);
+
   private static final int SECRET_BYTES = 32;
+  private static final int FINGERPRINT_BYTES = 16;
   private static final Logger LOG = LoggerFactory.getLogger(ClusterKey.class);
   private static final Pattern HEX = Pattern.compile("(?:[0-9a-fA-F]{2})+");
   private static final String BEARER = "Bearer ";
@@ -67,6 +75,7 @@ public final class ClusterKey {
   private final String linkCredential;
   private final String metricsCredential;
   private final String linkDigest;
+  private final List<String> earlierLinkDigests;
   private final String firstReleaseDigest;
   private final String metricsDigest;
   private final boolean isEncrypted;
@@ -87,6 +96,7 @@ public final class ClusterKey {
     linkCredential = linkCredential(root);
     metricsCredential = HexFormat.of().formatHex(root.mac("grapevine/metrics/1"));
     linkDigest = digest(linkCredential);
+    earlierLinkDigests = List.of();
     firstReleaseDigest = digest(linkCredential(new MacKey(firstReleaseSecret)));
     metricsDigest = digest(metricsCredential);
     this.isEncrypted = isEncrypted;
@@ -103,6 +113,7 @@ public final class ClusterKey {
     linkCredential = newest.linkCredential;
     metricsCredential = newest.metricsCredential;
     linkDigest = newest.linkDigest;
+    earlierLinkDigests = previous.linkDigests();
     firstReleaseDigest = linkDigest;
     metricsDigest = newest.metricsDigest;
     isEncrypted = true;
@@ -118,6 +129,7 @@ public final class ClusterKey {
     linkCredential = null;
     metricsCredential = null;
     linkDigest = key.linkDigest();
+    earlierLinkDigests = key.earlierLinkDigests();
     firstReleaseDigest = linkDigest;
     metricsDigest = key.metricsDigest();
     isEncrypted = true;
@@ -224,8 +236,28 @@ public final class ClusterKey {
     return Optional.ofNullable(revisedAt);
   }
 
-  private ClusterKey first() {
-    return previous == null ? this : previous.first();
+  /** This key, and those that were replaced less than {@link #GRACE} ago. */
+  public List<ClusterKey> withThoseInGrace(long nowMillis) {
+    List<ClusterKey> found = new ArrayList<>(List.of(this));
+    if (previous != null && nowMillis < revisedAt.plus(GRACE).toEpochMilli()) {
+      found.addAll(previous.withThoseInGrace(nowMillis));
+    }
+    return found;
+  }
+
+  /** Tells this key from every other, also from its other revisions, and reveals nothing. */
+  public String fingerprint() {
+    byte[] mac = macKey(linkCredential()).mac("grapevine/fingerprint/1");
+    return HexFormat.of().formatHex(mac, 0, FINGERPRINT_BYTES);
+  }
+
+  /** Those of all revisions, the oldest first. */
+  private List<String> linkDigests() {
+    return Stream.concat(earlierLinkDigests.stream(), Stream.of(linkDigest)).toList();
+  }
+
+  private static MacKey macKey(String text) {
+    return new MacKey(text.getBytes(StandardCharsets.UTF_8));
   }
 
   private static byte[] secret(String text) {
@@ -280,34 +312,41 @@ public final class ClusterKey {
    * know.
    */
   public MacKey webhookKey() {
-    return new MacKey(first().ofEveryProcess("grapevine/webhook/1"));
+    return new MacKey(permanent("grapevine/webhook/1"));
   }
 
   /** What the key for push messages is made from. Every process has it, as it has the webhooks'. */
   public byte[] pushSecret() {
-    return first().ofEveryProcess("grapevine/push/1");
+    return permanent("grapevine/push/1");
   }
 
-  private byte[] ofEveryProcess(String purpose) {
-    return new MacKey(linkDigest.getBytes(StandardCharsets.UTF_8)).mac(purpose);
+  private byte[] permanent(String purpose) {
+    return macKey(linkDigests().get(0)).mac(purpose);
   }
 
-  /** For the links in mails, and the hashes of addresses. Derived as {@link #webhookKey} is. */
+  /** For the hashes of addresses. Derived as {@link #webhookKey} is. */
   public MacKey mailKey() {
-    return new MacKey(first().ofEveryProcess("grapevine/mail/1"));
+    return new MacKey(permanent("grapevine/mail/1"));
+  }
+
+  /** For the links in mails. It is the {@link #mailKey} until the cluster key is replaced. */
+  public MacKey mailLinkKey() {
+    return new MacKey(macKey(linkDigest).mac("grapevine/mail/1"));
   }
 
   /** For the secrets that operators enter in the office. Derived as {@link #webhookKey} is. */
   public SecretBox secretBox() {
-    return new SecretBox(
-        clusterId,
-        new MacKey(ofEveryProcess("grapevine/secrets/1")),
-        previous().map(ClusterKey::secretBox));
+    SecretBox box = null;
+    for (String digest : linkDigests()) {
+      MacKey root = new MacKey(macKey(digest).mac("grapevine/secrets/1"));
+      box = new SecretBox(clusterId, root, Optional.ofNullable(box));
+    }
+    return box;
   }
 
   /** What the password of the backups is made from. Only the whole key has it. */
   public byte[] backupSecret() {
-    return new MacKey(linkCredential().getBytes(StandardCharsets.UTF_8)).mac("grapevine/backup/1");
+    return macKey(linkCredential()).mac("grapevine/backup/1");
   }
 
   /** The credential that a process sends to open a link. */
@@ -402,7 +441,15 @@ public final class ClusterKey {
       keys.apply(purpose).ifPresent(key -> shared.put(purpose, HexFormat.of().formatHex(key)));
     }
     return new ProcessCredentials(
-        process, clusterId, linkDigest, metricsDigest, shared, authority, certificate, "");
+        process,
+        clusterId,
+        linkDigest,
+        earlierLinkDigests,
+        metricsDigest,
+        shared,
+        authority,
+        certificate,
+        "");
   }
 
   @Override

@@ -23,11 +23,13 @@ public final class GuestIdSigner {
   private static final int ID_BYTES = 16;
   private static final int MAC_BYTES = 16;
 
+  private final ClusterKey clusterKey;
   private final MacKey signingKey;
   private final MacKey derivingKey;
   private final SecureRandom random = new SecureRandom();
 
   public GuestIdSigner(ClusterKey clusterKey) {
+    this.clusterKey = clusterKey;
     signingKey = clusterKey.keyFor(KeyPurpose.GUEST_SIGNATURE);
     derivingKey = clusterKey.keyFor(KeyPurpose.GUEST_OF_KEY);
   }
@@ -58,6 +60,17 @@ public final class GuestIdSigner {
 
   public String sign(String guestId) {
     return guestId + "." + signatureOf(guestId);
+  }
+
+  /** Like {@link #verify}, but a key that was replaced a short time ago counts too. */
+  public Optional<String> verifyWithGrace(String signed, long nowMillis) {
+    return verify(signed)
+        .or(
+            () ->
+                clusterKey.withThoseInGrace(nowMillis).stream()
+                    .skip(1)
+                    .flatMap(replaced -> new GuestIdSigner(replaced).verify(signed).stream())
+                    .findFirst());
   }
 
   /** The guest id; empty if this cluster has not signed it. */

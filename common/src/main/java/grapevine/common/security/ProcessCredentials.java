@@ -1,5 +1,6 @@
 package grapevine.common.security;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.InvalidJsonException;
 import grapevine.common.Json;
 import java.io.IOException;
@@ -9,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -19,6 +21,7 @@ import java.util.TreeMap;
  *
  * @param process whom it is for, such as "front end fe3"
  * @param linkDigest verifies the credential of operators, but does not reveal it
+ * @param earlierLinkDigests those of the keys that were replaced, from which other keys follow
  * @param metricsDigest the same for the credential of the metrics
  * @param keys in hex digits, by their purpose
  * @param authority the certificate of the cluster's authority, as PEM
@@ -29,6 +32,7 @@ public record ProcessCredentials(
     String process,
     String clusterId,
     String linkDigest,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> earlierLinkDigests,
     String metricsDigest,
     Map<KeyPurpose, String> keys,
     String authority,
@@ -38,6 +42,7 @@ public record ProcessCredentials(
   static final String BEGINNING = "{\"process\":";
 
   public ProcessCredentials {
+    earlierLinkDigests = earlierLinkDigests == null ? List.of() : List.copyOf(earlierLinkDigests);
     keys = new TreeMap<>(keys);
   }
 
@@ -48,7 +53,15 @@ public record ProcessCredentials(
 
   public ProcessCredentials with(String newPrivateKey) {
     return new ProcessCredentials(
-        process, clusterId, linkDigest, metricsDigest, keys, authority, certificate, newPrivateKey);
+        process,
+        clusterId,
+        linkDigest,
+        earlierLinkDigests,
+        metricsDigest,
+        keys,
+        authority,
+        certificate,
+        newPrivateKey);
   }
 
   static ProcessCredentials parse(String text) {

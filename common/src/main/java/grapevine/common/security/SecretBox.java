@@ -10,6 +10,7 @@ import javax.crypto.Cipher;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Encrypts the secrets that the cluster stores, with AES-256-GCM. The nonce is a MAC of the secret,
@@ -84,6 +85,11 @@ public final class SecretBox {
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("every Java runtime has AES-GCM", e);
     }
+  }
+
+  /** Whether a cluster key that was replaced opens it. */
+  public boolean isExposed(String purpose, @Nullable Sealed sealed) {
+    return sealed != null && previous.flatMap(box -> box.open(purpose, sealed)).isPresent();
   }
 
   /** False after a restore with another cluster key. It also works for a withheld secret. */

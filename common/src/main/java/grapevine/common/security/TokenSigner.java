@@ -24,6 +24,7 @@ public final class TokenSigner {
 
   private final MacKey key;
   private final byte[] clusterId;
+  private final Optional<TokenSigner> previous;
 
   /** The result of verifying a token. */
   public sealed interface Verdict {
@@ -35,6 +36,7 @@ public final class TokenSigner {
   public TokenSigner(ClusterKey clusterKey) {
     key = clusterKey.keyFor(KeyPurpose.TOKEN);
     clusterId = clusterKey.clusterIdBytes();
+    previous = clusterKey.previous().map(TokenSigner::new);
   }
 
   /**
@@ -59,11 +61,23 @@ public final class TokenSigner {
         text.length() > TEXT_LENGTH_MAX ? Optional.empty() : key.verify(text, MAC_BYTES);
     try {
       return signed.isEmpty()
-          ? new Verdict.Refused(TokenRefusal.INVALID)
+          ? ofReplacedKey(text, nowMillis)
           : read(new ByteSource(signed.get()), nowMillis);
     } catch (IllegalArgumentException | MalformedMessageException e) {
       return new Verdict.Refused(TokenRefusal.INVALID);
     }
+  }
+
+  /**
+   * A token of a key that was replaced is no error. But it may be forged, and could make an update
+   * wait for ever, so it counts as empty.
+   */
+  private Verdict ofReplacedKey(String text, long nowMillis) {
+    Verdict verdict =
+        previous
+            .map(signer -> signer.verify(text, nowMillis))
+            .orElse(new Verdict.Refused(TokenRefusal.INVALID));
+    return verdict instanceof Verdict.Valid ? new Verdict.Valid(Token.EMPTY) : verdict;
   }
 
   private Verdict read(ByteSource source, long nowMillis) throws MalformedMessageException {

@@ -3,7 +3,12 @@ package grapevine.common.security;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import grapevine.common.Json;
+import grapevine.common.link.LinkSamples;
+import grapevine.protocol.Token;
 import java.time.Instant;
+import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 
@@ -55,6 +60,47 @@ class ReplacedKeyTest {
 
     assertThat(third.secretBox().open("mail", old.secretBox().seal("mail", "a"))).contains("a");
     assertThat(old.secretBox().open("mail", key.secretBox().seal("mail", "b"))).isEmpty();
+  }
+
+  @Test
+  void a_secret_is_exposed_until_it_is_entered_again() {
+    assertThat(key.secretBox().isExposed("mail", old.secretBox().seal("mail", "a"))).isTrue();
+    assertThat(key.secretBox().isExposed("mail", key.secretBox().seal("mail", "a"))).isFalse();
+  }
+
+  @Test
+  void a_guest_of_the_old_key_is_known_for_a_week() {
+    String guest = new GuestIdSigner(old).sign("g-1");
+    long end = NOW.plus(ClusterKey.GRACE).toEpochMilli();
+
+    assertThat(new GuestIdSigner(key).verifyWithGrace(guest, end - 1)).contains("g-1");
+    assertThat(new GuestIdSigner(key).verifyWithGrace(guest, end)).isEmpty();
+  }
+
+  @Test
+  void a_token_of_the_old_key_is_no_error_but_makes_nothing_wait() {
+    Token seen = new Token(LinkSamples.TIMESTAMP, List.of(), 5);
+    String token = new TokenSigner(old).sign(seen, 0);
+
+    assertThat(new TokenSigner(key).verify(token, 1))
+        .isEqualTo(new TokenSigner.Verdict.Valid(Token.EMPTY));
+  }
+
+  @Test
+  void a_process_that_is_invited_later_derives_the_same_keys() {
+    String sent = Json.text(key.shareFor("front end fe9", Set.of(), "", ""));
+    ClusterKey invited = ClusterKey.of(ProcessCredentials.parse(sent));
+
+    assertThat(invited.pushSecret()).isEqualTo(key.pushSecret());
+    assertThat(invited.mailLinkKey().mac("x")).isEqualTo(key.mailLinkKey().mac("x"));
+    assertThat(invited.secretBox().open("mail", old.secretBox().seal("mail", "a"))).contains("a");
+    assertThat(invited.isLinkCredential(old.linkCredential())).isFalse();
+  }
+
+  @Test
+  void the_key_of_a_process_has_no_new_field_until_the_key_is_replaced() {
+    assertThat(Json.text(old.shareFor("front end fe9", Set.of(), "", "")))
+        .doesNotContain("earlier");
   }
 
   @Test

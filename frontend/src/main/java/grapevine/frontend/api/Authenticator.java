@@ -143,7 +143,7 @@ public record Authenticator(GuestIdSigner signer, SessionSigner sessions, LongSu
     return credential.map(
         text ->
             signer
-                .verify(text)
+                .verifyWithGrace(text, nowMillis.getAsLong())
                 .map(id -> Customer.guest(id, Origin.SHOWN))
                 .orElseThrow(
                     () ->

@@ -136,6 +136,7 @@ class ContractTest {
             "/v1/stripe/events",
             "/v1/office/stripe/test",
             "/v1/office/backups/kit",
+            "/v1/office/backups/revocation",
             "/v1/office/backups/drill",
             "/v1/sessions",
             "/v1/links/look",

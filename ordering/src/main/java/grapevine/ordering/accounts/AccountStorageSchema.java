@@ -103,13 +103,15 @@ public final class AccountStorageSchema {
    * @param withdrawn true or null
    * @param audience the {@link #invitationsKey} under which the index lists an invitation until it
    *     ends. Null below feature level 7
+   * @param key the fingerprint of the cluster key when the link was made. Null for the first key
    */
   record LinkFact(
       OneTimeLink link,
       boolean used,
       @JsonInclude(JsonInclude.Include.NON_NULL) Integer addressTurn,
       @JsonInclude(JsonInclude.Include.NON_NULL) Boolean withdrawn,
-      @JsonInclude(JsonInclude.Include.NON_NULL) String audience) {}
+      @JsonInclude(JsonInclude.Include.NON_NULL) String audience,
+      @JsonInclude(JsonInclude.Include.NON_NULL) String key) {}
 
   /**
    * @param restaurantId null for the invitations of owners and operators

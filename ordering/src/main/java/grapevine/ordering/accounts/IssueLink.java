@@ -5,6 +5,7 @@ import grapevine.ordering.Bounds;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
+import grapevine.ordering.cluster.KeyChangeFact;
 
 /** Forced update: creates a one-time link, such as an invitation or a password reset. */
 public record IssueLink(String linkId, OneTimeLink link) implements ForcedOperation {
@@ -23,7 +24,10 @@ public record IssueLink(String linkId, OneTimeLink link) implements ForcedOperat
           link.invites() && state.level() >= FeatureLevel.SEVENTH
               ? AccountStorageSchema.invitationsKey(link.employerId())
               : null;
-      state.keep(key, new AccountStorageSchema.LinkFact(link, false, addressTurn, null, audience));
+      String clusterKey = KeyChangeFact.<RuntimeException>from(state::find).fingerprint();
+      state.keep(
+          key,
+          new AccountStorageSchema.LinkFact(link, false, addressTurn, null, audience, clusterKey));
     }
     return ForcedResult.DONE;
   }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.Hash128;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.FactSource;
+import grapevine.ordering.cluster.KeyChangeFact;
 import grapevine.ordering.cluster.SettingsFact;
 import java.util.Objects;
 import java.util.Optional;
@@ -91,7 +92,9 @@ public record OneTimeLink(
     }
     OneTimeLink link = fact.link();
     boolean hasSameAddress = Objects.equals(fact.addressTurn(), link.addressTurn(facts));
-    return hasSameAddress && link.holds(facts) ? Optional.of(link) : Optional.empty();
+    // Whoever had a key that is now replaced could have made the link, or computed its secret.
+    boolean hasSameKey = Objects.equals(fact.key(), KeyChangeFact.from(facts).fingerprint());
+    return hasSameAddress && hasSameKey && link.holds(facts) ? Optional.of(link) : Optional.empty();
   }
 
   /** Whether its reason is still there. */

@@ -47,7 +47,7 @@ public record RedeemLink(
     if (result instanceof ForcedResult.Done) {
       state.keep(
           AccountStorageSchema.linkKey(linkId),
-          new AccountStorageSchema.LinkFact(link.get(), true, null, null, null));
+          new AccountStorageSchema.LinkFact(link.get(), true, null, null, null, null));
     }
     return result;
   }

@@ -22,7 +22,8 @@ public record WithdrawInvitation(String linkId) implements ForcedOperation {
     Optional<OneTimeLink> unused = unused(state);
     if (unused.isPresent()) {
       state.keep(
-          AccountStorageSchema.linkKey(linkId), new LinkFact(unused.get(), true, null, true, null));
+          AccountStorageSchema.linkKey(linkId),
+          new LinkFact(unused.get(), true, null, true, null, null));
       return ForcedResult.DONE;
     }
     boolean isRepeated = fact(state).map(LinkFact::withdrawn).orElse(false);

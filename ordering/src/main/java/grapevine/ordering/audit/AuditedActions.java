@@ -15,6 +15,7 @@ import grapevine.ordering.accounts.WithdrawInvitation;
 import grapevine.ordering.cluster.ChangeSettings;
 import grapevine.ordering.cluster.SettingsFact;
 import grapevine.ordering.connections.Connections;
+import grapevine.ordering.connections.FinishKeyChange;
 import grapevine.ordering.connections.MailServer;
 import grapevine.ordering.connections.Safeguards;
 import grapevine.ordering.connections.SetMailServer;
@@ -64,6 +65,7 @@ public final class AuditedActions {
           SetMailServer.class,
           SetStripeConnection.class,
           SetSafeguards.class,
+          FinishKeyChange.class,
           RequestErasure.class,
           CorrectSale.class,
           OrderCommand.class,
@@ -121,6 +123,9 @@ public final class AuditedActions {
     }
     if (operation instanceof SetSafeguards set) {
       return safeguards(Connections.in(before).safeguardsOrNone(), set.safeguards());
+    }
+    if (operation instanceof FinishKeyChange) {
+      return Optional.of(AuditedAction.of(Kind.KIT_REVOKED, null, null, null));
     }
     if (operation instanceof RequestErasure ask) {
       return when(before.get(Erasure.key(ask.id())).isEmpty(), erasure(ask));

@@ -17,10 +17,14 @@ import java.util.HexFormat;
 public final class MailTokensAndHashes {
   private static final int BYTES = 16;
 
-  private final MacKey key;
+  private final ClusterKey clusterKey;
+  private final MacKey permanentKey;
+  private final MacKey linkKey;
 
   public MailTokensAndHashes(ClusterKey clusterKey) {
-    key = clusterKey.mailKey();
+    this.clusterKey = clusterKey;
+    permanentKey = clusterKey.mailKey();
+    linkKey = clusterKey.mailLinkKey();
   }
 
   /**
@@ -37,30 +41,39 @@ public final class MailTokensAndHashes {
   }
 
   public Hashes hashes(String address) {
-    return new Hashes(mac("address", address), mac("mailbox", EmailParser.mailbox(address)));
+    return new Hashes(
+        mac(permanentKey, "address", address),
+        mac(permanentKey, "mailbox", EmailParser.mailbox(address)));
   }
 
   public String network(String network) {
-    return mac("network", network);
+    return mac(permanentKey, "network", network);
   }
 
   /** The secret of the {@link OneTimeLink} that this task mails. */
   public String resetSecret(String taskId) {
-    return mac("reset", taskId);
+    return mac(linkKey, "reset", taskId);
   }
 
   /** Shows one order, and allows nothing else. */
   public String orderSecret(String orderId) {
-    return orderId + "." + mac("order", orderId);
+    return orderId + "." + mac(linkKey, "order", orderId);
   }
 
+  /** A customer can still follow an order that was open when the cluster key was replaced. */
+  public boolean isOrderSecret(String shown, long nowMillis) {
+    return clusterKey.withThoseInGrace(nowMillis).stream()
+        .anyMatch(key -> isSame(new MailTokensAndHashes(key).orderSecret(subjectOf(shown)), shown));
+  }
+
+  /** It outlasts the cluster key, because every old mail must let its reader unsubscribe. */
   public String stopSecret(String mailbox) {
-    return mailbox + "." + mac("stop", mailbox);
+    return mailbox + "." + mac(permanentKey, "stop", mailbox);
   }
 
   /** Works only while the person has this address. */
   public String confirmSecret(String personId, String address) {
-    return personId + "." + mac("confirm", personId + " " + address);
+    return personId + "." + mac(linkKey, "confirm", personId + " " + address);
   }
 
   /** What a secret says that it is about. Only {@link #isSame} shows whether that is true. */
@@ -74,7 +87,7 @@ public final class MailTokensAndHashes {
         expected.getBytes(StandardCharsets.UTF_8), shown.getBytes(StandardCharsets.UTF_8));
   }
 
-  private String mac(String purpose, String subject) {
+  private static String mac(MacKey key, String purpose, String subject) {
     return HexFormat.of().formatHex(key.mac(purpose + "/" + subject), 0, BYTES);
   }
 }

@@ -41,14 +41,18 @@ public record AuditedAction(
     SETTINGS,
     EXPORT,
     ERASURE,
+    KIT_DOWNLOADED,
+    KIT_REVOKED,
     /** The cluster does this by itself. */
     RETENTION;
 
     /** The feature level from which all replica managers know this kind. */
     public int level() {
-      return this == INVITATION_WITHDRAWN || this == DAY_CASHED_UP
-          ? FeatureLevel.SEVENTH
-          : FeatureLevel.SIXTH;
+      return switch (this) {
+        case KIT_DOWNLOADED, KIT_REVOKED -> FeatureLevel.NINTH;
+        case INVITATION_WITHDRAWN, DAY_CASHED_UP -> FeatureLevel.SEVENTH;
+        default -> FeatureLevel.SIXTH;
+      };
     }
 
     String audience() {

@@ -6,6 +6,8 @@ import grapevine.ordering.OperationTypes;
 import grapevine.ordering.accounts.AccountOperationTypes;
 import grapevine.ordering.audit.AuditedOperation;
 import grapevine.ordering.cluster.ClusterOperationTypes;
+import grapevine.ordering.connections.BeginKeyChange;
+import grapevine.ordering.connections.FinishKeyChange;
 import grapevine.ordering.connections.SetMailServer;
 import grapevine.ordering.connections.SetSafeguards;
 import grapevine.ordering.connections.SetStripeConnection;
@@ -18,6 +20,7 @@ import grapevine.ordering.notifications.QueueNotifications;
 import grapevine.ordering.notifications.SaveSendCursor;
 import grapevine.ordering.offers.SetOffer;
 import grapevine.ordering.office.RecordDataExport;
+import grapevine.ordering.office.RecordKitDownload;
 import grapevine.ordering.orders.OrderOperationTypes;
 import grapevine.ordering.outbox.OutboxOperationTypes;
 import grapevine.ordering.payments.PaymentOperationTypes;
@@ -68,7 +71,10 @@ public final class AllOperations implements OperationTypes.Provider {
                 SetCatalogue.TYPE,
                 SetMailServer.TYPE,
                 SetStripeConnection.TYPE,
-                SetSafeguards.TYPE),
+                SetSafeguards.TYPE,
+                BeginKeyChange.TYPE,
+                FinishKeyChange.TYPE,
+                RecordKitDownload.TYPE),
             List.of(
                 SetOffer.TYPE,
                 new OperationType("issue-voucher", IssueVoucher.class),

@@ -70,6 +70,7 @@ final class WebhookPlan {
       for (StripeAccount.Endpoint endpoint : existing) {
         if (webhook.connect() == isConnect
             && box.hasKeyOf(webhook.secret())
+            && !box.isExposed(StripeConnection.SECRET_PURPOSE, webhook.secret())
             && endpoint.id().equals(webhook.id())) {
           if (!endpoint.isIntact() || !endpoint.url().equals(url)) {
             account.mend(endpoint.id(), url);

@@ -67,9 +67,23 @@ public final class InternalUpdateSubmitter implements Caller {
    */
   public Optional<ForcedResult> forceAudited(
       ForcedOperation operation, @Nullable String by, long nowMillis) throws InterruptedException {
-    Hash128 id = Hash128.ofText("grapevine/office-change/1", UUID.randomUUID().toString());
-    byte[] audited = Json.bytes(new AuditedOperation(id.hex(), by, nowMillis, operation));
-    return force(new Update(id.toCallId(), Token.EMPTY, 1, id.low(), Payload.of(audited)));
+    Hash128 id = newId();
+    return force(id, new AuditedOperation(id.hex(), by, nowMillis, operation));
+  }
+
+  /** The same without an entry in the audit log. */
+  public Optional<ForcedResult> force(ForcedOperation operation) throws InterruptedException {
+    return force(newId(), operation);
+  }
+
+  private Optional<ForcedResult> force(Hash128 id, ForcedOperation operation)
+      throws InterruptedException {
+    Payload payload = Payload.of(Json.bytes(operation));
+    return force(new Update(id.toCallId(), Token.EMPTY, 1, id.low(), payload));
+  }
+
+  private static Hash128 newId() {
+    return Hash128.ofText("grapevine/office-change/1", UUID.randomUUID().toString());
   }
 
   private static boolean isDone(ReplicaReply reply) {

@@ -88,6 +88,8 @@ public record EmergencyKit(
             shop,
             "day",
             today,
+            "revoke",
+            "grapevine serve --revoke-kit",
             "install",
             "apt-get install -y ./grapevine_*_all.deb",
             "restore",
@@ -96,14 +98,15 @@ public record EmergencyKit(
             "\n\n",
             language.text("Grapevine emergency kit\nFor {{shop}}, made on {{day}}", values),
             language.text(
-                "This page brings your shop back if its server is lost. Keep it away\nfrom that server, and as safe as a key: whoever has it can read your\ncustomers' data and use your Stripe account.",
+                "This page brings your shop back if its server is lost. Keep it away\nfrom that server, and as safe as a key: it gives full control of your\nshop, your customers' data and your Stripe account.",
                 values),
             fields + "Backup password: " + password,
             language.text(
                 "To restore the shop:\n1. Rent a server with Debian 12 or newer, and install Grapevine's package:\n     {{install}}\n2. Copy this file to the server as kit.txt. If you have only paper, type\n   the block of lines above into that file.\n3. As root, run this command, and do what it prints:\n     {{restore}}\n4. Point the shop's DNS record to the new server.",
                 values),
             language.text(
-                "The kit stays valid until you change the destination or its login.", values))
+                "The kit stays valid until you change the destination or its login, or\nrevoke it. If a copy may be in the wrong hands, revoke it in the office,\nunder Settings, Backups, or run this on the shop's server:\n     {{revoke}}",
+                values))
         + "\n";
   }
 

@@ -27,6 +27,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,7 +36,7 @@ import org.slf4j.LoggerFactory;
  * Sends an alert to every operator's email address and devices. It bypasses the outbox, which sends
  * nothing without a majority. Not thread-safe.
  */
-final class OperatorAlerts {
+public final class OperatorAlerts {
   /** Accounts have no index by role, so the search reads them all. */
   private static final Duration SEARCH_PAUSE = Duration.ofHours(1);
 
@@ -60,7 +62,10 @@ final class OperatorAlerts {
     }
   }
 
-  OperatorAlerts(RunningReplica replica, ClusterKey key, String shopUrl) {
+  /** The title and summary go to devices, and the subject and body into emails. */
+  public record Message(String title, String summary, String subject, String body) {}
+
+  public OperatorAlerts(RunningReplica replica, ClusterKey key, String shopUrl) {
     this.replica = replica;
     this.shopUrl = shopUrl;
     states = replica.readers().get();
@@ -72,22 +77,40 @@ final class OperatorAlerts {
     if (operators.isEmpty() || clock.nanos() - searchedNanos > SEARCH_PAUSE.toNanos()) {
       searchOperators();
     }
-    return states.newest(this::recipientsIn);
+    return states.newest(state -> recipientsIn(state, operators));
   }
 
   /** Returns whether it has reached anybody. */
   boolean send(AlertSchedule.Alert alert) {
     searchOperators();
-    Recipients to = recipients();
+    return send(
+        recipients(),
+        translator -> {
+          AlertText text = new AlertText(alert, shopUrl, translator);
+          return new Message(
+              text.title(), text.summary(PUSH_CHARS_MAX), text.subject(), text.body());
+        });
+  }
+
+  /**
+   * Returns false if there is somebody to reach, but it has reached nobody.
+   *
+   * @param except the account that is left out; null for none
+   */
+  public boolean tellOthers(@Nullable String except, Function<Translator, Message> message) {
+    searchOperators();
+    List<String> others = operators.stream().filter(id -> !id.equals(except)).toList();
+    Recipients to = states.newest(state -> recipientsIn(state, others));
+    return to.isEmpty() || send(to, message);
+  }
+
+  private boolean send(Recipients to, Function<Translator, Message> message) {
     Settings settings = states.newest(state -> new FactReader(state, false).settings());
     Language language = Language.of(settings.region());
-    AlertText text = new AlertText(alert, shopUrl, new Translator(settings.region(), language));
+    Message text = message.apply(new Translator(settings.region(), language));
     int reached = 0;
     for (PushSubscription device : to.devices) {
-      reached +=
-          push.alert(device, text.title(), text.summary(PUSH_CHARS_MAX), states, clock.millis())
-              ? 1
-              : 0;
+      reached += push.alert(device, text.title(), text.summary(), states, clock.millis()) ? 1 : 0;
     }
     for (String email : to.emails) {
       Mail mail =
@@ -109,13 +132,19 @@ final class OperatorAlerts {
           "an alert has reached {} of {} addresses and devices: {}",
           reached,
           to.emails.size() + to.devices.size(),
-          new AlertText(alert, shopUrl, Translator.english(settings.region())).subject());
+          message.apply(Translator.english(settings.region())).subject());
     }
     return reached > 0;
   }
 
   private void searchOperators() {
-    List<String> found = new ArrayList<>();
+    operators = operatorsIn(states).stream().map(Account::id).toList();
+    searchedNanos = clock.nanos();
+  }
+
+  /** It reads all accounts. */
+  public static List<Account> operatorsIn(CommittedStateSource states) {
+    List<Account> found = new ArrayList<>();
     String cursor = null;
     do {
       String after = cursor;
@@ -125,18 +154,18 @@ final class OperatorAlerts {
                   new AccountReader(state, new FactReader(state, false))
                       .search(OperatorAlerts::isOperator, after, OPERATORS_MAX, ACCOUNTS_A_READ)
                       .page());
-      page.items().forEach(account -> found.add(account.id()));
+      found.addAll(page.items());
       cursor = page.nextCursor();
     } while (cursor != null && found.size() < OPERATORS_MAX);
-    operators = found;
-    searchedNanos = clock.nanos();
+    return found;
   }
 
   private static boolean isOperator(Account account) {
     return account.role() == Role.OPERATOR && !account.deleted();
   }
 
-  private Recipients recipientsIn(CommittedState state) throws CommittedState.Outdated {
+  private static Recipients recipientsIn(CommittedState state, List<String> operators)
+      throws CommittedState.Outdated {
     ContactReader contacts = ContactReader.of(state);
     Set<String> emails = new TreeSet<>();
     Map<String, PushSubscription> devices = new TreeMap<>();

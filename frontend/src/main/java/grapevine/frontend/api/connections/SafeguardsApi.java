@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * {@code /v1/office/problems} and {@code /v1/office/backups}. A machine of {@code serve} does the
  * work, so this only checks the caller and passes the request on. Each can be repeated without
- * harm.
+ * harm: a revocation ends the session or credential that has asked for it.
  */
 record SafeguardsApi(ClusterEndpointWrapper calls, ConnectionClient cluster) {
   record Ping(@Nullable String url) {}
@@ -42,6 +42,7 @@ record SafeguardsApi(ClusterEndpointWrapper calls, ConnectionClient cluster) {
         call -> ask(call, Kind.SET_BACKUPS, call.body(OfficeCall.BackupEdit.class), null));
     bind(router, "declineBackups", call -> ask(call, Kind.DECLINE_BACKUPS));
     bind(router, "fetchEmergencyKit", call -> ask(call, Kind.KIT));
+    bind(router, "revokeEmergencyKit", call -> ask(call, Kind.REVOKE_KIT));
     bind(router, "startDrill", call -> ask(call, Kind.DRILL));
   }
 

@@ -80,7 +80,7 @@ record MailLinkApi(
   private CompletableFuture<Reply> order(ApiCallContext call) {
     String secret = call.body(OrderLinkRequest.class).secret();
     String orderId = subjectOf(secret);
-    require(MailTokensAndHashes.isSame(keys.orderSecret(orderId), secret));
+    require(keys.isOrderSecret(secret, call.nowMillis()));
     return call.whenOn(FeatureLevel.SIXTH)
         .thenCompose(
             ready -> call.askIfKnown(new MailQuery.GetOrderStatusText(orderId, call.languageTag())))

@@ -1,0 +1,34 @@
+package grapevine.ordering.connections;
+
+import grapevine.common.release.FeatureLevel;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.ForcedOperation;
+import grapevine.ordering.ForcedResult;
+import grapevine.ordering.ForcedState;
+import grapevine.ordering.OperationType;
+import grapevine.ordering.cluster.KeyChangeFact;
+
+/**
+ * Forced update: chooses the cluster key that every machine has staged. That ends all one-time
+ * links, and the emergency kit has to be saved again.
+ */
+public record FinishKeyChange(long attempt, String fingerprint) implements ForcedOperation {
+  public static final OperationType TYPE =
+      new OperationType("finish-key-change", FinishKeyChange.class).since(FeatureLevel.NINTH);
+
+  public FinishKeyChange {
+    Bounds.required("fingerprint", fingerprint, Bounds.ID_CHARS);
+  }
+
+  @Override
+  public ForcedResult decide(ForcedState state) {
+    ForcedResult result =
+        KeyChangeFact.keep(
+            KeyChangeFact.<RuntimeException>from(state::find).finish(attempt, fingerprint), state);
+    Safeguards before = Connections.in(state).safeguardsOrNone();
+    Safeguards.Backups backups = before.backups();
+    return result instanceof ForcedResult.Done && backups != null
+        ? new SetSafeguards(before.withBackups(backups.withKitSaved(false))).decide(state)
+        : result;
+  }
+}

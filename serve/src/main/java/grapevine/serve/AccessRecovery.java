@@ -1,0 +1,130 @@
+package grapevine.serve;
+
+import grapevine.common.machine.MachineSettings;
+import grapevine.common.machine.OfficeCall;
+import grapevine.common.tls.ReplicaCaller;
+import grapevine.serve.host.ServeFailure;
+import grapevine.serve.host.ShopDirectory;
+import grapevine.serve.key.Revocation;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options of {@code serve} for a lost kit and a forgotten password. The shop must run. */
+final class AccessRecovery {
+  static final Set<String> NAMES =
+      Set.of("--revoke-kit", "--reset-password", "--save-kit", "--data");
+
+  private static final Duration RESTART_MAX = Duration.ofMinutes(2);
+  private static final long PAUSE_MILLIS = 200;
+
+  @Option(
+      names = "--revoke-kit",
+      description =
+          "make all emergency kits and copies of the cluster key useless; the shop restarts, and everybody must log in again, also the kitchens")
+  private boolean isRevocation;
+
+  @Option(
+      names = "--reset-password",
+      arity = "0..1",
+      paramLabel = "USERNAME",
+      description = "print a link that sets a new password (default: for the only operator)")
+  private @Nullable String username;
+
+  boolean isAnyGiven() {
+    return isRevocation || username != null;
+  }
+
+  void carryOut(
+      ShopDirectory directory, MachineSettings settings, BackupOptions backups, String dataOption)
+      throws IOException, InterruptedException {
+    if (isRevocation) {
+      backups.requireFolderOfKit();
+      revoke(directory, settings, dataOption);
+    }
+    LocalApi api = new LocalApi(settings, directory.key());
+    backups.carryOut(api, dataOption);
+    if (isRevocation) {
+      printSteps(api, dataOption);
+    }
+    if (username != null) {
+      printResetLink(api, username.strip(), dataOption);
+    }
+  }
+
+  private static void revoke(ShopDirectory directory, MachineSettings settings, String dataOption)
+      throws IOException, InterruptedException {
+    System.out.println(
+        "The shop restarts, which takes a few seconds. Then everybody must log in again, also the kitchens.");
+    int before = directory.key().revision();
+    try {
+      new LocalApi(settings, directory.key())
+          .office(OfficeCall.of(OfficeCall.Kind.REVOKE_KIT), OfficeService.Backups.class);
+    } catch (ReplicaCaller.Refused e) {
+      throw new ServeFailure(String.valueOf(e.getMessage()));
+    } catch (IOException e) {
+      System.out.println("The shop has not answered (" + e.getMessage() + "). Waiting for it ...");
+    }
+    long beganNanos = System.nanoTime();
+    while (directory.key().revision() == before) {
+      if (System.nanoTime() - beganNanos > RESTART_MAX.toNanos()) {
+        throw new ServeFailure(
+            "This machine still has the old key. Its log says why. Once the shop runs, its audit log shows whether the kit is revoked.");
+      }
+      Thread.sleep(PAUSE_MILLIS);
+    }
+    if (new StatusReport(directory, settings, dataOption)
+        .awaitReady(directory::isInUse)
+        .isEmpty()) {
+      throw new ServeFailure(
+          "The kit is revoked, but the shop has stopped. Its log says why. Start it with 'grapevine serve%s'."
+              .formatted(dataOption));
+    }
+    System.out.println("Old kits and old copies of the cluster key are revoked.");
+  }
+
+  private static void printSteps(LocalApi api, String dataOption) throws IOException {
+    OfficeService.Backups now =
+        api.office(OfficeCall.of(OfficeCall.Kind.BACKUPS), OfficeService.Backups.class);
+    Revocation revocation = Objects.requireNonNull(now.revocation());
+    System.out.println("What only you can do:");
+    revocation.steps().forEach(step -> System.out.println("  * " + step));
+    OfficeService.Chosen chosen = now.settings();
+    if (chosen != null && !chosen.kitSaved()) {
+      System.out.println("    grapevine serve --save-kit kit.txt" + dataOption);
+    }
+  }
+
+  private static void printResetLink(LocalApi api, String given, String dataOption) {
+    try {
+      String name = given.isEmpty() ? onlyOperator(api.operators(), dataOption) : given;
+      String link = api.newResetLink(name);
+      System.out.println(
+          "Open this link to choose a new password for " + name + ". It works once.");
+      System.out.println(link);
+    } catch (IOException e) {
+      throw new ServeFailure(
+          "There is no link: %s%s"
+              .formatted(
+                  e.getMessage(),
+                  given.isEmpty() ? "" : " Without a name, this command finds the operators."));
+    }
+  }
+
+  private static String onlyOperator(List<String> names, String dataOption) {
+    if (names.isEmpty()) {
+      throw new ServeFailure(
+          "The shop has no operator yet. Run 'grapevine serve --set-up%s'.".formatted(dataOption));
+    }
+    if (names.size() > 1) {
+      throw new ServeFailure(
+          "The shop has several operators: %s. Name one: grapevine serve --reset-password 'USERNAME'%s"
+              .formatted(String.join(", ", names), dataOption));
+    }
+    return names.get(0);
+  }
+}

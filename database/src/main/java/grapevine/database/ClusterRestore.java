@@ -44,6 +44,7 @@ public final class ClusterRestore {
   private final RepeatedErasures repeated;
   private final long backupDigest;
   private final long digest;
+  private final long generation;
   private boolean isClean;
 
   /** The erasures that the restore has done, and the orders that they have erased. */
@@ -61,13 +62,15 @@ public final class ClusterRestore {
       int incomplete,
       RepeatedErasures repeated,
       long backupDigest,
-      long digest) {
+      long digest,
+      long generation) {
     this.prepared = prepared;
     this.executed = executed;
     this.incomplete = incomplete;
     this.repeated = repeated;
     this.backupDigest = backupDigest;
     this.digest = digest;
+    this.generation = generation;
   }
 
   /** Without a list of erasures. */
@@ -78,7 +81,7 @@ public final class ClusterRestore {
   /** Without other steps. */
   public static ClusterRestore prepare(Path backup, Path prepared, ErasureList erasures)
       throws IOException {
-    return prepare(backup, prepared, erasures, state -> Optional.empty());
+    return prepare(backup, prepared, erasures, state -> Optional.empty(), 0);
   }
 
   /**
@@ -87,17 +90,19 @@ public final class ClusterRestore {
    *
    * @param prepared a new file for this state; the caller deletes it after the last {@link #plant}
    * @param first run before the erasures; they must be the same on all machines
+   * @param generation the least that {@link #generation} will be
    * @throws DatabaseRefusedException it is not a backup that this program can read
    * @throws DamagedRecordException a row of it is damaged
    */
   public static ClusterRestore prepare(
-      Path backup, Path prepared, ErasureList erasures, Steps first) throws IOException {
+      Path backup, Path prepared, ErasureList erasures, Steps first, long generation)
+      throws IOException {
     DatabaseCopy.verify(backup);
     try (PageGapCleaner gaps = new PageGapCleaner(prepared)) {
       copyDatabase(backup, prepared);
       ClusterRestore cluster;
       try (SqliteConnection connection = SqliteConnection.openWriter(prepared)) {
-        cluster = executeAll(connection, prepared, first, new ErasureReplay(erasures));
+        cluster = executeAll(connection, prepared, first, new ErasureReplay(erasures), generation);
         purge(prepared, connection, cluster.repeated.erasures() > 0);
         connection.gather();
       }
@@ -107,6 +112,15 @@ public final class ClusterRestore {
       DatabaseFile.delete(prepared);
       throw e;
     }
+  }
+
+  /** It is 0 for a cluster that was never restored, and rises with each restore. */
+  public static long generationOf(VectorTimestamp value) {
+    return value.forced() / FORCED_STEP;
+  }
+
+  public long generation() {
+    return generation;
   }
 
   /** How many logged records the backup's replica manager had not executed yet. */
@@ -207,7 +221,11 @@ public final class ClusterRestore {
   }
 
   private static ClusterRestore executeAll(
-      SqliteConnection connection, Path prepared, Steps first, ErasureReplay erasures) {
+      SqliteConnection connection,
+      Path prepared,
+      Steps first,
+      ErasureReplay erasures,
+      long generationMin) {
     AppliedStateRow state = AppliedStateRow.read(connection);
     LogTable log = new LogTable(connection, state.logFirst());
     BloomFilteredOperationTable table =
@@ -247,7 +265,8 @@ public final class ClusterRestore {
     all = offline.run(erasures::next, offline.run(first, all));
     // Every member begins with all of these records, so they are settled. Nobody has made a new
     // record yet. The forced log begins anew.
-    VectorTimestamp begun = all.withForced((all.forced() / FORCED_STEP + 1) * FORCED_STEP);
+    long generation = Math.max(generationMin, generationOf(all) + 1);
+    VectorTimestamp begun = all.withForced(generation * FORCED_STEP);
     Timestamps beginning = new Timestamps(begun, all.withForced(0), begun, 0, 0, lamport);
 
     AppliedStateRow tables =
@@ -261,7 +280,13 @@ public final class ClusterRestore {
     connection.commit();
     RepeatedErasures repeated = new RepeatedErasures(erasures.erasures(), erasures.orders());
     return new ClusterRestore(
-        prepared, unexecuted.size(), incomplete, repeated, backupDigest, value.digest());
+        prepared,
+        unexecuted.size(),
+        incomplete,
+        repeated,
+        backupDigest,
+        value.digest(),
+        generation);
   }
 
   private static boolean isCovered(Token prev, VectorTimestamp all, OrderingState value) {

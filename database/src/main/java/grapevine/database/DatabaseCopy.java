@@ -1,5 +1,7 @@
 package grapevine.database;
 
+import grapevine.protocol.Member;
+import grapevine.protocol.VectorTimestamp;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -83,6 +85,27 @@ public final class DatabaseCopy {
     if (new OperationTable(connection, members).verify() != state.digest()) {
       throw new DamagedRecordException(
           "operation", "*", "the digest of all rows does not match the stored digest");
+    }
+  }
+
+  /** What a copy has executed, and the members that it knows. */
+  public record Summary(VectorTimestamp value, List<Member> members) {}
+
+  /**
+   * Much quicker than {@link #verify}.
+   *
+   * @throws DatabaseRefusedException it is not a copy that this program can read
+   */
+  public static Summary summary(Path copy) {
+    try (SqliteConnection connection = SqliteConnection.openReader(copy)) {
+      Schema.CURRENT.requireKnown(connection, copy.toString());
+      AppliedStateRow state = AppliedStateRow.read(connection);
+      VectorTimestamp value =
+          new LogTable(connection, state.logFirst())
+              .recover(state.logWritten()).stream()
+                  .map(row -> row.timestamps().value())
+                  .reduce(state.timestamps().value(), VectorTimestamp::merge);
+      return new Summary(value, new MemberTable(connection).read());
     }
   }
 

@@ -101,7 +101,7 @@ record Schema(List<SchemaStep> steps) {
     long version = version(connection);
     String found = name + " has schema version " + version;
     if (version > newest()) {
-      throw new DatabaseRefusedException(
+      throw DatabaseRefusedException.ofNewerRelease(
           found
               + ", but this program supports only versions up to "
               + newest()
@@ -147,7 +147,7 @@ record Schema(List<SchemaStep> steps) {
   /** Checks the cluster's feature level, as stored in the database. */
   static void requireKnown(int level) {
     if (level > FeatureLevel.KNOWN) {
-      throw new DatabaseRefusedException(
+      throw DatabaseRefusedException.ofNewerRelease(
           "the cluster has agreed on feature level "
               + level
               + ", but this program supports only level "

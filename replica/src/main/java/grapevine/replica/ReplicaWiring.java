@@ -327,7 +327,7 @@ final class ReplicaWiring {
     purge = new PurgeJob(configuration.data(), forced, database, space, snapshots, clock);
     erasureList = new ErasureListFile(configuration.data(), configuration.clusterKey().clusterId());
     erasure = erasure();
-    workers = providers.sources().stream().map(this::worker).toList();
+    workers = providers.sources().stream().map(source -> worker(source, services)).toList();
     gauges();
   }
 
@@ -385,14 +385,14 @@ final class ReplicaWiring {
         : peers.there(view.report());
   }
 
-  private ProviderWorker worker(OpenDataSource source) {
+  private ProviderWorker worker(OpenDataSource source, OutsideServices services) {
     return new ProviderWorker(
         source,
         view,
         peers::there,
         queue,
         owned(database.providerWants()),
-        () -> !resubmission.isPending() && !space.isShort(),
+        () -> !resubmission.isPending() && !space.isShort() && services.mayCall(),
         clock);
   }
 
@@ -534,6 +534,7 @@ final class ReplicaWiring {
         purge,
         services,
         client,
+        traffic::updateCount,
         process);
   }
 

@@ -167,7 +167,7 @@ final class RestoreMain extends ServerCommand {
     Path prepared = data.resolve("restoring.db");
     Files.deleteIfExists(prepared);
     try {
-      ClusterRestore cluster = ClusterRestore.prepare(backup, prepared, erasures.list(), shown);
+      ClusterRestore cluster = ClusterRestore.prepare(backup, prepared, erasures.list(), shown, 0);
       SecureRandom random = new SecureRandom();
       for (String member : members) {
         cluster.plant(data.resolve(member), new MemberId(member, 1 + (random.nextLong() >>> 2)));

@@ -11,6 +11,7 @@ import grapevine.replica.erasure.PurgeJob;
 import grapevine.replica.input.DiskSpaceMonitor;
 import grapevine.replica.input.InputQueue;
 import grapevine.replica.outside.SsrfSafeHttpClient;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 
@@ -19,6 +20,7 @@ import org.jspecify.annotations.NullMarked;
  * problems. All end with the replica manager, also the scheduler's jobs and the readers.
  *
  * @param readers opens one each time; call it only while the replica manager starts
+ * @param updatesOfFrontEnds how many have arrived since the start
  */
 @NullMarked
 public record RunningReplica(
@@ -32,4 +34,5 @@ public record RunningReplica(
     PurgeJob purge,
     OutsideServices services,
     SsrfSafeHttpClient outside,
+    LongSupplier updatesOfFrontEnds,
     ProcessMetrics metrics) {}

@@ -41,7 +41,7 @@ final class DoctorCommand extends ShopCommand {
     return report.problems().stream().anyMatch(Problem::isSerious) ? ExitCode.FAILED.number() : 0;
   }
 
-  private DoctorReport report(LocalApi api) {
+  private DoctorReport report(LocalApi api) throws IOException {
     try {
       return new DoctorReport(
           api.office(OfficeCall.of(OfficeCall.Kind.PROBLEMS), OfficeService.Problems.class)

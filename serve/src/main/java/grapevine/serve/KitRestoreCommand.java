@@ -1,24 +1,24 @@
 package grapevine.serve;
 
+import java.util.function.Consumer;
 import grapevine.common.machine.MachineSettings;
-import grapevine.common.region.Translator;
 import grapevine.database.DurableFiles;
+import grapevine.database.Folders;
 import grapevine.database.StorageFailedException;
-import grapevine.ordering.orders.OrderNumber;
-import grapevine.ordering.payments.ProviderListPage;
-import grapevine.ordering.payments.ProviderStatus;
 import grapevine.protocol.DiskFullException;
+import grapevine.serve.StandingOptions.Obstacle;
 import grapevine.serve.backup.BackupFailure;
 import grapevine.serve.backup.EmergencyKit;
-import grapevine.serve.backup.KitReader;
 import grapevine.serve.backup.KitRestore;
-import grapevine.serve.backup.LostPayments;
+import grapevine.serve.backup.RestoreTime;
 import grapevine.serve.backup.RestoredShop;
+import grapevine.serve.backup.Standing;
 import grapevine.serve.host.ServeFailure;
 import grapevine.serve.host.ShopDirectory;
 import grapevine.serve.https.NameCheck;
 import grapevine.serve.https.SiteHttps;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
 import java.net.Proxy;
@@ -26,9 +26,8 @@ import java.net.URI;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.LocalDate;
-import java.time.format.DateTimeParseException;
-import java.util.List;
+import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -39,31 +38,51 @@ import picocli.CommandLine.Option;
     name = "grapevine restore",
     description = {
       "Brings a shop back from its automatic backups, with its name, certificate, settings and logins.",
+      "The restored shop replaces the old server, which stops if it ever starts again.",
       "With the Debian package, as root and in /var/lib/grapevine, it also starts the service."
     },
     sortOptions = false,
-    footerHeading = "%nExample:%n",
-    footer = "  grapevine restore --kit kit.txt --data /var/lib/grapevine",
+    footerHeading = "%nExamples:%n",
+    footer = {
+      "  grapevine restore --kit kit.txt --data /var/lib/grapevine",
+      "  grapevine restore --kit kit.txt --copy --at 18:30 --data /root/copy"
+    },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
       "0:restored",
       "1:it has failed; the message says what to do",
-      "2:wrong arguments"
+      "2:wrong arguments",
+      "3:an earlier backup was restored in place of the wanted one; the shop waits for your word"
     })
 final class KitRestoreCommand extends ShopCommand {
   private static final int PATIENCE_MILLIS = 3_000;
+  private static final int FALLEN_BACK = 3;
+
+  /** Not the usual port, which a real shop on the same machine may have. */
+  private static final String COPY_PORT = "8090";
 
   @Option(names = "--kit", required = true, paramLabel = "FILE", description = "the emergency kit")
   private Path kitFile;
 
   @Option(
-      names = "--day",
-      paramLabel = "YYYY-MM-DD",
-      description = "restore the last backup of this day (default: the newest backup)")
-  private @Nullable String day;
+      names = {"--at", "--day"},
+      arity = "1..3",
+      paramLabel = "TIME",
+      description =
+          "restore the last backup up to this time or day, such as 2027-01-31 18:30, in the shop's time zone (default: the newest backup)")
+  private String @Nullable [] at;
 
-  @Option(names = "--list", description = "only list the days that have a backup")
+  @Option(names = "--list", description = "only list the backups")
   private boolean isList;
+
+  @Option(names = "--json", description = "with --list, print JSON")
+  private boolean isJson;
+
+  @Option(
+      names = "--copy",
+      description =
+          "restore a copy into --data, to look at it; it replaces nothing, and calls nobody")
+  private boolean isCopy;
 
   @Option(
       names = "--dry-run",
@@ -73,7 +92,12 @@ final class KitRestoreCommand extends ShopCommand {
   @Override
   int run() throws IOException, InterruptedException {
     EmergencyKit kit = kit();
-    Optional<LocalDate> wanted = day();
+    Optional<RestoreTime> wanted =
+        checked(
+            () -> Optional.ofNullable(at).map(words -> RestoreTime.parse(String.join(" ", words))));
+    if (isCopy && (data == null || directory().path().equals(SystemdService.USUAL_DIRECTORY))) {
+      throw wrong("--copy needs a directory of its own, such as --data /root/copy");
+    }
     try {
       return isList || isDryRun ? tryOut(kit, wanted) : restore(kit, wanted);
     } catch (BackupFailure | DiskFullException | StorageFailedException | UncheckedIOException e) {
@@ -86,72 +110,109 @@ final class KitRestoreCommand extends ShopCommand {
       throw wrong(kitFile + " is not a file. Copy the emergency kit there.");
     }
     try {
-      return KitReader.readAndTry(kitFile);
+      return EmergencyKit.read(kitFile);
     } catch (IllegalArgumentException e) {
       throw wrong(kitFile + ": " + e.getMessage());
     }
   }
 
-  private Optional<LocalDate> day() {
-    try {
-      return Optional.ofNullable(day).map(String::strip).map(LocalDate::parse);
-    } catch (DateTimeParseException e) {
-      throw wrong("--day takes a date such as 2027-01-31");
-    }
-  }
-
-  private int tryOut(EmergencyKit kit, Optional<LocalDate> wanted)
+  private int tryOut(EmergencyKit kit, Optional<RestoreTime> wanted)
       throws BackupFailure, IOException, InterruptedException {
-    KitRestore restore =
-        new KitRestore(
-            kit,
-            new ShopDirectory(Files.createTempDirectory("grapevine-restore")),
-            System.out::println);
-    try {
+    ShopDirectory temporary = new ShopDirectory(Files.createTempDirectory("grapevine-restore"));
+    PrintStream messages = isList ? System.err : System.out;
+    try (KitRestore restore = new KitRestore(kit, temporary, messages::println)) {
       if (isList) {
-        restore.days().forEach(backup -> System.out.println(KitRestore.describe(backup)));
+        System.out.print(RestoreReport.list(restore.list(), isJson));
       } else {
-        report(restore.run(wanted));
+        RestoreReport.printData(restore.run(wanted, Instant.now()), false);
         System.out.println("The kit works. This was a dry run, so nothing was kept.");
       }
       return 0;
     } finally {
-      restore.discard();
+      Folders.delete(temporary.path());
     }
   }
 
   @SuppressWarnings("try") // the lock is only held
-  private int restore(EmergencyKit kit, Optional<LocalDate> wanted)
+  private int restore(EmergencyKit kit, Optional<RestoreTime> wanted)
       throws BackupFailure, IOException, InterruptedException {
     ShopDirectory directory = directory();
     requireEmpty(directory);
-    RestoredShop shop;
-    try (FileChannel unused =
-        directory
-            .lock()
-            .orElseThrow(() -> new ServeFailure("Another command is using " + directory + "."))) {
-      shop = new KitRestore(kit, directory, System.out::println).run(wanted);
-      directory.save(shop.settings());
-      report(shop);
-      reportPayments(shop);
-    }
     String start = "grapevine serve" + dataOption();
-    if (isOldShopAnswering(shop)) {
-      System.out.printf(
-          "WARNING: The old shop still answers at %s. Two shops would take orders and charge cards without knowing of each other.%n"
-              + "Stop the old one on all its machines, and only then start this one: %s%n",
-          shop.settings().publicUrl(), start);
-      return 0;
-    }
-    if (shop.settings().site() != null) {
-      System.out.println(
-          "Point the DNS record of " + shop.settings().site() + " to this machine alone.");
+    Consumer<String> progress = System.out::println;
+    try (FileChannel unused =
+            directory
+                .lock()
+                .orElseThrow(
+                    () -> new ServeFailure("Another command is using " + directory + "."));
+        KitRestore restore = new KitRestore(kit, directory, progress)) {
+      RestoredShop shop = restore.run(wanted, Instant.now());
+      if (isCopy) {
+        return keepAsCopy(shop, start);
+      }
+      Standing standing =
+          restore.hasFallenBack() ? new Standing(Standing.Kind.UNCONFIRMED, 0) : Standing.REAL;
+      standing.saveIn(directory.path());
+      directory.save(shop.settings());
+      RestoreReport.printData(shop, true);
+      RestoreReport.printPayments(shop);
+      Optional<Obstacle> obstacle = Obstacle.of(standing, dataOption());
+      if (obstacle.isPresent()) {
+        System.out.println(obstacle.get().text());
+        printDnsStep(shop);
+        return FALLEN_BACK;
+      }
+      if (isOldShopAnswering(shop)) {
+        System.out.printf(
+            "WARNING: The old shop still answers at %s, so nothing has been replaced yet. Starting this one replaces it, and loses its later orders.%n"
+                + "Stop the old one on all its machines, and only then start this one: %s%n"
+                + "If you only want to look at the backup, delete %s and restore with --copy.%n",
+            shop.settings().publicUrl(), start, directory);
+        return 0;
+      }
+      replaceOldShop(restore, shop);
+      printDnsStep(shop);
     }
     if (SystemdService.isExpected() && directory.path().equals(SystemdService.USUAL_DIRECTORY)) {
       return ServeMain.serve().execute();
     }
     System.out.println("Start the shop: " + start);
     return 0;
+  }
+
+  private static int keepAsCopy(RestoredShop shop, String start) throws IOException {
+    MachineSettings local = new MachineSettings(1, null, Map.of(MachineSettings.PORT, COPY_PORT));
+    new Standing(Standing.Kind.COPY, 0).saveIn(shop.directory().path());
+    shop.directory().save(local);
+    RestoreReport.printData(shop, false);
+    System.out.printf(
+        "This is a copy. It replaces nothing, makes no backups, and calls neither Stripe nor a mail server.%n"
+            + "To look at it at %s, run: %s%n"
+            + "Delete %s afterwards, because erasures do not reach it.%n",
+        local.publicUrl(), start, shop.directory());
+    return 0;
+  }
+
+  /** Storage that can be read but not written, because it is full, must not keep a shop closed. */
+  private static void replaceOldShop(KitRestore restore, RestoredShop shop)
+      throws IOException, InterruptedException {
+    System.out.println("Recording the restore at the backups' destination ...");
+    try {
+      restore.record(shop);
+      System.out.println("If the old server starts again, it will see that, and stop.");
+    } catch (BackupFailure e) {
+      System.out.println(
+          "WARNING: That has failed. "
+              + e.reason()
+              + " Keep the old server switched off until this one has made a backup.");
+    }
+  }
+
+  private static void printDnsStep(RestoredShop shop) {
+    if (shop.settings().site() != null) {
+      System.out.println(
+          "Point the DNS record of " + shop.settings().site() + " to this machine alone.");
+    }
   }
 
   private static void requireEmpty(ShopDirectory directory) throws IOException {
@@ -165,51 +226,6 @@ final class KitRestoreCommand extends ShopCommand {
       throw new ServeFailure(
           directory
               + " is not empty, and nothing was overwritten. Choose another --data; or stop the shop in it, and rename the directory.");
-    }
-  }
-
-  private static void report(RestoredShop shop) {
-    Translator english = shop.translator();
-    System.out.printf(
-        "Restored %s as it was on %s at %s, the shop's time. Later orders are lost.%n",
-        shop.settings().publicUrl(),
-        english.date(shop.atMillis(), "dMMMMy"),
-        english.clock(shop.atMillis()));
-    if (shop.repeatedErasures() > 0) {
-      System.out.println(
-          "Erasures that came after this backup, and were repeated: " + shop.repeatedErasures());
-    }
-    if (shop.photos().lacking() > 0) {
-      System.out.println(
-          "Photos that the backup lacks: " + shop.photos().lacking() + ". Upload them again.");
-    }
-  }
-
-  private static void reportPayments(RestoredShop shop) throws IOException {
-    Translator english = shop.translator();
-    try {
-      List<ProviderListPage.Line> lost = LostPayments.of(shop);
-      if (!lost.isEmpty()) {
-        System.out.println(
-            "Online payments whose orders are lost: "
-                + lost.size()
-                + ". The office lists them too, under Money.");
-        System.out.println(
-            "In Stripe's dashboard, capture or keep each one whose food was handed over, and cancel or refund the others.");
-      }
-      for (ProviderListPage.Line line : lost) {
-        System.out.printf(
-            "  order %s  %s %s  %s%n",
-            OrderNumber.of(line.orderId()),
-            english.money(line.pence()),
-            line.stage() == ProviderStatus.Stage.HELD ? "held" : "taken",
-            line.paymentId());
-      }
-    } catch (BackupFailure e) {
-      System.out.println(
-          "WARNING: Payments whose orders are lost cannot be listed now. "
-              + e.reason()
-              + " The shop keeps trying, and lists them in the office, under Money.");
     }
   }
 

@@ -22,6 +22,8 @@ import grapevine.replica.member.MemberListResponse;
 import grapevine.replica.process.ExitCode;
 import grapevine.replica.process.ReplicaFailure;
 import grapevine.serve.backup.BackupJob;
+import grapevine.serve.backup.GenerationWatch;
+import grapevine.serve.backup.Standing;
 import grapevine.serve.host.ServeFailure;
 import grapevine.serve.host.ShopDirectory;
 import grapevine.serve.host.StoredOptions;
@@ -76,6 +78,8 @@ final class Machine implements AutoCloseable {
   private final Optional<SiteHttps> https;
   private final MachineAdmission admission;
   private final ProblemMonitor.Host host;
+  private final Standing standing;
+  private volatile @Nullable GenerationWatch generation;
   private volatile @Nullable OfficeService office;
   private volatile @Nullable MachineUpgrade upgrade;
   private volatile @Nullable KeyChanger keys;
@@ -90,6 +94,7 @@ final class Machine implements AutoCloseable {
   Machine(ShopDirectory directory, MachineSettings settings) throws IOException {
     this.settings = settings;
     key = directory.key();
+    standing = Standing.of(directory.path());
     peers = new ReplicaCaller(ClusterTls.ofOperator(key).context(), PEER_PATIENCE);
     admission = new MachineAdmission(settings, directory.keyFile(), key, HostClock.SYSTEM);
     ReplicaOptions options = StoredOptions.fill(new ReplicaOptions(), settings);
@@ -203,7 +208,15 @@ final class Machine implements AutoCloseable {
   }
 
   private void startSafeguards(RunningReplica running) {
-    BackupJob backups = new BackupJob(host.data(), settings, key, running);
+    GenerationWatch watch =
+        new GenerationWatch(
+            host.data(),
+            key,
+            running,
+            standing,
+            () -> exitCode.complete(ExitCode.RETIRED.number()));
+    generation = watch;
+    BackupJob backups = new BackupJob(host.data(), settings, key, running, watch);
     MachineUpgrade made =
         MachineUpgrade.of(host, running, () -> exitCode.complete(AutomaticRestart.EXIT_CODE));
     upgrade = made;
@@ -248,7 +261,7 @@ final class Machine implements AutoCloseable {
               () -> admission.answer(Json.read(body, MachineAdmission.Request.class), members));
       case KeyChanger.MEMBERS -> changer.members();
       case KeyChanger.STAGE -> changer.stage(Json.read(body, NextKey.class));
-      case STATUS -> MachineStatus.of(settings, members, https);
+      case STATUS -> status(members);
       case OfficeCall.PATH ->
           Objects.requireNonNull(office).answer(Json.read(body, OfficeCall.class));
       case MachineReport.PATH -> Objects.requireNonNull(office).report();
@@ -260,6 +273,14 @@ final class Machine implements AutoCloseable {
               .orElseThrow(() -> new MachineEndpoint.Refused("This machine has no host name."));
       default -> throw new MachineEndpoint.Refused("This release does not know " + path);
     };
+  }
+
+  /** A machine is not ready while it may still find that it was replaced. */
+  private MachineStatus status(MemberListResponse members) throws MachineEndpoint.Refused {
+    if (!Objects.requireNonNull(generation).isSettled()) {
+      throw new MachineEndpoint.Refused("The machine is starting. Try again.");
+    }
+    return MachineStatus.of(settings, members, https);
   }
 
   private List<MemberListResponse.Entry> otherMembers() {

@@ -5,6 +5,7 @@ import grapevine.common.machine.JoinCode;
 import grapevine.common.machine.MachineSettings;
 import grapevine.replica.process.ExitCode;
 import grapevine.replica.process.ReplicaFailure;
+import grapevine.serve.StandingOptions.Obstacle;
 import grapevine.serve.host.ServeFailure;
 import grapevine.serve.host.ShopDirectory;
 import grapevine.serve.host.StoredOptions;
@@ -87,13 +88,14 @@ public final class ServeMain extends ShopCommand {
   @Option(names = "--status", description = "show the state of the running shop")
   private boolean isStatus;
 
-  @Option(names = "--json", description = "with --status, print JSON")
+  @Option(names = "--json", description = "with --status or --lost-orders, print JSON")
   private boolean isJson;
 
   @Option(names = "--set-up", description = "print a new set-up link for the running shop")
   private boolean isSetUp;
 
   @Mixin private BackupOptions backups;
+  @Mixin private StandingOptions standing;
   @Mixin private UpgradeOptions upgrades;
   @Mixin private AccessRecovery recovery;
 
@@ -122,8 +124,7 @@ public final class ServeMain extends ShopCommand {
 
   @Override
   int run() throws IOException, InterruptedException {
-    ShopDirectory directory =
-        isInstall && data == null ? new ShopDirectory(SystemdService.USUAL_DIRECTORY) : directory();
+    ShopDirectory directory = directory();
     if (upgrades.isAnyGiven()) {
       upgrades.carryOut(spec.commandLine().getParseResult(), directory, dataOption());
       return 0;
@@ -133,6 +134,9 @@ public final class ServeMain extends ShopCommand {
     }
     if (recovery.isAnyGiven()) {
       return recover(directory);
+    }
+    if (standing.isLostOrders) {
+      return standing.listLostOrders(directory, settingsIn(directory), isJson);
     }
     checked(backups::destination);
     if (isOnlyAboutBackups() && directory.isInUse()) {
@@ -144,9 +148,23 @@ public final class ServeMain extends ShopCommand {
             directory,
             checked(() -> Optional.ofNullable(name).map(StoredOptions::site)).orElse(null),
             checked(() -> StoredOptions.given(spec)));
-    return isInstall || (data == null && SystemdService.isExpected())
-        ? install(preparation)
-        : runHere(preparation);
+    standing.takeOverIfAsked(directory);
+    int exitCode = 0;
+    if (obstacle().isEmpty()) {
+      boolean isService = isInstall || (data == null && SystemdService.isExpected());
+      exitCode = isService ? install(preparation) : runHere(preparation);
+    }
+    // The machine may have found out just now.
+    Optional<Obstacle> obstacle = obstacle();
+    obstacle.ifPresent(found -> fail(found.text()));
+    return obstacle.map(found -> found.exitCode().number()).orElse(exitCode);
+  }
+
+  @Override
+  ShopDirectory directory() {
+    return isInstall && data == null
+        ? new ShopDirectory(SystemdService.USUAL_DIRECTORY)
+        : super.directory();
   }
 
   /** That needs no restart. */
@@ -316,6 +334,9 @@ public final class ServeMain extends ShopCommand {
     upgrade.restart(before);
     StatusReport report = report(directory, settings);
     Optional<MachineStatus> status = report.awaitReady(service::isRunning);
+    if (obstacle().isPresent()) {
+      return ExitCode.RETIRED.number();
+    }
     if (status.isEmpty()) {
       String log = service.lastLogLines();
       if (before.isPresent() && !before.get().equals(settings)) {

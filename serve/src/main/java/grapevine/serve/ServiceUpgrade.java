@@ -1,5 +1,6 @@
 package grapevine.serve;
 
+import grapevine.serve.backup.Standing;
 import grapevine.common.machine.MachineSettings;
 import grapevine.serve.backup.MarkedBackup;
 import grapevine.serve.host.ServeFailure;
@@ -52,7 +53,7 @@ record ServiceUpgrade(ShopDirectory directory, String dataOption) {
     }
     file().write(State.TRY);
     service().restart();
-    if (hasStarted()) {
+    if (hasStarted() || Standing.of(directory.path()).kind() == Standing.Kind.REPLACED) {
       return;
     }
     String log = service().lastLogLines();

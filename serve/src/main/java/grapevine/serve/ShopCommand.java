@@ -3,12 +3,15 @@ package grapevine.serve;
 import grapevine.common.ServerCommand;
 import grapevine.common.machine.MachineSettings;
 import grapevine.replica.process.ExitCode;
+import grapevine.serve.StandingOptions.Obstacle;
+import grapevine.serve.backup.Standing;
 import grapevine.serve.host.ServeFailure;
 import grapevine.serve.host.ShopDirectory;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Option;
@@ -48,7 +51,7 @@ abstract class ShopCommand extends ServerCommand {
     }
   }
 
-  final ShopDirectory directory() {
+  ShopDirectory directory() {
     String usual = Objects.requireNonNullElse(System.getenv(MachineSettings.DEFAULT_DIRECTORY), "");
     if (data == null && usual.isEmpty()) {
       throw wrong("choose a directory with --data");
@@ -72,7 +75,16 @@ abstract class ShopCommand extends ServerCommand {
     return isUsual ? "" : " --data " + data;
   }
 
-  final String howToStart() {
+  /** Why the shop must not run, if it must not. */
+  final Optional<Obstacle> obstacle() throws IOException {
+    return Obstacle.of(Standing.of(directory().path()), dataOption());
+  }
+
+  final String howToStart() throws IOException {
+    Optional<Obstacle> obstacle = obstacle();
+    if (obstacle.isPresent()) {
+      return obstacle.get().text();
+    }
     return "Start it with 'grapevine serve%s'; if it is the service, 'journalctl -u grapevine' says why it has stopped."
         .formatted(dataOption());
   }

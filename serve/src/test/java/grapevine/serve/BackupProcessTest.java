@@ -3,24 +3,14 @@ package grapevine.serve;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import grapevine.common.Json;
-import grapevine.common.security.ClusterKey;
-import grapevine.database.DurableFiles;
 import grapevine.serve.Commands.Running;
 import grapevine.serve.backup.EarlierBackups;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.List;
-import java.util.Map;
-import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterEach;
@@ -33,182 +23,161 @@ import org.junit.jupiter.api.io.TempDir;
 @NullMarked
 @Tag("slow")
 class BackupProcessTest {
-  private static final String READY = "  orders  ";
-  private static final String BACKUPS = "/v1/office/backups";
+  private static final String ACCOUNTS = "/v1/office/accounts";
+  private static final String PROBLEMS = "/v1/office/problems";
 
   @TempDir Path folder;
-  private final HttpClient http = HttpClient.newHttpClient();
-  private final Map<String, String> ports = Commands.freePorts();
-  private Commands commands;
-  private Running shop;
+  private BackedUpShop shop;
+  private Running first;
 
   @BeforeEach
   void open() throws IOException {
-    commands = new Commands(folder, List.of());
-    shop = commands.serve("--data", "shop", "--country", "IE", ports);
-    shop.awaitOutput(READY);
+    shop = new BackedUpShop(folder);
+    first = shop.open();
   }
 
   @AfterEach
   void stop() {
-    commands.close();
+    shop.close();
   }
 
   @Test
   void the_kit_alone_brings_back_the_shop_with_its_changes_and_without_an_erased_person()
       throws Exception {
-    assertThat(commands.serve("doctor", "--data", "shop", "--json").awaitExit(1))
-        .contains("NO_BACKUP");
-    signUp("Xavier");
-    String erased = signUp("Zebedee");
-    chooseFolder();
-    assertThat(commands.serve("--data", "shop", "--save-kit", "missing/kit.txt").awaitExit(1))
+    assertThat(shop.run(1, "doctor --data shop --json")).contains("NO_BACKUP");
+    shop.signUp("Xavier");
+    String erased = shop.signUp("Zebedee");
+    shop.chooseFolder();
+    assertThat(shop.run(1, "--data shop --save-kit missing/kit.txt"))
         .contains("Cannot write the kit into");
-    assertThat(commands.serve("doctor", "--data", "shop").awaitExit(0))
+    assertThat(shop.run(0, "doctor --data shop"))
         .contains("BACKUP_ON_SAME_DISK", "The last backup succeeded at");
+    first.awaitOutput("backups have expired");
     LocalDate earlier = LocalDate.now(ZoneId.systemDefault()).minusDays(3);
-    EarlierBackups.repeatLast(folder.resolve("shop"), folder.resolve("kit.txt"), earlier);
-    List<Path> beforeErasure = snapshots();
-    signUp("Yvonne");
-    drill();
-    assertThat(shop.output()).contains("backed up the changes");
-    assertThat(commands.serve("restore", "--kit", "kit.txt", "--data", "beside").awaitExit(0))
-        .contains("The old shop still answers");
+    repeatLastBackup(earlier);
+    repeatLastBackup(earlier.plusYears(1));
+    List<Path> beforeErasure = shop.snapshots();
+    shop.signUp("Yvonne");
+    erase(erased);
+    assertThat(shop.snapshots()).hasSizeGreaterThan(beforeErasure.size());
+    List<Path> beforeRestore = shop.snapshots();
+    assertThat(shop.restore(0, "--data beside")).contains("The old shop still answers");
+    assertThat(shop.snapshots()).isEqualTo(beforeRestore);
 
-    String erasure =
-        call("POST", "/v1/erasures", "{\"account\":\"" + erased + "\"}").path("id").asText();
-    await()
-        .atMost(Commands.PATIENCE)
-        .until(
-            () ->
-                call("GET", "/v1/erasures/" + erasure, "")
-                    .path("stage")
-                    .asText()
-                    .equals("COMPLETE"));
-    shop.kill();
-    assertThat(commands.serve("doctor", "--data", "shop").awaitExit(1))
-        .contains("SHOP_NOT_RUNNING");
-    assertThat(commands.serve("restore", "--kit", "kit.txt", "--data", "shop").awaitExit(1))
-        .contains("is not empty");
-    assertThat(snapshots()).hasSizeGreaterThan(beforeErasure.size());
-    assertThat(commands.serve("restore", "--kit", "kit.txt", "--data", "new").awaitExit(0))
+    first.kill();
+    assertThat(shop.run(1, "doctor --data shop")).contains("SHOP_NOT_RUNNING");
+    assertThat(shop.restore(1, "--data shop")).contains("is not empty");
+    assertThat(shop.restore(0, "--data new"))
         .contains("Start the shop: grapevine serve --data new");
-
-    Running restored = commands.serve("--data", "new");
-    restored.awaitOutput(READY);
-    assertThat(call("GET", "/v1/office/accounts", "").toString())
-        .contains("Yvonne")
-        .doesNotContain("Zebedee");
-    assertThat(call("GET", BACKUPS, "").at("/settings/kitSaved").asBoolean()).isTrue();
+    Running restored = shop.start("new");
+    assertThat(shop.get(ACCOUNTS)).contains("Yvonne").doesNotContain("Zebedee");
+    assertThat(shop.get(BackedUpShop.BACKUPS)).contains("\"kitSaved\":true");
     restored.kill();
+
     restoreDayBeforeErasure(earlier);
+    assertThat(shop.snapshots()).containsAll(beforeRestore);
   }
 
   private void restoreDayBeforeErasure(LocalDate day) throws Exception {
-    assertThat(commands.serve("restore", "--kit", "kit.txt", "--list").awaitExit(0))
-        .contains(day + " 12:00");
-    assertThat(
-            commands
-                .serve("restore", "--kit", "kit.txt", "--dry-run", "--day", day.minusDays(1))
-                .awaitExit(1))
-        .contains("The oldest backup is of " + day);
-    commands.serve("restore", "--kit", "kit.txt", "--data", "earlier", "--day", day).awaitExit(0);
-    commands.serve("--data", "earlier").awaitOutput(READY);
-    assertThat(call("GET", "/v1/office/accounts", "").toString())
-        .contains("Xavier")
-        .doesNotContain("Yvonne", "Zebedee");
+    assertThat(shop.restore(0, "--list")).contains(day + " ", "from before a restore");
+    assertThat(shop.restore(1, "--dry-run --day " + day.minusDays(2)))
+        .contains("The oldest backup is of ");
+    shop.restore(0, "--data earlier --at " + day.plusDays(1) + " 12:00");
+    Running restored = shop.start("earlier");
+    assertThat(shop.get(ACCOUNTS)).contains("Xavier").doesNotContain("Yvonne", "Zebedee");
+    restored.awaitOutput("backups have expired");
   }
 
   @Test
-  void a_destination_that_is_gone_or_damaged_is_reported_and_a_restore_falls_back()
+  void a_destination_that_is_gone_or_damaged_is_reported_and_a_fallback_waits_for_the_operator()
       throws Exception {
-    chooseFolder();
+    shop.chooseFolder();
+    first.awaitOutput("backups have expired");
     Files.move(folder.resolve("backups"), folder.resolve("unmounted"));
-    drill();
-    assertThat(problems()).contains("BACKUP_FAILED", "has no backups");
+    shop.drill();
+    assertThat(shop.get(PROBLEMS)).contains("BACKUP_FAILED", "has no backups");
     assertThat(folder.resolve("backups")).doesNotExist();
     Files.move(folder.resolve("unmounted"), folder.resolve("backups"));
-    drill();
-    assertThat(problems()).doesNotContain("BACKUP_FAILED");
+    shop.drill();
+    assertThat(shop.get(PROBLEMS)).doesNotContain("BACKUP_FAILED");
 
     List<Path> good = packs();
-    signUp("Yvonne");
-    drill();
+    shop.signUp("Yvonne");
+    shop.drill();
+    assertThat(first.output()).contains("backed up the changes");
     for (Path pack : packs().stream().filter(each -> !good.contains(each)).toList()) {
       byte[] bytes = Files.readAllBytes(pack);
       bytes[40] ^= 1;
       Files.delete(pack);
       Files.write(pack, bytes);
     }
-    assertThat(commands.serve("restore", "--kit", "kit.txt", "--dry-run").awaitExit(0))
-        .contains("That backup is damaged", "The kit works");
-    drill();
-    assertThat(problems()).contains("DRILL_FAILED", "has damaged data");
+    List<Path> before = shop.snapshots();
+    assertThat(shop.restore(3, "--data new")).contains("That backup is damaged", "--take-over");
+    assertThat(shop.run(2, "--data new")).contains("--take-over");
+    assertThat(shop.snapshots()).isEqualTo(before);
+    shop.drill();
+    assertThat(shop.get(PROBLEMS)).contains("DRILL_FAILED", "has damaged data");
   }
 
-  private void chooseFolder() throws Exception {
-    assertThat(
-            commands
-                .serve(
-                    "--data",
-                    "shop",
-                    "--backup-to",
-                    folder.resolve("backups"),
-                    "--save-kit",
-                    "kit.txt")
-                .awaitExit(0))
-        .contains("kit.txt");
+  @Test
+  void a_replaced_server_stops_lists_its_own_orders_and_can_take_over_again() throws Exception {
+    String order = openRestaurant();
+    shop.call("POST", "/v1/orders", order.formatted("saved in time"));
+    shop.chooseFolder();
+    first.awaitOutput("backups have expired");
+    shop.call("POST", "/v1/orders", order.formatted("only on the old one"));
+    first.kill();
+    shop.restore(0, "--data new");
+    List<Path> atRestore = shop.snapshots();
+
+    assertThat(shop.run(8, "--data shop"))
+        .contains("has replaced this server", "--lost-orders")
+        .doesNotContain("is ready");
+    assertThat(shop.snapshots()).isEqualTo(atRestore);
+    assertThat(shop.run(0, "--data shop --lost-orders"))
+        .contains("only this server has: 1", "only on the old one", "2 × Cod and chips")
+        .doesNotContain("saved in time");
+    Files.move(folder.resolve("backups"), folder.resolve("unmounted"));
+    assertThat(shop.run(8, "--data shop")).contains("has replaced this server");
+    Files.move(folder.resolve("unmounted"), folder.resolve("backups"));
+
+    Running again = shop.start("shop", "--take-over");
+    again.awaitOutput("backed up");
+    again.kill();
+    assertThat(shop.run(8, "--data new")).contains("has replaced this server");
+  }
+
+  /** Returns an order, with a gap for its note. */
+  private String openRestaurant() throws Exception {
+    String restaurant =
+        shop.call("POST", "/v1/restaurants", "{\"name\":\"Chipper\",\"postcode\":\"D06 X285\"}")
+            .path("restaurantId")
+            .asText();
+    String path = "/v1/restaurants/" + restaurant;
+    shop.call("PUT", path + "/hours", "{\"hours\":{\"mon-sun\":\"00:00-00:00\"}}");
+    String dish = "{\"category\":\"Fish\",\"name\":\"Cod and chips\",\"pricePence\":1250}";
+    return """
+        {"restaurantId": "%s", "service": "COLLECTION", "lines": [{"itemId": "%s", "quantity": 2}],
+         "note": "%%s", "deliverTo": {"name": "Customer", "phone": "01 555 0100"}}
+        """
+        .formatted(restaurant, shop.call("POST", path + "/menu/items", dish).path("id").asText());
+  }
+
+  private void repeatLastBackup(LocalDate day) throws Exception {
+    EarlierBackups.repeatLast(folder.resolve("shop"), folder.resolve("kit.txt"), day);
+  }
+
+  private void erase(String account) throws Exception {
+    String id =
+        shop.call("POST", "/v1/erasures", "{\"account\":\"" + account + "\"}").path("id").asText();
     await()
         .atMost(Commands.PATIENCE)
-        .until(() -> call("GET", BACKUPS, "").path("progress").has("restoredAt"));
-    // This waits for the expiry that follows the first drill.
-    drill();
-  }
-
-  private void drill() throws Exception {
-    call("POST", BACKUPS + "/drill", "");
-    await()
-        .atMost(Commands.PATIENCE)
-        .until(() -> !call("GET", BACKUPS, "").at("/progress/drilling").asBoolean());
-  }
-
-  private String problems() throws Exception {
-    return call("GET", "/v1/office/problems", "").toString();
-  }
-
-  private String signUp(String name) throws Exception {
-    return call(
-            "POST",
-            "/v1/accounts",
-            "{\"name\":\""
-                + name
-                + "\",\"password\":\"invented words for a test\",\"role\":\"CUSTOMER\"}")
-        .path("id")
-        .asText();
-  }
-
-  private List<Path> snapshots() throws IOException {
-    return DurableFiles.list(folder.resolve("backups/snapshots"), "*");
+        .until(() -> shop.get("/v1/erasures/" + id).contains("\"stage\":\"COMPLETE\""));
   }
 
   private List<Path> packs() throws IOException {
     try (Stream<Path> files = Files.walk(folder.resolve("backups/data"))) {
       return files.filter(Files::isRegularFile).toList();
     }
-  }
-
-  private JsonNode call(String method, String path, String body) throws Exception {
-    HttpRequest request =
-        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + ports.get("--port") + path))
-            .header(
-                "Grapevine-Credential",
-                ClusterKey.read(folder.resolve("shop/cluster.key")).linkCredential())
-            .header("Content-Type", "application/json")
-            .header("Idempotency-Key", UUID.randomUUID().toString())
-            .method(method, HttpRequest.BodyPublishers.ofString(body))
-            .build();
-    HttpResponse<String> response = http.send(request, HttpResponse.BodyHandlers.ofString());
-    assertThat(response.statusCode()).as(response.body()).isBetween(200, 299);
-    return Json.read(response.body(), JsonNode.class);
   }
 }

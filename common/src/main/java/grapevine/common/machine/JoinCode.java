@@ -60,6 +60,10 @@ public record JoinCode(HostPort cluster, String invitation) {
     return Invitation.parse(invitation).isOver(nowMillis);
   }
 
+  public boolean isOlderThan(long millis) {
+    return Invitation.parse(invitation).madeAtMillis() < millis;
+  }
+
   /** The code as people copy it. It is a secret, so {@link #toString} does not show it. */
   public String text() {
     return cluster + "/" + invitation;

@@ -3,6 +3,7 @@ package grapevine.common.upkeep;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import grapevine.common.region.Phrase;
 import java.time.Duration;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * replicated, because each backup would then be a change that needs another. A time is 0 for never.
  *
  * @param destination what the rest is about
+ * @param revocations how often the kit was revoked; each time, the backups begin anew
  * @param savedMillis the destination has everything from before this time
  * @param failure of this machine's last attempt
  */
@@ -17,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 public record BackupState(
     int machine,
     String destination,
+    Integer revocations,
     long savedMillis,
     @Nullable Phrase failure,
     Last last,
@@ -24,14 +27,24 @@ public record BackupState(
     Expiry expiry) {
   public static final Duration INTERVAL = Duration.ofMinutes(5);
 
+  /** Release 0.4.0 does not write the fields that are boxed. */
+  public BackupState {
+    revocations = Objects.requireNonNullElse(revocations, 0);
+  }
+
   /**
    * The newest backup.
    *
    * @param bytes that were new, before compression
    * @param intervalSeconds until the next one, if something changes
+   * @param erasureTurn it lists the erasures up to this one
    */
   @JsonIgnoreProperties(ignoreUnknown = true)
-  public record Last(long atMillis, long bytes, long intervalSeconds) {}
+  public record Last(long atMillis, long bytes, long intervalSeconds, Long erasureTurn) {
+    public Last {
+      erasureTurn = Objects.requireNonNullElse(erasureTurn, 0L);
+    }
+  }
 
   /**
    * @param failure of the newest drill
@@ -42,47 +55,73 @@ public record BackupState(
   @JsonIgnoreProperties(ignoreUnknown = true)
   public record Expiry(long atMillis, @Nullable Phrase failure) {}
 
-  public static BackupState first(int machine, String destination) {
+  public static BackupState first(int machine, String destination, int revocations) {
     return new BackupState(
         machine,
         destination,
+        revocations,
         0,
         null,
-        new Last(0, 0, INTERVAL.toSeconds()),
+        new Last(0, 0, INTERVAL.toSeconds(), 0L),
         new Drill(0, 0, null),
         new Expiry(0, null));
   }
 
   /** Nothing is known yet about a destination that was just chosen. */
   public BackupState about(String chosen) {
-    return chosen.equals(destination) ? this : first(machine, chosen);
+    return chosen.equals(destination) ? this : first(machine, chosen, revocations);
   }
 
-  public BackupState saved(long atMillis, Last newest) {
-    return new BackupState(machine, destination, atMillis, null, newest, drill, expiry);
+  BackupState saved(long atMillis, Last newest) {
+    return new BackupState(
+        machine, destination, revocations, atMillis, null, newest, drill, expiry);
   }
 
-  public BackupState failed(@Nullable Phrase reason) {
-    return new BackupState(machine, destination, savedMillis, reason, last, drill, expiry);
+  BackupState failed(@Nullable Phrase reason) {
+    return new BackupState(
+        machine, destination, revocations, savedMillis, reason, last, drill, expiry);
   }
 
-  public BackupState with(Drill newest) {
-    return new BackupState(machine, destination, savedMillis, failure, last, newest, expiry);
+  BackupState with(Drill newest) {
+    return new BackupState(
+        machine, destination, revocations, savedMillis, failure, last, newest, expiry);
   }
 
-  public BackupState with(Expiry newest) {
-    return new BackupState(machine, destination, savedMillis, failure, last, drill, newest);
+  BackupState with(Expiry newest) {
+    return new BackupState(
+        machine, destination, revocations, savedMillis, failure, last, drill, newest);
   }
 
   /** Takes over what another machine has done since. */
-  public BackupState merge(BackupState other) {
+  BackupState merge(BackupState other) {
+    if (!other.destination.equals(destination) || !other.revocations.equals(revocations)) {
+      return this;
+    }
+    Last later = other.last.atMillis > last.atMillis ? other.last : last;
+    long erasureTurn = Math.max(last.erasureTurn, other.last.erasureTurn);
     return new BackupState(
         machine,
         destination,
+        revocations,
         Math.max(savedMillis, other.savedMillis),
         failure,
-        other.last.atMillis > last.atMillis ? other.last : last,
+        new Last(later.atMillis, later.bytes, later.intervalSeconds, erasureTurn),
         other.drill.atMillis > drill.atMillis ? other.drill : drill,
         other.expiry.atMillis > expiry.atMillis ? other.expiry : expiry);
+  }
+
+  /** Forgets what has happened in the future, because a wrong clock has dated it. */
+  BackupState upTo(long nowMillis) {
+    long limit = nowMillis + INTERVAL.toMillis();
+    BackupState none = first(machine, destination, revocations);
+    return new BackupState(
+        machine,
+        destination,
+        revocations,
+        savedMillis > limit ? 0 : savedMillis,
+        failure,
+        last.atMillis > limit ? new Last(0, 0, last.intervalSeconds, last.erasureTurn) : last,
+        drill.atMillis > limit ? none.drill : drill,
+        expiry.atMillis > limit ? none.expiry : expiry);
   }
 }

@@ -17,6 +17,7 @@ import grapevine.stripe.StripeProvider;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,6 +43,8 @@ public final class OutsideServices {
   private final AtomicReference<MailSender.@Nullable Outcome> lastMail = new AtomicReference<>();
   private final AtomicBoolean hasPaymentFailed = new AtomicBoolean();
 
+  private volatile BooleanSupplier permission = () -> true;
+
   // A provider keeps its connections open, so it is made once for each key.
   private SecretBox.@Nullable Sealed providerKey;
   private Optional<PaymentProvider> provider = Optional.empty();
@@ -61,6 +64,16 @@ public final class OutsideServices {
   public ConnectionOptions options() {
     return new ConnectionOptions(
         givenMail.isPresent(), givenPayments.isPresent(), standInUrl.isPresent());
+  }
+
+  /** A machine of {@code serve} calls nobody while another may have replaced it. */
+  public void callOnlyIf(BooleanSupplier condition) {
+    permission = condition;
+  }
+
+  /** Every job asks this before it calls Stripe, a provider or a receiver of messages. */
+  public boolean mayCall() {
+    return permission.getAsBoolean();
   }
 
   public MailSender mail(CommittedStateSource states) {

@@ -92,6 +92,11 @@ public final class StripeConnector {
 
   public StripeChange.Done carryOut(StripeChange change, Language language)
       throws Refused, InterruptedException {
+    if (!services.mayCall()) {
+      throw Refused.failed(
+          Phrase.of(
+              "This machine does not call Stripe: it is a copy of the shop, or it cannot reach the backups. See the list of problems."));
+    }
     if (!running.tryLock()) {
       throw new Refused(
           503, "OVERLOADED", Phrase.of("Stripe is being set up just now. Try again soon."));

@@ -29,6 +29,7 @@ import grapevine.replica.status.ReplicaMetrics;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.LongAdder;
 
 /**
  * Receives the messages that arrive on the links, and queues them for the event loop. Calls are
@@ -52,6 +53,7 @@ public final class LinkMessageDispatcher implements IncomingLink.Listener {
   private final DiskSpaceMonitor space;
   private final LinkFaultInjector chaos;
   private final HostClock clock;
+  private final LongAdder updates = new LongAdder();
   private volatile boolean isOut;
 
   public LinkMessageDispatcher(
@@ -108,6 +110,11 @@ public final class LinkMessageDispatcher implements IncomingLink.Listener {
     isOut = true;
   }
 
+  /** How many updates the front ends have sent. */
+  public long updateCount() {
+    return updates.sum();
+  }
+
   @Override
   public void received(IncomingLink connection, List<LinkMessage> messages) {
     chaos.pass(peerOf(messages), messages, passed -> take(connection, passed));
@@ -136,6 +143,9 @@ public final class LinkMessageDispatcher implements IncomingLink.Listener {
       }
       if (message instanceof LinkMessage.Call call) {
         connection.countCall();
+        if (!(call.call() instanceof ReplicaCall.QueryCall)) {
+          updates.increment();
+        }
         arrivals.add(QueuedInput.call(call.call(), connection, nowNanos));
       } else if (message instanceof LinkMessage.Standby standby) {
         connection.countCall();

@@ -49,7 +49,27 @@ public final class ProductionActionPerformers {
                 new MailPerformer(
                         mail -> services.send(mail, states), mailKeys, configuration.showsDemo())
                     .perform(action, states, nowMillis)));
+    all.replaceAll((kind, performer) -> new WithPermission(services, performer));
     return new ActionPerformers(all);
+  }
+
+  /** A replica manager that may not call leaves the actions to the others, or for later. */
+  private record WithPermission(OutsideServices services, ActionPerformer performer)
+      implements ActionPerformer {
+    private static final long PAUSE_MILLIS = 5_000;
+
+    @Override
+    public boolean isReady(CommittedStateSource states) {
+      return services.mayCall() && performer.isReady(states);
+    }
+
+    @Override
+    public AttemptResult perform(Action action, CommittedStateSource states, long nowMillis) {
+      return services.mayCall()
+          ? performer.perform(action, states, nowMillis)
+          : AttemptResult.failed(
+              "This machine makes no outside calls just now.", nowMillis + PAUSE_MILLIS);
+    }
   }
 
   /** A replica manager without a key leaves payments to those that have one. */

@@ -1,6 +1,7 @@
 package grapevine.serve.backup;
 
 import grapevine.common.region.Phrase;
+import grapevine.common.upkeep.RestorePlan;
 import grapevine.database.DiskFullCheck;
 import java.util.Map;
 
@@ -13,6 +14,8 @@ public final class BackupFailure extends Exception {
     LOCKED,
     WRONG_PASSWORD,
     DAMAGED,
+    NEWER_RELEASE,
+    MISSING,
     OTHER
   }
 
@@ -43,17 +46,29 @@ public final class BackupFailure extends Exception {
     if (e instanceof BackupFailure failure) {
       return failure;
     }
+    return DiskFullCheck.isMissingFor(e)
+        ? new BackupFailure(
+            "This machine's disk has no room for a copy of the database. Free some space.")
+        : ofFiles(e);
+  }
+
+  static BackupFailure ofFiles(Object error) {
     return new BackupFailure(
-        DiskFullCheck.isMissingFor(e)
-            ? Phrase.of(
-                "This machine's disk has no room for a copy of the database. Free some space.")
-            : Phrase.of(
-                "The files cannot be read or written ({{error}}). Check this machine's disk.",
-                Map.of("error", e)));
+        Phrase.of(
+            "The files cannot be read or written ({{error}}). Check this machine's disk.",
+            Map.of("error", error)));
   }
 
   Kind kind() {
     return kind;
+  }
+
+  RestorePlan.Failure forPlan() {
+    return switch (kind) {
+      case DAMAGED -> RestorePlan.Failure.DAMAGED;
+      case NEWER_RELEASE -> RestorePlan.Failure.NEWER_RELEASE;
+      default -> RestorePlan.Failure.OTHER;
+    };
   }
 
   public Phrase phrase() {

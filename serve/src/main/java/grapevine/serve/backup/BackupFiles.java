@@ -1,6 +1,7 @@
 package grapevine.serve.backup;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import grapevine.common.Json;
 import grapevine.common.machine.MachineSettings;
 import grapevine.database.DurableFiles;
 import grapevine.ordering.erasure.ErasureListFormat;
@@ -23,9 +24,15 @@ record BackupFiles(Path root) {
 
   /**
    * @param digest of the state; null if the backup ends at no known commit
+   * @param release that has made it; null, like the feature level, if that was 0.4.0
    */
   @JsonIgnoreProperties(ignoreUnknown = true)
-  record Manifest(long atMillis, @Nullable Long digest) {}
+  record Manifest(
+      long atMillis, @Nullable Long digest, @Nullable String release, @Nullable Integer level) {
+    Manifest withDigest(long other) {
+      return new Manifest(atMillis, other, release, level);
+    }
+  }
 
   Path staged() {
     return root.resolve(STAGED);
@@ -52,6 +59,17 @@ record BackupFiles(Path root) {
   /** The copy of the file that an option such as {@code --stripe-key-file} names. */
   Path fileOf(String option) {
     return staged().resolve(option.replaceFirst("^--", ""));
+  }
+
+  /** Makes this the backup of another database. */
+  void replaceData(Path database, Manifest manifest, ErasureListFormat erasures)
+      throws IOException {
+    for (Path file : changes()) {
+      Files.delete(file);
+    }
+    Files.move(database, snapshot());
+    Files.write(manifest(), Json.bytes(manifest));
+    Files.write(root.resolve(ERASURES), erasures.bytes());
   }
 
   List<String> toSend(MachineSettings settings) {

@@ -2,19 +2,20 @@ package grapevine.serve.backup;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.common.Json;
+import grapevine.common.region.Phrase;
+import grapevine.common.upkeep.Backup;
 import grapevine.database.DurableFiles;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.OffsetDateTime;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** The backups at one destination. Each is a restic snapshot that can be restored on its own. */
 public final class BackupRepository {
-  /** Both commands of a check must end before the operator's request does. */
-  private static final Duration CHECK_MAX = Duration.ofSeconds(10);
+  /** All commands of a check must end before the operator's request does. */
+  private static final Duration CHECK_MAX = Duration.ofSeconds(8);
 
   /** A transfer that is slower than this is stopped. */
   private static final long BYTES_A_SECOND_MIN = 50 << 10;
@@ -22,18 +23,7 @@ public final class BackupRepository {
   private static final long VERIFIED_BYTES_MAX = 1L << 30;
   private static final Duration WHOLE_REPOSITORY_MAX = Duration.ofHours(1);
 
-  /**
-   * Beside each day's last backup, so that a restore can fall back from a damaged one. It counts
-   * back from the newest backup. A number of backups would reach back for weeks in a quiet shop.
-   */
-  private static final String NEWEST_KEPT = "1h";
-
   private final Restic restic;
-
-  /**
-   * @param time has the offset of the machine that made it
-   */
-  public record Backup(String id, OffsetDateTime time) {}
 
   /**
    * @param bytes that were new, before compression
@@ -44,7 +34,16 @@ public final class BackupRepository {
    * @param home the paths that are sent are relative to it
    */
   public BackupRepository(Path home, EmergencyKit kit) {
-    restic = new Restic(home, kit);
+    this(new Restic(home, kit));
+  }
+
+  private BackupRepository(Restic restic) {
+    this.restic = restic;
+  }
+
+  /** The repository of a revoked kit, reached with this one's login. */
+  BackupRepository earlier(EmergencyKit revoked) {
+    return new BackupRepository(restic.withVariables(Restic.locationOf(revoked, "RESTIC_")));
   }
 
   /**
@@ -60,14 +59,30 @@ public final class BackupRepository {
       }
       if (e.kind() != BackupFailure.Kind.LOCKED) {
         restic.run(CHECK_MAX, List.of("init"));
+        requireReadable();
       }
+    }
+  }
+
+  /** At a bucket's own address, some providers take the files, and then cannot list them. */
+  private void requireReadable() throws BackupFailure, InterruptedException {
+    try {
+      read(CHECK_MAX, "cat", "config");
+    } catch (BackupFailure e) {
+      if (e.kind() != BackupFailure.Kind.WRONG_PASSWORD) {
+        throw e;
+      }
+      throw new BackupFailure(
+          Phrase.of(
+              "{{destination}} takes files, but does not give them back. If the bucket's name is part of the server's, write it after the server's instead, as in https://s3.example.org/bucket.",
+              Map.of("destination", restic.kit().destination().text())));
     }
   }
 
   /**
    * @param newBytes about how much is new, for the time limit
    */
-  Sent send(String machine, List<String> paths, long newBytes)
+  Sent send(String machine, List<String> paths, long newBytes, List<String> tags)
       throws BackupFailure, InterruptedException {
     List<String> command =
         new ArrayList<>(
@@ -79,8 +94,10 @@ public final class BackupRepository {
                 machine,
                 "--exclude",
                 "*" + DurableFiles.UNFINISHED));
+    tags.forEach(tag -> command.add("--tag=" + tag));
     command.addAll(paths);
-    String output = withLock(Restic.BRIEF.plusSeconds(newBytes / BYTES_A_SECOND_MIN), command);
+    String output =
+        withLock(restic, Restic.BRIEF.plusSeconds(newBytes / BYTES_A_SECOND_MIN), command);
     JsonNode summary =
         Json.read(
             output.lines().filter(line -> line.contains("\"summary\"")).findFirst().orElse(""),
@@ -88,25 +105,34 @@ public final class BackupRepository {
     return new Sent(summary.path("snapshot_id").asText(), summary.path("data_added").asLong());
   }
 
-  /** Counts days that have a backup, so neither a long stop nor a wrong clock expires them all. */
-  void expire(int keepDays) throws BackupFailure, InterruptedException {
-    // With restic's default, some expired data would stay, and an erased person with it.
-    withLock(
-        WHOLE_REPOSITORY_MAX,
-        List.of(
-            "forget",
-            "--quiet",
-            "--group-by=",
-            "--keep-within=" + NEWEST_KEPT,
-            "--keep-daily=" + keepDays,
-            "--prune",
-            "--max-unused=0"));
+  /** Encrypts backups of a revoked kit again for this repository. It skips those that are here. */
+  void copy(EmergencyKit revoked, List<Backup> backups) throws BackupFailure, InterruptedException {
+    if (!backups.isEmpty()) {
+      withLock(
+          restic.withVariables(Restic.locationOf(revoked, "RESTIC_FROM_")),
+          WHOLE_REPOSITORY_MAX,
+          withIds(backups, "copy", "--quiet"));
+    }
+  }
+
+  void delete(List<Backup> backups) throws BackupFailure, InterruptedException {
+    if (!backups.isEmpty()) {
+      // With restic's default, some expired data would stay, and an erased person with it.
+      withLock(
+          restic,
+          WHOLE_REPOSITORY_MAX,
+          withIds(backups, "forget", "--quiet", "--prune", "--max-unused=0"));
+    }
+  }
+
+  private static List<String> withIds(List<Backup> backups, String... command) {
+    return Stream.concat(Stream.of(command), backups.stream().map(Backup::id)).toList();
   }
 
   /**
    * A killed restic leaves its lock behind. {@code unlock} removes only those of dead processes.
    */
-  private String withLock(Duration limit, List<String> command)
+  private static String withLock(Restic restic, Duration limit, List<String> command)
       throws BackupFailure, InterruptedException {
     try {
       return restic.run(limit, command);
@@ -119,20 +145,22 @@ public final class BackupRepository {
     }
   }
 
-  /** The newest first. */
-  public List<Backup> list() throws BackupFailure, InterruptedException {
-    return Json.read(read(Restic.BRIEF, "snapshots", "--json"), JsonNode.class)
-        .valueStream()
-        .map(
-            each ->
-                new Backup(
-                    each.path("id").asText(), OffsetDateTime.parse(each.path("time").asText())))
-        .sorted(Comparator.comparing(Backup::time, OffsetDateTime.timeLineOrder()).reversed())
-        .toList();
+  /** The cache holds the snapshots' own files, but the destination says which of them exist. */
+  public BackupListing list() throws BackupFailure, InterruptedException {
+    String json = restic.run(Restic.BRIEF, List.of("--no-lock", "snapshots", "--json"));
+    return BackupListing.of(Json.read(json, JsonNode.class));
   }
 
-  void fetch(String id, Path target) throws BackupFailure, InterruptedException {
-    read(Duration.ofDays(1), "restore", id, "--target", target.toAbsolutePath().toString());
+  /**
+   * @param folder the part to fetch; empty for all
+   */
+  void fetch(String id, String folder, Path target) throws BackupFailure, InterruptedException {
+    String to = "--target=" + target.toAbsolutePath();
+    if (folder.isEmpty()) {
+      read(Duration.ofDays(1), "restore", id, to);
+    } else {
+      read(Duration.ofDays(1), "restore", id, to, "--include=/" + folder);
+    }
   }
 
   String fetchText(String id, String path) throws BackupFailure, InterruptedException {

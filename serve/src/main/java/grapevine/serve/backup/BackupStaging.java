@@ -2,6 +2,7 @@ package grapevine.serve.backup;
 
 import grapevine.common.Json;
 import grapevine.common.machine.MachineSettings;
+import grapevine.common.release.ProcessRelease;
 import grapevine.common.time.HostClock;
 import grapevine.database.DatabaseChanges;
 import grapevine.database.DatabaseCopy;
@@ -76,7 +77,11 @@ final class BackupStaging {
       end = addChanges(wantsTakings, atMillis);
     }
     Long digest = end.map(moment -> moment.commit.digest()).orElse(null);
-    DurableFiles.write(files.manifest(), Json.bytes(new BackupFiles.Manifest(atMillis, digest)));
+    DurableFiles.write(
+        files.manifest(),
+        Json.bytes(
+            new BackupFiles.Manifest(
+                atMillis, digest, ProcessRelease.HERE, replica.database().level())));
     DurableFiles.write(
         files.root().resolve(BackupFiles.ERASURES),
         replica

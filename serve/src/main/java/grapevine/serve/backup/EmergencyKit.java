@@ -32,10 +32,21 @@ public record EmergencyKit(
     String password) {
   static final int PASSWORD_BYTES = 16;
 
+  /** Below the destination; see {@link RevokedKits}. */
+  private static final String REVISION_FOLDER = "/key-";
+
   /**
    * @throws BackupFailure if the secret cannot be read
    */
   public static EmergencyKit of(Safeguards.Backups stored, ClusterKey key) throws BackupFailure {
+    return of(stored, key, key);
+  }
+
+  /**
+   * @param revision the key, or one that it has replaced
+   */
+  static EmergencyKit of(Safeguards.Backups stored, ClusterKey key, ClusterKey revision)
+      throws BackupFailure {
     String secret = null;
     if (stored.secret() != null) {
       secret =
@@ -46,12 +57,17 @@ public record EmergencyKit(
                       new BackupFailure(
                           "The cluster key has changed. Enter a new destination in the office, under Settings, Backups."));
     }
+    String folder = revision.revision() == 1 ? "" : REVISION_FOLDER + revision.revision();
     return new EmergencyKit(
-        Destination.parse(stored.destination()),
+        Destination.parse(stored.destination() + folder),
         stored.accessKeyId(),
         secret,
         stored.region(),
-        passwordOf(key));
+        passwordOf(revision));
+  }
+
+  boolean followsRevocation() {
+    return destination.text().matches(".*" + REVISION_FOLDER + "[0-9]+");
   }
 
   /** It follows from the cluster key, so every machine has it, and it is stored nowhere. */

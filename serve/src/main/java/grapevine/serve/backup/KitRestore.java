@@ -1,5 +1,11 @@
 package grapevine.serve.backup;
 
+import grapevine.common.machine.MachineSettings;
+import grapevine.common.security.ClusterKey;
+import grapevine.common.upkeep.Backup;
+import grapevine.common.upkeep.Lineage;
+import grapevine.common.upkeep.RestorePlan;
+import grapevine.common.upkeep.RunClock;
 import grapevine.database.Folders;
 import grapevine.ordering.erasure.ErasureList;
 import grapevine.ordering.erasure.ErasureListFormat;
@@ -9,135 +15,217 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.LocalDate;
-import java.time.temporal.ChronoUnit;
+import java.time.Instant;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
-/**
- * Brings a shop back from its emergency kit: chooses the backup, and restores it with the newest
- * list of erasures.
- *
- * @param say prints a line for the operator
- */
-public record KitRestore(EmergencyKit kit, ShopDirectory target, Consumer<String> say) {
+/** Brings a shop back from its emergency kit, as the {@link RestorePlan} says. For one use. */
+public final class KitRestore implements AutoCloseable {
   /** In the target; a restore that was interrupted leaves it behind. */
   public static final String WORK = "restoring";
 
-  private static final int ATTEMPTS_MAX = 5;
+  private static final DateTimeFormatter TIME =
+      DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ssXXX", Locale.ROOT);
 
-  /** The last backup of each day, the newest first. */
-  public List<BackupRepository.Backup> days()
-      throws BackupFailure, InterruptedException, IOException {
-    try {
-      return lastOfEachDay(repository().list());
-    } finally {
-      Folders.delete(work());
+  private final EmergencyKit kit;
+  private final ShopDirectory target;
+  private final Consumer<String> say;
+  private final BackupRepository repository;
+  private final BackupFiles fetched;
+  private List<Backup> backups = List.of();
+  private boolean hasFallenBack;
+
+  /**
+   * @param say prints a line for the operator
+   */
+  public KitRestore(EmergencyKit kit, ShopDirectory target, Consumer<String> say)
+      throws IOException {
+    this.kit = kit;
+    this.target = target;
+    this.say = say;
+    repository = new BackupRepository(Files.createDirectories(work()), kit);
+    fetched = new BackupFiles(work().resolve("fetched"));
+  }
+
+  public static String describe(Backup backup) {
+    return TIME.format(backup.time()).replace("Z", " UTC");
+  }
+
+  /** The latest date first. */
+  public List<Backup> list() throws BackupFailure, InterruptedException {
+    BackupListing listing = repository.list();
+    if (!listing.notices().isEmpty()) {
+      String revoked =
+          "This kit was revoked on %s. Later backups need the kit that was saved after that."
+              .formatted(describe(listing.notices().get(0)));
+      if (listing.backups().isEmpty()) {
+        throw new BackupFailure(revoked);
+      }
+      warnOfFallback(revoked);
     }
+    if (listing.backups().isEmpty()) {
+      throw new BackupFailure(
+          kit.destination().text() + " has no backups. Check that this is the newest kit.");
+    }
+    return listing.backups();
   }
 
   /**
-   * Falls back to an earlier backup if one is damaged, and says so.
+   * Falls back to an earlier backup if one is damaged, and says so. It writes nothing to the
+   * repository.
    *
-   * @param day empty for the newest backup
+   * @param wanted empty for the newest backup
    */
-  public RestoredShop run(Optional<LocalDate> day)
+  public RestoredShop run(Optional<RestoreTime> wanted, Instant now)
       throws BackupFailure, InterruptedException, IOException {
-    try {
-      BackupRepository repository = repository();
-      List<BackupRepository.Backup> all = repository.list();
-      List<BackupRepository.Backup> candidates = candidates(all, day);
-      ErasureList erasures = newestErasures(repository, all);
-      for (int i = 0; ; i++) {
-        BackupRepository.Backup backup = candidates.get(i);
-        say.accept("Restoring the backup of " + describe(backup) + " ...");
-        try {
-          return RestoredShop.from(
-              repository, backup.id(), work().resolve("fetched"), erasures, target);
-        } catch (BackupFailure e) {
-          if (i + 1 == candidates.size() || e.kind() != BackupFailure.Kind.DAMAGED) {
-            throw e;
-          }
-          say.accept("WARNING: That backup is damaged, so an earlier one is used. " + e.reason());
+    backups = list();
+    Map<Backup, BackupFailure> unread = inspect(now);
+    RestorePlan plan =
+        wanted.isEmpty()
+            ? RestorePlan.ofNewest(backups)
+            : RestorePlan.at(wanted.get().in(backups.get(0).time().getZone(), now), backups);
+    if (plan.backup().isEmpty()) {
+      throw new BackupFailure(
+          "The oldest backup is of %s. Choose a time from --list."
+              .formatted(describe(backups.get(backups.size() - 1))));
+    }
+    if (wanted.isEmpty()) {
+      passOver(unread, plan.backup().get());
+    }
+    RestoredShop.Updates updates =
+        new RestoredShop.Updates(erasures(), newestKey(), RestorePlan.nextGeneration(backups));
+    while (true) {
+      Backup backup = plan.backup().orElseThrow();
+      say.accept("Restoring the backup of " + describe(backup) + " ...");
+      try {
+        return RestoredShop.from(repository, backup.id(), fetched, updates, target);
+      } catch (BackupFailure e) {
+        if (!plan.fallBack(e.forPlan())) {
+          throw e;
         }
+        warnOfFallback("That backup is damaged, so an earlier one is used. " + e.reason());
       }
-    } finally {
-      Folders.delete(work());
     }
   }
 
-  /** Deletes what a dry run has restored. */
-  public void discard() throws IOException {
-    Folders.delete(target.path());
+  /** Whether the restore has taken earlier data than the operator expects. */
+  public boolean hasFallenBack() {
+    return hasFallenBack;
   }
 
-  public static String describe(BackupRepository.Backup backup) {
-    return backup
-        .time()
-        .truncatedTo(ChronoUnit.SECONDS)
-        .toString()
-        .replace('T', ' ')
-        .replace("Z", " UTC");
+  /** Makes the restored data the first backup of its generation, which stops the old server. */
+  public void record(RestoredShop shop) throws BackupFailure, IOException, InterruptedException {
+    MachineSettings old = MachineSettings.read(fetched.root()).orElseThrow();
+    Backup.Label label = new Backup.Label(shop.generation(), 0, RunClock.newestIn(backups));
+    var unused =
+        new BackupRepository(fetched.root(), kit)
+            .send(
+                shop.settings().label(),
+                fetched.toSend(old),
+                Folders.bytes(fetched.root()),
+                BackupListing.tagsOf(label, shop.region().zone(), target.key().revision()));
+  }
+
+  @Override
+  public void close() throws IOException {
+    Folders.delete(work());
   }
 
   private Path work() {
     return target.path().resolve(WORK);
   }
 
-  private BackupRepository repository() throws IOException {
-    return new BackupRepository(Files.createDirectories(work()), kit);
+  private void warnOfFallback(String reason) {
+    hasFallenBack = true;
+    say.accept("WARNING: " + reason);
   }
 
-  private List<BackupRepository.Backup> candidates(
-      List<BackupRepository.Backup> all, Optional<LocalDate> day) throws BackupFailure {
-    if (all.isEmpty()) {
-      throw new BackupFailure(
-          kit.destination().text() + " has no backups. Check that this is the newest kit.");
-    }
-    List<BackupRepository.Backup> upTo =
-        all.stream()
-            .filter(backup -> day.isEmpty() || !backup.time().toLocalDate().isAfter(day.get()))
-            .toList();
-    if (upTo.isEmpty()) {
-      throw new BackupFailure(
-          "The oldest backup is of "
-              + describe(all.get(all.size() - 1))
-              + ". Choose a day from --list.");
-    }
-    // The backups of one day share their snapshot, so one damaged byte can spoil them all.
-    return Stream.concat(upTo.stream().limit(2), lastOfEachDay(upTo).stream())
-        .distinct()
-        .limit(ATTEMPTS_MAX)
-        .toList();
-  }
-
-  private static List<BackupRepository.Backup> lastOfEachDay(List<BackupRepository.Backup> all) {
-    Set<LocalDate> seen = new TreeSet<>();
-    return all.stream().filter(backup -> seen.add(backup.time().toLocalDate())).toList();
-  }
-
-  /** R30: an earlier backup must not bring back a person who was erased since. */
-  private ErasureList newestErasures(BackupRepository repository, List<BackupRepository.Backup> all)
+  /** Labels the backups of release 0.4.0 that may be the newest. Returns the unreadable ones. */
+  private Map<Backup, BackupFailure> inspect(Instant now)
       throws BackupFailure, InterruptedException, IOException {
-    List<BackupRepository.Backup> candidates = candidates(all, Optional.empty());
-    for (BackupRepository.Backup backup : candidates) {
+    List<Backup> all = new ArrayList<>(backups);
+    Map<Backup, BackupFailure> unread = new LinkedHashMap<>();
+    for (Backup backup : RestorePlan.toInspect(backups, now)) {
       try {
-        byte[] text =
-            repository
-                .fetchText(backup.id(), BackupFiles.ERASURES)
-                .getBytes(StandardCharsets.UTF_8);
-        return ErasureListFormat.read(new ByteArrayInputStream(text)).list();
+        Lineage shop = FetchedBackup.lineage(repository, backup.id(), fetched);
+        all.set(all.indexOf(backup), backup.with(shop.labelIn(backups)));
       } catch (BackupFailure e) {
-        say.accept(
-            "WARNING: The erasure list of "
-                + describe(backup)
-                + " cannot be read. If you erased somebody shortly before, erase them again.");
+        if (e.forPlan() == RestorePlan.Failure.OTHER) {
+          throw e;
+        }
+        unread.put(backup, e);
       }
     }
-    return ErasureList.EMPTY;
+    backups = all;
+    return unread;
+  }
+
+  /** An unreadable backup with a later date may hold newer data than the chosen one. */
+  private void passOver(Map<Backup, BackupFailure> unread, Backup chosen) throws BackupFailure {
+    for (Map.Entry<Backup, BackupFailure> each : unread.entrySet()) {
+      if (each.getKey().time().isAfter(chosen.time())) {
+        if (each.getValue().forPlan() == RestorePlan.Failure.NEWER_RELEASE) {
+          throw each.getValue();
+        }
+        warnOfFallback(
+            "The backup of %s is damaged, so an earlier one is used. %s"
+                .formatted(describe(each.getKey()), each.getValue().reason()));
+      }
+    }
+  }
+
+  private ErasureList erasures() throws BackupFailure, InterruptedException, IOException {
+    ErasureList all = ErasureList.EMPTY;
+    for (RestorePlan plan : RestorePlan.ofErasureLists(backups)) {
+      Backup newest = plan.backup().orElseThrow();
+      Optional<String> text = fetchText(plan, BackupFiles.ERASURES);
+      if (text.isEmpty() || plan.hasFallenBack()) {
+        say.accept(
+            "WARNING: The erasure list of %s is damaged. If you erased somebody shortly before, erase them again."
+                .formatted(describe(newest)));
+      }
+      if (text.isPresent()) {
+        byte[] bytes = text.get().getBytes(StandardCharsets.UTF_8);
+        all = all.plus(ErasureListFormat.read(new ByteArrayInputStream(bytes)).list());
+      }
+    }
+    return all;
+  }
+
+  /** A backup from before a revocation must not make the revoked kit valid again. */
+  private Optional<String> newestKey() throws BackupFailure, InterruptedException {
+    if (!kit.followsRevocation()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        fetchText(RestorePlan.ofNewest(backups), MachineSettings.KEY_FILE)
+            .filter(text -> EmergencyKit.passwordOf(ClusterKey.of(text)).equals(kit.password()))
+            .orElseThrow(
+                () ->
+                    new BackupFailure(
+                        "No backup that was made since the revocation can be read. Restore with the earlier kit.")));
+  }
+
+  /** Empty if it is damaged in all backups of the plan. */
+  private Optional<String> fetchText(RestorePlan plan, String path)
+      throws BackupFailure, InterruptedException {
+    while (true) {
+      try {
+        return Optional.of(repository.fetchText(plan.backup().orElseThrow().id(), path));
+      } catch (BackupFailure e) {
+        if (e.forPlan() != RestorePlan.Failure.DAMAGED) {
+          throw e;
+        }
+        if (!plan.fallBack(e.forPlan())) {
+          return Optional.empty();
+        }
+      }
+    }
   }
 }

@@ -37,7 +37,7 @@ import java.util.concurrent.atomic.AtomicReference;
  * stays on this disk if that cannot be used. Run it as the user who owns the directory.
  */
 public record MarkedBackup(Path data, MachineSettings settings, ClusterKey key, Drill drill) {
-  public static final String TAG = "before-upgrade";
+  public static final String TAG = BackupListing.BEFORE_UPGRADE;
 
   /** A tag needs the repository for itself, and each refusal takes about a second. */
   private static final int TAG_TRIES = 30;
@@ -110,7 +110,8 @@ public record MarkedBackup(Path data, MachineSettings settings, ClusterKey key, 
         state -> {
           found.set(Connections.in(state).safeguardsOrNone());
           return Optional.empty();
-        });
+        },
+        0);
     Files.delete(scratch);
     return Optional.ofNullable(found.get()).orElseThrow();
   }

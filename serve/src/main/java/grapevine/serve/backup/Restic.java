@@ -13,25 +13,50 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Runs restic for one destination, at low priority and with a time limit. Secrets reach it through
  * its environment. Thread-safe.
  *
  * @param home the working directory; restic's own files go into its folder {@value #FILES}
+ * @param variables for restic's environment; they win over those of the kit
  */
-record Restic(Path home, EmergencyKit kit) {
+record Restic(Path home, EmergencyKit kit, Map<String, String> variables) {
   static final String FILES = "backup/restic";
 
   /** For a command that moves little data. */
   static final Duration BRIEF = Duration.ofMinutes(2);
 
-  /** restic would retry for many minutes, in which nobody would hear of the failure. */
+  /** restic would retry a request for many minutes, in which nobody would hear of the failure. */
   private static final int RETRIES_MAX = 4;
+
+  /** Once a repository is open, a bad line is no reason to give up a restore. */
+  private static final int DOWNLOAD_RETRIES_MAX = 10;
+
+  private static final Pattern RETRY = Pattern.compile("(?m)^(.*?) returned error, retrying after");
 
   private static final String TEMPORARY = "run";
   private static final long LOOK_MILLIS = 250;
   private static final int NOT_INSTALLED = 127;
+  private static final int UNREADABLE_SOURCE = 3;
+
+  Restic(Path home, EmergencyKit kit) {
+    this(home, kit, Map.of());
+  }
+
+  /**
+   * @param prefix of restic's variables for a repository
+   */
+  static Map<String, String> locationOf(EmergencyKit kit, String prefix) {
+    return Map.of(
+        prefix + "REPOSITORY", kit.destination().text(), prefix + "PASSWORD", kit.password());
+  }
+
+  Restic withVariables(Map<String, String> others) {
+    return new Restic(home, kit, others);
+  }
 
   /** Deletes the temporary files of commands that were killed. None may be running. */
   static void deleteLeftovers(Path home) throws IOException {
@@ -68,10 +93,11 @@ record Restic(Path home, EmergencyKit kit) {
             .start();
     try {
       process.getOutputStream().close();
+      killFirstIfMemoryRunsOut(process);
       long beganNanos = System.nanoTime();
       while (!process.waitFor(LOOK_MILLIS, TimeUnit.MILLISECONDS)) {
         String said = read(errors);
-        if (said.split("retrying after", -1).length > RETRIES_MAX) {
+        if (isStuck(said)) {
           throw ResticErrors.failure(said, kit);
         }
         if (System.nanoTime() - beganNanos > limit.toNanos()) {
@@ -86,10 +112,37 @@ record Restic(Path home, EmergencyKit kit) {
       throw new BackupFailure(
           "The program restic is missing. Install it, for example with 'apt-get install restic'.");
     }
+    if (process.exitValue() == UNREADABLE_SOURCE) {
+      throw ResticErrors.unreadableSource(read(errors));
+    }
     if (process.exitValue() != 0) {
       throw ResticErrors.failure(read(errors), kit);
     }
     return read(output);
+  }
+
+  /** Whether one request keeps failing. Many that each fail a few times still make progress. */
+  static boolean isStuck(String errors) {
+    Map<String, Long> retries =
+        RETRY
+            .matcher(errors)
+            .results()
+            .collect(Collectors.groupingBy(line -> line.group(1), Collectors.counting()));
+    return retries.entrySet().stream()
+        .anyMatch(each -> each.getValue() >= retriesMax(each.getKey()));
+  }
+
+  private static int retriesMax(String request) {
+    return request.matches("Load\\(<(?!config).*") ? DOWNLOAD_RETRIES_MAX : RETRIES_MAX;
+  }
+
+  /** Otherwise Linux would choose the shop, which is the larger process. */
+  private static void killFirstIfMemoryRunsOut(Process process) {
+    try {
+      Files.writeString(Path.of("/proc/" + process.pid() + "/oom_score_adj"), "1000");
+    } catch (IOException e) {
+      // This is not Linux, or restic has ended already.
+    }
   }
 
   private static String read(Path file) throws IOException {
@@ -102,8 +155,8 @@ record Restic(Path home, EmergencyKit kit) {
             .directory(home.toFile());
     Map<String, String> environment = builder.environment();
     environment.keySet().removeIf(name -> name.matches("(RESTIC|AWS|MINIO)_.*"));
-    environment.put("RESTIC_REPOSITORY", kit.destination().text());
-    environment.put("RESTIC_PASSWORD", kit.password());
+    environment.putAll(locationOf(kit, "RESTIC_"));
+    environment.putAll(variables);
     environment.put("TMPDIR", temporary.toAbsolutePath().toString());
     // Orders keep the other cores, and most of the memory.
     environment.put("GOMAXPROCS", "1");

@@ -57,10 +57,11 @@ final class ResticErrors {
               "{{destination}} needs the program ssh ({{quote}}).",
               "Install it, for example with 'apt-get install openssh-client'."),
           new Cause(
-              "dial tcp|connect to host|resolve host|timed? ?out|connection (refused|reset|closed|lost)|x509|tls:|unable to start the sftp session",
+              "dial tcp|connect to host|resolve host|timed? ?out|connection (refused|reset|closed|lost)|unexpected EOF|x509|tls:|unable to start the sftp session",
               "{{destination}} cannot be reached ({{quote}}).",
               "Check its address, and that its server runs."),
           new Cause(
+              Kind.MISSING,
               "is there a repository|no such file|does not exist",
               "{{destination}} has no backups ({{quote}}).",
               "Check its address, and mount its disk; if it was emptied, save it again in the office."),
@@ -91,6 +92,12 @@ final class ResticErrors {
                     "quote",
                     quote.substring(Math.max(0, quote.length() - QUOTE_CHARS_MAX))))
             .then(Phrase.of(cause.advice)));
+  }
+
+  /** restic has sent the other files, and names the one that it could not read. */
+  static BackupFailure unreadableSource(String output) {
+    String line = TextCleaner.plain(output.lines().findFirst().orElse(""));
+    return BackupFailure.ofFiles(line.substring(Math.max(0, line.length() - QUOTE_CHARS_MAX)));
   }
 
   static BackupFailure tooSlow(Duration limit, EmergencyKit kit) {

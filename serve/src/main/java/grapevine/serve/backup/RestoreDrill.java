@@ -2,7 +2,6 @@ package grapevine.serve.backup;
 
 import grapevine.common.region.Phrase;
 import grapevine.database.Folders;
-import grapevine.ordering.erasure.ErasureList;
 import grapevine.replica.RunningReplica;
 import grapevine.serve.host.ShopDirectory;
 import java.io.IOException;
@@ -33,8 +32,8 @@ record RestoreDrill(Path data, RunningReplica replica) {
           RestoredShop.from(
               repository,
               id,
-              folder().resolve("fetched"),
-              ErasureList.EMPTY,
+              new BackupFiles(folder().resolve("fetched")),
+              RestoredShop.Updates.NONE,
               new ShopDirectory(folder().resolve("shop"))),
           expected);
     } finally {

@@ -1,16 +1,12 @@
 package grapevine.serve.backup;
 
-import grapevine.common.InvalidJsonException;
 import grapevine.common.Json;
 import grapevine.common.machine.MachineSettings;
+import grapevine.common.region.Region;
 import grapevine.common.region.Translator;
+import grapevine.common.upkeep.Generation;
 import grapevine.database.ClusterRestore;
-import grapevine.database.DamagedRecordException;
-import grapevine.database.DatabaseChanges;
-import grapevine.database.DatabaseRefusedException;
 import grapevine.database.DurableFiles;
-import grapevine.database.Folders;
-import grapevine.database.ReplicaDatabase;
 import grapevine.ordering.IndexKeys;
 import grapevine.ordering.accounts.FactReader;
 import grapevine.ordering.erasure.ErasureList;
@@ -27,11 +23,12 @@ import grapevine.replica.photo.PhotoRestorer;
 import grapevine.replica.start.ClusterJoin;
 import grapevine.serve.host.ShopDirectory;
 import grapevine.serve.host.StoredOptions;
+import grapevine.serve.join.MachineAdmission;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -48,6 +45,7 @@ import java.util.function.Function;
 public record RestoredShop(
     ShopDirectory directory,
     MachineSettings settings,
+    Generation generation,
     long atMillis,
     int lateRecords,
     int repeatedErasures,
@@ -55,64 +53,63 @@ public record RestoredShop(
   private static final int ACCOUNTS_MAX = 10_000;
 
   /**
+   * What a restore takes from newer backups than the one that it restores.
+   *
+   * @param key the text of the key file; empty to keep the backup's own
+   * @param generation the restored data gets this number, or a higher one
+   */
+  record Updates(ErasureList erasures, Optional<String> key, long generation) {
+    static final Updates NONE = new Updates(ErasureList.EMPTY, Optional.empty(), 0);
+  }
+
+  /**
    * Writes everything but the settings, whose file marks a directory as a shop.
    *
-   * @param work for the fetched files; it is deleted afterwards
-   * @param erasures those of a newer backup
+   * @param work for the fetched files, which are a backup of the restored data afterwards. The
+   *     caller deletes them
    */
   static RestoredShop from(
-      BackupRepository repository, String id, Path work, ErasureList erasures, ShopDirectory target)
+      BackupRepository repository,
+      String id,
+      BackupFiles work,
+      Updates updates,
+      ShopDirectory target)
       throws BackupFailure, InterruptedException, IOException {
-    try {
-      Folders.delete(work);
-      repository.fetch(id, work);
-      return from(new BackupFiles(work), erasures, target);
-    } catch (DamagedRecordException
-        | DatabaseRefusedException
-        | InvalidJsonException
-        | NoSuchFileException e) {
-      throw damaged(String.valueOf(e.getMessage()));
-    } finally {
-      Folders.delete(work);
-    }
+    return FetchedBackup.open(
+        repository, id, "", work, manifest -> from(work, manifest, updates, target));
   }
 
-  private static BackupFailure damaged(String finding) {
-    return new BackupFailure(
-        BackupFailure.Kind.DAMAGED,
-        "The backup has damaged data, or is of a newer release ("
-            + finding
-            + "). Check that this machine has the newest release.");
-  }
-
-  private static RestoredShop from(BackupFiles files, ErasureList erasures, ShopDirectory target)
+  private static RestoredShop from(
+      BackupFiles files, BackupFiles.Manifest manifest, Updates updates, ShopDirectory target)
       throws IOException, BackupFailure {
-    BackupFiles.Manifest manifest =
-        Json.read(Files.readAllBytes(files.manifest()), BackupFiles.Manifest.class);
     MachineSettings old =
         Json.read(
             Files.readAllBytes(files.root().resolve(MachineSettings.FILE)), MachineSettings.class);
-    ErasureList all =
-        erasures.plus(ErasureListFormat.read(files.root().resolve(BackupFiles.ERASURES)).list());
-    DatabaseChanges.apply(files.changes(), files.snapshot());
+    ErasureListFormat own = ErasureListFormat.read(files.root().resolve(BackupFiles.ERASURES));
+    ErasureList erasures = updates.erasures.plus(own.list());
+    Path prepared = files.root().resolve("prepared.db");
     ClusterRestore cluster =
         ClusterRestore.prepare(
             files.snapshot(),
-            files.root().resolve("prepared.db"),
-            all,
-            reconciliations(manifest.atMillis()));
+            prepared,
+            erasures,
+            reconciliations(manifest.atMillis()),
+            updates.generation);
     if (manifest.digest() != null && manifest.digest() != cluster.backupDigest()) {
-      throw damaged("its digest differs from the one that the shop had");
+      throw FetchedBackup.damaged("its digest differs from the one that the shop had");
     }
     Files.delete(files.snapshot());
     Files.createDirectories(target.path());
-    MachineSettings settings =
-        old.withNumber(1)
-            .with(Map.of(StoredOptions.JOIN, "none"))
-            .with(copyOptionFiles(files, old, target));
-    cluster.plant(
-        target.replica(settings),
-        new MemberId(settings.replicaManager(), ClusterJoin.randomIncarnation()));
+    MachineSettings settings = onNewMachine(old).with(copyOptionFiles(files, old, target));
+    MemberId founder = new MemberId(settings.replicaManager(), ClusterJoin.randomIncarnation());
+    cluster.plant(target.replica(settings), founder);
+    files.replaceData(
+        prepared,
+        manifest.withDigest(cluster.digest()),
+        new ErasureListFormat(own.clusterId(), erasures));
+    if (updates.key.isPresent()) {
+      Files.writeString(files.root().resolve(MachineSettings.KEY_FILE), updates.key.get());
+    }
     PhotoRestorer photos =
         PhotoRestorer.plantFromFiles(
             files.root().resolve(old.replicaManager()), target.path(), settings.replicaManager());
@@ -123,10 +120,22 @@ public record RestoredShop(
     return new RestoredShop(
         target,
         settings,
+        new Generation(cluster.generation(), founder.toString()),
         manifest.atMillis(),
         cluster.executed(),
         cluster.repeated().erasures(),
         photos);
+  }
+
+  /**
+   * The old machine's address is gone, and the restored shop does not know which codes were used.
+   */
+  private static MachineSettings onNewMachine(MachineSettings old) {
+    boolean isLocal = old.replicaListen().equals(old.localReplica());
+    return old.withNumber(1)
+        .with(Map.of(StoredOptions.JOIN, "none"))
+        .with(Map.of(MachineAdmission.CODES_FROM, Long.toString(System.currentTimeMillis())))
+        .with(isLocal ? Map.of() : Map.of(MachineSettings.ADVERTISE, "none"));
   }
 
   /** The restored shop then compares its books with Stripe's as soon as it starts. */
@@ -176,17 +185,15 @@ public record RestoredShop(
 
   /** For amounts and times as the shop writes them. */
   public Translator translator() {
-    return Translator.english(
-        read(states -> states.newest(state -> new FactReader(state, false).region())));
+    return Translator.english(region());
+  }
+
+  Region region() {
+    return read(states -> states.newest(state -> new FactReader(state, false).region()));
   }
 
   /** Opens the database, and works on it with a reader. */
   <T> T read(Function<CommittedStateSource, T> work) {
-    try (ReplicaDatabase database =
-            ReplicaDatabase.open(
-                directory.replica(settings), settings.replicaManager(), () -> MemberId.UNMET);
-        CommittedStateSource states = database.newReader()) {
-      return work.apply(states);
-    }
+    return ShopData.read(directory, settings, work);
   }
 }

@@ -37,11 +37,18 @@ public record MachineAdmission(
   private static final String NEW_CODE =
       " Run 'grapevine cluster add-machine' on a machine of the shop to get a new one.";
 
+  /**
+   * When the shop was restored, in milliseconds. It is stored like an option. An earlier code may
+   * have been used by a machine that the restored shop no longer knows.
+   */
+  public static final String CODES_FROM = "--codes-from";
+
   /** The options that must be the same on all machines, and name no file. */
   private static final Set<String> SHARED_OPTIONS =
       Set.of(
           SiteHttps.ACME_DIRECTORY,
           SiteHttps.HTTP_PORT,
+          CODES_FROM,
           "--stripe-url",
           "--postcodes-url",
           "--trusted-proxy",
@@ -114,6 +121,9 @@ public record MachineAdmission(
         throw new Refused(
             "This code has been used: " + invited.label() + " has already joined." + NEW_CODE);
       }
+    }
+    if (code.isOlderThan(settings.option(CODES_FROM).map(Long::parseLong).orElse(0L))) {
+      throw new Refused("This code was made before the shop was restored." + NEW_CODE);
     }
     if (code.isExpired(clock.millis())) {
       throw new Refused("This code has expired." + NEW_CODE);

@@ -1,9 +1,9 @@
 package grapevine.serve.problems;
 
 import grapevine.common.region.Phrase;
+import grapevine.common.upkeep.BackupSchedule;
 import grapevine.common.upkeep.BackupState;
 import grapevine.ordering.connections.Safeguards;
-import grapevine.serve.backup.BackupJob;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,7 +15,7 @@ import java.util.Map;
 /** The problems that follow from the settings of the backups, and from how they are going. */
 final class BackupProblems {
 
-  private static final Duration DRILL_AGE_MAX = BackupJob.DRILL_INTERVAL.plusDays(2);
+  private static final Duration DRILL_AGE_MAX = BackupSchedule.DRILL_INTERVAL.plusDays(2);
 
   private BackupProblems() {}
 
@@ -100,6 +100,18 @@ final class BackupProblems {
               .asWarning());
     }
     return found;
+  }
+
+  /** Only a warning, because it ends with the next order. A backup that fails is serious. */
+  static Problem waiting(String machine, Phrase cause) {
+    return Problem.Code.BACKUPS_UNREACHABLE
+        .because(
+            Phrase.of(
+                "{{machine}} cannot check whether a restore has replaced it, so its payments and emails wait for the next order.",
+                Map.of("machine", machine)),
+            cause)
+        .asWarning()
+        .about(machine);
   }
 
   private static boolean isSameDisk(Path one, Path other) {

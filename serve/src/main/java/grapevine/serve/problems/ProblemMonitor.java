@@ -134,7 +134,9 @@ public final class ProblemMonitor {
         PAUSE,
         PAUSE,
         () -> {
-          services.look();
+          if (replica.services().mayCall()) {
+            services.look();
+          }
           clockCheck.look();
         });
   }
@@ -229,7 +231,7 @@ public final class ProblemMonitor {
   /** Of the machines that hear each other, the first whose mail works speaks for all. */
   private void alert() {
     Optional<MemberListResponse> members = host.members.get();
-    if (members.isEmpty()) {
+    if (members.isEmpty() || !backups.watch().mayAlert()) {
       return;
     }
     List<MachineReport> settled =
@@ -282,6 +284,7 @@ public final class ProblemMonitor {
     List<Problem> found = new ArrayList<>(services.problems());
     found.addAll(alerts.problems());
     found.addAll(upgrade.problems(me));
+    backups.watch().obstacle().ifPresent(cause -> found.add(BackupProblems.waiting(me, cause)));
     backups
         .turnBeganMillis()
         .ifPresent(

@@ -82,7 +82,7 @@ class ProblemRulesTest {
             .then(Phrase.of("Give it more space, or keep the backups for fewer days."));
     BackupState fine = state(NOW, NOW);
     BackupState failing =
-        new BackupState(1, "s3:b", NOW, failure, fine.last(), fine.drill(), fine.expiry());
+        new BackupState(1, "s3:b", 0, NOW, failure, fine.last(), fine.drill(), fine.expiry());
     Problem sent = BackupProblems.ofMachine(failing, 1, Path.of("data"), NOW).get(0);
 
     Problem heard = Json.read(Json.bytes(sent), Problem.class);
@@ -136,9 +136,10 @@ class ProblemRulesTest {
     return new BackupState(
         1,
         "s3:b",
+        0,
         savedMillis,
         null,
-        new BackupState.Last(savedMillis, 1, 300),
+        new BackupState.Last(savedMillis, 1, 300, 0L),
         new BackupState.Drill(drillMillis, drillMillis, null),
         new BackupState.Expiry(0, null));
   }

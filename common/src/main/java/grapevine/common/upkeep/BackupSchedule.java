@@ -1,0 +1,236 @@
+package grapevine.common.upkeep;
+
+import grapevine.common.region.Phrase;
+import java.time.Duration;
+import java.util.List;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides when one machine makes a backup or a drill, and when old backups expire. It is the turn
+ * of the machine with the lowest number, and the next takes over while that one is silent or fails.
+ * This needs no majority; at worst, both sides of a partition make backups. Thread-safe.
+ */
+public final class BackupSchedule {
+  public static final Duration DRILL_INTERVAL = Duration.ofDays(7);
+
+  private static final Duration DAY = Duration.ofDays(1);
+  private static final Duration INTERVAL_MAX = Duration.ofHours(1);
+
+  /** The interval is at least so many times as long as a backup of changes takes. */
+  private static final int INTERVAL_FACTOR = 10;
+
+  public enum Task {
+    NONE,
+    BACK_UP,
+    BACK_UP_AND_DRILL,
+    EXPIRE
+  }
+
+  private final RetryTimer backupRetry =
+      new RetryTimer(Duration.ofSeconds(20), BackupState.INTERVAL);
+  private final RetryTimer drillRetry = new RetryTimer(Duration.ofSeconds(30), Duration.ofHours(6));
+  private final RetryTimer expiryRetry =
+      new RetryTimer(Duration.ofSeconds(30), Duration.ofHours(6));
+  private BackupState state;
+  private @Nullable List<BackupState> peers;
+  private OptionalLong turnBeganMillis = OptionalLong.empty();
+  private long savedSequence = -1;
+  private long wantedErasureTurn;
+  private boolean isOff;
+  private boolean isDrillWanted;
+
+  // As they were when the running backup began.
+  private Now began = new Now(0, 0);
+  private long begunErasureTurn;
+  private boolean isBegunOnRequest;
+
+  /**
+   * @param state as it was saved before the restart
+   */
+  public BackupSchedule(BackupState state) {
+    this.state = state;
+  }
+
+  /**
+   * Call this at the start, and after each change of the settings.
+   *
+   * @param destination empty if the shop makes no backups
+   */
+  public synchronized void choose(String destination, int revocations) {
+    isOff = destination.isEmpty();
+    if (!destination.equals(state.destination()) || revocations != state.revocations()) {
+      state = BackupState.first(state.machine(), destination, revocations);
+      savedSequence = -1;
+      turnBeganMillis = OptionalLong.empty();
+    }
+    List.of(backupRetry, drillRetry, expiryRetry).forEach(RetryTimer::reset);
+  }
+
+  /** The states of the other machines that answer. Nothing is due before the first call. */
+  public synchronized void heard(List<BackupState> others) {
+    peers = others;
+  }
+
+  /** An operator wants a backup and a drill now, on this machine. */
+  public synchronized void wantDrill() {
+    isDrillWanted = true;
+  }
+
+  /** R30: whether this machine may confirm the erasures up to this turn. If not, they are due. */
+  public synchronized boolean hasSaved(long erasureTurn) {
+    wantedErasureTurn = Math.max(wantedErasureTurn, erasureTurn);
+    return isOff || (peers != null && !isMyTurn()) || state.last().erasureTurn() >= erasureTurn;
+  }
+
+  /**
+   * Report the end of each task before you ask for the next.
+   *
+   * @param sequence changes whenever the database does
+   * @param dayBeganMillis the start of this business day, which is at night
+   */
+  public synchronized Task next(Now now, long sequence, long dayBeganMillis) {
+    follow(now);
+    if (turnBeganMillis.isEmpty() && !isDrillWanted) {
+      state = state.failed(null);
+      return Task.NONE;
+    }
+    // Even without changes, the night's backup is made. Otherwise the day's first order would bring
+    // the snapshot. It also shows that the destination works, and lets old backups expire.
+    boolean isNightly = state.last().atMillis() < dayBeganMillis;
+    boolean isDrillDue = isDrillWanted || isDrillDue(now, isNightly);
+    boolean isUrgent =
+        isDrillDue || state.failure() != null || state.last().erasureTurn() < wantedErasureTurn;
+    boolean hasWaited =
+        isOlder(state.savedMillis(), Duration.ofSeconds(state.last().intervalSeconds()), now);
+    if (isUrgent || (hasWaited && (isNightly || sequence != savedSequence))) {
+      return isDrillWanted || backupRetry.isDue(now.nanos()) ? begin(isDrillDue, now) : Task.NONE;
+    }
+    if (hasWaited) {
+      state = state.saved(now.millis(), state.last());
+    }
+    return isExpiryDue(now) ? Task.EXPIRE : Task.NONE;
+  }
+
+  /**
+   * @param sequence of the data that was sent
+   * @param bytes that were new
+   */
+  public synchronized void backedUp(Now now, long sequence, long bytes, boolean wasSnapshot) {
+    long tookSeconds = Duration.ofNanos(now.nanos() - began.nanos()).toSeconds();
+    long seconds =
+        Math.max(
+            BackupState.INTERVAL.toSeconds(),
+            Math.min(INTERVAL_MAX.toSeconds(), tookSeconds * INTERVAL_FACTOR));
+    long intervalSeconds = wasSnapshot ? state.last().intervalSeconds() : seconds;
+    state =
+        state.saved(
+            began.millis(),
+            new BackupState.Last(began.millis(), bytes, intervalSeconds, begunErasureTurn));
+    savedSequence = sequence;
+    backupRetry.reset();
+  }
+
+  public synchronized void backupFailed(Now now, Phrase reason) {
+    state = state.failed(reason);
+    backupRetry.failed(now.nanos());
+    if (turnBeganMillis.isEmpty()) {
+      // Only the failures of the machine whose turn it is are listed, but an operator is waiting.
+      state = state.with(new BackupState.Drill(now.millis(), state.drill().passedMillis(), reason));
+    }
+    isDrillWanted &= !isBegunOnRequest;
+  }
+
+  /**
+   * @param failure null if it has passed
+   */
+  public synchronized void drilled(Now now, @Nullable Phrase failure) {
+    long passedMillis = failure == null ? now.millis() : state.drill().passedMillis();
+    state = state.with(new BackupState.Drill(now.millis(), passedMillis, failure));
+    note(drillRetry, failure, now);
+    isDrillWanted &= !isBegunOnRequest;
+  }
+
+  /** The backup has succeeded, but cannot be compared with the shop. */
+  public synchronized void drillPostponed(Now now) {
+    drillRetry.failed(now.nanos());
+    isDrillWanted &= !isBegunOnRequest;
+  }
+
+  /**
+   * @param failure null if it has succeeded
+   */
+  public synchronized void expired(Now now, @Nullable Phrase failure) {
+    state = state.with(new BackupState.Expiry(now.millis(), failure));
+    note(expiryRetry, failure, now);
+  }
+
+  public synchronized BackupState state() {
+    return state;
+  }
+
+  /** Since when this machine has had to make the backups; empty while another does. */
+  public synchronized OptionalLong turnBeganMillis() {
+    return turnBeganMillis;
+  }
+
+  public synchronized boolean isDrillWanted() {
+    return isDrillWanted;
+  }
+
+  /** Takes in what the other machines have done. */
+  private void follow(Now now) {
+    state = state.upTo(now.millis());
+    for (BackupState other : peers == null ? List.<BackupState>of() : peers) {
+      state = state.merge(other.upTo(now.millis()));
+    }
+    isDrillWanted &= !isOff;
+    turnBeganMillis =
+        isOff || !isMyTurn()
+            ? OptionalLong.empty()
+            : OptionalLong.of(turnBeganMillis.orElse(now.millis()));
+  }
+
+  private boolean isMyTurn() {
+    return peers != null
+        && peers.stream()
+            .noneMatch(other -> other.machine() < state.machine() && other.failure() == null);
+  }
+
+  private Task begin(boolean withDrill, Now now) {
+    began = now;
+    begunErasureTurn = Math.max(wantedErasureTurn, state.last().erasureTurn());
+    isBegunOnRequest = isDrillWanted;
+    return withDrill ? Task.BACK_UP_AND_DRILL : Task.BACK_UP;
+  }
+
+  /** A drill slows the shop down, so it goes with a night's backup unless it is late. */
+  private boolean isDrillDue(Now now, boolean isNightly) {
+    Duration halfDay = DAY.dividedBy(2);
+    Duration age = isNightly ? DRILL_INTERVAL.minus(halfDay) : DRILL_INTERVAL.plus(DAY);
+    return (state.drill().failure() != null || isOlder(state.drill().atMillis(), age, now))
+        && drillRetry.isDue(now.nanos());
+  }
+
+  /** Old backups go only while the new ones are known to restore. */
+  private boolean isExpiryDue(Now now) {
+    boolean isProven =
+        state.drill().failure() == null
+            && !isOlder(state.drill().passedMillis(), DRILL_INTERVAL.plus(DAY), now);
+    return isProven
+        && (state.expiry().failure() != null || isOlder(state.expiry().atMillis(), DAY, now))
+        && expiryRetry.isDue(now.nanos());
+  }
+
+  private static boolean isOlder(long millis, Duration age, Now now) {
+    return millis == 0 || now.millis() - millis >= age.toMillis();
+  }
+
+  private static void note(RetryTimer retry, @Nullable Phrase failure, Now now) {
+    if (failure == null) {
+      retry.reset();
+    } else {
+      retry.failed(now.nanos());
+    }
+  }
+}

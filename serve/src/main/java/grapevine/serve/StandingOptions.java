@@ -1,0 +1,128 @@
+package grapevine.serve;
+
+import grapevine.common.Json;
+import grapevine.common.machine.MachineSettings;
+import grapevine.common.region.Translator;
+import grapevine.ordering.orders.DeliverTo;
+import grapevine.ordering.orders.Order;
+import grapevine.ordering.orders.OrderNumber;
+import grapevine.replica.process.ExitCode;
+import grapevine.serve.backup.LostOrders;
+import grapevine.serve.backup.Standing;
+import grapevine.serve.host.ServeFailure;
+import grapevine.serve.host.ShopDirectory;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import picocli.CommandLine.Option;
+
+/** What {@code serve} says and offers for a directory that may not run as the real shop. */
+final class StandingOptions {
+  @Option(
+      names = "--take-over",
+      description =
+          "make this directory the real shop, although a restore has replaced it or has fallen back to an earlier backup; any other server of the shop stops")
+  private boolean isTakeOver;
+
+  @Option(
+      names = "--lost-orders",
+      description = "on a server that a restore has replaced, list the orders that only it has")
+  boolean isLostOrders;
+
+  /** Why the shop does not run, and what to do. */
+  record Obstacle(String text, ExitCode exitCode) {
+    static Optional<Obstacle> of(Standing standing, String dataOption) {
+      return switch (standing.kind()) {
+        case REAL, COPY -> Optional.empty();
+        case REPLACED ->
+            Optional.of(
+                new Obstacle(
+                    "A restore on another machine has replaced this server, so it stays stopped. It calls nobody, and makes no backups. List the orders that only it has with 'grapevine serve --lost-orders%s', and then erase it. If this server should be the shop after all, run 'grapevine serve --take-over%1$s', which loses all changes on the other one, also its erasures."
+                        .formatted(dataOption),
+                    ExitCode.RETIRED));
+        case UNCONFIRMED ->
+            Optional.of(
+                new Obstacle(
+                    "This shop was restored from an earlier backup than you asked for, so it has not been started. To accept the loss and open it, run 'grapevine serve --take-over%s'. Otherwise delete its directory, and restore again."
+                        .formatted(dataOption),
+                    ExitCode.WRONG_ARGUMENTS));
+      };
+    }
+  }
+
+  /** Call this before a start. */
+  void takeOverIfAsked(ShopDirectory directory) throws IOException {
+    Standing standing = Standing.of(directory.path());
+    if (isTakeOver && standing.kind() == Standing.Kind.COPY) {
+      throw new ServeFailure(
+          "This is a copy, which cannot become the real shop. Restore again without --copy.");
+    }
+    if (isTakeOver && standing.kind() != Standing.Kind.REAL) {
+      new Standing(Standing.Kind.REAL, standing.generation() + 1).saveIn(directory.path());
+    }
+  }
+
+  int listLostOrders(ShopDirectory directory, MachineSettings settings, boolean isJson)
+      throws IOException, InterruptedException {
+    if (Standing.of(directory.path()).kind() != Standing.Kind.REPLACED || directory.isInUse()) {
+      throw new ServeFailure(
+          "This server is not known to be replaced. Start it with 'grapevine serve': if it was, it stops at once, and this command then works.");
+    }
+    LostOrders lost = LostOrders.of(directory, settings);
+    lost.failure()
+        .ifPresent(
+            reason ->
+                System.err.println(
+                    "The new shop's backups cannot be read, so these are just this server's newest orders. "
+                        + reason));
+    if (isJson) {
+      System.out.println(Json.text(Map.of("items", lost.orders())));
+    } else {
+      if (lost.failure().isEmpty()) {
+        System.out.println("Orders that only this server has: " + lost.orders().size());
+      }
+      lost.orders().forEach(order -> System.out.print(describe(order, lost.translator())));
+    }
+    return lost.failure().isEmpty() ? 0 : ExitCode.FAILED.number();
+  }
+
+  private static String describe(Order order, Translator english) {
+    long placedMillis = Instant.parse(order.placedAt()).toEpochMilli();
+    StringBuilder text =
+        new StringBuilder(
+            "%n%s  %s %s  %s  %s, %s%n  %s%n"
+                .formatted(
+                    OrderNumber.of(order.id()),
+                    english.date(placedMillis, "dMMM"),
+                    english.clock(placedMillis),
+                    order.status(),
+                    english.money(order.totalPence()),
+                    isPaidOnline(order) ? "online" : "at the door",
+                    contactOf(order)));
+    order
+        .lines()
+        .forEach(
+            line ->
+                text.append(
+                    "  %d × %s %s"
+                            .formatted(
+                                line.quantity(), line.name(), String.join(", ", line.choices()))
+                            .stripTrailing()
+                        + "\n"));
+    return text.toString();
+  }
+
+  private static boolean isPaidOnline(Order order) {
+    return order.payment() != null && order.payment().online() != null;
+  }
+
+  private static String contactOf(Order order) {
+    DeliverTo to = order.deliverTo();
+    return Stream.of(to.name(), to.phone(), to.line1(), to.line2(), order.note())
+        .filter(part -> part != null && !part.isBlank())
+        .collect(Collectors.joining(", "));
+  }
+}

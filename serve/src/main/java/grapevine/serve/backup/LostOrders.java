@@ -1,0 +1,99 @@
+package grapevine.serve.backup;
+
+import grapevine.common.machine.MachineSettings;
+import grapevine.common.region.Translator;
+import grapevine.database.Folders;
+import grapevine.ordering.OperationKind;
+import grapevine.ordering.accounts.FactReader;
+import grapevine.ordering.connections.Connections;
+import grapevine.ordering.connections.Safeguards;
+import grapevine.ordering.orders.Order;
+import grapevine.ordering.orders.OrderReader;
+import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.CommittedStateSource;
+import grapevine.ordering.state.OperationRow;
+import grapevine.serve.host.ShopDirectory;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/**
+ * The orders that only a replaced server has.
+ *
+ * @param orders the newest first
+ * @param failure why they could not be compared with the new shop; they are then just the newest
+ */
+public record LostOrders(List<Order> orders, Optional<String> failure, Translator translator) {
+  private static final int UNCOMPARED_MAX = 50;
+  private static final int ROWS_AT_ONCE = 5_000;
+
+  /** Compares the directory with the newest backup of the shop that has replaced it. */
+  public static LostOrders of(ShopDirectory directory, MachineSettings settings)
+      throws IOException, InterruptedException {
+    Safeguards.Backups chosen =
+        ShopData.read(
+            directory, settings, own -> own.newest(Connections::in).safeguardsOrNone().backups());
+    ShopDirectory copy = new ShopDirectory(Files.createTempDirectory("grapevine-restore"));
+    Consumer<String> progress = System.err::println;
+    try (KitRestore restore =
+        new KitRestore(EmergencyKit.of(chosen, directory.key()), copy, progress)) {
+      return restore
+          .run(Optional.empty(), Instant.now())
+          .read(other -> ShopData.read(directory, settings, own -> comparedWith(other, own)));
+    } catch (BackupFailure e) {
+      return ShopData.read(
+          directory,
+          settings,
+          own ->
+              new LostOrders(
+                  newest(own, order -> true, UNCOMPARED_MAX),
+                  Optional.of(e.reason()),
+                  translator(own)));
+    } finally {
+      Folders.delete(copy.path());
+    }
+  }
+
+  private static LostOrders comparedWith(CommittedStateSource other, CommittedStateSource own) {
+    Predicate<Order> isLost =
+        order -> other.newest(state -> OrderReader.once(state).find(order.id())).isEmpty();
+    return new LostOrders(
+        newest(own, isLost, Integer.MAX_VALUE), Optional.empty(), translator(own));
+  }
+
+  /** Reads backwards, until it meets a run of orders of which none is wanted. */
+  private static List<Order> newest(CommittedStateSource own, Predicate<Order> isWanted, int max) {
+    List<Order> found = new ArrayList<>();
+    long last = own.newest(CommittedState::sequence);
+    for (long upTo = last; upTo > 0 && found.size() < max; upTo -= ROWS_AT_ONCE) {
+      long end = upTo;
+      List<Order> run = own.newest(state -> placedUpTo(end, state));
+      if (!found.addAll(run.stream().filter(isWanted).toList()) && !run.isEmpty()) {
+        break;
+      }
+    }
+    found.sort(Comparator.comparing((Order order) -> Instant.parse(order.placedAt())).reversed());
+    return found.stream().limit(max).toList();
+  }
+
+  private static List<Order> placedUpTo(long sequence, CommittedState state)
+      throws CommittedState.Outdated {
+    List<Order> orders = new ArrayList<>();
+    for (OperationRow row :
+        state.between(
+            Math.max(0, sequence - ROWS_AT_ONCE), sequence, List.of(OperationKind.ORDER))) {
+      OrderReader.once(state).of(row, Optional.empty()).ifPresent(it -> orders.add(it.order()));
+    }
+    return orders;
+  }
+
+  private static Translator translator(CommittedStateSource own) {
+    return Translator.english(own.newest(state -> new FactReader(state, false).region()));
+  }
+}

@@ -1,0 +1,111 @@
+package grapevine.serve.backup;
+
+import grapevine.common.machine.MachineSettings;
+import grapevine.common.security.ClusterKey;
+import grapevine.common.upkeep.Backup;
+import grapevine.common.upkeep.Generation;
+import grapevine.common.upkeep.Lineage;
+import grapevine.ordering.connections.Safeguards;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Moves the backups of revoked kits into the current kit's repository. restic cannot change the key
+ * that encrypts a repository, so each revision of the cluster key has its own.
+ */
+record RevokedKits(Path data, Safeguards.Backups chosen, ClusterKey key) {
+  private static final Logger LOG = LoggerFactory.getLogger(RevokedKits.class);
+
+  private record Revoked(EmergencyKit kit, BackupRepository repository, BackupListing listing) {}
+
+  /**
+   * Call this before the first backup with a new key. The backups are copied only once, because the
+   * old kit's holder can still write to the old repository.
+   */
+  void copyInto(BackupRepository current, Lineage shop) throws BackupFailure, InterruptedException {
+    if (key.revision() == 1) {
+      return;
+    }
+    current.createIfMissing();
+    if (current.list().keyRevision() == key.revision()) {
+      return;
+    }
+    try {
+      for (Revoked old : revoked(current).stream().limit(1).toList()) {
+        Generation own = shop.recordedIn(old.listing.all());
+        leaveNotice(old, own);
+        current.copy(
+            old.kit, old.listing.backups().stream().filter(each -> isUpTo(own, each)).toList());
+      }
+    } catch (BackupFailure e) {
+      // New backups matter more, and the old kit still restores the old ones.
+      LOG.warn("the backups of the revoked kit were not copied: {}", e.reason());
+    }
+  }
+
+  /** Until the new kit is saved, the old one is the only way to restore the shop. */
+  void deleteOld(BackupRepository current, Instant now) throws BackupFailure, InterruptedException {
+    if (key.revision() == 1 || !chosen.kitSaved()) {
+      return;
+    }
+    Set<Instant> copied =
+        current.list().backups().stream()
+            .map(each -> each.time().toInstant())
+            .collect(Collectors.toSet());
+    boolean areAllOld =
+        key.revisedAt().orElse(now).plus(Duration.ofDays(chosen.keepDays())).isBefore(now);
+    for (Revoked old : revoked(current)) {
+      old.repository.delete(
+          old.listing.backups().stream()
+              .filter(each -> areAllOld || copied.contains(each.time().toInstant()))
+              .toList());
+    }
+  }
+
+  private void leaveNotice(Revoked old, Generation own) throws BackupFailure, InterruptedException {
+    if (old.listing.notices().isEmpty()) {
+      List<String> tags = BackupListing.tagsOf(new Backup.Label(own, 0, 0), ZoneOffset.UTC, 1);
+      // A snapshot needs a file, and this one holds no secret.
+      var unused =
+          old.repository.send(
+              BackupListing.REVOKED,
+              List.of(MachineSettings.FILE),
+              0,
+              Stream.concat(tags.stream(), Stream.of(BackupListing.REVOKED)).toList());
+    }
+  }
+
+  private static boolean isUpTo(Generation own, Backup backup) {
+    Backup.Label label = backup.label();
+    return label == null || label.generation().compareTo(own) <= 0;
+  }
+
+  /** Those that have a repository at this destination, the newest first. */
+  private List<Revoked> revoked(BackupRepository current)
+      throws BackupFailure, InterruptedException {
+    List<Revoked> found = new ArrayList<>();
+    for (Optional<ClusterKey> old = key.previous(); old.isPresent(); old = old.get().previous()) {
+      EmergencyKit kit = EmergencyKit.of(chosen, key, old.get());
+      BackupRepository repository = current.earlier(kit);
+      try {
+        found.add(new Revoked(kit, repository, repository.list()));
+      } catch (BackupFailure e) {
+        if (e.kind() != BackupFailure.Kind.MISSING
+            && e.kind() != BackupFailure.Kind.WRONG_PASSWORD) {
+          throw e;
+        }
+      }
+    }
+    return found;
+  }
+}

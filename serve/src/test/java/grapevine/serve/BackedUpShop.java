@@ -1,0 +1,118 @@
+package grapevine.serve;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import grapevine.common.Json;
+import grapevine.common.security.ClusterKey;
+import grapevine.database.DurableFiles;
+import grapevine.serve.Commands.Running;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * A real shop in the directory "shop", which can back up into "backups" with the real restic. Shops
+ * that are restored from it have the same ports.
+ */
+@NullMarked
+final class BackedUpShop implements AutoCloseable {
+  static final String BACKUPS = "/v1/office/backups";
+  private static final String READY = "  orders  ";
+
+  private final Path folder;
+  private final HttpClient http = HttpClient.newHttpClient();
+  private final Map<String, String> ports = Commands.freePorts();
+  private final Commands commands;
+
+  BackedUpShop(Path folder) {
+    this.folder = folder;
+    commands = new Commands(folder, List.of());
+  }
+
+  Running open() throws IOException {
+    return start("shop", "--country=IE");
+  }
+
+  /** Returns when the shop is ready. */
+  Running start(String directory, String... options) throws IOException {
+    Object[] arguments = new Object[options.length + 2];
+    arguments[0] = "--data=" + directory;
+    arguments[1] = ports;
+    System.arraycopy(options, 0, arguments, 2, options.length);
+    Running running = commands.serve(arguments);
+    running.awaitOutput(READY);
+    return running;
+  }
+
+  /** Runs a command to its end, and returns its output. */
+  String run(int exitCode, String command) throws IOException, InterruptedException {
+    return commands.serve((Object[]) command.split(" ", -1)).awaitExit(exitCode);
+  }
+
+  String restore(int exitCode, String options) throws IOException, InterruptedException {
+    return run(exitCode, "restore --kit kit.txt " + options);
+  }
+
+  void chooseFolder() throws Exception {
+    assertThat(
+            commands
+                .serve(
+                    "--data=shop", "--backup-to", folder.resolve("backups"), "--save-kit=kit.txt")
+                .awaitExit(0))
+        .contains("kit.txt");
+    await()
+        .atMost(Commands.PATIENCE)
+        .until(() -> call("GET", BACKUPS, "").path("progress").has("restoredAt"));
+  }
+
+  /** It makes a backup first. */
+  void drill() throws Exception {
+    call("POST", BACKUPS + "/drill", "");
+    await()
+        .atMost(Commands.PATIENCE)
+        .until(() -> !call("GET", BACKUPS, "").at("/progress/drilling").asBoolean());
+  }
+
+  String signUp(String name) throws Exception {
+    Map<String, String> account =
+        Map.of("name", name, "password", "invented words for a test", "role", "CUSTOMER");
+    return call("POST", "/v1/accounts", Json.text(account)).path("id").asText();
+  }
+
+  String get(String path) throws Exception {
+    return call("GET", path, "").toString();
+  }
+
+  List<Path> snapshots() throws IOException {
+    return DurableFiles.list(folder.resolve("backups/snapshots"), "*");
+  }
+
+  JsonNode call(String method, String path, String body) throws Exception {
+    HttpRequest request =
+        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + ports.get("--port") + path))
+            .header(
+                "Grapevine-Credential",
+                ClusterKey.read(folder.resolve("shop/cluster.key")).linkCredential())
+            .header("Content-Type", "application/json")
+            .header("Idempotency-Key", UUID.randomUUID().toString())
+            .method(method, HttpRequest.BodyPublishers.ofString(body))
+            .build();
+    HttpResponse<String> response = http.send(request, HttpResponse.BodyHandlers.ofString());
+    assertThat(response.statusCode()).as(response.body()).isBetween(200, 299);
+    return Json.read(response.body(), JsonNode.class);
+  }
+
+  @Override
+  public void close() {
+    commands.close();
+  }
+}

@@ -46,9 +46,19 @@ class TypedInputTest {
     assertThat(StoredOptions.site(typed)).isEqualTo("order.example.test");
   }
 
-  @Test
-  void a_name_may_have_accents() {
-    assertThat(StoredOptions.site("döner.test")).isEqualTo("xn--dner-5qa.test");
+  @ParameterizedTest
+  @CsvSource({
+    "döner.test, xn--dner-5qa.test",
+    "spieß-grill.test, xn--spie-grill-83a.test",
+    "HTTPS://SPIEẞ-GRILL.TEST/, xn--spie-grill-83a.test",
+    "xn--spie-grill-83a.test, xn--spie-grill-83a.test",
+    "βόλος.test, xn--nxasmm1c.test",
+    "order.ΒΌΛΟΣ, order.xn--nxasmq6b",
+    "ｄöner。test。, xn--dner-5qa.test",
+    "my--döner.test, xn--my--dner-r4a.test"
+  })
+  void a_name_with_accents_is_the_one_that_a_browser_opens(String typed, String host) {
+    assertThat(StoredOptions.site(typed)).isEqualTo(host);
   }
 
   @ParameterizedTest

@@ -1,9 +1,8 @@
 package grapevine.ordering.text;
 
-import java.net.IDN;
+import grapevine.common.HostNames;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -36,11 +35,11 @@ public final class EmailParser {
     }
     // A Turkish keyboard's capital i would get a second dot, and a Chinese one has its own stop.
     String text =
-        TextCleaner.narrow(typed)
-            .replace('\u0130', 'i')
-            .replace('\u3002', '.')
-            .replaceAll("[\u201c-\u201e]", "\"")
-            .toLowerCase(Locale.ROOT);
+        HostNames.toLowerCase(
+            TextCleaner.narrow(typed)
+                .replace('\u0130', 'i')
+                .replace('\u3002', '.')
+                .replaceAll("[\u201c-\u201e]", "\""));
     Matcher named = NAMED.matcher(text);
     String[] parts =
         outOfLink((named.matches() ? named.group(1) : text).strip())
@@ -90,25 +89,16 @@ public final class EmailParser {
       return text;
     }
     String escaped = link.group(1).replaceAll("%(?![0-9a-f]{2})", "%25").replace("+", "%2b");
-    return URLDecoder.decode(escaped, StandardCharsets.UTF_8).toLowerCase(Locale.ROOT);
+    return HostNames.toLowerCase(URLDecoder.decode(escaped, StandardCharsets.UTF_8));
   }
 
   private static String domain(String typed) {
-    // The JDK follows IDNA 2003, which respells these two letters. That gives another domain.
-    if (typed.contains("\u00df") || typed.contains("\u03c2")) {
-      throw new IllegalArgumentException(
-          "The part after the @ cannot have ß or ς here. If your domain has one, write it in the form that begins with xn--.");
-    }
-    try {
-      String ascii = IDN.toASCII(typed, IDN.USE_STD3_ASCII_RULES);
-      if (DOMAIN.matcher(ascii).matches()) {
-        return ascii;
-      }
-    } catch (IllegalArgumentException e) {
-      // Reported below, like any other text that is no domain.
-    }
-    throw new IllegalArgumentException(
-        "Check the part after the @. It needs a dot and no spaces or commas, as in example.org.");
+    return HostNames.toAscii(typed)
+        .filter(DOMAIN.asMatchPredicate())
+        .orElseThrow(
+            () ->
+                new IllegalArgumentException(
+                    "Check the part after the @. It needs a dot and no spaces or commas, as in example.org."));
   }
 
   private static IllegalArgumentException tooLong() {

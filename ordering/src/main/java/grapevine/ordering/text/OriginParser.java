@@ -1,7 +1,6 @@
 package grapevine.ordering.text;
 
-import java.net.IDN;
-import java.util.Locale;
+import grapevine.common.HostNames;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -19,7 +18,7 @@ public final class OriginParser {
 
   /** Scheme, host and an unusual port. Empty if the text is no address, or has a path. */
   public static Optional<String> parse(String typed) {
-    Matcher parts = ORIGIN.matcher(TextCleaner.plain(typed).toLowerCase(Locale.ROOT));
+    Matcher parts = ORIGIN.matcher(HostNames.toLowerCase(TextCleaner.plain(typed)));
     if (!parts.matches()) {
       return Optional.empty();
     }
@@ -34,10 +33,6 @@ public final class OriginParser {
   }
 
   private static Optional<String> ascii(String host) {
-    try {
-      return Optional.of(host.startsWith("[") ? host : IDN.toASCII(host, IDN.USE_STD3_ASCII_RULES));
-    } catch (IllegalArgumentException noHost) {
-      return Optional.empty();
-    }
+    return host.startsWith("[") ? Optional.of(host) : HostNames.toAscii(host);
   }
 }

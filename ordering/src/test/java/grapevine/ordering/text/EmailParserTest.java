@@ -37,7 +37,8 @@ class EmailParserTest {
     assertThat(EmailParser.parse("mailto:ann%2Bfood+1@example.org"))
         .isEqualTo("ann+food+1@example.org");
     assertThat(EmailParser.parse("ivan@пример.рф")).isEqualTo("ivan@xn--e1afmkfd.xn--p1ai");
-    assertThatThrownBy(() -> EmailParser.parse("ann@straße.example")).hasMessageContaining("xn--");
+    assertThat(EmailParser.parse("ann@straße.example")).isEqualTo("ann@xn--strae-oqa.example");
+    assertThat(EmailParser.parse("ann@shop.ΒΌΛΟΣ")).isEqualTo("ann@shop.xn--nxasmq6b");
     assertThatThrownBy(() -> EmailParser.parse("иван@example.org")).hasMessageContaining("a to z");
   }
 

@@ -135,8 +135,8 @@ public final class StoredOptions {
   /** Reads a host name as people paste it, such as {@code https://Order.Example.org/}. */
   public static String site(String typed) {
     String host =
-        OriginParser.parse(typed.strip().replaceFirst("\\.$", ""))
-            .map(origin -> origin.replaceFirst("^https?://", ""))
+        OriginParser.parse(typed)
+            .map(origin -> origin.replaceAll("^https?://|\\.$", ""))
             .orElse("");
     if (AddressRange.address(host).isPresent() || !host.matches("([a-z0-9-]+\\.)+[a-z0-9-]+")) {
       throw new IllegalArgumentException(

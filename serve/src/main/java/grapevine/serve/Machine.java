@@ -107,7 +107,7 @@ final class Machine implements AutoCloseable {
                     new SiteHttps(
                         settings,
                         site,
-                        directory.path().resolve("certificates"),
+                        directory.path(),
                         key,
                         () -> !otherMembers().isEmpty(),
                         this::copiesOfPeers));
@@ -269,8 +269,9 @@ final class Machine implements AutoCloseable {
           Objects.requireNonNull(upgrade).answer(path);
       case CERTIFICATE ->
           https
-              .map(SiteHttps::sharedCopy)
-              .orElseThrow(() -> new MachineEndpoint.Refused("This machine has no host name."));
+              .flatMap(site -> site.copy(Json.read(body, SiteHttps.CopyRequest.class)))
+              .orElseThrow(
+                  () -> new MachineEndpoint.Refused("This machine has no such certificate."));
       default -> throw new MachineEndpoint.Refused("This release does not know " + path);
     };
   }
@@ -290,11 +291,11 @@ final class Machine implements AutoCloseable {
         .toList();
   }
 
-  private List<Copy> copiesOfPeers() {
+  private List<Copy> copiesOfPeers(SiteHttps.CopyRequest request) {
     List<Copy> copies = new ArrayList<>();
     for (MemberListResponse.Entry member : otherMembers()) {
       try {
-        copies.add(peers.post(HostPort.parse(member.address()), CERTIFICATE, Map.of(), Copy.class));
+        copies.add(peers.post(HostPort.parse(member.address()), CERTIFICATE, request, Copy.class));
       } catch (IOException | IllegalArgumentException e) {
         LOG.debug("{} has sent no certificate", member.name(), e);
       }

@@ -44,8 +44,10 @@ record MachineStatus(
         https.flatMap(SiteHttps::terms).map(URI::toString).orElse(null));
   }
 
+  /** The shop can open without those of its other names. */
   boolean hasCertificates() {
-    return certificates.stream().allMatch(state -> state.validUntil() != null);
+    return certificates.stream()
+        .allMatch(state -> state.validUntil() != null || state.redirectsTo() != null);
   }
 
   boolean isHealthy() {

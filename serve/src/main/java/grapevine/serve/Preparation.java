@@ -7,6 +7,7 @@ import grapevine.replica.start.LauncherSettings;
 import grapevine.serve.host.ServeFailure;
 import grapevine.serve.host.ShopDirectory;
 import grapevine.serve.host.StartChecks;
+import grapevine.serve.https.OtherNames;
 import grapevine.serve.https.SiteHttps;
 import grapevine.serve.join.MachineJoin;
 import grapevine.serve.move.Move;
@@ -51,6 +52,12 @@ record Preparation(ShopDirectory directory, @Nullable String site, Map<String, S
     if (isRenamed) {
       StartChecks.requireNameLeadsHere(
           Objects.requireNonNull(site), settings, directory.key().clusterId(), holdsPort80);
+    }
+    if (isRenamed && stored.site() != null) {
+      if (!options.containsKey(OtherNames.OLD_NAMES)) {
+        settings = OtherNames.remember(settings, stored.site());
+      }
+      System.out.println(OtherNames.describeChange(stored, settings));
     }
     return settings;
   }

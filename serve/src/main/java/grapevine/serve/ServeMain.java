@@ -9,6 +9,7 @@ import grapevine.serve.StandingOptions.Obstacle;
 import grapevine.serve.host.ServeFailure;
 import grapevine.serve.host.ShopDirectory;
 import grapevine.serve.host.StoredOptions;
+import grapevine.serve.https.SiteHttps;
 import grapevine.serve.key.NextKey;
 import grapevine.serve.move.Move;
 import grapevine.serve.move.OldInstallation;
@@ -254,6 +255,10 @@ public final class ServeMain extends ShopCommand {
       Optional<MachineSettings> before = directory.settings();
       MachineSettings settings = prepare(preparation, false);
       NextKey.catchUp(directory);
+      // Only for a person: a supervisor that keeps restarting would use up the authority's limits.
+      if (StatusReport.isOnTerminal()) {
+        SiteHttps.endPauses(directory.path());
+      }
       int exitCode;
       try (Machine machine = machine(directory, settings)) {
         if (!before.equals(Optional.of(settings))) {
@@ -330,6 +335,7 @@ public final class ServeMain extends ShopCommand {
       settings = service.withOwnFiles(settings);
       directory.save(settings);
     }
+    SiteHttps.endPauses(directory.path());
     System.out.println((isRunning ? "Restarting" : "Starting") + " the service grapevine ...");
     upgrade.restart(before);
     StatusReport report = report(directory, settings);

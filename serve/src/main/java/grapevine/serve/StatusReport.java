@@ -135,18 +135,20 @@ final class StatusReport {
 
   private static String describe(CertificateKeeper.State state) {
     String until = state.validUntil();
+    String problem = state.problem() + (state.advice() == null ? "" : " " + state.advice());
     if (until == null) {
       return state.host()
           + " has no certificate yet. "
-          + (state.problem() == null ? "It is being ordered." : state.problem());
+          + (state.problem() == null ? "It is being ordered." : problem);
     }
-    return "%s has a certificate until %s%s"
+    return "%s %shas a certificate until %s%s"
         .formatted(
             state.host(),
+            state.redirectsTo() == null ? "" : "redirects to " + state.redirectsTo() + ", and ",
             until.replaceAll("T.*", ""),
             state.problem() == null
                 ? ", which renews itself."
-                : ", which could not be renewed. " + state.problem());
+                : ", which could not be renewed. " + problem);
   }
 
   private String describeMachines(int machines) {
@@ -175,6 +177,12 @@ final class StatusReport {
     } catch (IOException e) {
       return "There is no link yet (" + e.getMessage() + "). Try: " + command;
     }
+  }
+
+  /** Whether a person reads the output, and so has probably typed the command. */
+  static boolean isOnTerminal() throws IOException {
+    return Files.isSymbolicLink(OUTPUT)
+        && Files.readSymbolicLink(OUTPUT).toString().matches("/dev/(pts/|tty).*");
   }
 
   private static boolean isInJournal() throws IOException {

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class PebbleTest {
   private static final String SITE = "order.example.test";
+  private static final String NEW_SITE = "example.test";
   private static final String BLOCKED = "blocked.example.test";
 
   @TempDir Path folder;
@@ -51,7 +52,9 @@ class PebbleTest {
     try (OutputStream out = Files.newOutputStream(folder.resolve("trusted"))) {
       trusted.store(out, "unused".toCharArray());
     }
-    Files.writeString(folder.resolve("hosts"), "127.0.0.1 localhost " + SITE + " " + BLOCKED);
+    Files.writeString(
+        folder.resolve("hosts"),
+        String.join(" ", "127.0.0.1 localhost", SITE, BLOCKED, NEW_SITE, "www." + NEW_SITE));
     commands =
         new Commands(
             folder, List.of("-Djavax.net.ssl.trustStore=trusted", "-Djdk.net.hosts.file=hosts"));
@@ -116,6 +119,48 @@ class PebbleTest {
           .contains("Port " + taken.getLocalPort() + " is in use");
       assertThat(get(browser, url + "/readyz")).contains("ready");
     }
+  }
+
+  @Test
+  void the_old_name_and_www_redirect_pages_and_answer_programs_while_they_point_here()
+      throws Exception {
+    Running before = serve(SITE);
+    assertThat(before.awaitOutput("  set up  ")).doesNotContain("www.");
+    before.kill();
+    Running renamed = serve(NEW_SITE);
+    assertThat(renamed.awaitOutput("  set up  "))
+        .as(pebble.output())
+        .contains(SITE + " keeps working", SITE + " redirects to " + NEW_SITE)
+        .doesNotContain("WARN", "www." + SITE);
+    OkHttpClient browser =
+        trusting(
+                get(
+                    trusting(pebbleApi.certificatePem()),
+                    "https://127.0.0.1:" + managementPort + "/roots/0"))
+            .newBuilder()
+            .followRedirects(false)
+            .build();
+    String port = ":" + ports.get("--port");
+    String page = "/r/caf%C3%A9?table=4&a=%26";
+    for (String origin :
+        List.of(
+            "https://" + SITE + port,
+            "https://www." + NEW_SITE + port,
+            "http://" + SITE + ":" + httpPort)) {
+      try (Response response =
+          browser.newCall(new Request.Builder().url(origin + page).build()).execute()) {
+        assertThat(response.code()).as(origin).isEqualTo(307);
+        assertThat(response.header("Location")).isEqualTo("https://" + NEW_SITE + port + page);
+      }
+    }
+    assertThat(get(browser, "https://" + SITE + port + "/v1/settings")).contains("publicUrl");
+    assertThat(get(browser, "https://" + NEW_SITE + port + "/office")).contains("<html");
+
+    renamed.kill();
+    Files.delete(folder.resolve("shop/certificates/" + SITE + ".pem"));
+    Files.writeString(
+        folder.resolve("hosts"), "127.0.0.1 localhost " + NEW_SITE + "\n127.0.0.2 " + SITE);
+    assertThat(serve(NEW_SITE).awaitOutput("  set up  ")).doesNotContain("WARN", SITE);
   }
 
   @Test

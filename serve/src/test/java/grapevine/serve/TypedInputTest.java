@@ -94,6 +94,7 @@ class TypedInputTest {
     "--port 80a, --port must be a number",
     "--acme-directory acme.test, must be a URL that starts with https://",
     "--advertise nowhere, is not an address",
+    "--old-names a.test/menu, must be up to 5 host names",
     "--join nonsense, not a complete code",
     "--catalogue demo, Unknown option",
     "--chaos, Unknown option",

@@ -9,6 +9,7 @@ import java.nio.channels.SocketChannel;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeoutException;
 import org.eclipse.jetty.server.ConnectionFactory;
+import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.NetworkConnectionLimit;
 import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.handler.GracefulHandler;
@@ -95,10 +96,14 @@ public final class ApiServer {
   public void start(
       Router router, AdmissionControl admission, CorsPolicy crossOrigin, HostClock clock)
       throws Exception {
+    Handler api = new ApiHandler(router, admission, crossOrigin);
     GracefulHandler graceful =
         new GracefulHandler(
             new HttpsAndRateLimitFilter(
-                new ApiHandler(router, admission, crossOrigin),
+                access
+                    .certificate()
+                    .<Handler>map(names -> new MovedPagesFilter(api, names, requests))
+                    .orElse(api),
                 new ClientIpResolver(access.proxies()),
                 access.certificate().isPresent(),
                 new IpRateLimits(clock::nanos),

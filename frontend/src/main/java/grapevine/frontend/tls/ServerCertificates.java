@@ -1,5 +1,6 @@
 package grapevine.frontend.tls;
 
+import java.util.Optional;
 import org.eclipse.jetty.util.ssl.SslContextFactory;
 import org.jspecify.annotations.NullMarked;
 
@@ -11,4 +12,14 @@ public interface ServerCertificates {
 
   /** Called every few seconds, for a source that has to look for new certificates. */
   default void check() {}
+
+  /**
+   * For a host that has a certificate only so that links to it work, the origin to which its pages
+   * redirect.
+   *
+   * @param host in lower case
+   */
+  default Optional<String> movedTo(String host) {
+    return Optional.empty();
+  }
 }

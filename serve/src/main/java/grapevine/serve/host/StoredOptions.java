@@ -6,10 +6,13 @@ import grapevine.common.net.AddressRange;
 import grapevine.frontend.AccessOptions;
 import grapevine.ordering.text.OriginParser;
 import grapevine.replica.ReplicaOptions;
+import grapevine.serve.https.OtherNames;
 import grapevine.serve.https.SiteHttps;
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -35,6 +38,8 @@ public final class StoredOptions {
               "with --country, if the country has several, such as Europe/Madrid",
               MachineSettings.PORT,
               "the port for customers (default: 443, or 8080 without a name)",
+              OtherNames.OLD_NAMES,
+              "earlier names that redirect to this one; a change of name adds to them",
               "--trusted-proxy",
               "the address of a proxy that reports customers' addresses",
               SiteHttps.ACME_DIRECTORY,
@@ -48,6 +53,8 @@ public final class StoredOptions {
           "PORT",
           SiteHttps.ACME_DIRECTORY,
           "URL",
+          OtherNames.OLD_NAMES,
+          "NAME,...",
           MachineSettings.ADVERTISE,
           "HOST:PORT",
           "--url",
@@ -128,20 +135,37 @@ public final class StoredOptions {
     if (name.equals(MachineSettings.ADVERTISE)) {
       return HostPort.parse(value).toString();
     }
+    if (name.equals(OtherNames.OLD_NAMES)) {
+      return oldNames(value);
+    }
     // The next start may have another working directory.
     return name.endsWith("-file") ? Path.of(value).toAbsolutePath().toString() : value;
   }
 
+  private static String oldNames(String typed) {
+    List<Optional<String>> names =
+        Stream.of(typed.split("[,\\s]+", -1)).map(StoredOptions::host).distinct().toList();
+    if (names.contains(Optional.<String>empty()) || names.size() > OtherNames.OLD_NAMES_MAX) {
+      throw new IllegalArgumentException(
+          "%s must be up to %d host names with commas between them, or none"
+              .formatted(OtherNames.OLD_NAMES, OtherNames.OLD_NAMES_MAX));
+    }
+    return names.stream().flatMap(Optional::stream).collect(Collectors.joining(","));
+  }
+
   /** Reads a host name as people paste it, such as {@code https://Order.Example.org/}. */
   public static String site(String typed) {
-    String host =
-        OriginParser.parse(typed)
-            .map(origin -> origin.replaceAll("^https?://|\\.$", ""))
-            .orElse("");
-    if (AddressRange.address(host).isPresent() || !host.matches("([a-z0-9-]+\\.)+[a-z0-9-]+")) {
-      throw new IllegalArgumentException(
-          "NAME must be a host name such as order.example.org, without a port or a path. For a trial on this machine, leave it out");
-    }
-    return host;
+    return host(typed)
+        .orElseThrow(
+            () ->
+                new IllegalArgumentException(
+                    "NAME must be a host name such as order.example.org, without a port or a path. For a trial on this machine, leave it out"));
+  }
+
+  private static Optional<String> host(String typed) {
+    return OriginParser.parse(typed)
+        .map(origin -> origin.replaceAll("^https?://|\\.$", ""))
+        .filter(host -> AddressRange.address(host).isEmpty())
+        .filter(host -> host.matches("([a-z0-9-]+\\.)+[a-z0-9-]+"));
   }
 }

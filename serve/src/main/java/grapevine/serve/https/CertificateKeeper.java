@@ -1,12 +1,20 @@
 package grapevine.serve.https;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import grapevine.common.upkeep.CertificateRenewal;
+import grapevine.common.upkeep.CertificateRenewal.Decision;
+import grapevine.common.upkeep.CertificateRenewal.Lifetime;
+import grapevine.common.upkeep.CertificateRenewal.Peer;
+import grapevine.common.upkeep.CertificateRenewal.Step;
+import grapevine.serve.https.RenewalFiles.Obstacle;
 import java.security.GeneralSecurityException;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -14,22 +22,29 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the certificate of one host name fresh. If machines share the name, the one with the lowest
- * number that answers orders, and the others copy from it. This needs no majority; at worst, both
- * sides of a partition order a certificate. One thread calls {@link #look}; any may read the state.
+ * Keeps the certificate of one host name fresh, by doing what {@link CertificateRenewal} decides.
+ * One thread calls {@link #look}; any may call the other methods.
  */
 public final class CertificateKeeper {
   private static final Logger LOG = LoggerFactory.getLogger(CertificateKeeper.class);
 
-  /** Let's Encrypt issues five certificates a week for one name. */
-  private static final Duration WRONG_CLOCK_PAUSE = Duration.ofDays(2);
-
   /**
    * @param validUntil an ISO time; null while there is no certificate
    * @param problem why a missing or ageing certificate has not been replaced
+   * @param advice what to do about the problem; release 0.4.0 sends none
+   * @param redirectsTo the shop's name, if this is one of its {@link OtherNames}
    */
   @JsonIgnoreProperties(ignoreUnknown = true)
-  public record State(String host, @Nullable String validUntil, @Nullable String problem) {}
+  public record State(
+      String host,
+      @Nullable String validUntil,
+      @Nullable String problem,
+      @Nullable String advice,
+      @Nullable String redirectsTo) {
+    State redirectingTo(String site) {
+      return new State(host, validUntil, problem, advice, site);
+    }
+  }
 
   /**
    * What one machine tells another about their shared name.
@@ -52,13 +67,16 @@ public final class CertificateKeeper {
   public record Sources(
       PublicAuthority authority, Supplier<NameCheck> nameCheck, Supplier<List<Copy>> peers) {}
 
+  private record Report(String problem, String advice) {}
+
   private final String host;
   private final int machine;
   private final CertificateStore store;
   private final Sources sources;
   private final InstantSource clock;
-  private final OrderBackoff backoff;
-  private volatile @Nullable String problem;
+  private final RenewalFiles renewal;
+  private long inquiredMillis;
+  private volatile @Nullable Report report;
 
   public CertificateKeeper(
       String host, int machine, CertificateStore store, Sources sources, InstantSource clock) {
@@ -67,66 +85,80 @@ public final class CertificateKeeper {
     this.store = store;
     this.sources = sources;
     this.clock = clock;
-    this.backoff = new OrderBackoff(store.folder().resolve(host + ".attempts"));
+    this.renewal = new RenewalFiles(store.folder(), host, machine, lifetime());
   }
 
-  /** Touches neither disk nor network unless the certificate is missing or due for renewal. */
+  /** Unless a renewal is due, this calls others only every few hours. */
   public void look() throws InterruptedException {
-    String found = isDue() ? replace().orElse(null) : null;
-    if (found != null && !found.equals(problem)) {
+    long sinceInquiry = Math.abs(clock.millis() - inquiredMillis);
+    if (!isDue() && sinceInquiry >= CertificateRenewal.INQUIRY_PAUSE_MILLIS) {
+      inquire();
+    }
+    Report found = isDue() ? replace() : null;
+    if (found != null && !found.equals(report)) {
       LOG.warn(
-          "{}: {}",
+          "{}: {} {}",
           store
               .find(host)
               .map(old -> "cannot renew the certificate of " + host + ", which ends " + old.end())
               .orElse("cannot get a certificate for " + host),
-          found);
+          found.problem,
+          found.advice);
     }
     if (!isDue()) {
-      backoff.reset();
+      renewal.change(it -> it.rest(clock.millis()));
     }
-    problem = found;
+    report = found;
+  }
+
+  /** Has the certificate replaced, also after a restart. It stays in use until then. */
+  void retire() {
+    renewal.change(CertificateRenewal::retire);
   }
 
   public State state() {
-    return new State(host, store.find(host).map(it -> it.end().toString()).orElse(null), problem);
+    Optional<Report> found = Optional.ofNullable(report);
+    return new State(
+        host,
+        store.find(host).map(it -> it.end().toString()).orElse(null),
+        found.map(Report::problem).orElse(null),
+        found.map(Report::advice).orElse(null),
+        null);
   }
 
   public Copy copy() {
-    return new Copy(machine, state(), store.find(host).map(SiteCertificate::pem).orElse(null));
+    // The other machine would take a retired certificate for its replacement.
+    boolean isRetired = renewal.ask(it -> it.history().isRetired());
+    return new Copy(
+        machine,
+        state(),
+        isRetired ? null : store.find(host).map(SiteCertificate::pem).orElse(null));
+  }
+
+  boolean answersOldRelease() {
+    return renewal.ask(it -> it.answersOldRelease(clock.millis()));
+  }
+
+  private @Nullable Lifetime lifetime() {
+    return store.find(host).map(SiteCertificate::lifetime).orElse(null);
   }
 
   private boolean isDue() {
-    return store.find(host).map(it -> it.isRenewalDue(clock.instant())).orElse(true);
+    return clock.millis() >= renewal.ask(CertificateRenewal::dueMillis);
   }
 
-  /** Returns the problem, if there is one. */
-  private Optional<String> replace() throws InterruptedException {
-    List<Copy> copies =
-        sources.peers.get().stream().filter(copy -> copy.state.host.equals(host)).toList();
-    copies.forEach(this::takeIfNewer);
-    if (!isDue()) {
-      return Optional.empty();
-    }
-    Optional<Copy> orderer =
-        copies.stream()
-            .filter(copy -> copy.machine < machine)
-            .reduce((one, other) -> one.machine < other.machine ? one : other);
-    if (orderer.isPresent()) {
-      return Optional.ofNullable(orderer.get().state.problem)
-          .map(theirs -> "m" + orderer.get().machine + " orders it, and reports: " + theirs);
-    }
-    if (!backoff.mustWait(clock.instant())) {
-      NameCheck name = sources.nameCheck.get();
-      if (!name.isReachable()) {
-        return Optional.of(name.advice());
-      }
-      order(name);
-    }
-    Instant next = backoff.next().truncatedTo(ChronoUnit.SECONDS);
-    return isDue()
-        ? Optional.of(backoff.problem() + ". The next attempt is at " + next + ".")
-        : Optional.empty();
+  /** The authority may be about to revoke the certificate, and another machine may know first. */
+  private void inquire() {
+    inquiredMillis = clock.millis();
+    askPeers().forEach(this::takeIfNewer);
+    store
+        .find(host)
+        .flatMap(sources.authority::renewalTime)
+        .ifPresent(time -> renewal.change(it -> it.advise(time.toEpochMilli())));
+  }
+
+  private List<Copy> askPeers() {
+    return sources.peers.get().stream().filter(copy -> copy.state.host.equals(host)).toList();
   }
 
   private void takeIfNewer(Copy copy) {
@@ -135,25 +167,72 @@ public final class CertificateKeeper {
     }
     try {
       SiteCertificate theirs = SiteCertificate.parse(copy.pem);
-      if (store.find(host).map(mine -> theirs.end().isAfter(mine.end())).orElse(true)) {
+      if (theirs.lifetime().isNewerThan(lifetime())) {
         store.put(host, theirs);
+        renewal.change(it -> it.copied(theirs.lifetime()));
       }
     } catch (GeneralSecurityException e) {
       LOG.warn("m{} sent a certificate that cannot be used: {}", copy.machine, e.getMessage());
     }
   }
 
-  private void order(NameCheck name) throws InterruptedException {
-    backoff.begin(clock.instant());
-    try {
-      store.put(host, sources.authority.order(host));
-      if (isDue()) {
-        backoff.failed(
-            "The new certificate already looks old, so this machine's clock is wrong",
-            clock.instant().plus(WRONG_CLOCK_PAUSE));
+  /** Returns the problem, if there is one. */
+  private @Nullable Report replace() throws InterruptedException {
+    List<Copy> copies = askPeers();
+    copies.forEach(this::takeIfNewer);
+    List<Peer> peers =
+        copies.stream().map(copy -> new Peer(copy.machine, copy.state.problem != null)).toList();
+    if (isDue() && decide(peers).step() == Step.ORDER) {
+      NameCheck name = sources.nameCheck.get();
+      if (!name.isReachable()) {
+        return new Report(name.advice(), Remedy.NAME.text());
       }
-    } catch (PublicAuthority.OrderFailed e) {
-      backoff.failed((name.advice() + " " + e.getMessage()).strip(), e.retryAfter());
+      order(name, peers);
     }
+    return isDue() ? explain(decide(peers), copies) : null;
+  }
+
+  private Decision decide(List<Peer> peers) {
+    return renewal.ask(it -> it.decide(peers, clock.millis()));
+  }
+
+  private void order(NameCheck name, List<Peer> peers) throws InterruptedException {
+    renewal.change(Obstacle.INTERRUPTED, it -> it.begin(peers, clock.millis()));
+    try {
+      SiteCertificate issued = sources.authority.order(host, store.find(host));
+      store.put(host, issued);
+      renewal.change(it -> it.issued(issued.lifetime(), clock.millis()));
+    } catch (PublicAuthority.OrderFailed e) {
+      renewal.change(
+          new Obstacle((name.advice() + " " + e.getMessage()).strip(), e.remedy()),
+          it -> it.postpone(e.retryAfter().toEpochMilli(), clock.millis()));
+    }
+  }
+
+  private @Nullable Report explain(Decision decision, List<Copy> copies) {
+    return switch (decision.step()) {
+      case AWAIT_TURN -> reportOf(Collections.min(copies, Comparator.comparingInt(Copy::machine)));
+      case AWAIT_LIMIT ->
+          waiting(
+              new Obstacle(
+                  "The new certificate already looks old, perhaps because this machine's clock is wrong",
+                  Remedy.CLOCK),
+              decision);
+      case AWAIT_RETRY, ORDER -> waiting(renewal.lastObstacle(), decision);
+    };
+  }
+
+  private static @Nullable Report reportOf(Copy first) {
+    return first.state.problem == null
+        ? null
+        : new Report(
+            "m" + first.machine + " orders it, and reports: " + first.state.problem,
+            Objects.requireNonNullElse(first.state.advice, Remedy.OTHER.text()));
+  }
+
+  private static Report waiting(Obstacle obstacle, Decision decision) {
+    Instant next = Instant.ofEpochMilli(decision.untilMillis()).truncatedTo(ChronoUnit.SECONDS);
+    return new Report(
+        obstacle.cause() + ". The next attempt is at " + next + ".", obstacle.remedy().text());
   }
 }

@@ -10,14 +10,20 @@ public interface PublicAuthority {
   final class OrderFailed extends Exception {
     private static final long serialVersionUID = 1;
 
+    private final Remedy remedy;
     private final Instant retryAfter;
 
     /**
      * @param retryAfter the authority wants no order before this time, which may be past
      */
-    OrderFailed(String message, Instant retryAfter) {
+    OrderFailed(String message, Remedy remedy, Instant retryAfter) {
       super(message);
+      this.remedy = remedy;
       this.retryAfter = retryAfter;
+    }
+
+    Remedy remedy() {
+      return remedy;
     }
 
     Instant retryAfter() {
@@ -26,7 +32,11 @@ public interface PublicAuthority {
   }
 
   /** Blocks until the authority has checked the host, which takes seconds. */
-  SiteCertificate order(String host) throws OrderFailed, InterruptedException;
+  SiteCertificate order(String host, Optional<SiteCertificate> replaced)
+      throws OrderFailed, InterruptedException;
+
+  /** When it wants the certificate renewed. Empty if it does not say, or does not answer. */
+  Optional<Instant> renewalTime(SiteCertificate certificate);
 
   /** Its terms of service, if an order has met any. Any thread may call this. */
   Optional<URI> terms();

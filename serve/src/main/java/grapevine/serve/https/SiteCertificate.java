@@ -1,5 +1,6 @@
 package grapevine.serve.https;
 
+import grapevine.common.upkeep.CertificateRenewal.Lifetime;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -8,7 +9,6 @@ import java.security.PrivateKey;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
@@ -63,10 +63,9 @@ public record SiteCertificate(PrivateKey key, List<X509Certificate> chain) {
     return chain.get(0).getNotAfter().toInstant();
   }
 
-  /** Let's Encrypt advises renewing when a third of the lifetime is left. */
-  boolean isRenewalDue(Instant now) {
-    Duration lifetime = Duration.between(chain.get(0).getNotBefore().toInstant(), end());
-    return !now.isBefore(end().minus(lifetime.dividedBy(3)));
+  Lifetime lifetime() {
+    return new Lifetime(
+        chain.get(0).getNotBefore().toInstant().toEpochMilli(), end().toEpochMilli());
   }
 
   @Override

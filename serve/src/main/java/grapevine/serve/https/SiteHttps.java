@@ -1,5 +1,6 @@
 package grapevine.serve.https;
 
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import grapevine.common.machine.MachineSettings;
 import grapevine.common.security.ClusterKey;
 import grapevine.common.time.HostClock;
@@ -9,23 +10,36 @@ import grapevine.serve.https.CertificateKeeper.Sources;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.eclipse.jetty.util.ssl.SslContextFactory;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * All that one machine does for https. The shared name and the machine's own name have separate
- * certificates, because one dead machine would fail an order for all names.
+ * All that one machine does for https. Every name has a certificate of its own, because one dead
+ * machine or one deleted DNS record would fail an order for all names.
  */
 public final class SiteHttps implements AutoCloseable {
   public static final String ACME_DIRECTORY = "--acme-directory";
   public static final String HTTP_PORT = "--http-port";
   private static final Logger LOG = LoggerFactory.getLogger(SiteHttps.class);
   private static final int USUAL_HTTP_PORT = 80;
+  private static final String FOLDER = "certificates";
+  private static final Duration OTHER_NAMES_PAUSE = Duration.ofMinutes(1);
+
+  /** What one machine asks another for. Release 0.4.0 knows no host, and means the shop's name. */
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  public record CopyRequest(@Nullable String host) {}
 
   private final MachineSettings settings;
   private final String site;
@@ -35,46 +49,62 @@ public final class SiteHttps implements AutoCloseable {
   private final CertificateStore store;
   private final AcmeAuthority authority;
   private final HttpPort port;
-  private final CertificateKeeper shared;
-  private final CertificateKeeper own;
+  private final List<String> otherNames;
+  private final List<String> ownNames;
+  private final Map<String, CertificateKeeper> keepers = new LinkedHashMap<>();
+  private long nextOtherNamesNanos = HostClock.SYSTEM.nanos();
+  private volatile List<String> pointingHere = List.of();
   private volatile @Nullable String portProblem;
 
   /**
-   * @param peers asks the other machines for their copies of the shared certificate
+   * @param data the machine's directory
+   * @param peers asks the other machines for their copies of a certificate
    */
   public SiteHttps(
       MachineSettings settings,
       String site,
-      Path folder,
+      Path data,
       ClusterKey key,
       BooleanSupplier hasOtherMachines,
-      Supplier<List<Copy>> peers) {
+      Function<CopyRequest, List<Copy>> peers) {
     this.settings = settings;
     this.site = site;
     this.hasOtherMachines = hasOtherMachines;
     ownHost = settings.ownHost().orElseThrow();
-    store = new CertificateStore(folder, List.of(site, ownHost));
+    ownNames = concat(List.of(ownHost), OtherNames.own(settings));
+    otherNames = concat(OtherNames.shared(settings), OtherNames.own(settings));
+    List<String> hosts = concat(List.of(site, ownHost), otherNames);
+    store = new CertificateStore(data.resolve(FOLDER), hosts);
     authority = new AcmeAuthority(URI.create(acmeDirectory(settings)), key);
     port = new HttpPort(settings, key.clusterId(), authority.thumbprint());
     shop = key.clusterId();
-    shared = keeper(site, () -> check(site, ""), peers);
-    own = keeper(ownHost, this::checkOwnName, List::of);
+    for (String host : hosts) {
+      Supplier<List<Copy>> copies =
+          ownNames.contains(host) ? List::of : () -> peers.apply(new CopyRequest(host));
+      Sources sources = new Sources(authority, () -> check(host), copies);
+      keepers.put(
+          host, new CertificateKeeper(host, settings.number(), store, sources, HostClock.SYSTEM));
+    }
   }
 
-  private CertificateKeeper keeper(
-      String host, Supplier<NameCheck> check, Supplier<List<Copy>> peers) {
-    Sources sources = new Sources(authority, check, peers);
-    return new CertificateKeeper(host, settings.number(), store, sources, HostClock.SYSTEM);
+  private static List<String> concat(List<String> first, List<String> second) {
+    return Stream.concat(first.stream(), second.stream()).toList();
+  }
+
+  /** Lets the next start in this directory order at once, whatever has failed before. */
+  public static void endPauses(Path data) throws IOException {
+    RenewalFiles.forgetAttempts(data.resolve(FOLDER));
   }
 
   public NameCheck checkOwnName() {
-    return check(ownHost, settings.label());
+    return check(ownHost);
   }
 
-  private NameCheck check(String host, String machine) {
+  private NameCheck check(String host) {
     String problem = portProblem;
     return problem == null
-        ? NameCheck.of(host, httpPort(settings), shop, machine)
+        ? NameCheck.of(
+            host, httpPort(settings), shop, ownNames.contains(host) ? settings.label() : "")
         : new NameCheck(false, false, problem);
   }
 
@@ -87,7 +117,21 @@ public final class SiteHttps implements AutoCloseable {
   }
 
   public ServerCertificates certificates() {
-    return SiteKeyManager.serving(store, site);
+    SslContextFactory.Server contexts = SiteKeyManager.serving(store, site);
+    return new ServerCertificates() {
+      @Override
+      public SslContextFactory.Server contexts() {
+        return contexts;
+      }
+
+      /** While the new name has no certificate, the old one is all that works. */
+      @Override
+      public Optional<String> movedTo(String host) {
+        return otherNames.contains(host) && store.find(site).isPresent()
+            ? Optional.of(settings.httpsUrl(site))
+            : Optional.empty();
+      }
+    };
   }
 
   /** Customers need only https, so another program on port 80 is no reason to stay closed. */
@@ -105,19 +149,44 @@ public final class SiteHttps implements AutoCloseable {
     }
   }
 
-  /** Gets and renews certificates. Call it regularly, from one thread. */
+  /** Gets and renews certificates; nothing else calls the authority. Call it from one thread. */
   public void look() throws InterruptedException {
     if (portProblem != null) {
       listen();
     }
-    for (CertificateKeeper keeper : keepers()) {
-      keeper.look();
+    if (HostClock.SYSTEM.nanos() - nextOtherNamesNanos >= 0) {
+      pointingHere = otherNames.stream().filter(this::pointsHere).toList();
+      nextOtherNamesNanos = HostClock.SYSTEM.nanos() + OTHER_NAMES_PAUSE.toNanos();
+    }
+    for (String host : hostsInUse()) {
+      keeper(host).look();
     }
   }
 
+  /** DNS is asked first, so that a name which now belongs to somebody else gets no calls. */
+  private boolean pointsHere(String host) {
+    boolean isOwn = ownNames.contains(host);
+    return (!isOwn || hasOtherMachines.getAsBoolean())
+        && NameCheck.sharesAddress(host, isOwn ? ownHost : site)
+        && (portProblem != null || check(host).isReachable());
+  }
+
   /** A shop on one machine needs only one DNS record. */
-  private List<CertificateKeeper> keepers() {
-    return hasOtherMachines.getAsBoolean() ? List.of(shared, own) : List.of(shared);
+  private List<String> hostsInUse() {
+    return concat(
+        hasOtherMachines.getAsBoolean() ? List.of(site, ownHost) : List.of(site), pointingHere);
+  }
+
+  private CertificateKeeper keeper(String host) {
+    return Objects.requireNonNull(keepers.get(host));
+  }
+
+  /**
+   * Has all certificates ordered again with new private keys, while the old ones stay in use. Call
+   * it once on each machine, from any thread. It lasts over a restart.
+   */
+  public void replacePrivateKeys() {
+    keepers.values().forEach(CertificateKeeper::retire);
   }
 
   /** Where pages and programs find this machine when they fail over. */
@@ -127,11 +196,19 @@ public final class SiteHttps implements AutoCloseable {
   }
 
   public List<CertificateKeeper.State> states() {
-    return keepers().stream().map(CertificateKeeper::state).toList();
+    return hostsInUse().stream()
+        .map(host -> keeper(host).state())
+        .map(state -> otherNames.contains(state.host()) ? state.redirectingTo(site) : state)
+        .toList();
   }
 
-  public Copy sharedCopy() {
-    return shared.copy();
+  /** Empty if the other machine should not wait for this one. */
+  public Optional<Copy> copy(CopyRequest request) {
+    Optional<CertificateKeeper> keeper =
+        request.host == null
+            ? Optional.of(keeper(site)).filter(CertificateKeeper::answersOldRelease)
+            : Optional.ofNullable(keepers.get(request.host));
+    return keeper.map(CertificateKeeper::copy);
   }
 
   public Optional<URI> terms() {

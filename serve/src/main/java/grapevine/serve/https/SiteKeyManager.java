@@ -1,7 +1,6 @@
 package grapevine.serve.https;
 
 import grapevine.common.LruMaps;
-import grapevine.frontend.tls.ServerCertificates;
 import java.net.Socket;
 import java.security.GeneralSecurityException;
 import java.security.Principal;
@@ -26,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * shared name. While there is none, handshakes fail. Thread-safe.
  */
 public final class SiteKeyManager extends X509ExtendedKeyManager {
-  private static final int ALIASES_MAX = 8;
+  private static final int ALIASES_MAX = 64;
 
   private final CertificateStore store;
   private final String site;
@@ -43,7 +42,7 @@ public final class SiteKeyManager extends X509ExtendedKeyManager {
     this.site = site;
   }
 
-  public static ServerCertificates serving(CertificateStore store, String site) {
+  static SslContextFactory.Server serving(CertificateStore store, String site) {
     SslContextFactory.Server contexts = new SslContextFactory.Server();
     try {
       SSLContext context = SSLContext.getInstance("TLS");
@@ -53,7 +52,7 @@ public final class SiteKeyManager extends X509ExtendedKeyManager {
       throw new IllegalStateException("every Java runtime has TLS", e);
     }
     contexts.setIncludeProtocols("TLSv1.3", "TLSv1.2");
-    return () -> contexts;
+    return contexts;
   }
 
   @Override

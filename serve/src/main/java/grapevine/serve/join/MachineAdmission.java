@@ -10,6 +10,7 @@ import grapevine.protocol.Member;
 import grapevine.replica.endpoint.MachineEndpoint.Refused;
 import grapevine.replica.member.MemberClient;
 import grapevine.replica.member.MemberListResponse;
+import grapevine.serve.https.OtherNames;
 import grapevine.serve.https.SiteHttps;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -49,6 +50,7 @@ public record MachineAdmission(
           SiteHttps.ACME_DIRECTORY,
           SiteHttps.HTTP_PORT,
           CODES_FROM,
+          OtherNames.OLD_NAMES,
           "--stripe-url",
           "--postcodes-url",
           "--trusted-proxy",

@@ -110,7 +110,9 @@ final class MachineProblems {
                                         "day",
                                         state.validUntil().replaceAll("T.*", ""))))
                             .then(Phrase.of(String.valueOf(state.problem()))),
-                        "Make sure that this name points to the shop, and that port 80 is open.")
+                        Objects.requireNonNull(state.advice()))
+                    // Nobody can depend on another name that has never worked.
+                    .seriousOnlyIf(state.redirectsTo() == null || state.validUntil() != null)
                     .about(state.host()));
   }
 

@@ -19,6 +19,8 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @NullMarked
 class CertificateKeeperTest {
@@ -32,6 +34,9 @@ class CertificateKeeperTest {
   private final List<Attempt> attempts = new ArrayList<>();
   private NameCheck name = new NameCheck(true, false, "");
   private PublicAuthority.@Nullable OrderFailed refusal;
+  private @Nullable Instant revokedAt;
+  private boolean isAdviceAlwaysPast;
+  private int cutOff;
   private Duration clockError = Duration.ZERO;
 
   private record Attempt(int machine, Instant at) {}
@@ -92,9 +97,32 @@ class CertificateKeeperTest {
   }
 
   @Test
+  void the_next_machine_orders_when_the_first_has_failed_twice() throws Exception {
+    List.of(1, 2, 3).forEach(this::start);
+    look();
+    cutOff = 1;
+    pass(Duration.ofDays(70));
+    for (int minute = 0; minute < 3; minute++) {
+      pass(MINUTE);
+    }
+    assertThat(attempts).extracting(Attempt::machine).containsExactly(1, 1, 1, 2);
+    assertThat(running.values()).allMatch(keeper -> keeper.state().problem() == null);
+    assertThat(keeper(1).copy().pem()).isEqualTo(keeper(2).copy().pem());
+  }
+
+  @Test
+  void after_a_day_of_failures_the_pause_grows_to_a_day() throws Exception {
+    cutOff = 1;
+    start(1);
+    passHours(5 * 24);
+    Instant last = attempts.get(attempts.size() - 1).at;
+    assertThat(attempts.get(attempts.size() - 2).at).isEqualTo(last.minus(Duration.ofDays(1)));
+  }
+
+  @Test
   void failed_orders_stay_below_five_an_hour_although_the_process_keeps_restarting()
       throws Exception {
-    refusal = new PublicAuthority.OrderFailed("It refused", Instant.EPOCH);
+    refusal = new PublicAuthority.OrderFailed("It refused", Remedy.OTHER, Instant.EPOCH);
     for (int minute = 0; minute < 6 * 60; minute++) {
       start(1);
       pass(MINUTE);
@@ -111,7 +139,9 @@ class CertificateKeeperTest {
 
   @Test
   void the_authority_decides_how_long_a_rate_limit_lasts() throws Exception {
-    refusal = new PublicAuthority.OrderFailed("Too many", time.instant().plus(Duration.ofDays(3)));
+    refusal =
+        new PublicAuthority.OrderFailed(
+            "Too many", Remedy.LIMIT, time.instant().plus(Duration.ofDays(3)));
     start(1);
     look();
     pass(Duration.ofDays(3).minus(MINUTE));
@@ -129,11 +159,12 @@ class CertificateKeeperTest {
     look();
     String validUntil = keeper(1).state().validUntil();
     name = new NameCheck(true, false, "One address is dead.");
-    refusal = new PublicAuthority.OrderFailed("It timed out", Instant.EPOCH);
+    refusal = new PublicAuthority.OrderFailed("It timed out", Remedy.FIREWALL, Instant.EPOCH);
     pass(Duration.ofDays(60));
     assertThat(keeper(2).state().validUntil()).isEqualTo(validUntil);
     assertThat(keeper(2).state().problem())
         .startsWith("m1 orders it, and reports: One address is dead. It timed out.");
+    assertThat(keeper(2).state().advice()).isEqualTo(Remedy.FIREWALL.text());
   }
 
   @Test
@@ -148,15 +179,95 @@ class CertificateKeeperTest {
     assertThat(keeper(1).state().validUntil()).isNotNull();
   }
 
-  @Test
-  void a_clock_that_runs_ahead_does_not_use_up_the_five_certificates_of_a_week() throws Exception {
-    clockError = Duration.ofDays(365);
+  @ParameterizedTest
+  @ValueSource(ints = {59, 365})
+  void a_clock_that_runs_ahead_does_not_use_up_the_five_certificates_of_a_week(int days)
+      throws Exception {
+    clockError = Duration.ofDays(days);
     start(1);
-    for (int hour = 0; hour < 7 * 24; hour++) {
-      pass(Duration.ofHours(1));
-    }
-    assertThat(attempts).hasSize(4);
+    passHours(7 * 24);
+    assertThat(attempts).hasSize(1);
     assertThat(keeper(1).state().problem()).contains("clock is wrong");
+  }
+
+  @Test
+  void a_certificate_that_was_put_there_by_hand_is_renewed_when_it_is_due() throws Exception {
+    start(1);
+    look();
+    clockError = Duration.ofDays(70);
+    Files.writeString(
+        disks.resolve("m1").resolve(HOST + ".pem"), new Authority(0).issue(HOST).pem());
+    clockError = Duration.ZERO;
+    start(1);
+    pass(MINUTE);
+    assertThat(attempts).hasSize(2);
+  }
+
+  @Test
+  void a_revoked_certificate_is_replaced_within_hours_also_on_a_machine_that_is_not_told()
+      throws Exception {
+    List.of(1, 2).forEach(this::start);
+    look();
+    cutOff = 1;
+    revokedAt = time.instant().plus(MINUTE);
+    passHours(12);
+    assertThat(attempts).extracting(Attempt::machine).containsExactly(1, 2);
+    assertThat(keeper(1).copy().pem()).isEqualTo(keeper(2).copy().pem());
+  }
+
+  @Test
+  void an_authority_that_always_wants_a_renewal_gets_two_orders_a_week() throws Exception {
+    isAdviceAlwaysPast = true;
+    start(1);
+    passHours(7 * 24);
+    assertThat(attempts).hasSize(2);
+  }
+
+  @Test
+  void a_machine_that_has_failed_twice_lets_a_machine_of_the_last_release_order() throws Exception {
+    cutOff = 1;
+    start(1);
+    look();
+    pass(MINUTE);
+    assertThat(keeper(1).answersOldRelease()).isTrue();
+    pass(MINUTE);
+    assertThat(keeper(1).answersOldRelease()).isFalse();
+    cutOff = 0;
+    passHours(1);
+    assertThat(keeper(1).answersOldRelease()).isTrue();
+  }
+
+  @Test
+  void the_operator_can_end_a_pause() throws Exception {
+    cutOff = 1;
+    start(1);
+    passHours(5 * 24);
+    cutOff = 0;
+    start(1);
+    look();
+    assertThat(keeper(1).state().advice()).isEqualTo(Remedy.CONNECTION.text());
+    RenewalFiles.forgetAttempts(disks.resolve("m1"));
+    start(1);
+    look();
+    assertThat(keeper(1).state().validUntil()).isNotNull();
+  }
+
+  @Test
+  void a_retired_certificate_stays_in_use_until_one_order_has_replaced_it_everywhere()
+      throws Exception {
+    List.of(1, 2).forEach(this::start);
+    look();
+    String before = keeper(1).copy().pem();
+    running.values().forEach(CertificateKeeper::retire);
+    List.of(1, 2).forEach(this::start);
+    assertThat(keeper(2).state().validUntil()).isNotNull();
+    pass(MINUTE);
+    passHours(2);
+    assertThat(attempts).hasSize(2);
+    assertThat(keeper(2).copy().pem())
+        .isNotNull()
+        .isNotEqualTo(before)
+        .isEqualTo(keeper(1).copy().pem());
   }
 
   @Test
@@ -193,6 +304,12 @@ class CertificateKeeperTest {
     look();
   }
 
+  private void passHours(int hours) throws InterruptedException {
+    for (int hour = 0; hour < hours; hour++) {
+      pass(Duration.ofHours(1));
+    }
+  }
+
   private void look() throws InterruptedException {
     for (CertificateKeeper keeper : running.values()) {
       keeper.look();
@@ -207,11 +324,19 @@ class CertificateKeeperTest {
     }
 
     @Override
-    public SiteCertificate order(String host) throws OrderFailed {
+    public SiteCertificate order(String host, Optional<SiteCertificate> replaced)
+        throws OrderFailed {
       attempts.add(new Attempt(machine, time.instant()));
+      if (machine == cutOff) {
+        throw new OrderFailed("It does not answer", Remedy.CONNECTION, Instant.EPOCH);
+      }
       if (refusal != null) {
         throw refusal;
       }
+      return issue(host);
+    }
+
+    SiteCertificate issue(String host) {
       Instant start = time.instant().minus(clockError);
       HeldCertificate issued =
           new HeldCertificate.Builder()
@@ -219,6 +344,16 @@ class CertificateKeeperTest {
               .validityInterval(start.toEpochMilli(), start.plus(LIFETIME).toEpochMilli())
               .build();
       return new SiteCertificate(issued.keyPair().getPrivate(), List.of(issued.certificate()));
+    }
+
+    @Override
+    public Optional<Instant> renewalTime(SiteCertificate certificate) {
+      if (isAdviceAlwaysPast) {
+        return Optional.of(Instant.EPOCH);
+      }
+      return Optional.ofNullable(revokedAt)
+          .filter(
+              at -> machine != cutOff && certificate.lifetime().startMillis() < at.toEpochMilli());
     }
 
     @Override

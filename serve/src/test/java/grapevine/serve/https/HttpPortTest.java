@@ -10,7 +10,9 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -76,6 +78,31 @@ class HttpPortTest {
     } finally {
       other.stop(0);
     }
+  }
+
+  @Test
+  void another_server_at_an_aaaa_record_is_named_and_costs_no_order() throws IOException {
+    NameCheck check = withAaaaRecord(Optional.of(""));
+    assertThat(check.isReachable()).isFalse();
+    assertThat(check.advice())
+        .contains("(an AAAA record), where another web server answers", "Delete the AAAA record");
+  }
+
+  @Test
+  void a_machine_without_ipv6_does_not_take_an_aaaa_record_for_a_dead_machine() throws IOException {
+    NameCheck check = withAaaaRecord(Optional.empty());
+    assertThat(check.isReachable()).isTrue();
+    assertThat(check.advice())
+        .contains("cannot check without IPv6", "Delete the AAAA record")
+        .doesNotContain("Start the machine");
+  }
+
+  /** The answers are given, so nobody is called. */
+  private static NameCheck withAaaaRecord(Optional<String> answer) throws IOException {
+    InetAddress here = InetAddress.getLoopbackAddress();
+    Map<InetAddress, Optional<String>> answers =
+        Map.of(here, Optional.of("shop/m1"), InetAddress.getByName("2001:db8::1"), answer);
+    return NameCheck.of("order.example.test", 80, "shop/", answers, List.of(here));
   }
 
   private String get(String host, String path) throws IOException {

@@ -10,6 +10,8 @@ import grapevine.common.upkeep.BackupState;
 import grapevine.ordering.connections.Safeguards;
 import grapevine.protocol.Member;
 import grapevine.replica.member.MemberListResponse;
+import grapevine.serve.https.CertificateKeeper;
+import grapevine.serve.https.Remedy;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -39,6 +41,25 @@ class ProblemRulesTest {
         .containsExactly("MACHINE_CUT_OFF/m1");
     assertThat(keys(MachineProblems.ofSilence(members(31_000L), MINUTE)))
         .containsExactly("MACHINE_CUT_OFF/m1");
+  }
+
+  @Test
+  void
+      a_certificate_problem_has_the_advice_for_its_cause_and_is_serious_if_people_rely_on_the_name() {
+    String advice = Remedy.CONNECTION.text();
+    List<Problem> problems =
+        MachineProblems.ofCertificates(
+                List.of(
+                    new CertificateKeeper.State("a.test", null, "No answer.", advice, null),
+                    new CertificateKeeper.State(
+                        "old.test", "2027-01-01T00:00:00Z", "No answer.", advice, "a.test"),
+                    new CertificateKeeper.State(
+                        "www.a.test", null, "No answer.", advice, "a.test")))
+            .toList();
+    assertThat(problems).extracting(Problem::advice).containsOnly(advice);
+    assertThat(problems).extracting(Problem::isSerious).containsExactly(true, true, false);
+    Language german = Language.find("de").orElseThrow();
+    assertThat(Remedy.values()).allMatch(it -> !Phrase.of(it.text()).in(german).equals(it.text()));
   }
 
   @Test

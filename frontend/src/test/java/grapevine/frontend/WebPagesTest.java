@@ -235,15 +235,16 @@ class WebPagesTest {
   }
 
   @Test
-  void the_pages_for_customers_kitchens_and_couriers_can_be_put_on_the_home_screen()
+  void the_pages_for_customers_kitchens_couriers_and_operators_can_be_put_on_the_home_screen()
       throws IOException {
-    for (String path : List.of("/", "/kitchen", "/courier")) {
+    for (String path : List.of("/", "/kitchen", "/courier", "/office")) {
       Got page = get(path, BROWSER);
       Matcher link = Pattern.compile("rel=\"manifest\" href=\"([^\"]+)").matcher(page.text());
       assertThat(link.find()).as(path).isTrue();
       assertThat(page.text()).contains("rel=\"apple-touch-icon\"");
       assertThat(page.policy()).contains("manifest-src 'self'");
       JsonNode manifest = Json.read(get(link.group(1)).text(), JsonNode.class);
+      assertThat(manifest.path("display").asText()).isEqualTo("standalone");
       assertThat(manifest.path("start_url").asText()).isEqualTo(path);
       assertThat(manifest.path("icons").findValuesAsText("sizes")).contains("192x192", "512x512");
       for (JsonNode icon : manifest.path("icons")) {

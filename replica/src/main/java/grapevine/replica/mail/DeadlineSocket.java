@@ -34,6 +34,10 @@ final class DeadlineSocket extends SocketFactory implements AutoCloseable {
     return isOver;
   }
 
+  boolean hasConnected() {
+    return socket.isConnected();
+  }
+
   @Override
   public Socket createSocket() {
     return socket;

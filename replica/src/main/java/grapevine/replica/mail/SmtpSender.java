@@ -12,6 +12,7 @@ import jakarta.mail.internet.InternetAddress;
 import jakarta.mail.internet.MimeMessage;
 import java.io.UnsupportedEncodingException;
 import java.net.ConnectException;
+import java.net.SocketException;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.time.Instant;
@@ -36,6 +37,11 @@ public final class SmtpSender implements MailSender {
   /** The codes for policy, the sender's address and a full mailbox, and the usual words. */
   private static final Pattern OTHER_CAUSE =
       Pattern.compile("(?i)\\b(5\\.7\\.\\d|5\\.1\\.[78]|5\\.2\\.2|relay|(un)?auth|log ?in|sender)");
+
+  private static final Pattern MICROSOFT_LOGIN =
+      Pattern.compile("(?is)5.*(basic|SmtpClient) ?authentication is (disabled|not supported)");
+  private static final Pattern GMAIL_LOGIN =
+      Pattern.compile("(?is)53[45].*(application-specific password|gsmtp)");
 
   private final SmtpServerSettings server;
   private final Duration patience;
@@ -71,6 +77,13 @@ public final class SmtpSender implements MailSender {
         }
         return Outcome.TAKEN;
       } catch (MessagingException | UnsupportedEncodingException e) {
+        if (!socket.hasConnected() && mayBeBlocked(e)) {
+          return new Outcome(
+              Status.NOT_NOW,
+              note(
+                  "{{server}} cannot be reached. Check its name and port. Many hosting companies block the ports for email: ask yours to open this one, or try port 587 or 2525 with STARTTLS.",
+                  ""));
+        }
         return socket.isOver()
             ? new Outcome(Status.NOT_NOW, note("{{server}} did not answer in time.", ""))
             : failure(e, transport, mail);
@@ -124,6 +137,11 @@ public final class SmtpSender implements MailSender {
     return message;
   }
 
+  /** A firewall drops the attempt to connect, or rejects it. A local relay is behind none. */
+  private boolean mayBeBlocked(Exception thrown) {
+    return server.security() != Encryption.NONE && thrown.getCause() instanceof SocketException;
+  }
+
   private Outcome failure(Exception thrown, SMTPTransport transport, Mail mail) {
     int code = transport.getLastReturnCode();
     Throwable cause = thrown;
@@ -156,7 +174,21 @@ public final class SmtpSender implements MailSender {
         thrown instanceof AuthenticationFailedException
             ? "{{server}} refused the login: {{reason}}"
             : "{{server}} answered: {{reason}}";
-    return new Outcome(ending, note(what, answer));
+    return new Outcome(ending, explained(note(what, answer), transport.getLastServerResponse()));
+  }
+
+  /** The answers of these providers do not say what to do. */
+  private static Phrase explained(Phrase refusal, String answer) {
+    if (MICROSOFT_LOGIN.matcher(answer).lookingAt()) {
+      return Phrase.of(
+          "{{refusal}} Microsoft is ending logins with a password, so its mailboxes are unsuitable. Use another email provider.",
+          Map.of("refusal", refusal));
+    }
+    return GMAIL_LOGIN.matcher(answer).lookingAt()
+        ? Phrase.of(
+            "{{refusal}} Gmail needs an app password, which you create in your Google account.",
+            Map.of("refusal", refusal))
+        : refusal;
   }
 
   private Phrase note(String text, Object reason) {

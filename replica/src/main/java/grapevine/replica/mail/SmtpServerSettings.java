@@ -25,6 +25,13 @@ public record SmtpServerSettings(
       throw new IllegalArgumentException(
           "--mail-user and --mail-password-file must be given together");
     }
+    user = asTyped(user);
+    password = asTyped(password);
+  }
+
+  /** A login that is copied from a web page brings its special spaces and invisible characters. */
+  private static String asTyped(String copied) {
+    return copied == null ? null : copied.replaceAll("\\p{Cf}", "").replaceAll("\\h", " ").strip();
   }
 
   /** Throws an {@link IllegalArgumentException} whose message is for people. */

@@ -1,10 +1,13 @@
 package grapevine.replica.mail;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.icegreen.greenmail.util.GreenMail;
 import com.icegreen.greenmail.util.ServerSetup;
+import grapevine.common.port.HeldPort;
+import grapevine.common.region.PhraseParser;
 import grapevine.ordering.mail.Mail;
 import grapevine.ordering.mail.MailSender.Outcome;
 import grapevine.ordering.mail.MailSender.Status;
@@ -20,12 +23,15 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 @Timeout(120)
@@ -81,6 +87,63 @@ class SmtpSenderTest {
     assertThat(outcome.note()).contains("refused the login", "535").doesNotContain("horse");
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "#se\u00a0cret\"",
+        "#se\u202fcret\"\u00a0",
+        "\u200b#se\u2009cr\u00adet\"\n",
+        "#se\tcret\""
+      })
+  void a_password_that_was_copied_from_a_web_page_is_sent_with_plain_spaces(String copied) {
+    assertThat(send("smtp+plain", start("smtp"), copied)).isEqualTo(Outcome.TAKEN);
+  }
+
+  @Test
+  void a_port_that_drops_or_refuses_connections_is_blamed_on_the_hosting_company()
+      throws IOException {
+    List<Socket> queued = new ArrayList<>();
+    try (ServerSocket deaf = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+        HeldPort closed = new HeldPort()) {
+      // Once its queue is full, the kernel drops further attempts, as a firewall does.
+      assertThatIOException()
+          .isThrownBy(
+              () -> {
+                while (true) {
+                  queued.add(new Socket());
+                  queued.get(queued.size() - 1).connect(deaf.getLocalSocketAddress(), 200);
+                }
+              });
+      for (int port : List.of(deaf.getLocalPort(), closed.number())) {
+        SmtpServerSettings blocked = SmtpServerSettings.at("smtp://127.0.0.1:" + port, null, null);
+        Outcome outcome = new SmtpSender(blocked, Duration.ofMillis(300)).send(MAIL);
+
+        assertThat(outcome.ending()).isEqualTo(Status.NOT_NOW);
+        assertThat(outcome.note()).contains("hosting companies block", "587 or 2525");
+      }
+    } finally {
+      for (Socket socket : queued) {
+        socket.close();
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "535 5.7.139 Authentication unsuccessful; basic authentication is disabled, Microsoft",
+    "550 5.7.30 Basic authentication is not supported for Client Submission, Microsoft",
+    "534 5.7.9 Application-specific password required, app password",
+    "535 5.7.8 Username and Password not accepted. - gsmtp, app password"
+  })
+  void a_provider_that_takes_no_ordinary_password_is_explained(String answer, String advice)
+      throws Exception {
+    Outcome outcome = answeredWith("MAIL", answer, PATIENCE);
+
+    assertThat(outcome.ending()).isEqualTo(Status.REFUSED);
+    assertThat(outcome.note()).contains(answer, advice);
+    assertThat(PhraseParser.parse(outcome.note()).key()).isEqualTo(outcome.phrase().key());
+  }
+
   @Test
   void a_server_without_starttls_gets_nothing() {
     assertThat(send("smtp", start("smtp"), PASSWORD).note())
@@ -128,7 +191,7 @@ class SmtpSenderTest {
 
   @Test
   void a_try_ends_although_the_server_never_finishes_its_answer() throws Exception {
-    Outcome outcome = answeredWith("RCPT", "250-one moment", Duration.ofMillis(300));
+    Outcome outcome = answeredWith("RCPT", "250-one moment", Duration.ofSeconds(2));
 
     assertThat(outcome.ending()).isEqualTo(Status.NOT_NOW);
     assertThat(outcome.note()).endsWith("did not answer in time.");

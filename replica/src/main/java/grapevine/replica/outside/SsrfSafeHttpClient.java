@@ -27,8 +27,8 @@ import okhttp3.Response;
 
 /**
  * Calls a URL that a user has given. The client calls only public addresses over HTTPS, unless an
- * operator has configured an exception. The client never follows redirects and never returns a
- * response body. Thread-safe.
+ * operator has configured an exception. The client never follows redirects, and of a response body
+ * it returns only the first bytes of a GET. Thread-safe.
  */
 public final class SsrfSafeHttpClient implements AutoCloseable {
   private static final Duration CONNECT_MAX = Duration.ofSeconds(5);
@@ -42,13 +42,18 @@ public final class SsrfSafeHttpClient implements AutoCloseable {
   /** A shorter body is read, and dropped, so that its connection can be used again. */
   private static final int BODY_BYTES_MAX = 8 << 10;
 
+  private static final int BODY_START_BYTES = 64;
+
   private final Dns resolver;
   private final OkHttpClient.Builder settings;
   private OkHttpClient http;
 
   public sealed interface Outcome {}
 
-  public record Answered(int status, Headers headers) implements Outcome {}
+  /**
+   * @param bodyStart empty unless the request was a GET. It is only for comparing: never show it
+   */
+  public record Answered(int status, Headers headers, String bodyStart) implements Outcome {}
 
   /**
    * @param reason in words for people. It holds nothing that the receiver has sent
@@ -155,10 +160,19 @@ public final class SsrfSafeHttpClient implements AutoCloseable {
             .build()
             .newCall(request);
     try (Response response = call.execute()) {
+      String bodyStart = request.method().equals("GET") ? bodyStart(response) : "";
       if (!endsSoon(response)) {
         call.cancel();
       }
-      return new Answered(response.code(), response.headers());
+      return new Answered(response.code(), response.headers(), bodyStart);
+    }
+  }
+
+  private static String bodyStart(Response response) {
+    try {
+      return response.peekBody(BODY_START_BYTES).string();
+    } catch (IOException e) {
+      return "";
     }
   }
 

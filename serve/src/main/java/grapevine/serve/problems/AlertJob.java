@@ -12,6 +12,7 @@ import grapevine.replica.outside.SsrfSafeHttpClient;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -100,15 +101,18 @@ public final class AlertJob {
     return found;
   }
 
-  /** Returns the failure, without the address, which is a secret. */
   private Optional<Phrase> ping(String url) {
-    SsrfSafeHttpClient.Outcome outcome =
+    return failureOf(
         replica
             .outside()
-            .get(url, states.newest(state -> WebhookStorageSchema.in(state).exceptions()));
+            .get(url, states.newest(state -> WebhookStorageSchema.in(state).exceptions())));
+  }
+
+  /** The failure does not name the address, which is a secret. */
+  static Optional<Phrase> failureOf(SsrfSafeHttpClient.Outcome outcome) {
     if (outcome instanceof SsrfSafeHttpClient.Answered answer) {
       return answer.status() / 100 == 2
-          ? Optional.empty()
+          ? refusalIn(answer.bodyStart()).map(Phrase::of)
           : Optional.of(
               Phrase.of("It answers with status {{status}}.", Map.of("status", answer.status())));
     }
@@ -117,5 +121,19 @@ public final class AlertJob {
             outcome instanceof SsrfSafeHttpClient.Unanswered none
                 ? none.reason()
                 : ((SsrfSafeHttpClient.Refused) outcome).reason()));
+  }
+
+  /** Healthchecks answers 200 to pings that it drops, and so does a service's own web page. */
+  private static Optional<String> refusalIn(String bodyStart) {
+    String body = bodyStart.toLowerCase(Locale.ROOT).replaceAll("\\s", "");
+    if (body.startsWith("ok(notfound)") || body.startsWith("{\"ok\":false")) {
+      return Optional.of("It knows no check with this address.");
+    }
+    if (body.startsWith("ok(ratelimited)")) {
+      return Optional.of("It gets too many pings at this address, and ignores them.");
+    }
+    return body.startsWith("<!doctypehtml") || body.startsWith("<html")
+        ? Optional.of("The address is that of a web page, not the one for pings.")
+        : Optional.empty();
   }
 }

@@ -5905,6 +5905,7 @@ paths:
       tags: [operation]
       summary: Check whether the front end can serve requests
       x-roles: [anybody]
+      description: It fails if the front end reaches no replica manager, or only ones whose disks are full, so that it would refuse orders.
       security: [{}]
       responses:
         '200':

@@ -39,6 +39,11 @@ final class ClusterView {
     return status(name).matches("ACTIVE|OVERLOADED");
   }
 
+  /** A replica manager whose disk is full has this status too. */
+  boolean isAnyOverloaded() {
+    return names().stream().map(this::status).anyMatch("OVERLOADED"::equals);
+  }
+
   /** Whether it gets no calls although it was heard within the last second. */
   boolean isDrained(String name) {
     return status(name).equals("OFFLINE")

@@ -170,9 +170,11 @@ final class LocalCluster {
     return LocalHttp.isListening(settings.port(name));
   }
 
+  /** With full disks a front end is not ready, but it shows the orders, so it has started. */
   boolean isServing(String frontEnd) {
+    String url = settings.url(frontEnd);
     return processes.isRunning(frontEnd)
-        && LocalHttp.get(settings.url(frontEnd) + "/readyz").isPresent();
+        && (LocalHttp.get(url + "/readyz").isPresent() || ClusterView.at(url).isAnyOverloaded());
   }
 
   Optional<String> listeningReplica(List<String> names) {

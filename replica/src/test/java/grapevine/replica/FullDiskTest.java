@@ -34,8 +34,11 @@ class FullDiskTest {
       Token seen = tokenOf(BEFORE, before);
       assertThat(TestFrontEnd.isFound(link.read(BEFORE, seen))).isTrue();
 
+      assertThat(link.hasHeardOfFullDisk()).isFalse();
+
       fillDiskUnderAnUpdate(cluster, link);
 
+      link.await(link::hasHeardOfFullDisk);
       assertThat(link.place(REFUSED, Token.EMPTY).outcome()).isEqualTo(CallOutcome.DISK_FULL);
       link.awaitStatus(ReplicaStatus.OVERLOADED);
       QueryReply read = link.read(BEFORE, seen);

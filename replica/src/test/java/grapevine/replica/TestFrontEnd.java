@@ -66,6 +66,7 @@ public final class TestFrontEnd implements LinkClient.Listener, AutoCloseable {
   private volatile LinkMessage.Releases releases;
   private volatile boolean isOpen;
   private volatile int levelWhenOpenForCalls;
+  private volatile boolean hasHeardOfFullDisk;
 
   TestFrontEnd(HostPort target) {
     this(target, SHARED);
@@ -191,6 +192,10 @@ public final class TestFrontEnd implements LinkClient.Listener, AutoCloseable {
     return replies;
   }
 
+  boolean hasHeardOfFullDisk() {
+    return hasHeardOfFullDisk;
+  }
+
   LinkMessage.Status status() {
     return status;
   }
@@ -261,6 +266,8 @@ public final class TestFrontEnd implements LinkClient.Listener, AutoCloseable {
         changed.keys().forEach(key -> changes.put(key, changed.value()));
       } else if (message instanceof LinkMessage.Releases told) {
         releases = told;
+      } else if (message instanceof LinkMessage.DiskFull) {
+        hasHeardOfFullDisk = true;
       }
     }
   }

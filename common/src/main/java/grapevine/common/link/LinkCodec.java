@@ -44,7 +44,8 @@ public final class LinkCodec {
   private static final int CANCEL = 10;
   private static final int KITCHENS = 11;
   private static final int BACKLOG = 12;
-  private static final int KINDS = 13;
+  private static final int DISK_FULL = 13;
+  private static final int KINDS = 14;
 
   private static final int FRONT_END_BYTES_MIN = 4;
   private static final int RELEASE_BYTES_MIN = 3;
@@ -185,6 +186,8 @@ public final class LinkCodec {
     } else if (message instanceof LinkMessage.Backlog backlog) {
       writer.sink().putByte(BACKLOG);
       writer.sink().putCount(backlog.millis(), Integer.MAX_VALUE);
+    } else if (message instanceof LinkMessage.DiskFull) {
+      writer.sink().putByte(DISK_FULL);
     } else {
       throw new IllegalStateException("no encoding is defined for the message " + message);
     }
@@ -207,6 +210,7 @@ public final class LinkCodec {
       case RELEASES -> readReleases(reader);
       case KITCHENS -> readKitchens(reader);
       case BACKLOG -> new LinkMessage.Backlog(reader.source().readInt(Integer.MAX_VALUE));
+      case DISK_FULL -> new LinkMessage.DiskFull();
       default -> throw new IllegalStateException("unsupported message type: " + kind);
     };
   }

@@ -106,6 +106,14 @@ public sealed interface LinkMessage {
   }
 
   /**
+   * The sender refuses updates, because its disk is full. It repeats this for as long as that
+   * lasts. Only for front ends that know level {@link #LEVEL}.
+   */
+  record DiskFull() implements LinkMessage {
+    public static final int LEVEL = FeatureLevel.NINTH;
+  }
+
+  /**
    * What a front end reports about itself to its replica managers, which pass it on to the others.
    */
   record FrontEndReport(String name, String url, VectorTimestamp timestamp)

@@ -72,6 +72,7 @@ public final class FrontEndLoop implements ReplicaLinks.Listener, AutoCloseable 
   private final RecentSettings recentSettings = new RecentSettings(this);
   private final ConnectedKitchens kitchens;
   private final OutboxBacklog outboxBacklog = new OutboxBacklog();
+  private final FullDisks fullDisks = new FullDisks();
   private volatile ChangeObserver observer = ChangeObserver.NONE;
   private volatile SideView side = SideView.AT_START;
 
@@ -228,6 +229,11 @@ public final class FrontEndLoop implements ReplicaLinks.Listener, AutoCloseable 
   /** How long a new order would wait for its payment page. Safe on any thread. */
   public long outboxBacklogNanos() {
     return outboxBacklog.nanos(clock.nanos());
+  }
+
+  /** Whether all replica managers in reach have full disks. Safe on any thread. */
+  public boolean areDisksFull(ClusterView view) {
+    return fullDisks.areAll(view, clock.nanos());
   }
 
   /** At most a second old. Safe on any thread. */
@@ -414,6 +420,8 @@ public final class FrontEndLoop implements ReplicaLinks.Listener, AutoCloseable 
       observer.changed(changes);
     } else if (message instanceof LinkMessage.Backlog backlog) {
       outboxBacklog.heard(backlog.millis(), clock.nanos());
+    } else if (message instanceof LinkMessage.DiskFull) {
+      fullDisks.heard(replica, clock.nanos());
     } else if (message instanceof LinkMessage.Releases report) {
       releases.heard(replica, report);
       cluster.level().learn(report.agreed());

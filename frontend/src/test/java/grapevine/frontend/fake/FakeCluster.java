@@ -557,6 +557,10 @@ public final class FakeCluster implements ReplicaLinks {
     return state.count(Set.of(OperationKind.ORDER));
   }
 
+  public void reportFullDisk(String name) {
+    listener.received(name, List.of(new LinkMessage.DiskFull()));
+  }
+
   /** Lets all replica managers send their status, as real ones do regularly. */
   public void reportStatus() {
     replicas.forEach(

@@ -107,6 +107,9 @@ public final class StatusBroadcast {
     if (justSent != null) {
       connections.sendStatus(message);
     }
+    if (space.isShort()) {
+      connections.sendFromLevel(LinkMessage.DiskFull.LEVEL, new LinkMessage.DiskFull());
+    }
     return maySleep() ? PAUSE_ALONE : PAUSE;
   }
 

@@ -81,10 +81,18 @@ record ClusterApi(FrontEndLoop loop, UnaryOperator<String> urlOfReplica) {
   private CompletableFuture<Reply> ready(ApiRequest request) {
     return loop.view()
         .thenApply(
-            view ->
-                view.isReady()
-                    ? Reply.json(200, Map.of("status", "ready"))
-                    : Problem.of(ProblemCode.NO_REPLICA_AVAILABLE).toReply(request));
+            view -> {
+              if (!view.isReady()) {
+                return Problem.of(ProblemCode.NO_REPLICA_AVAILABLE).toReply(request);
+              }
+              // While one disk has room, this front end takes orders, even if its own is full.
+              return loop.areDisksFull(view)
+                  ? Problem.of(
+                          ProblemCode.NO_REPLICA_AVAILABLE,
+                          "Orders are refused, because every disk in reach is full. Free some space.")
+                      .toReply(request)
+                  : Reply.json(200, Map.of("status", "ready"));
+            });
   }
 
   private CompletableFuture<Reply> readyWithMajority(ApiRequest request) {

@@ -10,6 +10,7 @@ import grapevine.frontend.fake.RunningFrontEnd;
 import grapevine.protocol.Dot;
 import grapevine.protocol.MemberId;
 import grapevine.protocol.VectorTimestamp;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -56,6 +57,22 @@ class ClusterApiTest {
 
     assertThat(cluster().path("frontEnds")).hasSize(2);
     assertThat(cluster().at("/frontEnds/1/timestamp/rm1").asLong()).isEqualTo(12);
+  }
+
+  @Test
+  void it_is_ready_only_while_a_disk_in_reach_has_room_for_orders() {
+    frontEnd.cluster().reportFullDisk("rm1");
+    frontEnd.cluster().reportFullDisk("rm2");
+    assertThat(frontEnd.get("/readyz").status()).isEqualTo(200);
+
+    frontEnd.cluster().reportFullDisk("rm3");
+    assertThat(frontEnd.get("/readyz").refusal()).isEqualTo("503 NO_REPLICA_AVAILABLE");
+    assertThat(frontEnd.get("/readyz/majority").json().path("detail").asText()).contains("disk");
+    assertThat(frontEnd.get("/healthz").status()).isEqualTo(200);
+
+    frontEnd.advance(Duration.ofSeconds(4));
+    frontEnd.cluster().reportStatus();
+    assertThat(frontEnd.get("/readyz").status()).isEqualTo(200);
   }
 
   @Test

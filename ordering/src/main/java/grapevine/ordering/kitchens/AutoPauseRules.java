@@ -95,20 +95,10 @@ record AutoPauseRules(CommittedState state, long sinceMillis, long nowMillis) {
   private boolean haveExpired(String restaurantId, long afterMillis)
       throws CommittedState.Outdated {
     int expired = 0;
-    for (OperationRow row :
-        state.newest(
-            RowIndex.AUDIENCE,
-            IndexKeys.ofRestaurant(restaurantId),
-            OperationKind.ORDER,
-            ListCursor.endOf(nowMillis),
-            ORDERS_READ)) {
-      Optional<OrderReader.Found> found =
-          OrderReader.once(state)
-              .find(DerivedIds.orderId(Hash128.of(row.callId())))
-              .filter(AutoPauseRules::tellsOfKitchen);
+    for (OperationRow row : lastOrders(restaurantId, ListCursor.endOf(nowMillis))) {
+      Optional<OrderReader.Found> found = ifAboutKitchen(row);
       if (found.isPresent()) {
-        long expiryMillis = found.get().order().answerFromMillis() + OrderTiming.ANSWER_MILLIS_MAX;
-        if (found.get().exactStatus() != OrderStatus.EXPIRED || expiryMillis <= afterMillis) {
+        if (expiryMillis(found.get()) <= afterMillis) {
           return false;
         }
         if (++expired == EXPIRED_IN_A_ROW) {
@@ -117,6 +107,43 @@ record AutoPauseRules(CommittedState state, long sinceMillis, long nowMillis) {
       }
     }
     return false;
+  }
+
+  /** When the newest of its last orders that went unanswered has expired; 0 if none has. */
+  long lastExpiryMillis(String restaurantId) throws CommittedState.Outdated {
+    return state.cached(
+        "last-expiry/" + restaurantId,
+        () -> {
+          long last = 0;
+          for (OperationRow row : lastOrders(restaurantId, ListCursor.START)) {
+            last = Math.max(last, ifAboutKitchen(row).map(AutoPauseRules::expiryMillis).orElse(0L));
+          }
+          return last;
+        });
+  }
+
+  private List<OperationRow> lastOrders(String restaurantId, ListCursor after)
+      throws CommittedState.Outdated {
+    return state.newest(
+        RowIndex.AUDIENCE,
+        IndexKeys.ofRestaurant(restaurantId),
+        OperationKind.ORDER,
+        after,
+        ORDERS_READ);
+  }
+
+  private Optional<OrderReader.Found> ifAboutKitchen(OperationRow order)
+      throws CommittedState.Outdated {
+    return OrderReader.once(state)
+        .find(DerivedIds.orderId(Hash128.of(order.callId())))
+        .filter(AutoPauseRules::tellsOfKitchen);
+  }
+
+  /** 0 if it has not expired. */
+  private static long expiryMillis(OrderReader.Found found) {
+    return found.exactStatus() == OrderStatus.EXPIRED
+        ? found.order().answerFromMillis() + OrderTiming.ANSWER_MILLIS_MAX
+        : 0;
   }
 
   /** An order that still waits, or that was never paid or was cancelled, says nothing. */

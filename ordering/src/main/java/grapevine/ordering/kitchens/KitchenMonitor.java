@@ -11,6 +11,7 @@ import grapevine.ordering.restaurants.Restaurant;
 import grapevine.ordering.restaurants.RestaurantCaches;
 import grapevine.ordering.restaurants.RestaurantEdit.SetOutagePolicy;
 import grapevine.ordering.restaurants.RestaurantReader;
+import grapevine.ordering.restaurants.RestaurantsWithProfile;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.state.WorkListEntry;
@@ -24,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * One member's watch over the kitchens. It finds the orders that wait for an absent kitchen, and
@@ -40,6 +42,8 @@ public final class KitchenMonitor {
   /** Longer than an order can wait before it expires, even if the member in charge is down. */
   private static final long LATE_MILLIS = 15 * 60_000;
 
+  private static final long LATELY_MILLIS = 7 * 24 * 3_600_000L;
+  private static final int UNDECIDED_MAX = 200;
   private static final int ORDERS_MAX = 5_000;
   private static final RendezvousRanking TURNS = new RendezvousRanking("grapevine/kitchens/1", 1);
 
@@ -107,15 +111,44 @@ public final class KitchenMonitor {
     List<Restaurant> paused = new ArrayList<>();
     for (SetOutagePolicy chosen : rules.policies()) {
       if (rules.lastChange(chosen.restaurantId()).reason() != null) {
-        paused.addAll(
-            state.cached(
-                "paused/" + chosen.restaurantId(), () -> restaurant(chosen.restaurantId(), state)));
+        paused.addAll(restaurant(chosen.restaurantId(), state));
       }
     }
     return paused.stream().filter(restaurant -> restaurant.isOpenAt(nowMillis)).toList();
   }
 
+  /**
+   * The restaurants that have lately lost an order to expiry, and whose owners have never chosen
+   * whether to pause. It looks at no more than {@value #UNDECIDED_MAX} that have not chosen.
+   *
+   * @param isKnown by id: whether it was found before, so that later orders do not hide it
+   */
+  public static List<Restaurant> losingOrders(
+      CommittedState state, long nowMillis, Predicate<String> isKnown)
+      throws CommittedState.Outdated {
+    if (state.level() < FeatureLevel.EIGHTH) {
+      return List.of(); // There is no choice yet.
+    }
+    AutoPauseRules rules = new AutoPauseRules(state, nowMillis, nowMillis);
+    Set<String> undecided =
+        new TreeSet<>(
+            state.cached("restaurant-ids", () -> new RestaurantsWithProfile().ids(state)));
+    rules.policies().forEach(chosen -> undecided.remove(chosen.restaurantId()));
+    List<Restaurant> losing = new ArrayList<>();
+    for (String id : undecided.stream().limit(UNDECIDED_MAX).toList()) {
+      if (isKnown.test(id) || rules.lastExpiryMillis(id) > nowMillis - LATELY_MILLIS) {
+        losing.addAll(restaurant(id, state));
+      }
+    }
+    return losing;
+  }
+
   private static List<Restaurant> restaurant(String id, CommittedState state)
+      throws CommittedState.Outdated {
+    return state.cached("without-menu/" + id, () -> readRestaurant(id, state));
+  }
+
+  private static List<Restaurant> readRestaurant(String id, CommittedState state)
       throws CommittedState.Outdated {
     BuiltInCatalogue catalogue = BuiltInCatalogueSearch.of(false).in(state).catalogue();
     return new RestaurantReader(state, new RestaurantCaches(), catalogue)

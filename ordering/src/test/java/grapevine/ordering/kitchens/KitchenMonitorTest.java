@@ -2,24 +2,31 @@ package grapevine.ordering.kitchens;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import grapevine.common.Hash128;
 import grapevine.common.Json;
 import grapevine.common.kitchen.KitchenPresence;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Operation;
 import grapevine.ordering.orders.OrderTransition;
+import grapevine.ordering.places.Postcode;
 import grapevine.ordering.restaurants.OutagePolicy;
+import grapevine.ordering.restaurants.Restaurant;
 import grapevine.ordering.restaurants.RestaurantEdit;
 import grapevine.ordering.restaurants.RestaurantEdit.SetAutoPause;
+import grapevine.ordering.restaurants.RestaurantProfile;
 import grapevine.ordering.state.CommittedState;
 import grapevine.protocol.Update;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** R31: an absent kitchen's owner is alerted, and its shop pauses until the kitchen is back. */
 @NullMarked
 class KitchenMonitorTest {
-  private static final String SHOP = "chippy";
+  private static final String SHOP = DerivedIds.restaurantId(new Hash128(1, 2));
   private static final long START_MILLIS = 1_800_000_000_000L;
 
   private final InMemoryShop shop = new InMemoryShop(SHOP, this::nowMillis);
@@ -109,6 +116,63 @@ class KitchenMonitorTest {
     expire(shop.place("third"));
     runUntil(3_000);
     assertThat(happened).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void a_shop_that_loses_an_order_is_named_until_its_owner_chooses_either_way(boolean isPausing)
+      throws Exception {
+    openRestaurant();
+    shop.move(shop.place("answered"), OrderTransition.RESTAURANT_REJECTS);
+    String waiting = shop.place("unseen");
+    assertThat(losingOrders(false)).isEmpty();
+
+    expire(waiting);
+    shop.move(shop.place("answered later"), OrderTransition.RESTAURANT_REJECTS);
+    assertThat(losingOrders(false)).containsExactly("The Chippy");
+
+    pauseWithoutKitchen(isPausing);
+    assertThat(losingOrders(true)).isEmpty();
+  }
+
+  @Test
+  void an_order_that_expired_over_a_week_ago_counts_only_if_it_was_noticed() throws Exception {
+    openRestaurant();
+    expire(shop.place("unseen"));
+    second += 8 * 24 * 3_600;
+
+    assertThat(losingOrders(false)).isEmpty();
+    assertThat(losingOrders(true)).containsExactly("The Chippy");
+  }
+
+  private List<String> losingOrders(boolean isKnown) throws CommittedState.Outdated {
+    return KitchenMonitor.losingOrders(shop.committed(), nowMillis(), id -> isKnown).stream()
+        .map(Restaurant::name)
+        .toList();
+  }
+
+  private void openRestaurant() {
+    shop.make(
+        new RestaurantEdit.SetProfile(
+            SHOP,
+            new RestaurantProfile(
+                "The Chippy",
+                List.of("pies"),
+                null,
+                "1 High Street",
+                "0191 1",
+                new Postcode("DH1 3LE"),
+                54.5,
+                -1.5,
+                true,
+                false,
+                3000,
+                List.of(),
+                20,
+                List.of(),
+                null,
+                null),
+            nowMillis()));
   }
 
   private void runUntil(int end) throws CommittedState.Outdated {

@@ -66,6 +66,7 @@ public record Problem(
     RESTART_OVERDUE,
     CLOCK_WRONG,
     RESTAURANT_PAUSED,
+    ORDERS_UNSEEN,
     NOBODY_TO_ALERT,
     PING_FAILED;
 

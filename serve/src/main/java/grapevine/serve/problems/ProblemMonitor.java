@@ -269,7 +269,7 @@ public final class ProblemMonitor {
               isOneMachine,
               nowMillis));
     }
-    found.addAll(states.newest(state -> ShopProblems.in(state, nowMillis)));
+    found.addAll(states.newest(state -> ShopProblems.in(state, nowMillis, starts.keySet())));
     if (replica.level().agreed() >= replica.level().wanted()
         && peers.stream().allMatch(peer -> peer.report.release().equals(ProcessRelease.HERE))) {
       sameReleaseNanos = clock.nanos();

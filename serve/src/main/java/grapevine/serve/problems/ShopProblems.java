@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** The problems that the replicated state shows. */
 final class ShopProblems {
@@ -23,7 +24,11 @@ final class ShopProblems {
 
   private ShopProblems() {}
 
-  static List<Problem> in(CommittedState state, long nowMillis) throws CommittedState.Outdated {
+  /**
+   * @param listed the keys of the problems that are in the list so far
+   */
+  static List<Problem> in(CommittedState state, long nowMillis, Set<String> listed)
+      throws CommittedState.Outdated {
     List<Problem> found = new ArrayList<>();
     WorkListRange overdue =
         new WorkListRange(
@@ -44,7 +49,25 @@ final class ShopProblems {
         .limit(RESTAURANTS_MAX)
         .map(paused -> ofPause(paused).seriousOnlyIf(isOwn))
         .forEach(found::add);
+    KitchenMonitor.losingOrders(
+            state, nowMillis, id -> listed.contains(Problem.Code.ORDERS_UNSEEN + "/" + id))
+        .stream()
+        .limit(RESTAURANTS_MAX)
+        .map(ShopProblems::ofUnseenOrders)
+        .forEach(found::add);
     return found;
+  }
+
+  /** It is only a warning, because the owner was alerted while each of these orders waited. */
+  private static Problem ofUnseenOrders(Restaurant restaurant) {
+    return Problem.Code.ORDERS_UNSEEN
+        .serious(
+            Phrase.of(
+                "Orders for {{restaurant}} have expired unanswered, and it does not pause when nobody is there to see them.",
+                Map.of("restaurant", TextCleaner.plain(restaurant.name()))),
+            "Choose whether it should pause, and save your choice: on the kitchen's page, under Settings, Hours.")
+        .asWarning()
+        .about(restaurant.id());
   }
 
   private static Problem ofPause(Restaurant restaurant) {

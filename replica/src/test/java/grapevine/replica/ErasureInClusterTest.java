@@ -233,7 +233,7 @@ class ErasureInClusterTest {
       assertThat(traces("rm1/snapshots")).isNotEmpty();
 
       cluster.stop("rm1");
-      cluster.withDiskReserve(0).inRealTime().restart("rm1");
+      cluster.withDiskReserve(0).withoutStepping().restart("rm1");
       awaitStage(cluster, Erasure.Stage.COMPLETE);
       assertThat(traces("")).isEmpty();
     }

@@ -278,7 +278,7 @@ class MembersTest {
       assertThat(
               cluster.postWithMajority("rm1", "/admin/retire", "{\"name\":\"rm3\"}").statusCode())
           .isEqualTo(200);
-      cluster.inRealTime().restart("rm3");
+      cluster.withoutStepping().restart("rm3");
       assertThat(cluster.awaitFailure("rm3").exitCode()).isEqualTo(ExitCode.RETIRED);
       cluster.stop("rm3");
       cluster.restart("rm3");

@@ -146,14 +146,12 @@ public final class TestCluster implements AutoCloseable {
 
   /** This job runs only when the test steps the time, which is also the time of day of all. */
   public TestCluster stepping(String job, VirtualTime time) {
-    schedulers = name -> new SteppedJob(job, time, name);
-    return this;
+    return withSchedulers(name -> new SteppedJob(job, time, name));
   }
 
-  /** Those that start from now on run all jobs in real time. */
-  TestCluster inRealTime() {
-    schedulers = TestClock::scheduler;
-    return this;
+  /** Those that start from now on run all jobs by themselves again, on a {@link TestClock}. */
+  TestCluster withoutStepping() {
+    return withSchedulers(TestClock::scheduler);
   }
 
   /** Gives each one that starts from now on its threads and its clock. */

@@ -386,9 +386,8 @@ public final class RunningCluster implements AutoCloseable, BeforeAllCallback, A
   }
 
   /** Sets the time of day at all processes, from where it runs on. */
-  public RunningCluster setTimeOfDay(Instant now) {
+  public void setTimeOfDay(Instant now) {
     skipTimeOfDay(Duration.between(frontEndsClock.instant(), now));
-    return this;
   }
 
   /** Puts the time of day forward at all processes. Timeouts are not affected. */

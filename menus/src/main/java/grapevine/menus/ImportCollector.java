@@ -9,7 +9,6 @@ import grapevine.menus.SkippedRow.Reason;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -140,12 +139,7 @@ final class ImportCollector {
    * @param values one for each placeholder, in the key's order; a file may have left it null
    */
   String text(String key, Object... values) {
-    Map<String, String> named = new HashMap<>();
-    List<String> names = Translator.placeholdersOf(key);
-    for (int i = 0; i < names.size(); i++) {
-      named.put(names.get(i), String.valueOf(values[i]));
-    }
-    return ownerTranslator.text(key, named);
+    return ownerTranslator.textInOrder(key, values);
   }
 
   /** As in "Diet: paleo". French has a space before the colon. */

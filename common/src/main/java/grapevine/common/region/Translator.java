@@ -15,6 +15,7 @@ import java.time.DayOfWeek;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.util.Date;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -41,9 +42,16 @@ public record Translator(Region region, Language language) {
     return new Translator(region, Language.find(tag).orElseGet(Language::english));
   }
 
-  /** The names of a key's placeholders, in their order. */
-  public static List<String> placeholdersOf(String key) {
-    return Placeholders.names(key);
+  /**
+   * @param values one for each placeholder, in the key's order
+   */
+  public String textInOrder(String key, Object... values) {
+    Map<String, String> named = new HashMap<>();
+    List<String> names = Placeholders.names(key);
+    for (int i = 0; i < names.size(); i++) {
+      named.put(names.get(i), String.valueOf(values[i]));
+    }
+    return text(key, named);
   }
 
   public String text(String key) {

@@ -90,7 +90,7 @@ final class BasketOptions {
   }
 
   private String wantedAt(RegionFormats formats) {
-    return RequestedTimeParser.parse(wantedAt, formats.now().instant(), formats.region().zone())
+    return RequestedTimeParser.parse(wantedAt, formats)
         .orElseThrow(
             () -> new UsageException("--at must be a time like " + RequestedTimeParser.EXAMPLES));
   }

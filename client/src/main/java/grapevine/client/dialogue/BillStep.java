@@ -59,8 +59,7 @@ record BillStep(DialogueContext conversation) {
     String value = space < 0 ? "" : text.substring(space + 1).strip();
     switch (space < 0 ? text : text.substring(0, space).toLowerCase(Locale.ROOT)) {
       case "at" -> {
-        Optional<String> time =
-            RequestedTimeParser.parse(value, formats.now().instant(), formats.region().zone());
+        Optional<String> time = RequestedTimeParser.parse(value, formats);
         if (time.isPresent() || value.equals("now")) {
           draft.wantedAt = time.orElse(null);
         } else {

@@ -27,7 +27,9 @@ public final class RequestedTimeParser {
   private RequestedTimeParser() {}
 
   /** The time in RFC 3339, as the API wants it. Empty if the text is no time. */
-  public static Optional<String> parse(String typed, Instant now, ZoneId zone) {
+  public static Optional<String> parse(String typed, RegionFormats formats) {
+    Instant now = formats.now().instant();
+    ZoneId zone = formats.region().zone();
     String text = typed.strip().toLowerCase(Locale.ROOT);
     try {
       if (text.endsWith("z")) {
@@ -37,7 +39,7 @@ public final class RequestedTimeParser {
       LocalTime time = LocalTime.parse(text.substring(space + 1), CLOCK);
       LocalDate today = now.atZone(zone).toLocalDate();
       LocalDate day =
-          space < 0 ? dayOf(time, now, zone) : day(text.substring(0, space).strip(), today);
+          space < 0 ? dayOf(time, today, now, zone) : day(text.substring(0, space).strip(), today);
       ZonedDateTime wanted = day.atTime(time).atZone(zone);
       // When the clocks go back, a time that has passed can come again.
       boolean hasPassed = wanted.toInstant().isBefore(now);
@@ -51,8 +53,7 @@ public final class RequestedTimeParser {
   /**
    * A time without a day is today, unless it is in the coming night: after midnight, before 04:00.
    */
-  private static LocalDate dayOf(LocalTime time, Instant now, ZoneId zone) {
-    LocalDate today = LocalDate.ofInstant(now, zone);
+  private static LocalDate dayOf(LocalTime time, LocalDate today, Instant now, ZoneId zone) {
     long tomorrowMillis = today.plusDays(1).atTime(time).atZone(zone).toInstant().toEpochMilli();
     boolean isTonight = tomorrowMillis < BusinessDay.at(now.toEpochMilli(), zone).endMillis();
     return isTonight ? today.plusDays(1) : today;

@@ -83,9 +83,7 @@ class GeneratedArgumentsTest {
             ROUNDS,
             random -> pick(random, "18:30", "tomorrow 18:30", "fri 9:05", "2026-12-24 18:30"))
         .drive(
-            text ->
-                RequestedTimeParser.parse(text, NOW, Region.byDefault().zone())
-                    .orElseThrow(Fuzz.Refused::new),
+            text -> RequestedTimeParser.parse(text, FORMATS).orElseThrow(Fuzz.Refused::new),
             Fuzz.Refused.class,
             (text, time) -> assertThat(Instant.parse(time)).hasToString(time));
     Duration day = Duration.ofDays(1);

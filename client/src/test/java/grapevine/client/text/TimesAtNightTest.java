@@ -38,7 +38,7 @@ class TimesAtNightTest {
       Instant now, String typed, String meant, String shown) {
     RegionFormats formats = new RegionFormats(Region.byDefault(), false, InstantSource.fixed(now));
 
-    assertThat(RequestedTimeParser.parse(typed, now, formats.region().zone())).contains(meant);
+    assertThat(RequestedTimeParser.parse(typed, formats)).contains(meant);
     assertThat(formats.time(meant)).isEqualTo(shown);
   }
 
@@ -51,6 +51,8 @@ class TimesAtNightTest {
     "2027-01-16T00:20:00Z, 00:15,       2027-01-16T00:15:00Z"
   })
   void a_time_that_was_missed_does_not_move_to_tomorrow(Instant now, String typed, String meant) {
-    assertThat(RequestedTimeParser.parse(typed, now, Region.byDefault().zone())).contains(meant);
+    RegionFormats formats = new RegionFormats(Region.byDefault(), false, InstantSource.fixed(now));
+
+    assertThat(RequestedTimeParser.parse(typed, formats)).contains(meant);
   }
 }

@@ -6,7 +6,9 @@ import grapevine.replica.process.ExitCode;
 import grapevine.serve.host.ShopDirectory;
 import grapevine.serve.problems.Problem;
 import java.io.IOException;
+import java.time.DateTimeException;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -35,10 +37,19 @@ final class DoctorCommand extends ShopCommand {
     if (isJson) {
       System.out.println(upgrade.addedTo(report));
     } else {
-      System.out.print(report.text());
+      System.out.print(report.text(zone(api), dataOption()));
       upgrade.sentences(dataOption()).forEach(System.out::println);
     }
     return report.problems().stream().anyMatch(Problem::isSerious) ? ExitCode.FAILED.number() : 0;
+  }
+
+  /** The machine's own zone if the shop does not answer. */
+  private static ZoneId zone(LocalApi api) {
+    try {
+      return ZoneId.of(api.shopSettings().at("/region/timeZone").asText());
+    } catch (IOException | DateTimeException e) {
+      return ZoneId.systemDefault();
+    }
   }
 
   private DoctorReport report(LocalApi api) throws IOException {

@@ -1,6 +1,7 @@
 package grapevine.serve;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import grapevine.common.machine.MachineSettings;
 import grapevine.protocol.Member;
 import grapevine.replica.member.MemberListResponse;
@@ -42,6 +43,16 @@ record MachineStatus(
             .toList(),
         https.map(SiteHttps::states).orElse(List.of()),
         https.flatMap(SiteHttps::terms).map(URI::toString).orElse(null));
+  }
+
+  /** What scripts get in its place while the machine does not answer. */
+  record Unanswered(@JsonUnwrapped MachineStatus status, String error) {}
+
+  static Unanswered unanswered(MachineSettings settings, String error) {
+    return new Unanswered(
+        new MachineStatus(
+            settings.label(), settings.publicUrl(), false, List.of(), List.of(), null),
+        error);
   }
 
   /** The shop can open without those of its other names. */

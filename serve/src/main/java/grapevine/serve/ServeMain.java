@@ -1,11 +1,13 @@
 package grapevine.serve;
 
 import grapevine.common.HeapBudget;
+import grapevine.common.Json;
 import grapevine.common.machine.JoinCode;
 import grapevine.common.machine.MachineSettings;
 import grapevine.replica.process.ExitCode;
 import grapevine.replica.process.ReplicaFailure;
 import grapevine.serve.StandingOptions.Obstacle;
+import grapevine.serve.host.NewDirectory;
 import grapevine.serve.host.ServeFailure;
 import grapevine.serve.host.ShopDirectory;
 import grapevine.serve.host.StoredOptions;
@@ -124,6 +126,7 @@ public final class ServeMain extends ShopCommand {
   }
 
   @Override
+  @SuppressWarnings("try") // the new directory is only closed
   int run() throws IOException, InterruptedException {
     ShopDirectory directory = directory();
     if (upgrades.isAnyGiven()) {
@@ -153,7 +156,9 @@ public final class ServeMain extends ShopCommand {
     int exitCode = 0;
     if (obstacle().isEmpty()) {
       boolean isService = isInstall || (data == null && SystemdService.isExpected());
-      exitCode = isService ? install(preparation) : runHere(preparation);
+      try (NewDirectory unused = new NewDirectory(directory)) {
+        exitCode = isService ? install(preparation) : runHere(preparation);
+      }
     }
     // The machine may have found out just now.
     Optional<Obstacle> obstacle = obstacle();
@@ -211,11 +216,15 @@ public final class ServeMain extends ShopCommand {
               : report(directory, settings).text(status));
       return status.isHealthy() ? 0 : ExitCode.FAILED.number();
     } catch (IOException e) {
-      return fail(
+      String error =
           directory.isInUse()
               ? "The shop is starting, and does not answer yet (%s). Try again in a moment. If this lasts, its log says why."
                   .formatted(e.getMessage())
-              : "The shop does not answer (" + e.getMessage() + "). " + howToStart());
+              : "The shop does not answer (" + e.getMessage() + "). " + howToStart();
+      if (isJson) {
+        spec.commandLine().getOut().println(Json.text(MachineStatus.unanswered(settings, error)));
+      }
+      return fail(error);
     }
   }
 

@@ -3,6 +3,8 @@ package grapevine.serve;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import grapevine.common.Json;
 import grapevine.common.machine.MachineSettings;
 import grapevine.common.port.HeldPort;
 import grapevine.serve.host.ShopDirectory;
@@ -51,6 +53,21 @@ class StatusDuringStartTest {
   @Test
   void a_shop_without_a_process_has_to_be_started() {
     assertThat(failureOfStatus()).contains("The shop does not answer", "Start it");
+  }
+
+  @Test
+  void a_script_gets_json_about_a_stopped_shop_too() {
+    StringWriter output = new StringWriter();
+    int exitCode =
+        ServeMain.serve()
+            .setOut(new PrintWriter(output, true))
+            .execute("--status", "--json", "--data", directory.toString());
+
+    JsonNode status = Json.read(output.toString(), JsonNode.class);
+    assertThat(status.path("machine").asText()).isEqualTo("m1");
+    assertThat(status.path("active").asBoolean(true)).isFalse();
+    assertThat(status.path("error").asText()).contains("does not answer", "Start it");
+    assertThat(exitCode).isEqualTo(1);
   }
 
   @Test

@@ -39,6 +39,10 @@ public record ShopDirectory(Path path) {
     return path.resolve(MachineSettings.FILE);
   }
 
+  Path lockFile() {
+    return path.resolve(LOCK);
+  }
+
   public Path keyFile() {
     return path.resolve(MachineSettings.KEY_FILE);
   }
@@ -102,7 +106,7 @@ public record ShopDirectory(Path path) {
    */
   public Optional<FileChannel> lock() throws IOException {
     Files.createDirectories(path);
-    return tryLock(path.resolve(LOCK));
+    return tryLock(lockFile());
   }
 
   /** Whether a process holds the lock on this file. */
@@ -118,7 +122,7 @@ public record ShopDirectory(Path path) {
   }
 
   public boolean isInUse() throws IOException {
-    return isLocked(path.resolve(LOCK));
+    return isLocked(lockFile());
   }
 
   private static Optional<FileChannel> tryLock(Path file) throws IOException {

@@ -190,7 +190,7 @@ final class LauncherOptions {
     String code = typed.strip().toUpperCase(Locale.ROOT);
     if (!typed.equals("none") && !List.of(Locale.getISOCountries()).contains(code)) {
       throw wrong(
-          "%s must be a two-letter code such as IE or NL (the United Kingdom is GB), not '%s'"
+          "%s must be the code of a country, such as IE or NL (the United Kingdom is GB), not '%s'"
               .formatted(option, typed));
     }
     return typed.equals("none") ? typed : code;

@@ -38,7 +38,9 @@ public record Region(String country, String currency, int currencyDigits, String
     String code = country.strip().toUpperCase(Locale.ROOT);
     if (!isCountry(code)) {
       throw new IllegalArgumentException(
-          "Enter a two-letter country code, such as IE or NL. The United Kingdom is GB.");
+          code.matches("[A-Z]{2}")
+              ? "No supported country has this code. Enter one such as IE or NL. The United Kingdom is GB."
+              : "Enter a two-letter country code, such as IE or NL. The United Kingdom is GB.");
     }
     List<String> zones = timeZonesOf(code);
     String zone =

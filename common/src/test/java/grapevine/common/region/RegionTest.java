@@ -11,6 +11,13 @@ class RegionTest {
   private static final long SUMMER_EVENING = Instant.parse("2027-07-02T17:05:00Z").toEpochMilli();
 
   @Test
+  void two_letters_that_name_no_country_are_not_asked_to_be_two_letters() {
+    assertThatThrownBy(() -> Region.of("xx", null))
+        .hasMessageContaining("No supported country has this code");
+    assertThatThrownBy(() -> Region.of("Ireland", null)).hasMessageContaining("two-letter");
+  }
+
+  @Test
   void a_country_with_one_time_zone_needs_only_its_code() {
     assertThat(Region.of(" ie", null)).isEqualTo(new Region("IE", "EUR", 2, "Europe/Dublin"));
     assertThat(Region.of("JP", null)).isEqualTo(new Region("JP", "JPY", 0, "Asia/Tokyo"));

@@ -128,7 +128,14 @@ function options(slots, mayBeNow, wanted, none) {
   ].filter(Boolean);
 }
 
-const slotText = ({at, ordersLeft: count}) => count > 0 && count < 3 ? t('{{time}} ({{count}} slots left)', {time: clock(at), count}) : clock(at);
+const slotText = ({at, ordersLeft: count}) => count > 0 && count < 3 ? t('{{time}} ({{count}} slots left)', {time: slotClock(at), count}) : slotClock(at);
+
+/** When the clocks go back, by an hour or by half an hour, some times come twice. */
+function slotClock(at) {
+  const time = clock(at);
+  const recurs = direction => [30, 60].some(minutes => clock(Date.parse(at) + direction * minutes * 60_000) === time);
+  return recurs(1) ? t('{{time}} (summer time)', {time}) : recurs(-1) ? t('{{time}} (winter time)', {time}) : time;
+}
 
 /** The times of a day for which the restaurant takes orders; null if they are not known. */
 export async function slotsOf(restaurantId, date, postcode, leaving) {

@@ -9,6 +9,7 @@ import grapevine.protocol.DiskFullException;
 import grapevine.serve.StandingOptions.Obstacle;
 import grapevine.serve.backup.BackupFailure;
 import grapevine.serve.backup.EmergencyKit;
+import grapevine.serve.backup.KitReader;
 import grapevine.serve.backup.KitRestore;
 import grapevine.serve.backup.RestoreTime;
 import grapevine.serve.backup.RestoredShop;
@@ -110,7 +111,7 @@ final class KitRestoreCommand extends ShopCommand {
       throw wrong(kitFile + " is not a file. Copy the emergency kit there.");
     }
     try {
-      return EmergencyKit.read(kitFile);
+      return KitReader.readAndTry(kitFile);
     } catch (IllegalArgumentException e) {
       throw wrong(kitFile + ": " + e.getMessage());
     }

@@ -147,6 +147,26 @@ class BackupProcessTest {
     assertThat(shop.run(8, "--data new")).contains("has replaced this server");
   }
 
+  @Test
+  void after_a_revocation_only_the_new_kit_restores_and_also_an_earlier_time() throws Exception {
+    shop.chooseFolder();
+    first.awaitOutput("backups have expired");
+    String before = shop.restore(0, "--list").strip();
+    Files.move(folder.resolve("kit.txt"), folder.resolve("old.txt"));
+
+    shop.run(0, "--data shop --revoke-kit --save-kit kit.txt");
+    await()
+        .atMost(Commands.PATIENCE)
+        .until(() -> first.output().split("backups have expired", -1).length > 2);
+    first.kill();
+
+    assertThat(shop.run(1, "restore --kit old.txt --data thief")).contains("This kit was revoked");
+    shop.restore(0, "--data new --at " + before);
+    assertThat(folder.resolve("new/cluster.key"))
+        .hasSameTextualContentAs(folder.resolve("shop/cluster.key"));
+    shop.start("new").awaitOutput("the drill has restored");
+  }
+
   /** Returns an order, with a gap for its note. */
   private String openRestaurant() throws Exception {
     String restaurant =

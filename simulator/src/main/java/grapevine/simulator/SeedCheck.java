@@ -1,6 +1,7 @@
 package grapevine.simulator;
 
 import grapevine.simulator.check.InvariantViolated;
+import grapevine.simulator.upkeep.UpkeepCampaign;
 import grapevine.simulator.world.TraceListener;
 import java.util.function.LongFunction;
 
@@ -27,6 +28,14 @@ public final class SeedCheck implements LongFunction<String> {
     @Override
     public String apply(long seed) {
       return violationOf(() -> KitchenSimulation.run(seed, TraceListener.OFF));
+    }
+  }
+
+  /** The same for the seed's year of backups and certificates. */
+  public static final class Upkeep implements LongFunction<String> {
+    @Override
+    public String apply(long seed) {
+      return violationOf(() -> UpkeepCampaign.runYear(seed, null));
     }
   }
 

@@ -13,6 +13,7 @@ import grapevine.simulator.mutant.MutantRun;
 import grapevine.simulator.mutant.MutantTable;
 import grapevine.simulator.scenario.ScenarioCheck;
 import grapevine.simulator.scenario.Scenarios;
+import grapevine.simulator.upkeep.UpkeepCampaign;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -46,6 +47,7 @@ import picocli.CommandLine.Spec;
       "  grapevine simulate --seeds 1..15000 --payments",
       "  grapevine simulate --seeds 1..5000 --erasures",
       "  grapevine simulate --seeds 1..5000 --kitchens",
+      "  grapevine simulate --seeds 1..10000 --upkeep",
       "  grapevine simulate --seed 4711 --replay",
       "  grapevine simulate --seed 4711 --trace | less",
       "  grapevine simulate --seed 4711 --html run.html",
@@ -102,6 +104,12 @@ public final class SimulatorMain implements Callable<Integer> {
       description =
           "With --seeds or --seed: make other runs, in which a kitchen reaches only some front ends.")
   private boolean hasKitchens;
+
+  @Option(
+      names = "--upkeep",
+      description =
+          "With --seeds or --seed: make other runs, each a year of backups, restores and certificates.")
+  private boolean isUpkeep;
 
   @Option(
       names = "--project",
@@ -199,10 +207,11 @@ public final class SimulatorMain implements Callable<Integer> {
     if (threads < 1) {
       throw usage("--threads must be at least 1");
     }
+    if (isUpkeep) {
+      return runUpkeep();
+    }
     if (what.seeds != null) {
-      return runSeeds(
-          SeedRange.parse(what.seeds)
-              .orElseThrow(() -> usage("--seeds needs a range such as 1..300, not " + what.seeds)));
+      return runSeeds(range());
     }
     if (what.seed != null) {
       return runSeed(what.seed);
@@ -221,6 +230,32 @@ public final class SimulatorMain implements Callable<Integer> {
 
   private ParameterException usage(String message) {
     return new ParameterException(spec.commandLine(), message);
+  }
+
+  private SeedRange range() {
+    return SeedRange.parse(what.seeds)
+        .orElseThrow(() -> usage("--seeds needs a range such as 1..300, not " + what.seeds));
+  }
+
+  private int runUpkeep() {
+    boolean hasOther = isErasing || isOnlyPayments || hasKitchens || isReplayed || page != null;
+    if (hasOther || (what.seeds == null && what.seed == null)) {
+      throw usage("--upkeep needs --seeds or --seed, and goes only with --trace and --json");
+    }
+    SeedRange range = what.seed == null ? range() : new SeedRange(what.seed, what.seed);
+    ProgressLine progress = new ProgressLine(err(), PROGRESS_EVERY);
+    long beganNanos = System.nanoTime();
+    UpkeepCampaign.Result result =
+        UpkeepCampaign.run(
+            range.first(),
+            range.last(),
+            threads,
+            isTraced && what.seed != null ? out()::println : null,
+            years ->
+                progress.show(
+                    Duration.ofNanos(System.nanoTime() - beganNanos), () -> years + " years"));
+    (isJson ? List.of(Json.text(result)) : result.lines()).forEach(out()::println);
+    return result.violations().isEmpty() ? WELL : WRONG;
   }
 
   private int runSeeds(SeedRange range) throws InterruptedException {
@@ -306,6 +341,9 @@ public final class SimulatorMain implements Callable<Integer> {
     try {
       MutantRun run = new MutantRun(new MutantCompiler(project), MutantRun.SEEDS_MAX);
       Mutant mutant = Mutant.named(name);
+      if (page != null && mutant.isOfUpkeep()) {
+        throw usage("--html cannot draw a year of backups and certificates");
+      }
       MutantResult result = run.run(mutant);
       MutantTable.lines(List.of(result)).forEach(out()::println);
       if (page != null && result.caught().isPresent()) {

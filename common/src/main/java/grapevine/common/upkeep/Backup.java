@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Backup(String id, ZonedDateTime time, @Nullable Label label, boolean isMarked) {
   public static final Comparator<Backup> LATEST_DATE_FIRST =
-      Comparator.comparing(Backup::time, ZonedDateTime::compareTo).reversed();
+      Comparator.comparing((Backup backup) -> backup.time.toInstant()).reversed();
 
   /** Backups without a label come last, and by their dates. */
   public static final Comparator<Backup> NEWEST_DATA_FIRST =

@@ -43,9 +43,10 @@ public record Lineage(long number, List<String> members, long updates, boolean i
     return own;
   }
 
-  /** For a backup of this data that has no label. */
-  public Backup.Label labelIn(List<Backup> all) {
-    return new Backup.Label(recordedIn(all), updates, 0);
+  /** For a backup of this data that has no label. A generation that began later is not its own. */
+  public Backup.Label labelOf(Backup backup, List<Backup> all) {
+    List<Backup> earlier = all.stream().filter(it -> it.time().isBefore(backup.time())).toList();
+    return new Backup.Label(recordedIn(earlier), updates, 0);
   }
 
   /** After the operator has said that this shop is the real one. */

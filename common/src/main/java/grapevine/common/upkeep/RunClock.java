@@ -24,13 +24,19 @@ public final class RunClock {
     seenSeconds = newestSeconds;
   }
 
-  /** The reading for a new backup. */
+  /** The reading for a new backup. It is higher than any other, so that all machines notice it. */
   public long read(long nowNanos) {
-    givenSeconds = baseSeconds + TimeUnit.NANOSECONDS.toSeconds(nowNanos - baseNanos);
+    long countedSeconds = baseSeconds + TimeUnit.NANOSECONDS.toSeconds(nowNanos - baseNanos);
+    givenSeconds = Math.max(countedSeconds, seenSeconds + 1);
     return givenSeconds;
   }
 
-  public static long newestIn(List<Backup> all) {
+  /** The reading for the backup that records a restore. */
+  public static long after(List<Backup> all) {
+    return newestIn(all) + 1;
+  }
+
+  static long newestIn(List<Backup> all) {
     long newestSeconds = 0;
     for (Backup backup : all) {
       newestSeconds = Math.max(newestSeconds, backup.runSeconds());

@@ -122,7 +122,7 @@ public final class KitRestore implements AutoCloseable {
   /** Makes the restored data the first backup of its generation, which stops the old server. */
   public void record(RestoredShop shop) throws BackupFailure, IOException, InterruptedException {
     MachineSettings old = MachineSettings.read(fetched.root()).orElseThrow();
-    Backup.Label label = new Backup.Label(shop.generation(), 0, RunClock.newestIn(backups));
+    Backup.Label label = new Backup.Label(shop.generation(), 0, RunClock.after(backups));
     var unused =
         new BackupRepository(fetched.root(), kit)
             .send(
@@ -154,7 +154,7 @@ public final class KitRestore implements AutoCloseable {
     for (Backup backup : RestorePlan.toInspect(backups, now)) {
       try {
         Lineage shop = FetchedBackup.lineage(repository, backup.id(), fetched);
-        all.set(all.indexOf(backup), backup.with(shop.labelIn(backups)));
+        all.set(all.indexOf(backup), backup.with(shop.labelOf(backup, backups)));
       } catch (BackupFailure e) {
         if (e.forPlan() == RestorePlan.Failure.OTHER) {
           throw e;

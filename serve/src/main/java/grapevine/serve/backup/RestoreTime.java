@@ -24,7 +24,7 @@ public record RestoreTime(@Nullable LocalDate day, LocalTime time, @Nullable Zon
   private static final Pattern TYPED =
       Pattern.compile(
           "(?:(\\d{4})-(\\d\\d?)-(\\d\\d?))?[ T,]*"
-              + "(?:(?<!\\d)(\\d\\d?)[:.](\\d\\d)(?:[:.](\\d\\d)(?:\\.\\d+)?)? ?(Z|UTC|[+-]\\d\\d(?::?\\d\\d)?)?)?");
+              + "(?:(?<!\\d)(\\d\\d?)[:.](\\d\\d)(?::(\\d\\d)(?:\\.\\d+)?)? ?(Z|UTC|[+-]\\d\\d(?::?\\d\\d)?)?)?");
 
   /**
    * A day alone means its end.

@@ -63,6 +63,11 @@ public record Mutant(String name, String rule, Optional<String> scenario, List<E
     return rule.matches("I3[458]");
   }
 
+  /** Whether only the years of backups and certificates can catch it. They have no diagram. */
+  public boolean isOfUpkeep() {
+    return rule.startsWith("U");
+  }
+
   /** The names of all mutants, sorted. */
   public static List<String> names() {
     return MutantIndex.bundled().names();

@@ -31,6 +31,7 @@ public final class MutantRun {
   private static final String ERASURES = "$Erasures";
   private static final String KITCHENS = "$Kitchens";
   private static final String PAYMENTS = "$Payments";
+  private static final String UPKEEP = "$Upkeep";
 
   private final MutantCompiler compiler;
   private final MutantIndex index;
@@ -61,7 +62,7 @@ public final class MutantRun {
   /** Does not run the seeds with the original sources, because the caller does that elsewhere. */
   MutantRun trustingOriginalSeeds() {
     for (long seed = 1; seed <= seedsMax; seed++) {
-      for (String runs : List.of("", ERASURES, KITCHENS, PAYMENTS)) {
+      for (String runs : List.of("", ERASURES, KITCHENS, PAYMENTS, UPKEEP)) {
         originals.put(seedCheck + runs + " " + seed, Optional.empty());
       }
     }
@@ -151,6 +152,9 @@ public final class MutantRun {
   }
 
   private static String forRunsOf(Mutant mutant, String className) {
+    if (mutant.isOfUpkeep()) {
+      return className + UPKEEP;
+    }
     return className + (mutant.isOfErasures() ? ERASURES : mutant.isOfKitchens() ? KITCHENS : "");
   }
 

@@ -37,7 +37,7 @@ class MutantTest {
   void every_mutant_fits_today_s_sources_and_the_table() {
     MutantCompiler compiler = new MutantCompiler(ROOT);
     for (Mutant mutant : Mutant.names().stream().map(Mutant::named).toList()) {
-      assertThat(mutant.rule()).matches("R\\d+[ab]?|I\\d+");
+      assertThat(mutant.rule()).matches("R\\d+[ab]?|[IU]\\d+");
       assertThat(compiler.edited(mutant)).as(mutant.name()).isNotEmpty();
       assertThat(MutantTable.lines(List.of(caughtByScenario(mutant))).get(1))
           .hasSizeLessThanOrEqualTo(MutantTable.WIDTH_MAX);

@@ -1,0 +1,119 @@
+package grapevine.simulator.upkeep;
+
+import grapevine.common.upkeep.Backup;
+import grapevine.common.upkeep.BackupSchedule;
+import grapevine.common.upkeep.BackupState;
+import grapevine.common.upkeep.Generation;
+import grapevine.common.upkeep.Lineage;
+import grapevine.common.upkeep.Now;
+import grapevine.common.upkeep.OutsideLease;
+import grapevine.common.upkeep.RunClock;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
+
+/** One machine: the real decisions, its disk, and the faults that it has. Times are real ones. */
+final class SimulatedServer {
+  private static final String DESTINATION = "model";
+
+  final SimulatedShop shop;
+  final int number;
+
+  // On its disk.
+  ShopContent content;
+  BackupState savedState;
+  long claimedGeneration;
+  Optional<Generation> successor = Optional.empty();
+
+  // In its memory.
+  BackupSchedule schedule;
+  OutsideLease lease;
+  RunClock runClock;
+
+  // Each fault lasts until this time.
+  long offUntil;
+  long suspendedUntil;
+  long cutOffUntil;
+  long noStorageUntil;
+  long wrongClockUntil;
+  long clockErrorSeconds;
+
+  // For the checker.
+  long awakeSinceSeconds;
+  long lastStepSeconds;
+  long lastCustomerSeconds;
+
+  private long startedSeconds;
+
+  SimulatedServer(SimulatedShop shop, int number, ShopContent content, long seconds) {
+    this.shop = shop;
+    this.number = number;
+    this.content = content;
+    savedState = BackupState.first(number, DESTINATION, 0);
+    start(seconds);
+  }
+
+  void start(long seconds) {
+    offUntil = 0;
+    startedSeconds = seconds;
+    awakeSinceSeconds = seconds;
+    lastCustomerSeconds = 0;
+    schedule = new BackupSchedule(savedState);
+    schedule.choose(DESTINATION, 0);
+    lease = new OutsideLease(now(seconds));
+    runClock = new RunClock();
+  }
+
+  Now now(long seconds) {
+    long shown = seconds + (seconds < wrongClockUntil ? clockErrorSeconds : 0);
+    return new Now(
+        TimeUnit.SECONDS.toMillis(shown), TimeUnit.SECONDS.toNanos(seconds - startedSeconds));
+  }
+
+  boolean isRunning(long seconds) {
+    return offUntil == 0 && seconds >= suspendedUntil && successor.isEmpty();
+  }
+
+  boolean isConnected(long seconds) {
+    return isRunning(seconds) && seconds >= cutOffUntil;
+  }
+
+  boolean hasStorage(long seconds) {
+    return seconds >= noStorageUntil;
+  }
+
+  /** Whether it has crashed or started, or one of its faults has ended, in this time. */
+  boolean hasChangedSince(long fromSeconds, long toSeconds) {
+    return LongStream.of(
+            startedSeconds, offUntil, suspendedUntil, cutOffUntil, noStorageUntil, wrongClockUntil)
+        .anyMatch(time -> time > fromSeconds && time <= toSeconds + 1);
+  }
+
+  Lineage lineage() {
+    return shop.lineage(content).claiming(claimedGeneration);
+  }
+
+  /** As {@code GenerationWatch.check}. Returns whether the machine may go on to write. */
+  boolean check(List<Backup> all, long seconds) {
+    Now now = now(seconds);
+    if (!hasStorage(seconds)) {
+      lease.failed(now);
+      return false;
+    }
+    successor = lineage().successorIn(all);
+    lease.confirmed(now, now);
+    runClock.see(all, now.nanos());
+    return successor.isEmpty();
+  }
+
+  Backup.Label label(List<Backup> all, long seconds) {
+    return new Backup.Label(
+        lineage().generationIn(all), content.updates(), runClock.read(now(seconds).nanos()));
+  }
+
+  @Override
+  public String toString() {
+    return shop.founder + " m" + number;
+  }
+}

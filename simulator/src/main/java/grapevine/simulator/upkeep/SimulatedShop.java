@@ -1,0 +1,72 @@
+package grapevine.simulator.upkeep;
+
+import grapevine.common.upkeep.BackupState;
+import grapevine.common.upkeep.Lineage;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The machines that one founding or restore has led to. */
+final class SimulatedShop {
+  static final long NEVER = Long.MAX_VALUE;
+
+  final String founder;
+  final long restores;
+  final List<SimulatedServer> servers = new ArrayList<>();
+
+  /** The contents of its backups that no other of its backups covers. */
+  final List<ShopContent> saved = new ArrayList<>();
+
+  /** Has the erasures that the shop has called complete. */
+  ShopContent completed = ShopContent.EMPTY;
+
+  /** Whether it runs release 0.4.0, which writes no labels and never looks for a successor. */
+  boolean isOnOldRelease;
+
+  /** Whether it has taken over, or has had its disk put back. Its data does not show that. */
+  boolean hasRaisedGeneration;
+
+  long replacedSeconds = NEVER;
+  long erasureTurn;
+
+  SimulatedShop(String founder, long restores) {
+    this.founder = founder;
+    this.restores = restores;
+  }
+
+  Lineage lineage(ShopContent content) {
+    return new Lineage(restores, List.of(founder), content.updates(), servers.size() == 1);
+  }
+
+  SimulatedServer addServer(ShopContent content, long seconds) {
+    SimulatedServer server = new SimulatedServer(this, servers.size() + 1, content, seconds);
+    servers.add(server);
+    return server;
+  }
+
+  /** Machines that hear each other share their updates, and report on their backups. */
+  void gossip(long seconds) {
+    for (SimulatedServer server : servers) {
+      List<BackupState> heard = new ArrayList<>(2);
+      for (SimulatedServer other : servers) {
+        if (other != server && server.isConnected(seconds) && other.isConnected(seconds)) {
+          server.content = server.content.merge(other.content);
+          heard.add(other.schedule.state());
+        }
+      }
+      server.schedule.heard(heard);
+    }
+  }
+
+  boolean isWhole(long seconds) {
+    return servers.stream().allMatch(server -> server.isConnected(seconds));
+  }
+
+  /** R30: an erasure is complete when every machine has confirmed it. */
+  void confirmErasures(long seconds) {
+    ShopContent content = servers.get(0).content;
+    if (!completed.hasErasuresOf(content) && isWhole(seconds) && !isOnOldRelease) {
+      long confirmed = servers.stream().filter(it -> it.schedule.hasSaved(erasureTurn)).count();
+      completed = confirmed == servers.size() ? content : completed;
+    }
+  }
+}

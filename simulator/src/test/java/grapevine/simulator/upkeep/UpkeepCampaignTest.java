@@ -1,0 +1,33 @@
+package grapevine.simulator.upkeep;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@NullMarked
+class UpkeepCampaignTest {
+  @Test
+  void a_seed_always_gives_the_same_year() {
+    List<String> first = new ArrayList<>();
+    List<String> second = new ArrayList<>();
+
+    UpkeepCampaign.runYear(1, first::add);
+    UpkeepCampaign.runYear(1, second::add);
+
+    assertThat(first).anyMatch(line -> line.contains("restore")).isEqualTo(second);
+  }
+
+  /** The seeds of the mutants are among these. */
+  @Test
+  @Tag("slow")
+  void fifty_years_have_every_event_and_no_violation() {
+    UpkeepCampaign.Result result = UpkeepCampaign.run(1, 50, 1, null, years -> {});
+
+    assertThat(result.violations()).isEmpty();
+    assertThat(result.years()).isEqualTo(50);
+  }
+}

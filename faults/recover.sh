@@ -20,7 +20,7 @@ cases=() # each file of cases adds its own, which run in this order
 . "$here/recover/neglect.sh"
 
 export TZ=Europe/Dublin # the shop's
-logs='' wrong_cases=0
+logs='' wrong_cases=0 patience_seconds=180
 
 usage() {
   cat <<HELP
@@ -62,6 +62,8 @@ prepare_hosts() {
   start_storage
   open_shop
   on 1 back_up_to sftp shop
+  # The second host seldom starts a shop, so its class archives would cost more time than they save.
+  on 2 inside systemctl --quiet mask grapevine-archives
   on 2 install_package "$package"
   on 1 prepare_clock
   on 2 prepare_clock

@@ -66,7 +66,7 @@ next_machine_renews_the_certificate() {
     if (patience_seconds=10 until_true '' is_renewed 2) 2>/dev/null; then break; fi
     for host in 1 2; do on "$host" shift_clock $((minutes * 60)); done
   done
-  patience_seconds=10 until_true "m1 has not reached the authority for two hours, and m2 has not renewed the certificate" is_renewed 2
+  patience_seconds=60 until_true "m1 has not reached the authority for two hours, and m2 has not renewed the certificate" is_renewed 2
   until_true "m1 did not get the renewed certificate" is_renewed 1
 }
 

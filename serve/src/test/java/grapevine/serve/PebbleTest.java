@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class PebbleTest {
   private static final String SITE = "order.example.test";
-  private static final String NEW_SITE = "example.test";
+  private static final String NEW_SITE = "renamed.test";
   private static final String BLOCKED = "blocked.example.test";
 
   @TempDir Path folder;
@@ -129,7 +129,6 @@ class PebbleTest {
     before.kill();
     Running renamed = serve(NEW_SITE);
     assertThat(renamed.awaitOutput("  set up  "))
-        .as(pebble.output())
         .contains(SITE + " keeps working", SITE + " redirects to " + NEW_SITE)
         .doesNotContain("WARN", "www." + SITE);
     OkHttpClient browser =

@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the certificate of one host name fresh, by doing what {@link CertificateRenewal} decides.
- * One thread calls {@link #look}; any may call the other methods.
+ * One thread calls {@link #look}; any may read the state.
  */
 public final class CertificateKeeper {
   private static final Logger LOG = LoggerFactory.getLogger(CertificateKeeper.class);
@@ -109,11 +109,6 @@ public final class CertificateKeeper {
       renewal.change(it -> it.rest(clock.millis()));
     }
     report = found;
-  }
-
-  /** Has the certificate replaced, also after a restart. It stays in use until then. */
-  void retire() {
-    renewal.change(CertificateRenewal::retire);
   }
 
   public State state() {

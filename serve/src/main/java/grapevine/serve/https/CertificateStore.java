@@ -18,6 +18,7 @@ import org.slf4j.LoggerFactory;
  * to serve https. Thread-safe.
  */
 public final class CertificateStore {
+  static final String SUFFIX = ".pem";
   private static final Logger LOG = LoggerFactory.getLogger(CertificateStore.class);
 
   private final Path folder;
@@ -59,6 +60,6 @@ public final class CertificateStore {
   }
 
   private Path file(String host) {
-    return folder.resolve(host + ".pem");
+    return folder.resolve(host + SUFFIX);
   }
 }

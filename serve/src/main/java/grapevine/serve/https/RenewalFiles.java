@@ -10,6 +10,7 @@ import grapevine.serve.host.StateFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -52,11 +53,24 @@ final class RenewalFiles {
   }
 
   static void forgetAttempts(Path folder) throws IOException {
-    if (Files.isDirectory(folder)) {
-      for (Path file : DurableFiles.list(folder, "*" + ATTEMPTS)) {
-        Files.deleteIfExists(file);
-      }
+    for (Path file : list(folder, ATTEMPTS)) {
+      Files.deleteIfExists(file);
     }
+  }
+
+  static void retireAll(Path folder) throws IOException {
+    for (Path file : list(folder, CertificateStore.SUFFIX)) {
+      String name = file.getFileName().toString();
+      String host = name.substring(0, name.length() - CertificateStore.SUFFIX.length());
+      new CertificateStore(folder, List.of(host))
+          .find(host)
+          .map(certificate -> new RenewalFiles(folder, host, 0, certificate.lifetime()))
+          .ifPresent(files -> files.change(CertificateRenewal::retire));
+    }
+  }
+
+  private static List<Path> list(Path folder, String suffix) throws IOException {
+    return Files.isDirectory(folder) ? DurableFiles.list(folder, "*" + suffix) : List.of();
   }
 
   synchronized <T> T ask(Function<CertificateRenewal, T> question) {

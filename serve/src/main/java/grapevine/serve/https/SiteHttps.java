@@ -96,6 +96,14 @@ public final class SiteHttps implements AutoCloseable {
     RenewalFiles.forgetAttempts(data.resolve(FOLDER));
   }
 
+  /**
+   * Has the next start in this directory order all certificates again with new private keys. The
+   * old ones stay in use until then. Call it while the machine is stopped.
+   */
+  public static void replacePrivateKeys(Path data) throws IOException {
+    RenewalFiles.retireAll(data.resolve(FOLDER));
+  }
+
   public NameCheck checkOwnName() {
     return check(ownHost);
   }
@@ -179,14 +187,6 @@ public final class SiteHttps implements AutoCloseable {
 
   private CertificateKeeper keeper(String host) {
     return Objects.requireNonNull(keepers.get(host));
-  }
-
-  /**
-   * Has all certificates ordered again with new private keys, while the old ones stay in use. Call
-   * it once on each machine, from any thread. It lasts over a restart.
-   */
-  public void replacePrivateKeys() {
-    keepers.values().forEach(CertificateKeeper::retire);
   }
 
   /** Where pages and programs find this machine when they fail over. */

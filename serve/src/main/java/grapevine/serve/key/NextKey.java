@@ -10,6 +10,7 @@ import grapevine.common.upkeep.KeyChange;
 import grapevine.database.DurableFiles;
 import grapevine.serve.host.ServeFailure;
 import grapevine.serve.host.ShopDirectory;
+import grapevine.serve.https.SiteHttps;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -60,6 +61,8 @@ public record NextKey(long attempt, String text, List<String> machines) {
   /** Call this only while the machine is stopped, or a backup for the old kit could get the key. */
   public static void switchTo(ShopDirectory directory) throws IOException {
     NextKey next = in(directory).orElseThrow(() -> new NoSuchFileException(FILE));
+    // The old kit opens backups that hold the private keys for https.
+    SiteHttps.replacePrivateKeys(directory.path());
     directory.saveKey(next.text);
     discard(directory);
     LOG.info("this machine now uses revision {} of the cluster key", next.key().revision());

@@ -258,7 +258,8 @@ class CertificateKeeperTest {
     List.of(1, 2).forEach(this::start);
     look();
     String before = keeper(1).copy().pem();
-    running.values().forEach(CertificateKeeper::retire);
+    RenewalFiles.retireAll(disks.resolve("m1"));
+    RenewalFiles.retireAll(disks.resolve("m2"));
     List.of(1, 2).forEach(this::start);
     assertThat(keeper(2).state().validUntil()).isNotNull();
     pass(MINUTE);

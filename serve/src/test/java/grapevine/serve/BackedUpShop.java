@@ -97,11 +97,15 @@ final class BackedUpShop implements AutoCloseable {
   }
 
   JsonNode call(String method, String path, String body) throws Exception {
+    String credential = ClusterKey.read(folder.resolve("shop/cluster.key")).linkCredential();
+    return call(method, path, body, "Grapevine-Credential", credential);
+  }
+
+  JsonNode call(String method, String path, String body, String header, String value)
+      throws Exception {
     HttpRequest request =
         HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + ports.get("--port") + path))
-            .header(
-                "Grapevine-Credential",
-                ClusterKey.read(folder.resolve("shop/cluster.key")).linkCredential())
+            .header(header, value)
             .header("Content-Type", "application/json")
             .header("Idempotency-Key", UUID.randomUUID().toString())
             .method(method, HttpRequest.BodyPublishers.ofString(body))

@@ -1,5 +1,6 @@
 package grapevine.serve;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -29,6 +30,7 @@ class BackupProcessTest {
   @TempDir Path folder;
   private BackedUpShop shop;
   private Running first;
+  private String session = "";
 
   @BeforeEach
   void open() throws IOException {
@@ -122,10 +124,10 @@ class BackupProcessTest {
   @Test
   void a_replaced_server_stops_lists_its_own_orders_and_can_take_over_again() throws Exception {
     String order = openRestaurant();
-    shop.call("POST", "/v1/orders", order.formatted("saved in time"));
+    asOwner("POST", "/v1/orders", order.formatted("saved in time"));
     shop.chooseFolder();
     first.awaitOutput("backups have expired");
-    shop.call("POST", "/v1/orders", order.formatted("only on the old one"));
+    asOwner("POST", "/v1/orders", order.formatted("only on the old one"));
     first.kill();
     shop.restore(0, "--data new");
     List<Path> atRestore = shop.snapshots();
@@ -169,18 +171,26 @@ class BackupProcessTest {
 
   /** Returns an order, with a gap for its note. */
   private String openRestaurant() throws Exception {
-    String restaurant =
-        shop.call("POST", "/v1/restaurants", "{\"name\":\"Chipper\",\"postcode\":\"D06 X285\"}")
+    String login = "{\"name\":\"Boss\",\"password\":\"invented words for a test\"}";
+    shop.call("POST", "/v1/accounts", login.replace("}", ",\"role\":\"OPERATOR\"}"));
+    session = shop.call("POST", "/v1/sessions", login).path("session").asText();
+    String id =
+        asOwner("POST", "/v1/restaurants", "{\"name\":\"Chipper\",\"postcode\":\"D06 X285\"}")
             .path("restaurantId")
             .asText();
-    String path = "/v1/restaurants/" + restaurant;
-    shop.call("PUT", path + "/hours", "{\"hours\":{\"mon-sun\":\"00:00-00:00\"}}");
+    String path = "/v1/restaurants/" + id;
+    asOwner("PUT", path + "/owner", "{\"account\":\"Boss\"}");
+    asOwner("PUT", path + "/hours", "{\"hours\":\"24/7\"}");
     String dish = "{\"category\":\"Fish\",\"name\":\"Cod and chips\",\"pricePence\":1250}";
     return """
         {"restaurantId": "%s", "service": "COLLECTION", "lines": [{"itemId": "%s", "quantity": 2}],
          "note": "%%s", "deliverTo": {"name": "Customer", "phone": "01 555 0100"}}
         """
-        .formatted(restaurant, shop.call("POST", path + "/menu/items", dish).path("id").asText());
+        .formatted(id, asOwner("POST", path + "/menu/items", dish).path("id").asText());
+  }
+
+  private JsonNode asOwner(String method, String path, String body) throws Exception {
+    return shop.call(method, path, body, "Authorization", "Bearer " + session);
   }
 
   private void repeatLastBackup(LocalDate day) throws Exception {

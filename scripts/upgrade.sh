@@ -11,8 +11,6 @@ choose_release() { # the shop's directory
   case $root in *.previous) return ;; esac
   [ -d "$root.previous" ] || rm -f "$1/upgrade"
   is_upgrade_pending "$1" || return 0
-  # Release 0.4.0 would not know that a restore has replaced this server.
-  ! grep -qs REPLACED "$1/standing.json" || return 0
   # The start counts as failed until the new release is ready and says otherwise, so it is tried only once.
   if [ "$(cat "$1/upgrade")" = try ] && note_upgrade "$1" failed && (find_java); then
     export GRAPEVINE_TRIAL=1

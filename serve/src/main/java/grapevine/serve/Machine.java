@@ -222,7 +222,7 @@ final class Machine implements AutoCloseable {
     upgrade = made;
     ProblemMonitor monitor = new ProblemMonitor(host, running, backups, made.watch());
     KeyChanger changer = new KeyChanger(host, running, () -> exitCode.complete(NEXT_KEY));
-    KitDownloads downloads = new KitDownloads(host, running);
+    KitDownloads downloads = new KitDownloads(host, running, watch::mayAlert);
     keys = changer;
     office = new OfficeService(host, running, backups, monitor, changer, downloads);
     changer.start();

@@ -1,6 +1,5 @@
 package grapevine.serve;
 
-import grapevine.serve.backup.Standing;
 import grapevine.common.machine.MachineSettings;
 import grapevine.serve.backup.MarkedBackup;
 import grapevine.serve.host.ServeFailure;
@@ -53,7 +52,7 @@ record ServiceUpgrade(ShopDirectory directory, String dataOption) {
     }
     file().write(State.TRY);
     service().restart();
-    if (hasStarted() || Standing.of(directory.path()).kind() == Standing.Kind.REPLACED) {
+    if (hasStarted()) {
       return;
     }
     String log = service().lastLogLines();

@@ -1,5 +1,6 @@
 package grapevine.serve.key;
 
+import java.util.function.BooleanSupplier;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import grapevine.common.region.Translator;
 import grapevine.common.release.FeatureLevel;
@@ -45,6 +46,7 @@ public final class KitDownloads {
   record Waiting(List<Download> unaudited, List<Download> untold) {}
 
   private final RunningReplica replica;
+  private final BooleanSupplier mayAlert;
   private final String shopUrl;
   private final HostClock clock;
   private final StateFile<Waiting> file;
@@ -58,8 +60,9 @@ public final class KitDownloads {
   private final CommittedStateSource states;
   private final RetryTimer retry;
 
-  public KitDownloads(ProblemMonitor.Host host, RunningReplica replica) {
+  public KitDownloads(ProblemMonitor.Host host, RunningReplica replica, BooleanSupplier mayAlert) {
     this.replica = replica;
+    this.mayAlert = mayAlert;
     shopUrl = host.settings().publicUrl();
     clock = replica.scheduler().clock();
     updates = new InternalUpdateSubmitter(replica.queue());
@@ -118,7 +121,7 @@ public final class KitDownloads {
 
   private Duration tell() {
     for (Download download : copyOf(untold)) {
-      if (!retry.isDue(clock.nanos())) {
+      if (!retry.isDue(clock.nanos()) || !mayAlert.getAsBoolean()) {
         break;
       }
       if (operators.tellOthers(download.by, translator -> message(download, translator))) {

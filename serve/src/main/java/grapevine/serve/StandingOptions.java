@@ -1,5 +1,7 @@
 package grapevine.serve;
 
+import grapevine.serve.backup.BackupJob;
+import java.nio.file.Files;
 import grapevine.common.Json;
 import grapevine.common.machine.MachineSettings;
 import grapevine.common.region.Translator;
@@ -61,6 +63,8 @@ final class StandingOptions {
           "This is a copy, which cannot become the real shop. Restore again without --copy.");
     }
     if (isTakeOver && standing.kind() != Standing.Kind.REAL) {
+      // The other server stops only when a backup has recorded this.
+      Files.deleteIfExists(directory.path().resolve(BackupJob.FILE));
       new Standing(Standing.Kind.REAL, standing.generation() + 1).saveIn(directory.path());
     }
   }

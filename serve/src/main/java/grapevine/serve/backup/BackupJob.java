@@ -36,6 +36,9 @@ import org.slf4j.LoggerFactory;
  * may call the public methods.
  */
 public final class BackupJob implements PurgeJob.Backups {
+  /** Without this file in the data directory, a backup is due at once. */
+  public static final String FILE = "backup.json";
+
   private static final Duration PAUSE = Duration.ofSeconds(5);
   private static final Logger LOG = LoggerFactory.getLogger(BackupJob.class);
 
@@ -72,7 +75,7 @@ public final class BackupJob implements PurgeJob.Backups {
     clock = replica.scheduler().clock();
     staging = new BackupStaging(data, settings, replica);
     restoreDrill = new RestoreDrill(data, replica);
-    file = new StateFile<>(data.resolve("backup.json"), BackupState.class);
+    file = new StateFile<>(data.resolve(FILE), BackupState.class);
     schedule = new BackupSchedule(file.read().orElse(BackupState.first(settings.number(), "", 0)));
   }
 

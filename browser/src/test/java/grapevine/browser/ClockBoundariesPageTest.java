@@ -10,6 +10,10 @@ import java.time.Instant;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,6 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * every expected text holds for four minutes.
  */
 @NullMarked
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ClockBoundariesPageTest {
   @TempDir static Path folder;
 
@@ -42,6 +47,7 @@ class ClockBoundariesPageTest {
    * The order is placed four minutes before the moment. The kitchen then delays it, and pauses,
    * until an hour after the moment. Before midnight, times after it need their day.
    */
+  @Order(1)
   @ParameterizedTest(name = "{0}")
   @CsvSource(
       delimiter = '|',
@@ -89,6 +95,21 @@ class ClockBoundariesPageTest {
         .until(
             () -> Workers.seen(home, unanswered, ann).path("status").asText(), "EXPIRED"::equals);
     Workers.clearBoard(home, ann);
+  }
+
+  @Order(2)
+  @Test
+  void the_checkout_tells_apart_the_times_that_come_twice_when_the_clocks_go_back() {
+    setClock(Instant.parse("2027-10-31T01:00:00Z"), -110);
+    browser.visit(home + "/r/" + Customer.RESTAURANT);
+    browser.find(".shop[data-live]");
+    Customer.addPlainDishes(browser);
+    browser.click("#to-checkout, .to-basket .button");
+    browser.click("input[value=COLLECTION]");
+
+    browser.awaitTrue(
+        "[...document.querySelectorAll('#time option')].map(it => it.text).join().includes("
+            + "'01:45 (summer time),01:00 (winter time),01:15 (winter time),01:30 (winter time),01:45 (winter time),02:00,')");
   }
 
   private void setClock(Instant moment, int minutesLater) {

@@ -1,5 +1,6 @@
 package grapevine.serve;
 
+import grapevine.serve.host.NewDirectory;
 import java.util.function.Consumer;
 import grapevine.common.machine.MachineSettings;
 import grapevine.database.DurableFiles;
@@ -134,14 +135,15 @@ final class KitRestoreCommand extends ShopCommand {
     }
   }
 
-  @SuppressWarnings("try") // the lock is only held
+  @SuppressWarnings("try") // the new directory is only closed, and the lock only held
   private int restore(EmergencyKit kit, Optional<RestoreTime> wanted)
       throws BackupFailure, IOException, InterruptedException {
     ShopDirectory directory = directory();
     requireEmpty(directory);
     String start = "grapevine serve" + dataOption();
     Consumer<String> progress = System.out::println;
-    try (FileChannel unused =
+    try (NewDirectory unusedIfRefused = new NewDirectory(directory);
+        FileChannel unused =
             directory
                 .lock()
                 .orElseThrow(

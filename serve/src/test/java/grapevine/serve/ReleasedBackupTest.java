@@ -59,7 +59,7 @@ class ReleasedBackupTest {
     assertThat(shop.restore(1, "--data shop"))
         .contains("newer release", "Grapevine 7.1.0")
         .doesNotContain("damaged");
-    assertThat(folder.resolve("shop/serve.json")).doesNotExist();
+    assertThat(folder.resolve("shop")).doesNotExist();
     assertThat(shop.snapshots()).hasSize(2);
   }
 }

@@ -15,7 +15,7 @@ kit_downloads_are_audited() {
 has_fetched_kit() { as_owner GET /v1/record | jq -e --arg name "$1" 'any(.items[]; .by.name == $name and (tostring | test("kit"; "i")))'; } # name
 
 revoked_kit_is_useless() {
-  in_repository dump latest /cluster.key >"$place/host2/root/old.key"
+  (umask 077 && in_repository dump latest /cluster.key >"$place/host2/root/old.key")
   [ "$(on 2 ask_for_reset_link)" = 201 ] || wrong "the key in the backups is refused before the kit is revoked, which shows nothing"
   place_order early
   typed 'grapevine serve --revoke-kit --save-kit new-kit.txt' || true

@@ -44,7 +44,7 @@ has_marked_backups() { # how many
   local password
   password=$(sed -n 's/^Backup password: //p' "$root/root/kit.txt")
   is "$1" "$(inside env "RESTIC_PASSWORD=$password" restic --no-lock --no-cache -r /srv/backups snapshots --json --tag before-upgrade | jq length)"
-  is '' "$(inside find /srv/backups /var/lib/grapevine ! -user grapevine)"
+  is '' "$(inside find /srv/backups /var/lib/grapevine ! -user grapevine ! -name upgrade)"
 }
 
 runs() { # directory of the program

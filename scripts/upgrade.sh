@@ -33,7 +33,7 @@ require_working_release() { # the arguments of serve
   shop=$(sed -n 's/^ExecStart=.* --data //p' "$service_settings")
   case " $* " in *" --install "*) ;; *) [ -d "$root.previous" ] && is_upgrade_pending "$shop" || return 0 ;; esac
   if error=$(run serve --help 2>&1 >/dev/null); then return; fi
-  echo "grapevine: The new release in $root does not start: $(echo_path "$error" | grep -v '^[[:space:]]' | tail -n 1)" >&2
+  echo "grapevine: The new release in $root does not start: $(echo_path "$error" | grep -v '^[[:space:]]' | sed -n '$s/^\(Caused by: \)*//p')" >&2
   if [ -d "$root.previous" ]; then stay_with_previous_release "$@"; fi
   echo "The shop stays with the previous release, and has lost nothing. Install a package that works, and run this command again." >&2
   exit 1

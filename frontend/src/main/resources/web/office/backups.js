@@ -3,11 +3,11 @@
 
 import {printSheet} from '../orders/kitchen-print.js';
 import {saving} from '../restaurants/kitchen-form.js';
-import {get, post, put, remove} from '../shared/api.js';
+import {get, onSession, post, put, remove} from '../shared/api.js';
 import {button, confirmed, every, field, fill, h, notice, saveAs, select, trying} from '../shared/dom.js';
 import {fullDate} from '../shared/format.js';
 import {t} from '../shared/i18n.js';
-import {address} from '../shared/router.js';
+import {address, go} from '../shared/router.js';
 import {PLAIN, SECRET, stored, upgradeNotice} from './connections.js';
 import {PROBLEMS, problemsChanged} from './problem-strip.js';
 import {needsServe, problemCard} from './problems.js';
@@ -116,7 +116,14 @@ function revocationPanel({revocation}, leaving) {
       await post(`${BACKUPS}/revocation`, {}, {millis: 30_000});
       revoke.remove();
       fill(said, notice('good', h('p', {}, t('The kit is revoked. In a few seconds, log in again to see the next steps.'))));
-      // The refusal of the old session brings the login, which leads back to this page.
+      // The refusal of the old session brings the login. It would lead to the first page, but the next steps are here.
+      let isAwaited = true;
+      onSession(() => {
+        if (isAwaited) {
+          isAwaited = false;
+          go(address('backups'));
+        }
+      });
       every(LOOK_MILLIS, () => get(BACKUPS, {signal: leaving}).catch(() => {}), leaving);
     }
   }), {class: 'quiet', id: 'revoke-kit'});

@@ -43,7 +43,7 @@ final class AccessRecovery {
       ShopDirectory directory, MachineSettings settings, BackupOptions backups, String dataOption)
       throws IOException, InterruptedException {
     if (isRevocation) {
-      backups.requireFolderOfKit();
+      backups.requireKitPossible(new LocalApi(settings, directory.key()));
       revoke(directory, settings, dataOption);
     }
     LocalApi api = new LocalApi(settings, directory.key());

@@ -51,7 +51,7 @@ final class BackupOptions {
         choose(api, dataOption);
       }
       if (kit != null) {
-        requireFolderOfKit();
+        requireFolderOf(kit);
         saveKit(
             kit, api.office(OfficeCall.of(OfficeCall.Kind.KIT), OfficeService.Kit.class).text());
       }
@@ -102,11 +102,20 @@ final class BackupOptions {
                 .sshPublicKey();
   }
 
-  /** Comes first, because the shop notes that the kit is saved as soon as it gives it out. */
-  void requireFolderOfKit() {
-    if (kit == null) {
-      return;
+  /** For a command that has other work to do before it saves the kit. */
+  void requireKitPossible(LocalApi api) throws IOException {
+    if (kit != null) {
+      requireFolderOf(kit);
+      OfficeCall call = OfficeCall.of(OfficeCall.Kind.BACKUPS);
+      if (api.office(call, OfficeService.Backups.class).settings() == null) {
+        throw new ServeFailure(
+            "The shop makes no backups, so it has no kit. Leave out --save-kit.");
+      }
     }
+  }
+
+  /** Comes first, because the shop notes that the kit is saved as soon as it gives it out. */
+  private static void requireFolderOf(Path kit) {
     Path folder = kit.toAbsolutePath().resolveSibling(".").normalize();
     if (!Files.isDirectory(folder) || !Files.isWritable(folder)) {
       throw new ServeFailure(

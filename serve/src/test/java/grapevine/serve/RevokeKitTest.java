@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three processes of {@code serve}, whose kit is revoked while customers order. */
+/** Processes of {@code serve} whose kit is revoked. */
 @NullMarked
 @Tag("slow")
 class RevokeKitTest {
@@ -52,16 +52,8 @@ class RevokeKitTest {
   private record Placed(String id, String guest, String token) {}
 
   @BeforeEach
-  void open() throws Exception {
+  void open() {
     commands = new Commands(folder, List.of());
-    machines.add(commands.serve("--data", "m1", "--country", "IE", Commands.freePorts()));
-    machines.get(0).awaitOutput(READY);
-    for (int number = 2; number <= 3; number++) {
-      lastCode = code(number);
-      machines.add(
-          commands.serve("--data", "m" + number, "--join", lastCode, Commands.freePorts()));
-      machines.get(number - 1).awaitOutput(READY);
-    }
   }
 
   @AfterEach
@@ -71,16 +63,14 @@ class RevokeKitTest {
 
   @Test
   void nothing_of_the_old_key_works_afterwards_and_no_order_is_lost() throws Exception {
+    startThreeMachines();
     String[] oldCredential = credential();
     String[] oldSession = openRestaurant();
     String oldCode = code(4);
     String oldKeyFile = Files.readString(directory(1).keyFile());
     String oldLink = resetLink();
-    commands
-        .serve("--data", "m1", "--backup-to", folder.resolve("backups"), "--save-kit", "old.txt")
-        .awaitExit(0);
 
-    Running revocation = commands.serve("--data", "m2", "--revoke-kit", "--save-kit", "new.txt");
+    Running revocation = commands.serve("--data", "m2", "--revoke-kit");
     await()
         .pollInterval(ORDER_PAUSE)
         .atMost(Commands.PATIENCE)
@@ -91,7 +81,6 @@ class RevokeKitTest {
             });
 
     assertThat(revocation.awaitExit(0)).contains("are revoked", "Look in the audit log");
-    assertThat(passwordIn("new.txt")).isNotEqualTo(passwordIn("old.txt"));
     for (int machine = 1; machine <= 3; machine++) {
       awaitAllOrdersAt(machine);
       assertThat(send(machine, "GET", "/v1/record", "", oldCredential).statusCode()).isEqualTo(401);
@@ -103,24 +92,49 @@ class RevokeKitTest {
         .contains("invitation");
     assertThat(directory(4).keyFile()).doesNotExist();
     awaitAudit("KIT_REVOKED", 1);
-    awaitAudit("KIT_DOWNLOADED", 2);
 
-    refuseWithoutAllMachinesButGiveTheKit();
+    refuseWithoutAllMachines();
     returnAsIfCrashedBeforeTheSwitch(oldKeyFile);
-    awaitAudit("KIT_DOWNLOADED", 3);
   }
 
-  private void refuseWithoutAllMachinesButGiveTheKit() throws Exception {
+  @Test
+  void during_an_upgrade_the_kit_is_given_and_audited_later_but_not_revoked() throws Exception {
+    Running shop =
+        commands.serve("--data", "m1", "--country", "IE", "--level-max=8", Commands.freePorts());
+    shop.awaitOutput(READY);
+    commands
+        .serve("--data", "m1", "--backup-to", folder.resolve("backups"), "--save-kit", "old.txt")
+        .awaitExit(0);
+    assertThat(send(1, "POST", "/v1/office/backups/revocation", "", credential()).body())
+        .contains("grapevine serve --finish-upgrade");
+    shop.kill();
+
+    commands.serve("--data", "m1", "--level-max=none").awaitOutput(READY);
+    commands.serve("--data", "m1", "--finish-upgrade").awaitExit(0);
+    awaitAudit("KIT_DOWNLOADED", 1);
+    commands.serve("--data", "m1", "--revoke-kit", "--save-kit", "new.txt").awaitExit(0);
+
+    assertThat(passwordIn("new.txt")).isNotEqualTo(passwordIn("old.txt"));
+    awaitAudit("KIT_DOWNLOADED", 2);
+  }
+
+  private void startThreeMachines() throws IOException {
+    machines.add(commands.serve("--data", "m1", "--country", "IE", Commands.freePorts()));
+    machines.get(0).awaitOutput(READY);
+    for (int number = 2; number <= 3; number++) {
+      lastCode = code(number);
+      machines.add(
+          commands.serve("--data", "m" + number, "--join", lastCode, Commands.freePorts()));
+      machines.get(number - 1).awaitOutput(READY);
+    }
+  }
+
+  private void refuseWithoutAllMachines() throws Exception {
     machines.get(2).kill();
     HttpResponse<String> refusal =
         send(1, "POST", "/v1/office/backups/revocation", "", credential());
     assertThat(refusal.body()).contains("Nothing has changed", "m3 cannot");
     assertThat(folder.resolve("m1/next-key.json")).doesNotExist();
-
-    machines.get(1).kill();
-    assertThat(done("POST", "/v1/office/backups/kit", "", credential()).path("text").asText())
-        .contains(passwordIn("new.txt"));
-    assertThat(folder.resolve("m1/kit-downloads.json")).content().contains("atMillis");
   }
 
   private void returnAsIfCrashedBeforeTheSwitch(String oldKeyFile) throws Exception {

@@ -214,7 +214,8 @@ final class KitRestoreCommand extends ShopCommand {
   private static void printDnsStep(RestoredShop shop) {
     if (shop.settings().site() != null) {
       System.out.println(
-          "Point the DNS record of " + shop.settings().site() + " to this machine alone.");
+          "Point the DNS record of %s to this machine alone, and those of the shop's other names, such as www."
+              .formatted(shop.settings().site()));
     }
   }
 

@@ -53,6 +53,13 @@ class ReleasedBackupTest {
   }
 
   @Test
+  void a_backup_that_restic_cannot_even_list_is_not_passed_over_in_silence() throws Exception {
+    Files.writeString(folder.resolve("backups/snapshots/" + "0".repeat(64)), "damage".repeat(20));
+
+    assertThat(shop.restore(3, "--data shop")).contains("It may be the newest", "--take-over");
+  }
+
+  @Test
   void a_backup_of_a_newer_release_stops_the_restore_and_is_named() throws Exception {
     EarlierBackups.repeatAsRelease(folder, "7.1.0", 99);
 

@@ -22,8 +22,9 @@ import org.jspecify.annotations.Nullable;
  * @param backups with their times in the shop's zone, if any backup names it
  * @param notices snapshots without data, which say that the kit of this repository is revoked
  * @param keyRevision the newest revision of the cluster key with which a backup was made
+ * @param isComplete false if restic has left out a snapshot that it cannot read
  */
-public record BackupListing(List<Backup> backups, List<Backup> notices, int keyRevision) {
+public record BackupListing(List<Backup> backups, List<Backup> notices, int keyRevision, boolean isComplete) {
   static final String REVOKED = "revoked";
   static final String BEFORE_UPGRADE = "before-upgrade";
 
@@ -82,7 +83,7 @@ public record BackupListing(List<Backup> backups, List<Backup> notices, int keyR
   /**
    * @param json the output of {@code restic snapshots}
    */
-  static BackupListing of(JsonNode json) {
+  static BackupListing of(JsonNode json, boolean isComplete) {
     List<Snapshot> all = json.valueStream().map(Snapshot::of).toList();
     Optional<ZoneId> zone =
         all.stream()
@@ -94,7 +95,7 @@ public record BackupListing(List<Backup> backups, List<Backup> notices, int keyR
         each -> (each.tags.containsKey(REVOKED) ? notices : backups).add(each.backup(zone)));
     backups.sort(Backup.LATEST_DATE_FIRST);
     long keyRevision = all.stream().mapToLong(each -> each.number("key")).reduce(1, Math::max);
-    return new BackupListing(List.copyOf(backups), List.copyOf(notices), (int) keyRevision);
+    return new BackupListing(List.copyOf(backups), List.copyOf(notices), (int) keyRevision, isComplete);
   }
 
   /** A notice names the current generation too, for replaced servers that have the old key. */

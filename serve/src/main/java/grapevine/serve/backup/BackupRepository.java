@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 
 /** The backups at one destination. Each is a restic snapshot that can be restored on its own. */
 public final class BackupRepository {
-  /** All commands of a check must end before the operator's request does. */
-  private static final Duration CHECK_MAX = Duration.ofSeconds(8);
+  /** Two commands that hang must end before the operator's request does. */
+  private static final Duration CHECK_MAX = Duration.ofSeconds(10);
 
   /** A transfer that is slower than this is stopped. */
   private static final long BYTES_A_SECOND_MIN = 50 << 10;
@@ -147,8 +147,10 @@ public final class BackupRepository {
 
   /** The cache holds the snapshots' own files, but the destination says which of them exist. */
   public BackupListing list() throws BackupFailure, InterruptedException {
-    String json = restic.run(Restic.BRIEF, List.of("--no-lock", "snapshots", "--json"));
-    return BackupListing.of(Json.read(json, JsonNode.class));
+    Restic.Output output =
+        restic.runWithWarnings(Restic.BRIEF, List.of("--no-lock", "snapshots", "--json"));
+    return BackupListing.of(
+        Json.read(output.text(), JsonNode.class), !output.warnings().contains("load snapshot"));
   }
 
   /**

@@ -69,6 +69,9 @@ public final class KitRestore implements AutoCloseable {
       }
       warnOfFallback(revoked);
     }
+    if (!listing.isComplete()) {
+      warnOfFallback("A backup is so damaged that its time is unknown. It may be the newest.");
+    }
     if (listing.backups().isEmpty()) {
       throw new BackupFailure(
           kit.destination().text() + " has no backups. Check that this is the newest kit.");

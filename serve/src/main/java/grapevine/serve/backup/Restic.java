@@ -67,8 +67,15 @@ record Restic(Path home, EmergencyKit kit, Map<String, String> variables) {
     }
   }
 
-  /** Returns what it has printed. */
+  /** What a command has printed that has succeeded. */
+  record Output(String text, String warnings) {}
+
   String run(Duration limit, List<String> arguments) throws BackupFailure, InterruptedException {
+    return runWithWarnings(limit, arguments).text;
+  }
+
+  Output runWithWarnings(Duration limit, List<String> arguments)
+      throws BackupFailure, InterruptedException {
     try {
       Path files = Files.createDirectories(home.resolve(FILES));
       Path temporary = Files.createTempDirectory(files, TEMPORARY);
@@ -82,7 +89,7 @@ record Restic(Path home, EmergencyKit kit, Map<String, String> variables) {
     }
   }
 
-  private String run(Duration limit, List<String> arguments, Path temporary)
+  private Output run(Duration limit, List<String> arguments, Path temporary)
       throws IOException, BackupFailure, InterruptedException {
     Path output = temporary.resolve("output");
     Path errors = temporary.resolve("errors");
@@ -118,7 +125,7 @@ record Restic(Path home, EmergencyKit kit, Map<String, String> variables) {
     if (process.exitValue() != 0) {
       throw ResticErrors.failure(read(errors), kit);
     }
-    return read(output);
+    return new Output(read(output), read(errors));
   }
 
   /** Whether one request keeps failing. Many that each fail a few times still make progress. */

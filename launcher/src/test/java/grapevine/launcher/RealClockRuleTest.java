@@ -37,6 +37,7 @@ class RealClockRuleTest {
           "BackupsPageTest",
           "FridayNightTest",
           "KeepReleasedData",
+          "RevokeKitPageTest",
           "RevokeKitTest",
           "TerminalTest",
           // Browsers.

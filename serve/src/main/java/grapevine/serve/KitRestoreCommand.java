@@ -1,7 +1,5 @@
 package grapevine.serve;
 
-import grapevine.serve.host.NewDirectory;
-import java.util.function.Consumer;
 import grapevine.common.machine.MachineSettings;
 import grapevine.database.DurableFiles;
 import grapevine.database.Folders;
@@ -15,6 +13,7 @@ import grapevine.serve.backup.KitRestore;
 import grapevine.serve.backup.RestoreTime;
 import grapevine.serve.backup.RestoredShop;
 import grapevine.serve.backup.Standing;
+import grapevine.serve.host.NewDirectory;
 import grapevine.serve.host.ServeFailure;
 import grapevine.serve.host.ShopDirectory;
 import grapevine.serve.https.NameCheck;
@@ -31,6 +30,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

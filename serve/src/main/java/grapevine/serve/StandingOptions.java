@@ -1,7 +1,5 @@
 package grapevine.serve;
 
-import grapevine.serve.backup.BackupJob;
-import java.nio.file.Files;
 import grapevine.common.Json;
 import grapevine.common.machine.MachineSettings;
 import grapevine.common.region.Translator;
@@ -9,11 +7,13 @@ import grapevine.ordering.orders.DeliverTo;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderNumber;
 import grapevine.replica.process.ExitCode;
+import grapevine.serve.backup.BackupJob;
 import grapevine.serve.backup.LostOrders;
 import grapevine.serve.backup.Standing;
 import grapevine.serve.host.ServeFailure;
 import grapevine.serve.host.ShopDirectory;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package grapevine.serve;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.serve.Commands.Running;
 import grapevine.serve.backup.EarlierBackups;
 import java.io.IOException;

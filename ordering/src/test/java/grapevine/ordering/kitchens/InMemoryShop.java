@@ -1,6 +1,5 @@
 package grapevine.ordering.kitchens;
 
-
 import grapevine.common.Hash128;
 import grapevine.common.Json;
 import grapevine.common.release.FeatureLevel;

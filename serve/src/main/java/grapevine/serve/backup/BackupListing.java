@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  * @param keyRevision the newest revision of the cluster key with which a backup was made
  * @param isComplete false if restic has left out a snapshot that it cannot read
  */
-public record BackupListing(List<Backup> backups, List<Backup> notices, int keyRevision, boolean isComplete) {
+public record BackupListing(
+    List<Backup> backups, List<Backup> notices, int keyRevision, boolean isComplete) {
   static final String REVOKED = "revoked";
   static final String BEFORE_UPGRADE = "before-upgrade";
 
@@ -95,7 +96,8 @@ public record BackupListing(List<Backup> backups, List<Backup> notices, int keyR
         each -> (each.tags.containsKey(REVOKED) ? notices : backups).add(each.backup(zone)));
     backups.sort(Backup.LATEST_DATE_FIRST);
     long keyRevision = all.stream().mapToLong(each -> each.number("key")).reduce(1, Math::max);
-    return new BackupListing(List.copyOf(backups), List.copyOf(notices), (int) keyRevision, isComplete);
+    return new BackupListing(
+        List.copyOf(backups), List.copyOf(notices), (int) keyRevision, isComplete);
   }
 
   /** A notice names the current generation too, for replaced servers that have the old key. */

@@ -1,6 +1,5 @@
 package grapevine.serve.key;
 
-import java.util.function.BooleanSupplier;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import grapevine.common.region.Translator;
 import grapevine.common.release.FeatureLevel;
@@ -24,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

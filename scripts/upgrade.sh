@@ -12,7 +12,7 @@ choose_release() { # the shop's directory
   [ -d "$root.previous" ] || rm -f "$1/upgrade"
   is_upgrade_pending "$1" || return 0
   # The start counts as failed until the new release is ready and says otherwise, so it is tried only once.
-  if [ "$(cat "$1/upgrade")" = try ] && note_upgrade "$1" failed && (find_java); then
+  if grep -qxE 'waiting|try' "$1/upgrade" && note_upgrade "$1" failed && (find_java); then
     export GRAPEVINE_TRIAL=1
   else
     exec "$root.previous/grapevine" serve --data "$1"

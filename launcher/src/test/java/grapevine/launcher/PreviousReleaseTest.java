@@ -39,8 +39,9 @@ class PreviousReleaseTest {
   }
 
   @Test
-  void a_new_release_waits_until_it_is_tried_and_is_tried_only_once() throws Exception {
+  void the_next_start_tries_a_new_release_but_only_once() throws Exception {
     upgrade("1", "2");
+    assertThat(start()).isEqualTo("2");
     assertThat(start()).isEqualTo("1");
     note("try");
     assertThat(start()).isEqualTo("2");
@@ -56,9 +57,11 @@ class PreviousReleaseTest {
     upgrade("1", "2");
     note("failed");
     upgrade("2", "3");
+    assertThat(start()).isEqualTo("3");
     assertThat(start()).isEqualTo("1");
     note("started 8");
     upgrade("3", "4");
+    note("failed");
     assertThat(start()).isEqualTo("3");
   }
 

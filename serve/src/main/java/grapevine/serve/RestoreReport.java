@@ -1,5 +1,6 @@
 package grapevine.serve;
 
+import grapevine.serve.backup.MarkedBackup;
 import grapevine.common.Json;
 import grapevine.common.region.Translator;
 import grapevine.common.upkeep.Backup;
@@ -37,7 +38,7 @@ final class RestoreReport {
             backup ->
                 KitRestore.describe(backup)
                     + (isReplaced(backup, current) ? "  from before a restore" : "")
-                    + (backup.isMarked() ? "  just before an upgrade" : "")
+                    + (backup.isMarked() ? "  " + MarkedBackup.TAG : "")
                     + "\n")
         .collect(Collectors.joining());
   }

@@ -27,7 +27,6 @@ import org.jspecify.annotations.Nullable;
 public record BackupListing(
     List<Backup> backups, List<Backup> notices, int keyRevision, boolean isComplete) {
   static final String REVOKED = "revoked";
-  static final String BEFORE_UPGRADE = "before-upgrade";
 
   private record Snapshot(JsonNode json, Map<String, String> tags) {
     static Snapshot of(JsonNode json) {
@@ -51,7 +50,7 @@ public record BackupListing(
           json.path("id").asText(),
           time.atZoneSameInstant(zone.orElse(time.getOffset())),
           label(),
-          tags.containsKey(BEFORE_UPGRADE));
+          tags.containsKey(MarkedBackup.TAG));
     }
 
     Backup.@Nullable Label label() {

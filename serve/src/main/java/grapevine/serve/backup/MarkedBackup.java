@@ -37,7 +37,7 @@ import java.util.concurrent.atomic.AtomicReference;
  * stays on this disk if that cannot be used. Run it as the user who owns the directory.
  */
 public record MarkedBackup(Path data, MachineSettings settings, ClusterKey key, Drill drill) {
-  public static final String TAG = BackupListing.BEFORE_UPGRADE;
+  public static final String TAG = "before-upgrade";
 
   /** A tag needs the repository for itself, and each refusal takes about a second. */
   private static final int TAG_TRIES = 30;

@@ -21,9 +21,9 @@ public record UpgradeFile(Path data) {
   public enum State {
     /** There is no file. The installed release runs, and there is no way back. */
     NONE,
-    /** A new release is installed, but has not been tried. */
+    /** A new release is installed, but has not been tried. The next start tries it, once. */
     WAITING,
-    /** The next start tries it, once. */
+    /** The same, and that start is about to come. */
     TRY,
     /** It has been tried, and has not become ready yet. Every later start runs the previous one. */
     FAILED,

@@ -84,7 +84,7 @@ class RealResticHistoryTest {
         command.add("--tag=" + String.join(",", tags));
       }
       if (backup.isMarked()) {
-        command.add("--tag=" + BackupListing.BEFORE_UPGRADE);
+        command.add("--tag=" + MarkedBackup.TAG);
       }
       try {
         Files.writeString(folder.resolve("orders"), backup.id());

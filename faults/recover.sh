@@ -63,7 +63,7 @@ prepare_hosts() {
   open_shop
   on 1 back_up_to sftp shop
   # The second host seldom starts a shop, so its class archives would cost more time than they save.
-  on 2 inside systemctl --quiet mask grapevine-archives
+  ln -s /dev/null "$place/host2/etc/systemd/system/grapevine-archives.service"
   on 2 install_package "$package"
   on 1 prepare_clock
   on 2 prepare_clock

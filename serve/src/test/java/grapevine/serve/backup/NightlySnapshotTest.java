@@ -2,6 +2,7 @@ package grapevine.serve.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import grapevine.common.upkeep.BackupState;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;

@@ -1,5 +1,6 @@
 package grapevine.serve.backup;
 
+import grapevine.database.StorageFailedException;
 import grapevine.common.InvalidJsonException;
 import grapevine.common.Json;
 import grapevine.common.release.FeatureLevel;
@@ -48,6 +49,11 @@ final class FetchedBackup {
     } catch (DatabaseRefusedException e) {
       String finding = String.valueOf(e.getMessage());
       throw e.isNewer() ? newer(release, "a newer format of the database") : damaged(finding);
+    } catch (StorageFailedException e) {
+      if (!e.isDamage()) {
+        throw e;
+      }
+      throw damaged(String.valueOf(e.getMessage()));
     } catch (DamagedRecordException | InvalidJsonException | NoSuchFileException e) {
       throw damaged(String.valueOf(e.getMessage()));
     }

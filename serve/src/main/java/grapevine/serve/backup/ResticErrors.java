@@ -49,7 +49,7 @@ final class ResticErrors {
               "Give the folder to the user who makes the backups; the service grapevine can use folders in /mnt, /media and /srv."),
           new Cause(
               Kind.DAMAGED,
-              "ciphertext verification|invalid data|does not match|contains errors|not found in repository",
+              "ciphertext verification|nonce is invalid|invalid data|does not match|contains errors|not found in repository",
               "{{destination}} has damaged data ({{quote}}).",
               "Choose a new destination, and keep the old one until a drill has passed."),
           new Cause(

@@ -173,8 +173,9 @@ public final class ReleaseMonitor {
         && (isFirstActive(report) || level.isHoldLifted())
         && nowMillis() - proposedAtMillis >= PAUSE.toMillis()) {
       proposedAtMillis = nowMillis();
+      // Settings are forced updates, so from level 6 on a cluster without records may have some.
       queue.propose(
-          (isEmpty(report)
+          (isEmpty(report) && agreed < FeatureLevel.SIXTH
                   ? RaiseFeatureLevel.ofNewCluster(to, catalogue.isDemoAtStart())
                   : new RaiseFeatureLevel(to))
               .toUpdate());

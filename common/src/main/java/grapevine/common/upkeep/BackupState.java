@@ -27,6 +27,9 @@ public record BackupState(
     Expiry expiry) {
   public static final Duration INTERVAL = Duration.ofMinutes(5);
 
+  /** A time that is ahead by less can delay a backup by as much. */
+  private static final Duration CLOCKS_APART_MAX = Duration.ofMinutes(1);
+
   /** Release 0.4.0 does not write the fields that are boxed. */
   public BackupState {
     revocations = Objects.requireNonNullElse(revocations, 0);
@@ -112,7 +115,7 @@ public record BackupState(
 
   /** Forgets what has happened in the future, because a wrong clock has dated it. */
   BackupState upTo(long nowMillis) {
-    long limit = nowMillis + INTERVAL.toMillis();
+    long limit = nowMillis + CLOCKS_APART_MAX.toMillis();
     BackupState none = first(machine, destination, revocations);
     return new BackupState(
         machine,

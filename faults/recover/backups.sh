@@ -63,8 +63,8 @@ export_from_copy() { # path, the open order
   shift_clock 660
   inside systemd-run --quiet --collect --unit copy -p StandardOutput=truncate:/root/copy.out -E LD_PRELOAD=/usr/lib/clock_shift.so \
     -E CLOCK_SHIFT=/etc/clock-shift grapevine serve --data /root/copy
-  until_true "the copy printed no address" grep -E 'http://127[0-9.]*:[0-9]+' "$root/root/copy.out"
-  url=$(grep -oE -m 1 'http://127[0-9.]*:[0-9]+' "$root/root/copy.out")
+  until_true "the copy printed no address" grep 'is ready at' "$root/root/copy.out"
+  url=$(sed -n 's/.* is ready at //p' "$root/root/copy.out")
   session=$(log_in "$owner_name" "$owner_password")
   until_true "the copy's order did not expire" has_expired "$2"
   as_owner GET "$1"

@@ -58,24 +58,25 @@ public final class BackupRepository {
         throw e;
       }
       if (e.kind() != BackupFailure.Kind.LOCKED) {
-        restic.run(CHECK_MAX, List.of("init"));
-        requireReadable();
+        create();
       }
     }
   }
 
   /** At a bucket's own address, some providers take the files, and then cannot list them. */
-  private void requireReadable() throws BackupFailure, InterruptedException {
+  private void create() throws BackupFailure, InterruptedException {
     try {
+      restic.run(CHECK_MAX, List.of("init"));
       read(CHECK_MAX, "cat", "config");
     } catch (BackupFailure e) {
-      if (e.kind() != BackupFailure.Kind.WRONG_PASSWORD) {
+      boolean isLost =
+          e.kind() == BackupFailure.Kind.WRONG_PASSWORD || e.kind() == BackupFailure.Kind.MISSING;
+      if (!isLost || !(restic.kit().destination() instanceof Destination.S3 bucket)) {
         throw e;
       }
       throw new BackupFailure(
-          Phrase.of(
-              "{{destination}} takes files, but does not give them back. If the bucket's name is part of the server's, write it after the server's instead, as in https://s3.example.org/bucket.",
-              Map.of("destination", restic.kit().destination().text())));
+          Phrase.of("{{destination}} does not work as a bucket.", Map.of("destination", bucket.url()))
+              .then(Phrase.of(Destination.S3.ADDRESS_FORM)));
     }
   }
 

@@ -31,6 +31,9 @@ public sealed interface Destination {
    * @param url of the bucket, or of a folder in it
    */
   record S3(String url) implements Destination {
+    static final String ADDRESS_FORM =
+        "Write the address as https://SERVER/BUCKET. If it begins with the bucket's name, move that to the end: https://shop.s3.example.org becomes https://s3.example.org/shop.";
+
     private static final Pattern ADDRESS =
         Pattern.compile(
             "(?i)(s3://|(?:s3:)?https?://|s3:)([a-z0-9][a-z0-9.-]*(?::[0-9]{1,5})?)((?:/[\\w.~+=-]+)*)/*");
@@ -71,7 +74,7 @@ public sealed interface Destination {
       }
       if (path.isEmpty()) {
         throw new IllegalArgumentException(
-            "Write the address as https://SERVER/BUCKET. If it begins with the bucket's name, move that to the end: https://shop.s3.example.org becomes https://s3.example.org/shop.");
+            ADDRESS_FORM);
       }
       return new S3(start + host + path);
     }

@@ -127,6 +127,9 @@ final class KitRestoreCommand extends ShopCommand {
         System.out.print(RestoreReport.list(restore.list(), isJson));
       } else {
         RestoreReport.printData(restore.run(wanted, Instant.now()), false);
+        if (restore.isRevoked()) {
+          return fail("This kit is revoked, and will soon restore nothing. Use the new one.");
+        }
         System.out.println("The kit works. This was a dry run, so nothing was kept.");
       }
       return 0;
@@ -191,6 +194,7 @@ final class KitRestoreCommand extends ShopCommand {
     System.out.printf(
         "This is a copy. It replaces nothing, makes no backups, and calls neither Stripe nor a mail server.%n"
             + "To look at it at %s, run: %s%n"
+            + "It has the logins of that time. For a new password, add --reset-password while it runs.%n"
             + "Delete %s afterwards, because erasures do not reach it.%n",
         local.publicUrl(), start, shop.directory());
     return 0;

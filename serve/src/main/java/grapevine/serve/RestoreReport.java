@@ -1,6 +1,5 @@
 package grapevine.serve;
 
-import grapevine.serve.backup.MarkedBackup;
 import grapevine.common.Json;
 import grapevine.common.region.Translator;
 import grapevine.common.upkeep.Backup;
@@ -11,6 +10,7 @@ import grapevine.ordering.payments.ProviderStatus;
 import grapevine.serve.backup.BackupFailure;
 import grapevine.serve.backup.KitRestore;
 import grapevine.serve.backup.LostPayments;
+import grapevine.serve.backup.MarkedBackup;
 import grapevine.serve.backup.RestoredShop;
 import java.io.IOException;
 import java.time.format.DateTimeFormatter;

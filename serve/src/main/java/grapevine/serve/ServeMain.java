@@ -312,7 +312,7 @@ public final class ServeMain extends ShopCommand {
     CompletableFuture<Integer> exitCode = machine.exitCode();
     try {
       Optional<MachineStatus> status = report.awaitReady(() -> !exitCode.isDone());
-      if (status.isPresent()) {
+      if (status.isPresent() && !exitCode.isDone()) {
         if (UpgradeTrial.isOn()) {
           UpgradeTrial.pass(directory().path(), report.api().upgrade().level());
         }

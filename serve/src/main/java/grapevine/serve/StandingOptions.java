@@ -8,17 +8,21 @@ import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderNumber;
 import grapevine.replica.process.ExitCode;
 import grapevine.serve.backup.BackupJob;
+import grapevine.serve.backup.EmergencyKit;
+import grapevine.serve.backup.KitReader;
 import grapevine.serve.backup.LostOrders;
 import grapevine.serve.backup.Standing;
 import grapevine.serve.host.ServeFailure;
 import grapevine.serve.host.ShopDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** What {@code serve} says and offers for a directory that may not run as the real shop. */
@@ -33,6 +37,12 @@ final class StandingOptions {
       names = "--lost-orders",
       description = "on a server that a restore has replaced, list the orders that only it has")
   boolean isLostOrders;
+
+  @Option(
+      names = "--kit",
+      paramLabel = "FILE",
+      description = "with --lost-orders, the new shop's emergency kit, if that has changed")
+  private @Nullable Path kitFile;
 
   /** Why the shop does not run, and what to do. */
   record Obstacle(String text, ExitCode exitCode) {
@@ -71,17 +81,18 @@ final class StandingOptions {
 
   int listLostOrders(ShopDirectory directory, MachineSettings settings, boolean isJson)
       throws IOException, InterruptedException {
-    if (Standing.of(directory.path()).kind() != Standing.Kind.REPLACED || directory.isInUse()) {
+    if (directory.isInUse()) {
       throw new ServeFailure(
-          "This server is not known to be replaced. Start it with 'grapevine serve': if it was, it stops at once, and this command then works.");
+          "This shop is running. Use --lost-orders on the old server, while that is stopped.");
     }
-    LostOrders lost = LostOrders.of(directory, settings);
+    System.err.println("Comparing this server with the latest backup ...");
+    LostOrders lost = LostOrders.of(directory, settings, kit());
     lost.failure()
         .ifPresent(
             reason ->
                 System.err.println(
-                    "The new shop's backups cannot be read, so these are just this server's newest orders. "
-                        + reason));
+                    "The new shop's latest backup cannot be read, so these are just this server's newest orders. %s If the new shop has another kit, add --kit FILE."
+                        .formatted(reason)));
     if (isJson) {
       System.out.println(Json.text(Map.of("items", lost.orders())));
     } else {
@@ -91,6 +102,14 @@ final class StandingOptions {
       lost.orders().forEach(order -> System.out.print(describe(order, lost.translator())));
     }
     return lost.failure().isEmpty() ? 0 : ExitCode.FAILED.number();
+  }
+
+  private Optional<EmergencyKit> kit() throws IOException {
+    try {
+      return kitFile == null ? Optional.empty() : Optional.of(KitReader.readAndTry(kitFile));
+    } catch (IllegalArgumentException e) {
+      throw new ServeFailure(kitFile + ": " + e.getMessage());
+    }
   }
 
   private static String describe(Order order, Translator english) {

@@ -2,6 +2,7 @@ package grapevine.serve;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.common.machine.MachineSettings;
+import grapevine.serve.backup.Standing;
 import grapevine.serve.host.ServeFailure;
 import grapevine.serve.host.ShopDirectory;
 import grapevine.serve.https.CertificateKeeper;
@@ -105,7 +106,9 @@ final class StatusReport {
       lines.add(
           line("terms", "Using a certificate accepts its authority's terms: " + status.terms()));
     }
-    if (status.active()) {
+    if (Standing.of(directory.path()).kind() == Standing.Kind.COPY) {
+      lines.add(line("orders", "This is a copy. Nothing that you do here reaches the real shop."));
+    } else if (status.active()) {
       lines.add(
           line(
               "orders",

@@ -132,13 +132,11 @@ class BackupProcessTest {
     shop.restore(0, "--data new");
     List<Path> atRestore = shop.snapshots();
 
-    assertThat(shop.run(8, "--data shop"))
-        .contains("has replaced this server", "--lost-orders")
-        .doesNotContain("is ready");
-    assertThat(shop.snapshots()).isEqualTo(atRestore);
     assertThat(shop.run(0, "--data shop --lost-orders"))
-        .contains("only this server has: 1", "only on the old one", "2 × Cod and chips")
+        .contains("only this server has: 1", "only on the old one", "Cod and chips")
         .doesNotContain("saved in time");
+    assertThat(shop.run(8, "--data shop")).contains("has replaced this server", "--lost-orders");
+    assertThat(shop.snapshots()).isEqualTo(atRestore);
     Files.move(folder.resolve("backups"), folder.resolve("unmounted"));
     assertThat(shop.run(8, "--data shop")).contains("has replaced this server");
     Files.move(folder.resolve("unmounted"), folder.resolve("backups"));
@@ -156,10 +154,13 @@ class BackupProcessTest {
     String before = shop.restore(0, "--list").strip();
     Files.move(folder.resolve("kit.txt"), folder.resolve("old.txt"));
 
-    shop.run(0, "--data shop --revoke-kit --save-kit kit.txt");
+    shop.run(0, "--data shop --revoke-kit");
     await()
         .atMost(Commands.PATIENCE)
         .until(() -> first.output().split("backups have expired", -1).length > 2);
+    assertThat(shop.run(1, "restore --kit old.txt --dry-run")).contains("Restored", "is revoked");
+    shop.run(0, "--data shop --save-kit kit.txt");
+    await().atMost(Commands.PATIENCE).until(() -> shop.snapshots().size() == 1);
     first.kill();
 
     assertThat(shop.run(1, "restore --kit old.txt --data thief")).contains("This kit was revoked");

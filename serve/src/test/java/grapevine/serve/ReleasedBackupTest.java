@@ -45,7 +45,7 @@ class ReleasedBackupTest {
 
     assertThat(shop.restore(0, "--copy --data shop")).contains("This is a copy");
     assertThat(shop.run(1, "--data shop --take-over")).contains("cannot become the real shop");
-    shop.start("shop");
+    assertThat(shop.start("shop").output()).contains("This is a copy");
 
     assertThat(shop.call("GET", "/v1/office/orders?days=3660", "").path("items")).isNotEmpty();
     shop.drill();

@@ -75,7 +75,8 @@ public final class BackupRepository {
         throw e;
       }
       throw new BackupFailure(
-          Phrase.of("{{destination}} does not work as a bucket.", Map.of("destination", bucket.url()))
+          Phrase.of(
+                  "{{destination}} does not work as a bucket.", Map.of("destination", bucket.url()))
               .then(Phrase.of(Destination.S3.ADDRESS_FORM)));
     }
   }

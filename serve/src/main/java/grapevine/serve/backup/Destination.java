@@ -73,8 +73,7 @@ public sealed interface Destination {
         return new S3(start + own.group(2) + (isRepeated ? "" : bucket) + path);
       }
       if (path.isEmpty()) {
-        throw new IllegalArgumentException(
-            ADDRESS_FORM);
+        throw new IllegalArgumentException(ADDRESS_FORM);
       }
       return new S3(start + host + path);
     }

@@ -1,6 +1,5 @@
 package grapevine.serve.backup;
 
-import grapevine.database.StorageFailedException;
 import grapevine.common.InvalidJsonException;
 import grapevine.common.Json;
 import grapevine.common.release.FeatureLevel;
@@ -11,6 +10,7 @@ import grapevine.database.DatabaseChanges;
 import grapevine.database.DatabaseCopy;
 import grapevine.database.DatabaseRefusedException;
 import grapevine.database.Folders;
+import grapevine.database.StorageFailedException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

@@ -16,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -31,7 +32,7 @@ public final class KitRestore implements AutoCloseable {
   public static final String WORK = "restoring";
 
   private static final DateTimeFormatter TIME =
-      DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ssXXX", Locale.ROOT);
+      DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ssxxx", Locale.ROOT);
 
   private final EmergencyKit kit;
   private final ShopDirectory target;
@@ -40,6 +41,7 @@ public final class KitRestore implements AutoCloseable {
   private final BackupFiles fetched;
   private List<Backup> backups = List.of();
   private boolean hasFallenBack;
+  private boolean isRevoked;
 
   /**
    * @param say prints a line for the operator
@@ -54,13 +56,15 @@ public final class KitRestore implements AutoCloseable {
   }
 
   public static String describe(Backup backup) {
-    return TIME.format(backup.time()).replace("Z", " UTC");
+    String text = TIME.format(backup.time());
+    return backup.time().getZone().equals(ZoneOffset.UTC) ? text.replace("+00:00", " UTC") : text;
   }
 
   /** The latest date first. */
   public List<Backup> list() throws BackupFailure, InterruptedException {
     BackupListing listing = repository.list();
-    if (!listing.notices().isEmpty()) {
+    isRevoked = !listing.notices().isEmpty();
+    if (isRevoked) {
       String revoked =
           "This kit was revoked on %s. Later backups need the kit that was saved after that."
               .formatted(describe(listing.notices().get(0)));
@@ -95,7 +99,7 @@ public final class KitRestore implements AutoCloseable {
             : RestorePlan.at(wanted.get().in(backups.get(0).time().getZone(), now), backups);
     if (plan.backup().isEmpty()) {
       throw new BackupFailure(
-          "The oldest backup is of %s. Choose a time from --list."
+          "The oldest backup is of %s. Choose a time from --list, with its seconds."
               .formatted(describe(backups.get(backups.size() - 1))));
     }
     if (wanted.isEmpty()) {
@@ -120,6 +124,10 @@ public final class KitRestore implements AutoCloseable {
   /** Whether the restore has taken earlier data than the operator expects. */
   public boolean hasFallenBack() {
     return hasFallenBack;
+  }
+
+  public boolean isRevoked() {
+    return isRevoked;
   }
 
   /** Makes the restored data the first backup of its generation, which stops the old server. */

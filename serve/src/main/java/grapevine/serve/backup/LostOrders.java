@@ -20,7 +20,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
@@ -33,19 +32,24 @@ public record LostOrders(List<Order> orders, Optional<String> failure, Translato
   private static final int UNCOMPARED_MAX = 50;
   private static final int ROWS_AT_ONCE = 5_000;
 
-  /** Compares the directory with the newest backup of the shop that has replaced it. */
-  public static LostOrders of(ShopDirectory directory, MachineSettings settings)
+  /**
+   * Compares the directory with the newest backup of the shop that has replaced it.
+   *
+   * @param given empty to use the directory's own kit
+   */
+  public static LostOrders of(
+      ShopDirectory directory, MachineSettings settings, Optional<EmergencyKit> given)
       throws IOException, InterruptedException {
-    Safeguards.Backups chosen =
-        ShopData.read(
-            directory, settings, own -> own.newest(Connections::in).safeguardsOrNone().backups());
     ShopDirectory copy = new ShopDirectory(Files.createTempDirectory("grapevine-restore"));
-    Consumer<String> progress = System.err::println;
     try (KitRestore restore =
-        new KitRestore(EmergencyKit.of(chosen, directory.key()), copy, progress)) {
-      return restore
-          .run(Optional.empty(), Instant.now())
-          .read(other -> ShopData.read(directory, settings, own -> comparedWith(other, own)));
+        new KitRestore(
+            given.isPresent() ? given.get() : kitOf(directory, settings), copy, any -> {})) {
+      RestoredShop latest = restore.run(Optional.empty(), Instant.now());
+      if (restore.hasFallenBack()) {
+        throw new BackupFailure("It is damaged, or the kit was revoked.");
+      }
+      return latest.read(
+          other -> ShopData.read(directory, settings, own -> comparedWith(other, own)));
     } catch (BackupFailure e) {
       return ShopData.read(
           directory,
@@ -58,6 +62,18 @@ public record LostOrders(List<Order> orders, Optional<String> failure, Translato
     } finally {
       Folders.delete(copy.path());
     }
+  }
+
+  private static EmergencyKit kitOf(ShopDirectory directory, MachineSettings settings)
+      throws BackupFailure, IOException {
+    Safeguards.Backups chosen =
+        ShopData.read(directory, settings, own -> own.newest(Connections::in))
+            .safeguardsOrNone()
+            .backups();
+    if (chosen == null) {
+      throw new BackupFailure("This server has no destination for backups.");
+    }
+    return EmergencyKit.of(chosen, directory.key());
   }
 
   private static LostOrders comparedWith(CommittedStateSource other, CommittedStateSource own) {

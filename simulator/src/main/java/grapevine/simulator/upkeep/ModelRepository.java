@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -42,7 +42,7 @@ public final class ModelRepository {
 
   private final Mirror mirror;
   private final List<Backup> backups = new ArrayList<>();
-  private final Map<String, Truth> truths = new HashMap<>();
+  private final Map<String, Truth> truths = new LinkedHashMap<>();
   private @Nullable Truth last;
   private long changes;
 

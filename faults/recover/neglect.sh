@@ -27,12 +27,15 @@ unknown_ping_is_a_problem() {
   patience_seconds=20 until_true "the ping was answered with 'OK (not found)', and no problem is listed" problems_have '.code == "PING_FAILED"'
 }
 
+is_not_open() { ! is_open; }
+
 full_disk_is_not_ready() {
   use_small_disk
   start_shop
   inside sh -c "cat /dev/zero >$data/filler" 2>/dev/null || true
   until_true "a full disk refuses no order" refuses_orders
-  ! is_open || wrong "/readyz answers 200 while orders are refused"
+  # A machine without peers measures its status only every five seconds.
+  patience_seconds=15 until_true "/readyz answers 200 while orders are refused" is_not_open
   inside rm "$data/filler"
   until_true "/readyz fails although the disk has room again" is_open
   place_order after

@@ -29,7 +29,10 @@ public interface ForcedLogFactory {
 
   /** Opens real logs with Ratis. Members of another cluster cannot take part by mistake. */
   static ForcedLogFactory ratis(ClusterKey key) {
-    RaftSettings settings = RaftSettings.standard(key.clusterId());
+    RaftSettings usual = RaftSettings.standard(key.clusterId());
+    // For fault tests of real processes, which would take hours to reach a purge of the usual log.
+    Integer entries = Integer.getInteger("grapevine.test.raftLogEntries");
+    RaftSettings settings = entries == null ? usual : usual.withLogEntries(entries);
     return (directory, me, founders, appliedIndex, transport, listener) ->
         RatisForcedLog.open(
             directory,

@@ -21,7 +21,7 @@ import java.util.UUID;
  * @param proposalsMax at most this many proposals wait here
  * @param markerEvery after this many entries, old ones may be deleted
  * @param kept this many old entries are kept, for members that were away for a moment
- * @param segmentBytes the size of a file of the log
+ * @param segmentBytes the size of a file of the log; a larger entry makes its file larger
  */
 public record RaftSettings(
     UUID group,
@@ -46,9 +46,8 @@ public record RaftSettings(
     if (electionMin.compareTo(electionMax) >= 0) {
       throw new IllegalArgumentException("electionMin must be less than electionMax");
     }
-    if (markerEvery < 1 || kept < 1 || segmentBytes < MESSAGE_BYTES_MAX) {
-      throw new IllegalArgumentException(
-          "markerEvery and kept must be at least 1, and a segment must fit the largest message");
+    if (markerEvery < 1 || kept < 1 || segmentBytes < 1) {
+      throw new IllegalArgumentException("markerEvery, kept and segmentBytes must be at least 1");
     }
   }
 
@@ -71,6 +70,25 @@ public record RaftSettings(
         10_000,
         5_000,
         1 << 20);
+  }
+
+  /**
+   * The same timeouts with a short log. Only whole files are deleted, so they shrink in proportion.
+   */
+  RaftSettings withLogEntries(int entries) {
+    return new RaftSettings(
+        group,
+        electionMin,
+        electionMax,
+        firstElection,
+        grace,
+        proposalWait,
+        proposalRepeat,
+        proposalLife,
+        proposalsMax,
+        entries,
+        entries / 2,
+        Math.toIntExact((long) segmentBytes * entries / markerEvery));
   }
 
   /** How long to wait for a peer's answer. Heartbeats must go on if an answer is lost. */

@@ -82,6 +82,27 @@ class ForcedCutTest {
   }
 
   @Test
+  void a_short_log_is_cut_after_few_small_commands_and_still_takes_the_largest() {
+    try (TestGroup group =
+        new TestGroup(1, TestGroup.quick(10_000, 5_000).withLogEntries(20), root)) {
+      TestMember member = group.member(1);
+      for (int i = 0; i < 60; i++) {
+        group.commit(member, i + "x".repeat(100));
+        allowCut(group.all());
+      }
+      awaitCut(group.all());
+
+      String largest = "x".repeat(RaftSettings.COMMAND_BYTES_MAX);
+      group.commit(member, largest);
+      member.close();
+      member.forgetAfter(60);
+      member.open(group.founders);
+
+      await().until(() -> member.has(largest));
+    }
+  }
+
+  @Test
   void one_that_was_away_for_long_says_so_and_goes_on_from_a_snapshot() {
     try (TestGroup group = three()) {
       TestMember away = group.member(3);

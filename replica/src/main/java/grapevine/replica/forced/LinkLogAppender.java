@@ -2,11 +2,14 @@ package grapevine.replica.forced;
 
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.rpc.CallId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
@@ -15,6 +18,8 @@ import org.apache.ratis.server.leader.LogAppenderBase;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.raftlog.RaftLogIOException;
+import org.apache.ratis.statemachine.SnapshotInfo;
+import org.apache.ratis.util.TimeDuration;
 import org.apache.ratis.util.Timestamp;
 
 /**
@@ -26,10 +31,19 @@ import org.apache.ratis.util.Timestamp;
  * writes an entry about it.
  */
 final class LinkLogAppender extends LogAppenderBase {
+  private static final TimeDuration WARNING_PAUSE = TimeDuration.ONE_MINUTE;
+
+  private Timestamp nextWarning = Timestamp.currentTime();
   private long toldCommit = RaftLog.INVALID_LOG_INDEX;
 
   /** The last entry of a request that has had no answer. */
   private long unanswered = RaftLog.INVALID_LOG_INDEX;
+
+  /** Where the log here began when {@link #bridge} last had the follower's entries compared. */
+  private long comparedStart = RaftLog.INVALID_LOG_INDEX;
+
+  /** The snapshot marker that the follower has reported. */
+  private long followerMarker = RaftLog.INVALID_LOG_INDEX;
 
   LinkLogAppender(RaftServer.Division server, LeaderState leader, FollowerInfo follower) {
     super(server, leader, follower);
@@ -59,24 +73,45 @@ final class LinkLogAppender extends LogAppenderBase {
     return Math.min(usual, Math.max(interval - sinceAnswer, interval / 2 - sinceSent));
   }
 
+  /**
+   * Outlasts every failure. The library would start a new appender at once, which knows nothing
+   * about the follower, and would log each failure: hundreds a second if the cause lasts.
+   */
   @Override
-  public void run() throws InterruptedException, IOException {
+  public void run() throws InterruptedException, InterruptedIOException {
     while (isRunning()) {
-      boolean isReached = true;
-      if (isGap()) {
-        isReached = bridge();
-      } else if (shouldSendAppendEntries() || hasCommitNews()) {
-        isReached = append(!hasAppendEntries());
-      }
-      if (!isReached) {
-        reportStaging();
+      try {
+        sendAndWait();
+      } catch (RaftLogIOException | RuntimeException e) {
+        warn(e);
         getServer().properties().rpcSleepTime().sleep();
       }
-      if (isRunning() && (!isReached || !(hasAppendEntries() || hasCommitNews()))) {
-        getEventAwaitForSignal()
-            .await(Math.max(1, getHeartbeatWaitTimeMs()), TimeUnit.MILLISECONDS);
-      }
-      getLeaderState().checkHealth(getFollower());
+    }
+  }
+
+  private void sendAndWait()
+      throws InterruptedException, InterruptedIOException, RaftLogIOException {
+    boolean isReached = true;
+    if (isGap()) {
+      isReached = bridge();
+    } else if (shouldSendAppendEntries() || hasCommitNews()) {
+      isReached = append();
+    }
+    if (!isReached) {
+      reportStaging();
+      getServer().properties().rpcSleepTime().sleep();
+    }
+    if (isRunning() && (!isReached || !(hasAppendEntries() || hasCommitNews()))) {
+      getEventAwaitForSignal().await(Math.max(1, getHeartbeatWaitTimeMs()), TimeUnit.MILLISECONDS);
+    }
+    getLeaderState().checkHealth(getFollower());
+  }
+
+  private void warn(Exception failure) {
+    // The log may be closed under an appender that has been stopped.
+    if (isRunning() && nextWarning.elapsedTimeMs() >= 0) {
+      nextWarning = Timestamp.currentTime().addTime(WARNING_PAUSE);
+      LOG.warn("{} cannot send the forced log, and keeps trying", this, failure);
     }
   }
 
@@ -88,10 +123,12 @@ final class LinkLogAppender extends LogAppenderBase {
     return committed > toldCommit && getFollower().getNextIndex() > committed;
   }
 
-  /** Whether the follower lacks entries that the log here has already deleted. */
+  /** Whether the log here has deleted entries that the follower lacks, or the one before them. */
   private boolean isGap() {
     long next = getFollower().getNextIndex();
-    boolean isGap = next < getRaftLog().getNextIndex() && next < getRaftLog().getStartIndex();
+    boolean isGap =
+        next < getRaftLog().getNextIndex()
+            && (next < getRaftLog().getStartIndex() || !canFollow(next, previous(next)));
     if (!isGap && getLeaderState().isFollowerBootstrapping(getFollower())) {
       // The library considers a new member ready only after an attempt to install a snapshot.
       getFollower().setAttemptedToInstallSnapshot();
@@ -99,11 +136,27 @@ final class LinkLogAppender extends LogAppenderBase {
     return isGap;
   }
 
+  /** The entry that the follower compares with its own, or null if that is deleted or the first. */
+  private TermIndex previous(long next) {
+    TermIndex entry = next > 0 ? getRaftLog().getTermIndex(next - 1) : null;
+    if (entry != null) {
+      return entry;
+    }
+    SnapshotInfo marker = getServer().getStateMachine().getLatestSnapshot();
+    return marker != null && marker.getIndex() == next - 1 ? marker.getTermIndex() : null;
+  }
+
+  /** The follower's marker is committed, so entries may follow it without a comparison. */
+  private boolean canFollow(long next, TermIndex previous) {
+    return previous != null || next == 0 || next - 1 == followerMarker;
+  }
+
   /**
    * @return whether the follower answered
    */
-  private boolean append(boolean isHeartbeat) throws InterruptedIOException {
-    AppendEntriesReplyProto reply = send(isHeartbeat);
+  private boolean append() throws InterruptedIOException, RaftLogIOException {
+    // A heartbeat that is due goes first, because a follower that is writing refuses entries.
+    AppendEntriesReplyProto reply = send(getHeartbeatWaitTimeMs() <= 0);
     if (reply != null) {
       getFollower().updateLastRpcResponseTime();
       getLeaderState().onAppendEntriesReply(this, reply);
@@ -111,15 +164,11 @@ final class LinkLogAppender extends LogAppenderBase {
     return reply != null;
   }
 
-  private AppendEntriesReplyProto send(boolean isHeartbeat) throws InterruptedIOException {
+  private AppendEntriesReplyProto send(boolean isHeartbeat)
+      throws InterruptedIOException, RaftLogIOException {
+    long committed = getRaftLog().getLastCommittedIndex();
+    AppendEntriesRequestProto request = request(isHeartbeat);
     try {
-      long committed = getRaftLog().getLastCommittedIndex();
-      AppendEntriesRequestProto request =
-          newAppendEntriesRequest(CallId.getAndIncrement(), isHeartbeat);
-      if (request == null) {
-        request = newAppendEntriesRequest(CallId.getAndIncrement(), true);
-      }
-      request = withoutNewerThanUnanswered(request);
       int entries = request.getEntriesCount();
       if (entries > 0) {
         unanswered = request.getEntries(entries - 1).getIndex();
@@ -137,9 +186,6 @@ final class LinkLogAppender extends LogAppenderBase {
       return reply;
     } catch (InterruptedIOException e) {
       throw e;
-    } catch (RaftLogIOException e) {
-      // The entries were deleted just now. The next look finds the gap.
-      return null;
     } catch (IOException e) {
       LOG.debug("{}: {}", this, e.toString());
       return null;
@@ -147,18 +193,39 @@ final class LinkLogAppender extends LogAppenderBase {
   }
 
   /**
+   * The library's own method throws if entries are purged meanwhile, and can then be left with a
+   * buffer that fails every later call.
+   */
+  private AppendEntriesRequestProto request(boolean isHeartbeat) throws RaftLogIOException {
+    long next = getFollower().getNextIndex();
+    TermIndex previous = previous(next);
+    List<LogEntryProto> entries =
+        isHeartbeat || !canFollow(next, previous) ? List.of() : entriesFrom(next);
+    return getLeaderState()
+        .newAppendEntriesRequestProto(getFollower(), entries, previous, CallId.getAndIncrement());
+  }
+
+  /**
    * A retry adds no entries. Otherwise a follower whose disk is slower than the wait for an answer
    * would have to sync again for each retry, and never answer in time.
    */
-  private AppendEntriesRequestProto withoutNewerThanUnanswered(AppendEntriesRequestProto request) {
-    long count =
-        request.getEntriesCount() == 0 ? 0 : unanswered - request.getEntries(0).getIndex() + 1;
-    return count <= 0 || count >= request.getEntriesCount()
-        ? request
-        : request.toBuilder()
-            .clearEntries()
-            .addAllEntries(request.getEntriesList().subList(0, (int) count))
-            .build();
+  private List<LogEntryProto> entriesFrom(long next) throws RaftLogIOException {
+    long end = unanswered >= next ? unanswered + 1 : getRaftLog().getNextIndex();
+    List<LogEntryProto> entries = new ArrayList<>();
+    int bytes = 0;
+    for (long index = next; index < end; index++) {
+      LogEntryProto entry = getRaftLog().get(index);
+      if (entry == null) {
+        // It was purged just now. The next look finds the gap.
+        break;
+      }
+      bytes += entry.getSerializedSize();
+      if (bytes > RatisProperties.APPEND_BYTES_MAX) {
+        break;
+      }
+      entries.add(entry);
+    }
+    return entries;
   }
 
   private void take(
@@ -179,7 +246,8 @@ final class LinkLogAppender extends LogAppenderBase {
         if (matched >= committed) {
           toldCommit = Math.max(toldCommit, committed);
         }
-        if (follower.updateMatchIndex(matched)) {
+        // A follower answers a heartbeat from memory, so that must never commit anything.
+        if (follower.updateMatchIndex(entries > 0 ? matched : Math.min(matched, committed))) {
           getLeaderState().onFollowerSuccessAppendEntries(follower);
         }
       }
@@ -198,7 +266,7 @@ final class LinkLogAppender extends LogAppenderBase {
    *
    * @return whether the gap is smaller now
    */
-  private boolean bridge() throws InterruptedIOException {
+  private boolean bridge() throws InterruptedIOException, RaftLogIOException {
     FollowerInfo follower = getFollower();
     AppendEntriesReplyProto reply = send(true);
     if (reply == null) {
@@ -210,11 +278,17 @@ final class LinkLogAppender extends LogAppenderBase {
       follower.updateLastRpcResponseTime();
     }
     long start = getRaftLog().getStartIndex();
-    if (reply.getNextIndex() > start && follower.getNextIndex() < start) {
-      follower.setNextIndex(Math.min(reply.getNextIndex(), getRaftLog().getNextIndex()));
+    long committed = getRaftLog().getLastCommittedIndex();
+    if (reply.getNextIndex() > start && comparedStart != start) {
+      comparedStart = start;
+      // Uncommitted entries are sent again, because only the answer to that proves their sync.
+      follower.setNextIndex(Math.min(reply.getNextIndex(), committed + 1));
       return true;
     }
-    TermIndex first = getRaftLog().getTermIndex(start);
+    // Entries that the follower has after the start have failed the comparison. They are left from
+    // an old term, and it can drop them only for a snapshot that reaches beyond them.
+    TermIndex first =
+        getRaftLog().getTermIndex(Math.max(start, Math.min(reply.getNextIndex(), committed)));
     return first != null && tellBehind(first);
   }
 
@@ -233,6 +307,7 @@ final class LinkLogAppender extends LogAppenderBase {
     switch (reply.getResult()) {
       case SNAPSHOT_INSTALLED, ALREADY_INSTALLED -> {
         long index = reply.getSnapshotIndex();
+        followerMarker = index;
         follower.setSnapshotIndex(index);
         follower.setAttemptedToInstallSnapshot();
         getLeaderState().onFollowerCommitIndex(follower, index);

@@ -15,7 +15,7 @@ import org.apache.ratis.util.TimeDuration;
  * defaults.
  */
 final class RatisProperties {
-  private static final int APPEND_BYTES_MAX = 512 << 10;
+  static final int APPEND_BYTES_MAX = 512 << 10;
 
   private RatisProperties() {}
 

@@ -3,6 +3,7 @@ package grapevine.replica.forced;
 import static grapevine.replica.forced.TestGroup.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import grapevine.common.ByteSearch;
 import grapevine.protocol.MemberId;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -147,6 +148,57 @@ class ForcedCutTest {
       assertThat(away.deliveredSinceOpen()).isEqualTo(1);
       TestGroup.assertOneOrder(group.all());
     }
+  }
+
+  @Test
+  void one_whose_log_ends_where_the_leaders_begins_counts_towards_the_majority() {
+    try (TestGroup group = three()) {
+      TestMember away = group.awaitLeader(group.all());
+      group.commit(away, "all here");
+      TestGroup.awaitCommand(group.all(), "all here");
+
+      assertCountsAfterItsTermIsCut(group, away);
+    }
+  }
+
+  @Test
+  void one_with_uncommitted_entries_where_the_leaders_log_begins_counts_towards_the_majority() {
+    try (TestGroup group = three()) {
+      TestMember away = group.awaitLeader(group.all());
+      group.network.dropAndFavour(away.id, (from, to, sent) -> TestNetwork.carries(sent, "lost"));
+      group.commit(away, "all here");
+      TestGroup.awaitCommand(group.all(), "all here");
+      away.propose("lost");
+      await().until(() -> !ByteSearch.filesWith(away.directory(), "lost").isEmpty());
+
+      assertCountsAfterItsTermIsCut(group, away);
+
+      assertThat(away.has("lost")).isFalse();
+    }
+  }
+
+  /** Each term begins a new file, so the others delete exactly the entries of the old leader. */
+  private static void assertCountsAfterItsTermIsCut(TestGroup group, TestMember oldLeader) {
+    oldLeader.close();
+    group.network.drop((from, to, message) -> false);
+    List<TestMember> others = group.allBut(oldLeader);
+    for (int i = 0; i < 40; i++) {
+      others.get(0).propose("missed " + i);
+      TestGroup.awaitCommand(others, "missed " + i);
+      allowCut(others);
+    }
+    awaitCut(others);
+    TestMember leader = group.awaitLeader(others);
+    oldLeader.restore(leader);
+    oldLeader.open(group.founders);
+    leader.propose("back");
+    await().until(() -> oldLeader.has("back") || oldLeader.failure() != null);
+    assertThat(oldLeader.failure()).isNull();
+
+    others.stream().filter(other -> !other.id.equals(leader.id)).forEach(TestMember::close);
+
+    group.commit(leader, "with two");
+    TestGroup.assertOneOrder(group.all());
   }
 
   @Test

@@ -8,12 +8,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.protocol.RaftPeerId;
-import org.apache.ratis.util.CodeInjectionForTesting;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -23,14 +21,11 @@ import org.junit.jupiter.api.io.TempDir;
 /** A follower whose disk is slower than the leader's patience confirms only what it has stored. */
 @NullMarked
 class SlowDiskTest {
-  private static final String DISK_THREAD = "SegmentedRaftLogWorker.runWorker";
-
   @TempDir private Path root;
   private TestGroup group;
   private TestMember leader;
   private TestMember slow;
-  private final CompletableFuture<String> stalled = new CompletableFuture<>();
-  private final CompletableFuture<String> resumed = new CompletableFuture<>();
+  private final StalledDisk disk = new StalledDisk();
   private final List<AppendEntriesRequestProto> requests = new CopyOnWriteArrayList<>();
   private final List<Long> refused = new CopyOnWriteArrayList<>();
 
@@ -38,22 +33,10 @@ class SlowDiskTest {
   void stallOneDisk() {
     group = new TestGroup(3, TestGroup.quick(10_000, 1000), root);
     leader = group.awaitLeader(group.all());
-    slow = group.all().stream().filter(member -> !member.id.equals(leader.id)).toList().get(0);
+    slow = group.allBut(leader).get(0);
     group.commit(leader, "before");
     TestGroup.awaitCommand(group.all(), "before");
-    CodeInjectionForTesting.put(
-        DISK_THREAD,
-        (member, remote, arguments) -> {
-          if (RaftPeerIds.id(slow.id).equals(member)) {
-            stalled.complete("");
-            resumed.join();
-          }
-          return true;
-        });
-    // Ratis runs that code when the thread starts.
-    slow.close();
-    slow.open(group.founders);
-    await().until(stalled::isDone);
+    disk.stall(group, slow);
     group.network.tap(this::note);
     group.commit(leader, "first");
     await().until(() -> requests.size() > 1);
@@ -61,8 +44,7 @@ class SlowDiskTest {
 
   @AfterEach
   void close() {
-    CodeInjectionForTesting.remove(DISK_THREAD);
-    resumed.complete("");
+    disk.resume();
     group.close();
   }
 
@@ -72,7 +54,7 @@ class SlowDiskTest {
     int before = requests.size();
     await().until(() -> requests.size() > before + 1);
 
-    resumed.complete("");
+    disk.resume();
 
     TestGroup.awaitCommand(List.of(slow), "second");
     TestGroup.assertOneOrder(group.all());

@@ -90,6 +90,10 @@ final class TestGroup implements AutoCloseable {
     return List.copyOf(members.values());
   }
 
+  List<TestMember> allBut(TestMember member) {
+    return all().stream().filter(other -> !other.id.equals(member.id)).toList();
+  }
+
   TestMember awaitLeader(List<TestMember> among) {
     return await()
         .until(

@@ -1,6 +1,7 @@
 package grapevine.replica.forced;
 
 import grapevine.protocol.MemberId;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -16,12 +17,38 @@ final class TestNetwork implements AutoCloseable {
   private final Set<MemberId> cut = new HashSet<>();
   private final Random random = new Random(1);
   private Tap tap = (from, to, message) -> {};
+  private Filter dropped = (from, to, message) -> false;
   private double lossRate;
   private double repeatRate;
 
   /** Sees each message when it is sent. */
   interface Tap {
     void sent(MemberId from, MemberId to, RaftMessage message);
+  }
+
+  /** Chooses messages. */
+  interface Filter {
+    boolean matches(MemberId from, MemberId to, RaftMessage message);
+  }
+
+  /** Loses these messages from now on, and no longer those of an earlier call. */
+  synchronized void drop(Filter filter) {
+    dropped = filter;
+  }
+
+  /** As {@link #drop}, and nobody but this member can win an election, however slow the machine. */
+  void dropAndFavour(MemberId candidate, Filter filter) {
+    drop(
+        (from, to, message) ->
+            (message.kind() == RaftMessage.Kind.VOTE && !from.equals(candidate))
+                || filter.matches(from, to, message));
+  }
+
+  static boolean carries(RaftMessage message, String command) {
+    return StandardCharsets.ISO_8859_1
+        .decode(message.body().duplicate())
+        .toString()
+        .contains(command);
   }
 
   synchronized void tap(Tap newTap) {
@@ -56,7 +83,7 @@ final class TestNetwork implements AutoCloseable {
 
   private synchronized void send(MemberId from, MemberId to, byte[] message) {
     tap.sent(from, to, RaftMessage.decode(message));
-    if (random.nextDouble() < lossRate) {
+    if (dropped.matches(from, to, RaftMessage.decode(message)) || random.nextDouble() < lossRate) {
       return;
     }
     int times = random.nextDouble() < repeatRate ? 2 : 1;

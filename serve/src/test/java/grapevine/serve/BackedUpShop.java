@@ -55,7 +55,11 @@ final class BackedUpShop implements AutoCloseable {
 
   /** Runs a command to its end, and returns its output. */
   String run(int exitCode, String command) throws IOException, InterruptedException {
-    return commands.serve((Object[]) command.split(" ", -1)).awaitExit(exitCode);
+    return begin(command).awaitExit(exitCode);
+  }
+
+  Running begin(String command) throws IOException {
+    return commands.serve((Object[]) command.split(" ", -1));
   }
 
   String restore(int exitCode, String options) throws IOException, InterruptedException {

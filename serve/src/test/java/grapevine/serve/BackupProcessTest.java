@@ -154,10 +154,7 @@ class BackupProcessTest {
     String before = shop.restore(0, "--list").strip();
     Files.move(folder.resolve("kit.txt"), folder.resolve("old.txt"));
 
-    shop.run(0, "--data shop --revoke-kit");
-    await()
-        .atMost(Commands.PATIENCE)
-        .until(() -> first.output().split("backups have expired", -1).length > 2);
+    revokeKit();
     assertThat(shop.run(1, "restore --kit old.txt --dry-run")).contains("Restored", "is revoked");
     shop.run(0, "--data shop --save-kit kit.txt");
     await().atMost(Commands.PATIENCE).until(() -> shop.snapshots().size() == 1);
@@ -168,6 +165,47 @@ class BackupProcessTest {
     assertThat(folder.resolve("new/cluster.key"))
         .hasSameTextualContentAs(folder.resolve("shop/cluster.key"));
     shop.start("new").awaitOutput("the drill has restored");
+  }
+
+  /** U4. */
+  @Test
+  void a_replaced_server_deletes_no_backup_of_a_revoked_kit() throws Exception {
+    shop.chooseFolder();
+    revokeKit();
+    List<Path> before = shop.snapshots();
+    EarlierBackups.recordRestoreElsewhere(folder.resolve("shop"), folder.resolve("backups/key-2"));
+
+    // The server may stop before this command has its answer.
+    shop.begin("--data shop --save-kit new.txt");
+
+    assertThat(first.awaitExit(8)).contains("has replaced this");
+    assertThat(shop.snapshots()).isEqualTo(before);
+  }
+
+  @Test
+  void a_damaged_repository_of_a_revoked_kit_is_reported_and_does_not_stop_the_expiry()
+      throws Exception {
+    shop.chooseFolder();
+    revokeKit();
+    Files.delete(folder.resolve("backups/config"));
+    Files.writeString(folder.resolve("backups/config"), "damage".repeat(20));
+
+    shop.run(0, "--data shop --save-kit new.txt");
+
+    await()
+        .atMost(Commands.PATIENCE)
+        .until(() -> shop.get(PROBLEMS).contains("BACKUP_EXPIRY_FAILED"));
+    assertThat(first.output()).containsSubsequence("cannot be deleted", "backups have expired");
+    assertThat(shop.get(PROBLEMS)).contains(folder.resolve("backups") + " has damaged data");
+  }
+
+  /** Returns when the new kit's backups have had their first expiry. */
+  private void revokeKit() throws Exception {
+    first.awaitOutput("backups have expired");
+    shop.run(0, "--data shop --revoke-kit");
+    await()
+        .atMost(Commands.PATIENCE)
+        .until(() -> first.output().split("backups have expired", -1).length > 2);
   }
 
   /** Returns an order, with a gap for its note. */

@@ -188,8 +188,7 @@ public final class BackupJob implements PurgeJob.Backups {
       BackupRepository repository = new BackupRepository(data, EmergencyKit.of(chosen, key));
       RevokedKits revoked = new RevokedKits(data, chosen, key);
       if (task == Task.EXPIRE) {
-        revoked.deleteOld(repository, clock.instant());
-        expire(repository, chosen.keepDays());
+        expire(repository, revoked, chosen.keepDays());
       } else {
         if (schedule.state().last().atMillis() == 0) {
           revoked.copyInto(repository, watch.lineage());
@@ -251,13 +250,15 @@ public final class BackupJob implements PurgeJob.Backups {
     }
   }
 
-  private void expire(BackupRepository repository, int keepDays)
+  private void expire(BackupRepository repository, RevokedKits revoked, int keepDays)
       throws BackupFailure, InterruptedException {
+    // U4: a replaced server must not delete in any repository, so the check comes first.
     List<Backup> all = watch.check(repository).backups();
+    Optional<Phrase> failure = revoked.deleteOld(repository, all, clock.instant());
     List<Backup> expired = Retention.expired(all, keepDays);
     repository.delete(expired);
-    schedule.expired(now(), null);
     LOG.info("{} of {} backups have expired", expired.size(), all.size());
+    schedule.expired(now(), failure.orElse(null));
   }
 
   private boolean hasDrillPassed() {

@@ -41,9 +41,11 @@ public final class BackupRepository {
     this.restic = restic;
   }
 
-  /** The repository of a revoked kit, reached with this one's login. */
+  /** The repository of a revoked kit, reached with this one's login. Failures name its folder. */
   BackupRepository earlier(EmergencyKit revoked) {
-    return new BackupRepository(restic.withVariables(Restic.locationOf(revoked, "RESTIC_")));
+    EmergencyKit login = restic.kit().at(revoked.destination());
+    return new BackupRepository(
+        new Restic(restic.home(), login, Restic.locationOf(revoked, "RESTIC_")));
   }
 
   /**

@@ -66,6 +66,10 @@ public record EmergencyKit(
         passwordOf(revision));
   }
 
+  EmergencyKit at(Destination other) {
+    return new EmergencyKit(other, accessKeyId, secret, region, password);
+  }
+
   boolean followsRevocation() {
     return destination.text().matches(".*" + REVISION_FOLDER + "[0-9]+");
   }

@@ -1,6 +1,7 @@
 package grapevine.serve.backup;
 
 import grapevine.common.machine.MachineSettings;
+import grapevine.common.region.Phrase;
 import grapevine.common.security.ClusterKey;
 import grapevine.common.upkeep.Backup;
 import grapevine.common.upkeep.Generation;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -26,7 +28,11 @@ import org.slf4j.LoggerFactory;
 record RevokedKits(Path data, Safeguards.Backups chosen, ClusterKey key) {
   private static final Logger LOG = LoggerFactory.getLogger(RevokedKits.class);
 
-  private record Revoked(EmergencyKit kit, BackupRepository repository, BackupListing listing) {}
+  private record Revoked(EmergencyKit kit, BackupRepository repository, BackupListing listing) {
+    void delete(Predicate<Backup> isOld) throws BackupFailure, InterruptedException {
+      repository.delete(listing.backups().stream().filter(isOld).toList());
+    }
+  }
 
   /**
    * Call this before the first backup with a new key. The backups are copied only once, because the
@@ -53,23 +59,35 @@ record RevokedKits(Path data, Safeguards.Backups chosen, ClusterKey key) {
     }
   }
 
-  /** Until the new kit is saved, the old one is the only way to restore the shop. */
-  void deleteOld(BackupRepository current, Instant now) throws BackupFailure, InterruptedException {
-    if (key.revision() == 1 || !chosen.kitSaved()) {
-      return;
+  /**
+   * Until the new kit is saved, the old one is the only way to restore the shop. A repository that
+   * fails does not hold up the others; the result says why the first of them has failed.
+   *
+   * @param kept the backups in the current repository
+   */
+  Optional<Phrase> deleteOld(BackupRepository current, List<Backup> kept, Instant now)
+      throws InterruptedException {
+    if (!chosen.kitSaved()) {
+      return Optional.empty();
     }
     Set<Instant> copied =
-        current.list().backups().stream()
-            .map(each -> each.time().toInstant())
-            .collect(Collectors.toSet());
+        kept.stream().map(each -> each.time().toInstant()).collect(Collectors.toSet());
     boolean areAllOld =
         key.revisedAt().orElse(now).plus(Duration.ofDays(chosen.keepDays())).isBefore(now);
-    for (Revoked old : revoked(current)) {
-      old.repository.delete(
-          old.listing.backups().stream()
-              .filter(each -> areAllOld || copied.contains(each.time().toInstant()))
-              .toList());
+    List<Phrase> failures = new ArrayList<>();
+    for (ClusterKey revision : revokedKeys()) {
+      try {
+        Optional<Revoked> old = open(revision, current);
+        if (old.isPresent()) {
+          old.get().delete(each -> areAllOld || copied.contains(each.time().toInstant()));
+        }
+      } catch (BackupFailure | RuntimeException e) {
+        Phrase reason = BackupFailure.of(e).phrase();
+        LOG.warn("the backups of a revoked kit cannot be deleted: {}", reason);
+        failures.add(reason);
+      }
     }
+    return failures.stream().findFirst();
   }
 
   private void leaveNotice(Revoked old, Generation own) throws BackupFailure, InterruptedException {
@@ -94,18 +112,31 @@ record RevokedKits(Path data, Safeguards.Backups chosen, ClusterKey key) {
   private List<Revoked> revoked(BackupRepository current)
       throws BackupFailure, InterruptedException {
     List<Revoked> found = new ArrayList<>();
-    for (Optional<ClusterKey> old = key.previous(); old.isPresent(); old = old.get().previous()) {
-      EmergencyKit kit = EmergencyKit.of(chosen, key, old.get());
-      BackupRepository repository = current.earlier(kit);
-      try {
-        found.add(new Revoked(kit, repository, repository.list()));
-      } catch (BackupFailure e) {
-        if (e.kind() != BackupFailure.Kind.MISSING
-            && e.kind() != BackupFailure.Kind.WRONG_PASSWORD) {
-          throw e;
-        }
-      }
+    for (ClusterKey revision : revokedKeys()) {
+      open(revision, current).ifPresent(found::add);
     }
     return found;
+  }
+
+  /** The newest first. */
+  private List<ClusterKey> revokedKeys() {
+    return Stream.iterate(key.previous(), Optional::isPresent, old -> old.get().previous())
+        .map(Optional::get)
+        .toList();
+  }
+
+  /** Empty if that key has no repository at this destination. */
+  private Optional<Revoked> open(ClusterKey revision, BackupRepository current)
+      throws BackupFailure, InterruptedException {
+    EmergencyKit kit = EmergencyKit.of(chosen, key, revision);
+    BackupRepository repository = current.earlier(kit);
+    try {
+      return Optional.of(new Revoked(kit, repository, repository.list()));
+    } catch (BackupFailure e) {
+      if (e.kind() != BackupFailure.Kind.MISSING && e.kind() != BackupFailure.Kind.WRONG_PASSWORD) {
+        throw e;
+      }
+      return Optional.empty();
+    }
   }
 }

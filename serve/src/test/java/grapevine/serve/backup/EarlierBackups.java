@@ -2,14 +2,18 @@ package grapevine.serve.backup;
 
 import grapevine.common.Json;
 import grapevine.common.machine.MachineSettings;
+import grapevine.common.upkeep.Backup;
+import grapevine.common.upkeep.Generation;
+import grapevine.serve.host.ShopDirectory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/** Makes backups that are dated differently or are of other releases. They have no labels. */
+/** Makes backups that are dated differently, or are of other releases or generations. */
 @NullMarked
 public final class EarlierBackups {
   private EarlierBackups() {}
@@ -33,6 +37,21 @@ public final class EarlierBackups {
     Files.write(files.manifest(), Json.bytes(new BackupFiles.Manifest(1, null, release, level)));
     new Restic(files.root(), kit)
         .run(Restic.BRIEF, List.of("backup", "--time=2100-01-01 12:00:00", BackupFiles.STAGED));
+  }
+
+  /** Adds a backup of a later generation, as a restore on another machine does. */
+  public static void recordRestoreElsewhere(Path data, Path repository) throws Exception {
+    String password = EmergencyKit.passwordOf(new ShopDirectory(data).key());
+    EmergencyKit kit =
+        new EmergencyKit(Destination.parse(repository.toString()), null, null, null, password);
+    Backup.Label label = new Backup.Label(new Generation(1, "another founder"), 0, 0);
+    var unused =
+        new BackupRepository(data, kit)
+            .send(
+                "m1",
+                List.of(MachineSettings.FILE),
+                0,
+                BackupListing.tagsOf(label, ZoneOffset.UTC, 1));
   }
 
   private static void send(Restic restic, String time, List<String> paths) throws Exception {

@@ -39,6 +39,7 @@ public final class BackupSchedule {
   private long wantedErasureTurn;
   private boolean isOff;
   private boolean isDrillWanted;
+  private boolean isExpiryWanted;
 
   // As they were when the running backup began.
   private Now began = new Now(0, 0);
@@ -64,6 +65,9 @@ public final class BackupSchedule {
       savedSequence = -1;
       turnBeganMillis = OptionalLong.empty();
     }
+    // The change may be that the new kit is saved. A revoked kit opens its backups until they are
+    // deleted, so they do not wait for the daily expiry.
+    isExpiryWanted = revocations > 0;
     List.of(backupRetry, drillRetry, expiryRetry).forEach(RetryTimer::reset);
   }
 
@@ -163,6 +167,7 @@ public final class BackupSchedule {
   public synchronized void expired(Now now, @Nullable Phrase failure) {
     state = state.with(new BackupState.Expiry(now.millis(), failure));
     note(expiryRetry, failure, now);
+    isExpiryWanted = false;
   }
 
   public synchronized BackupState state() {
@@ -217,8 +222,9 @@ public final class BackupSchedule {
     boolean isProven =
         state.drill().failure() == null
             && !isOlder(state.drill().passedMillis(), DRILL_INTERVAL.plus(DAY), now);
+    boolean isUrgent = isExpiryWanted || state.expiry().failure() != null;
     return isProven
-        && (state.expiry().failure() != null || isOlder(state.expiry().atMillis(), DAY, now))
+        && (isUrgent || isOlder(state.expiry().atMillis(), DAY, now))
         && expiryRetry.isDue(now.nanos());
   }
 

@@ -64,6 +64,29 @@ class BackupScheduleTest {
   }
 
   @Test
+  void only_after_a_revocation_does_a_change_of_the_settings_bring_an_expiry_at_once() {
+    work(first, 600, 1);
+    first.choose("d", 0);
+    assertThat(work(first, 601, 1)).isEmpty();
+
+    first.choose("d", 1);
+    assertThat(work(first, 602, 1)).containsExactly(Task.BACK_UP_AND_DRILL, Task.EXPIRE);
+    first.choose("d", 1);
+    assertThat(work(first, 603, 1)).containsExactly(Task.EXPIRE);
+  }
+
+  @Test
+  void the_backups_of_a_revoked_kit_stay_until_a_drill_has_passed() {
+    first.choose("d", 1);
+    assertThat(first.next(at(600), 1, START_MILLIS)).isEqualTo(Task.BACK_UP_AND_DRILL);
+    first.backedUp(at(600), 1, 0, true);
+    first.drilled(at(600), Phrase.of("It fails."));
+
+    assertThat(work(first, 600, 1)).isEmpty();
+    assertThat(work(first, 601, 1)).containsExactly(Task.BACK_UP_AND_DRILL, Task.EXPIRE);
+  }
+
+  @Test
   void the_state_of_the_last_release_is_read() {
     String released =
         """

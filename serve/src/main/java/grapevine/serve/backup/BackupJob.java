@@ -57,7 +57,6 @@ public final class BackupJob implements PurgeJob.Backups {
   // Held while copies of the database are being written.
   private final ReentrantLock working = new ReentrantLock();
   private @Nullable Safeguards followed;
-  private boolean hasRevokedBackups;
   private long erasureTurn;
   private volatile Runnable wake = () -> {};
 
@@ -152,7 +151,6 @@ public final class BackupJob implements PurgeJob.Backups {
     Safeguards.Backups chosen = stored.backups();
     if (!stored.equals(followed)) {
       followed = stored;
-      hasRevokedBackups = key.revision() > 1;
       schedule.choose(chosen == null ? "" : chosen.destination(), key.revision() - 1);
       file.write(schedule.state());
     }
@@ -170,10 +168,6 @@ public final class BackupJob implements PurgeJob.Backups {
       }
       if (schedule.turnBeganMillis().isEmpty()) {
         staging.forget();
-      } else if (chosen != null && hasRevokedBackups && hasDrillPassed()) {
-        // The revoked kit opens them, so they do not wait for the daily expiry.
-        hasRevokedBackups = false;
-        carryOut(Task.EXPIRE, chosen);
       }
     } catch (IOException e) {
       LOG.warn("cannot delete the files of the last backup: {}", e.toString());
@@ -259,11 +253,6 @@ public final class BackupJob implements PurgeJob.Backups {
     repository.delete(expired);
     LOG.info("{} of {} backups have expired", expired.size(), all.size());
     schedule.expired(now(), failure.orElse(null));
-  }
-
-  private boolean hasDrillPassed() {
-    BackupState.Drill drill = schedule.state().drill();
-    return drill.passedMillis() > 0 && drill.failure() == null;
   }
 
   private Safeguards safeguards() {

@@ -55,6 +55,9 @@ class BackupProcessTest {
     assertThat(shop.run(0, "doctor --data shop"))
         .contains("BACKUP_ON_SAME_DISK", "The last backup succeeded at");
     first.awaitOutput("backups have expired");
+    assertThat(shop.run(0, "--data shop --mark-backup")).contains("A backup marked");
+    assertThat(shop.restore(0, "--list").lines().map(line -> line.endsWith("before-upgrade")))
+        .containsExactly(true, false);
     LocalDate earlier = LocalDate.now(ZoneId.systemDefault()).minusDays(3);
     repeatLastBackup(earlier);
     repeatLastBackup(earlier.plusYears(1));

@@ -129,6 +129,11 @@ public final class BackupRepository {
     }
   }
 
+  /** The backup gets a new id. */
+  void tag(String id, String tag) throws BackupFailure, InterruptedException {
+    withLock(restic, Restic.BRIEF, List.of("tag", "--add", tag, id));
+  }
+
   private static List<String> withIds(List<Backup> backups, String... command) {
     return Stream.concat(Stream.of(command), backups.stream().map(Backup::id)).toList();
   }
@@ -149,10 +154,20 @@ public final class BackupRepository {
     }
   }
 
-  /** The cache holds the snapshots' own files, but the destination says which of them exist. */
   public BackupListing list() throws BackupFailure, InterruptedException {
+    return list(Stream.empty());
+  }
+
+  BackupListing listOf(String machine) throws BackupFailure, InterruptedException {
+    return list(Stream.of("--host", machine));
+  }
+
+  /** The cache holds the snapshots' own files, but the destination says which of them exist. */
+  private BackupListing list(Stream<String> filter) throws BackupFailure, InterruptedException {
     Restic.Output output =
-        restic.runWithWarnings(Restic.BRIEF, List.of("--no-lock", "snapshots", "--json"));
+        restic.runWithWarnings(
+            Restic.BRIEF,
+            Stream.concat(Stream.of("--no-lock", "snapshots", "--json"), filter).toList());
     return BackupListing.of(
         Json.read(output.text(), JsonNode.class), !output.warnings().contains("load snapshot"));
   }

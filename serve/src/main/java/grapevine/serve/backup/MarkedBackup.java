@@ -3,12 +3,11 @@ package grapevine.serve.backup;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import grapevine.common.Json;
 import grapevine.common.machine.MachineSettings;
 import grapevine.common.security.ClusterKey;
 import grapevine.common.snapshot.SnapshotDownload;
 import grapevine.common.tls.ClusterTls;
+import grapevine.common.upkeep.Backup;
 import grapevine.database.ClusterRestore;
 import grapevine.database.DamagedRecordException;
 import grapevine.database.DatabaseRefusedException;
@@ -26,7 +25,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -39,10 +37,10 @@ import java.util.concurrent.atomic.AtomicReference;
 public record MarkedBackup(Path data, MachineSettings settings, ClusterKey key, Drill drill) {
   public static final String TAG = "before-upgrade";
 
-  /** A tag needs the repository for itself, and each refusal takes about a second. */
+  /** A tag needs the repository for itself, and each try takes about two seconds. */
   private static final int TAG_TRIES = 30;
 
-  private static final Duration TAG_PAUSE = Duration.ofSeconds(3);
+  private static final Duration TAG_PAUSE = Duration.ofSeconds(2);
 
   /** Lets the running shop make a backup and restore it. */
   public interface Drill {
@@ -86,7 +84,7 @@ public record MarkedBackup(Path data, MachineSettings settings, ClusterKey key, 
     String reason = "The shop has no destination for backups.";
     if (chosen != null) {
       try {
-        sendAndMark(new Restic(data, EmergencyKit.of(chosen, key)));
+        sendAndMark(new BackupRepository(data, EmergencyKit.of(chosen, key)));
         Files.deleteIfExists(localCopy(data));
         return "A backup marked '%s' is at %s.".formatted(TAG, chosen.destination());
       } catch (BackupFailure e) {
@@ -117,36 +115,31 @@ public record MarkedBackup(Path data, MachineSettings settings, ClusterKey key, 
   }
 
   /** A tag changes a snapshot's id, so it must wait until the drill has read the snapshot. */
-  private void sendAndMark(Restic restic) throws BackupFailure, IOException, InterruptedException {
-    List<String> before = backupsOfThisMachine(restic);
+  private void sendAndMark(BackupRepository repository)
+      throws BackupFailure, IOException, InterruptedException {
+    List<String> before = backupsOfThisMachine(repository);
     boolean hasPassed = drill.run();
-    List<String> made = new ArrayList<>(backupsOfThisMachine(restic));
-    made.removeAll(before);
+    Optional<String> made =
+        backupsOfThisMachine(repository).stream().filter(id -> !before.contains(id)).findFirst();
     if (!hasPassed || made.isEmpty()) {
       throw new BackupFailure("The backup or its drill has failed; 'grapevine doctor' says why.");
     }
     for (int tried = 1; ; tried++) {
       try {
-        restic.run(Restic.BRIEF, List.of("tag", "--add", TAG, made.get(made.size() - 1)));
+        repository.tag(made.get(), TAG);
         return;
       } catch (BackupFailure e) {
         if (e.kind() != BackupFailure.Kind.LOCKED || tried == TAG_TRIES) {
           throw e;
         }
-        restic.run(Restic.BRIEF, List.of("unlock"));
         Thread.sleep(TAG_PAUSE.toMillis());
       }
     }
   }
 
-  /** Their ids, the oldest first. */
-  private List<String> backupsOfThisMachine(Restic restic)
+  /** Their ids, the latest first. */
+  private List<String> backupsOfThisMachine(BackupRepository repository)
       throws BackupFailure, InterruptedException {
-    List<String> command = List.of("--no-lock", "snapshots", "--json", "--host", settings.label());
-    return Json.read(restic.run(Restic.BRIEF, command), JsonNode.class)
-        .valueStream()
-        .filter(each -> each.path("paths").toString().contains(BackupFiles.STAGED))
-        .map(each -> each.path("id").asText())
-        .toList();
+    return repository.listOf(settings.label()).backups().stream().map(Backup::id).toList();
   }
 }

@@ -2,13 +2,11 @@ package grapevine.serve;
 
 import grapevine.common.machine.MachineSettings;
 import grapevine.database.DurableFiles;
-import grapevine.database.Folders;
 import grapevine.database.StorageFailedException;
 import grapevine.protocol.DiskFullException;
 import grapevine.serve.StandingOptions.Obstacle;
 import grapevine.serve.backup.BackupFailure;
 import grapevine.serve.backup.EmergencyKit;
-import grapevine.serve.backup.KitReader;
 import grapevine.serve.backup.KitRestore;
 import grapevine.serve.backup.RestoreTime;
 import grapevine.serve.backup.RestoredShop;
@@ -93,7 +91,7 @@ final class KitRestoreCommand extends ShopCommand {
 
   @Override
   int run() throws IOException, InterruptedException {
-    EmergencyKit kit = kit();
+    EmergencyKit kit = kitIn(kitFile);
     Optional<RestoreTime> wanted =
         checked(
             () -> Optional.ofNullable(at).map(words -> RestoreTime.parse(String.join(" ", words))));
@@ -107,22 +105,10 @@ final class KitRestoreCommand extends ShopCommand {
     }
   }
 
-  private EmergencyKit kit() throws IOException {
-    if (!Files.isRegularFile(kitFile)) {
-      throw wrong(kitFile + " is not a file. Copy the emergency kit there.");
-    }
-    try {
-      return KitReader.readAndTry(kitFile);
-    } catch (IllegalArgumentException e) {
-      throw wrong(kitFile + ": " + e.getMessage());
-    }
-  }
-
   private int tryOut(EmergencyKit kit, Optional<RestoreTime> wanted)
       throws BackupFailure, IOException, InterruptedException {
-    ShopDirectory temporary = new ShopDirectory(Files.createTempDirectory("grapevine-restore"));
     PrintStream messages = isList ? System.err : System.out;
-    try (KitRestore restore = new KitRestore(kit, temporary, messages::println)) {
+    try (KitRestore restore = KitRestore.temporary(kit, messages::println)) {
       if (isList) {
         System.out.print(RestoreReport.list(restore.list(), isJson));
       } else {
@@ -133,8 +119,6 @@ final class KitRestoreCommand extends ShopCommand {
         System.out.println("The kit works. This was a dry run, so nothing was kept.");
       }
       return 0;
-    } finally {
-      Folders.delete(temporary.path());
     }
   }
 

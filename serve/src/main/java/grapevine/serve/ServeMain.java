@@ -140,7 +140,7 @@ public final class ServeMain extends ShopCommand {
       return recover(directory);
     }
     if (standing.isLostOrders) {
-      return standing.listLostOrders(directory, settingsIn(directory), isJson);
+      return standing.listLostOrders(this, isJson);
     }
     checked(backups::destination);
     if (isOnlyAboutBackups() && directory.isInUse()) {

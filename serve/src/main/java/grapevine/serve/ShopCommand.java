@@ -4,11 +4,14 @@ import grapevine.common.ServerCommand;
 import grapevine.common.machine.MachineSettings;
 import grapevine.replica.process.ExitCode;
 import grapevine.serve.StandingOptions.Obstacle;
+import grapevine.serve.backup.EmergencyKit;
+import grapevine.serve.backup.KitReader;
 import grapevine.serve.backup.Standing;
 import grapevine.serve.host.ServeFailure;
 import grapevine.serve.host.ShopDirectory;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
@@ -67,6 +70,17 @@ abstract class ShopCommand extends ServerCommand {
                 new ServeFailure(
                     directory
                         + " holds no shop. If you have just started one there, try again in a moment. Otherwise name its directory with --data."));
+  }
+
+  final EmergencyKit kitIn(Path file) throws IOException {
+    if (!Files.isRegularFile(file)) {
+      throw wrong(file + " is not a file. Copy the emergency kit there.");
+    }
+    try {
+      return KitReader.readAndTry(file);
+    } catch (IllegalArgumentException e) {
+      throw wrong(file + ": " + e.getMessage());
+    }
   }
 
   /** What other commands need to find the directory; empty for the usual one. */

@@ -9,7 +9,6 @@ import grapevine.ordering.orders.OrderNumber;
 import grapevine.replica.process.ExitCode;
 import grapevine.serve.backup.BackupJob;
 import grapevine.serve.backup.EmergencyKit;
-import grapevine.serve.backup.KitReader;
 import grapevine.serve.backup.LostOrders;
 import grapevine.serve.backup.Standing;
 import grapevine.serve.host.ServeFailure;
@@ -79,14 +78,17 @@ final class StandingOptions {
     }
   }
 
-  int listLostOrders(ShopDirectory directory, MachineSettings settings, boolean isJson)
-      throws IOException, InterruptedException {
+  int listLostOrders(ShopCommand command, boolean isJson) throws IOException, InterruptedException {
+    ShopDirectory directory = command.directory();
+    MachineSettings settings = ShopCommand.settingsIn(directory);
     if (directory.isInUse()) {
       throw new ServeFailure(
           "This shop is running. Use --lost-orders on the old server, while that is stopped.");
     }
+    Optional<EmergencyKit> kit =
+        kitFile == null ? Optional.empty() : Optional.of(command.kitIn(kitFile));
     System.err.println("Comparing this server with the latest backup ...");
-    LostOrders lost = LostOrders.of(directory, settings, kit());
+    LostOrders lost = LostOrders.of(directory, settings, kit);
     lost.failure()
         .ifPresent(
             reason ->
@@ -102,14 +104,6 @@ final class StandingOptions {
       lost.orders().forEach(order -> System.out.print(describe(order, lost.translator())));
     }
     return lost.failure().isEmpty() ? 0 : ExitCode.FAILED.number();
-  }
-
-  private Optional<EmergencyKit> kit() throws IOException {
-    try {
-      return kitFile == null ? Optional.empty() : Optional.of(KitReader.readAndTry(kitFile));
-    } catch (IllegalArgumentException e) {
-      throw new ServeFailure(kitFile + ": " + e.getMessage());
-    }
   }
 
   private static String describe(Order order, Translator english) {

@@ -138,6 +138,7 @@ class BackupProcessTest {
     assertThat(shop.run(0, "--data shop --lost-orders"))
         .contains("only this server has: 1", "only on the old one", "Cod and chips")
         .doesNotContain("saved in time");
+    assertThat(shop.run(2, "--data shop --lost-orders --kit typo.txt")).contains("is not a file");
     assertThat(shop.run(8, "--data shop")).contains("has replaced this server", "--lost-orders");
     assertThat(shop.snapshots()).isEqualTo(atRestore);
     Files.move(folder.resolve("backups"), folder.resolve("unmounted"));

@@ -36,6 +36,7 @@ public final class KitRestore implements AutoCloseable {
 
   private final EmergencyKit kit;
   private final ShopDirectory target;
+  private final boolean isTemporary;
   private final Consumer<String> say;
   private final BackupRepository repository;
   private final BackupFiles fetched;
@@ -48,11 +49,24 @@ public final class KitRestore implements AutoCloseable {
    */
   public KitRestore(EmergencyKit kit, ShopDirectory target, Consumer<String> say)
       throws IOException {
+    this(kit, target, false, say);
+  }
+
+  private KitRestore(
+      EmergencyKit kit, ShopDirectory target, boolean isTemporary, Consumer<String> say)
+      throws IOException {
     this.kit = kit;
     this.target = target;
+    this.isTemporary = isTemporary;
     this.say = say;
     repository = new BackupRepository(Files.createDirectories(work()), kit);
     fetched = new BackupFiles(work().resolve("fetched"));
+  }
+
+  /** Restores into a temporary folder. Closing it deletes the shop. */
+  public static KitRestore temporary(EmergencyKit kit, Consumer<String> say) throws IOException {
+    Path folder = Files.createTempDirectory("grapevine-restore");
+    return new KitRestore(kit, new ShopDirectory(folder), true, say);
   }
 
   public static String describe(Backup backup) {
@@ -145,7 +159,7 @@ public final class KitRestore implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    Folders.delete(work());
+    Folders.delete(isTemporary ? target.path() : work());
   }
 
   private Path work() {

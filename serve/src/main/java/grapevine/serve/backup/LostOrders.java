@@ -2,7 +2,6 @@ package grapevine.serve.backup;
 
 import grapevine.common.machine.MachineSettings;
 import grapevine.common.region.Translator;
-import grapevine.database.Folders;
 import grapevine.ordering.OperationKind;
 import grapevine.ordering.accounts.FactReader;
 import grapevine.ordering.connections.Connections;
@@ -14,7 +13,6 @@ import grapevine.ordering.state.CommittedStateSource;
 import grapevine.ordering.state.OperationRow;
 import grapevine.serve.host.ShopDirectory;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -40,10 +38,9 @@ public record LostOrders(List<Order> orders, Optional<String> failure, Translato
   public static LostOrders of(
       ShopDirectory directory, MachineSettings settings, Optional<EmergencyKit> given)
       throws IOException, InterruptedException {
-    ShopDirectory copy = new ShopDirectory(Files.createTempDirectory("grapevine-restore"));
     try (KitRestore restore =
-        new KitRestore(
-            given.isPresent() ? given.get() : kitOf(directory, settings), copy, any -> {})) {
+        KitRestore.temporary(
+            given.isPresent() ? given.get() : kitOf(directory, settings), any -> {})) {
       RestoredShop latest = restore.run(Optional.empty(), Instant.now());
       if (restore.hasFallenBack()) {
         throw new BackupFailure("It is damaged, or the kit was revoked.");
@@ -59,8 +56,6 @@ public record LostOrders(List<Order> orders, Optional<String> failure, Translato
                   newest(own, order -> true, UNCOMPARED_MAX),
                   Optional.of(e.reason()),
                   translator(own)));
-    } finally {
-      Folders.delete(copy.path());
     }
   }
 

@@ -47,11 +47,13 @@ record RevokedKits(Path data, Safeguards.Backups chosen, ClusterKey key) {
       return;
     }
     try {
-      for (Revoked old : revoked(current).stream().limit(1).toList()) {
-        Generation own = shop.recordedIn(old.listing.all());
-        leaveNotice(old, own);
-        current.copy(
-            old.kit, old.listing.backups().stream().filter(each -> isUpTo(own, each)).toList());
+      for (ClusterKey revision : revokedKeys()) {
+        Optional<Revoked> old = open(revision, current);
+        if (old.isPresent()) {
+          // The backups of still earlier kits were copied into this one.
+          copy(old.get(), current, shop);
+          return;
+        }
       }
     } catch (BackupFailure e) {
       // New backups matter more, and the old kit still restores the old ones.
@@ -90,6 +92,14 @@ record RevokedKits(Path data, Safeguards.Backups chosen, ClusterKey key) {
     return failures.stream().findFirst();
   }
 
+  private void copy(Revoked old, BackupRepository current, Lineage shop)
+      throws BackupFailure, InterruptedException {
+    Generation own = shop.recordedIn(old.listing.all());
+    leaveNotice(old, own);
+    current.copy(
+        old.kit, old.listing.backups().stream().filter(each -> isUpTo(own, each)).toList());
+  }
+
   private void leaveNotice(Revoked old, Generation own) throws BackupFailure, InterruptedException {
     if (old.listing.notices().isEmpty()) {
       List<String> tags = BackupListing.tagsOf(new Backup.Label(own, 0, 0), ZoneOffset.UTC, 1);
@@ -106,16 +116,6 @@ record RevokedKits(Path data, Safeguards.Backups chosen, ClusterKey key) {
   private static boolean isUpTo(Generation own, Backup backup) {
     Backup.Label label = backup.label();
     return label == null || label.generation().compareTo(own) <= 0;
-  }
-
-  /** Those that have a repository at this destination, the newest first. */
-  private List<Revoked> revoked(BackupRepository current)
-      throws BackupFailure, InterruptedException {
-    List<Revoked> found = new ArrayList<>();
-    for (ClusterKey revision : revokedKeys()) {
-      open(revision, current).ifPresent(found::add);
-    }
-    return found;
   }
 
   /** The newest first. */

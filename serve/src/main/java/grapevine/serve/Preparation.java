@@ -6,9 +6,10 @@ import grapevine.common.security.ClusterKey;
 import grapevine.replica.start.LauncherSettings;
 import grapevine.serve.host.ServeFailure;
 import grapevine.serve.host.ShopDirectory;
-import grapevine.serve.host.StartChecks;
+import grapevine.serve.host.StoredOptions;
 import grapevine.serve.https.OtherNames;
 import grapevine.serve.https.SiteHttps;
+import grapevine.serve.https.StartChecks;
 import grapevine.serve.join.MachineJoin;
 import grapevine.serve.move.Move;
 import grapevine.serve.move.OldInstallation;
@@ -54,7 +55,7 @@ record Preparation(ShopDirectory directory, @Nullable String site, Map<String, S
           Objects.requireNonNull(site), settings, directory.key().clusterId(), holdsPort80);
     }
     if (isRenamed && stored.site() != null) {
-      if (!options.containsKey(OtherNames.OLD_NAMES)) {
+      if (!options.containsKey(StoredOptions.OLD_NAMES)) {
         settings = OtherNames.remember(settings, stored.site());
       }
       System.out.println(OtherNames.describeChange(stored, settings));

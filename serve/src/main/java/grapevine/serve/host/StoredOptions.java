@@ -6,8 +6,6 @@ import grapevine.common.net.AddressRange;
 import grapevine.frontend.AccessOptions;
 import grapevine.ordering.text.OriginParser;
 import grapevine.replica.ReplicaOptions;
-import grapevine.serve.https.OtherNames;
-import grapevine.serve.https.SiteHttps;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
@@ -29,6 +27,11 @@ public final class StoredOptions {
   /** The members through which a new machine joins. It is stored like an option. */
   public static final String JOIN = "--join";
 
+  public static final String ACME_DIRECTORY = "--acme-directory";
+  public static final String HTTP_PORT = "--http-port";
+  public static final String OLD_NAMES = "--old-names";
+  public static final int OLD_NAMES_MAX = 5;
+
   private static final Map<String, String> SHOWN =
       new TreeMap<>(
           Map.of(
@@ -38,22 +41,22 @@ public final class StoredOptions {
               "with --country, if the country has several, such as Europe/Madrid",
               MachineSettings.PORT,
               "the port for customers (default: 443, or 8080 without a name)",
-              OtherNames.OLD_NAMES,
+              OLD_NAMES,
               "earlier names that redirect to this one; a change of name adds to them",
               "--trusted-proxy",
               "the address of a proxy that reports customers' addresses",
-              SiteHttps.ACME_DIRECTORY,
+              ACME_DIRECTORY,
               "the ACME directory of another certificate authority than Let's Encrypt"));
 
   private static final Map<String, String> OWN_LABELS =
       Map.of(
           MachineSettings.PORT,
           "PORT",
-          SiteHttps.HTTP_PORT,
+          HTTP_PORT,
           "PORT",
-          SiteHttps.ACME_DIRECTORY,
+          ACME_DIRECTORY,
           "URL",
-          OtherNames.OLD_NAMES,
+          OLD_NAMES,
           "NAME,...",
           MachineSettings.ADVERTISE,
           "HOST:PORT",
@@ -66,7 +69,7 @@ public final class StoredOptions {
           .flatMap(group -> CommandSpec.forAnnotatedObject(group).options().stream())
           .collect(Collectors.toMap(OptionSpec::longestName, option -> option));
 
-  private static final Set<String> PORTS = Set.of(MachineSettings.PORT, SiteHttps.HTTP_PORT);
+  private static final Set<String> PORTS = Set.of(MachineSettings.PORT, HTTP_PORT);
   private static final int PORT_MAX = HostPort.PORT_MAX - MachineSettings.REPLICA_PORT_OFFSET;
 
   private StoredOptions() {}
@@ -128,14 +131,14 @@ public final class StoredOptions {
         && !(value.matches("[1-9][0-9]{0,4}") && Integer.parseInt(value) <= PORT_MAX)) {
       throw new IllegalArgumentException(name + " must be a number from 1 to " + PORT_MAX);
     }
-    if (name.equals(SiteHttps.ACME_DIRECTORY)
+    if (name.equals(ACME_DIRECTORY)
         && !(value.matches("https://[\\w.:/%\\[\\]-]+") && URI.create(value).getHost() != null)) {
       throw new IllegalArgumentException(name + " must be a URL that starts with https://");
     }
     if (name.equals(MachineSettings.ADVERTISE)) {
       return HostPort.parse(value).toString();
     }
-    if (name.equals(OtherNames.OLD_NAMES)) {
+    if (name.equals(OLD_NAMES)) {
       return oldNames(value);
     }
     // The next start may have another working directory.
@@ -145,10 +148,10 @@ public final class StoredOptions {
   private static String oldNames(String typed) {
     List<Optional<String>> names =
         Stream.of(typed.split("[,\\s]+", -1)).map(StoredOptions::host).distinct().toList();
-    if (names.contains(Optional.<String>empty()) || names.size() > OtherNames.OLD_NAMES_MAX) {
+    if (names.contains(Optional.<String>empty()) || names.size() > OLD_NAMES_MAX) {
       throw new IllegalArgumentException(
           "%s must be up to %d host names with commas between them, or none"
-              .formatted(OtherNames.OLD_NAMES, OtherNames.OLD_NAMES_MAX));
+              .formatted(OLD_NAMES, OLD_NAMES_MAX));
     }
     return names.stream().flatMap(Optional::stream).collect(Collectors.joining(","));
   }

@@ -1,6 +1,7 @@
 package grapevine.serve.https;
 
 import grapevine.common.machine.MachineSettings;
+import grapevine.serve.host.StoredOptions;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -12,8 +13,6 @@ import java.util.stream.Stream;
  * machines get them, and release 0.4.0 keeps them.
  */
 public final class OtherNames {
-  public static final String OLD_NAMES = "--old-names";
-  public static final int OLD_NAMES_MAX = 5;
   private static final String WWW = "www.";
 
   private OtherNames() {}
@@ -39,9 +38,9 @@ public final class OtherNames {
     List<String> names =
         Stream.concat(Stream.of(oldName), old(renamed).stream())
             .distinct()
-            .limit(OLD_NAMES_MAX)
+            .limit(StoredOptions.OLD_NAMES_MAX)
             .toList();
-    return renamed.with(Map.of(OLD_NAMES, String.join(",", names)));
+    return renamed.with(Map.of(StoredOptions.OLD_NAMES, String.join(",", names)));
   }
 
   /** Tells the operator what a change of name does to the earlier ones. */
@@ -61,7 +60,7 @@ public final class OtherNames {
 
   /** The newest comes first. The shop may have gone back to one, which is then left out. */
   private static List<String> old(MachineSettings settings) {
-    return settings.option(OLD_NAMES).stream()
+    return settings.option(StoredOptions.OLD_NAMES).stream()
         .flatMap(names -> Stream.of(names.split(",")))
         .filter(name -> !name.equals(settings.site()))
         .toList();

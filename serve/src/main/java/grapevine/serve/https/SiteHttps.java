@@ -5,6 +5,7 @@ import grapevine.common.machine.MachineSettings;
 import grapevine.common.security.ClusterKey;
 import grapevine.common.time.HostClock;
 import grapevine.frontend.tls.ServerCertificates;
+import grapevine.serve.host.StoredOptions;
 import grapevine.serve.https.CertificateKeeper.Copy;
 import grapevine.serve.https.CertificateKeeper.Sources;
 import java.io.IOException;
@@ -30,8 +31,6 @@ import org.slf4j.LoggerFactory;
  * machine or one deleted DNS record would fail an order for all names.
  */
 public final class SiteHttps implements AutoCloseable {
-  public static final String ACME_DIRECTORY = "--acme-directory";
-  public static final String HTTP_PORT = "--http-port";
   private static final Logger LOG = LoggerFactory.getLogger(SiteHttps.class);
   private static final int USUAL_HTTP_PORT = 80;
   private static final String FOLDER = "certificates";
@@ -117,11 +116,11 @@ public final class SiteHttps implements AutoCloseable {
   }
 
   public static String acmeDirectory(MachineSettings settings) {
-    return settings.option(ACME_DIRECTORY).orElse(AcmeAuthority.LETS_ENCRYPT);
+    return settings.option(StoredOptions.ACME_DIRECTORY).orElse(AcmeAuthority.LETS_ENCRYPT);
   }
 
   public static int httpPort(MachineSettings settings) {
-    return settings.option(HTTP_PORT).map(Integer::parseInt).orElse(USUAL_HTTP_PORT);
+    return settings.option(StoredOptions.HTTP_PORT).map(Integer::parseInt).orElse(USUAL_HTTP_PORT);
   }
 
   public ServerCertificates certificates() {

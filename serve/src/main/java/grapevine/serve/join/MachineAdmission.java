@@ -10,8 +10,7 @@ import grapevine.protocol.Member;
 import grapevine.replica.endpoint.MachineEndpoint.Refused;
 import grapevine.replica.member.MemberClient;
 import grapevine.replica.member.MemberListResponse;
-import grapevine.serve.https.OtherNames;
-import grapevine.serve.https.SiteHttps;
+import grapevine.serve.host.StoredOptions;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -47,10 +46,10 @@ public record MachineAdmission(
   /** The options that must be the same on all machines, and name no file. */
   private static final Set<String> SHARED_OPTIONS =
       Set.of(
-          SiteHttps.ACME_DIRECTORY,
-          SiteHttps.HTTP_PORT,
+          StoredOptions.ACME_DIRECTORY,
+          StoredOptions.HTTP_PORT,
           CODES_FROM,
-          OtherNames.OLD_NAMES,
+          StoredOptions.OLD_NAMES,
           "--stripe-url",
           "--postcodes-url",
           "--trusted-proxy",

@@ -1,10 +1,8 @@
-package grapevine.serve.host;
+package grapevine.serve.https;
 
 import grapevine.common.HostPort;
 import grapevine.common.machine.MachineSettings;
-import grapevine.serve.https.HttpPort;
-import grapevine.serve.https.NameCheck;
-import grapevine.serve.https.SiteHttps;
+import grapevine.serve.host.ServeFailure;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;

@@ -8778,7 +8778,8 @@ components:
         pence: {$ref: '#/components/schemas/Pence'}
         state: {enum: [WANTED, STOPPED, PENDING, DONE, FAILED, BY_HAND],
           description: 'STOPPED: the refund was not made, or was cancelled at Stripe. FAILED: the restaurant owes the money, as it does if an automatic
-            refund is cancelled. BY_HAND: the restaurant paid the refund itself'}
+            refund is cancelled. If other refunds leave less of the payment than has failed, `pence` falls to what is left, or the refund becomes
+            STOPPED. BY_HAND: the restaurant paid the refund itself'}
         reason: {type: string, description: Absent if the refund was created directly at Stripe}
         at: {$ref: '#/components/schemas/Time'}
         automatic: {type: boolean, description: 'Whether the refund was made automatically, because the order was cancelled or dishes were removed'}
@@ -9275,12 +9276,14 @@ components:
         id: {type: string, description: "The problem's id, which is unique within its order"}
         kind:
           enum: [OWED, REFUND_STOPPED, NOT_PAID, KEPT, DISPUTE, FAILING, PAYMENT_UNKNOWN, SECOND_PAYMENT, PAYMENT_MISSING, REFUNDED_TWICE,
-            PAYMENT_DIFFERED, REFUND_DIFFERED, DISPUTE_DIFFERED, REFUND_PENDING]
+            PAYMENT_DIFFERED, REFUND_DIFFERED, DISPUTE_DIFFERED, REFUND_PENDING, REFUND_COVERED, OVER_REFUNDED]
           description: >-
             OWED: a refund has failed. REFUND_STOPPED: a manual refund was not made. NOT_PAID: the food was cooked, but the online payment was
             released or refunded. KEPT: Stripe has captured money that the payment ledger shows as released. DISPUTE: a dispute is open or lost,
             and `pence` is the disputed amount; a status that begins with `warning_` is an inquiry, which has taken no money.
             REFUND_PENDING: a refund waits because the available balance of the Stripe account is too low.
+            REFUND_COVERED: `pence` of a failed refund is no longer owed, because other refunds cover it. OVER_REFUNDED: Stripe's refunds and
+            repayments by hand together exceed the payment by `pence`.
             FAILING: the calls to Stripe keep failing. PAYMENT_UNKNOWN: Stripe has a payment that the ledger lacks. SECOND_PAYMENT: the ledger has a
             different payment for the order. PAYMENT_MISSING: the ledger has a payment that Stripe lacks. REFUNDED_TWICE: Stripe has refunded money
             that was also repaid by hand. The three kinds that end in _DIFFERED
@@ -9289,6 +9292,15 @@ components:
         about: {type: string, description: 'The id of the refund or payment, or the status of the dispute'}
         pence: {$ref: '#/components/schemas/Pence'}
         words: {type: string, description: Stripe's message}
+        totals:
+          type: object
+          description: 'For REFUND_COVERED and OVER_REFUNDED: what the card was charged, what Stripe has refunded, and what was repaid by hand'
+          additionalProperties: false
+          required: [takenPence, toCardPence, repaidPence]
+          properties:
+            takenPence: {$ref: '#/components/schemas/Pence'}
+            toCardPence: {$ref: '#/components/schemas/Pence'}
+            repaidPence: {$ref: '#/components/schemas/Pence'}
     OrderCases:
       type: object
       additionalProperties: false

@@ -38,6 +38,9 @@ function disputeWords({about, pence}) {
     : [t('The customer has disputed {{amount}} ({{status}}).', {amount: money(pence), status: stateOf(about)}), `${next} ${t('Do not refund in the meantime.')}`];
 }
 
+const totalsWords = ({takenPence, toCardPence, repaidPence}) => t('Paid online: {{paid}}. Refunded by Stripe: {{card}}. Marked as refunded manually: {{repaid}}.',
+  {paid: money(takenPence), card: money(toCardPence), repaid: money(repaidPence)});
+
 /** Each gives [what has happened, what to do]. */
 const WORDS = {
   OWED: ({pence, words}) => [t('A refund of {{amount}} has failed. The customer is still owed this amount.', {amount: money(pence)}),
@@ -48,6 +51,10 @@ const WORDS = {
     t('Either Stripe already had a refund that was missing from our records, or the payment was never captured. Check the order, and refund it again if needed.')],
   REFUND_PENDING: ({pence}) => [t('A refund of {{amount}} is waiting, because the Stripe account’s available balance is too low.', {amount: money(pence)}),
     t('Stripe sends it when enough payments have become available, or when you add funds in the Stripe Dashboard. Do not refund the customer another way.')],
+  REFUND_COVERED: ({pence, totals}) => [t('{{amount}} of a failed refund is no longer owed, because other refunds cover it.', {amount: money(pence)}),
+    `${totalsWords(totals)} ${t('If the restaurant has already repaid that amount, the customer has received it twice.')}`],
+  OVER_REFUNDED: ({pence, totals}) => [t('The customer has received {{amount}} more than they paid online.', {amount: money(pence)}),
+    `${totalsWords(totals)} ${t('Ring the customer and ask them to return the extra refund, or write it off.')}`],
   NOT_PAID: ({pence}, {unpaidPence}) => unpaidPence > 0
     ? [t('The food was handed over as paid, but {{amount}} was released or refunded.', {amount: money(unpaidPence)}), t('Ring the customer and ask for the money, or write it off.')]
     : [t('This order was to be paid online, but {{amount}} was released or refunded.', {amount: money(pence)}), t('Make sure payment is taken on delivery or collection.')],

@@ -29,7 +29,8 @@ package grapevine.common.release;
  *   <li>8: the fifth release. The cluster stores whether it is the demo, and its mail server and
  *       Stripe key. Staff enter orders at the counter and for tables, cash is rounded, and a
  *       delivery fee can be refunded by itself.
- *   <li>9: the sixth release. The cluster key can be replaced.
+ *   <li>9: the sixth release. The cluster key can be replaced, and a failed refund is owed only as
+ *       far as other refunds leave room for it.
  * </ul>
  */
 public final class FeatureLevel {

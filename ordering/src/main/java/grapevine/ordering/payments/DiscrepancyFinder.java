@@ -1,5 +1,6 @@
 package grapevine.ordering.payments;
 
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.payments.PaymentIssue.Kind;
 import java.util.Optional;
 
@@ -21,8 +22,7 @@ final class DiscrepancyFinder {
       return ofOtherPayment(line, paymentRecord == null ? null : paymentRecord.statement());
     }
     if (line.refund() != null) {
-      return ofRefund(
-          line.refund().atLevel(level), paymentRecord.refund(line.refund().id()).orElse(null));
+      return ofRefund(line.refund().atLevel(level), paymentRecord, level);
     }
     if (line.dispute() != null) {
       return paymentRecord.statement().knownDisputes().stream()
@@ -59,8 +59,14 @@ final class DiscrepancyFinder {
     return Optional.of(of(isSecond ? Kind.SECOND_PAYMENT : Kind.PAYMENT_UNKNOWN, line));
   }
 
-  private static Optional<PaymentIssue> ofRefund(ProviderStatus.Refunded made, Refund known) {
-    Refund.State inBook = known == null ? Refund.State.WANTED : known.state();
+  private static Optional<PaymentIssue> ofRefund(
+      ProviderStatus.Refunded made, Payment paymentRecord, int level) {
+    Refund.State inBook =
+        paymentRecord
+            .refund(made.id())
+            .map(Refund::unlimited)
+            .map(Refund::state)
+            .orElse(Refund.State.WANTED);
     boolean differs =
         switch (inBook) {
           case WANTED, STOPPED -> true;
@@ -70,9 +76,21 @@ final class DiscrepancyFinder {
           case BY_HAND -> made.movesMoney();
         };
     Kind kind = inBook == Refund.State.BY_HAND ? Kind.REFUNDED_TWICE : Kind.REFUND_DIFFERED;
-    return differs
-        ? Optional.of(new PaymentIssue(kind, made.id(), made.pence(), made.state().name()))
+    return differs || (level >= FeatureLevel.NINTH && owesTooMuch(paymentRecord))
+        ? Optional.of(
+            new PaymentIssue(
+                differs ? kind : Kind.REFUND_DIFFERED,
+                made.id(),
+                made.pence(),
+                made.state().name()))
         : Optional.empty();
+  }
+
+  /** A record from below level 9 can. Asking the provider again corrects it. */
+  private static boolean owesTooMuch(Payment paymentRecord) {
+    return paymentRecord.refundedPence(any -> true) > paymentRecord.takePence()
+        && paymentRecord.refunds().stream()
+            .anyMatch(each -> each.state() == Refund.State.FAILED && each.failedPence() == null);
   }
 
   /** Of a dispute that was read below level 7, only the status is known. */

@@ -121,6 +121,11 @@ public record MoneyJournal(List<Item> items) {
         .orElse(Long.MAX_VALUE);
   }
 
+  boolean hasFailed(String refundId) {
+    return items.stream()
+        .anyMatch(item -> item.kind == Kind.REFUND_FAILED && item.id.equals(refundId));
+  }
+
   /** Appends what has changed in a payment record. Call it before the record is stored. */
   static void follow(Payment next, long atMillis, List<RefundedLine> lines, ForcedState state) {
     // Most payments have neither refunds nor disputes, and cost nothing here.
@@ -129,16 +134,23 @@ public record MoneyJournal(List<Item> items) {
     }
     MoneyJournal before = in(state, next.orderId());
     boolean isSorted = state.level() >= FeatureLevel.EIGHTH;
-    MoneyJournal after = before.following(isSorted ? cancelledFirst(next) : next, atMillis, lines);
+    MoneyJournal after =
+        before.following(isSorted ? before.reducedFirst(next) : next, atMillis, lines);
     if (!after.equals(before)) {
       after.keep(next.orderId(), next.restaurantId(), atMillis, state);
     }
   }
 
   /** A refund can reduce only what is sold, so one that it replaces must restore the sale first. */
-  private static Payment cancelledFirst(Payment payment) {
+  private Payment reducedFirst(Payment payment) {
     Comparator<Refund> cancelled = Comparator.comparing(refund -> refund.countedPence() > 0);
-    return payment.with(payment.refunds().stream().sorted(cancelled).toList());
+    Comparator<Refund> reduced = cancelled.thenComparing(refund -> !isOwedLess(refund));
+    return payment.with(payment.refunds().stream().sorted(reduced).toList());
+  }
+
+  private boolean isOwedLess(Refund refund) {
+    return refund.failedPence() != null
+        && refund.countedPence() < last(refund.id(), Kind.REFUND_CANCELLED).pence;
   }
 
   public static MoneyJournal in(ForcedState state, String orderId) {

@@ -135,12 +135,21 @@ public record Payment(
 
   /**
    * Whether this book does not expect a refund that the provider has. The book may not know the
-   * refund, as after a restore, or may have stopped it while its call was under way.
+   * refund, as after a restore, or may have stopped it or given it up while its call was under way.
    */
   boolean lacks(ProviderStatus.Refunded made, int level) {
+    if (level >= FeatureLevel.NINTH && repeatsRepayment(made)) {
+      return refund(Refund.repeatOf(made.id())).isEmpty();
+    }
     return refund(made.id())
         .map(known -> known.state() == Refund.State.STOPPED && level >= FeatureLevel.EIGHTH)
         .orElse(true);
+  }
+
+  /** Whether the provider has paid a refund that the restaurant has repaid by hand. */
+  boolean repeatsRepayment(ProviderStatus.Refunded made) {
+    return made.movesMoney()
+        && refund(made.id()).filter(known -> known.state() == Refund.State.BY_HAND).isPresent();
   }
 
   Payment with(List<Refund> changed) {

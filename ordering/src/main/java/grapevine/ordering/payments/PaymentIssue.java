@@ -15,9 +15,13 @@ import java.util.Optional;
  *
  * @param about the id of the refund or payment, or the state of the dispute; else null
  * @param words what the provider has said; null if nothing
+ * @param totals null unless the kind is REFUND_COVERED or OVER_REFUNDED
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-public record PaymentIssue(Kind kind, String about, long pence, String words) {
+public record PaymentIssue(Kind kind, String about, long pence, String words, Totals totals) {
+  /** What the card was charged, and what has gone back in each way. */
+  public record Totals(long takenPence, long toCardPence, long repaidPence) {}
+
   /** The part of the system that detects a payment issue. */
   enum Source {
     BOOK,
@@ -34,6 +38,10 @@ public record PaymentIssue(Kind kind, String about, long pence, String words) {
     REFUND_STOPPED(Source.BOOK),
     /** A refund waits for money in the restaurant's account at the provider. Only at level 7. */
     REFUND_PENDING(Source.BOOK),
+    /** Other refunds cover a failed one, which somebody may be repaying. Only at level 9. */
+    REFUND_COVERED(Source.BOOK),
+    /** The provider and the restaurant have together given back too much. Only at level 9. */
+    OVER_REFUNDED(Source.BOOK),
     /** The food was cooked, but the money online was released or refunded. */
     NOT_PAID(Source.BOOK),
     /** The provider has taken money that the payment record has released. */
@@ -62,6 +70,10 @@ public record PaymentIssue(Kind kind, String about, long pence, String words) {
     }
   }
 
+  public PaymentIssue(Kind kind, String about, long pence, String words) {
+    this(kind, about, pence, words, null);
+  }
+
   static PaymentIssue failing(String words) {
     return new PaymentIssue(Kind.FAILING, null, 0, words);
   }
@@ -85,6 +97,7 @@ public record PaymentIssue(Kind kind, String about, long pence, String words) {
         cases.add(new PaymentIssue(Kind.REFUND_STOPPED, refund.id(), refund.pence(), null));
       }
     }
+    cases.addAll(ofOverlaps(paymentRecord));
     if (said != null) {
       said.refunds().stream()
           .filter(made -> ProviderStatus.Refunded.INSUFFICIENT_FUNDS.equals(made.pendingReason()))
@@ -94,6 +107,28 @@ public record PaymentIssue(Kind kind, String about, long pence, String words) {
     disputes.forEach(
         (status, pence) -> cases.add(new PaymentIssue(Kind.DISPUTE, status, pence, null)));
     ofDecision(paymentRecord).ifPresent(cases::add);
+    return cases;
+  }
+
+  /** Only a person knows what was handed over, and can ask for it back. */
+  private static List<PaymentIssue> ofOverlaps(Payment paymentRecord) {
+    Totals totals =
+        new Totals(
+            paymentRecord.takePence(),
+            paymentRecord.refundedPence(Refund::isMade),
+            paymentRecord.refundedPence(Refund::isRepaid));
+    List<PaymentIssue> cases = new ArrayList<>();
+    for (Refund refund : paymentRecord.refunds()) {
+      if (refund.coveredPence() > 0) {
+        cases.add(
+            new PaymentIssue(
+                Kind.REFUND_COVERED, refund.id(), refund.coveredPence(), null, totals));
+      }
+    }
+    long excess = totals.toCardPence + totals.repaidPence - totals.takenPence;
+    if (totals.repaidPence > 0 && excess > 0) {
+      cases.add(new PaymentIssue(Kind.OVER_REFUNDED, null, excess, null, totals));
+    }
     return cases;
   }
 

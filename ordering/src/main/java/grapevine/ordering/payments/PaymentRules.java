@@ -39,9 +39,8 @@ public record PaymentRules(ForcedState state) {
     }
     Payment.Decision decision =
         order.duePence() == null ? payment.decision() : decide(payment, order.duePence());
-    keepAndAct(
-        refundingSurplus(payment.decided(decision, order.orderState()), order.atMillis()),
-        order.atMillis());
+    Payment decided = limitingDebts(payment.decided(decision, order.orderState()));
+    keepAndAct(refundingSurplus(decided, order.atMillis()), order.atMillis());
     return ForcedResult.DONE;
   }
 
@@ -53,6 +52,13 @@ public record PaymentRules(ForcedState state) {
     boolean canTake = payment.heldAtMillis() != null && duePence >= payment.checkout().minPence();
     return new Payment.Decision(
         canTake ? Math.min(duePence, payment.checkout().pence()) : 0, duePence);
+  }
+
+  private Payment limitingDebts(Payment payment) {
+    if (payment.refunds().isEmpty() || state.level() < FeatureLevel.NINTH) {
+      return payment;
+    }
+    return FailedRefunds.limit(payment, MoneyJournal.in(state, payment.orderId()));
   }
 
   /**
@@ -93,7 +99,7 @@ public record PaymentRules(ForcedState state) {
     return payment.refunds().stream()
         .dropWhile(refund -> !refund.isAutomatic())
         .filter(refund -> refund.state() == Refund.State.BY_HAND && !refund.isAutomatic())
-        .filter(refund -> !payment.statement().has(refund))
+        .filter(refund -> !payment.statement().has(refund) && !refund.isRepaid())
         .mapToLong(Refund::countedPence)
         .sum();
   }
@@ -103,7 +109,7 @@ public record PaymentRules(ForcedState state) {
     if (before == null) {
       return ForcedResult.SUPERSEDED;
     }
-    Payment told = told(before, note);
+    Payment told = limitingDebts(told(before, note));
     Payment after = refundingSurplus(told, note.atMillis());
     // An attempt makes no refund while the payment record lacks one, so what still is wanted needs
     // another try.
@@ -156,6 +162,14 @@ public record PaymentRules(ForcedState state) {
       } else if (known.state() != Refund.State.BY_HAND) {
         all.put(
             made.id(), new Refund(made.id(), made.pence(), next, known.reason(), known.atMillis()));
+      } else if (state.level() >= FeatureLevel.NINTH) {
+        // The money has gone out twice, so it counts twice. If it fails again, nothing is owed.
+        String id = Refund.repeatOf(made.id());
+        if (made.movesMoney()) {
+          all.put(id, new Refund(id, made.pence(), next, null, made.atMillis()));
+        } else {
+          all.computeIfPresent(id, (same, repeat) -> repeat.in(Refund.State.CANCELLED));
+        }
       }
     }
     return List.copyOf(all.values());
@@ -238,7 +252,9 @@ public record PaymentRules(ForcedState state) {
     Refund owed = failed.get();
     List<Refund> refunds = new ArrayList<>(payment.get().refunds());
     refunds.replaceAll(refund -> refund.equals(owed) ? owed.in(Refund.State.BY_HAND) : refund);
-    keep(payment.get().with(refunds), Objects.requireNonNullElse(mark.atMillis(), owed.atMillis()));
+    keep(
+        limitingDebts(payment.get().with(refunds)),
+        Objects.requireNonNullElse(mark.atMillis(), owed.atMillis()));
     return ForcedResult.DONE;
   }
 

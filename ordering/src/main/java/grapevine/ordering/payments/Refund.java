@@ -1,14 +1,23 @@
 package grapevine.ordering.payments;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonInclude;
 
 /**
  * A refund to a customer.
  *
  * @param id unique in its payment
  * @param reason null if the refund was made at the provider
+ * @param failedPence the amount that failed, of which {@link FailedRefunds} may leave less to be
+ *     repaid. Null, and then not written, unless the refund has failed, and below level 9
  */
-public record Refund(String id, long pence, State state, String reason, long atMillis) {
+public record Refund(
+    String id,
+    long pence,
+    State state,
+    String reason,
+    long atMillis,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Long failedPence) {
   /** The ids of refunds that follow from the order's fate, and not from a person's wish. */
   static final String AUTOMATIC = "auto-";
 
@@ -27,14 +36,57 @@ public record Refund(String id, long pence, State state, String reason, long atM
     /** The restaurant says that it has given the money back itself. */
     BY_HAND,
     /**
-     * Somebody has cancelled it at the provider, so no money went back and none is owed. Only at
-     * level 7. API v1 shows it as STOPPED.
+     * No money went back and none is owed: somebody has cancelled it at the provider, or it has
+     * failed and other refunds cover it. Only at level 7. API v1 shows it as STOPPED.
      */
     CANCELLED
   }
 
+  public Refund(String id, long pence, State state, String reason, long atMillis) {
+    this(id, pence, state, reason, atMillis, null);
+  }
+
   public Refund in(State next) {
-    return new Refund(id, pence, next, reason, atMillis);
+    return new Refund(id, pence, next, reason, atMillis, failedPence);
+  }
+
+  /** The id under which we record that the provider has made a refund after it was repaid. */
+  static String repeatOf(String id) {
+    return "repeat-" + id;
+  }
+
+  Refund withFailureNoted() {
+    return new Refund(id, pence, state, reason, atMillis, pence);
+  }
+
+  /** This failed refund, with so much left to repay. */
+  Refund owing(long owedPence) {
+    return owedPence == 0
+        ? in(State.CANCELLED)
+        : new Refund(id, owedPence, state, reason, atMillis, failedPence);
+  }
+
+  /** Undoes {@link #owing}, unless the refund is repaid. */
+  Refund unlimited() {
+    return failedPence == null || isRepaid()
+        ? this
+        : new Refund(id, failedPence, State.FAILED, reason, atMillis, failedPence);
+  }
+
+  /** The part of a failed refund that other refunds have paid. */
+  long coveredPence() {
+    return failedPence == null ? 0 : failedPence - countedPence();
+  }
+
+  /** Whether it has failed and was then repaid by hand. Always false below level 9. */
+  @JsonIgnore
+  boolean isRepaid() {
+    return state == State.BY_HAND && failedPence != null;
+  }
+
+  @JsonIgnore
+  boolean isMade() {
+    return state == State.PENDING || state == State.DONE;
   }
 
   @JsonIgnore

@@ -3,6 +3,7 @@ package grapevine.ordering.payments;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.Hash128;
+import grapevine.common.Json;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.ForcedResult;
@@ -16,6 +17,8 @@ import grapevine.ordering.payments.Refund.State;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -239,6 +242,88 @@ class PaymentRulesTest {
     assertThat(refunds()).containsExactly("a 2000 BY_HAND");
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {FeatureLevel.EIGHTH, FeatureLevel.NINTH})
+  void from_level_nine_a_failed_refund_is_owed_less_if_a_stopped_one_is_made_afterwards(int level) {
+    stopRefundOf500(level);
+    Refunded failed = fail("rest", 1800, IN_DASHBOARD);
+
+    tell(Stage.TAKEN, IN_DASHBOARD, failed, LATE);
+
+    String owed = level == FeatureLevel.EIGHTH ? "rest 1800 FAILED" : "rest 1300 FAILED";
+    assertThat(refunds()).containsExactly("a 500 DONE", "re_1 200 DONE", owed);
+  }
+
+  @Test
+  void a_debt_falls_before_the_journal_has_the_refund_that_covers_it() {
+    stopRefundOf500(FeatureLevel.NINTH);
+    Refunded failed = fail("rest", 1800, IN_DASHBOARD);
+
+    tell(Stage.TAKEN, IN_DASHBOARD, failed, LATE);
+
+    assertThat(MoneyJournal.in(state, ORDER).items())
+        .extracting(item -> item.id() + " " + item.pence())
+        .endsWith("rest 1300", "a 500");
+  }
+
+  @Test
+  void a_debt_returns_if_the_refund_that_covered_it_is_cancelled() {
+    new RaiseFeatureLevel(FeatureLevel.NINTH).decide(state);
+    take();
+    Refunded failed = fail("a", 500);
+
+    tell(Stage.TAKEN, failed, new Refunded("re_1", 2000, State.PENDING, 1));
+    assertThat(refunds()).containsExactly("a 500 CANCELLED", "re_1 2000 PENDING");
+    assertThat(issues()).containsExactly("REFUND_COVERED/a/500");
+    assertThat(compared(failed)).isEmpty();
+
+    tell(Stage.TAKEN, failed, new Refunded("re_1", 2000, State.CANCELLED, 1));
+    assertThat(issues()).containsExactly("OWED/a/500");
+  }
+
+  @Test
+  void the_reconciliation_finds_a_debt_that_level_eight_left_too_high() {
+    new RaiseFeatureLevel(FeatureLevel.EIGHTH).decide(state);
+    take();
+    Refunded failed = fail("a", 2000);
+    tell(Stage.TAKEN, failed, IN_DASHBOARD);
+    assertThat(compared(IN_DASHBOARD)).isEmpty();
+    assertThat(Json.text(book())).doesNotContain("failedPence");
+
+    new RaiseFeatureLevel(FeatureLevel.NINTH).decide(state);
+    assertThat(compared(IN_DASHBOARD)).contains(PaymentIssue.Kind.REFUND_DIFFERED);
+    tell(Stage.TAKEN, failed, IN_DASHBOARD);
+
+    assertThat(issues()).containsExactly("OWED/a/1800", "REFUND_COVERED/a/200");
+    assertThat(compared(IN_DASHBOARD)).isEmpty();
+  }
+
+  @Test
+  void a_repayment_from_level_eight_counts_against_the_card() {
+    new RaiseFeatureLevel(FeatureLevel.EIGHTH).decide(state);
+    take();
+    Refunded failed = fail("a", 2000);
+    rules.repaid(new MarkRefundRepaid(ORDER, "a", 1L));
+    new RaiseFeatureLevel(FeatureLevel.NINTH).decide(state);
+
+    tell(Stage.TAKEN, failed, IN_DASHBOARD);
+
+    assertThat(issues()).containsExactly("OVER_REFUNDED//200");
+  }
+
+  @Test
+  void a_refund_of_money_paid_at_the_door_does_not_lessen_a_debt_for_the_card() {
+    new RaiseFeatureLevel(FeatureLevel.NINTH).decide(state);
+    take();
+    rules.follow(
+        new SyncPaymentWithOrder("r", CHECKOUT, book().decidedFor(), Payment.AT_DOOR, 0L, 1));
+    rules.refund(ORDER, "r", new Refund("a", 500, State.WANTED, "Cold", 1), 2000, List.of());
+
+    tell(Stage.TAKEN, new Refunded("auto-1", 2000, State.FAILED, 1));
+
+    assertThat(refunds()).containsExactly("auto-1 2000 FAILED", "a 500 BY_HAND");
+  }
+
   @Test
   void a_restored_book_does_not_refund_by_itself_what_it_has_released() {
     hold();
@@ -268,6 +353,30 @@ class PaymentRulesTest {
     take();
     refund("a", 500);
     tell(Stage.TAKEN, IN_DASHBOARD);
+  }
+
+  private Refunded fail(String id, long pence, Refunded... earlier) {
+    refund(id, pence);
+    Refunded failed = new Refunded(id, pence, State.FAILED, 1);
+    tell(
+        Stage.TAKEN, Stream.concat(Stream.of(earlier), Stream.of(failed)).toArray(Refunded[]::new));
+    return failed;
+  }
+
+  private List<String> issues() {
+    return state
+        .find(OrderPaymentIssues.key(ORDER), OrderPaymentIssues.class)
+        .orElseThrow()
+        .open()
+        .stream()
+        .map(PaymentIssue::id)
+        .toList();
+  }
+
+  private Optional<PaymentIssue.Kind> compared(Refunded listed) {
+    ProviderListPage.Line line =
+        new ProviderListPage.Line(ORDER, "pi", Stage.TAKEN, 2000, listed, null);
+    return DiscrepancyFinder.between(line, book(), state.level()).map(PaymentIssue::kind);
   }
 
   private void hold() {

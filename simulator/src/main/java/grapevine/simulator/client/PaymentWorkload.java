@@ -11,6 +11,8 @@ import grapevine.ordering.orders.OrderTransition;
 import grapevine.ordering.outbox.Action;
 import grapevine.ordering.outbox.ActionPerformer;
 import grapevine.ordering.outbox.Task;
+import grapevine.ordering.payments.OrderPaymentIssues;
+import grapevine.ordering.payments.PaymentIssue;
 import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.payments.PaymentPerformer;
 import grapevine.ordering.payments.PaymentProvider;
@@ -205,8 +207,23 @@ public final class PaymentWorkload extends Workload {
     }
     List<LedgerEntry> entries = bookkeeper.inspect();
     finished.forEach(
-        (purchase, found) ->
-            ledger.checkOrder(entries, found.order(), found.exactStatus(), checker(purchase)));
+        (purchase, found) -> {
+          List<PaymentIssue> issues = issuesOf(purchase.orderId());
+          checker(purchase).checkExcessShown(issues);
+          ledger.checkOrder(entries, found.order(), found.exactStatus(), checker(purchase), issues);
+        });
+  }
+
+  private List<PaymentIssue> issuesOf(String orderId) {
+    return world
+        .replica(world.replicaNames().get(0))
+        .read(
+            state ->
+                state
+                    .fact(OrderPaymentIssues.key(orderId), OrderPaymentIssues.class)
+                    .map(OrderPaymentIssues::open)
+                    .orElse(List.of()))
+        .orElseThrow();
   }
 
   @Override

@@ -73,10 +73,11 @@ final class RefundingOwner {
 
   private void see(ObservedPurchase purchase, OrderQuery.FoundOrder found) {
     Order order = found.order();
+    workload.checker(purchase).checkAsked(order);
     boolean isCompleted = found.exactStatus() == OrderStatus.COMPLETED;
     for (OrderPayment.Refunded refund : order.payment().refunds()) {
       if (refund.state() == Refund.State.FAILED && random.chance(0.3)) {
-        repay(purchase, refund.id());
+        repay(purchase, refund.id(), refund.pence());
       }
     }
     if (order.refundablePence() > 0 && random.chance(0.5)) {
@@ -168,8 +169,8 @@ final class RefundingOwner {
         result instanceof ForcedResult.RefundTooLarge, CoverageMark.REFUND_TOO_LARGE);
   }
 
-  private void repay(ObservedPurchase purchase, String refundId) {
-    purchase.repaid(refundId);
+  private void repay(ObservedPurchase purchase, String refundId, long pence) {
+    purchase.repaid(refundId, pence);
     Hash128 hash = DerivedIds.callId(owner.name, "repay " + purchase.orderId() + refundId);
     workload
         .beside(owner)

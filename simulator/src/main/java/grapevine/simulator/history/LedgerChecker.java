@@ -4,9 +4,10 @@ import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderPayment;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.orders.PriceBreakdown;
+import grapevine.ordering.payments.PaymentIssue;
 import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.payments.ProviderStatus;
-import grapevine.ordering.payments.ProviderStatus.Refunded;
+import grapevine.ordering.payments.Refund;
 import grapevine.ordering.takings.CashUp;
 import grapevine.ordering.takings.LedgerAmounts;
 import grapevine.ordering.takings.LedgerEntry;
@@ -121,16 +122,21 @@ public final class LedgerChecker {
    * The order is finished, and the cluster has heard all that the provider has to say.
    *
    * @param entries those of all orders
+   * @param issues the order's open payment issues
    */
   public void checkOrder(
-      List<LedgerEntry> entries, Order order, OrderStatus status, MoneyChecker money) {
+      List<LedgerEntry> entries,
+      Order order,
+      OrderStatus status,
+      MoneyChecker money,
+      List<PaymentIssue> issues) {
     Predicate<LedgerEntry> isOwn = entry -> order.id().equals(entry.orderId());
     Map<String, Long> left = post(entries, isOwn);
     Map<String, Long> paid = post(entries, isOwn.and(entry -> entry.kind() == Kind.PAYMENT));
     String what = order.id() + " with " + left;
 
     long takenPence = money.pages().stream().mapToLong(ProviderStatus::takenPence).sum();
-    long balancePence = takenPence - refundedPence(money, any -> true);
+    long balancePence = takenPence - money.refundedPence();
     require(of(left, ONLINE) == balancePence, WRONG_MONEY, what, "differs from " + money.pages());
     boolean wasCompleted =
         order.events().stream().anyMatch(it -> it.status().equals(OrderStatus.COMPLETED.name()));
@@ -142,45 +148,58 @@ public final class LedgerChecker {
         what,
         "was paid " + takenPence + "p online and " + atDoorPence + "p at the door, not " + paid);
 
-    // A limit in protocol.md: a failed refund stays owed in full if a refund in the provider's
-    // dashboard, or a stopped one, is made afterwards.
     long keptPence = of(left, PAID) - order.owedPence();
-    Set<String> late = stoppedAndMadeAfterFailure(entries.stream().filter(isOwn).toList());
-    long unforeseenPence =
-        refundedPence(money, made -> MoneyChecker.isByDashboard(made) || late.contains(made.id()));
-    require(keptPence + unforeseenPence >= 0, WRONG_MONEY, what, "has refunded too much");
+    checkKept(keptPence, order.owedPence(), issues, what);
 
-    long automaticPence =
-        order.payment().refunds().stream()
-            .filter(OrderPayment.Refunded::automatic)
-            .mapToLong(OrderPayment.Refunded::pence)
-            .sum();
-    // After a switch to paying at the door, all that is left of the card's money goes back by
-    // itself. That pays for nothing, however small a correction has made the total.
-    boolean isSwitched = order.payment().method() != PaymentMethod.ONLINE && automaticPence > 0;
-    long forOrderPence = isSwitched ? atDoorPence : of(paid, PAID) - automaticPence;
-    boolean wasPaidInFull = forOrderPence >= order.totalPence();
-    if (status.isLost() || (wasPaidInFull && keptPence <= 0)) {
-      require(of(left, GROSS) == 0 && of(left, TAX) == 0, WRONG_SALE, what, "is still sold");
-    } else {
-      checkSale(left, order, what);
+    if (status.isLost()) {
+      checkSoldAtMost(0, left, what);
+      return;
+    }
+    checkSale(left, order, what);
+    if (keptPence <= 0) {
+      checkAllRefunded(left, order.totalPence(), atDoorPence, order.payment(), what);
     }
   }
 
-  /** The ids of such refunds, among one order's entries. */
-  private static Set<String> stoppedAndMadeAfterFailure(List<LedgerEntry> entries) {
-    Set<String> stopped = new TreeSet<>();
-    Set<String> late = new TreeSet<>();
-    boolean hasFailed = false;
-    for (LedgerEntry entry : entries) {
-      hasFailed |= entry.kind() == Kind.REFUND_FAILED;
-      if (entry.kind() == Kind.REFUND_CANCELLED) {
-        stopped.add(entry.refundId());
-      } else if (entry.kind() == Kind.REFUND && hasFailed && stopped.contains(entry.refundId())) {
-        late.add(entry.refundId());
-      }
+  /**
+   * Nothing keeps the provider from refunding what the restaurant has repaid by hand. Only then may
+   * more go back than was paid, and the owner must be told.
+   */
+  static void checkKept(long keptPence, long owedPence, List<PaymentIssue> issues, String what) {
+    boolean isShown =
+        issues.stream()
+            .anyMatch(
+                it -> it.kind() == PaymentIssue.Kind.OVER_REFUNDED && it.pence() >= -keptPence);
+    require(
+        keptPence >= 0 || (owedPence == 0 && isShown), WRONG_MONEY, what, "has refunded too much");
+  }
+
+  /**
+   * An order that was paid in full and has all its money back is no longer sold. The exception is a
+   * switch to paying at the door that the cook did not see: what is left of the card's money then
+   * goes back by itself, and the customer owes that much for the food.
+   */
+  static void checkAllRefunded(
+      Map<String, Long> left,
+      long totalPence,
+      long atDoorPence,
+      OrderPayment payment,
+      String what) {
+    long automaticPence =
+        payment.refunds().stream()
+            .filter(refund -> refund.automatic() && refund.state() != Refund.State.STOPPED)
+            .mapToLong(OrderPayment.Refunded::pence)
+            .sum();
+    if (payment.takenPence() + atDoorPence - automaticPence >= totalPence) {
+      boolean isUnpaidSwitch = payment.method() != PaymentMethod.ONLINE && atDoorPence < totalPence;
+      checkSoldAtMost(isUnpaidSwitch ? automaticPence : 0, left, what);
     }
-    return late;
+  }
+
+  private static void checkSoldAtMost(long pence, Map<String, Long> left, String what) {
+    long grossPence = of(left, GROSS);
+    boolean isRight = grossPence == 0 ? of(left, TAX) == 0 : 0 < grossPence && grossPence <= pence;
+    require(isRight, WRONG_SALE, what, "is still sold");
   }
 
   /** No rate has more than the order, and each has exactly the tax that its gross includes. */
@@ -246,10 +265,6 @@ public final class LedgerChecker {
 
   private static long paidPence(LedgerAmounts amounts) {
     return amounts.payments().stream().mapToLong(LedgerAmounts.Paid::pence).sum();
-  }
-
-  private static long refundedPence(MoneyChecker money, Predicate<Refunded> which) {
-    return money.made().filter(which.and(Refunded::movesMoney)).mapToLong(Refunded::pence).sum();
   }
 
   private static Map<String, Long> post(List<LedgerEntry> entries, Predicate<LedgerEntry> which) {

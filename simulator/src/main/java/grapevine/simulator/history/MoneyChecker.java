@@ -3,6 +3,7 @@ package grapevine.simulator.history;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderPayment;
 import grapevine.ordering.orders.OrderStatus;
+import grapevine.ordering.payments.PaymentIssue;
 import grapevine.ordering.payments.ProviderStatus;
 import grapevine.ordering.payments.ProviderStatus.Refunded;
 import grapevine.ordering.payments.ProviderStatus.Stage;
@@ -23,6 +24,7 @@ public record MoneyChecker(ObservedPurchase purchase, List<ProviderStatus> pages
   private static final String WITHOUT_FOOD = "paid-without-food";
   private static final String DOUBLED = "refund-doubled";
   private static final String LOST = "refund-lost";
+  private static final String OVER_REFUND = "over-refund";
   private static final String UNPAID = "unpaid-not-shown";
 
   /** Holds at all times. */
@@ -58,9 +60,43 @@ public record MoneyChecker(ObservedPurchase purchase, List<ProviderStatus> pages
         "a cook sees it without a hold");
   }
 
+  /** Holds at all times: an order asks for no refund or repayment beyond what was paid. */
+  public void checkAsked(Order order) {
+    boolean isAsking =
+        order.payment().refunds().stream()
+            .anyMatch(it -> it.state() == Refund.State.WANTED || it.state() == Refund.State.FAILED);
+    long atDoorPence =
+        purchase.handedOver().map(ObservedPurchase.HandedOver::collectedPence).orElse(0L);
+    require(
+        !isAsking
+            || order.payment().takenPence() == 0
+            || countedPence(order) <= takenPence() + atDoorPence,
+        OVER_REFUND,
+        "more than was paid is to go back for " + order);
+  }
+
+  /**
+   * At rest: if more has really gone back than the card paid, the owner is told. What the owner has
+   * handed over can be more than the order shows, if the debt fell meanwhile.
+   */
+  public void checkExcessShown(List<PaymentIssue> issues) {
+    long excess = refundedPence() + purchase.repaidPence() - takenPence();
+    long shown =
+        issues.stream()
+            .filter(
+                it ->
+                    it.kind() == PaymentIssue.Kind.OVER_REFUNDED
+                        || it.kind() == PaymentIssue.Kind.REFUND_COVERED)
+            .mapToLong(PaymentIssue::pence)
+            .sum();
+    require(
+        excess <= shown, OVER_REFUND, excess + "p too much went back, with the issues " + issues);
+  }
+
   /** The order is finished, and the cluster has nothing more to do about it. */
   public void checkAtRest(Order order, OrderStatus status) {
     check();
+    checkAsked(order);
     require(
         pages.stream().noneMatch(page -> page.stage() == Stage.HELD),
         WITHOUT_FOOD,
@@ -117,8 +153,20 @@ public record MoneyChecker(ObservedPurchase purchase, List<ProviderStatus> pages
     if (!made.movesMoney()) {
       // Below level 7, a cancelled refund is shown as a failed one.
       boolean mayBeVoid = made.state() == Refund.State.CANCELLED && !isAutomatic(made);
+      boolean isOwedInFull =
+          order.payment().refunds().stream()
+              .anyMatch(
+                  it ->
+                      it.id().equals(made.id())
+                          && it.state() == Refund.State.FAILED
+                          && it.pence() == made.pence());
+      // Less may be owed only if the customer gets the whole payment back even so.
+      boolean isCovered =
+          (shown == Refund.State.FAILED || shown == Refund.State.STOPPED)
+              && countedPence(order) >= takenPence();
       require(
-          shown == Refund.State.FAILED
+          isOwedInFull
+              || isCovered
               || purchase.isRepaid(made.id())
               || (mayBeVoid && shown == Refund.State.STOPPED),
           LOST,
@@ -133,13 +181,25 @@ public record MoneyChecker(ObservedPurchase purchase, List<ProviderStatus> pages
 
   /** What the customer is without, and nobody is told to give back. */
   private long keptPence(Order order) {
-    long refunded = made().filter(Refunded::movesMoney).mapToLong(Refunded::pence).sum();
     long repaid =
         order.payment().refunds().stream()
             .filter(shown -> shown.state() == Refund.State.BY_HAND && purchase.isRepaid(shown.id()))
             .mapToLong(OrderPayment.Refunded::pence)
             .sum();
-    return takenPence() - refunded - repaid - order.owedPence();
+    return takenPence() - refundedPence() - repaid - order.owedPence();
+  }
+
+  /** What the provider has sent back, or is going to. */
+  long refundedPence() {
+    return made().filter(Refunded::movesMoney).mapToLong(Refunded::pence).sum();
+  }
+
+  /** What the order shows as refunded, under way or owed. */
+  private static long countedPence(Order order) {
+    return order.payment().refunds().stream()
+        .filter(shown -> shown.state() != Refund.State.STOPPED)
+        .mapToLong(OrderPayment.Refunded::pence)
+        .sum();
   }
 
   /** Whether less than its final price was ever due online. */
@@ -158,7 +218,7 @@ public record MoneyChecker(ObservedPurchase purchase, List<ProviderStatus> pages
     return made().filter(MoneyChecker::isAutomatic).mapToLong(Refunded::pence).sum();
   }
 
-  Stream<Refunded> made() {
+  private Stream<Refunded> made() {
     return pages.stream().flatMap(page -> page.refunds().stream());
   }
 
@@ -183,7 +243,7 @@ public record MoneyChecker(ObservedPurchase purchase, List<ProviderStatus> pages
                 lost.state() == Refund.State.CANCELLED && purchase.repeats(again.id(), lost.id()));
   }
 
-  static boolean isByDashboard(Refunded made) {
+  private static boolean isByDashboard(Refunded made) {
     return made.id().startsWith("re_");
   }
 

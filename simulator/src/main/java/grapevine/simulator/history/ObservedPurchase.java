@@ -4,7 +4,6 @@ import grapevine.ordering.orders.Order;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -18,7 +17,7 @@ public final class ObservedPurchase {
   // By refund id.
   private final Map<String, AskedRefund> refunds = new TreeMap<>();
   private final Map<String, String> repeated = new TreeMap<>();
-  private final Set<String> repaid = new TreeSet<>();
+  private final Map<String, Long> repaid = new TreeMap<>();
   private boolean hasChosenTheDoor;
   private HandedOver handedOver;
 
@@ -83,8 +82,8 @@ public final class ObservedPurchase {
   }
 
   /** The owner has given the money of a failed refund back by hand. */
-  public void repaid(String refundId) {
-    repaid.add(refundId);
+  public void repaid(String refundId, long pence) {
+    repaid.putIfAbsent(refundId, pence);
   }
 
   NavigableSet<Long> prices() {
@@ -96,7 +95,11 @@ public final class ObservedPurchase {
   }
 
   boolean isRepaid(String refundId) {
-    return repaid.contains(refundId);
+    return repaid.containsKey(refundId);
+  }
+
+  long repaidPence() {
+    return repaid.values().stream().mapToLong(Long::longValue).sum();
   }
 
   boolean hasChosenTheDoor() {

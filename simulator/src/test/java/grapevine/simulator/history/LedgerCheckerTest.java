@@ -2,12 +2,17 @@ package grapevine.simulator.history;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import grapevine.ordering.orders.OrderPayment;
+import grapevine.ordering.payments.PaymentIssue;
+import grapevine.ordering.payments.PaymentMethod;
+import grapevine.ordering.payments.Refund;
 import grapevine.ordering.takings.CashUp;
 import grapevine.ordering.takings.LedgerAmounts;
 import grapevine.ordering.takings.LedgerEntry;
 import grapevine.ordering.takings.LedgerReport;
 import grapevine.ordering.takings.ReportedPaymentMethod;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** The checks that no mutant reaches. */
@@ -54,6 +59,64 @@ class LedgerCheckerTest {
 
     assertThatThrownBy(() -> checker.checkAtRest(List.of(), List.of()))
         .hasMessageContaining("wrong-money");
+  }
+
+  @Test
+  void more_than_was_paid_may_go_back_only_if_nothing_is_owed_and_the_owner_is_told() {
+    List<PaymentIssue> told =
+        List.of(new PaymentIssue(PaymentIssue.Kind.OVER_REFUNDED, null, 100, null));
+    LedgerChecker.checkKept(-100, 0, told, "order");
+
+    assertThatThrownBy(() -> LedgerChecker.checkKept(-100, 0, List.of(), "order"))
+        .hasMessageContaining("refunded too much");
+    assertThatThrownBy(() -> LedgerChecker.checkKept(-101, 0, told, "order"))
+        .hasMessageContaining("refunded too much");
+    assertThatThrownBy(() -> LedgerChecker.checkKept(-100, 100, told, "order"))
+        .hasMessageContaining("refunded too much");
+  }
+
+  /**
+   * The card pays 820p, and the cook hands the food over as paid. Refunds of 450p leave a sale of
+   * 370p, and a correction lowers the total to 420p. Then the customer's switch to the door
+   * arrives, and the last 370p go back by themselves. All money is back, but nobody has waived
+   * those 370p.
+   */
+  @Test
+  void food_stays_sold_if_its_money_went_back_only_because_of_a_switch_to_the_door() {
+    checkAllRefunded(PaymentMethod.CASH, 0, 370);
+
+    assertThatThrownBy(() -> checkAllRefunded(PaymentMethod.CASH, 0, 371))
+        .hasMessageContaining("is still sold");
+  }
+
+  @Test
+  void any_other_order_that_has_all_its_money_back_is_no_longer_sold() {
+    assertThatThrownBy(() -> checkAllRefunded(PaymentMethod.ONLINE, 0, 1))
+        .hasMessageContaining("is still sold");
+    assertThatThrownBy(() -> checkAllRefunded(PaymentMethod.CASH, 420, 1))
+        .hasMessageContaining("is still sold");
+  }
+
+  private static void checkAllRefunded(PaymentMethod method, long atDoorPence, long soldPence) {
+    List<OrderPayment.Refunded> refunds =
+        List.of(
+            new OrderPayment.Refunded("cold", 450, Refund.State.DONE, "Cold", DAY, false),
+            new OrderPayment.Refunded("auto-1", 370, Refund.State.DONE, null, DAY, true));
+    OrderPayment payment =
+        new OrderPayment(
+            method,
+            OrderPayment.Online.TAKEN,
+            0,
+            820,
+            null,
+            null,
+            null,
+            refunds,
+            null,
+            true,
+            null,
+            null);
+    LedgerChecker.checkAllRefunded(Map.of("gross", soldPence), 420, atDoorPence, payment, "order");
   }
 
   private static LedgerAmounts sale(long pence, long paidPence) {

@@ -3,6 +3,7 @@ package grapevine.simulator.history;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import grapevine.ordering.payments.PaymentIssue;
 import grapevine.ordering.payments.ProviderStatus;
 import grapevine.ordering.payments.ProviderStatus.Refunded;
 import grapevine.ordering.payments.ProviderStatus.Stage;
@@ -69,6 +70,17 @@ class MoneyCheckerTest {
     purchase.choseTheDoor();
 
     assertThatCode(checker(open())::checkInKitchen).doesNotThrowAnyException();
+  }
+
+  @Test
+  void money_that_went_back_twice_must_be_shown_to_the_owner() {
+    purchase.repaid("first", 100);
+    MoneyChecker checker = checker(taken(800, refund("re_1", 730)));
+    checker.checkExcessShown(
+        List.of(new PaymentIssue(PaymentIssue.Kind.OVER_REFUNDED, null, 30, null)));
+
+    assertThatThrownBy(() -> checker.checkExcessShown(List.of()))
+        .hasMessageContaining("over-refund");
   }
 
   private MoneyChecker checker(ProviderStatus... pages) {

@@ -60,9 +60,16 @@ record PaymentProblemsApi(ClusterEndpointWrapper calls, OperatorPermissions oper
   private record Page<T>(List<T> items, String nextCursor) {}
 
   @JsonInclude(JsonInclude.Include.NON_NULL)
-  private record Case(String id, PaymentIssue.Kind kind, String about, long pence, String words) {
+  private record Case(
+      String id,
+      PaymentIssue.Kind kind,
+      String about,
+      long pence,
+      String words,
+      PaymentIssue.Totals totals) {
     static Case of(PaymentIssue found) {
-      return new Case(found.id(), found.kind(), found.about(), found.pence(), found.words());
+      return new Case(
+          found.id(), found.kind(), found.about(), found.pence(), found.words(), found.totals());
     }
   }
 

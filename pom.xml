@@ -84,6 +84,7 @@
     <assertj.version>3.27.7</assertj.version>
     <archunit.version>1.5.0</archunit.version>
     <awaitility.version>4.3.0</awaitility.version>
+    <lincheck.version>3.7</lincheck.version>
     <mockito.version>5.23.0</mockito.version>
     <password4j.version>1.8.4</password4j.version>
     <argon2-jvm.version>2.12</argon2-jvm.version>
@@ -178,6 +179,10 @@
       <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>${assertj.version}</version></dependency>
       <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><version>${archunit.version}</version></dependency>
       <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><version>${awaitility.version}</version></dependency>
+      <dependency><groupId>org.jetbrains.lincheck</groupId><artifactId>lincheck</artifactId><version>${lincheck.version}</version>
+        <!-- AssertJ brings a newer Byte Buddy. Its version of the annotations would replace the one that is shipped. -->
+        <exclusions><exclusion><groupId>net.bytebuddy</groupId><artifactId>byte-buddy</artifactId></exclusion>
+          <exclusion><groupId>org.jetbrains</groupId><artifactId>annotations</artifactId></exclusion></exclusions></dependency>
       <dependency><groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><version>${json-schema-validator.version}</version></dependency>
       <dependency><groupId>org.mockito</groupId><artifactId>mockito-core</artifactId><version>${mockito.version}</version>
         <!-- AssertJ brings a newer one. -->

@@ -19,6 +19,7 @@
     <!-- Only processes that are scraped need it; they name it themselves. -->
     <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-registry-prometheus</artifactId><optional>true</optional></dependency>
     <dependency><groupId>com.squareup.okhttp3</groupId><artifactId>mockwebserver3</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.jetbrains.lincheck</groupId><artifactId>lincheck</artifactId><scope>test</scope></dependency>
   </dependencies>
   <build>
     <plugins>
@@ -26,7 +27,7 @@
         <executions>
           <!-- Every module's parsers are driven with generated inputs, and its jobs in virtual time. Tests also hold ports, search files and start JVMs. -->
           <execution><id>fuzz</id><goals><goal>test-jar</goal></goals>
-            <configuration><includes><include>grapevine/common/ByteSearch*</include><include>grapevine/common/ShortLivedJvm*</include><include>grapevine/common/fuzz/*</include><include>grapevine/common/port/*</include><include>grapevine/common/time/*</include></includes><excludes><exclude>**/*Test.class</exclude></excludes></configuration></execution>
+            <configuration><includes><include>grapevine/common/ByteSearch*</include><include>grapevine/common/ShortLivedJvm*</include><include>grapevine/common/Race*</include><include>grapevine/common/fuzz/*</include><include>grapevine/common/port/*</include><include>grapevine/common/time/*</include></includes><excludes><exclude>**/*Test.class</exclude></excludes></configuration></execution>
         </executions></plugin>
     </plugins>
   </build>

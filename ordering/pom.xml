@@ -10,5 +10,6 @@
     <dependency><groupId>grapevine</groupId><artifactId>protocol</artifactId></dependency>
     <dependency><groupId>grapevine</groupId><artifactId>common</artifactId></dependency>
     <dependency><groupId>grapevine</groupId><artifactId>common</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>org.jetbrains.lincheck</groupId><artifactId>lincheck</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -3,7 +3,6 @@ package grapevine.common.time;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
 import java.util.concurrent.AbstractExecutorService;
@@ -28,8 +27,11 @@ public final class VirtualTime implements HostClock {
 
   private final PriorityQueue<Task<?>> tasks =
       new PriorityQueue<>(
-          Comparator.<Task<?>>comparingLong(task -> task.dueNanos)
-              .thenComparingLong(task -> task.sequence));
+          // Lincheck cannot look into the lambdas of Comparator.comparing.
+          (one, other) ->
+              one.dueNanos == other.dueNanos
+                  ? Long.compare(one.sequence, other.sequence)
+                  : Long.compare(one.dueNanos, other.dueNanos));
   private long submitted;
   private Instant origin;
   // Not 0, which code could mistake for "never".

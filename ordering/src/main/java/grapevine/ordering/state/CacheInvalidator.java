@@ -91,12 +91,22 @@ public final class CacheInvalidator {
 
   private long droppedSequence;
 
+  /** Counts the calls of {@link #invalidateAll}, whose cause has no sequence number. */
+  private volatile long generation;
+
+  /** A reader notes this before it reads anything. */
+  long generation() {
+    return generation;
+  }
+
   /**
    * @param sequence of the view in which the value was read
+   * @param readGeneration the {@link #generation} before the value was read
    * @param onChange gets the sequence number of the row that invalidates the value, which can be at
    *     once. It must not block
    */
-  synchronized <V> Entry<V> add(V value, long sequence, Set<Read> reads, LongConsumer onChange) {
+  synchronized <V> Entry<V> add(
+      V value, long sequence, long readGeneration, Set<Read> reads, LongConsumer onChange) {
     Entry<V> entry = new Entry<>(value, sequence, List.copyOf(reads), onChange);
     for (Read read : reads) {
       Link link = new Link(read, entry);
@@ -105,6 +115,9 @@ public final class CacheInvalidator {
         link.next.previous = link;
       }
       entry.links.add(link);
+    }
+    if (readGeneration != generation) {
+      entry.changedAt(sequence);
     }
     if (sequence < droppedSequence) {
       entry.changedAt(droppedSequence);
@@ -141,7 +154,9 @@ public final class CacheInvalidator {
     readersOf(change).forEach(entry -> entry.changedAt(sequence));
   }
 
+  /** Also invalidates the values that are being read now. */
   synchronized void invalidateAll() {
+    generation++;
     for (Long key : List.copyOf(firstLinks.keySet())) {
       while (firstLinks.containsKey(key)) {
         Entry<?> entry = firstLinks.get(key).entry;

@@ -30,6 +30,7 @@ public final class CommittedState {
   private final TableRowReader table;
   private final ReadView view;
   private final boolean isCaching;
+  private final long generation;
   private boolean isChecked;
 
   /** Null unless a value is being read for a cache. */
@@ -45,23 +46,24 @@ public final class CommittedState {
   }
 
   public CommittedState(TableRowReader table, ReadView view) {
-    this(table, view, true);
+    this(table, view, true, view.recent().dependencies().generation());
   }
 
-  private CommittedState(TableRowReader table, ReadView view, boolean isCaching) {
+  private CommittedState(TableRowReader table, ReadView view, boolean isCaching, long generation) {
     this.table = table;
     this.view = view;
     this.isCaching = isCaching;
+    this.generation = generation;
   }
 
   /** The same state, but everything is computed from the rows, and nothing is cached. */
   public CommittedState uncached() {
-    return new CommittedState(table, view, false);
+    return new CommittedState(table, view, false, generation);
   }
 
   /** The same state, for reads on which the value that is being cached does not depend. */
   public CommittedState unrecorded() {
-    return new CommittedState(table, view, isCaching);
+    return new CommittedState(table, view, isCaching, generation);
   }
 
   public Timestamps timestamps() {
@@ -218,6 +220,11 @@ public final class CommittedState {
 
   boolean isCaching() {
     return isCaching;
+  }
+
+  /** See {@link CacheInvalidator#generation}. */
+  long generation() {
+    return generation;
   }
 
   CacheInvalidator dependencies() {

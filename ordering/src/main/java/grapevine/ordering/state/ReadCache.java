@@ -96,7 +96,7 @@ public final class ReadCache<K, V> {
     if (state.isCaching() && isKept.test(value)) {
       LongConsumer changed = sequence -> onChange.accept(key, sequence);
       CacheInvalidator.Entry<V> entry =
-          state.dependencies().add(value, state.sequence(), reads, changed);
+          state.dependencies().add(value, state.sequence(), state.generation(), reads, changed);
       // A reader with an old view must not displace the value of a newer one.
       if (entry.value.get() != null) {
         entries.put(key, entry);

@@ -120,6 +120,8 @@ public final class LocalLink implements Link {
       current.fail(e);
     } finally {
       connection = null;
+      // A cut that came before the link was admitted has not freed its place.
+      current.incoming.ended();
       listener.closed(current.reason());
     }
   }

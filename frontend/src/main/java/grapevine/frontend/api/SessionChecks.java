@@ -9,6 +9,7 @@ import grapevine.ordering.accounts.Viewer;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * Checks that a signed session is still valid, since the user may have logged out or the account
@@ -47,6 +48,11 @@ public final class SessionChecks {
 
   /** Gives who the session's user is now. Fails if the session is not valid. */
   CompletableFuture<Viewer> check(ApiCallContext call, Session session) {
+    return check(session, () -> ask(call, session));
+  }
+
+  CompletableFuture<Viewer> check(
+      Session session, Supplier<CompletableFuture<AccountQuery.FoundSession>> cluster) {
     long now = nowMillis.getAsLong();
     synchronized (this) {
       if (ended.get(session.id()) != null || ended.get(session.accountId()) != null) {
@@ -64,15 +70,24 @@ public final class SessionChecks {
         return CompletableFuture.completedFuture(last.viewer);
       }
     }
-    return checkAgain(call, session);
+    return checkAgain(session, cluster);
   }
 
   /** The same, but always asks the cluster. */
   public CompletableFuture<Viewer> checkAgain(ApiCallContext call, Session session) {
+    return checkAgain(session, () -> ask(call, session));
+  }
+
+  private CompletableFuture<Viewer> checkAgain(
+      Session session, Supplier<CompletableFuture<AccountQuery.FoundSession>> cluster) {
     long now = nowMillis.getAsLong();
     long before = changes();
-    return call.ask(new AccountQuery.GetSession(session))
-        .thenApply(seen -> store(seen.answer(), session, now, before));
+    return cluster.get().thenApply(found -> store(found, session, now, before));
+  }
+
+  private static CompletableFuture<AccountQuery.FoundSession> ask(
+      ApiCallContext call, Session session) {
+    return call.ask(new AccountQuery.GetSession(session)).thenApply(seen -> seen.answer());
   }
 
   private synchronized long changes() {

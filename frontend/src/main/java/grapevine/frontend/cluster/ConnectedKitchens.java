@@ -19,7 +19,7 @@ public final class ConnectedKitchens {
   private final HostClock clock;
   private long reportedAtMillis = KitchenPresence.NEVER;
 
-  ConnectedKitchens(HostClock clock) {
+  public ConnectedKitchens(HostClock clock) {
     this.clock = clock;
   }
 

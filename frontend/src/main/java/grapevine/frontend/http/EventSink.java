@@ -5,6 +5,9 @@ package grapevine.frontend.http;
  * a time.
  */
 public interface EventSink {
+  /** Must be called once, before the first write. */
+  void own(EventStream.Owner owner);
+
   /**
    * @param events whole events, as they are on the wire
    */

@@ -55,7 +55,7 @@ public final class EventStream implements EventSink {
     }
   }
 
-  /** Must be called once, before the first write. */
+  @Override
   public void own(Owner newOwner) {
     owner = newOwner;
   }

@@ -9,6 +9,7 @@ import grapevine.frontend.cluster.ChangeObserver;
 import grapevine.frontend.cluster.ConnectedKitchens;
 import grapevine.frontend.cluster.FrontEndLoop;
 import grapevine.frontend.cluster.SideView;
+import grapevine.frontend.http.EventSink;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
 import grapevine.protocol.Token;
@@ -81,13 +82,33 @@ public final class LiveStreams implements ChangeObserver, AutoCloseable {
       OrderRenderer renderer,
       Function<Token, String> signer,
       Scheduler scheduler) {
-    this.onFirst = loop::reportWatching;
-    this.kitchens = loop.kitchens();
-    this.side = loop::side;
+    this(
+        new WatchQueries(loop::query, () -> loop.level().agreed(), scheduler.clock()::millis),
+        loop::reportWatching,
+        loop.kitchens(),
+        loop::side,
+        renderer,
+        signer,
+        scheduler);
+  }
+
+  /**
+   * @param onFirst has the replica managers announce changes
+   */
+  LiveStreams(
+      WatchQueries reads,
+      Runnable onFirst,
+      ConnectedKitchens kitchens,
+      Supplier<SideView> side,
+      OrderRenderer renderer,
+      Function<Token, String> signer,
+      Scheduler scheduler) {
+    this.onFirst = onFirst;
+    this.kitchens = kitchens;
+    this.side = side;
     this.signer = signer;
     this.clock = scheduler.clock();
     this.thread = scheduler.executor("live-streams");
-    WatchQueries reads = new WatchQueries(loop::query, () -> loop.level().agreed(), clock::millis);
     this.rounds = new RefreshRounds(subscriptions, reads, renderer, clock.nanos());
     // Cancelled with the executor only.
     var unused =
@@ -98,17 +119,14 @@ public final class LiveStreams implements ChangeObserver, AutoCloseable {
   /** The answer that opens a stream. Refuses if the client or this front end has too many. */
   public Reply open(EventStreamUser client, List<Watch> watches) {
     reserve(client.viewer().customerId());
-    return Reply.stream(
-        out -> {
-          LiveStream stream = new LiveStream(host, client, watches, out, clock.nanos());
-          out.own(stream);
-          boolean isFirst = open.isEmpty();
-          open.add(stream);
-          if (isFirst) {
-            onFirst.run();
-          }
-          later(0, () -> begin(stream));
-        });
+    return Reply.stream(out -> serve(client, watches, out));
+  }
+
+  void serve(EventStreamUser client, List<Watch> watches, EventSink out) {
+    LiveStream stream = new LiveStream(host, client, watches, out, clock.nanos());
+    out.own(stream);
+    add(stream);
+    later(0, () -> begin(stream));
   }
 
   public WatchedOrders orders() {
@@ -163,6 +181,15 @@ public final class LiveStreams implements ChangeObserver, AutoCloseable {
   private synchronized void release(String customerId) {
     customers.computeIfPresent(customerId, (same, own) -> own == 1 ? null : own - 1);
     reserved--;
+  }
+
+  /** Locked, so that the announcements are asked for before any of the new streams is read. */
+  private synchronized void add(LiveStream stream) {
+    open.add(stream);
+    // Counted afterwards, because the last other stream may end at any moment.
+    if (open.size() == 1) {
+      thread.execute(logged(onFirst));
+    }
   }
 
   private void begin(LiveStream stream) {

@@ -3,6 +3,7 @@ package grapevine.frontend.watch;
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.common.Json;
 import grapevine.frontend.http.EventSink;
+import grapevine.frontend.http.EventStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,12 +15,13 @@ final class Screen implements EventSink {
   private final Map<String, List<JsonNode>> lists = new TreeMap<>();
   private final Map<String, Boolean> more = new TreeMap<>();
   private final List<String> events = new ArrayList<>();
-  private LiveStream stream;
+  private EventStream.Owner stream;
   private boolean isSlow;
   private boolean isWriting;
   private boolean isClosed;
 
-  void own(LiveStream opened) {
+  @Override
+  public void own(EventStream.Owner opened) {
     stream = opened;
   }
 

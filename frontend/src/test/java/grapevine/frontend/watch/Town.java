@@ -44,7 +44,8 @@ import java.util.concurrent.CompletionException;
 
 /**
  * Streams on a state in memory, in virtual time. Rounds run only when a test asks for them. Every
- * change is announced for all lists, unless the test loses the announcements.
+ * change is announced for all lists, unless the test loses the announcements. {@link
+ * LiveStreamsRaceTest} adds the other threads.
  */
 final class Town implements LiveStream.Host {
   static final Viewer OPERATOR = new Viewer("op", "op", Role.OPERATOR);

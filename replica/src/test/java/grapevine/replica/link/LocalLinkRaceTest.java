@@ -20,14 +20,14 @@ import org.junit.jupiter.api.Test;
 @NullMarked
 @Tag("slow")
 class LocalLinkRaceTest {
-  private static final int INTERLEAVINGS = 150;
   private static final LinkMessage FIRST = new LinkMessage.Cancel(1);
   private static final LinkMessage SECOND = new LinkMessage.Cancel(2);
+  private static final LinkMessage THIRD = new LinkMessage.Cancel(3);
 
   @Test
   void an_open_link_delivers_every_reply_once_and_in_order() {
     Race.explore(
-        INTERLEAVINGS,
+        1_000,
         () -> {
           Ends ends = new Ends();
           Runnable frontEnd =
@@ -35,19 +35,24 @@ class LocalLinkRaceTest {
                 ends.link.start();
                 ends.awaitEvents(1);
                 ends.link.send(List.of(FIRST));
+                ends.awaitEvents(2);
                 ends.link.send(List.of(SECOND));
-                ends.awaitEvents(3);
+                ends.link.send(List.of(THIRD));
+                ends.awaitEvents(4);
                 ends.link.close();
               };
           return Race.of(frontEnd)
-              .then(() -> assertEquals(List.of("opened", FIRST, SECOND, "closed"), ends.heard()));
+              .then(
+                  () ->
+                      assertEquals(
+                          List.of("opened", FIRST, SECOND, THIRD, "closed"), ends.heard()));
         });
   }
 
   @Test
   void a_link_that_both_ends_close_reports_its_end_once_and_leaves_nothing_behind() {
     Race.explore(
-        INTERLEAVINGS,
+        150,
         () -> {
           Ends ends = new Ends();
           Runnable frontEnd =

@@ -78,6 +78,13 @@ public interface ForcedLog extends AutoCloseable {
      */
     void behind(long index);
 
+    /**
+     * The log has stopped because this member seems not to be a voter. That also happens to a new
+     * voter that loses the leader before it has the entry that adds it. Another thread must close
+     * the log, and may open it again.
+     */
+    void dismissed();
+
     /** The log cannot go on, for example because its disk failed. Another thread must close it. */
     void failed(Throwable cause);
   }

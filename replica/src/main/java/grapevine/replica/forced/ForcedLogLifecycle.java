@@ -304,6 +304,16 @@ public final class ForcedLogLifecycle implements ForcedLog.Listener, AutoCloseab
         null);
   }
 
+  /** Only the member list says who is removed, so any other member opens its log again. */
+  @Override
+  public synchronized void dismissed() {
+    majority(false);
+    if (!isClosed && !isWaitingForRoom && !isMeOut()) {
+      LOG.warn("{} is a member, but not a voter in its log of forced updates: reopening it", me);
+      opener.execute(this::openAgain);
+    }
+  }
+
   /**
    * A full disk is not a failed disk. As with the database, everything else goes on, and the log
    * continues as soon as there is room.
@@ -337,8 +347,8 @@ public final class ForcedLogLifecycle implements ForcedLog.Listener, AutoCloseab
     failUnlessOut(failure);
   }
 
-  // The library also closes the log of a removed member, and does not distinguish that from a
-  // failure. So wait: a removed member must end because of its removal instead.
+  // This member may have been removed without knowing it yet. So wait: a removed member must end
+  // because of its removal instead.
   private void failUnlessOut(ReplicaFailure failure) {
     var unused = opener.schedule(() -> fail(failure), OUT_MAX.toNanos(), TimeUnit.NANOSECONDS);
   }
@@ -359,12 +369,14 @@ public final class ForcedLogLifecycle implements ForcedLog.Listener, AutoCloseab
       return;
     }
     synchronized (this) {
-      isWaitingForRoom = false;
       if (isClosed) {
         return;
       }
+      if (isWaitingForRoom) {
+        LOG.info("disk space is available again for the log of forced updates");
+      }
+      isWaitingForRoom = false;
     }
-    LOG.info("disk space is available again for the log of forced updates");
     open(founders);
   }
 

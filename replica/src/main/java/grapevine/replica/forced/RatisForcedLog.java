@@ -21,6 +21,8 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
+import org.apache.ratis.util.LifeCycle;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,6 +40,7 @@ public final class RatisForcedLog implements ForcedLog {
   private static final long IDLE_LOOK_MILLIS = 500;
   private static final long ALONE_LOOK_MILLIS = 5_000;
   private static final long SILENT_CLOSE_NANOS = TimeUnit.SECONDS.toNanos(1);
+  private static final long CLOSING_MAX_NANOS = TimeUnit.SECONDS.toNanos(15);
   private static final long BEHIND_NANOS = 1_000_000_000L;
 
   private final MemberId me;
@@ -50,6 +53,7 @@ public final class RatisForcedLog implements ForcedLog {
   private final RatisStateMachine machine;
   private final MajorityMonitor watch;
   private final RpcDispatcher dispatcher;
+  private final StartingVoter startingVoter;
   private final RatisThreads threads;
   private final RaftServer server;
   private final RaftServer.Division division;
@@ -60,6 +64,7 @@ public final class RatisForcedLog implements ForcedLog {
   private volatile boolean isClosed;
   private volatile MemberId leader;
   private long aliveNanos = System.nanoTime();
+  private long unclosedNanos = aliveNanos;
   private volatile boolean isFailed;
   private final MachineEvents machineEvents = new MachineEvents();
 
@@ -99,6 +104,7 @@ public final class RatisForcedLog implements ForcedLog {
       machine.attach(division);
       dispatcher =
           new RpcDispatcher(me, server, rpcClient, transport, proposals, watch, this::wake);
+      startingVoter = new StartingVoter(division, rpcClient, transport);
       voters = new VoterChanges(server, division, proposer, settings.electionMin());
       purge = new LogPurge(files(directory, settings), division, machine, voters, this::fill);
       server.start();
@@ -227,7 +233,12 @@ public final class RatisForcedLog implements ForcedLog {
 
   @Override
   public void received(MemberId from, byte[] message) {
-    if (!isClosed) {
+    if (isClosed) {
+      return;
+    }
+    if (startingVoter.take(from, message)) {
+      wake();
+    } else {
       dispatcher.received(from, message);
     }
   }
@@ -293,8 +304,9 @@ public final class RatisForcedLog implements ForcedLog {
       try {
         awaitNews();
         long now = System.nanoTime();
-        handOn(now);
         checkAlive(now);
+        answerVotes();
+        handOn(now);
         RaftPeerId led = division.getInfo().getLeaderId();
         leader = led == null ? null : RaftPeerIds.member(led);
         if (!watch.look(division, now)) {
@@ -363,18 +375,28 @@ public final class RatisForcedLog implements ForcedLog {
 
   /**
    * The library closes itself after some failures without reporting them. It also closes itself
-   * when the others have removed this member. It does report that, but only a moment later.
+   * when it takes this member for removed. It does report that, but only after it has closed.
    */
   private void checkAlive(long now) {
     if (division.getInfo().isAlive()) {
       aliveNanos = now;
     }
-    boolean isVoter =
-        division.getRaftConf().getCurrentPeers().stream()
-            .anyMatch(peer -> peer.getId().equals(division.getId()));
-    if (now - aliveNanos > SILENT_CLOSE_NANOS && isVoter && !machine.isDismissed()) {
+    if (division.getInfo().getLifeCycleState() != LifeCycle.State.CLOSED) {
+      unclosedNanos = now;
+    }
+    if (now - unclosedNanos > SILENT_CLOSE_NANOS || now - aliveNanos > CLOSING_MAX_NANOS) {
       machineEvents.failed(
           new IOException("Apache Ratis has closed the forced log; see its log messages"));
+    }
+  }
+
+  private void answerVotes() {
+    try {
+      startingVoter.answer();
+    } catch (InvalidProtocolBufferException e) {
+      LOG.warn("{}: dropped an invalid request for a vote: {}", me, e.getMessage());
+    } catch (IOException | RuntimeException e) {
+      machineEvents.failed(e);
     }
   }
 
@@ -411,6 +433,14 @@ public final class RatisForcedLog implements ForcedLog {
       if (!isClosed && isTold.compareAndSet(false, true)) {
         isFailed = true;
         listener.failed(cause);
+      }
+    }
+
+    @Override
+    public void dismissed() {
+      if (!isClosed && isTold.compareAndSet(false, true)) {
+        isFailed = true;
+        listener.dismissed();
       }
     }
 

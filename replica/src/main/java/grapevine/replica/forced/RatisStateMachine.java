@@ -46,6 +46,9 @@ final class RatisStateMachine extends BaseStateMachine {
 
     void failed(Throwable cause);
 
+    /** The library has closed the log and released its files. */
+    void dismissed();
+
     /** The last command is applied, and the library is about to close its files. */
     void closing();
   }
@@ -74,7 +77,6 @@ final class RatisStateMachine extends BaseStateMachine {
   private volatile RaftServer.Division division;
   private volatile long lastCommand = RaftLog.INVALID_LOG_INDEX;
   private volatile boolean isMute;
-  private volatile boolean isDismissed;
 
   /**
    * @param appliedIndex up to this index, the database already holds the results of the commands
@@ -255,17 +257,13 @@ final class RatisStateMachine extends BaseStateMachine {
 
   @Override
   public void notifyServerShutdown(RoleInfoProto role, boolean isAll) {
-    // Either the others have removed this member from the voters, or we close the server ourselves.
-    isDismissed = true;
+    // Either the library takes this member for removed, or we close the server ourselves.
+    events.dismissed();
   }
 
   @Override
   public void close() {
     events.closing();
-  }
-
-  boolean isDismissed() {
-    return isDismissed;
   }
 
   @Override

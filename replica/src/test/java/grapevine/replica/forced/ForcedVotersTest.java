@@ -4,10 +4,21 @@ import static grapevine.replica.forced.TestGroup.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.protocol.MemberId;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -68,6 +79,108 @@ class ForcedVotersTest {
       TestGroup.awaitCommand(group.all(), "by the newcomer");
       TestGroup.assertOneOrder(group.all());
       await().until(newcomer::hasMajority);
+    }
+  }
+
+  /** Makes the newcomer a voter, and cuts it off before it has the entry that says so. */
+  private static TestMember addUnawareVoter(TestGroup group) {
+    AtomicLong call = new AtomicLong(-1);
+    AtomicBoolean isCalledAsVoter = new AtomicBoolean();
+    group.network.drop(
+        (from, to, message) -> {
+          if (from.equals(NEWCOMER) && message.number() == call.get()) {
+            isCalledAsVoter.set(true);
+          }
+          if (!to.equals(NEWCOMER) || message.kind() != RaftMessage.Kind.APPEND) {
+            return false;
+          }
+          AppendEntriesRequestProto request = append(message);
+          if (!request.getInitializing()) {
+            call.set(message.number());
+          }
+          return request.getEntriesList().toString().contains(NEWCOMER.toString());
+        });
+    TestMember newcomer = group.add(NEWCOMER);
+    newcomer.open(List.of());
+    tellAll(group, with(group.founders, NEWCOMER));
+    await().untilTrue(isCalledAsVoter);
+    group.network.cut(NEWCOMER);
+    assertThat(newcomer.log().currentVoters()).doesNotContain(NEWCOMER);
+    return newcomer;
+  }
+
+  private static AppendEntriesRequestProto append(RaftMessage message) {
+    try {
+      return AppendEntriesRequestProto.parseFrom(message.body());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  @Test
+  void a_new_voter_that_loses_the_leader_is_dismissed_and_elects_one_when_opened_again() {
+    try (TestGroup group = group(1)) {
+      TestMember first = group.member(1);
+      TestMember newcomer = addUnawareVoter(group);
+      await().until(newcomer::isDismissed);
+      await().until(() -> !first.log().isLeading());
+
+      newcomer.close();
+      newcomer.open(List.of());
+      group.network.drop((from, to, message) -> false);
+      group.network.heal(NEWCOMER);
+
+      group.commit(first, "by both");
+      TestGroup.awaitCommand(group.all(), "by both");
+      TestGroup.assertOneOrder(group.all());
+    }
+  }
+
+  @Test
+  void an_unaware_voter_votes_once_in_a_term_and_only_for_a_log_as_new_as_its_own() {
+    try (TestGroup group = group(1)) {
+      TestMember voter = addUnawareVoter(group);
+      group.member(1).close();
+      MemberId one = new MemberId("rm7", 7);
+      MemberId other = new MemberId("rm8", 8);
+      TermIndex newer = TermIndex.valueOf(900, 900);
+      voter.close();
+      voter.open(List.of());
+
+      assertThat(votes(group, voter, one, 1000, TermIndex.valueOf(0, 900))).isFalse();
+      assertThat(votes(group, voter, one, 1000, newer)).isTrue();
+      voter.close();
+      voter.open(List.of());
+      assertThat(votes(group, voter, other, 1000, newer)).isFalse();
+      assertThat(votes(group, voter, one, 999, newer)).isFalse();
+      assertThat(votes(group, voter, one, 1000, newer)).isTrue();
+      assertThat(votes(group, voter, other, 1001, newer)).isTrue();
+    }
+  }
+
+  private static boolean votes(
+      TestGroup group, TestMember voter, MemberId candidate, long term, TermIndex last) {
+    AtomicReference<RaftMessage> answer = new AtomicReference<>();
+    group.network.tap((from, to, message) -> answer.set(message));
+    RaftGroupId id = RaftGroupId.valueOf(RaftSettings.standard("test").group());
+    RequestVoteRequestProto request =
+        RequestVoteRequestProto.newBuilder()
+            .setServerRequest(
+                RaftRpcRequestProto.newBuilder()
+                    .setRequestorId(RaftPeerIds.id(candidate).toByteString())
+                    .setRaftGroupId(RaftGroupIdProto.newBuilder().setId(id.toByteString())))
+            .setCandidateTerm(term)
+            .setCandidateLastEntry(last.toProto())
+            .build();
+    voter
+        .log()
+        .received(candidate, RaftMessage.encode(RaftMessage.Kind.VOTE, 1, request.toByteArray()));
+    await().until(() -> answer.get() != null);
+    assertThat(answer.get().kind()).isEqualTo(RaftMessage.Kind.ANSWER);
+    try {
+      return RequestVoteReplyProto.parseFrom(answer.get().body()).getServerReply().getSuccess();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 

@@ -22,6 +22,7 @@ final class TestMember implements ForcedLog.Listener {
   private Boolean hasMajority;
   private long behind = -1;
   private Throwable failure;
+  private boolean isDismissed;
   private int deliveredSinceOpen;
 
   TestMember(MemberId id, TestNetwork network, RaftSettings settings, Path directory) {
@@ -39,6 +40,7 @@ final class TestMember implements ForcedLog.Listener {
   void open(List<MemberId> founders, Path from) {
     synchronized (this) {
       hasMajority = null;
+      isDismissed = false;
       behind = -1;
       deliveredSinceOpen = 0;
     }
@@ -146,6 +148,10 @@ final class TestMember implements ForcedLog.Listener {
     return behind;
   }
 
+  synchronized boolean isDismissed() {
+    return isDismissed;
+  }
+
   synchronized Throwable failure() {
     return failure;
   }
@@ -173,6 +179,11 @@ final class TestMember implements ForcedLog.Listener {
   @Override
   public synchronized void behind(long index) {
     behind = index;
+  }
+
+  @Override
+  public synchronized void dismissed() {
+    isDismissed = true;
   }
 
   @Override

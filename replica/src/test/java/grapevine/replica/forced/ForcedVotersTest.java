@@ -119,10 +119,13 @@ class ForcedVotersTest {
 
   @Test
   void a_new_voter_that_loses_the_leader_is_dismissed_and_elects_one_when_opened_again() {
-    try (TestGroup group = group(1)) {
+    try (TestGroup group = group(2)) {
       TestMember first = group.member(1);
       TestMember newcomer = addUnawareVoter(group);
+      awaitVoters(first, with(group.founders, NEWCOMER));
+      await().until(first.log()::isVoter);
       await().until(newcomer::isDismissed);
+      group.member(2).close();
       await().until(() -> !first.log().isLeading());
 
       newcomer.close();
@@ -131,7 +134,7 @@ class ForcedVotersTest {
       group.network.heal(NEWCOMER);
 
       group.commit(first, "by both");
-      TestGroup.awaitCommand(group.all(), "by both");
+      TestGroup.awaitCommand(List.of(newcomer), "by both");
       TestGroup.assertOneOrder(group.all());
     }
   }

@@ -6,6 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
@@ -64,6 +67,8 @@ final class RatisStateMachine extends BaseStateMachine {
       return List.of();
     }
   }
+
+  private static final long TRUNCATE_SECONDS = 60;
 
   private final Path directory;
   private final RaftSettings settings;
@@ -225,12 +230,21 @@ final class RatisStateMachine extends BaseStateMachine {
       RoleInfoProto role, TermIndex first) {
     RaftLog log = division.getRaftLog();
     if (log.getNextIndex() > first.getIndex()) {
-      if (!first.equals(log.getTermIndex(first.getIndex()))) {
-        events.failed(
-            new IOException(
-                "this member's forced log conflicts with the leader's, which begins at " + first));
+      TermIndex own = log.getTermIndex(first.getIndex());
+      if (own == null || own.equals(first)) {
+        return CompletableFuture.completedFuture(null);
       }
-      return CompletableFuture.completedFuture(null);
+      try {
+        // As in any Raft follower, an entry that conflicts with the leader's goes, with all after
+        // it.
+        log.truncate(first.getIndex()).get(TRUNCATE_SECONDS, TimeUnit.SECONDS);
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        return CompletableFuture.completedFuture(null);
+      } catch (ExecutionException | TimeoutException | RuntimeException e) {
+        events.failed(new IOException("cannot drop entries that conflict with " + first, e));
+        return CompletableFuture.completedFuture(null);
+      }
     }
     if (durable.get() < first.getIndex()) {
       events.behind(first.getIndex());

@@ -140,6 +140,43 @@ class CountedFollowerTest {
     assertCommittedOnlyAfterTheSync(other);
   }
 
+  @Test
+  void a_former_leader_drops_uncommitted_entries_that_reach_beyond_a_purged_log() {
+    group.network.cut(leader.id);
+    for (int i = 0; i < 60; i++) {
+      leader.propose("lost" + i);
+    }
+    leader.propose(UNSYNCED);
+    awaitWritten(leader);
+    leader.close();
+    group.network.drop((from, to, message) -> false);
+    TestMember next = group.awaitLeader(List.of(follower, other));
+    group.network.dropAndFavour(next.id, (from, to, message) -> false);
+    group.commit(next, "purged" + PADDING);
+    long purged = next.lastIndex();
+    group.commit(next, "kept" + PADDING);
+    next.log().applied(next.lastIndex());
+    await().until(() -> next.log().forget(purged));
+    group.commit(next, "last");
+
+    leader.restore(next);
+    leader.open(group.founders);
+    group.network.heal(leader.id);
+    await().until(() -> leader.failure() != null || !hasWritten(leader));
+
+    assertThat(leader.failure()).isNull();
+    leader.install(next);
+    group.commit(leader, "after");
+    leader.close();
+    leader.open(group.founders);
+    group.commit(leader, "after a restart");
+    TestGroup.assertOneOrder(group.all());
+  }
+
+  private static boolean hasWritten(TestMember member) {
+    return !ByteSearch.filesWith(member.directory(), UNSYNCED).isEmpty();
+  }
+
   private void assertCommittedOnlyAfterTheSync(TestMember at) {
     awaitSent(
         10,
@@ -155,7 +192,7 @@ class CountedFollowerTest {
   }
 
   private static void awaitWritten(TestMember member) {
-    await().until(() -> !ByteSearch.filesWith(member.directory(), UNSYNCED).isEmpty());
+    await().until(() -> hasWritten(member));
   }
 
   private void awaitSent(int count, TestNetwork.Filter filter, Runnable cause) {

@@ -9,6 +9,7 @@ import grapevine.database.DiskFullCheck;
 import grapevine.replica.endpoint.MachineEndpoint;
 import grapevine.replica.link.LocalLink;
 import grapevine.replica.member.MemberListResponse;
+import grapevine.replica.process.ExitCode;
 import grapevine.replica.process.ReplicaConfiguration;
 import grapevine.replica.process.ReplicaFailure;
 import grapevine.replica.start.ClusterJoin;
@@ -39,6 +40,7 @@ public final class ReplicaProcess implements LocalReplica, AutoCloseable {
   private final Map<String, HostPort> peers;
   private Consumer<Replica> beforeStart;
   private volatile @Nullable Replica running;
+  private volatile boolean isFetchingInPlace;
   private final CompletableFuture<ReplicaFailure> abandoned = new CompletableFuture<>();
 
   ReplicaProcess(
@@ -80,6 +82,15 @@ public final class ReplicaProcess implements LocalReplica, AutoCloseable {
   }
 
   /**
+   * Lets a replica manager that needs a snapshot restart inside this process. Its front end then
+   * stays open, and a majority that lacks only this member waits for no new process. Call this
+   * before {@link #start}.
+   */
+  public void fetchSnapshotsInPlace() {
+    isFetchingInPlace = true;
+  }
+
+  /**
    * Returns when the replica manager answers.
    *
    * @throws ReplicaFailure if it cannot start
@@ -103,10 +114,13 @@ public final class ReplicaProcess implements LocalReplica, AutoCloseable {
 
   /** Returns only when the started replica manager cannot go on, or has left the cluster. */
   public ReplicaFailure awaitEnd() {
-    for (int starts = 1; ; starts++) {
+    for (int starts = 1; ; ) {
       Replica replica = Objects.requireNonNull(running);
       ReplicaFailure failure = replica.failure().applyToEither(abandoned, any -> any).join();
-      if (starts == STARTS_MAX || !replica.mayStartAgain(failure)) {
+      // It can fall behind any number of times. Each restart waits for a snapshot, so none is
+      // hasty.
+      boolean isBehind = isFetchingInPlace && failure.exitCode() == ExitCode.SNAPSHOT_NEEDED;
+      if (!isBehind && (starts++ == STARTS_MAX || !replica.mayStartAgain(failure))) {
         return failure;
       }
       LOG.warn("{} is restarting: {}", configuration.name(), failure.getMessage());

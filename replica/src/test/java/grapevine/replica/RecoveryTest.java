@@ -26,7 +26,9 @@ import java.sql.DriverManager;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -101,21 +103,7 @@ class RecoveryTest {
   void an_old_copy_of_a_disk_ends_the_process_and_the_next_start_fetches_a_snapshot()
       throws Exception {
     try (TestCluster cluster = new TestCluster(directory, "rm1", "rm2", "rm3")) {
-      place(cluster, "rm1", 1);
-      cluster.awaitEqual(1);
-      cluster.stop("rm3");
-      Path old = Files.createDirectory(directory.resolve("old")).resolve("replica.db");
-      Files.copy(directory.resolve("rm3").resolve("replica.db"), old);
-      cluster.restart("rm3");
-      place(cluster, "rm1", 2);
-      place(cluster, "rm2", 3);
-      cluster.awaitEqual(3);
-      for (String name : List.of("rm1", "rm2")) {
-        await().until(() -> logLength(cluster, name) == 0);
-      }
-      cluster.stop("rm3");
-      Files.delete(directory.resolve("rm3").resolve("replica.db"));
-      Files.copy(old, directory.resolve("rm3").resolve("replica.db"));
+      stopThirdWithOldCopy(cluster);
 
       cluster.restart("rm3");
 
@@ -126,6 +114,54 @@ class RecoveryTest {
       place(cluster, "rm3", 4);
       cluster.awaitEqual(4);
     }
+  }
+
+  @Test
+  void a_machine_of_serve_fetches_the_snapshot_without_ending_its_process() throws Exception {
+    try (TestCluster cluster = new TestCluster(directory, "rm1", "rm2", "rm3")) {
+      stopThirdWithOldCopy(cluster);
+      cluster.releasePort("rm3");
+      try (ReplicaProcess process =
+          new ReplicaProcess(
+              cluster.configuration("rm3", cluster.address("rm3")),
+              Map.of("rm1", cluster.address("rm1"), "rm2", cluster.address("rm2")),
+              replica -> {})) {
+        process.fetchSnapshotsInPlace();
+        process.start();
+
+        CompletableFuture<ReplicaFailure> end =
+            CompletableFuture.supplyAsync(process::awaitEnd, work -> new Thread(work).start());
+
+        await()
+            .ignoreExceptions()
+            .until(() -> valueTimestamp(cluster, "rm3").equals(valueTimestamp(cluster, "rm1")));
+        assertThat(end).isNotDone();
+        process.abandon();
+      }
+    }
+  }
+
+  private static JsonNode valueTimestamp(TestCluster cluster, String name) {
+    return Json.read(cluster.get(name, "/status").body(), JsonNode.class).get("valueTimestamp");
+  }
+
+  /** The others have discarded records that the copy lacks. */
+  private void stopThirdWithOldCopy(TestCluster cluster) throws Exception {
+    place(cluster, "rm1", 1);
+    cluster.awaitEqual(1);
+    cluster.stop("rm3");
+    Path old = Files.createDirectory(directory.resolve("old")).resolve("replica.db");
+    Files.copy(directory.resolve("rm3").resolve("replica.db"), old);
+    cluster.restart("rm3");
+    place(cluster, "rm1", 2);
+    place(cluster, "rm2", 3);
+    cluster.awaitEqual(3);
+    for (String name : List.of("rm1", "rm2")) {
+      await().until(() -> logLength(cluster, name) == 0);
+    }
+    cluster.stop("rm3");
+    Files.delete(directory.resolve("rm3").resolve("replica.db"));
+    Files.copy(old, directory.resolve("rm3").resolve("replica.db"));
   }
 
   private static void assertRefused(

@@ -304,7 +304,7 @@ public final class TestCluster implements AutoCloseable {
     stopped.put(name, new HeldPort(address(name).port()));
   }
 
-  private void releasePort(String name) {
+  void releasePort(String name) {
     Optional.ofNullable(stopped.remove(name)).ifPresent(HeldPort::close);
   }
 

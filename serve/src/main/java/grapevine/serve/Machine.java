@@ -159,6 +159,7 @@ final class Machine implements AutoCloseable {
           site.listen();
           replica.beforeReturn(() -> requireOwnName(site));
         });
+    replica.fetchSnapshotsInPlace();
     replica.serveAlso(this::answer);
     replica.extendWith(this::startSafeguards);
     started.push(replica);

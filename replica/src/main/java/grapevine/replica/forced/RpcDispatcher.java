@@ -47,6 +47,7 @@ final class RpcDispatcher {
   private final Runnable onProposal;
   private final ThreadPoolExecutor threads;
   private final AtomicBoolean isWriting = new AtomicBoolean();
+  private final AtomicBoolean isInstalling = new AtomicBoolean();
 
   RpcDispatcher(
       MemberId me,
@@ -121,7 +122,7 @@ final class RpcDispatcher {
           InstallSnapshotRequestProto request =
               InstallSnapshotRequestProto.parseFrom(message.body());
           check(from, request.getServerRequest());
-          InstallSnapshotReplyProto reply = server.installSnapshot(request);
+          InstallSnapshotReplyProto reply = install(request);
           if (reply.getResult() != InstallSnapshotResult.NOT_LEADER) {
             watch.heardLeader(System.nanoTime());
           }
@@ -137,6 +138,22 @@ final class RpcDispatcher {
       }
     } catch (IOException | RuntimeException e) {
       refuse(from, message, e);
+    }
+  }
+
+  /**
+   * Ratis rewrites the file with the voters for each of these requests, through one temporary file.
+   * A leader's retry must not write into that file while a slow disk still syncs it.
+   */
+  private InstallSnapshotReplyProto install(InstallSnapshotRequestProto request)
+      throws IOException {
+    if (!isInstalling.compareAndSet(false, true)) {
+      throw new IOException("an earlier request for a snapshot is being handled");
+    }
+    try {
+      return server.installSnapshot(request);
+    } finally {
+      isInstalling.set(false);
     }
   }
 

@@ -10,7 +10,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import org.apache.ratis.util.CodeInjectionForTesting;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -100,6 +103,40 @@ class ForcedCutTest {
       member.open(group.founders);
 
       await().until(() -> member.has(largest));
+    }
+  }
+
+  /** Two at once would write the file with the voters through the same temporary file. */
+  @Test
+  void a_member_handles_one_request_for_a_snapshot_at_a_time() {
+    String handling = "RaftServerImpl.installSnapshot";
+    CompletableFuture<String> resumed = new CompletableFuture<>();
+    AtomicInteger handled = new AtomicInteger();
+    AtomicInteger sent = new AtomicInteger();
+    try (TestGroup group = three()) {
+      TestMember away = group.member(3);
+      group.commit(away, "all here");
+      away.close();
+      fill(group, group.allBut(away), "b");
+      awaitCut(group.allBut(away));
+      CodeInjectionForTesting.put(
+          handling,
+          (member, remote, arguments) -> handled.incrementAndGet() > 0 && resumed.join().isEmpty());
+      group.network.tap(
+          (from, to, message) ->
+              sent.addAndGet(message.kind() == RaftMessage.Kind.INSTALL ? 1 : 0));
+      try {
+        away.open(group.founders);
+        await().until(() -> handled.get() > 0);
+        int before = sent.get();
+        await().until(() -> sent.get() > before + 2);
+
+        assertThat(handled).hasValue(1);
+      } finally {
+        CodeInjectionForTesting.remove(handling);
+        resumed.complete("");
+      }
+      await().until(() -> away.behind() > 0);
     }
   }
 

@@ -3,17 +3,19 @@
 # (Mailpit), the stand-in for Stripe, and hosts that boot Debian. Source it after systems.sh.
 # shellcheck disable=SC2154 # systems.sh declares place and root
 
-readonly network=grapevine-try-$$ subnet=10.77.0 stripe_port=12111 stripe_key=sk_test_invented mail_password=invented
+# A script that works in the namespaces of another gets their name from the environment.
+readonly network=${GRAPEVINE_NETWORK:-grapevine-try-$$}
+readonly subnet=10.77.0 stripe_port=12111 stripe_key=sk_test_invented mail_password=invented
 # shellcheck disable=SC2034 # for the scripts that source this
 readonly acme_directory=https://acme.test:14000/dir stripe_url=http://127.0.0.1:$stripe_port
 readonly services_address=$subnet.250 authority_address=$subnet.251 refused_name=refused.example.test
 services=() dns='' dns_options=() stand_in=''
 declare -A named_services=()
 
-need_internet() {
+need_internet() { # the other commands that the script needs
   local command
   [ "$(id -u)" = 0 ] || { echo "This needs root, because it makes network namespaces." >&2; exit 3; }
-  for command in curl dnsmasq ip jq keytool mailpit mmdebstrap nft openssl pebble socat systemd-nspawn; do
+  for command in curl dnsmasq ip jq keytool mailpit nft openssl pebble socat "$@"; do
     command -v "$command" >/dev/null || { echo "$command is missing; dist/README.md lists what this needs." >&2; exit 3; }
   done
 }
@@ -147,12 +149,13 @@ connect_host() {
   ip -n "$namespace" link set eth0 up
 }
 
+# The stand-in listens only on its own machine.
+reach_stand_in() { background stripe "$network-$number" socat "TCP-LISTEN:$stripe_port,bind=127.0.0.1,fork,reuseaddr" "TCP:$services_address:$stripe_port"; }
+
 # A host with nothing but the package's dependencies.
 new_host() { # tar file of the system
-  local namespace=$network-$number
   connect_host
-  # The stand-in listens only on its own machine.
-  background stripe "$namespace" socat "TCP-LISTEN:$stripe_port,bind=127.0.0.1,fork,reuseaddr" "TCP:$services_address:$stripe_port"
+  reach_stand_in
   unpack_system "$1"
   rm -f "$root/etc/resolv.conf"
   echo "nameserver $services_address" >"$root/etc/resolv.conf"

@@ -44,7 +44,7 @@ connect_mail_and_stripe() {
     "{\"host\": \"mail.test\", \"port\": 587, \"encryption\": \"STARTTLS\", \"user\": \"shop\", \"password\": \"$mail_password\"}" >/dev/null
   as_owner PUT /v1/office/stripe "{\"key\": \"$stripe_key\"}" >/dev/null
   as_owner PUT /v1/settings '{"mailFrom": "orders@example.test", "onlinePayments": true}' >/dev/null
-  as_owner PUT "/v1/restaurants/$restaurant/payments" '{"methods": ["CASH", "ONLINE"]}' >/dev/null
+  [ -z "$restaurant" ] || as_owner PUT "/v1/restaurants/$restaurant/payments" '{"methods": ["CASH", "ONLINE"]}' >/dev/null
 }
 
 order_json() { # note, payment method
@@ -76,6 +76,8 @@ paid_order() { # the customer's email address
 }
 
 order_has() { call GET "/v1/orders/$1" '' "${@:3}" | jq -er "$2"; } # order, filter of jq, options of curl
+
+backups_have() { as_owner GET /v1/office/backups | jq -e "$1"; } # filter of jq
 
 mail_to() { outside curl -fsS "http://127.0.0.1:8025/api/v1/search?query=to:$1" | jq -er '.messages[0].Subject'; }
 

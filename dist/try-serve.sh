@@ -38,7 +38,7 @@ main() {
     set -- upgrade "${@:3}"
   fi
   case ${1-} in --help | -h) usage; exit 0 ;; shop | moves | updates | "${released_package:+upgrade}") [ -f "${2-}" ] ;; *) false ;; esac || { usage >&2; exit 2; }
-  need_internet
+  need_internet mmdebstrap systemd-nspawn
   package=$(readlink -f "$2")
   archive=$(echo "${package%/*}"/grapevine-*.tar.gz)
   place=$(mktemp -d)

@@ -1,6 +1,6 @@
 /*
  * Shifts the wall clock of a process by the seconds in the file CLOCK_SHIFT (a 64-bit number), which may change at any time.
- * Monotonic clocks and waits on them are not shifted. clock.sh loads this library with LD_PRELOAD. It does not use libfaketime,
+ * Monotonic clocks and waits on them are not shifted. machine.sh loads this library with LD_PRELOAD. It does not use libfaketime,
  * which takes a lock whenever any clock is read: a JVM reads clocks so often that it would do nothing else.
  */
 #define _GNU_SOURCE

@@ -23,7 +23,7 @@ read_arguments() { # the script's arguments: count, package, tar file of the sys
   package=$(readlink -f "${2:-$(echo "$dist"/target/grapevine_*_all.deb)}" || true)
   [[ ${1-} =~ ^[1-9][0-9]{0,3}$ && -f $package ]] || { usage >&2; exit 2; }
   system=${3-}
-  need_internet
+  need_internet mmdebstrap systemd-nspawn
 }
 
 start_world() {

@@ -6,6 +6,7 @@ import grapevine.common.Json;
 import grapevine.faults.RetryingClient.Answer;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
@@ -53,19 +54,30 @@ final class ApiUser {
     enter();
     ObjectNode account = Json.mapper().createObjectNode();
     account.put("name", name).put("password", PASSWORD);
-    byte[] login = Json.bytes(account);
     byte[] signUp = Json.bytes(account.put("role", role));
     Answer created =
         ask(
             allowed.apply(
                 FrontEndRequest.write("/v1/accounts", signUp, "account-" + name.replace(' ', '-'))),
             patient);
-    Answer loggedIn = ask(FrontEndRequest.ask("/v1/sessions", login), patient);
-    if (!created.outcome().isDone() || !loggedIn.outcome().isDone()) {
-      throw new CannotRunException(
-          name + " cannot log in: " + created.outcome().code() + ", " + loggedIn.outcome().code());
+    if (!created.outcome().isDone()) {
+      throw new CannotRunException(name + " cannot sign up: " + created.outcome().code());
     }
-    session = Optional.of(loggedIn.outcome().body().path("session").asText());
+    logIn(name, PASSWORD, patient);
+  }
+
+  void logIn(String name, String password, FrontEndCalls patient) throws InterruptedException {
+    byte[] login = Json.bytes(Map.of("name", name, "password", password));
+    AttemptOutcome outcome = ask(FrontEndRequest.ask("/v1/sessions", login), patient).outcome();
+    if (!outcome.isDone()) {
+      throw new CannotRunException(name + " cannot log in: " + outcome.code());
+    }
+    session = Optional.of(outcome.body().path("session").asText());
+  }
+
+  /** The value of the header Authorization. Empty before the login. */
+  Optional<String> bearer() {
+    return session.map(id -> "Bearer " + id);
   }
 
   /** Becomes the same person on another device, which has seen the same so far. */
@@ -99,8 +111,7 @@ final class ApiUser {
   }
 
   private Answer ask(FrontEndRequest call, FrontEndCalls by) throws InterruptedException {
-    Optional<String> bearer = session.map(id -> "Bearer " + id);
-    Answer answer = client.ask(call.from(guest, token).with("Authorization", bearer), by);
+    Answer answer = client.ask(call.from(guest, token).with("Authorization", bearer()), by);
     client.goToNext();
     if (answer.outcome().isKnown()) {
       guest = answer.outcome().guest().or(() -> guest);

@@ -73,9 +73,7 @@ record ConsistencyReport(
     if (found.acknowledged.sum() < atLeast) {
       lines.add("TOO FEW: a run needs " + atLeast + " acknowledged writes to prove anything");
     }
-    lines.add(
-        "%s acknowledged, %s lost, %s duplicated"
-            .formatted(found.acknowledged.sum(), found.lost.size(), found.duplicated.size()));
+    lines.add(found.lastLine());
     return lines;
   }
 

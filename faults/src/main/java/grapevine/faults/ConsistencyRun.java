@@ -23,6 +23,7 @@ final class ConsistencyRun {
   private final ResponseTimes times = new ResponseTimes();
   private final Findings findings;
   private final FrontEndCalls calls;
+  private final Dish dish;
   private final String run;
   private final UniqueNameRace names;
 
@@ -32,12 +33,31 @@ final class ConsistencyRun {
    */
   ConsistencyRun(
       ConsistencySettings settings, long atLeast, Supplier<RunStage> stage, LongConsumer progress) {
+    this(
+        settings,
+        new FrontEndCalls(settings.timeout()),
+        Dish.DEMO,
+        new Findings(settings.doDisksFail(), (customer, event) -> {}),
+        atLeast,
+        stage,
+        progress);
+  }
+
+  ConsistencyRun(
+      ConsistencySettings settings,
+      FrontEndCalls calls,
+      Dish dish,
+      Findings findings,
+      long atLeast,
+      Supplier<RunStage> stage,
+      LongConsumer progress) {
     this.settings = settings;
-    this.findings = new Findings(settings.doDisksFail());
+    this.findings = findings;
+    this.dish = dish;
     this.atLeast = atLeast;
     this.stage = stage;
     this.progress = progress;
-    this.calls = new FrontEndCalls(settings.timeout());
+    this.calls = calls;
     this.run = "r" + Integer.toHexString(new Random(settings.seed()).nextInt(1 << 24));
     this.names = new UniqueNameRace(run, calls, settings, findings);
   }
@@ -135,13 +155,13 @@ final class ConsistencyRun {
   private List<Basket> baskets() throws InterruptedException {
     List<Basket> baskets = new ArrayList<>();
     for (int quantity = Basket.LEAST; quantity <= Basket.MOST; quantity++) {
-      AttemptOutcome quote = client(0).call(Basket.quote(quantity));
+      AttemptOutcome quote = client(0).call(Basket.quote(dish, quantity));
       if (!quote.body().path("orderable").asBoolean()) {
         throw new CannotRunException(
             "nothing can be ordered at %s (%s); start the cluster first"
                 .formatted(settings.frontEnds(), quote.code()));
       }
-      baskets.add(Basket.quoted(quantity, quote));
+      baskets.add(Basket.quoted(dish, quantity, quote));
     }
     return baskets;
   }

@@ -204,7 +204,9 @@ final class ContentionRace {
 
   /** Places the order whose delivery the clients compete for. */
   private String order(ApiUser owner) throws InterruptedException {
-    Basket basket = Basket.quoted(Basket.LEAST, owner.ask(Basket.quote(Basket.LEAST)).outcome());
+    Basket basket =
+        Basket.quoted(
+            Dish.DEMO, Basket.LEAST, owner.ask(Basket.quote(Dish.DEMO, Basket.LEAST)).outcome());
     FrontEndRequest order =
         FrontEndRequest.write("/v1/orders", basket.orderBody(run + "-delivery"), run + "-delivery");
     return owner.prepare(order, "the delivery").path("id").asText();
@@ -212,6 +214,6 @@ final class ContentionRace {
 
   /** One portion of the contested dish, and enough other food for a delivery. */
   private static ObjectNode basket() {
-    return Basket.withLine(Basket.basket(Basket.LEAST), DISH, 1);
+    return Basket.withLine(Dish.DEMO.basket(Basket.LEAST), DISH, 1);
   }
 }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /**
  * Waits until every front end reports that all replica managers have the same state and no
@@ -16,8 +17,15 @@ record ConvergenceWait(FrontEndCalls calls, ConsistencySettings settings) {
 
   /** Returns how many milliseconds it took; empty after the time limit. */
   Optional<Long> await() throws InterruptedException {
+    return await(answer -> {});
+  }
+
+  /**
+   * @param onAnswer gets every description of the cluster that a front end has sent
+   */
+  Optional<Long> await(Consumer<JsonNode> onAnswer) throws InterruptedException {
     long began = System.nanoTime();
-    while (!isConvergedEverywhere()) {
+    while (!isConvergedEverywhere(onAnswer)) {
       if (System.nanoTime() - began > settings.convergence().toNanos()) {
         return Optional.empty();
       }
@@ -26,9 +34,11 @@ record ConvergenceWait(FrontEndCalls calls, ConsistencySettings settings) {
     return Optional.of(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began));
   }
 
-  private boolean isConvergedEverywhere() throws InterruptedException {
+  private boolean isConvergedEverywhere(Consumer<JsonNode> onAnswer) throws InterruptedException {
     for (String frontEnd : settings.frontEnds()) {
-      if (!isConverged(calls.send(frontEnd, FrontEndRequest.get("/v1/cluster")))) {
+      AttemptOutcome cluster = calls.send(frontEnd, FrontEndRequest.get("/v1/cluster"));
+      onAnswer.accept(cluster.body());
+      if (!isConverged(cluster)) {
         return false;
       }
     }

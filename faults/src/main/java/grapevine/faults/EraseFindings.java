@@ -36,6 +36,10 @@ final class EraseFindings {
     note("VIOLATION " + what);
   }
 
+  List<String> problems() {
+    return List.copyOf(lines);
+  }
+
   boolean isGood(long atLeast) {
     return lines.isEmpty() && erased >= atLeast;
   }

@@ -2,7 +2,6 @@ package grapevine.faults;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import grapevine.common.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,7 +32,7 @@ final class EraseRun {
   private static final int ERASED_A_ROUND = 6;
 
   private static final long LOOK_EVERY_MILLIS = 50;
-  private static final String RESTAURANT = "/v1/restaurants/" + Basket.RESTAURANT;
+  private static final String RESTAURANT = "/v1/restaurants/" + Dish.DEMO.restaurant();
 
   private final ConsistencySettings settings;
   private final FrontEndCalls calls;
@@ -74,11 +73,7 @@ final class EraseRun {
    */
   EraseFindings go(String credential, LongConsumer progress) throws InterruptedException {
     PaymentTestRestaurant.takeOver(kitchen, AbstractCheckCommand.newRun(), credential, calls);
-    Map<String, Object> voucher =
-        Map.of("code", TraceableCustomer.VOUCHER, "discountPence", 100, "limit", 100_000);
-    kitchen.prepare(
-        FrontEndRequest.write("/v1/vouchers", Json.bytes(voucher), "erase-voucher").as(credential),
-        "the voucher");
+    kitchen.prepare(TraceableCustomer.issueVoucher().as(credential), "the voucher");
     sums = sums(kitchen);
     awaitEqual();
     FutureTask<Void> passersBy = new FutureTask<>(this::passBy);
@@ -231,7 +226,7 @@ final class EraseRun {
   }
 
   private TraceableCustomer newPerson() {
-    return new TraceableCustomer(user(settings.frontEnds()), numbers.incrementAndGet());
+    return new TraceableCustomer(Dish.DEMO, user(settings.frontEnds()), numbers.incrementAndGet());
   }
 
   private ApiUser user(List<String> frontEnds) {

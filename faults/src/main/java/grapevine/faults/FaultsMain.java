@@ -27,6 +27,7 @@ import picocli.CommandLine.Option;
       "  grapevine check pay --help         customers pay through the stand-in for Stripe",
       "  grapevine check erase --help       customers are erased, and their files searched",
       "  grapevine check requests --help    fuzz the API with generated requests",
+      "  grapevine check history --help     check the history of a storm again",
       "",
       "The load ends after --seconds, on TERM or on Ctrl-C.",
       "Exit codes: 0 nothing is wrong; 1 writes were lost, duplicated or shown out of order,",
@@ -81,6 +82,8 @@ public final class FaultsMain extends AbstractCheckCommand {
           case "race" -> new RaceMain().commandLine("--help").execute(rest);
           case "pay" -> new PaymentCheckMain().commandLine("--help").execute(rest);
           case "erase" -> new ErasureCheckMain().commandLine("--help").execute(rest);
+          case "storm" -> new StormMain().commandLine("faults/storm.sh --help").execute(rest);
+          case "history" -> new StormHistoryMain().commandLine("--help").execute(rest);
           case "requests" -> new ApiFuzzMain().commandLine("--help").execute(rest);
           default -> commandLine().execute(args);
         });

@@ -1,10 +1,12 @@
 package grapevine.faults;
 
+import grapevine.simulator.history.HistoryEvent;
 import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BiConsumer;
 
 /**
  * Collects the consistency violations found in a run, and counts the successful operations. All
@@ -32,18 +34,27 @@ final class Findings {
   /** The first violations. */
   final BlockingQueue<String> violations = new ArrayBlockingQueue<>(LISTED_MAX);
 
+  /** Gets every event that a customer's checker gets, with the customer's name. */
+  final BiConsumer<String, HistoryEvent> onEvent;
+
   private final boolean doDisksFail;
 
   /**
    * @param doDisksFail whether a write that was acknowledged on one disk only may be missing
    */
-  Findings(boolean doDisksFail) {
+  Findings(boolean doDisksFail, BiConsumer<String, HistoryEvent> onEvent) {
+    this.onEvent = onEvent;
     this.doDisksFail = doDisksFail;
   }
 
   /** Whether a write that was acknowledged on this many disks must never be lost. */
   boolean isPromised(int durability) {
     return durability > 1 || !doDisksFail;
+  }
+
+  String lastLine() {
+    return "%s acknowledged, %s lost, %s duplicated"
+        .formatted(acknowledged.sum(), lost.size(), duplicated.size());
   }
 
   void violation(String what) {

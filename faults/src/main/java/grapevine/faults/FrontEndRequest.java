@@ -12,7 +12,7 @@ record FrontEndRequest(
     String method, String path, Optional<byte[]> body, Map<String, String> headers) {
   static final String GUEST = "Grapevine-Guest";
   static final String TOKEN = "Causal-Token";
-  private static final String KEY = "Idempotency-Key";
+  static final String KEY = "Idempotency-Key";
 
   static FrontEndRequest get(String path) {
     return new FrontEndRequest("GET", path, Optional.empty(), Map.of());

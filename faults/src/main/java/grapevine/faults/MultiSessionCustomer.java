@@ -202,6 +202,7 @@ final class MultiSessionCustomer {
    * writes are counted even after that.
    */
   private void judge(HistoryEvent event) {
+    findings.onEvent.accept(name, event);
     if (!isJudged) {
       return;
     }

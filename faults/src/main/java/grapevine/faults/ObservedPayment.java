@@ -20,8 +20,14 @@ record ObservedPayment(
     boolean wasPaid,
     long collectedPence,
     Map<String, Long> refunds) {
+  static final String EXPIRED = "EXPIRED";
+
   ObservedPayment {
     refunds = Collections.unmodifiableMap(new TreeMap<>(refunds));
+  }
+
+  boolean hasExpired() {
+    return status.equals(EXPIRED);
   }
 
   boolean isServed() {

@@ -68,7 +68,8 @@ public final class PaymentCheckMain extends AbstractCheckCommand {
     StripeStandInClient standIn = new StripeStandInClient(stripeUrl, key(), settings.patience());
     FrontEndCalls calls = new RefundMarkerFileClient(settings.timeout(), refunds);
     PaymentCheckReport report =
-        new PaymentCheckRun(settings, calls, standIn, () -> RunStage.in(load.control))
+        new PaymentCheckRun(
+                settings, calls, standIn, /* mayExpire= */ false, () -> RunStage.in(load.control))
             .go(credential(clusterKey), load.atLeast, load.progressFile()::write);
     print(report.lines());
     return report.isGood();

@@ -34,6 +34,7 @@ final class PaymentCheckRun {
   private final ConsistencySettings settings;
   private final FrontEndCalls calls;
   private final StripeStandInClient standIn;
+  private final boolean mayExpire;
   private final Supplier<RunStage> stage;
   private final String run = AbstractCheckCommand.newRun();
   private final Queue<Ended> ended = new ConcurrentLinkedQueue<>();
@@ -43,11 +44,16 @@ final class PaymentCheckRun {
 
   private record Ended(ObservedPayment told, ApiUser customer) {}
 
+  /**
+   * @param mayExpire whether the caller judges the orders that expire, because clocks are wrong
+   */
   PaymentCheckRun(
       ConsistencySettings settings,
       FrontEndCalls calls,
       StripeStandInClient standIn,
+      boolean mayExpire,
       Supplier<RunStage> stage) {
+    this.mayExpire = mayExpire;
     this.settings = settings;
     this.calls = calls;
     this.standIn = standIn;
@@ -64,6 +70,12 @@ final class PaymentCheckRun {
     PaymentTestRestaurant shop =
         PaymentTestRestaurant.open(standIn, owner, run, credential, calls, settings.patience());
     awaitEqual();
+    return go(shop, owner, atLeast, progress);
+  }
+
+  PaymentCheckReport go(
+      PaymentTestRestaurant shop, ApiUser owner, long atLeast, LongConsumer progress)
+      throws InterruptedException {
     try (HistoryFile history = new HistoryFile(settings.history())) {
       List<Thread> threads = new ArrayList<>();
       for (int i = 0; i < settings.sessions(); i++) {
@@ -94,8 +106,10 @@ final class PaymentCheckRun {
       try {
         visit.play(scenario);
       } catch (InterruptedException | RuntimeException e) {
-        violations.offer(scenario + " broke off: " + e);
-        LOG.error("{} broke off: {}", scenario, e.toString());
+        if (!mayExpire || visit.told().filter(ObservedPayment::hasExpired).isEmpty()) {
+          violations.offer(scenario + " broke off: " + e);
+          LOG.error("{} broke off: {}", scenario, e.toString());
+        }
       }
       visit
           .told()

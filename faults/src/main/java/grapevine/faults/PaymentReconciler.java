@@ -24,6 +24,9 @@ final class PaymentReconciler {
   private final Map<String, List<Payment>> ledger = new TreeMap<>();
   private final Map<Wrong, Map<String, String>> found = new EnumMap<>(Wrong.class);
   private final List<ObservedPayment> told;
+  private final List<ReadBack> readBacks = new ArrayList<>();
+
+  record ReadBack(String orderId, String frontEnd, Optional<JsonNode> shown) {}
 
   enum Wrong {
     TWICE,
@@ -62,6 +65,7 @@ final class PaymentReconciler {
    */
   void readBack(ObservedPayment order, String frontEnd, Optional<JsonNode> shown) {
     String id = order.orderId();
+    readBacks.add(new ReadBack(id, frontEnd, shown));
     if (shown.isEmpty()) {
       add(Wrong.LOST, id, frontEnd + " does not have it");
       return;
@@ -85,6 +89,14 @@ final class PaymentReconciler {
     if (!booked.equals(refunds(id))) {
       add(Wrong.LOST, id, frontEnd + " shows the refunds " + booked + ", Stripe " + refunds(id));
     }
+  }
+
+  List<ObservedPayment> told() {
+    return told;
+  }
+
+  List<ReadBack> readBacks() {
+    return List.copyOf(readBacks);
   }
 
   /** How many orders were shown as paid online. */

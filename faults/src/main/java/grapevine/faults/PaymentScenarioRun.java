@@ -191,6 +191,9 @@ final class PaymentScenarioRun {
     TimeUnit.MILLISECONDS.sleep(pauseMillis);
     AttemptOutcome outcome = by.ask(call).outcome();
     if (!outcome.isDone()) {
+      if (order != null) {
+        endIfExpired(by.ask(FrontEndRequest.get(path())).outcome().body());
+      }
       throw new CannotRunException(
           call.path() + " ended with " + outcome.code() + " " + outcome.body());
     }
@@ -201,15 +204,24 @@ final class PaymentScenarioRun {
       throws InterruptedException {
     long began = System.nanoTime();
     while (true) {
-      TimeUnit.MILLISECONDS.sleep(LOOK_EVERY_MILLIS);
+      TimeUnit.MILLISECONDS.sleep(
+          LOOK_EVERY_MILLIS + RetryingClient.backOffMillis(System.nanoTime() - began));
       AttemptOutcome read = by.ask(FrontEndRequest.get(path())).outcome();
       if (read.isDone() && hasCome.test(read.body())) {
         return read.body();
       }
+      endIfExpired(read.body());
       if (System.nanoTime() - began > shop.patience().toNanos()) {
         throw new CannotRunException(
             "order " + id() + " still waits for " + what + ": " + read.body());
       }
+    }
+  }
+
+  private void endIfExpired(JsonNode shown) {
+    if (shown.path("status").asText().equals(ObservedPayment.EXPIRED)) {
+      order = shown;
+      throw new CannotRunException("order " + id() + " has expired");
     }
   }
 

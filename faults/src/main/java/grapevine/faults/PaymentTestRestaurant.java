@@ -13,7 +13,8 @@ import java.util.Map;
  * @param pricePence of the one basket that they all order
  * @param patience time limit for one call with all its retries, and for one wait
  */
-record PaymentTestRestaurant(StripeStandInClient standIn, long pricePence, Duration patience) {
+record PaymentTestRestaurant(
+    Dish dish, StripeStandInClient standIn, long pricePence, Duration patience) {
   static final int PORTIONS = 3;
 
   /** Switches online payments on, and logs the owner in to a new account that has the shop. */
@@ -30,12 +31,19 @@ record PaymentTestRestaurant(StripeStandInClient standIn, long pricePence, Durat
     owner.prepare(
         FrontEndRequest.put("/v1/settings", online, run + "-online").as(credential),
         "the settings");
+    return selling(Dish.DEMO, standIn, owner, patience);
+  }
+
+  /** A restaurant that takes online payments already. */
+  static PaymentTestRestaurant selling(
+      Dish dish, StripeStandInClient standIn, ApiUser owner, Duration patience)
+      throws InterruptedException {
     JsonNode quote =
-        owner.prepare(FrontEndRequest.ask("/v1/quotes", Json.bytes(basket())), "the price");
+        owner.prepare(FrontEndRequest.ask("/v1/quotes", Json.bytes(basket(dish))), "the price");
     if (!quote.path("orderable").asBoolean()) {
       throw new CannotRunException("nothing can be ordered: " + quote.path("issues"));
     }
-    return new PaymentTestRestaurant(standIn, quote.path("totalPence").asLong(), patience);
+    return new PaymentTestRestaurant(dish, standIn, quote.path("totalPence").asLong(), patience);
   }
 
   /** Logs the owner in to a new account that has the restaurant. */
@@ -44,18 +52,18 @@ record PaymentTestRestaurant(StripeStandInClient standIn, long pricePence, Durat
     String name = "Owner " + run;
     owner.enterAs("RESTAURANT", name, call -> call.as(credential), calls);
     byte[] account = Json.bytes(Map.of("account", name));
-    String path = "/v1/restaurants/" + Basket.RESTAURANT + "/owner";
+    String path = "/v1/restaurants/" + Dish.DEMO.restaurant() + "/owner";
     owner.prepare(FrontEndRequest.put(path, account, run + "-owner").as(credential), "the owner");
   }
 
   FrontEndRequest order(String key) {
     ObjectNode order =
-        basket().put("expectedTotalPence", pricePence).put("paymentMethod", "ONLINE");
+        basket(dish).put("expectedTotalPence", pricePence).put("paymentMethod", "ONLINE");
     return FrontEndRequest.write("/v1/orders", Basket.orderBody(order, key), key);
   }
 
   /** For collection, so that no story needs a courier. */
-  private static ObjectNode basket() {
-    return Basket.basket(PORTIONS).put("service", "COLLECTION").without("postcode");
+  private static ObjectNode basket(Dish dish) {
+    return dish.basket(PORTIONS).put("service", "COLLECTION").without("postcode");
   }
 }

@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 final class RetryingClient {
   private static final long FIRST_PAUSE_MILLIS = 20;
   private static final long LONGEST_PAUSE_MILLIS = 250;
+  private static final long BACK_OFF_MILLIS_MAX = 3_000;
 
   private final FrontEndCalls calls;
   private final List<String> frontEnds;
@@ -38,6 +39,11 @@ final class RetryingClient {
     this.preferred = preferred % frontEnds.size();
     this.patience = patience;
     this.times = times;
+  }
+
+  /** In a long outage, quick retries would take the processor from the machines that restart. */
+  static long backOffMillis(long waitedNanos) {
+    return Math.min(TimeUnit.NANOSECONDS.toMillis(waitedNanos) / 2, BACK_OFF_MILLIS_MAX);
   }
 
   void goToNext() {
@@ -72,7 +78,7 @@ final class RetryingClient {
       }
       goToNext();
       if (tries % frontEnds.size() == 0) {
-        TimeUnit.MILLISECONDS.sleep(pause);
+        TimeUnit.MILLISECONDS.sleep(Math.max(pause, backOffMillis(nanos)));
         pause = Math.min(2 * pause, LONGEST_PAUSE_MILLIS);
       }
     }

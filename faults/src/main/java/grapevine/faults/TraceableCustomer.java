@@ -14,8 +14,9 @@ import java.util.function.UnaryOperator;
  */
 final class TraceableCustomer {
   /** A voucher with a limit makes an order a forced update. */
-  static final String VOUCHER = "ERASE-TEST";
+  private static final String VOUCHER = "ERASE-TEST";
 
+  private final Dish dish;
   private final ApiUser customer;
   private final String key;
   private final String name;
@@ -30,8 +31,9 @@ final class TraceableCustomer {
   /**
    * @param number another one for each person
    */
-  TraceableCustomer(ApiUser customer, int number) {
+  TraceableCustomer(Dish dish, ApiUser customer, int number) {
     String digits = "%06d".formatted(number);
+    this.dish = dish;
     this.customer = customer;
     this.key = "person-" + digits;
     this.name = "Markname " + digits;
@@ -39,6 +41,12 @@ final class TraceableCustomer {
     this.street = digits + " Markstreet";
     this.note = "Marknote " + digits;
     this.message = "Markwords " + digits;
+  }
+
+  /** An operator must send this before anybody dines. */
+  static FrontEndRequest issueVoucher() {
+    Map<String, Object> voucher = Map.of("code", VOUCHER, "discountPence", 100, "limit", 100_000);
+    return FrontEndRequest.write("/v1/vouchers", Json.bytes(voucher), "erase-voucher");
   }
 
   String name() {
@@ -132,7 +140,7 @@ final class TraceableCustomer {
   }
 
   private void place(String voucher) throws InterruptedException {
-    ObjectNode order = Basket.basket(Basket.LEAST).put("service", "COLLECTION");
+    ObjectNode order = dish.basket(Basket.LEAST).put("service", "COLLECTION");
     order.put("voucher", voucher).put("note", note);
     order.putObject("deliverTo").put("name", name).put("line1", street).put("phone", phone);
     JsonNode placed =

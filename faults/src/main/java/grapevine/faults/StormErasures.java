@@ -1,0 +1,65 @@
+package grapevine.faults;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import grapevine.faults.storm.Line;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.NullMarked;
+
+/** Customers who dine and then have their data erased. Not thread-safe. */
+@NullMarked
+final class StormErasures {
+  private static final long LOOK_EVERY_MILLIS = 1_000;
+
+  private final StormShop shop;
+  private final Map<String, TraceableCustomer> byErasure = new LinkedHashMap<>();
+  private int people;
+
+  StormErasures(StormShop shop) {
+    this.shop = shop;
+  }
+
+  /** Does not wait for the erasure, which needs all machines and may outlast several bursts. */
+  void eraseOne() throws InterruptedException {
+    int number = people++;
+    TraceableCustomer person = new TraceableCustomer(shop.cooked, shop.customer(number), number);
+    person.dine(shop.staff(number), number % 2 == 1, shop.patientCalls);
+    byErasure.put(person.askToBeErased(), person);
+  }
+
+  /** After the faults, every erasure must complete, and leave nothing on any disk. */
+  void check() throws InterruptedException {
+    ApiUser owner = shop.staff(0);
+    long deadline = shop.history.now() + StormShop.PATIENCE.toMillis();
+    for (String id : byErasure.keySet()) {
+      awaitComplete(id, owner, deadline);
+    }
+    EraseFindings findings = new EraseFindings();
+    List<String> marks = byErasure.values().stream().flatMap(it -> it.marks().stream()).toList();
+    for (String machine : RecordedCalls.MACHINES) {
+      ApiUser device = new ApiUser(shop.calls, List.of(machine), 0, StormShop.PATIENCE).as(owner);
+      for (TraceableCustomer person : byErasure.values()) {
+        person.readErased(device, "machine " + machine, findings);
+      }
+      PersonalDataSearch.find(marks, shop.machines.disk(Integer.parseInt(machine)))
+          .forEach((mark, file) -> findings.foundAgain(mark, mark + " in " + file));
+    }
+    findings.problems().forEach(shop.history::finding);
+    shop.history.add(new Line.Count("erasures", byErasure.size()));
+  }
+
+  private void awaitComplete(String id, ApiUser owner, long deadline) throws InterruptedException {
+    while (true) {
+      JsonNode erasure = owner.ask(FrontEndRequest.get("/v1/erasures/" + id)).outcome().body();
+      if (erasure.path("stage").asText().equals("COMPLETE")) {
+        return;
+      }
+      if (shop.history.now() > deadline) {
+        throw new CannotRunException("an erasure does not complete: " + erasure);
+      }
+      TimeUnit.MILLISECONDS.sleep(LOOK_EVERY_MILLIS);
+    }
+  }
+}

@@ -38,8 +38,6 @@ backs_up_to_folder() {
   until_true "the first drill did not pass" backups_have .progress.restoredAt
 }
 
-backups_have() { as_owner GET /v1/office/backups | jq -e "$1"; } # filter of jq
-
 has_marked_backups() { # how many
   local password
   password=$(sed -n 's/^Backup password: //p' "$root/root/kit.txt")

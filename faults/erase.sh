@@ -29,7 +29,7 @@ prepare() {
 }
 
 one_cycle() {
-  local stage=${stages[($1 - 1) % 3]} before victims name
+  local stage=${stages[($1 - 1) % 3]} before victims
   before=$(acknowledged)
   # Nine cycles have each choice of victims in each stage.
   case $((($1 - 1 + ($1 - 1) / 3) % 3)) in
@@ -43,8 +43,7 @@ one_cycle() {
   kill_together "${victims[@]}"
   cycle_text="killed ${victims[*]} when an erasure was $stage"
   wait_a_while 0 1500
-  for name in "${victims[@]}"; do start_one "$name"; done
-  for name in "${victims[@]}"; do await_ready "$name"; done
+  start_together "${victims[@]}"
   await "the erasures are complete" have_acknowledged $((before + 1))
 }
 

@@ -10,11 +10,9 @@ read_clients() { # option, value
 }
 
 begin_race() {
-  local fronts
-  mapfile -t fronts < <(frontend_names)
   rm -f "$work/race.progress"
   # A simple command, so that its process id is the JVM's.
-  ${client[@]+"${client[@]}"} "$root/grapevine" check race --front-ends "$(urls "${fronts[@]}")" --clients "$clients" --patience "$hung_seconds" \
+  "$root/grapevine" check race --front-ends "$(urls "${fronts[@]}")" --clients "$clients" --patience "$hung_seconds" \
     --cluster-key "$data/cluster.key" --progress "$work/race.progress" >"$work/race.report" 2>"$work/race.log" &
   race=$!
 }

@@ -25,6 +25,8 @@ read_option() { read_clients "$@"; }
 
 clean_up() { end_clients; }
 
+now_millis() { date +%s%3N; }
+
 one_cycle() {
   local victim took killed
   await_decisions
@@ -38,15 +40,13 @@ one_cycle() {
   times+=("$took")
   end_now "$victim"
   end_race "cycle $1"
-  start_one "$victim"
-  await_ready "$victim"
+  start_together "$victim"
   cycle_text="killed the leader, $victim; first decision after $took ms"
 }
 
 # Every request runs in a process of its own and begins after the kill, so its outcome was decided after the kill.
 await_first_decision() { # time of the kill, cycle; sets took
-  local fronts tries=0 first=''
-  mapfile -t fronts < <(frontend_names)
+  local tries=0 first=''
   rm -f "$work"/decided.*
   await "a forced update is decided after the kill" is_decided "$2"
   took=$((first - $1))

@@ -11,15 +11,13 @@ root=$(dirname "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")")
 readonly root hung_seconds=900 report_seconds=10 acknowledged_a_cycle=5
 host=127.0.0.1 base=19080 replica_port_offset=100 witness_port_offset=200
 frontends=2 replicas=3 fan_out=2 rate=60 patience=10 convergence=600
-cycles='' option_values=0 work='' keep=false only_one=false at_once=1 checker='' script=$(basename "$0")
-added=() retired=() # numbers of the replica managers that joined later, and of those that left or were retired
-rejoined=() # names of founders that joined again
+cycles='' option_values=0 work='' keep=false checker='' script=$(basename "$0")
 checker_command=(check) checker_options=() replica_options=() frontend_options=()
+cluster=() fronts=() witnesses=() # names of processes
 counted=acknowledged # what the checker counts in its progress file and its last line
 acknowledged_at_first=20 # before the first cycle
 last_line='N cycles, M acknowledged, 0 lost, 0 duplicated'
 release='' # directory of the version to start processes from; empty for this one
-client=() # command that runs the commands of clients, such as "ip netns exec ..."
 
 # shellcheck source=faults/processes.sh
 . "$root/faults/processes.sh"
@@ -29,14 +27,11 @@ client=() # command that runs the commands of clients, such as "ip netns exec ..
 need_more() { :; }       # checks for commands and rights that the script needs
 prepare() { :; }         # runs before the cluster starts
 warm_up() { :; }         # runs between the start and the load that counts
-mend() { :; }            # runs after the load: ends every fault, so that all replica managers can become equal
 clean_up() { :; }        # undoes prepare, even if prepare failed halfway
 wrap() { wrapper=(); }   # name; sets wrapper, the command that runs this process
 judge() { true; }        # checks and prints what the checker cannot see
 # Reads an option of the script's own; gets all arguments from the option on, and sets option_values to the number of its values.
-# read_one and read_two read --one and --two.
 read_option() { false; }
-address_of() { echo "$host"; }
 
 # --- arguments ----------------------------------------------------------------------------------------------------
 
@@ -60,25 +55,6 @@ read_arguments() {
     shift
   done
   check_count
-}
-
-order_uncounted() { # seconds
-  local fronts
-  mapfile -t fronts < <(frontend_names)
-  say "customers order for $1 s before anything is counted"
-  "$root/grapevine" check --front-ends "$(urls "${fronts[@]}")" --seconds "$1" --rate "$rate" --convergence "$convergence" >"$work/warm-up" 2>&1 ||
-    { tail -n 5 "$work/warm-up" >&2; fail "the cluster does not work even without faults"; }
-}
-
-# shellcheck disable=SC2034 # only scripts with the option --one read it
-read_one() { [ "$1" = --one ] && only_one=true; }
-
-# To survive two losses at once, a cluster needs five members, and every write must be on three disks.
-# shellcheck disable=SC2034 # only scripts with the option --two read at_once
-read_two() {
-  [ "$1" = --two ] || return
-  at_once=2 replicas=5 fan_out=3
-  replica_options+=(--fan-out 3)
 }
 
 check_count() {
@@ -110,8 +86,6 @@ say() { echo "$script: $1" >&2; }
 need_command() { # command Debian-package
   command -v "$1" >/dev/null || lacks "needs $1: apt-get install $2"
 }
-
-need_root() { [ "$(id -u)" -eq 0 ] || lacks "needs root (it makes ${1-mounts}): run it with sudo"; }
 
 # --- the run ------------------------------------------------------------------------------------------------------
 
@@ -146,11 +120,10 @@ main() {
 # Prints the checker's report. Its last line comes last, after the number of cycles.
 finish_run() {
   local code=0 last
-  say "the load has ended; ending all faults and reading everything back"
+  say "the load has ended; reading everything back"
   echo rest >"$work/control"
-  mend || fail "could not end the faults"
-  start_missing
-  start_witnesses
+  start_together "${cluster[@]}"
+  start_together "${witnesses[@]}"
   echo read >"$work/control"
   wait "$checker" || code=$?
   checker=''
@@ -178,13 +151,9 @@ spawned_names() { for f in "$data"/run/*.pid; do [ ! -e "$f" ] || basename "$f" 
 
 # --- processes ----------------------------------------------------------------------------------------------------
 
-addresses() { # names on standard input -> NAME=HOST:PORT,...
-  local name list=''
-  while read -r name; do list+=${list:+,}$name=$(address_of "$name"):$(port_of "$name"); done
-  echo "$list"
-}
+addresses() { while read -r name; do echo "$name=$host:$(port_of "$name")"; done | paste -sd ,; } # names on standard input -> NAME=HOST:PORT,...
 
-url_of() { echo "http://$(address_of "$1"):$(port_of "$1")"; }
+url_of() { echo "http://$host:$(port_of "$1")"; }
 
 port_of() {
   case $1 in
@@ -206,67 +175,37 @@ spawn() { # name, then the arguments of ./grapevine
   echo "$pid $(identity "$pid")" >"$data/run/$name.pid"
 }
 
-# Starts a replica manager as launch.sh does, but on the script's own address.
-spawn_replica() {
-  local peers='' joins=''
-  if is_founder "$1" && [[ " ${rejoined[*]-} " != *" $1 "* ]]; then
-    peers=$(for name in $(replica_names); do if is_founder "$name" && [ "$name" != "$1" ]; then echo "$name"; fi; done | addresses)
-  else
-    mapfile -t others < <(replica_names | grep -vx "$1")
-    joins=$(urls "${others[@]}")
-  fi
-  # --no-expiry: the checker expects only changes that its customers made.
-  spawn "$1" replica --no-expiry --name "$1" --listen "$(address_of "$1"):$(port_of "$1")" --data "$data/$1" \
-    ${peers:+--peers "$peers"} ${joins:+--join "$joins"} --cluster-key "$data/cluster.key" ${replica_options[@]+"${replica_options[@]}"}
-}
-
-spawn_frontend() { # name, names of its replica managers
-  local name=$1
-  shift
-  spawn "$name" frontend --name "$name" --listen "$(address_of "$name"):$(port_of "$name")" \
-    --replicas "$(printf '%s\n' "$@" | addresses)" --cluster-key "$data/cluster.key" --fan-out "$fan_out" --url "$(url_of "$name")" \
-    ${frontend_options[@]+"${frontend_options[@]}"}
-}
-
-# A witness may reach one replica manager only. For the others it gets an address where nobody listens, which counts for more than
-# the addresses that it learns from the cluster.
-spawn_witness() { # name, its replica manager
-  local others
-  others=$(replica_names | grep -vx "$2" | sed 's/$/=127.0.0.1:9/' | paste -sd ,)
-  spawn "$1" frontend --name "$1" --listen "$(address_of "$1"):$(port_of "$1")" \
-    --replicas "$(addresses <<<"$2")${others:+,$others}" --cluster-key "$data/cluster.key" --fan-out 1 --url "$(url_of "$1")"
-}
-
+# Starts a process as launch.sh does. A witness is a front end that reaches only one replica manager, so that each is read by itself.
 start_one() {
+  local own=rm${1#witness} common=(--name "$1" --listen "$host:$(port_of "$1")" --cluster-key "$data/cluster.key")
   case $1 in
-    rm*) spawn_replica "$1" ;;
-    fe*) mapfile -t all < <(replica_names); spawn_frontend "$1" "${all[@]}" ;;
-    witness*) spawn_witness "$1" "$(replica_names | sed -n "${1#witness}p")" ;;
+    # --no-expiry: the checker expects only changes that its customers made.
+    rm*) spawn "$1" replica "${common[@]}" --no-expiry --data "$data/$1" --peers "$(replica_names | grep -vx "$1" | addresses)" "${replica_options[@]}" ;;
+    fe*) spawn "$1" frontend "${common[@]}" --url "$(url_of "$1")" --fan-out "$fan_out" --replicas "$(replica_names | addresses)" "${frontend_options[@]}" ;;
+    # For the others it gets an address where nobody listens, which counts for more than those that it learns from the cluster.
+    witness*) spawn "$1" frontend "${common[@]}" --url "$(url_of "$1")" --fan-out 1 \
+      --replicas "$(addresses <<<"$own"),$(replica_names | grep -vx "$own" | sed 's/$/=127.0.0.1:9/' | paste -sd ,)" ;;
   esac
+}
+
+start_together() { # names; leaves out those that run
+  local name
+  for name in "$@"; do is_running "$name" || start_one "$name"; done
+  for name in "$@"; do await_ready "$name"; done
 }
 
 start_cluster() {
   local name
-  for name in $(names); do
+  mapfile -t cluster < <(names)
+  mapfile -t fronts < <(frontend_names)
+  mapfile -t witnesses < <(seq -f 'witness%g' 1 "$replicas")
+  for name in "${cluster[@]}"; do
     # Another process on this port would answer in place of ours.
     ! answers "$(url_of "$name")/" || fail "port $(port_of "$name") is taken: choose others with --port"
   done
-  for name in $(names); do start_one "$name"; done
-  for name in $(names); do await_ready "$name"; done
-  await_equal
-}
-
-start_missing() {
-  local name
-  for name in $(names); do is_running "$name" || start_one "$name"; done
-  for name in $(names); do await_ready "$name"; done
-}
-
-# Starts one front end for each replica manager, so that each replica manager is read by itself.
-start_witnesses() {
-  local name
-  for name in $(seq -f 'witness%g' 1 "$replicas"); do start_one "$name"; done
-  for name in $(seq -f 'witness%g' 1 "$replicas"); do await_ready "$name"; done
+  start_together "${cluster[@]}"
+  # Before the load, every front end must know every replica manager.
+  await "all replica managers are equal after the start" is_equal
 }
 
 end_now() { # name; kills it with SIGKILL and waits until it is gone
@@ -300,7 +239,7 @@ is_ready() { # name; a replica manager must listen, a front end must be able to 
   esac
 }
 
-look() { ${client[@]+"${client[@]}"} curl -s --noproxy '*' --max-time 2 "$@"; }
+look() { curl -s --noproxy '*' --max-time 2 "$@"; }
 
 answers() { look -fS "$1" 2>/dev/null; }
 
@@ -330,26 +269,16 @@ fail_with_log() { # name, reason
   fail "$2"
 }
 
-# Runs before the load, so that every front end knows every replica manager.
-await_equal() { await "all replica managers are equal after the start" is_equal; }
-
 is_equal() { [[ $(answers "$(url_of fe1)/v1/cluster") == *'"converged":true'* ]]; }
 
 # --- the checker --------------------------------------------------------------------------------------------------
 
-urls() { # names -> comma-separated
-  local name list=''
-  for name in "$@"; do list+=${list:+,}$(url_of "$name"); done
-  echo "$list"
-}
+urls() { for name in "$@"; do url_of "$name"; done | paste -sd ,; } # names -> comma-separated
 
 start_checker() {
-  local fronts witnesses
-  mapfile -t fronts < <(frontend_names)
-  mapfile -t witnesses < <(seq -f 'witness%g' 1 "$replicas")
   echo load >"$work/control"
   # A simple command, so that its process id is the JVM's.
-  ${client[@]+"${client[@]}"} "$root/grapevine" "${checker_command[@]}" --front-ends "$(urls "${fronts[@]}")" \
+  "$root/grapevine" "${checker_command[@]}" --front-ends "$(urls "${fronts[@]}")" \
     --read-back "$(urls "${fronts[@]}" "${witnesses[@]}")" --rate "$rate" --patience "$patience" \
     --convergence "$convergence" --control "$work/control" --progress "$work/progress" --history "$work/history.jsonl" \
     --at-least $((acknowledged_a_cycle * cycles)) ${checker_options[@]+"${checker_options[@]}"} \
@@ -373,16 +302,9 @@ have_acknowledged() { # how many in total
   [ "$(acknowledged)" -ge "$1" ]
 }
 
-# --- chance and time ---------------------------------------------------------------------------------------------
-
-now_millis() { echo $(($(date +%s%N) / 1000000)); }
+# --- chance -------------------------------------------------------------------------------------------------------
 
 random_hex() { head -c 32 /dev/urandom | od -An -v -tx1 | tr -d ' \n'; }
-
-one_of() { # words
-  local words=("$@")
-  echo "${words[RANDOM % $#]}"
-}
 
 wait_a_while() { # at least, at most, in milliseconds
   local millis=$(($1 + RANDOM % ($2 - $1 + 1)))

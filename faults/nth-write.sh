@@ -59,8 +59,7 @@ one_cycle() {
   if has_struck || [[ $way == *KILL ]] && ! is_running "$victim"; then struck=$((struck + 1)) code='went on'; fi
   if ! is_running "$victim"; then stopped=$((stopped + 1)) code='stopped'; fi
   end_now "$victim"
-  start_one "$victim"
-  await_ready "$victim"
+  start_together "$victim"
   cycle_text="${way/:/, } at number $number: $code"
 }
 

@@ -41,7 +41,7 @@ read_option() {
 }
 
 prepare() {
-  local fronts
+  local webhooks
   standin=http://$host:$((base + 300))
   ! answers "$standin/" >/dev/null || fail "port $((base + 300)) is taken: choose others with --port"
   # It is built on its first use, which must not be while the cluster runs.
@@ -52,14 +52,14 @@ prepare() {
   replica_options+=(--stripe-url "$standin" --stripe-key-file "$work/stripe.key")
   frontend_options+=(--stripe-webhook-secret-file "$work/webhook.secret")
   checker_options+=(--stripe-url "$standin" --stripe-key-file "$work/stripe.key" --cluster-key "$data/cluster.key" --refunds "$work/refunds")
-  fronts=$(for name in $(frontend_names); do echo "$(url_of "$name")/v1/stripe/events"; done | paste -sd ,)
+  webhooks=$(for name in $(frontend_names); do echo "$(url_of "$name")/v1/stripe/events"; done | paste -sd ,)
   spawn standin standin --port $((base + 300)) --key-file "$work/stripe.key" --webhook-secret-file "$work/webhook.secret" \
-    --webhook "$fronts" --ledger "$work/ledger.jsonl"
+    --webhook "$webhooks" --ledger "$work/ledger.jsonl"
   await "the stand-in is ready" control status >/dev/null
 }
 
 one_cycle() {
-  local point=${points[(first + $1 - 1) % ${#points[@]}]} name
+  local point=${points[(first + $1 - 1) % ${#points[@]}]}
   case $point in
     before-*) kill_at_call "$1" "${point#*-}" stall "before its effect" ;;
     after-*) kill_at_call "$1" "${point#*-}" stall-answer "after its effect" ;;
@@ -74,8 +74,7 @@ one_cycle() {
   hit+=("$point")
   cycle_text="$point: $cycle_text"
   wait_a_while 0 1500
-  for name in "${victims[@]}"; do start_one "$name"; done
-  for name in "${victims[@]}"; do await_ready "$name"; done
+  start_together "${victims[@]}"
   await_acknowledged "$acknowledged_a_cycle"
   # Stripe finishes a call whose caller is dead. By now, others have often tried the same again.
   must_control heal -d ''

@@ -1,20 +1,9 @@
 # shellcheck shell=bash
 # Sourced by lib.sh: the names and ids of a cluster's processes. The pid files are those of launch.sh, which can take over.
 
-# The founders and those that joined later, without the retired ones.
-replica_names() {
-  local n
-  for n in $(seq 1 "$replicas") ${added[@]+"${added[@]}"}; do
-    [[ " ${retired[*]-} " == *" $n "* ]] || echo "rm$n"
-  done
-}
+replica_names() { seq -f 'rm%g' 1 "$replicas"; }
 
-is_founder() { [ "${1#rm}" -le "$replicas" ]; }
-
-frontend_names() {
-  local n
-  for n in $(seq 1 "$frontends"); do echo "fe$n"; done
-}
+frontend_names() { seq -f 'fe%g' 1 "$frontends"; }
 
 names() { replica_names; frontend_names; }
 

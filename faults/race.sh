@@ -15,7 +15,7 @@ placed twice.
 Example:
   faults/race.sh 3              about three minutes'
 default_cycles=3 most_cycles=10000
-clients=200
+clients=200 at_once=1
 
 # shellcheck source=faults/lib.sh
 . "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/lib.sh"
@@ -24,21 +24,23 @@ frontends=3
 # shellcheck source=faults/forced.sh
 . "$root/faults/forced.sh"
 
-read_option() { read_two "$1" || read_clients "$@"; }
+# To survive two losses at once, a cluster needs five members, and every write must be on three disks.
+read_option() {
+  [ "$1" = --two ] || { read_clients "$@"; return; }
+  at_once=2 replicas=5 fan_out=3 replica_options+=(--fan-out 3)
+}
 
 clean_up() { end_clients; }
 
 one_cycle() {
-  local victims name
+  local victims
   mapfile -t victims < <(replica_names | shuf -n "$at_once")
   begin_race
   await_race_in_the_middle
-  for name in "${victims[@]}"; do kill -KILL "$(pid_of "$name")"; done
+  kill_together "${victims[@]}"
   cycle_text="killed ${victims[*]} when $(known_outcomes) of $((4 * clients)) outcomes were known"
-  for name in "${victims[@]}"; do end_now "$name"; done
   end_race "cycle $1"
-  for name in "${victims[@]}"; do start_one "$name"; done
-  for name in "${victims[@]}"; do await_ready "$name"; done
+  start_together "${victims[@]}"
 }
 
 main "$@"

@@ -32,8 +32,6 @@ read_option() { # option, value
 }
 
 one_cycle() {
-  local fronts
-  mapfile -t fronts < <(frontend_names)
   "$root/grapevine" check requests --front-ends "$(urls "${fronts[@]}")" --cluster-key "$data/cluster.key" \
     --connections 160 --requests $((requests / cycles + 1)) --seed $((seed * 1000000000 + $1 * (requests / cycles + 1))) >"$work/requests.report" ||
     { cat "$work/requests.report" >&2; fail "some answers are wrong"; }

@@ -47,6 +47,4 @@ back_up_to() { # s3 or sftp, name of the folder
   until_true "the first drill did not pass" backups_have .progress.restoredAt
 }
 
-backups_have() { as_owner GET /v1/office/backups | jq -e "$1"; } # filter of jq
-
 drill() { as_owner POST /v1/office/backups/drill >/dev/null; }

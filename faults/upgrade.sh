@@ -36,7 +36,11 @@ prepare() {
 
 # A real cluster has run for long before its upgrade. Without a warm-up, slow answers of the first minute would be blamed on the
 # upgrade.
-warm_up() { order_uncounted 60; }
+warm_up() {
+  say "customers order for a minute before anything is counted"
+  "$root/grapevine" check --front-ends "$(urls "${fronts[@]}")" --seconds 60 --rate "$rate" --convergence "$convergence" >"$work/warm-up" 2>&1 ||
+    { tail -n 5 "$work/warm-up" >&2; fail "the cluster does not work even without faults"; }
+}
 
 one_cycle() {
   change_release "$root" "$held_back"
@@ -71,8 +75,7 @@ judge() {
 
 # Restaurants and customers do not update their clients when the servers are upgraded.
 use_old_program() { # cycle
-  local order name=vine-$$ key=upgrade-$$-$1 fronts url
-  mapfile -t fronts < <(frontend_names)
+  local order name=vine-$$ key=upgrade-$$-$1 url
   url=$(url_of "${fronts[$1 % ${#fronts[@]}]}")
   if [ "$1" -eq 1 ]; then
     ask_old "$url" kitchen account create "$name" --role restaurant --cluster-key "$data/cluster.key" --key "$key-account"

@@ -37,7 +37,7 @@ final class SqliteConnection implements AutoCloseable {
 
   /**
    * Never set this where orders matter: with less than FULL, a power cut loses acknowledged orders.
-   * It exists to show that the power cuts of {@code faults/power.sh} would detect such a loss.
+   * It exists for tests that need no sync, and to show that a storm would detect such a loss.
    */
   private static final String UNSAFE_SYNCHRONOUS =
       System.getProperty("grapevine.unsafe.synchronous", "FULL");

@@ -5,7 +5,7 @@ set -eu
 # shellcheck source=faults/hosts.sh
 . "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/hosts.sh"
 place=$STORM_PLACE number=${2-} peer=${3-} amount=${4-} patience_seconds=240
-root=$place/host$number dns=$(<"$place/dns.pid")
+root=$place/host$number dns=$(<"$place/dns-id")
 export JDK_JAVA_OPTIONS="-Djavax.net.ssl.trustStore=$place/trusted.p12 -Djavax.net.ssl.trustStorePassword=changeit -Dgrapevine.test.raftLogEntries=100"
 
 inside() { nsenter --net="/run/netns/$network-$number" "$@"; }

@@ -59,11 +59,11 @@ place=$STORM_PLACE archive=$(realpath "$archive") history=${history:-storm-$seed
 export GRAPEVINE_NETWORK=$network GRAPEVINE_ARCHIVES=$archive/../class-archives
 
 clean_up() {
-  [ $? -ne 1 ] || keep=true
+  [[ $? =~ ^(0|130)$ ]] || keep=true
   exec >&2
   for file in "$place"/host?/pid; do [ ! -e "$file" ] || pkill -KILL -s "$(<"$file")" || true; done
   stop_internet
-  if $keep; then echo "the disks and logs are in $place" >"$place/kept"; else end; fi
+  $keep || end
 }
 trap clean_up EXIT
 trap 'exit 130' INT TERM HUP
@@ -84,8 +84,9 @@ step "opens a shop on three machines for the seed $seed" >&2
 if [ -n "$bug" ]; then plant_bug; else ln -s "$archive" "$place/new"; "$archive/lib/scripts/class-archives.sh" >&2; fi
 [ -z "$old" ] || kinds+=,upgrade
 cc -O2 -shared -fPIC -o "$place/faults.so" "$faults/clock_shift.c" "$faults/slow_disk.c" -ldl
+mkdir -p /run/netns && mount -t tmpfs netns /run/netns
 start_internet "$place/new/bin/grapevine"
-echo "$dns" >"$place/dns.pid"
+echo "$dns" >"$place/dns-id"
 mount --bind "/etc/netns/$network/resolv.conf" /etc/resolv.conf
 for number in 1 2 3; do
   root=$place/host$number

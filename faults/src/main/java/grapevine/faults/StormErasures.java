@@ -1,5 +1,6 @@
 package grapevine.faults;
 
+import java.time.Duration;
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.faults.storm.Line;
 import java.util.LinkedHashMap;
@@ -12,6 +13,9 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class StormErasures {
   private static final long LOOK_EVERY_MILLIS = 1_000;
+
+  /** After a purge that was slow, a machine pauses for up to ten minutes before the next. */
+  private static final Duration COMPLETION_MAX = Duration.ofMinutes(10).plus(StormShop.PATIENCE);
 
   private final StormShop shop;
   private final Map<String, TraceableCustomer> byErasure = new LinkedHashMap<>();
@@ -32,7 +36,7 @@ final class StormErasures {
   /** After the faults, every erasure must complete, and leave nothing on any disk. */
   void check() throws InterruptedException {
     ApiUser owner = shop.staff(0);
-    long deadline = shop.history.now() + StormShop.PATIENCE.toMillis();
+    long deadline = shop.history.now() + COMPLETION_MAX.toMillis();
     for (String id : byErasure.keySet()) {
       awaitComplete(id, owner, deadline);
     }

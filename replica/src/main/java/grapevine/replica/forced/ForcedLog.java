@@ -79,11 +79,12 @@ public interface ForcedLog extends AutoCloseable {
     void behind(long index);
 
     /**
-     * The log has stopped because this member seems not to be a voter. That also happens to a new
-     * voter that loses the leader before it has the entry that adds it. Another thread must close
+     * The library has stopped taking part, although its files are sound. Another thread must close
      * the log, and may open it again.
+     *
+     * @param reason for people
      */
-    void dismissed();
+    void stopped(String reason);
 
     /** The log cannot go on, for example because its disk failed. Another thread must close it. */
     void failed(Throwable cause);

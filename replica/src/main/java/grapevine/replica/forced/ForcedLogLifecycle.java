@@ -306,10 +306,10 @@ public final class ForcedLogLifecycle implements ForcedLog.Listener, AutoCloseab
 
   /** Only the member list says who is removed, so any other member opens its log again. */
   @Override
-  public synchronized void dismissed() {
+  public synchronized void stopped(String reason) {
     majority(false);
     if (!isClosed && !isWaitingForRoom && !isMeOut()) {
-      LOG.warn("{} is a member, but not a voter in its log of forced updates: reopening it", me);
+      LOG.warn("{} reopens its log of forced updates: {}", me, reason);
       opener.execute(this::openAgain);
     }
   }

@@ -65,6 +65,7 @@ public final class RatisForcedLog implements ForcedLog {
   private volatile MemberId leader;
   private long aliveNanos = System.nanoTime();
   private long unclosedNanos = aliveNanos;
+  private long electingNanos = aliveNanos;
   private volatile boolean isFailed;
   private final MachineEvents machineEvents = new MachineEvents();
 
@@ -305,6 +306,7 @@ public final class RatisForcedLog implements ForcedLog {
         awaitNews();
         long now = System.nanoTime();
         checkAlive(now);
+        checkElection(now);
         answerVotes();
         handOn(now);
         RaftPeerId led = division.getInfo().getLeaderId();
@@ -390,6 +392,18 @@ public final class RatisForcedLog implements ForcedLog {
     }
   }
 
+  /**
+   * If a candidate cannot store its vote, as on a full disk, the library ends the election's
+   * thread. The member would stay a candidate for good, and never ask for a vote again.
+   */
+  private void checkElection(long now) {
+    if (!division.getInfo().isCandidate() || threads.isElecting()) {
+      electingNanos = now;
+    } else if (now - electingNanos > SILENT_CLOSE_NANOS) {
+      machineEvents.stopped("its election has failed");
+    }
+  }
+
   private void answerVotes() {
     try {
       startingVoter.answer();
@@ -437,10 +451,10 @@ public final class RatisForcedLog implements ForcedLog {
     }
 
     @Override
-    public void dismissed() {
+    public void stopped(String reason) {
       if (!isClosed && isTold.compareAndSet(false, true)) {
         isFailed = true;
-        listener.dismissed();
+        listener.stopped(reason);
       }
     }
 

@@ -49,8 +49,8 @@ final class RatisStateMachine extends BaseStateMachine {
 
     void failed(Throwable cause);
 
-    /** The library has closed the log and released its files. */
-    void dismissed();
+    /** As {@link ForcedLog.Listener#stopped}. */
+    void stopped(String reason);
 
     /** The last command is applied, and the library is about to close its files. */
     void closing();
@@ -271,8 +271,9 @@ final class RatisStateMachine extends BaseStateMachine {
 
   @Override
   public void notifyServerShutdown(RoleInfoProto role, boolean isAll) {
-    // Either the library takes this member for removed, or we close the server ourselves.
-    events.dismissed();
+    // Either we close the server ourselves, or the library takes this member for removed. It also
+    // does that to a new voter that loses the leader before it has the entry that adds it.
+    events.stopped("the log does not list this member as a voter");
   }
 
   @Override

@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import java.util.stream.Stream;
 
 /**
  * A thread group for all threads that Ratis starts, so that they can be stopped when the log
@@ -50,11 +51,20 @@ final class RatisThreads {
    * as in a crash, and nobody has been told that it is written.
    */
   void endIdleWriter() {
-    Thread[] threads = new Thread[2 * group.activeCount()];
-    Arrays.stream(threads, 0, group.enumerate(threads))
-        .filter(thread -> thread.getName().contains("SegmentedRaftLogWorker"))
+    named("SegmentedRaftLogWorker")
         .filter(thread -> thread.getState() == Thread.State.TIMED_WAITING)
         .forEach(Thread::interrupt);
+  }
+
+  /** Whether the thread of an election runs. */
+  boolean isElecting() {
+    return named("LeaderElection").findAny().isPresent();
+  }
+
+  private Stream<Thread> named(String part) {
+    Thread[] threads = new Thread[2 * group.activeCount()];
+    return Arrays.stream(threads, 0, group.enumerate(threads))
+        .filter(thread -> thread.getName().contains(part));
   }
 
   /** Interrupts all threads that are left. */

@@ -293,18 +293,18 @@ class ForcedLogLifecycleTest {
   }
 
   @Test
-  void a_dismissed_log_is_opened_again_unless_its_member_is_removed() {
+  void a_stopped_log_is_opened_again_unless_its_member_is_removed() {
     Member other = member(OTHER, Member.State.ACTIVE, 0);
     host.follow(report(member(ME, Member.State.JOINING, 7), other), true, 7);
     FakeLog first = opened(1);
 
-    host.dismissed();
+    host.stopped("not a voter");
     assertThat(opened(2).voters).containsExactly(ME, OTHER);
     assertThat(first.isClosed).isTrue();
 
     host.majority(true);
     host.follow(report(member(ME, Member.State.FENCED, 8), other), true, 8);
-    host.dismissed();
+    host.stopped("not a voter");
     opened(2);
     assertThat(host.isMajorityThere()).isFalse();
     assertThat(failures).isEmpty();

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import grapevine.protocol.MemberId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -124,7 +125,7 @@ class ForcedVotersTest {
       TestMember newcomer = addUnawareVoter(group);
       awaitVoters(first, with(group.founders, NEWCOMER));
       await().until(first.log()::isVoter);
-      await().until(newcomer::isDismissed);
+      await().until(newcomer::isStopped);
       group.member(2).close();
       await().until(() -> !first.log().isLeading());
 
@@ -136,6 +137,49 @@ class ForcedVotersTest {
       group.commit(first, "by both");
       TestGroup.awaitCommand(List.of(newcomer), "by both");
       TestGroup.assertOneOrder(group.all());
+    }
+  }
+
+  @Test
+  void a_candidate_that_cannot_store_its_vote_says_so_and_is_elected_when_opened_again()
+      throws IOException {
+    try (TestGroup group = group(3)) {
+      TestMember leader = group.awaitLeader(group.all());
+      group.commit(leader, "before");
+      TestGroup.awaitCommand(group.all(), "before");
+      List<TestMember> others = group.allBut(leader);
+      // Ratis writes its vote into this file first. A directory fails that as a full disk does.
+      String obstacle = RaftSettings.standard("test").group() + "/current/raft-meta.tmp";
+      for (TestMember member : others) {
+        Files.createDirectories(member.directory().resolve(obstacle).resolve("inside"));
+      }
+
+      leader.close();
+
+      await().until(() -> others.stream().anyMatch(TestMember::isStopped));
+      for (TestMember member : others) {
+        member.close();
+        Files.move(member.directory().resolve(obstacle), root.resolve("gone-" + member.id));
+        member.open(group.founders);
+      }
+      group.commit(others.get(0), "after");
+    }
+  }
+
+  @Test
+  void a_candidate_whose_peers_are_away_keeps_asking() {
+    try (TestGroup group = group(3)) {
+      TestMember member = group.member(1);
+      group.commit(member, "before");
+      group.allBut(member).forEach(TestMember::close);
+      AtomicLong requests = new AtomicLong();
+      group.network.tap(
+          (from, to, message) ->
+              requests.addAndGet(message.kind() == RaftMessage.Kind.VOTE ? 1 : 0));
+
+      await().until(() -> requests.get() > 16);
+
+      assertThat(member.isStopped()).isFalse();
     }
   }
 

@@ -22,7 +22,7 @@ final class TestMember implements ForcedLog.Listener {
   private Boolean hasMajority;
   private long behind = -1;
   private Throwable failure;
-  private boolean isDismissed;
+  private boolean isStopped;
   private int deliveredSinceOpen;
 
   TestMember(MemberId id, TestNetwork network, RaftSettings settings, Path directory) {
@@ -40,7 +40,7 @@ final class TestMember implements ForcedLog.Listener {
   void open(List<MemberId> founders, Path from) {
     synchronized (this) {
       hasMajority = null;
-      isDismissed = false;
+      isStopped = false;
       behind = -1;
       deliveredSinceOpen = 0;
     }
@@ -148,8 +148,8 @@ final class TestMember implements ForcedLog.Listener {
     return behind;
   }
 
-  synchronized boolean isDismissed() {
-    return isDismissed;
+  synchronized boolean isStopped() {
+    return isStopped;
   }
 
   synchronized Throwable failure() {
@@ -182,8 +182,8 @@ final class TestMember implements ForcedLog.Listener {
   }
 
   @Override
-  public synchronized void dismissed() {
-    isDismissed = true;
+  public synchronized void stopped(String reason) {
+    isStopped = true;
   }
 
   @Override

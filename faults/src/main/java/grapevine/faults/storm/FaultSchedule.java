@@ -91,12 +91,15 @@ public final class FaultSchedule {
    */
   private List<PlannedFault> blackout(int delay) {
     List<PlannedFault> faults = new ArrayList<>();
-    int slowMillis = between(4_000, 8_000);
+    int cut = delay + between(6_000, 9_000);
     for (int role : FOLLOWERS) {
-      faults.add(fault(FaultKind.SLOW_DISK, role, delay, slowMillis + 1_000));
-      faults.add(fault(FaultKind.POWER_CUT, role, delay + slowMillis, between(1_000, 2_000)));
+      // The disk is slow until after the cut, even if a busy processor delays that.
+      int syncMillis = between(1_000, 2_000);
+      faults.add(
+          new PlannedFault(FaultKind.SLOW_DISK, role, 0, delay, cut - delay + 3_000, syncMillis));
+      faults.add(fault(FaultKind.POWER_CUT, role, cut, between(1_000, 2_000)));
     }
-    faults.add(fault(FaultKind.POWER_CUT, 0, delay + slowMillis, between(15_000, 25_000)));
+    faults.add(fault(FaultKind.POWER_CUT, 0, cut + 500, between(15_000, 25_000)));
     return faults;
   }
 

@@ -16,13 +16,13 @@ is_running() { [[ -e $root/pid && $(ps -o stat= -p "$(<"$root/pid")") = [^Z]* ]]
 
 label() { cut -d. -f1 "$root/name"; } # such as m2
 
-last_words() { grep -v '^\s' "$root/log" | tail -n 3; }
+last_words() { grep -sv '^\s' "$root/log" | tail -n 3; }
 
-# Starts the machine again whenever it ends before it answers, as systemd would.
+# Starts the machine again if it ends before it answers, except after the exit codes for which systemd would not.
 start() { # arguments of serve
   local deadline=$((SECONDS + patience_seconds))
   until is_running && ask /readyz >/dev/null && { [ "${1-}" != --join ] || has_joined; }; do
-    [ "$SECONDS" -lt "$deadline" ] || { echo "it does not come back: $(last_words)"; exit 1; }
+    if [ "$SECONDS" -ge "$deadline" ] || { ! is_running && last_words | grep -qE 'exit code (2|3|10)\)'; }; then echo "it does not come back: $(last_words)"; exit 1; fi
     is_running || spawn "$@"
     sleep 1
   done

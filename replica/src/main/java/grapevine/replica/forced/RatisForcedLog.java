@@ -41,6 +41,7 @@ public final class RatisForcedLog implements ForcedLog {
   private static final long ALONE_LOOK_MILLIS = 5_000;
   private static final long SILENT_CLOSE_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final long CLOSING_MAX_NANOS = TimeUnit.SECONDS.toNanos(15);
+  private static final int STUCK_LOOKS_MAX = 20;
   private static final long BEHIND_NANOS = 1_000_000_000L;
 
   private final MemberId me;
@@ -65,7 +66,7 @@ public final class RatisForcedLog implements ForcedLog {
   private volatile MemberId leader;
   private long aliveNanos = System.nanoTime();
   private long unclosedNanos = aliveNanos;
-  private long electingNanos = aliveNanos;
+  private int stuckLooks;
   private volatile boolean isFailed;
   private final MachineEvents machineEvents = new MachineEvents();
 
@@ -306,7 +307,7 @@ public final class RatisForcedLog implements ForcedLog {
         awaitNews();
         long now = System.nanoTime();
         checkAlive(now);
-        checkElection(now);
+        checkElection();
         answerVotes();
         handOn(now);
         RaftPeerId led = division.getInfo().getLeaderId();
@@ -396,10 +397,11 @@ public final class RatisForcedLog implements ForcedLog {
    * If a candidate cannot store its vote, as on a full disk, the library ends the election's
    * thread. The member would stay a candidate for good, and never ask for a vote again.
    */
-  private void checkElection(long now) {
-    if (!division.getInfo().isCandidate() || threads.isElecting()) {
-      electingNanos = now;
-    } else if (now - electingNanos > SILENT_CLOSE_NANOS) {
+  private void checkElection() {
+    boolean isStuck = division.getInfo().isCandidate() && !threads.isElecting();
+    // Looks are counted instead of time, because one look after a stall can fall between two roles.
+    stuckLooks = isStuck ? stuckLooks + 1 : 0;
+    if (stuckLooks == STUCK_LOOKS_MAX) {
       machineEvents.stopped("its election has failed");
     }
   }

@@ -16,7 +16,7 @@ need_internet() { # the other commands that the script needs
   local command
   [ "$(id -u)" = 0 ] || { echo "This needs root, because it makes network namespaces." >&2; exit 3; }
   for command in curl dnsmasq ip jq keytool mailpit nft openssl pebble socat "$@"; do
-    command -v "$command" >/dev/null || { echo "$command is missing; dist/README.md lists what this needs." >&2; exit 3; }
+    command -v "$command" >/dev/null || { echo "$command is missing; dist/README.md and docs/testing.md list what this needs." >&2; exit 3; }
   done
 }
 

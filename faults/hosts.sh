@@ -16,8 +16,6 @@ readonly owner_email=owner@example.test data=/var/lib/grapevine stripe_version=2
 
 now() { date +%s%3N; }
 
-need_program() { command -v "$1" >/dev/null || { echo "$1 is missing; docs/testing.md lists what this needs." >&2; exit 3; }; }
-
 read_arguments() { # the script's arguments: count, package, tar file of the system
   case ${1-} in --help | -h) usage; exit 0 ;; esac
   package=$(readlink -f "${2:-$(echo "$dist"/target/grapevine_*_all.deb)}" || true)

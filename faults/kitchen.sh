@@ -12,7 +12,7 @@ browser=''          # the address of the WebDriver session
 prepare() { # the script's arguments
   local name
   read_arguments "$@"
-  for name in "${browsers[@]}"; do need_program "${drivers[$name]}"; done
+  for name in "${browsers[@]}"; do need_internet "${drivers[$name]}"; done
   start_world
   step "opens a shop on three machines"
   on 1 new_host "$system"

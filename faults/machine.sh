@@ -82,7 +82,7 @@ wall() { # name of the table, rule for arriving packets, rule for leaving ones
 
 open_wall() { inside nft delete table ip "$1"; }
 
-stripe() { nsenter --net="/run/netns/$network" curl -fsS -o /dev/null -H "Authorization: Bearer $stripe_key" -d "$2" "$stripe_url/control/$1"; }
+stripe() { nsenter --net="/run/netns/$network" curl -fsS -H "Authorization: Bearer $stripe_key" ${2+-d "$2"} "$stripe_url/control/$1"; } # control, form
 
 begin_kill() { stop KILL; }
 end_kill() { start; }
@@ -106,7 +106,11 @@ begin_clock_jump() { shift_clock "$amount"; }
 end_clock_jump() { shift_clock 0; }
 begin_clock_far_ahead() { begin_clock_jump; }
 end_clock_far_ahead() { end_clock_jump; }
-begin_stripe() { for plan in refund:stall open:lose-answer capture:lose-answer cancel:error-after; do stripe next "call=${plan%:*}&mishap=${plan#*:}"; done; }
+begin_stripe() {
+  for plan in refund:stall open:lose-answer capture:lose-answer cancel:error-after; do stripe next "call=${plan%:*}&mishap=${plan#*:}"; done
+  # The other faults may hold the next refund up.
+  for _ in {1..30}; do [[ $(stripe status) = *'"stalled":0'* ]] || break; sleep 2; done
+}
 end_stripe() { stripe heal ''; }
 
 # The process stands still first: ext4 may report a sync as done that is under way when it shuts down. A real power cut never does.

@@ -32,8 +32,7 @@ HELP
 main() {
   [[ " ${parts[*]} --help -h " = *" ${1-none} "* ]] || { usage >&2; exit 2; }
   read_arguments "${1/#[a-z]*/1}" "${@:2}"
-  need_storage
-  need_program cc
+  need_storage cc
   start_world
   step "opens a shop"
   on 1 new_host "$system"

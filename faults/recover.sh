@@ -42,9 +42,7 @@ main() {
   done
   [[ ${1-} =~ ^(all|--help|-h)$ || ${#chosen[@]} = "$(tr , '\n' <<<"${1-}" | wc -l)" ]] || { usage >&2; exit 2; }
   read_arguments "${1/#[a-z]*/1}" "${@:2}"
-  need_storage
-  need_program cc
-  need_program restic
+  need_storage cc restic
   start_world
   step "opens a shop"
   unless_failing prepare_hosts

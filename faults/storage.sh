@@ -4,10 +4,7 @@
 
 readonly s3_key_id=shop s3_secret=invented s3_port=8333 sftp_bytes=64m
 
-need_storage() {
-  need_program weed
-  need_program sshd
-}
+need_storage() { need_internet weed sshd "$@"; } # the other commands that the script needs
 
 start_storage() {
   add_record storage.test "${services_address##*.}"

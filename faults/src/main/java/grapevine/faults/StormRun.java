@@ -1,6 +1,7 @@
 package grapevine.faults;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import grapevine.common.Json;
 import grapevine.faults.storm.FaultKind;
 import grapevine.faults.storm.FaultSchedule;
@@ -9,11 +10,9 @@ import grapevine.faults.storm.Line;
 import grapevine.faults.storm.Liveness;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
@@ -36,6 +35,9 @@ final class StormRun {
   private final boolean isPlain;
   private final Findings causal;
   private volatile RunStage stage = RunStage.LOAD;
+
+  /** The last description of the cluster that {@link #awaitEqual} has seen. */
+  private JsonNode cluster = MissingNode.getInstance();
 
   StormRun(StormShop shop, long seed, List<FaultKind> kinds) {
     this.doDisksFail = kinds.stream().anyMatch(FaultKind::losesSingleCopies);
@@ -87,14 +89,18 @@ final class StormRun {
     stage = RunStage.REST;
     contests.askForAllNamesAgain();
     rivals.join();
-    rivals.start("erasures", erasures::check);
-    rivals.join();
-    // Otherwise every board would be empty.
-    shop.customer(0).prepare(StormContests.order(shop.cooked, 1), "the last order");
-    stage = RunStage.READ_BACK;
-    readers.join();
-    boards.forEach(board -> readers.start("board", board::check));
-    readers.join();
+    // Machines that stay different would only make each further check wait for its time limit.
+    if (awaitEqual()) {
+      rivals.start("erasures", erasures::check);
+      rivals.join();
+      // Otherwise every board would be empty.
+      shop.customer(0).prepare(StormContests.order(shop.cooked, 1), "the last order");
+      stage = RunStage.READ_BACK;
+      readers.join();
+      boards.forEach(board -> readers.start("board", board::check));
+      readers.join();
+      awaitEqual();
+    }
     recordStates();
     history.add(new Line.End(loadEnd));
     return causal;
@@ -131,7 +137,7 @@ final class StormRun {
   }
 
   private void recordStates() throws InterruptedException {
-    for (JsonNode replica : awaitEqual()) {
+    for (JsonNode replica : cluster.path("replicaManagers")) {
       history.add(
           new Line.State(
               replica.path("name").asText(),
@@ -144,14 +150,13 @@ final class StormRun {
     }
   }
 
-  /** Returns the replica managers' last reports, whether or not they have become equal. */
-  private JsonNode awaitEqual() throws InterruptedException {
+  private boolean awaitEqual() throws InterruptedException {
     ConvergenceWait wait = new ConvergenceWait(shop.calls, settings(1, 1, StormShop.PATIENCE));
-    AtomicReference<JsonNode> last = new AtomicReference<>();
-    if (wait.await(last::set).isEmpty()) {
+    boolean isEqual = wait.await(answer -> cluster = answer).isPresent();
+    if (!isEqual) {
       history.finding("the replica managers did not become equal in time");
     }
-    return Objects.requireNonNull(last.get()).path("replicaManagers");
+    return isEqual;
   }
 
   private ConsistencySettings settings(int sessions, int rate, Duration patience) {

@@ -122,7 +122,7 @@ public final class FaultSchedule {
   private int length(FaultKind kind) {
     return switch (kind) {
       // Longer than a machine waits for Stripe, so that its retry overtakes the stalled call.
-      case STRIPE -> between(25_000, 30_000);
+      case STRIPE -> between(16_000, 22_000);
       // The restart adds to these.
       case KILL, POWER_CUT, FLIPPED_BITS, REPLACEMENT, LEAVE, DISK_LOSS -> between(0, 10_000);
       default -> between(2_000, 20_000);

@@ -48,7 +48,7 @@ while [ $# -gt 0 ]; do
   esac
   shift
 done
-[[ $count =~ ^[1-9][0-9]{0,2}$ ]] || wrong "give the minutes or cycles as a number from 1 to 999"
+[[ $count =~ ^[1-9][0-9]{0,2}$ && $count -le 120 ]] || wrong "give the minutes or cycles as a number from 1 to 120; for more, use several seeds"
 [[ $seed =~ ^[0-9]{1,18}$ && $rate =~ ^[1-9][0-9]{0,2}$ ]] || wrong "--seed takes a number, and --rate one from 1 to 999"
 for kind in ${kinds//,/ }; do [[ $all = *,$kind,* ]] || wrong "there is no fault '$kind'"; done
 for file in "$archive/bin/grapevine" ${old:+"$old/bin/grapevine"} ${bug:+"$faults/bugs/$bug.patch"}; do [ -f "$file" ] || wrong "there is no file $file"; done

@@ -87,8 +87,8 @@ final class StormRun {
     TimeUnit.MILLISECONDS.sleep(Liveness.LIMIT_MILLIS + 1_000);
     long loadEnd = history.now();
     stage = RunStage.REST;
-    contests.askForAllNamesAgain();
     rivals.join();
+    contests.askForAllNamesAgain();
     // Machines that stay different would only make each further check wait for its time limit.
     if (awaitEqual()) {
       rivals.start("erasures", erasures::check);

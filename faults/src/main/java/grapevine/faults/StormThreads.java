@@ -7,7 +7,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.NullMarked;
 
-/** Runs the people of a storm, each in a thread with their name. A failure becomes a finding. */
+/**
+ * Runs the people of a storm, each in a thread with their name. A failure becomes a finding. Not
+ * thread-safe.
+ */
 @NullMarked
 final class StormThreads {
   private final History history;

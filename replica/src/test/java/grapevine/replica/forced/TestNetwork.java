@@ -20,6 +20,7 @@ final class TestNetwork implements AutoCloseable {
   private Filter dropped = (from, to, message) -> false;
   private double lossRate;
   private double repeatRate;
+  private boolean isClosed;
 
   /** Sees each message when it is sent. */
   interface Tap {
@@ -83,7 +84,9 @@ final class TestNetwork implements AutoCloseable {
 
   private synchronized void send(MemberId from, MemberId to, byte[] message) {
     tap.sent(from, to, RaftMessage.decode(message));
-    if (dropped.matches(from, to, RaftMessage.decode(message)) || random.nextDouble() < lossRate) {
+    if (isClosed
+        || dropped.matches(from, to, RaftMessage.decode(message))
+        || random.nextDouble() < lossRate) {
       return;
     }
     int times = random.nextDouble() < repeatRate ? 2 : 1;
@@ -107,6 +110,8 @@ final class TestNetwork implements AutoCloseable {
 
   @Override
   public synchronized void close() {
+    // A member's last answer may come after this, and would throw into the next test.
+    isClosed = true;
     links.values().forEach(ExecutorService::shutdownNow);
   }
 }

@@ -61,6 +61,7 @@ public final class RatisForcedLog implements ForcedLog {
   private final VoterChanges voters;
   private final LogPurge purge;
   private final Thread keeper;
+  private final SlowLeaderCheck slowLeader = new SlowLeaderCheck();
   private final Semaphore news = new Semaphore(0);
   private volatile boolean isClosed;
   private volatile MemberId leader;
@@ -312,7 +313,7 @@ public final class RatisForcedLog implements ForcedLog {
         handOn(now);
         RaftPeerId led = division.getInfo().getLeaderId();
         leader = led == null ? null : RaftPeerIds.member(led);
-        if (!watch.look(division, now)) {
+        if (!watch.look(division, now) || slowLeader.isHoldingUp(division, now)) {
           voters.stepDown();
         }
         voters.look();

@@ -141,7 +141,7 @@ final class VoterChanges {
             handOverMillis));
   }
 
-  /** Gives up the leadership, because a leader is useless without a majority. */
+  /** Gives up the leadership, for example because no majority answers. */
   void stepDown() throws IOException {
     CompletableFuture<?> unused = transferTo(null);
   }

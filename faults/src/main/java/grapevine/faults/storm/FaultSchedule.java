@@ -71,6 +71,8 @@ public final class FaultSchedule {
   private FaultKind deal() {
     if (deck.isEmpty()) {
       List<FaultKind> shuffled = new ArrayList<>(kinds);
+      // Only a power cut shows what was confirmed too early, and it does not show that every time.
+      kinds.stream().filter(FaultKind.POWER_CUT::equals).forEach(shuffled::add);
       Collections.shuffle(shuffled, random);
       deck.addAll(shuffled);
     }
@@ -93,8 +95,8 @@ public final class FaultSchedule {
     List<PlannedFault> faults = new ArrayList<>();
     int cut = delay + between(6_000, 9_000);
     for (int role : FOLLOWERS) {
-      // The disk is slow until after the cut, even if a busy processor delays that.
-      int syncMillis = between(1_000, 2_000);
+      // Slower disks would let nothing be confirmed. They stay slow even if the cut comes late.
+      int syncMillis = between(700, 1_200);
       faults.add(
           new PlannedFault(FaultKind.SLOW_DISK, role, 0, delay, cut - delay + 3_000, syncMillis));
       faults.add(fault(FaultKind.POWER_CUT, role, cut, between(1_000, 2_000)));

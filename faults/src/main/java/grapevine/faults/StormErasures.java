@@ -1,8 +1,8 @@
 package grapevine.faults;
 
-import java.time.Duration;
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.faults.storm.Line;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

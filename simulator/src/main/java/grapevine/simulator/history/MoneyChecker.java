@@ -128,8 +128,26 @@ public record MoneyChecker(ObservedPurchase purchase, List<ProviderStatus> pages
   /** For a completed order: the food that nobody has paid, because the cook saw it as paid. */
   public long unpaidPence(Order order) {
     return purchase.handedOver().filter(ObservedPurchase.HandedOver::isPaidOnline).isPresent()
-        ? Math.max(0, order.totalPence() - takenPence() + automaticPence())
+        ? Math.max(0, order.totalPence() - takenPence() + automaticPence() - coveredPence(order))
         : 0;
+  }
+
+  /**
+   * The part of failed automatic refunds that other refunds have replaced. It is as if those had
+   * come first, and the automatic one had been for the rest. {@link #checkShown} checks the amount.
+   */
+  private long coveredPence(Order order) {
+    return made()
+        .filter(made -> isAutomatic(made) && !made.movesMoney())
+        .mapToLong(
+            made ->
+                made.pence()
+                    - order.payment().refunds().stream()
+                        .filter(
+                            it -> it.id().equals(made.id()) && it.state() != Refund.State.STOPPED)
+                        .mapToLong(OrderPayment.Refunded::pence)
+                        .sum())
+        .sum();
   }
 
   private void checkGranted(String id, ObservedPurchase.AskedRefund asked, Order order) {

@@ -161,14 +161,26 @@ final class PaymentReconciler {
               }
             });
     // Nothing else is due for food that was served, because every shortening comes before READY.
+    made.keySet().removeAll(returnedAfterSwitch(order).keySet());
     if (order.isServed() && !order.refunds().keySet().containsAll(made.keySet())) {
       add(Wrong.TWICE, id, "Stripe has the refunds " + made + ", the owner " + order.refunds());
     }
   }
 
-  /** What the customer has paid, online and at the door, before any refund. */
+  /**
+   * A customer may choose the door and still pay in an open tab. A kitchen across a partition then
+   * takes the money, which goes back by itself. The order must show that it is unpaid.
+   */
+  private Map<String, Long> returnedAfterSwitch(ObservedPayment order) {
+    Map<String, Long> automatic = refunds(order.orderId());
+    automatic.keySet().removeIf(id -> order.wasPaid() || !id.startsWith("auto-"));
+    return automatic;
+  }
+
+  /** What the customer has paid, online and at the door, before the owner's refunds. */
   private long paidPence(ObservedPayment order) {
-    return takenPence(order.orderId()) + order.collectedPence();
+    long returned = returnedAfterSwitch(order).values().stream().mapToLong(Long::longValue).sum();
+    return takenPence(order.orderId()) - returned + order.collectedPence();
   }
 
   private long heldPence(String id) {

@@ -82,6 +82,17 @@ class PaymentReconcilerTest {
   }
 
   @Test
+  void money_goes_back_after_a_switch_to_the_door_only_if_the_order_shows_what_is_unpaid() {
+    ObservedPayment switched = new ObservedPayment("o", "COMPLETED", PRICE, false, 0, Map.of());
+    Payment returned = taken(PRICE, refund("auto-1", PRICE));
+    UnaryOperator<ObjectNode> unpaid = order -> order.put("unpaidPence", PRICE);
+
+    assertThat(verdict(switched, unpaid, returned)).endsWith(GOOD);
+    assertThat(verdict(switched, returned)).endsWith(LOST);
+    assertThat(verdict(SERVED, unpaid, returned)).endsWith(TWICE);
+  }
+
+  @Test
   void what_is_missing_from_the_order_is_lost() {
     Payment right = taken(PRICE, refund("r", 100));
     assertThat(verdict(REFUNDED, order -> null, right)).endsWith(LOST);

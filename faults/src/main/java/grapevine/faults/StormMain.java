@@ -5,6 +5,7 @@ import grapevine.faults.storm.FaultKind;
 import grapevine.faults.storm.FaultSchedule;
 import grapevine.faults.storm.History;
 import grapevine.faults.storm.Line;
+import grapevine.faults.storm.Liveness;
 import grapevine.faults.storm.Machines;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -101,6 +102,7 @@ final class StormMain extends AbstractCheckCommand {
     for (int cycle = 0; isTimed ? history.now() < end : cycle < count; cycle++) {
       injector.burst();
     }
+    injector.calm(Liveness.LIMIT_MILLIS + 1_000);
     System.err.println("the faults are over; reading everything back");
   }
 }

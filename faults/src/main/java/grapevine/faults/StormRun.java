@@ -7,12 +7,10 @@ import grapevine.faults.storm.FaultKind;
 import grapevine.faults.storm.FaultSchedule;
 import grapevine.faults.storm.History;
 import grapevine.faults.storm.Line;
-import grapevine.faults.storm.Liveness;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
@@ -52,7 +50,7 @@ final class StormRun {
 
   /**
    * @param rate calls per second of the customers who pay at the door
-   * @param faults returns when the last fault is over
+   * @param faults returns when the shop has had time to recover from the last fault
    * @return what those customers have found
    */
   Findings go(int rate, StripeStandInClient standIn, StormThreads.Work faults)
@@ -83,8 +81,6 @@ final class StormRun {
     boards.forEach(board -> streams.repeat("stream", () -> true, 2_000, board::follow));
 
     faults.run();
-    // Shows that the shop has recovered from the last burst too.
-    TimeUnit.MILLISECONDS.sleep(Liveness.LIMIT_MILLIS + 1_000);
     long loadEnd = history.now();
     stage = RunStage.REST;
     rivals.join();

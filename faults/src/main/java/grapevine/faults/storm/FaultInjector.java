@@ -55,7 +55,16 @@ public final class FaultInjector {
           });
     }
     runTogether(tasks);
-    TimeUnit.MILLISECONDS.sleep(burst.calmMillis());
+    calm(burst.calmMillis());
+  }
+
+  /**
+   * Lets time pass without faults, and then looks whether all machines still run.
+   *
+   * @throws Machines.Failure if one has stopped, and does not come back
+   */
+  public void calm(long millis) throws InterruptedException {
+    TimeUnit.MILLISECONDS.sleep(millis);
     for (int machine = 1; machine <= FaultSchedule.MACHINES; machine++) {
       String lastWords = machines.run("revive", machine);
       if (!lastWords.isEmpty()) {

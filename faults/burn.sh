@@ -28,7 +28,7 @@ HELP
 main() {
   local cycle twice
   read_arguments "$@"
-  need_storage
+  need_storage restic
   start_world
   step "opens a shop"
   on 1 new_host "$system"

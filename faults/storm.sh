@@ -23,7 +23,7 @@ Opens a shop on three machines, and breaks them in bursts while people order and
   --history FILE       where the history is kept (default: storm-SEED.jsonl); "grapevine check history FILE" checks it again
   --keep               keeps the disks and logs too, as a run with violations does
 
-The last line is 'N faults, N calls, 0 violations'; with --cycles, it is 'N cycles, M acknowledged, 0 lost, 0 duplicated'.
+The last line is 'N faults, N calls, 0 violations'; with --cycles, once all is read back, it is 'N cycles, M acknowledged, 0 lost, 0 duplicated'.
 Exit codes: 0 no violation; 1 violations, or the shop did not open; 2 wrong arguments; 3 this machine lacks something.
 USAGE
 }

@@ -88,8 +88,7 @@ final class StormMain extends AbstractCheckCommand {
       StormShop shop = new StormShop(machines, history, owner, password);
       StripeStandInClient standIn =
           new StripeStandInClient(stripeUrl, stripeKey, StormShop.PATIENCE);
-      return Optional.of(
-          new StormRun(shop, seed, kinds).go(rate, standIn, () -> inject(injector, history)));
+      return new StormRun(shop, seed, kinds).go(rate, standIn, () -> inject(injector, history));
     } catch (CannotRunException | Machines.Failure e) {
       history.finding(String.valueOf(e.getMessage()));
       return Optional.empty();

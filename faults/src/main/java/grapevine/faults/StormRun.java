@@ -51,9 +51,9 @@ final class StormRun {
   /**
    * @param rate calls per second of the customers who pay at the door
    * @param faults returns when the shop has had time to recover from the last fault
-   * @return what those customers have found
+   * @return what those customers have found; empty if their orders could not be read back
    */
-  Findings go(int rate, StripeStandInClient standIn, StormThreads.Work faults)
+  Optional<Findings> go(int rate, StripeStandInClient standIn, StormThreads.Work faults)
       throws InterruptedException {
     StormContests contests = new StormContests(shop);
     StormErasures erasures = new StormErasures(shop);
@@ -99,7 +99,7 @@ final class StormRun {
     }
     recordStates();
     history.add(new Line.End(loadEnd));
-    return causal;
+    return Optional.of(causal).filter(unused -> stage == RunStage.READ_BACK);
   }
 
   private void order(int rate) throws InterruptedException {

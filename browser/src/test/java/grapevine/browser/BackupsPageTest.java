@@ -110,7 +110,7 @@ class BackupsPageTest {
     browser.click("#backup-kind option[value=FOLDER]");
     browser.type("#backup-destination", folder.resolve("backups").toString());
     browser.click("#save-backups");
-    browser.awaitText("#kit-said", "Save the kit now", DRILL_MAX);
+    browser.awaitText("#main", "Save the kit now", DRILL_MAX);
     assertThat(browser.isShown("#go-on")).isFalse();
   }
 

@@ -37,7 +37,7 @@ public final class BackupRepository {
     this(new Restic(home, kit));
   }
 
-  private BackupRepository(Restic restic) {
+  BackupRepository(Restic restic) {
     this.restic = restic;
   }
 
@@ -45,7 +45,7 @@ public final class BackupRepository {
   BackupRepository earlier(EmergencyKit revoked) {
     EmergencyKit login = restic.kit().at(revoked.destination());
     return new BackupRepository(
-        new Restic(restic.home(), login, Restic.locationOf(revoked, "RESTIC_")));
+        new Restic(restic.home(), login).withVariables(Restic.locationOf(revoked, "RESTIC_")));
   }
 
   /**
@@ -54,7 +54,7 @@ public final class BackupRepository {
    */
   public void createIfMissing() throws BackupFailure, InterruptedException {
     try {
-      restic.run(CHECK_MAX, List.of("cat", "config"));
+      check("cat", "config");
     } catch (BackupFailure e) {
       if (e.kind() == BackupFailure.Kind.WRONG_PASSWORD) {
         throw e;
@@ -68,8 +68,8 @@ public final class BackupRepository {
   /** At a bucket's own address, some providers take the files, and then cannot list them. */
   private void create() throws BackupFailure, InterruptedException {
     try {
-      restic.run(CHECK_MAX, List.of("init"));
-      read(CHECK_MAX, "cat", "config");
+      check("init");
+      check("--no-lock", "--no-cache", "cat", "config");
     } catch (BackupFailure e) {
       boolean isLost =
           e.kind() == BackupFailure.Kind.WRONG_PASSWORD || e.kind() == BackupFailure.Kind.MISSING;
@@ -81,6 +81,11 @@ public final class BackupRepository {
                   "{{destination}} does not work as a bucket.", Map.of("destination", bucket.url()))
               .then(Phrase.of(Destination.S3.ADDRESS_FORM)));
     }
+  }
+
+  /** At low priority, a busy server would miss the time limit, and blame the destination. */
+  private void check(String... command) throws BackupFailure, InterruptedException {
+    restic.urgent().run(CHECK_MAX, List.of(command));
   }
 
   /**

@@ -17,13 +17,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Runs restic for one destination, at low priority and with a time limit. Secrets reach it through
- * its environment. Thread-safe.
+ * Runs restic for one destination, with a time limit. Secrets reach it through its environment.
+ * Thread-safe.
  *
  * @param home the working directory; restic's own files go into its folder {@value #FILES}
  * @param variables for restic's environment; they win over those of the kit
+ * @param isUrgent otherwise it runs at low priority, and gets little time on a busy server
  */
-record Restic(Path home, EmergencyKit kit, Map<String, String> variables) {
+record Restic(Path home, EmergencyKit kit, Map<String, String> variables, boolean isUrgent) {
   static final String FILES = "backup/restic";
 
   /** For a command that moves little data. */
@@ -43,7 +44,7 @@ record Restic(Path home, EmergencyKit kit, Map<String, String> variables) {
   private static final int UNREADABLE_SOURCE = 3;
 
   Restic(Path home, EmergencyKit kit) {
-    this(home, kit, Map.of());
+    this(home, kit, Map.of(), /* isUrgent= */ false);
   }
 
   /**
@@ -55,7 +56,11 @@ record Restic(Path home, EmergencyKit kit, Map<String, String> variables) {
   }
 
   Restic withVariables(Map<String, String> others) {
-    return new Restic(home, kit, others);
+    return new Restic(home, kit, others, isUrgent);
+  }
+
+  Restic urgent() {
+    return new Restic(home, kit, variables, /* isUrgent= */ true);
   }
 
   /** Deletes the temporary files of commands that were killed. None may be running. */
@@ -158,7 +163,8 @@ record Restic(Path home, EmergencyKit kit, Map<String, String> variables) {
 
   private ProcessBuilder command(List<String> arguments, Path temporary) throws IOException {
     ProcessBuilder builder =
-        new ProcessBuilder("nice", "restic", "--cache-dir", FILES + "/cache")
+        new ProcessBuilder(
+                "nice", "-n", isUrgent ? "0" : "10", "restic", "--cache-dir", FILES + "/cache")
             .directory(home.toFile());
     Map<String, String> environment = builder.environment();
     environment.keySet().removeIf(name -> name.matches("(RESTIC|AWS|MINIO)_.*"));

@@ -67,7 +67,7 @@ class RealResticHistoryTest {
         new EmergencyKit(
             Destination.parse(folder.resolve("backups").toString()), null, null, null, "invented");
     private final BackupRepository repository = new BackupRepository(folder, kit);
-    private final Restic restic = new Restic(folder, kit, Map.of("TZ", "UTC"));
+    private final Restic restic = new Restic(folder, kit).withVariables(Map.of("TZ", "UTC"));
     private final Map<String, String> realIds = new TreeMap<>();
     private int comparisons;
 

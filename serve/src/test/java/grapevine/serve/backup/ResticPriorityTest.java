@@ -1,0 +1,49 @@
+package grapevine.serve.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@NullMarked
+class ResticPriorityTest {
+  /** Notes its niceness. It has no repository before "init". */
+  private static final String FAKE =
+      """
+      #!/bin/sh
+      nice >>priorities
+      case $* in *init) touch made ;; esac
+      test -e made
+      """;
+
+  @TempDir Path home;
+
+  @Test
+  void the_check_of_a_destination_keeps_the_priority_of_the_shop_and_a_backup_gives_way()
+      throws Exception {
+    Path program = Files.writeString(home.resolve("restic"), FAKE);
+    Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwx------"));
+    EmergencyKit kit = new EmergencyKit(Destination.parse("/backups"), null, null, null, "words");
+    Restic restic =
+        new Restic(home, kit).withVariables(Map.of("PATH", home + ":" + System.getenv("PATH")));
+
+    new BackupRepository(restic).createIfMissing();
+    restic.run(Restic.BRIEF, List.of("backup"));
+
+    List<Integer> noted = Files.readAllLines(home.resolve("priorities")).stream().map(Integer::valueOf).toList();
+    int own = ownNiceness();
+    assertThat(noted).containsExactly(own, own, own, Math.min(own + 10, 19));
+  }
+
+  private static int ownNiceness() throws Exception {
+    byte[] printed = new ProcessBuilder("nice").start().getInputStream().readAllBytes();
+    return Integer.parseInt(new String(printed, StandardCharsets.UTF_8).strip());
+  }
+}

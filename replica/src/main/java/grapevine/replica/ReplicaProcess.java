@@ -117,8 +117,7 @@ public final class ReplicaProcess implements LocalReplica, AutoCloseable {
     for (int starts = 1; ; ) {
       Replica replica = Objects.requireNonNull(running);
       ReplicaFailure failure = replica.failure().applyToEither(abandoned, any -> any).join();
-      // It can fall behind any number of times. Each restart waits for a snapshot, so none is
-      // hasty.
+      // These restarts are not counted, because a machine can fall behind any number of times.
       boolean isBehind = isFetchingInPlace && failure.exitCode() == ExitCode.SNAPSHOT_NEEDED;
       if (!isBehind && (starts++ == STARTS_MAX || !replica.mayStartAgain(failure))) {
         return failure;

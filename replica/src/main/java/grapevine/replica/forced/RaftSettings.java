@@ -69,7 +69,7 @@ public record RaftSettings(
         1024,
         10_000,
         5_000,
-        1 << 20);
+        MESSAGE_BYTES_MAX);
   }
 
   /**

@@ -447,24 +447,25 @@ public final class RatisForcedLog implements ForcedLog {
 
     @Override
     public void failed(Throwable cause) {
-      if (!isClosed && isTold.compareAndSet(false, true)) {
-        isFailed = true;
-        listener.failed(cause);
-      }
+      endOnce(() -> listener.failed(cause));
     }
 
     @Override
     public void stopped(String reason) {
-      if (!isClosed && isTold.compareAndSet(false, true)) {
-        isFailed = true;
-        listener.stopped(reason);
-      }
+      endOnce(() -> listener.stopped(reason));
     }
 
     @Override
     public void closing() {
       if (isClosed) {
         threads.endIdleWriter();
+      }
+    }
+
+    private void endOnce(Runnable report) {
+      if (!isClosed && isTold.compareAndSet(false, true)) {
+        isFailed = true;
+        report.run();
       }
     }
   }

@@ -30,12 +30,8 @@ final class SlowLeaderCheck {
       return now - sinceNanos > PATIENCE_NANOS;
     }
     int majority = (followers.length + 1) / 2 + 1;
-    awaitedIndex =
-        Arrays.stream(followers)
-            .sorted()
-            .skip(Math.max(0, followers.length - majority))
-            .min()
-            .orElse(-1);
+    Arrays.sort(followers);
+    awaitedIndex = followers.length < majority ? -1 : followers[followers.length - majority];
     sinceNanos = now;
     return false;
   }

@@ -68,17 +68,17 @@ await_machines() {
 
 is_ready() { outside curl -fsS --cacert "$place/trusted.pem" --max-time 2 "https://m$1.$site/v1/cluster" | jq -e '[.replicaManagers[].status] == ["ACTIVE", "ACTIVE", "ACTIVE"]'; }
 
-drop() { # condition of nft for arriving packets, and for leaving ones
-  ip netns exec "$network-$number" nft "add table inet wall
-    add chain inet wall in { type filter hook input priority 0; }; add rule inet wall in iif eth0 $1 drop
-    add chain inet wall out { type filter hook output priority 0; }; add rule inet wall out oif eth0 $2 drop"
+wall() { # name of the table, rule of nft for arriving packets, rule for leaving ones
+  nsenter --net="/run/netns/$network-$number" nft "add table inet $1
+    add chain inet $1 in { type filter hook input priority 0; }; add rule inet $1 in iif eth0 $2
+    add chain inet $1 out { type filter hook output priority 0; }; add rule inet $1 out oif eth0 ${3:-accept}"
 }
 
 # What a pulled plug looks like from the internet: nothing refuses a connection, and nothing answers.
-dropping() { drop '' ''; }
+dropping() { wall wall drop drop; }
 
 readonly machines="$subnet.1-$subnet.3"
-cut_off() { drop "ip saddr $machines" "ip daddr $machines"; }
+cut_off() { wall "${1:-wall}" "ip saddr $machines drop" "ip daddr $machines drop"; } # name of the table
 
 # From the service's next start on, shift_clock works.
 prepare_clock() {

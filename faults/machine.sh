@@ -75,12 +75,7 @@ join() { # options of add-machine
   add_record "$site" "$number"
 }
 
-wall() { # name of the table, rule for arriving packets, rule for leaving ones
-  inside nft "add table ip $1; add chain ip $1 in { type filter hook input priority 0; }; add rule ip $1 in iif eth0 $2
-    add chain ip $1 out { type filter hook output priority 0; }; add rule ip $1 out oif eth0 ${3:-accept}"
-}
-
-open_wall() { inside nft delete table ip "$1"; }
+open_wall() { inside nft delete table inet "$1"; }
 
 stripe() { nsenter --net="/run/netns/$network" curl -fsS -H "Authorization: Bearer $stripe_key" ${2+-d "$2"} "$stripe_url/control/$1"; } # control, form
 
@@ -88,7 +83,7 @@ begin_kill() { stop KILL; }
 end_kill() { start; }
 begin_pause() { signal STOP; }
 end_pause() { signal CONT; }
-begin_partition() { wall partition "ip saddr $machines drop" "ip daddr $machines drop"; }
+begin_partition() { cut_off partition; }
 end_partition() { open_wall partition; }
 begin_cut_link() { wall cut "ip saddr $subnet.$peer drop" "ip daddr $subnet.$peer drop"; }
 end_cut_link() { open_wall cut; }
@@ -141,7 +136,7 @@ end_flipped_bits() { start; rm "$root/undamaged.db"; }
 # An order that was confirmed with one copy would be lost with its disk, as the API says. So the others get all of them first.
 begin_replacement() {
   wall closed 'tcp dport 443 drop' 'tcp sport 443 drop'
-  until_true "its records do not reach the others" is_copied "$(own_records '==')"
+  until_true "its records do not reach the others" is_copied
   begin_disk_loss
   open_wall closed
 }
@@ -162,7 +157,7 @@ end_retirement() {
 # How many of its own records it has (==), or both of the others have (!=).
 own_records() { ask /v1/cluster | jq -e --arg own "r$(label)" "[.replicaManagers[] | select(.name $1 \$own) | .replicaTimestamp[\$own] // 0] | min"; }
 
-is_copied() { [ "$(own_records '!=')" -ge "$1" ]; } # number of records
+is_copied() { [ -n "${made-}" ] || made=$(own_records '==') || made=""; [ "$(own_records '!=')" -ge "$made" ]; }
 
 erase_machine() { delete_record "$site" "$number"; delete_record "$(<"$root/name")" "$number"; unmount; new_disk; }
 

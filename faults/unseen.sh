@@ -56,7 +56,7 @@ roaming_customer() { # number of the cycle, their number, idempotency key
 # --- faults --------------------------------------------------------------------------------------------------------
 
 killed() { inside sh -c 'systemctl kill --signal KILL grapevine; systemctl stop grapevine'; }
-cut_off_one_way() { drop "ip saddr $machines tcp dport 7100" "ip daddr $machines tcp sport 7100"; }
+cut_off_one_way() { wall wall "ip saddr $machines tcp dport 7100 drop" "ip daddr $machines tcp sport 7100 drop"; }
 tablet_off() { dropping; }
 
 one_cycle() { # its number, fault

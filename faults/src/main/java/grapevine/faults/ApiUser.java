@@ -96,6 +96,10 @@ final class ApiUser {
             .or(() -> other.token);
   }
 
+  long backOffMillis(long waitedNanos) {
+    return calls.backOffMillis(waitedNanos);
+  }
+
   /** Makes a call without which the check cannot start, and returns the body of its answer. */
   JsonNode prepare(FrontEndRequest call, String what) throws InterruptedException {
     AttemptOutcome outcome = ask(call).outcome();

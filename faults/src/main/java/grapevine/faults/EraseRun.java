@@ -12,7 +12,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -126,7 +125,7 @@ final class EraseRun {
     awaitComplete(erasures, round);
     erased.addAll(leaving);
     findings.erased(leaving.size());
-    searchForErased();
+    TraceableCustomer.searchForErased(erased, search.data(), findings);
     requireSameSums(kitchen, "after round " + round);
   }
 
@@ -136,13 +135,12 @@ final class EraseRun {
     long began = System.nanoTime();
     while (!open.isEmpty()) {
       for (String id : List.copyOf(open)) {
-        JsonNode erasure = stranger.ask(FrontEndRequest.get("/v1/erasures/" + id)).outcome().body();
-        String now = erasure.path("stage").asText("UNKNOWN");
+        String now = TraceableCustomer.stageOf(id, stranger);
         announce(rounds.resolve(round + "." + now));
         if (now.equals("COMPLETE")) {
           open.remove(id);
         } else if (isLate(began)) {
-          throw new CannotRunException("an erasure does not complete: " + erasure);
+          throw new CannotRunException("the erasure " + id + " stays " + now);
         }
       }
       TimeUnit.MILLISECONDS.sleep(LOOK_EVERY_MILLIS);
@@ -157,18 +155,11 @@ final class EraseRun {
     }
   }
 
-  private void searchForErased() {
-    Map<String, TraceableCustomer> owners = byMark(erased);
-    PersonalDataSearch.find(List.copyOf(owners.keySet()), search.data())
-        .forEach(
-            (mark, file) -> findings.foundAgain(owners.get(mark).name(), mark + " in " + file));
-  }
-
   /** A row can move from one file to another during a search, so it searches again. */
   private void awaitOnAllDisks(Collection<TraceableCustomer> people) throws InterruptedException {
     long began = System.nanoTime();
     for (Path member : search.members()) {
-      Map<String, TraceableCustomer> missing = byMark(people);
+      Map<String, TraceableCustomer> missing = TraceableCustomer.byMark(people);
       do {
         missing
             .keySet()
@@ -179,15 +170,9 @@ final class EraseRun {
     }
   }
 
-  private static Map<String, TraceableCustomer> byMark(Collection<TraceableCustomer> people) {
-    Map<String, TraceableCustomer> owners = new TreeMap<>();
-    people.forEach(person -> person.marks().forEach(mark -> owners.put(mark, person)));
-    return owners;
-  }
-
   private void readBack() throws InterruptedException {
     awaitEqual();
-    searchForErased();
+    TraceableCustomer.searchForErased(erased, search.data(), findings);
     awaitOnAllDisks(kept);
     for (String frontEnd : settings.readBack()) {
       ApiUser owner = user(List.of(frontEnd)).as(kitchen);

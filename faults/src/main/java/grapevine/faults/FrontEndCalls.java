@@ -30,16 +30,30 @@ class FrontEndCalls {
   /** Extra time for the body, because the HTTP client's timeout covers only the headers. */
   private static final long BODY_MILLIS = 500;
 
+  private static final long BACK_OFF_MILLIS_MIN = 20;
+
   private final HttpClient http;
   private final Duration timeout;
+  private final Duration backOffMax;
 
   FrontEndCalls(Duration timeout) {
+    this(timeout, Duration.ofMillis(250));
+  }
+
+  FrontEndCalls(Duration timeout, Duration backOffMax) {
     this.timeout = timeout;
+    this.backOffMax = backOffMax;
     this.http =
         HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
             .connectTimeout(timeout)
             .build();
+  }
+
+  /** The pause before the next try, for a caller that has waited this long. */
+  long backOffMillis(long waitedNanos) {
+    long half = TimeUnit.NANOSECONDS.toMillis(waitedNanos) / 2;
+    return Math.min(Math.max(half, BACK_OFF_MILLIS_MIN), backOffMax.toMillis());
   }
 
   AttemptOutcome send(String frontEnd, FrontEndRequest call) throws InterruptedException {

@@ -69,7 +69,7 @@ public final class PaymentCheckMain extends AbstractCheckCommand {
     FrontEndCalls calls = new RefundMarkerFileClient(settings.timeout(), refunds);
     PaymentCheckReport report =
         new PaymentCheckRun(
-                settings, calls, standIn, /* mayExpire= */ false, () -> RunStage.in(load.control))
+                settings, calls, standIn, /* isInStorm= */ false, () -> RunStage.in(load.control))
             .go(credential(clusterKey), load.atLeast, load.progressFile()::write);
     print(report.lines());
     return report.isGood();

@@ -34,7 +34,7 @@ final class PaymentCheckRun {
   private final ConsistencySettings settings;
   private final FrontEndCalls calls;
   private final StripeStandInClient standIn;
-  private final boolean mayExpire;
+  private final boolean isInStorm;
   private final Supplier<RunStage> stage;
   private final String run = AbstractCheckCommand.newRun();
   private final Queue<Ended> ended = new ConcurrentLinkedQueue<>();
@@ -45,15 +45,16 @@ final class PaymentCheckRun {
   private record Ended(ObservedPayment told, ApiUser customer) {}
 
   /**
-   * @param mayExpire whether the caller judges the orders that expire, because clocks are wrong
+   * @param isInStorm whether the network splits and clocks are wrong; the caller then judges the
+   *     orders that expire
    */
   PaymentCheckRun(
       ConsistencySettings settings,
       FrontEndCalls calls,
       StripeStandInClient standIn,
-      boolean mayExpire,
+      boolean isInStorm,
       Supplier<RunStage> stage) {
-    this.mayExpire = mayExpire;
+    this.isInStorm = isInStorm;
     this.settings = settings;
     this.calls = calls;
     this.standIn = standIn;
@@ -106,7 +107,7 @@ final class PaymentCheckRun {
       try {
         visit.play(scenario);
       } catch (InterruptedException | RuntimeException e) {
-        if (!mayExpire || visit.told().filter(ObservedPayment::hasExpired).isEmpty()) {
+        if (!isInStorm || visit.told().filter(ObservedPayment::hasExpired).isEmpty()) {
           violations.offer(scenario + " broke off: " + e);
           LOG.error("{} broke off: {}", scenario, e.toString());
         }
@@ -134,7 +135,8 @@ final class PaymentCheckRun {
       TimeUnit.MILLISECONDS.sleep(QUIET_MILLIS);
       List<Payment> ledger = standIn.ledger();
       PaymentReconciler judge =
-          new PaymentReconciler(ended.stream().map(Ended::told).toList(), ledger);
+          new PaymentReconciler(
+              ended.stream().map(Ended::told).toList(), ledger, /* hadPartitions= */ isInStorm);
       boolean isLast =
           !violations.isEmpty() || System.nanoTime() - began > settings.convergence().toNanos();
       if (isLast || (judge.isGood() && isStill(before))) {

@@ -24,6 +24,7 @@ final class PaymentReconciler {
   private final Map<String, List<Payment>> ledger = new TreeMap<>();
   private final Map<Wrong, Map<String, String>> found = new EnumMap<>(Wrong.class);
   private final List<ObservedPayment> told;
+  private final boolean hadPartitions;
   private final List<ReadBack> readBacks = new ArrayList<>();
 
   record ReadBack(String orderId, String frontEnd, Optional<JsonNode> shown) {}
@@ -38,7 +39,8 @@ final class PaymentReconciler {
     }
   }
 
-  PaymentReconciler(List<ObservedPayment> told, List<Payment> payments) {
+  PaymentReconciler(List<ObservedPayment> told, List<Payment> payments, boolean hadPartitions) {
+    this.hadPartitions = hadPartitions;
     this.told = List.copyOf(told);
     Stream.of(Wrong.values()).forEach(wrong -> found.put(wrong, new TreeMap<>()));
     for (Payment payment : payments) {
@@ -173,7 +175,7 @@ final class PaymentReconciler {
    */
   private Map<String, Long> returnedAfterSwitch(ObservedPayment order) {
     Map<String, Long> automatic = refunds(order.orderId());
-    automatic.keySet().removeIf(id -> order.wasPaid() || !id.startsWith("auto-"));
+    automatic.keySet().removeIf(id -> !hadPartitions || order.wasPaid() || !id.startsWith("auto-"));
     return automatic;
   }
 

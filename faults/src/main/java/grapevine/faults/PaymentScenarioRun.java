@@ -205,7 +205,7 @@ final class PaymentScenarioRun {
     long began = System.nanoTime();
     while (true) {
       TimeUnit.MILLISECONDS.sleep(
-          LOOK_EVERY_MILLIS + RetryingClient.backOffMillis(System.nanoTime() - began));
+          LOOK_EVERY_MILLIS + customer.backOffMillis(System.nanoTime() - began));
       AttemptOutcome read = by.ask(FrontEndRequest.get(path())).outcome();
       if (read.isDone() && hasCome.test(read.body())) {
         return read.body();

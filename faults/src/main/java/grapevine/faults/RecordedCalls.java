@@ -15,17 +15,25 @@ import org.jspecify.annotations.NullMarked;
 final class RecordedCalls extends FrontEndCalls {
   static final List<String> MACHINES = List.of("1", "2", "3");
 
+  /** In a long outage, quick retries would take the processor from the machines that restart. */
+  private static final Duration BACK_OFF_MAX = Duration.ofSeconds(3);
+
   private final Machines machines;
   private final History history;
 
   RecordedCalls(Duration timeout, Machines machines, History history) {
-    super(timeout);
+    super(timeout, BACK_OFF_MAX);
     this.machines = machines;
     this.history = history;
   }
 
   static Line.Result result(AttemptOutcome outcome) {
-    return Line.Result.valueOf(outcome.kind().name());
+    return switch (outcome.kind()) {
+      case DONE -> Line.Result.DONE;
+      case REFUSED -> Line.Result.REFUSED;
+      case NOT_TAKEN -> Line.Result.NOT_TAKEN;
+      case UNKNOWN -> Line.Result.UNKNOWN;
+    };
   }
 
   @Override

@@ -10,10 +10,6 @@ import java.util.concurrent.TimeUnit;
  * attempt of a write has the same idempotency key. Each session has its own client.
  */
 final class RetryingClient {
-  private static final long FIRST_PAUSE_MILLIS = 20;
-  private static final long LONGEST_PAUSE_MILLIS = 250;
-  private static final long BACK_OFF_MILLIS_MAX = 3_000;
-
   private final FrontEndCalls calls;
   private final List<String> frontEnds;
   private final Duration patience;
@@ -41,11 +37,6 @@ final class RetryingClient {
     this.times = times;
   }
 
-  /** In a long outage, quick retries would take the processor from the machines that restart. */
-  static long backOffMillis(long waitedNanos) {
-    return Math.min(TimeUnit.NANOSECONDS.toMillis(waitedNanos) / 2, BACK_OFF_MILLIS_MAX);
-  }
-
   void goToNext() {
     preferred = (preferred + 1) % frontEnds.size();
   }
@@ -61,7 +52,6 @@ final class RetryingClient {
   Answer ask(FrontEndRequest call, FrontEndCalls by) throws InterruptedException {
     long began = System.nanoTime();
     boolean mayHaveHappened = false;
-    long pause = FIRST_PAUSE_MILLIS;
     for (int tries = 1; ; tries++) {
       AttemptOutcome outcome = by.send(frontEnds.get(preferred), call);
       long nanos = System.nanoTime() - began;
@@ -78,8 +68,7 @@ final class RetryingClient {
       }
       goToNext();
       if (tries % frontEnds.size() == 0) {
-        TimeUnit.MILLISECONDS.sleep(Math.max(pause, backOffMillis(nanos)));
-        pause = Math.min(2 * pause, LONGEST_PAUSE_MILLIS);
+        TimeUnit.MILLISECONDS.sleep(by.backOffMillis(nanos));
       }
     }
   }

@@ -8,9 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -22,7 +22,6 @@ final class StormContests {
   private static final int RIVALS = RecordedCalls.MACHINES.size();
   private static final int TURNS = 3;
   private static final int LATECOMERS = 4;
-  private static final Set<String> LOST = Set.of("NAME_TAKEN", "SOLD_OUT", "CLAIM_LOST");
 
   private final StormShop shop;
   private final StormThreads nameRequests;
@@ -146,7 +145,8 @@ final class StormContests {
     long start = history.now();
     AttemptOutcome outcome = attempt.make();
     Line.Result result = RecordedCalls.result(outcome);
-    if (result == Line.Result.REFUSED && !LOST.contains(outcome.code())) {
+    boolean isLost = Stream.of(ContestedResource.values()).anyMatch(it -> it.isLostBy(outcome));
+    if (result == Line.Result.REFUSED && !isLost) {
       history.finding("refused: " + operation + " of " + object + ": " + outcome.body());
       result = Line.Result.UNKNOWN;
     }
@@ -165,8 +165,7 @@ final class StormContests {
   }
 
   private static FrontEndRequest nameRequest(int name) {
-    byte[] body = Json.bytes(Map.of("kind", "ACCOUNT", "name", "Name " + name));
-    return FrontEndRequest.write("/v1/names", body, StormShop.newKey());
+    return UniqueNameRace.request("Name " + name, StormShop.newKey());
   }
 
   static FrontEndRequest order(Dish dish, int quantity) {

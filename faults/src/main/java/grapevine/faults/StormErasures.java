@@ -1,11 +1,12 @@
 package grapevine.faults;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.faults.storm.Line;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.NullMarked;
 
@@ -21,13 +22,20 @@ final class StormErasures {
   private final Map<String, TraceableCustomer> byErasure = new LinkedHashMap<>();
   private int people;
 
+  /** Is never erased. If the search missed this person, it would prove nothing about the others. */
+  private final TraceableCustomer kept;
+
   StormErasures(StormShop shop) {
     this.shop = shop;
+    this.kept = new TraceableCustomer(shop.cooked, shop.customer(0), people++);
   }
 
   /** Does not wait for the erasure, which needs all machines and may outlast several bursts. */
   void eraseOne() throws InterruptedException {
     int number = people++;
+    if (number == 1) {
+      kept.dine(shop.staff(0), /* signsUp= */ true, shop.patientCalls);
+    }
     TraceableCustomer person = new TraceableCustomer(shop.cooked, shop.customer(number), number);
     person.dine(shop.staff(number), number % 2 == 1, shop.patientCalls);
     byErasure.put(person.askToBeErased(), person);
@@ -41,14 +49,17 @@ final class StormErasures {
       awaitComplete(id, owner, deadline);
     }
     EraseFindings findings = new EraseFindings();
-    List<String> marks = byErasure.values().stream().flatMap(it -> it.marks().stream()).toList();
     for (String machine : RecordedCalls.MACHINES) {
       ApiUser device = new ApiUser(shop.calls, List.of(machine), 0, StormShop.PATIENCE).as(owner);
       for (TraceableCustomer person : byErasure.values()) {
         person.readErased(device, "machine " + machine, findings);
       }
-      PersonalDataSearch.find(marks, shop.machines.disk(Integer.parseInt(machine)))
-          .forEach((mark, file) -> findings.foundAgain(mark, mark + " in " + file));
+      Path disk = shop.machines.disk(Integer.parseInt(machine));
+      TraceableCustomer.searchForErased(byErasure.values(), disk, findings);
+      Set<String> found = PersonalDataSearch.find(kept.marks(), disk).keySet();
+      if (!found.containsAll(kept.marks())) {
+        findings.lost(kept.name(), "of " + kept.name() + ": " + disk + " has only " + found);
+      }
     }
     findings.problems().forEach(shop.history::finding);
     shop.history.add(new Line.Count("erasures", byErasure.size()));
@@ -56,12 +67,12 @@ final class StormErasures {
 
   private void awaitComplete(String id, ApiUser owner, long deadline) throws InterruptedException {
     while (true) {
-      JsonNode erasure = owner.ask(FrontEndRequest.get("/v1/erasures/" + id)).outcome().body();
-      if (erasure.path("stage").asText().equals("COMPLETE")) {
+      String stage = TraceableCustomer.stageOf(id, owner);
+      if (stage.equals("COMPLETE")) {
         return;
       }
       if (shop.history.now() > deadline) {
-        throw new CannotRunException("an erasure does not complete: " + erasure);
+        throw new CannotRunException("the erasure " + id + " stays " + stage);
       }
       TimeUnit.MILLISECONDS.sleep(LOOK_EVERY_MILLIS);
     }

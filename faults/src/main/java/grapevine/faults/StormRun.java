@@ -118,7 +118,7 @@ final class StormRun {
                 settings(PAYERS, PAYMENT_STEPS_PER_SECOND, StormShop.PATIENCE),
                 shop.calls,
                 standIn,
-                /* mayExpire= */ true,
+                /* isInStorm= */ true,
                 () -> stage)
             .go(restaurant, owner, 0, count -> {});
     report.violations().forEach(history::finding);

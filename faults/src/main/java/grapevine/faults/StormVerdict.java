@@ -9,9 +9,11 @@ import grapevine.faults.storm.History;
 import grapevine.faults.storm.Line;
 import grapevine.faults.storm.Linearizability;
 import grapevine.faults.storm.Liveness;
+import grapevine.ordering.payments.CheckoutParameters;
 import grapevine.simulator.check.InvariantViolated;
 import grapevine.simulator.history.HistoryChecker;
 import grapevine.standin.Payment;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -84,7 +86,7 @@ final class StormVerdict {
     text.add(
         String.format(
             Locale.ROOT,
-            "%.1f %% of %d orders at a reachable machine were confirmed within 1 s",
+            "%.1f %% of %d orders at a reachable machine were answered within 1 s",
             availability.percent(),
             availability.orders()));
     text.add(
@@ -111,7 +113,7 @@ final class StormVerdict {
     document.put("calls", calls.size());
     document.put("happened", happened());
     document.put("ordersAtReachableMachine", availability.orders());
-    document.put("confirmedWithinOneSecond", availability.quick());
+    document.put("answeredWithinOneSecond", availability.quick());
     document.put("longestGapInPaymentsMillis", longestGapInPaymentsMillis());
     document.put("longestWaitOfMajorityMillis", liveness.longestWaitMillis());
     document.put("violations", violations);
@@ -141,11 +143,12 @@ final class StormVerdict {
     for (Line.Told line : History.only(Line.Told.class, lines)) {
       ObservedPayment order = Json.read(line.order().toString(), ObservedPayment.class);
       told.put(order.orderId(), order);
-      if (order.hasExpired() && !wasClockBehind(order.orderId())) {
-        violations.add(order.orderId() + " has expired, although all clocks were right");
+      if (order.hasExpired() && (order.wasPaid() || !wasClockBehind(order.orderId()))) {
+        violations.add(order.orderId() + " has expired, although it was paid or had time left");
       }
     }
-    PaymentReconciler reconciler = new PaymentReconciler(List.copyOf(told.values()), ledger);
+    PaymentReconciler reconciler =
+        new PaymentReconciler(List.copyOf(told.values()), ledger, /* hadPartitions= */ true);
     for (Line.ReadBack read : History.only(Line.ReadBack.class, lines)) {
       Optional<JsonNode> shown = Optional.of(read.order()).filter(order -> !order.isEmpty());
       Optional.ofNullable(told.get(read.id()))
@@ -155,8 +158,8 @@ final class StormVerdict {
   }
 
   /**
-   * A customer has 15 minutes to pay. If the machine that took the order was further behind than
-   * that, the others think that the time is over.
+   * A customer has 15 minutes to pay. If the machine that took the order was about that far behind,
+   * or further, the others think that the time is over.
    */
   private boolean wasClockBehind(String order) {
     Map<String, String> lastKeys = new TreeMap<>();
@@ -173,8 +176,12 @@ final class StormVerdict {
   }
 
   private boolean wasClockBehind(Line.Call call) {
+    // The faults may keep the customer from paying for a while.
+    Duration behindMin =
+        Duration.ofMillis(CheckoutParameters.PAY_MILLIS_MAX).minus(StormShop.PATIENCE);
     return faults.stream()
-        .filter(fault -> fault.kind() == FaultKind.CLOCK_JUMP && fault.amount() < 0)
+        .filter(fault -> fault.kind() == FaultKind.CLOCK_JUMP)
+        .filter(fault -> -fault.amount() >= behindMin.toSeconds())
         .anyMatch(
             fault ->
                 fault.machine() == call.machine()

@@ -3,9 +3,12 @@ package grapevine.faults;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.common.Json;
+import java.nio.file.Path;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
 /**
@@ -97,6 +100,26 @@ final class TraceableCustomer {
             FrontEndRequest.write("/v1/erasures", body, key + "-erase"), "the erasure of " + name)
         .path("id")
         .asText();
+  }
+
+  /** How far the erasure with this id has got. */
+  static String stageOf(String erasure, ApiUser reader) throws InterruptedException {
+    JsonNode shown = reader.ask(FrontEndRequest.get("/v1/erasures/" + erasure)).outcome().body();
+    return shown.path("stage").asText("UNKNOWN");
+  }
+
+  static Map<String, TraceableCustomer> byMark(Collection<TraceableCustomer> people) {
+    Map<String, TraceableCustomer> owners = new TreeMap<>();
+    people.forEach(person -> person.marks().forEach(mark -> owners.put(mark, person)));
+    return owners;
+  }
+
+  /** Reports every mark of these people that is still in a file below the path. */
+  static void searchForErased(
+      Collection<TraceableCustomer> erased, Path path, EraseFindings findings) {
+    Map<String, TraceableCustomer> owners = byMark(erased);
+    PersonalDataSearch.find(List.copyOf(owners.keySet()), path)
+        .forEach((mark, file) -> findings.foundAgain(owners.get(mark).name, mark + " in " + file));
   }
 
   /** The person must still see all of their own. */

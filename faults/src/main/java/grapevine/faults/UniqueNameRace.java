@@ -60,15 +60,17 @@ final class UniqueNameRace {
 
     /** Requests a name. A repeated request for the same name is the same call with the same key. */
     private AttemptOutcome ask(RetryingClient by, int name) throws InterruptedException {
-      ObjectNode wanted = Json.mapper().createObjectNode();
-      wanted.put("kind", "ACCOUNT").put("name", text(name));
-      FrontEndRequest call =
-          FrontEndRequest.write("/v1/names", Json.bytes(wanted), run + "-" + who + "-" + name);
+      FrontEndRequest call = request(text(name), run + "-" + who + "-" + name);
       AttemptOutcome outcome = by.call(call.from(guest, token));
       guest = guest.or(outcome::guest);
       token = outcome.token().or(() -> token);
       return outcome;
     }
+  }
+
+  static FrontEndRequest request(String name, String key) {
+    ObjectNode wanted = Json.mapper().createObjectNode().put("kind", "ACCOUNT").put("name", name);
+    return FrontEndRequest.write("/v1/names", Json.bytes(wanted), key);
   }
 
   List<Contender> contenders() {

@@ -37,6 +37,8 @@ class PaymentReconcilerTest {
   private static final Payment RELEASED = payment(State.CANCELLED, 0);
   private static final Payment UNUSED = payment(State.OPEN, 0);
 
+  private boolean hadPartitions;
+
   @Test
   void a_right_ledger_has_no_finding() {
     assertThat(verdict(SERVED, UNUSED, taken(PRICE))).isEqualTo("1 paid, " + GOOD);
@@ -82,11 +84,13 @@ class PaymentReconcilerTest {
   }
 
   @Test
-  void money_goes_back_after_a_switch_to_the_door_only_if_the_order_shows_what_is_unpaid() {
+  void money_goes_back_after_a_switch_to_the_door_only_in_a_partition_and_with_the_debt_shown() {
     ObservedPayment switched = new ObservedPayment("o", "COMPLETED", PRICE, false, 0, Map.of());
     Payment returned = taken(PRICE, refund("auto-1", PRICE));
     UnaryOperator<ObjectNode> unpaid = order -> order.put("unpaidPence", PRICE);
 
+    assertThat(verdict(switched, unpaid, returned)).endsWith(TWICE);
+    hadPartitions = true;
     assertThat(verdict(switched, unpaid, returned)).endsWith(GOOD);
     assertThat(verdict(switched, returned)).endsWith(LOST);
     assertThat(verdict(SERVED, unpaid, returned)).endsWith(TWICE);
@@ -107,14 +111,14 @@ class PaymentReconcilerTest {
     assertThat(verdict(REJECTED, HELD)).endsWith(KEPT);
     assertThat(verdict(REJECTED, taken(PRICE))).endsWith(KEPT);
     assertThat(verdict(REJECTED, taken(PRICE, refund("auto-1", PRICE - 1)))).endsWith(KEPT);
-    assertThat(new PaymentReconciler(List.of(), List.of(HELD)).lastLine()).endsWith(KEPT);
+    assertThat(new PaymentReconciler(List.of(), List.of(HELD), false).lastLine()).endsWith(KEPT);
   }
 
   @Test
   void a_run_fails_with_a_finding_a_violation_or_too_few_payments() {
     List<Payment> ledger = List.of(taken(PRICE));
-    PaymentReconciler right = new PaymentReconciler(List.of(SERVED), ledger);
-    PaymentReconciler wrong = new PaymentReconciler(List.of(REJECTED), ledger);
+    PaymentReconciler right = new PaymentReconciler(List.of(SERVED), ledger, false);
+    PaymentReconciler wrong = new PaymentReconciler(List.of(REJECTED), ledger, false);
 
     assertThat(new PaymentCheckReport(right, ledger, List.of(), 1).isGood()).isTrue();
     assertThat(new PaymentCheckReport(right, ledger, List.of(), 2).isGood()).isFalse();
@@ -124,12 +128,12 @@ class PaymentReconcilerTest {
         .endsWith("KEPT WITHOUT FOOD o: it is REJECTED, and 2000p are kept", "1 paid, " + KEPT);
   }
 
-  private static String verdict(ObservedPayment told, Payment... ledger) {
+  private String verdict(ObservedPayment told, Payment... ledger) {
     return verdict(told, UnaryOperator.identity(), ledger);
   }
 
   /** The order is read back as it agrees with the ledger, and then changed. */
-  private static String verdict(
+  private String verdict(
       ObservedPayment told, UnaryOperator<ObjectNode> change, Payment... ledger) {
     ObjectNode order = Json.mapper().createObjectNode();
     order.put("status", told.status()).put("totalPence", told.pricePence());
@@ -148,7 +152,7 @@ class PaymentReconcilerTest {
                 .put("id", id)
                 .put("pence", pence)
                 .put("state", "DONE"));
-    PaymentReconciler judge = new PaymentReconciler(List.of(told), List.of(ledger));
+    PaymentReconciler judge = new PaymentReconciler(List.of(told), List.of(ledger), hadPartitions);
     judge.readBack(told, "fe1", Optional.ofNullable(change.apply(order)));
     return judge.lastLine();
   }

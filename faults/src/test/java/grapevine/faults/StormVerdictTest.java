@@ -77,16 +77,24 @@ class StormVerdictTest {
   }
 
   @Test
-  void an_unpaid_order_may_expire_only_if_the_machine_that_took_it_was_behind() throws IOException {
+  void an_unpaid_order_may_expire_only_if_the_machine_that_took_it_was_far_behind()
+      throws IOException {
     ObservedPayment expired = new ObservedPayment("o-1", "EXPIRED", 900, false, 0, Map.of());
     lines.add(new Line.Told(Json.mapper().valueToTree(expired)));
     lines.add(
         new Line.Call("session", 3, "GET /v1/orders/o-1", "", 4_600, 4_700, Result.DONE, 0, ""));
     lines.add(new Line.Fault(FaultKind.CLOCK_JUMP, 3, 1, -3_600, 0, 5_000));
+    lines.add(new Line.Fault(FaultKind.CLOCK_JUMP, 2, 1, -600, 0, 4_000));
 
     assertFinds("o-1 has expired");
     lines.add(new Line.Fault(FaultKind.CLOCK_JUMP, 2, 1, -3_600, 4_000, 5_000));
     assertThat(check()).isZero();
+
+    ObservedPayment paid = new ObservedPayment("o-1", "EXPIRED", 900, true, 0, Map.of());
+    lines.add(new Line.Told(Json.mapper().valueToTree(paid)));
+    output.getBuffer().setLength(0);
+    assertThat(check()).isOne();
+    assertThat(output.toString()).contains("o-1 has expired");
   }
 
   @Test

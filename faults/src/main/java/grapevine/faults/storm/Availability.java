@@ -5,20 +5,17 @@ import grapevine.faults.storm.Line.Fault;
 import java.util.List;
 
 /**
- * How many calls that placed an order were confirmed within a second. It counts the calls to a
- * machine that was running for that second, even if it was cut off or its disk was slow or full.
+ * How many calls that placed an order were confirmed or refused for good within a second. It counts
+ * the calls to a machine that was running for that second, even if it was cut off or its disk was
+ * slow or full.
  */
 public record Availability(long orders, long quick) {
-  /** The clients whose orders need a majority begin with this. */
-  public static final String CONTEST = "contest";
-
   private static final long QUICK_MILLIS = 1_000;
 
   public static Availability of(List<Call> calls, List<Fault> faults) {
     List<Call> orders =
         calls.stream()
             .filter(call -> call.request().equals("POST /v1/orders"))
-            .filter(call -> !call.client().startsWith(CONTEST))
             .filter(call -> faults.stream().noneMatch(fault -> stops(fault, call)))
             .toList();
     return new Availability(orders.size(), orders.stream().filter(Availability::isQuick).count());
@@ -36,6 +33,7 @@ public record Availability(long orders, long quick) {
   }
 
   private static boolean isQuick(Call call) {
-    return call.result() == Line.Result.DONE && call.end() - call.start() <= QUICK_MILLIS;
+    boolean isAnswered = call.result() == Line.Result.DONE || call.result() == Line.Result.REFUSED;
+    return isAnswered && call.end() - call.start() <= QUICK_MILLIS;
   }
 }

@@ -1,5 +1,6 @@
 package grapevine.replica.forced;
 
+import grapevine.database.DurableFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -36,6 +37,16 @@ record RaftMetadata(long term, LogEntryProto voters) {
       throw new DamagedLogException(
           "cannot read this member's Raft vote from " + file + ": " + e.getMessage(), e);
     }
+  }
+
+  static boolean hasVoters(Path log, long index) throws IOException {
+    LogEntryProto stored = voters(log);
+    // A full disk leaves an empty file, which reads as an entry without content.
+    return stored != null && stored.hasConfigurationEntry() && stored.getIndex() == index;
+  }
+
+  static synchronized void writeVoters(Path log, LogEntryProto voters) throws IOException {
+    DurableFiles.write(log.resolve(VOTERS), voters.toByteArray());
   }
 
   private static LogEntryProto voters(Path log) throws IOException {

@@ -91,7 +91,7 @@ public record RaftSettings(
         Math.toIntExact((long) segmentBytes * entries / markerEvery));
   }
 
-  /** How long to wait for a peer's answer. Heartbeats must go on if an answer is lost. */
+  /** The usual wait for a peer's answer. Heartbeats must go on if an answer is lost. */
   Duration answerWait() {
     return electionMin.dividedBy(2);
   }

@@ -87,7 +87,7 @@ public final class RatisForcedLog implements ForcedLog {
     this.listener = listener;
     group = RaftGroupId.valueOf(settings.group());
     proposals = new Proposals(proposer, settings);
-    rpcClient = new RpcClient(transport, settings.answerWait(), files(directory, settings));
+    rpcClient = new RpcClient(transport, settings, files(directory, settings));
     machine = new RatisStateMachine(directory, settings, appliedIndex, machineEvents);
     watch = new MajorityMonitor(settings.grace(), this::tellMajority);
     Parameters parameters = new Parameters();
@@ -106,7 +106,15 @@ public final class RatisForcedLog implements ForcedLog {
       division = server.getDivision(group);
       machine.attach(division);
       dispatcher =
-          new RpcDispatcher(me, server, rpcClient, transport, proposals, watch, this::wake);
+          new RpcDispatcher(
+              me,
+              server,
+              new SnapshotRequests(division, machine),
+              rpcClient,
+              transport,
+              proposals,
+              watch,
+              this::wake);
       startingVoter = new StartingVoter(division, rpcClient, transport);
       voters = new VoterChanges(server, division, proposer, settings.electionMin());
       purge = new LogPurge(files(directory, settings), division, machine, voters, this::fill);

@@ -1,6 +1,7 @@
 package grapevine.replica.forced;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
 import org.apache.ratis.protocol.ClientId;
@@ -82,6 +84,8 @@ final class RatisStateMachine extends BaseStateMachine {
   private volatile RaftServer.Division division;
   private volatile long lastCommand = RaftLog.INVALID_LOG_INDEX;
   private volatile boolean isMute;
+  private volatile boolean mayJump;
+  private volatile Path files;
 
   /**
    * @param appliedIndex up to this index, the database already holds the results of the commands
@@ -112,6 +116,16 @@ final class RatisStateMachine extends BaseStateMachine {
     marker.advance(entry);
   }
 
+  /** Whether the next request for a snapshot may make the log skip entries. */
+  void allowJump(boolean isAllowed) {
+    mayJump = isAllowed;
+  }
+
+  /** Whether the file beside the log holds the change of voters with this index. */
+  boolean hasStoredVoters(long index) throws IOException {
+    return RaftMetadata.hasVoters(files, index);
+  }
+
   /** Stops the delivery of commands. */
   void mute() {
     isMute = true;
@@ -126,7 +140,8 @@ final class RatisStateMachine extends BaseStateMachine {
   public void initialize(RaftServer server, RaftGroupId group, RaftStorage storage)
       throws IOException {
     super.initialize(server, group, storage);
-    marker = new SnapshotMarker(directory, storage.getStorageDir().getCurrentDir().toPath());
+    files = storage.getStorageDir().getCurrentDir().toPath();
+    marker = new SnapshotMarker(directory, files);
     getLifeCycle().startAndTransition(this::goToMarker);
   }
 
@@ -180,6 +195,28 @@ final class RatisStateMachine extends BaseStateMachine {
     lastCommand = index;
     if (index > durable.get() && !isMute) {
       events.committed(index, command.toByteArray());
+    }
+  }
+
+  /**
+   * Ratis has just written the voters into their file, but only logs a failure. The next cut of the
+   * log would then delete the only copy.
+   */
+  @Override
+  public void notifyConfigurationChanged(long term, long index, RaftConfigurationProto voters) {
+    try {
+      if (!hasStoredVoters(index)) {
+        RaftMetadata.writeVoters(
+            files,
+            LogEntryProto.newBuilder()
+                .setTerm(term)
+                .setIndex(index)
+                .setConfigurationEntry(voters)
+                .build());
+      }
+    } catch (IOException e) {
+      events.failed(e);
+      throw new UncheckedIOException(e);
     }
   }
 
@@ -248,6 +285,9 @@ final class RatisStateMachine extends BaseStateMachine {
     }
     if (durable.get() < first.getIndex()) {
       events.behind(first.getIndex());
+      return CompletableFuture.completedFuture(null);
+    }
+    if (!mayJump) {
       return CompletableFuture.completedFuture(null);
     }
     try {

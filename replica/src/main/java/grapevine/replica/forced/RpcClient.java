@@ -7,7 +7,6 @@ import java.io.InterruptedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -24,19 +23,25 @@ final class RpcClient {
   private record PendingRequest(MemberId peer, CompletableFuture<ByteBuffer> answer) {}
 
   private final RaftTransport transport;
-  private final Duration patience;
+  private final long usualWaitNanos;
+  private final long longestWaitNanos;
   private final Path votes;
   private final AtomicLong numbers = new AtomicLong();
   private final ConcurrentHashMap<Long, PendingRequest> waiting = new ConcurrentHashMap<>();
+
+  /** For the peers whose last answer took longer than usual, or did not come. */
+  private final ConcurrentHashMap<MemberId, Long> longerWaits = new ConcurrentHashMap<>();
+
   private volatile boolean isClosed;
 
   /**
    * @param votes the directory where the library keeps what this member has voted
    */
-  RpcClient(RaftTransport transport, Duration patience, Path votes) {
+  RpcClient(RaftTransport transport, RaftSettings settings, Path votes) {
     this.votes = votes;
     this.transport = transport;
-    this.patience = patience;
+    this.usualWaitNanos = settings.answerWait().toNanos();
+    this.longestWaitNanos = settings.electionMax().toNanos();
   }
 
   ByteBuffer ask(MemberId peer, RaftMessage.Kind kind, byte[] request) throws IOException {
@@ -51,7 +56,10 @@ final class RpcClient {
         keepVote();
       }
       transport.send(peer, RaftMessage.encode(kind, number, request));
-      return answer.get(patience.toNanos(), TimeUnit.NANOSECONDS);
+      // A vote waits for the disk, and no heartbeat waits behind it.
+      return kind == RaftMessage.Kind.VOTE
+          ? answer.get(longestWaitNanos, TimeUnit.NANOSECONDS)
+          : await(peer, answer);
     } catch (InterruptedException e) {
       InterruptedIOException interrupted =
           new InterruptedIOException("interrupted while waiting for " + peer);
@@ -63,6 +71,26 @@ final class RpcClient {
       throw new IOException(peer + ": " + e.getCause().getMessage(), e);
     } finally {
       waiting.remove(number);
+    }
+  }
+
+  /**
+   * Doubles the wait after each timeout, as TCP does. Otherwise a peer whose answers are all a
+   * little late, such as one that has just started on a slow machine, would count as dead.
+   */
+  private ByteBuffer await(MemberId peer, CompletableFuture<ByteBuffer> answer)
+      throws InterruptedException, ExecutionException, TimeoutException {
+    long waitNanos = longerWaits.getOrDefault(peer, usualWaitNanos);
+    long began = System.nanoTime();
+    try {
+      return answer.get(waitNanos, TimeUnit.NANOSECONDS);
+    } catch (TimeoutException e) {
+      longerWaits.put(peer, Math.min(2 * waitNanos, longestWaitNanos));
+      throw e;
+    } finally {
+      if (System.nanoTime() - began < usualWaitNanos) {
+        longerWaits.remove(peer);
+      }
     }
   }
 

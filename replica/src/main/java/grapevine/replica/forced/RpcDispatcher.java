@@ -40,6 +40,7 @@ final class RpcDispatcher {
   private static final int CLIENT_ID_BYTES = 16;
 
   private final RaftServer server;
+  private final SnapshotRequests snapshots;
   private final RpcClient rpcClient;
   private final RaftTransport transport;
   private final Proposals proposals;
@@ -47,17 +48,18 @@ final class RpcDispatcher {
   private final Runnable onProposal;
   private final ThreadPoolExecutor threads;
   private final AtomicBoolean isWriting = new AtomicBoolean();
-  private final AtomicBoolean isInstalling = new AtomicBoolean();
 
   RpcDispatcher(
       MemberId me,
       RaftServer server,
+      SnapshotRequests snapshots,
       RpcClient rpcClient,
       RaftTransport transport,
       Proposals proposals,
       MajorityMonitor watch,
       Runnable onProposal) {
     this.server = server;
+    this.snapshots = snapshots;
     this.rpcClient = rpcClient;
     this.transport = transport;
     this.proposals = proposals;
@@ -142,18 +144,18 @@ final class RpcDispatcher {
   }
 
   /**
-   * Ratis rewrites the file with the voters for each of these requests, through one temporary file.
-   * A leader's retry must not write into that file while a slow disk still syncs it.
+   * Ratis ends such a request by writing the file with the voters. That must neither meet the
+   * leader's retry, nor undo a change of the voters among the entries that follow.
    */
   private InstallSnapshotReplyProto install(InstallSnapshotRequestProto request)
       throws IOException {
-    if (!isInstalling.compareAndSet(false, true)) {
-      throw new IOException("an earlier request for a snapshot is being handled");
+    if (!isWriting.compareAndSet(false, true)) {
+      throw new IOException("an earlier request is being written");
     }
     try {
-      return server.installSnapshot(request);
+      return snapshots.handle(request);
     } finally {
-      isInstalling.set(false);
+      isWriting.set(false);
     }
   }
 
@@ -173,7 +175,7 @@ final class RpcDispatcher {
 
   private CompletableFuture<AppendEntriesReplyProto> write(AppendEntriesRequestProto request) {
     if (!isWriting.compareAndSet(false, true)) {
-      return CompletableFuture.failedFuture(new IOException("earlier entries are being written"));
+      return CompletableFuture.failedFuture(new IOException("an earlier request is being written"));
     }
     return handOver(request).whenComplete((reply, failure) -> isWriting.set(false));
   }

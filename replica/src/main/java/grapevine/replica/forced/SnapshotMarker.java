@@ -62,6 +62,8 @@ final class SnapshotMarker {
     if (held != null && to.getIndex() < held.getIndex()) {
       return;
     }
+    // Ratis does not sync the renaming of its file of voters, which must outlast the entries.
+    DurableFiles.syncDirectory(log);
     String text = to.getTerm() + " " + to.getIndex() + " " + how + "\n";
     DurableFiles.write(directory.resolve(NAME), text);
     held = to;

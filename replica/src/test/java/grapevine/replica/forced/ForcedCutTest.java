@@ -4,6 +4,7 @@ import static grapevine.replica.forced.TestGroup.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.ByteSearch;
+import grapevine.database.DurableFiles;
 import grapevine.protocol.MemberId;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,7 +13,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.CodeInjectionForTesting;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The log is cut behind what the databases hold; state moves otherwise (R18, R25). */
 class ForcedCutTest {
   private static final String PADDING = "x".repeat(40_000);
+  private static final String RATIS_WRITES_VOTERS_TO = "raft-meta.conf.tmp";
   @TempDir private Path root;
 
   private TestGroup three() {
@@ -114,11 +119,7 @@ class ForcedCutTest {
     AtomicInteger handled = new AtomicInteger();
     AtomicInteger sent = new AtomicInteger();
     try (TestGroup group = three()) {
-      TestMember away = group.member(3);
-      group.commit(away, "all here");
-      away.close();
-      fill(group, group.allBut(away), "b");
-      awaitCut(group.allBut(away));
+      TestMember away = fallBehind(group);
       CodeInjectionForTesting.put(
           handling,
           (member, remote, arguments) -> handled.incrementAndGet() > 0 && resumed.join().isEmpty());
@@ -138,6 +139,149 @@ class ForcedCutTest {
       }
       await().until(() -> away.behind() > 0);
     }
+  }
+
+  /** Ratis stores the request's voters last, and would overwrite newer ones from the entries. */
+  @Test
+  void a_member_takes_no_entries_while_it_handles_a_request_for_a_snapshot() {
+    String handling = "RaftServerImpl.installSnapshot";
+    CompletableFuture<String> resumed = new CompletableFuture<>();
+    AtomicInteger handled = new AtomicInteger();
+    try (TestGroup group = three()) {
+      Notice notice = catchUpBySnapshot(group);
+      TestMember member = group.member(3);
+      CodeInjectionForTesting.put(
+          handling,
+          (to, remote, arguments) -> handled.incrementAndGet() > 0 && resumed.join().isEmpty());
+      AtomicInteger refused = new AtomicInteger();
+      try {
+        notice.repeatUntil(member, () -> handled.get() > 0);
+        group.network.tap(
+            (from, to, message) ->
+                refused.addAndGet(
+                    message.kind() == RaftMessage.Kind.FAILURE && message.number() != Notice.NUMBER
+                        ? 1
+                        : 0));
+        group.commit(group.member(1), "meanwhile");
+        await().until(() -> refused.get() > 3 || member.has("meanwhile"));
+
+        assertThat(member.has("meanwhile")).isFalse();
+      } finally {
+        CodeInjectionForTesting.remove(handling);
+        resumed.complete("");
+      }
+      TestGroup.awaitCommand(group.all(), "meanwhile");
+    }
+  }
+
+  @Test
+  void a_late_request_for_a_snapshot_does_not_bring_back_earlier_voters() throws IOException {
+    try (TestGroup group = three()) {
+      Notice notice = catchUpBySnapshot(group);
+      TestMember member = group.member(3);
+      List<MemberId> two = List.of(notice.from, member.id);
+      group.all().forEach(each -> each.log().voters(two));
+      await().until(() -> member.log().isVoter() && member.log().currentVoters().size() == 2);
+      group.commit(member, "by two");
+      AtomicInteger answers = new AtomicInteger();
+      group.network.tap(
+          (from, to, message) -> answers.addAndGet(notice.isAnsweredBy(message) ? 1 : 0));
+
+      notice.repeatUntil(member, () -> answers.get() > 0);
+
+      assertThat(member.log().currentVoters()).containsExactlyInAnyOrderElementsOf(two);
+      assertThat(storedVoters(member)).isEqualTo(2);
+    }
+  }
+
+  @Test
+  void a_member_skips_no_entries_while_the_voters_are_not_stored() throws IOException {
+    try (TestGroup group = three()) {
+      TestMember member = fallBehind(group);
+      member.restore(group.member(1));
+      Files.delete(files(member).resolve("raft-meta.conf"));
+      block(member, RATIS_WRITES_VOTERS_TO);
+      block(member, "raft-meta.conf" + DurableFiles.UNFINISHED);
+
+      member.open(group.founders);
+
+      await().until(() -> member.failure() != null);
+      assertThat(member.failure()).hasMessageContaining("raft-meta.conf");
+      assertThat(member.directory().resolve("marker")).doesNotExist();
+    }
+  }
+
+  /** Otherwise a later cut would delete the only copy of that change. */
+  @Test
+  void a_change_of_the_voters_is_stored_even_if_ratis_fails_to() throws IOException {
+    try (TestGroup group = three()) {
+      TestMember leader = group.awaitLeader(group.all());
+      TestMember member = group.allBut(leader).get(0);
+      group.commit(member, "before");
+      block(member, RATIS_WRITES_VOTERS_TO);
+
+      group.all().forEach(each -> each.log().voters(List.of(leader.id, member.id)));
+
+      await().until(() -> storedVoters(member) == 2);
+    }
+  }
+
+  /** A leader's request for a snapshot, which a test can deliver again. */
+  private record Notice(MemberId from, ByteString body) {
+    private static final long NUMBER = Long.MAX_VALUE;
+
+    /** A member refuses it while it writes entries. */
+    void repeatUntil(TestMember member, BooleanSupplier isTaken) {
+      byte[] message = RaftMessage.encode(RaftMessage.Kind.INSTALL, NUMBER, body.toByteArray());
+      await()
+          .until(
+              () -> {
+                member.log().received(from, message);
+                return isTaken.getAsBoolean();
+              });
+    }
+
+    boolean isAnsweredBy(RaftMessage message) {
+      return message.number() == NUMBER && message.kind() == RaftMessage.Kind.ANSWER;
+    }
+  }
+
+  /** Returns the third member, closed. */
+  private static TestMember fallBehind(TestGroup group) {
+    TestMember away = group.member(3);
+    group.commit(away, "all here");
+    away.close();
+    fill(group, group.allBut(away), "b");
+    awaitCut(group.allBut(away));
+    return away;
+  }
+
+  private static Notice catchUpBySnapshot(TestGroup group) {
+    TestMember away = fallBehind(group);
+    AtomicReference<Notice> notice = new AtomicReference<>();
+    group.network.tap(
+        (from, to, message) -> {
+          if (message.kind() == RaftMessage.Kind.INSTALL) {
+            notice.set(new Notice(from, ByteString.copyFrom(message.body())));
+          }
+        });
+    away.restore(group.member(1));
+    away.open(group.founders);
+    group.commit(away, "back");
+    return notice.get();
+  }
+
+  private static Path files(TestMember member) {
+    return member.directory().resolve(RaftSettings.standard("test").group() + "/current");
+  }
+
+  private static int storedVoters(TestMember member) throws IOException {
+    return RaftMetadata.read(files(member)).voters().getConfigurationEntry().getPeersCount();
+  }
+
+  /** A directory in place of a temporary file fails a write, as a full disk does. */
+  private static void block(TestMember member, String file) throws IOException {
+    Files.createDirectories(files(member).resolve(file).resolve("inside"));
   }
 
   @Test

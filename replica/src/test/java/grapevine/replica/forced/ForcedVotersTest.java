@@ -167,6 +167,21 @@ class ForcedVotersTest {
   }
 
   @Test
+  void two_members_whose_answers_are_slow_still_elect_a_leader_and_commit() {
+    RaftSettings settings = TestGroup.quick(10_000, 1000);
+    try (TestGroup group = new TestGroup(3, settings, root)) {
+      TestMember leader = group.awaitLeader(group.all());
+      group.commit(leader, "before");
+      TestGroup.awaitCommand(group.all(), "before");
+
+      group.network.delay(settings.answerWait().dividedBy(2).plusMillis(1));
+      leader.close();
+
+      group.commit(group.allBut(leader).get(0), "after");
+    }
+  }
+
+  @Test
   void a_candidate_whose_peers_are_away_keeps_asking() {
     try (TestGroup group = group(3)) {
       TestMember member = group.member(1);

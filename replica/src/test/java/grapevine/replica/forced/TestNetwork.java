@@ -2,6 +2,7 @@ package grapevine.replica.forced;
 
 import grapevine.protocol.MemberId;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -9,15 +10,18 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 
 /** Carries messages between logs in this process; links can be cut, and lose and repeat. */
 final class TestNetwork implements AutoCloseable {
   private final Map<MemberId, ForcedLog> logs = new HashMap<>();
-  private final Map<MemberId, ExecutorService> links = new HashMap<>();
+  private final Map<MemberId, ScheduledExecutorService> links = new HashMap<>();
   private final Set<MemberId> cut = new HashSet<>();
   private final Random random = new Random(1);
   private Tap tap = (from, to, message) -> {};
   private Filter dropped = (from, to, message) -> false;
+  private Duration delay = Duration.ZERO;
   private double lossRate;
   private double repeatRate;
   private boolean isClosed;
@@ -73,6 +77,11 @@ final class TestNetwork implements AutoCloseable {
     cut.remove(member);
   }
 
+  /** Each message takes this long from now on. */
+  synchronized void delay(Duration each) {
+    delay = each;
+  }
+
   synchronized void disturb(double lossRate, double repeatRate) {
     this.lossRate = lossRate;
     this.repeatRate = repeatRate;
@@ -90,11 +99,13 @@ final class TestNetwork implements AutoCloseable {
       return;
     }
     int times = random.nextDouble() < repeatRate ? 2 : 1;
-    ExecutorService link =
+    ScheduledExecutorService link =
         links.computeIfAbsent(
-            to, any -> Executors.newSingleThreadExecutor(work -> new Thread(work, "link")));
+            to,
+            any -> Executors.newSingleThreadScheduledExecutor(work -> new Thread(work, "link")));
     for (int i = 0; i < times; i++) {
-      link.execute(() -> deliver(from, to, message));
+      var unused =
+          link.schedule(() -> deliver(from, to, message), delay.toNanos(), TimeUnit.NANOSECONDS);
     }
   }
 

@@ -37,7 +37,8 @@ class ResticPriorityTest {
     new BackupRepository(restic).createIfMissing();
     restic.run(Restic.BRIEF, List.of("backup"));
 
-    List<Integer> noted = Files.readAllLines(home.resolve("priorities")).stream().map(Integer::valueOf).toList();
+    List<Integer> noted =
+        Files.readAllLines(home.resolve("priorities")).stream().map(Integer::valueOf).toList();
     int own = ownNiceness();
     assertThat(noted).containsExactly(own, own, own, Math.min(own + 10, 19));
   }

@@ -16,7 +16,8 @@ is_running() { [[ -e $root/pid && $(ps -o stat= -p "$(<"$root/pid")") = [^Z]* ]]
 
 label() { cut -d. -f1 "$root/name"; } # such as m2
 
-last_words() { grep -sv '^\s' "$root/log" | tail -n 3; }
+# The reason for its last stop, and the end of its log.
+last_words() { tac "$root/log" | sed '/^NOTE: Picked up/q' | grep -m 1 'stops (exit code' || true; grep -sv '^\s' "$root/log" | tail -n 3; }
 
 # Starts the machine again if it ends before it answers, except after the exit codes for which systemd would not.
 start() { # arguments of serve
@@ -48,7 +49,7 @@ stop() { signal "$1"; while is_running; do sleep 0.2; done; pkill -KILL -s "$(<"
 revive() { is_running || { is_fetching_snapshot || last_words; start; }; }
 
 # Release 0.4.0 ends its process for that, and systemd starts it again.
-is_fetching_snapshot() { [ ! "$root/program" -ef "$place/new" ] && grep -o 'stops (exit code [0-9]*\|^NOTE: Picked up' "$root/log" | tail -n 1 | grep -q ' 7$'; }
+is_fetching_snapshot() { [ ! "$root/program" -ef "$place/new" ] && last_words | grep -q 'exit code 7)'; }
 
 new_disk() { rm -f "$root/disk.img"; truncate -s 256M "$root/disk.img"; mkfs.ext4 -q -m 0 "$root/disk.img"; mount -o loop "$root/disk.img" "$root/disk"; }
 

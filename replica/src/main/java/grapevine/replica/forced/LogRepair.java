@@ -23,6 +23,7 @@ import org.slf4j.LoggerFactory;
  *   <li>If damaged entries were executed, the database has their results, so the log is cut to
  *       begin after them.
  *   <li>A damaged Raft configuration entry is restored from its second copy beside the log.
+ *   <li>A vote that a full disk has emptied is restored from its copy.
  *   <li>A last entry that a power cut left unfinished was never acknowledged, so it is removed.
  * </ul>
  *
@@ -54,6 +55,7 @@ final class LogRepair {
    */
   static void mend(Path directory, Path log, long applied, boolean isNeeded) throws IOException {
     SnapshotMarker marker = new SnapshotMarker(directory, log);
+    RaftMetadata.restoreVote(log, newestTerm(log, marker));
     if (!isNeeded && marker.held() == null && SegmentFile.in(log).isEmpty()) {
       return;
     }
@@ -64,6 +66,18 @@ final class LogRepair {
         throw new DamagedLogException(log + " is damaged in more than " + mended + " places");
       }
     }
+  }
+
+  private static long newestTerm(Path log, SnapshotMarker marker) throws IOException {
+    List<Path> segments = SegmentFile.in(log);
+    for (int i = segments.size() - 1; i >= 0; i--) {
+      List<SegmentFile.Entry> entries = SegmentFile.read(segments.get(i)).entries();
+      if (!entries.isEmpty()) {
+        return entries.get(entries.size() - 1).term();
+      }
+    }
+    TermIndex held = marker.held();
+    return held == null ? 0 : held.getTerm();
   }
 
   /**

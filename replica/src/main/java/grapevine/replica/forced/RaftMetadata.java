@@ -6,6 +6,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Properties;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
@@ -18,6 +19,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferExce
  */
 record RaftMetadata(long term, LogEntryProto voters) {
   private static final String VOTE = "raft-meta";
+  private static final String VOTE_COPY = "raft-meta.copy";
   private static final String VOTERS = "raft-meta.conf";
 
   /**
@@ -36,6 +38,42 @@ record RaftMetadata(long term, LogEntryProto voters) {
     } catch (NoSuchFileException | IllegalArgumentException e) {
       throw new DamagedLogException(
           "cannot read this member's Raft vote from " + file + ": " + e.getMessage(), e);
+    }
+  }
+
+  /** On a full disk, Ratis puts an empty file in place of the one with its term and vote. */
+  static boolean isVoteEmptied(Path log) throws IOException {
+    return Files.exists(log.resolve(VOTE)) && Files.size(log.resolve(VOTE)) == 0;
+  }
+
+  /**
+   * Makes the stored vote outlast a power cut and a full disk. Ratis syncs the file, but not its
+   * renaming.
+   */
+  static void keepVote(Path log) throws IOException {
+    byte[] vote = Files.readAllBytes(log.resolve(VOTE));
+    Path copy = log.resolve(VOTE_COPY);
+    if (vote.length == 0) {
+      throw new IOException("the vote in " + log + " could not be stored");
+    }
+    if (!Files.exists(copy) || !Arrays.equals(vote, Files.readAllBytes(copy))) {
+      DurableFiles.write(copy, vote);
+    } else {
+      DurableFiles.syncDirectory(log);
+    }
+  }
+
+  /**
+   * Repairs what a failed write has left. The copy has every vote that was sent. Ratis may have
+   * followed a later leader without storing its term, but then the log has that term.
+   */
+  static void restoreVote(Path log, long newestEntryTerm) throws IOException {
+    Path copy = log.resolve(VOTE_COPY);
+    if (isVoteEmptied(log) && Files.exists(copy)) {
+      DurableFiles.write(log.resolve(VOTE), Files.readAllBytes(copy));
+    }
+    if (newestEntryTerm > 0 && read(log).term < newestEntryTerm) {
+      DurableFiles.write(log.resolve(VOTE), "term=" + newestEntryTerm + "\nvotedFor=\n");
     }
   }
 

@@ -47,6 +47,7 @@ public final class RatisForcedLog implements ForcedLog {
   private final MemberId me;
   private final ClientId proposer = ClientId.valueOf(UUID.randomUUID());
   private final RaftGroupId group;
+  private final Path files;
   private final RaftTransport transport;
   private final Listener listener;
   private final Proposals proposals;
@@ -87,7 +88,8 @@ public final class RatisForcedLog implements ForcedLog {
     this.listener = listener;
     group = RaftGroupId.valueOf(settings.group());
     proposals = new Proposals(proposer, settings);
-    rpcClient = new RpcClient(transport, settings, files(directory, settings));
+    files = files(directory, settings);
+    rpcClient = new RpcClient(transport, settings, files);
     machine = new RatisStateMachine(directory, settings, appliedIndex, machineEvents);
     watch = new MajorityMonitor(settings.grace(), this::tellMajority);
     Parameters parameters = new Parameters();
@@ -117,8 +119,9 @@ public final class RatisForcedLog implements ForcedLog {
               this::wake);
       startingVoter = new StartingVoter(division, rpcClient, transport);
       voters = new VoterChanges(server, division, proposer, settings.electionMin());
-      purge = new LogPurge(files(directory, settings), division, machine, voters, this::fill);
+      purge = new LogPurge(files, division, machine, voters, this::fill);
       server.start();
+      rpcClient.keepVote();
     } catch (IOException | RuntimeException e) {
       server.close();
       throw e;
@@ -406,7 +409,10 @@ public final class RatisForcedLog implements ForcedLog {
    * If a candidate cannot store its vote, as on a full disk, the library ends the election's
    * thread. The member would stay a candidate for good, and never ask for a vote again.
    */
-  private void checkElection() {
+  private void checkElection() throws IOException {
+    if (!watch.isMajorityThere() && RaftMetadata.isVoteEmptied(files)) {
+      machineEvents.stopped("its vote could not be stored");
+    }
     boolean isStuck = division.getInfo().isCandidate() && !threads.isElecting();
     // Looks are counted instead of time, because one look after a stall can fall between two roles.
     stuckLooks = isStuck ? stuckLooks + 1 : 0;

@@ -1,6 +1,5 @@
 package grapevine.replica.forced;
 
-import grapevine.database.DurableFiles;
 import grapevine.protocol.MemberId;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -95,12 +94,11 @@ final class RpcClient {
   }
 
   /**
-   * Must be called before this member sends any vote, for itself or for another. The library syncs
-   * the file with the vote and then renames it. A power cut may undo the renaming, and this member
-   * could then vote twice in one term.
+   * Must be called before this member sends any vote, for itself or for another. Otherwise it could
+   * lose the vote, and vote twice in one term.
    */
-  void keepVote() throws IOException {
-    DurableFiles.syncDirectory(votes);
+  synchronized void keepVote() throws IOException {
+    RaftMetadata.keepVote(votes);
   }
 
   /** Ignores an answer if nobody waits for it any more, or if it comes from the wrong peer. */

@@ -220,6 +220,54 @@ class ForcedVotersTest {
     }
   }
 
+  /** On a full disk, Ratis renames its empty temporary file over the file with the vote. */
+  private static void emptyVote(TestMember member) throws IOException {
+    Files.writeString(files(member).resolve("raft-meta"), "");
+  }
+
+  private static Path files(TestMember member) {
+    return member.directory().resolve(RaftSettings.standard("test").group() + "/current");
+  }
+
+  @Test
+  void a_member_whose_vote_was_emptied_by_a_full_disk_still_votes_once_in_a_term()
+      throws IOException {
+    try (TestGroup group = group(1)) {
+      TestMember voter = addUnawareVoter(group);
+      group.member(1).close();
+      MemberId one = new MemberId("rm7", 7);
+      MemberId other = new MemberId("rm8", 8);
+      TermIndex newer = TermIndex.valueOf(900, 900);
+      voter.close();
+      voter.open(List.of());
+      assertThat(votes(group, voter, one, 1000, newer)).isTrue();
+
+      emptyVote(voter);
+
+      await().until(voter::isStopped);
+      voter.close();
+      voter.open(List.of());
+      assertThat(votes(group, voter, other, 1000, newer)).isFalse();
+      assertThat(votes(group, voter, other, 1001, newer)).isTrue();
+    }
+  }
+
+  /** Otherwise an earlier leader could overwrite entries that this member has confirmed. */
+  @Test
+  void a_member_that_could_not_store_a_term_starts_with_the_term_of_its_newest_entry()
+      throws IOException {
+    try (TestGroup group = group(3)) {
+      TestMember member = group.member(1);
+      group.commit(member, "before");
+      group.all().forEach(TestMember::close);
+      Files.writeString(files(member).resolve("raft-meta"), "term=0\nvotedFor=\n");
+
+      member.open(group.founders);
+
+      assertThat(RaftMetadata.read(files(member)).term()).isPositive();
+    }
+  }
+
   private static boolean votes(
       TestGroup group, TestMember voter, MemberId candidate, long term, TermIndex last) {
     AtomicReference<RaftMessage> answer = new AtomicReference<>();

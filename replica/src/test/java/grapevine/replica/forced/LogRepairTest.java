@@ -179,7 +179,10 @@ class LogRepairTest {
   @Test
   void a_member_that_does_not_know_what_it_voted_must_not_go_on() throws IOException {
     Path vote = segment.resolveSibling("raft-meta");
+    Files.writeString(vote, "term=");
+    assertThatThrownBy(() -> mend(whole, last().index())).isInstanceOf(DamagedLogException.class);
     Files.writeString(vote, "");
+    Files.delete(segment.resolveSibling("raft-meta.copy"));
     assertThatThrownBy(() -> mend(whole, last().index())).isInstanceOf(DamagedLogException.class);
     Files.delete(vote);
     assertThatThrownBy(() -> mend(whole, last().index()))

@@ -72,6 +72,7 @@ final class StormVerdict {
 
   List<String> lines() {
     Availability availability = Availability.of(calls, faults);
+    Optional<Long> gapMillis = longestGapInPaymentsMillis();
     Map<String, Long> happened = happened();
     List<String> text = new ArrayList<>();
     text.add(describe(happened));
@@ -92,8 +93,10 @@ final class StormVerdict {
     text.add(
         String.format(
             Locale.ROOT,
-            "longest gap in payments %.1f s; longest wait of a majority for a forced update %.1f s",
-            longestGapInPaymentsMillis() / 1_000.0,
+            "longest gap in payments %s; longest wait of a majority for a forced update %.1f s",
+            gapMillis
+                .map(gap -> String.format(Locale.ROOT, "%.1f s", gap / 1_000.0))
+                .orElse("unknown"),
             liveness.longestWaitMillis() / 1_000.0));
     violations.stream()
         .limit(SHOWN_MAX)
@@ -114,7 +117,7 @@ final class StormVerdict {
     document.put("happened", happened());
     document.put("ordersAtReachableMachine", availability.orders());
     document.put("answeredWithinOneSecond", availability.quick());
-    document.put("longestGapInPaymentsMillis", longestGapInPaymentsMillis());
+    document.put("longestGapInPaymentsMillis", longestGapInPaymentsMillis().orElse(null));
     document.put("longestWaitOfMajorityMillis", liveness.longestWaitMillis());
     document.put("violations", violations);
     return Json.text(document);
@@ -243,9 +246,12 @@ final class StormVerdict {
     return ledger.stream().map(Payment::paidAtMillis).filter(Objects::nonNull).mapToLong(at -> at);
   }
 
-  private long longestGapInPaymentsMillis() {
+  /** Empty with fewer than two payments. */
+  private Optional<Long> longestGapInPaymentsMillis() {
     long[] times = paidAtMillis().sorted().toArray();
-    return IntStream.range(1, times.length).mapToLong(i -> times[i] - times[i - 1]).max().orElse(0);
+    return IntStream.range(1, times.length)
+        .mapToObj(i -> times[i] - times[i - 1])
+        .max(Long::compare);
   }
 
   private static String describe(Map<String, Long> counts) {

@@ -47,6 +47,7 @@ class StormVerdictTest {
     assertThat(output.toString())
         .contains("NOT IN THIS RUN: pause, payments, refunds")
         .contains("50.0 % of 2 orders at a reachable machine")
+        .contains("longest gap in payments unknown")
         .endsWith("1 faults, 3 calls, 0 violations\n");
   }
 

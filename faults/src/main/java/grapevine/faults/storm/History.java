@@ -38,7 +38,8 @@ public final class History {
             lines.add(Json.read(json, Line.class));
           }
         } catch (InvalidJsonException e) {
-          throw new IOException("line " + number + ": " + e.getMessage(), e);
+          throw new IOException(
+              "line " + number + " is damaged or unknown. If it is the last, delete it", e);
         }
       }
     }

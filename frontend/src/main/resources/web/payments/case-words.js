@@ -46,13 +46,13 @@ const WORDS = {
   OWED: ({pence, words}) => [t('A refund of {{amount}} has failed. The customer is still owed this amount.', {amount: money(pence)}),
     words && !words.startsWith('warning_') ? t('The customer has also disputed the payment. Do not repay them while the dispute is open, or if the bank has returned the money.')
       : words ? t('The customer’s bank has also opened an inquiry. Answer it in the Stripe Dashboard before you repay the customer another way.')
-        : t('Ring the customer and refund them another way.')],
+        : `${t('Ring the customer and refund them another way.')} ${t('Do not use the Stripe Dashboard: a refund there counts as a further one, and does not settle this one.')}`],
   REFUND_STOPPED: ({pence}) => [t('A refund of {{amount}} was not made.', {amount: money(pence)}),
     t('Either Stripe already had a refund that was missing from our records, or the payment was never captured. Check the order, and refund it again if needed.')],
   REFUND_PENDING: ({pence}) => [t('A refund of {{amount}} is waiting, because the Stripe account’s available balance is too low.', {amount: money(pence)}),
     t('Stripe sends it when enough payments have become available, or when you add funds in the Stripe Dashboard. Do not refund the customer another way.')],
   REFUND_COVERED: ({pence, totals}) => [t('{{amount}} of a failed refund is no longer owed, because other refunds cover it.', {amount: money(pence)}),
-    `${totalsWords(totals)} ${t('If the restaurant has already repaid that amount, the customer has received it twice.')}`],
+    `${totalsWords(totals)} ${t('If the restaurant has already repaid {{amount}} by hand, the customer has received that twice. If not, there is nothing to do.', {amount: money(pence)})}`],
   OVER_REFUNDED: ({pence, totals}) => [t('The customer has received {{amount}} more than they paid online.', {amount: money(pence)}),
     `${totalsWords(totals)} ${t('Ring the customer and ask them to return the extra refund, or write it off.')}`],
   NOT_PAID: ({pence}, {unpaidPence}) => unpaidPence > 0

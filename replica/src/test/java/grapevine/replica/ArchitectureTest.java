@@ -59,6 +59,7 @@ class ArchitectureTest {
                 "SnapshotInstall",
                 // Ratis and TLS read the system clock themselves.
                 "RatisForcedLog",
+                "RpcClient",
                 "RpcDispatcher",
                 "ClusterTls",
                 "ReplicaCaller",

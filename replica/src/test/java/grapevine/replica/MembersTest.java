@@ -257,7 +257,7 @@ class MembersTest {
       cluster.awaitEqual(1);
       String before = incarnation(cluster, "rm3");
       cluster.stop("rm3");
-      Files.writeString(vote(cluster.directory("rm3")), "");
+      Files.writeString(vote(cluster.directory("rm3")), "term=");
 
       // It fails only after it has waited some seconds for the news that it was retired.
       VirtualTime time = new VirtualTime();

@@ -17,7 +17,7 @@ is_running() { [[ -e $root/pid && $(ps -o stat= -p "$(<"$root/pid")") = [^Z]* ]]
 label() { cut -d. -f1 "$root/name"; } # such as m2
 
 # The reason for its last stop, and the end of its log.
-last_words() { tac "$root/log" | sed '/^NOTE: Picked up/q' | grep -m 1 'stops (exit code' || true; grep -sv '^\s' "$root/log" | tail -n 3; }
+last_words() { tac "$root/log" 2>/dev/null | sed '/^NOTE: Picked up/q' | grep -m 1 'stops (exit code' || true; grep -sv '^\s' "$root/log" | tail -n 3; }
 
 # Starts the machine again if it ends before it answers, except after the exit codes for which systemd would not.
 start() { # arguments of serve
@@ -63,12 +63,14 @@ leader() { for host in 1 2 3; do on "$host" own_vote; done | sort -n | awk '{ la
 
 own_vote() { grep -sl "^votedFor=r$(label)\." "$root"/disk/shop/rm*/forced/*/current/raft-meta | xargs -r sed -n "s/^term=\(.*\)/\1 $number/p"; }
 
+lacks_member() { [ "$(ask /v1/cluster | jq --arg name "$1" 'all(.replicaManagers[]; .name != $name)')" = true ]; } # its name
+
 # Adds this machine to the shop through the machine $peer, and does what the command tells the operator. After $amount seconds, the
 # first try is killed.
 join() { # options of add-machine
   local name address code
   # The other faults may cut off a try after it has removed the old machine.
-  add() { on "$peer" run cluster add-machine "$@" >"$root/steps" 2>&1 || on "$peer" run cluster add-machine >"$root/steps" 2>&1; }
+  add() { on "$peer" run cluster add-machine "$@" >"$root/steps" 2>&1 || { on "$peer" lacks_member "r${2-}" && on "$peer" run cluster add-machine >"$root/steps" 2>&1; }; }
   until_true "add-machine fails" add "$@"
   while read -r name _ address; do
     case $address in "$subnet".*) add_record "$name" "${address##*.}" ;; *) add_record "$name" "$number"; echo "$name" >"$root/name" ;; esac

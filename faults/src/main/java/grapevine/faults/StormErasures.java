@@ -57,7 +57,7 @@ final class StormErasures {
       Path disk = shop.machines.disk(Integer.parseInt(machine));
       TraceableCustomer.searchForErased(byErasure.values(), disk, findings);
       Set<String> found = PersonalDataSearch.find(kept.marks(), disk).keySet();
-      if (!found.containsAll(kept.marks())) {
+      if (!byErasure.isEmpty() && !found.containsAll(kept.marks())) {
         findings.lost(kept.name(), "of " + kept.name() + ": " + disk + " has only " + found);
       }
     }

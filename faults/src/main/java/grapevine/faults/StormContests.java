@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -22,6 +21,8 @@ final class StormContests {
   private static final int RIVALS = RecordedCalls.MACHINES.size();
   private static final int TURNS = 3;
   private static final int LATECOMERS = 4;
+  private static final List<ContestedResource> CONTESTED =
+      List.of(ContestedResource.NAME, ContestedResource.PORTION, ContestedResource.CLAIM);
 
   private final StormShop shop;
   private final StormThreads nameRequests;
@@ -145,7 +146,7 @@ final class StormContests {
     long start = history.now();
     AttemptOutcome outcome = attempt.make();
     Line.Result result = RecordedCalls.result(outcome);
-    boolean isLost = Stream.of(ContestedResource.values()).anyMatch(it -> it.isLostBy(outcome));
+    boolean isLost = CONTESTED.stream().anyMatch(it -> it.isLostBy(outcome));
     if (result == Line.Result.REFUSED && !isLost) {
       history.finding("refused: " + operation + " of " + object + ": " + outcome.body());
       result = Line.Result.UNKNOWN;

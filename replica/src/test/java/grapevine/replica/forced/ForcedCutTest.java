@@ -199,7 +199,7 @@ class ForcedCutTest {
     try (TestGroup group = three()) {
       TestMember member = fallBehind(group);
       member.restore(group.member(1));
-      Files.delete(files(member).resolve("raft-meta.conf"));
+      Files.delete(member.files().resolve("raft-meta.conf"));
       block(member, RATIS_WRITES_VOTERS_TO);
       block(member, "raft-meta.conf" + DurableFiles.UNFINISHED);
 
@@ -271,17 +271,13 @@ class ForcedCutTest {
     return notice.get();
   }
 
-  private static Path files(TestMember member) {
-    return member.directory().resolve(RaftSettings.standard("test").group() + "/current");
-  }
-
   private static int storedVoters(TestMember member) throws IOException {
-    return RaftMetadata.read(files(member)).voters().getConfigurationEntry().getPeersCount();
+    return RaftMetadata.read(member.files()).voters().getConfigurationEntry().getPeersCount();
   }
 
   /** A directory in place of a temporary file fails a write, as a full disk does. */
   private static void block(TestMember member, String file) throws IOException {
-    Files.createDirectories(files(member).resolve(file).resolve("inside"));
+    Files.createDirectories(member.files().resolve(file).resolve("inside"));
   }
 
   @Test

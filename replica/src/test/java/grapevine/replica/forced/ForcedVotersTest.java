@@ -149,9 +149,9 @@ class ForcedVotersTest {
       TestGroup.awaitCommand(group.all(), "before");
       List<TestMember> others = group.allBut(leader);
       // Ratis writes its vote into this file first. A directory fails that as a full disk does.
-      String obstacle = RaftSettings.standard("test").group() + "/current/raft-meta.tmp";
+      String obstacle = "raft-meta.tmp";
       for (TestMember member : others) {
-        Files.createDirectories(member.directory().resolve(obstacle).resolve("inside"));
+        Files.createDirectories(member.files().resolve(obstacle).resolve("inside"));
       }
 
       leader.close();
@@ -159,7 +159,7 @@ class ForcedVotersTest {
       await().until(() -> others.stream().anyMatch(TestMember::isStopped));
       for (TestMember member : others) {
         member.close();
-        Files.move(member.directory().resolve(obstacle), root.resolve("gone-" + member.id));
+        Files.move(member.files().resolve(obstacle), root.resolve("gone-" + member.id));
         member.open(group.founders);
       }
       group.commit(others.get(0), "after");
@@ -222,11 +222,7 @@ class ForcedVotersTest {
 
   /** On a full disk, Ratis renames its empty temporary file over the file with the vote. */
   private static void emptyVote(TestMember member) throws IOException {
-    Files.writeString(files(member).resolve("raft-meta"), "");
-  }
-
-  private static Path files(TestMember member) {
-    return member.directory().resolve(RaftSettings.standard("test").group() + "/current");
+    Files.writeString(member.files().resolve("raft-meta"), "");
   }
 
   @Test
@@ -260,11 +256,11 @@ class ForcedVotersTest {
       TestMember member = group.member(1);
       group.commit(member, "before");
       group.all().forEach(TestMember::close);
-      Files.writeString(files(member).resolve("raft-meta"), "term=0\nvotedFor=\n");
+      Files.writeString(member.files().resolve("raft-meta"), "term=0\nvotedFor=\n");
 
       member.open(group.founders);
 
-      assertThat(RaftMetadata.read(files(member)).term()).isPositive();
+      assertThat(RaftMetadata.read(member.files()).term()).isPositive();
     }
   }
 

@@ -76,6 +76,11 @@ final class TestMember implements ForcedLog.Listener {
     return directory;
   }
 
+  /** Where Ratis keeps the segments, the vote and the voters. */
+  Path files() {
+    return directory.resolve(settings.group().toString()).resolve("current");
+  }
+
   void propose(String command) {
     if (!log.propose(command.getBytes(StandardCharsets.UTF_8))) {
       throw new IllegalStateException(id + " took no more");

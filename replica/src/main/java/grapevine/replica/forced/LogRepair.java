@@ -55,23 +55,32 @@ final class LogRepair {
    */
   static void mend(Path directory, Path log, long applied, boolean isNeeded) throws IOException {
     SnapshotMarker marker = new SnapshotMarker(directory, log);
-    RaftMetadata.restoreVote(log, newestTerm(log, marker));
-    if (!isNeeded && marker.held() == null && SegmentFile.in(log).isEmpty()) {
+    List<SegmentFile> segments = readSegments(log);
+    RaftMetadata.restoreVote(log, newestTerm(segments, marker));
+    if (!isNeeded && marker.held() == null && segments.isEmpty()) {
       return;
     }
     LogRepair mending = new LogRepair(log, marker, applied);
     syncWhatIsThere(log);
-    for (int mended = 0; mending.mendOne(); mended++) {
+    for (int mended = 0; mending.mendOne(segments); mended++) {
       if (mended == MENDINGS_MAX) {
         throw new DamagedLogException(log + " is damaged in more than " + mended + " places");
       }
+      segments = readSegments(log);
     }
   }
 
-  private static long newestTerm(Path log, SnapshotMarker marker) throws IOException {
-    List<Path> segments = SegmentFile.in(log);
+  private static List<SegmentFile> readSegments(Path log) throws IOException {
+    List<SegmentFile> segments = new ArrayList<>();
+    for (Path path : SegmentFile.in(log)) {
+      segments.add(SegmentFile.read(path));
+    }
+    return segments;
+  }
+
+  private static long newestTerm(List<SegmentFile> segments, SnapshotMarker marker) {
     for (int i = segments.size() - 1; i >= 0; i--) {
-      List<SegmentFile.Entry> entries = SegmentFile.read(segments.get(i)).entries();
+      List<SegmentFile.Entry> entries = segments.get(i).entries();
       if (!entries.isEmpty()) {
         return entries.get(entries.size() - 1).term();
       }
@@ -92,12 +101,9 @@ final class LogRepair {
   }
 
   /** Repairs the last damage in the log. Returns false if there is none. */
-  private boolean mendOne() throws IOException {
-    List<SegmentFile> segments = new ArrayList<>();
+  private boolean mendOne(List<SegmentFile> segments) throws IOException {
     SegmentFile damaged = null;
-    for (Path path : SegmentFile.in(log)) {
-      SegmentFile segment = SegmentFile.read(path);
-      segments.add(segment);
+    for (SegmentFile segment : segments) {
       damaged = segment.isDamaged() ? segment : damaged;
     }
     if (damaged == null) {

@@ -1,6 +1,7 @@
 package grapevine.replica.forced;
 
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.UUID;
 
@@ -94,5 +95,10 @@ public record RaftSettings(
   /** The usual wait for a peer's answer. Heartbeats must go on if an answer is lost. */
   Duration answerWait() {
     return electionMin.dividedBy(2);
+  }
+
+  /** Where Ratis keeps the segments, the vote and the voters, below the log's directory. */
+  Path files(Path directory) {
+    return directory.resolve(group().toString()).resolve("current");
   }
 }

@@ -88,7 +88,7 @@ public final class RatisForcedLog implements ForcedLog {
     this.listener = listener;
     group = RaftGroupId.valueOf(settings.group());
     proposals = new Proposals(proposer, settings);
-    files = files(directory, settings);
+    files = settings.files(directory);
     rpcClient = new RpcClient(transport, settings, files);
     machine = new RatisStateMachine(directory, settings, appliedIndex, machineEvents);
     watch = new MajorityMonitor(settings.grace(), this::tellMajority);
@@ -106,17 +106,11 @@ public final class RatisForcedLog implements ForcedLog {
             .build();
     try {
       division = server.getDivision(group);
-      machine.attach(division);
+      SnapshotRequests snapshots = new SnapshotRequests(division, files, machine, machineEvents);
+      machine.attach(snapshots);
       dispatcher =
           new RpcDispatcher(
-              me,
-              server,
-              new SnapshotRequests(division, machine),
-              rpcClient,
-              transport,
-              proposals,
-              watch,
-              this::wake);
+              me, server, snapshots, rpcClient, transport, proposals, watch, this::wake);
       startingVoter = new StartingVoter(division, rpcClient, transport);
       voters = new VoterChanges(server, division, proposer, settings.electionMin());
       purge = new LogPurge(files, division, machine, voters, this::fill);
@@ -186,16 +180,11 @@ public final class RatisForcedLog implements ForcedLog {
       Path directory, RaftSettings settings, long appliedIndex, boolean isNeeded)
       throws IOException {
     try {
-      LogRepair.mend(directory, files(directory, settings), appliedIndex, isNeeded);
+      LogRepair.mend(directory, settings.files(directory), appliedIndex, isNeeded);
     } catch (DamagedLogException e) {
       throw new DamagedLogException(
           "cannot open the forced log in " + directory + ": " + e.getMessage(), e);
     }
-  }
-
-  /** Where the library keeps the log and the votes of a group. */
-  private static Path files(Path directory, RaftSettings settings) {
-    return directory.resolve(settings.group().toString()).resolve("current");
   }
 
   @Override

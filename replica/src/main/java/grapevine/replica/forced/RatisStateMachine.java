@@ -7,9 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
@@ -70,9 +67,8 @@ final class RatisStateMachine extends BaseStateMachine {
     }
   }
 
-  private static final long TRUNCATE_SECONDS = 60;
-
   private final Path directory;
+  private final Path files;
   private final RaftSettings settings;
   private final Events events;
   private final AtomicLong durable;
@@ -81,17 +77,16 @@ final class RatisStateMachine extends BaseStateMachine {
   private final TreeMap<Long, Long> terms = new TreeMap<>();
 
   private volatile SnapshotMarker marker;
-  private volatile RaftServer.Division division;
+  private volatile SnapshotRequests snapshots;
   private volatile long lastCommand = RaftLog.INVALID_LOG_INDEX;
   private volatile boolean isMute;
-  private volatile boolean mayJump;
-  private volatile Path files;
 
   /**
    * @param appliedIndex up to this index, the database already holds the results of the commands
    */
   RatisStateMachine(Path directory, RaftSettings settings, long appliedIndex, Events events) {
     this.directory = directory;
+    this.files = settings.files(directory);
     this.settings = settings;
     this.durable = new AtomicLong(appliedIndex);
     this.events = events;
@@ -116,14 +111,14 @@ final class RatisStateMachine extends BaseStateMachine {
     marker.advance(entry);
   }
 
-  /** Whether the next request for a snapshot may make the log skip entries. */
-  void allowJump(boolean isAllowed) {
-    mayJump = isAllowed;
+  /** The index of the last command whose result the database holds. */
+  long durableIndex() {
+    return durable.get();
   }
 
-  /** Whether the file beside the log holds the change of voters with this index. */
-  boolean hasStoredVoters(long index) throws IOException {
-    return RaftMetadata.hasVoters(files, index);
+  /** Moves the marker to an entry beyond the end of the log. */
+  void jump(TermIndex entry) throws IOException {
+    marker.jump(entry);
   }
 
   /** Stops the delivery of commands. */
@@ -132,15 +127,14 @@ final class RatisStateMachine extends BaseStateMachine {
   }
 
   /** Call this as soon as the server exists. Peers cannot be answered before. */
-  void attach(RaftServer.Division division) {
-    this.division = division;
+  void attach(SnapshotRequests snapshots) {
+    this.snapshots = snapshots;
   }
 
   @Override
   public void initialize(RaftServer server, RaftGroupId group, RaftStorage storage)
       throws IOException {
     super.initialize(server, group, storage);
-    files = storage.getStorageDir().getCurrentDir().toPath();
     marker = new SnapshotMarker(directory, files);
     getLifeCycle().startAndTransition(this::goToMarker);
   }
@@ -205,7 +199,7 @@ final class RatisStateMachine extends BaseStateMachine {
   @Override
   public void notifyConfigurationChanged(long term, long index, RaftConfigurationProto voters) {
     try {
-      if (!hasStoredVoters(index)) {
+      if (!RaftMetadata.hasVoters(files, index)) {
         RaftMetadata.writeVoters(
             files,
             LogEntryProto.newBuilder()
@@ -257,46 +251,10 @@ final class RatisStateMachine extends BaseStateMachine {
     return index;
   }
 
-  /**
-   * The leader's log begins at {@code first}. If the database already holds the results up to
-   * there, the log here does not need the older entries. It continues after {@code first}, whose
-   * term the leader has sent.
-   */
   @Override
   public CompletableFuture<TermIndex> notifyInstallSnapshotFromLeader(
       RoleInfoProto role, TermIndex first) {
-    RaftLog log = division.getRaftLog();
-    if (log.getNextIndex() > first.getIndex()) {
-      TermIndex own = log.getTermIndex(first.getIndex());
-      if (own == null || own.equals(first)) {
-        return CompletableFuture.completedFuture(null);
-      }
-      try {
-        // As in any Raft follower, an entry that conflicts with the leader's goes, with all after
-        // it.
-        log.truncate(first.getIndex()).get(TRUNCATE_SECONDS, TimeUnit.SECONDS);
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-        return CompletableFuture.completedFuture(null);
-      } catch (ExecutionException | TimeoutException | RuntimeException e) {
-        events.failed(new IOException("cannot drop entries that conflict with " + first, e));
-        return CompletableFuture.completedFuture(null);
-      }
-    }
-    if (durable.get() < first.getIndex()) {
-      events.behind(first.getIndex());
-      return CompletableFuture.completedFuture(null);
-    }
-    if (!mayJump) {
-      return CompletableFuture.completedFuture(null);
-    }
-    try {
-      marker.jump(first);
-    } catch (IOException e) {
-      events.failed(e);
-      return CompletableFuture.completedFuture(null);
-    }
-    return CompletableFuture.completedFuture(first);
+    return CompletableFuture.completedFuture(snapshots.skipTo(first) ? first : null);
   }
 
   @Override

@@ -123,11 +123,7 @@ class LogPurgeTest {
   }
 
   private static boolean hasFileAfter(TestMember member, long index) throws IOException {
-    Path files =
-        member
-            .directory()
-            .resolve(RaftSettings.standard("test").group().toString())
-            .resolve("current");
-    return SegmentFile.in(files).stream().anyMatch(file -> SegmentFile.firstIndex(file) > index);
+    return SegmentFile.in(member.files()).stream()
+        .anyMatch(file -> SegmentFile.firstIndex(file) > index);
   }
 }

@@ -76,9 +76,8 @@ final class TestMember implements ForcedLog.Listener {
     return directory;
   }
 
-  /** Where Ratis keeps the segments, the vote and the voters. */
   Path files() {
-    return directory.resolve(settings.group().toString()).resolve("current");
+    return settings.files(directory);
   }
 
   void propose(String command) {

@@ -54,7 +54,7 @@ public final class BackupRepository {
    */
   public void createIfMissing() throws BackupFailure, InterruptedException {
     try {
-      check("cat", "config");
+      check(List.of("cat", "config"));
     } catch (BackupFailure e) {
       if (e.kind() == BackupFailure.Kind.WRONG_PASSWORD) {
         throw e;
@@ -68,8 +68,8 @@ public final class BackupRepository {
   /** At a bucket's own address, some providers take the files, and then cannot list them. */
   private void create() throws BackupFailure, InterruptedException {
     try {
-      check("init");
-      check("--no-lock", "--no-cache", "cat", "config");
+      check(List.of("init"));
+      check(reading("cat", "config"));
     } catch (BackupFailure e) {
       boolean isLost =
           e.kind() == BackupFailure.Kind.WRONG_PASSWORD || e.kind() == BackupFailure.Kind.MISSING;
@@ -84,8 +84,8 @@ public final class BackupRepository {
   }
 
   /** At low priority, a busy server would miss the time limit, and blame the destination. */
-  private void check(String... command) throws BackupFailure, InterruptedException {
-    restic.urgent().run(CHECK_MAX, List.of(command));
+  private void check(List<String> command) throws BackupFailure, InterruptedException {
+    restic.urgent().run(CHECK_MAX, command);
   }
 
   /**
@@ -198,10 +198,13 @@ public final class BackupRepository {
     read(WHOLE_REPOSITORY_MAX, "check", "--read-data-subset=" + (VERIFIED_BYTES_MAX >> 20) + "M");
   }
 
-  /** A dead machine's lock must not stop a restore, and a cache would hide damage. */
   private String read(Duration limit, String... command)
       throws BackupFailure, InterruptedException {
-    return restic.run(
-        limit, Stream.concat(Stream.of("--no-lock", "--no-cache"), Stream.of(command)).toList());
+    return restic.run(limit, reading(command));
+  }
+
+  /** A dead machine's lock must not stop a restore, and a cache would hide damage. */
+  private static List<String> reading(String... command) {
+    return Stream.concat(Stream.of("--no-lock", "--no-cache"), Stream.of(command)).toList();
   }
 }

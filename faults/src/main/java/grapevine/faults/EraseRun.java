@@ -135,12 +135,13 @@ final class EraseRun {
     long began = System.nanoTime();
     while (!open.isEmpty()) {
       for (String id : List.copyOf(open)) {
-        String now = TraceableCustomer.stageOf(id, stranger);
+        JsonNode shown = TraceableCustomer.erasure(id, stranger);
+        String now = shown.path("stage").asText("UNKNOWN");
         announce(rounds.resolve(round + "." + now));
         if (now.equals("COMPLETE")) {
           open.remove(id);
         } else if (isLate(began)) {
-          throw new CannotRunException("the erasure " + id + " stays " + now);
+          throw new CannotRunException("the erasure " + id + " stays " + shown);
         }
       }
       TimeUnit.MILLISECONDS.sleep(LOOK_EVERY_MILLIS);

@@ -1,5 +1,6 @@
 package grapevine.faults;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.faults.storm.Line;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -32,10 +33,10 @@ final class StormErasures {
 
   /** Does not wait for the erasure, which needs all machines and may outlast several bursts. */
   void eraseOne() throws InterruptedException {
-    int number = people++;
-    if (number == 1) {
+    if (!kept.hasDined()) {
       kept.dine(shop.staff(0), /* signsUp= */ true, shop.patientCalls);
     }
+    int number = people++;
     TraceableCustomer person = new TraceableCustomer(shop.cooked, shop.customer(number), number);
     person.dine(shop.staff(number), number % 2 == 1, shop.patientCalls);
     byErasure.put(person.askToBeErased(), person);
@@ -57,7 +58,7 @@ final class StormErasures {
       Path disk = shop.machines.disk(Integer.parseInt(machine));
       TraceableCustomer.searchForErased(byErasure.values(), disk, findings);
       Set<String> found = PersonalDataSearch.find(kept.marks(), disk).keySet();
-      if (!byErasure.isEmpty() && !found.containsAll(kept.marks())) {
+      if (kept.hasDined() && !found.containsAll(kept.marks())) {
         findings.lost(kept.name(), "of " + kept.name() + ": " + disk + " has only " + found);
       }
     }
@@ -67,12 +68,12 @@ final class StormErasures {
 
   private void awaitComplete(String id, ApiUser owner, long deadline) throws InterruptedException {
     while (true) {
-      String stage = TraceableCustomer.stageOf(id, owner);
-      if (stage.equals("COMPLETE")) {
+      JsonNode shown = TraceableCustomer.erasure(id, owner);
+      if (shown.path("stage").asText().equals("COMPLETE")) {
         return;
       }
       if (shop.history.now() > deadline) {
-        throw new CannotRunException("the erasure " + id + " stays " + stage);
+        throw new CannotRunException("the erasure " + id + " stays " + shown);
       }
       TimeUnit.MILLISECONDS.sleep(LOOK_EVERY_MILLIS);
     }

@@ -102,10 +102,13 @@ final class TraceableCustomer {
         .asText();
   }
 
-  /** How far the erasure with this id has got. */
-  static String stageOf(String erasure, ApiUser reader) throws InterruptedException {
-    JsonNode shown = reader.ask(FrontEndRequest.get("/v1/erasures/" + erasure)).outcome().body();
-    return shown.path("stage").asText("UNKNOWN");
+  /** The erasure with this id, with its stage and the machines that it waits for. */
+  static JsonNode erasure(String id, ApiUser reader) throws InterruptedException {
+    return reader.ask(FrontEndRequest.get("/v1/erasures/" + id)).outcome().body();
+  }
+
+  boolean hasDined() {
+    return hasWritten;
   }
 
   static Map<String, TraceableCustomer> byMark(Collection<TraceableCustomer> people) {

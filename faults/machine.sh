@@ -70,7 +70,7 @@ lacks_member() { [ "$(ask /v1/cluster | jq --arg name "$1" 'all(.replicaManagers
 join() { # options of add-machine
   local name address code
   # The other faults may cut off a try after it has removed the old machine.
-  add() { on "$peer" run cluster add-machine "$@" >"$root/steps" 2>&1 || { on "$peer" lacks_member "r${2-}" && on "$peer" run cluster add-machine >"$root/steps" 2>&1; }; }
+  add() { on "$peer" run cluster add-machine "$@" >"$root/steps" 2>&1 || { [ $# != 0 ] && on "$peer" lacks_member "r$2" && on "$peer" run cluster add-machine >"$root/steps" 2>&1; }; }
   until_true "add-machine fails" add "$@"
   while read -r name _ address; do
     case $address in "$subnet".*) add_record "$name" "${address##*.}" ;; *) add_record "$name" "$number"; echo "$name" >"$root/name" ;; esac
@@ -142,7 +142,8 @@ end_flipped_bits() { start; rm "$root/undamaged.db"; }
 # An order that was confirmed with one copy would be lost with its disk, as the API says. So the others get all of them first.
 begin_replacement() {
   wall closed 'tcp dport 443 drop' 'tcp sport 443 drop'
-  until_true "its records do not reach the others" is_copied
+  until_true "it does not say which records it has" eval "own_records '==' | grep '[0-9]' >'$root/made'"
+  until_true "its records do not reach the others" is_copied "$(<"$root/made")"
   begin_disk_loss
   open_wall closed
 }
@@ -163,7 +164,7 @@ end_retirement() {
 # How many of its own records it has (==), or both of the others have (!=).
 own_records() { ask /v1/cluster | jq -e --arg own "r$(label)" "[.replicaManagers[] | select(.name $1 \$own) | .replicaTimestamp[\$own] // 0] | min"; }
 
-is_copied() { [ -n "${made-}" ] || made=$(own_records '==') || made=""; [ "$(own_records '!=')" -ge "$made" ]; }
+is_copied() { [ "$(own_records '!=')" -ge "$1" ]; } # how many of its records
 
 erase_machine() { delete_record "$site" "$number"; delete_record "$(<"$root/name")" "$number"; unmount; new_disk; }
 

@@ -81,7 +81,7 @@ class ArchitectureTest {
 
   @Test
   void
-      only_the_loop_the_readers_the_performers_the_links_and_the_forced_log_have_threads_of_their_own() {
+      only_the_loop_the_readers_the_performers_the_links_the_forced_log_and_downloads_have_threads_of_their_own() {
     noClasses()
         .that(
             areNoneOf(
@@ -95,7 +95,8 @@ class ArchitectureTest {
                 "LinkThreads",
                 "RatisForcedLog",
                 "RpcDispatcher",
-                "RatisThreads"))
+                "RatisThreads",
+                "SnapshotDownload"))
         .should()
         .accessTargetWhere(
             DescribedPredicate.describe("it makes threads", ArchitectureTest::isMakingThreads))

@@ -5,6 +5,7 @@ import grapevine.common.tls.ClusterTls;
 import grapevine.common.tls.ReplicaConnections;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InterruptedIOException;
 import java.io.OutputStream;
 import java.net.HttpURLConnection;
 import java.net.MalformedURLException;
@@ -20,7 +21,12 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.security.MessageDigest;
 import java.util.EnumSet;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -38,6 +44,7 @@ public final class SnapshotDownload {
   /** Long, because the replica manager makes the snapshot before it sends the first byte. */
   private static final int SILENCE_MILLIS = 120_000;
 
+  private static final int LOOK_EVERY_MILLIS = 500;
   private static final int TRIES_MAX = 100;
   private static final int TRIES_WITHOUT_PROGRESS_MAX = 4;
   private static final long PAUSE_NANOS = 250_000_000;
@@ -56,7 +63,7 @@ public final class SnapshotDownload {
   private final Progress progress;
   private MessageDigest digest = Sha256.newDigest();
   private String announced;
-  private long done;
+  private volatile long done;
   private long total;
 
   /** Receives the progress, in bytes. Must not throw. */
@@ -71,6 +78,15 @@ public final class SnapshotDownload {
     private static final long serialVersionUID = 1;
 
     Refused(String message) {
+      super(message);
+    }
+  }
+
+  /** Thrown when the replica manager has fallen silent, and another one answers. */
+  public static final class Abandoned extends IOException {
+    private static final long serialVersionUID = 1;
+
+    Abandoned(String message) {
       super(message);
     }
   }
@@ -90,6 +106,17 @@ public final class SnapshotDownload {
    */
   public static void fetch(URI replicaManager, ClusterTls tls, Path target, Progress progress)
       throws IOException {
+    fetch(replicaManager, List.of(), tls, target, progress);
+  }
+
+  /**
+   * The same, for a caller that could ask others.
+   *
+   * @throws Abandoned one of the others should be asked instead
+   */
+  public static void fetch(
+      URI replicaManager, List<URI> others, ClusterTls tls, Path target, Progress progress)
+      throws IOException {
     try (FileChannel file =
         FileChannel.open(
             target,
@@ -101,8 +128,12 @@ public final class SnapshotDownload {
       SnapshotDownload download =
           new SnapshotDownload(
               replicaManager.resolve(PATH), new ReplicaConnections(tls), file, progress);
-      download.requireAlive(replicaManager.resolve("/healthz"));
-      download.fetch();
+      download.requireAlive(replicaManager);
+      if (others.isEmpty()) {
+        download.fetch();
+      } else {
+        download.fetchUnlessSilent(others);
+      }
       file.force(true);
     }
   }
@@ -111,7 +142,8 @@ public final class SnapshotDownload {
    * Checks that the replica manager answers at all. Making a snapshot can take long, and a dead
    * replica manager should be noticed before that.
    */
-  private void requireAlive(URI health) throws IOException {
+  private void requireAlive(URI replicaManager) throws IOException {
+    URI health = replicaManager.resolve("/healthz");
     HttpURLConnection connection = open(health);
     connection.setConnectTimeout(CONNECT_MILLIS);
     connection.setReadTimeout(CONNECT_MILLIS);
@@ -121,6 +153,54 @@ public final class SnapshotDownload {
       throw new IOException(health + ": " + e.getMessage(), e);
     } finally {
       connection.disconnect();
+    }
+  }
+
+  private boolean isAlive(URI replicaManager) {
+    try {
+      requireAlive(replicaManager);
+      return true;
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  /**
+   * The download cannot tell a replica manager that is making its snapshot from one that is cut
+   * off. So it runs in a thread of its own, which ends when the closed file refuses its bytes.
+   */
+  private void fetchUnlessSilent(List<URI> others) throws IOException {
+    FutureTask<Void> download =
+        new FutureTask<>(
+            () -> {
+              fetch();
+              return null;
+            });
+    Thread thread = new Thread(download, "snapshot-download");
+    thread.setDaemon(true);
+    thread.start();
+    for (long before = done; !awaitBriefly(download); before = done) {
+      if (done == before && !isAlive(source) && others.stream().anyMatch(this::isAlive)) {
+        throw new Abandoned(source + " has stopped answering");
+      }
+    }
+  }
+
+  /** Returns whether the download is complete, or throws what it has thrown. */
+  private static boolean awaitBriefly(FutureTask<Void> download) throws IOException {
+    try {
+      download.get(LOOK_EVERY_MILLIS, TimeUnit.MILLISECONDS);
+      return true;
+    } catch (TimeoutException e) {
+      return false;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException("the download was interrupted");
+    } catch (ExecutionException e) {
+      if (e.getCause() instanceof IOException failure) {
+        throw failure;
+      }
+      throw new IllegalStateException("the download has failed", e.getCause());
     }
   }
 
@@ -137,7 +217,7 @@ public final class SnapshotDownload {
         throw e;
       } catch (IOException e) {
         fruitless = done > before ? 0 : fruitless + 1;
-        if (fruitless == TRIES_WITHOUT_PROGRESS_MAX || tried == TRIES_MAX) {
+        if (fruitless == TRIES_WITHOUT_PROGRESS_MAX || tried == TRIES_MAX || !target.isOpen()) {
           throw new IOException(source + ": " + e.getMessage(), e);
         }
         LockSupport.parkNanos(PAUSE_NANOS * fruitless);
@@ -221,6 +301,7 @@ public final class SnapshotDownload {
     return matcher.group(1);
   }
 
+  @SuppressWarnings("NonAtomicVolatileUpdate") // only one thread writes
   private void take(InputStream body) throws IOException {
     OutputStream out = Channels.newOutputStream(target);
     byte[] buffer = new byte[BUFFER_BYTES];

@@ -24,6 +24,8 @@ final class BrokenServer implements AutoCloseable {
   private final ConcurrentLinkedQueue<String> requests = new ConcurrentLinkedQueue<>();
   private final Thread thread = new Thread(this::run, "broken-server");
 
+  private volatile boolean freezes;
+
   BrokenServer() throws IOException {
     socket = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     // The answer to the first request, which only checks that the server is alive.
@@ -42,13 +44,18 @@ final class BrokenServer implements AutoCloseable {
     answers.add(answer);
   }
 
+  /** After its last answer, it leaves connections open and unanswered, like a paused process. */
+  void freezeAtTheEnd() {
+    freezes = true;
+  }
+
   List<String> requests() {
     return List.copyOf(requests);
   }
 
   private void run() {
     try {
-      while (true) {
+      while (!freezes || !answers.isEmpty()) {
         try (Socket connection = socket.accept()) {
           serve(connection);
         }

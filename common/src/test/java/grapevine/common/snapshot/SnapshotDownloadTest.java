@@ -48,6 +48,24 @@ class SnapshotDownloadTest {
   }
 
   @Test
+  void a_replica_manager_that_falls_silent_is_abandoned_if_another_one_answers() throws Exception {
+    try (BrokenServer silent = new BrokenServer();
+        BrokenServer other = new BrokenServer()) {
+      silent.freezeAtTheEnd();
+
+      assertThatThrownBy(
+              () ->
+                  SnapshotDownload.fetch(
+                      silent.url(),
+                      List.of(other.url()),
+                      TLS,
+                      directory.resolve("x"),
+                      SnapshotDownload.Progress.NONE))
+          .isInstanceOf(SnapshotDownload.Abandoned.class);
+    }
+  }
+
+  @Test
   void a_snapshot_that_is_gone_is_replaced_by_another_whole_one() throws Exception {
     byte[] other = bytes(200_000);
     try (BrokenServer server = new BrokenServer()) {

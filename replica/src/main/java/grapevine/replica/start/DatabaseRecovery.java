@@ -18,9 +18,11 @@ import grapevine.replica.process.ReplicaConfiguration;
 import grapevine.replica.process.ReplicaFailure;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
@@ -175,6 +177,10 @@ public record DatabaseRecovery(
             throw new ReplicaFailure(ExitCode.WRONG_DISK, e.getMessage(), e);
           }
           problems.put(peer.getKey(), e.getMessage());
+        } catch (SnapshotDownload.Abandoned e) {
+          // Another peer has just answered, so it gets its turn however long this has taken.
+          deadlineNanos = System.nanoTime() + patience.toNanos();
+          problems.put(peer.getKey(), e.getMessage());
         } catch (IOException | RuntimeException e) {
           if (!isWorthAnotherTry(e)) {
             throw e;
@@ -215,7 +221,13 @@ public record DatabaseRecovery(
 
   private void install(SalvagedDatabase salvage, HostPort peer) throws IOException {
     Path download = configuration.data().resolve(DOWNLOAD);
-    SnapshotDownload.fetch(peer.uri("http", "/"), tls, download, SnapshotDownload.Progress.NONE);
+    List<URI> others =
+        peers.values().stream()
+            .filter(it -> !it.equals(peer))
+            .map(it -> it.uri("http", "/"))
+            .toList();
+    SnapshotDownload.fetch(
+        peer.uri("http", "/"), others, tls, download, SnapshotDownload.Progress.NONE);
     SnapshotInstall.install(salvage, download);
   }
 }

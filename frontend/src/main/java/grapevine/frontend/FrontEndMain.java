@@ -3,6 +3,7 @@ package grapevine.frontend;
 import grapevine.common.HostPort;
 import grapevine.common.ServerCommand;
 import grapevine.common.link.LocalReplica;
+import grapevine.common.link.NameLookups;
 import grapevine.common.release.VersionText;
 import grapevine.common.security.ClusterKey;
 import grapevine.common.time.ThreadScheduler;
@@ -106,6 +107,7 @@ public final class FrontEndMain extends ServerCommand {
   private boolean isPlayground;
 
   public static void main(String[] args) {
+    NameLookups.forgetFailures();
     System.exit(run(args));
   }
 

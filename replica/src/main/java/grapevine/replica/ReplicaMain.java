@@ -1,6 +1,7 @@
 package grapevine.replica;
 
 import grapevine.common.ServerCommand;
+import grapevine.common.link.NameLookups;
 import grapevine.common.security.ClusterKey;
 import grapevine.common.tls.ProcessIdentity;
 import grapevine.replica.process.CatalogueFlags;
@@ -113,6 +114,7 @@ public final class ReplicaMain extends ServerCommand {
   private boolean isHelpWanted;
 
   public static void main(String[] arguments) {
+    NameLookups.forgetFailures();
     CommandLine other =
         switch (arguments.length == 0 ? "" : arguments[0]) {
           case "restore" -> commandLine(new RestoreMain());

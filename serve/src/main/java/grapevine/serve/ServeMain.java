@@ -2,6 +2,7 @@ package grapevine.serve;
 
 import grapevine.common.HeapBudget;
 import grapevine.common.Json;
+import grapevine.common.link.NameLookups;
 import grapevine.common.machine.JoinCode;
 import grapevine.common.machine.MachineSettings;
 import grapevine.replica.process.ExitCode;
@@ -106,6 +107,7 @@ public final class ServeMain extends ShopCommand {
 
   /** The script {@code grapevine} sends its commands restore and doctor here too. */
   public static void main(String[] arguments) {
+    NameLookups.forgetFailures();
     HeapBudget.followHeap();
     CommandLine other =
         switch (arguments.length == 0 ? "" : arguments[0]) {

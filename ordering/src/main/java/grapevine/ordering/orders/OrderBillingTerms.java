@@ -19,6 +19,7 @@ import grapevine.ordering.restaurants.Vat;
  * @param counter null unless the customer is in the restaurant
  * @param cashStepPence a payment in cash is rounded to a multiple of this. Null if it is not
  *     rounded, and below feature level 8
+ * @param localMethods as in {@link CheckoutParameters}
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record OrderBillingTerms(
@@ -30,11 +31,12 @@ public record OrderBillingTerms(
     OfferClaims claims,
     String language,
     Counter counter,
-    Integer cashStepPence) {
+    Integer cashStepPence,
+    Boolean localMethods) {
 
   /** The terms of an order below feature level 7. */
   public OrderBillingTerms(PaymentMethod method, String account, String returnUrl, Vat vat) {
-    this(method, account, returnUrl, vat, null, null, null, null, null);
+    this(method, account, returnUrl, vat, null, null, null, null, null, null);
   }
 
   boolean needsEighthLevel() {

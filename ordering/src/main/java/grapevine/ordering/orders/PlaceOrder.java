@@ -126,7 +126,8 @@ public record PlaceOrder(
         placedAtMillis + CheckoutParameters.PAY_MILLIS_MAX,
         timing == null || timing.dueAtMillis() == null ? placedAtMillis : timing.dueAtMillis(),
         PriceBreakdown.currencyOf(billing.breakdown()),
-        language());
+        language(),
+        billing.localMethods());
   }
 
   /** True exactly for the orders that were placed at feature level 7 or above. */

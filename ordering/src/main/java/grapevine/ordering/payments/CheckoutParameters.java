@@ -15,6 +15,8 @@ import java.util.concurrent.TimeUnit;
  * @param dueAtMillis when the order appears in the kitchen
  * @param currency null, and then not written, for the default region's; use {@link #currencyCode}
  * @param language the tag for the provider's page; null, and then not written, to let it choose
+ * @param localMethods true if the page may also offer methods that charge at once, such as iDEAL;
+ *     else null, and not written
  */
 public record CheckoutParameters(
     String orderId,
@@ -25,7 +27,8 @@ public record CheckoutParameters(
     long payByMillis,
     long dueAtMillis,
     @JsonInclude(JsonInclude.Include.NON_NULL) String currency,
-    @JsonInclude(JsonInclude.Include.NON_NULL) String language) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) String language,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Boolean localMethods) {
   /** An unpaid order keeps limited portions from others, so it does not wait long. */
   public static final long PAY_MILLIS_MAX = TimeUnit.MINUTES.toMillis(15);
 
@@ -45,7 +48,7 @@ public record CheckoutParameters(
       String returnUrl,
       long payByMillis,
       long dueAtMillis) {
-    this(orderId, account, pence, title, returnUrl, payByMillis, dueAtMillis, null, null);
+    this(orderId, account, pence, title, returnUrl, payByMillis, dueAtMillis, null, null, null);
   }
 
   public String currencyCode() {

@@ -13,6 +13,8 @@ import java.util.Set;
  * @param refunds all of this payment, also those that somebody made at the provider
  * @param dispute the provider's word for the state of the newest dispute; null if there is none
  * @param disputes the oldest first. Empty if the status was read below level 7
+ * @param chargedAtOnce true if the customer has paid by a method that knows no hold, such as iDEAL;
+ *     else null, and not written
  */
 public record ProviderStatus(
     String checkoutId,
@@ -22,7 +24,8 @@ public record ProviderStatus(
     long takenPence,
     List<Refunded> refunds,
     String dispute,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Dispute> disputes) {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Dispute> disputes,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Boolean chargedAtOnce) {
   public enum Stage {
     OPEN,
     HELD,
@@ -107,7 +110,7 @@ public record ProviderStatus(
       long takenPence,
       List<Refunded> refunds,
       String dispute) {
-    this(checkoutId, stage, url, paymentId, takenPence, refunds, dispute, List.of());
+    this(checkoutId, stage, url, paymentId, takenPence, refunds, dispute, List.of(), null);
   }
 
   /** The status of a payment that has been captured. */
@@ -119,7 +122,13 @@ public record ProviderStatus(
       List<Dispute> disputes) {
     String newest = disputes.isEmpty() ? null : disputes.get(disputes.size() - 1).status();
     return new ProviderStatus(
-        checkoutId, Stage.TAKEN, null, paymentId, pence, refunds, newest, disputes);
+        checkoutId, Stage.TAKEN, null, paymentId, pence, refunds, newest, disputes, null);
+  }
+
+  /** The same status of a payment that was charged without a hold. */
+  public ProviderStatus withoutHold() {
+    return new ProviderStatus(
+        checkoutId, stage, url, paymentId, takenPence, refunds, dispute, disputes, true);
   }
 
   /**

@@ -56,7 +56,7 @@ class PriceBreakdownTest {
           order(
               amounts,
               null,
-              new OrderBillingTerms(null, null, null, null, stored, null, null, null, null));
+              new OrderBillingTerms(null, null, null, null, stored, null, null, null, null, null));
 
       for (int round = 0; round < 4; round++) {
         assertAddsUp(order, seed);
@@ -103,7 +103,7 @@ class PriceBreakdownTest {
           order(
               amounts,
               null,
-              new OrderBillingTerms(null, null, null, null, stored, null, null, null, null));
+              new OrderBillingTerms(null, null, null, null, stored, null, null, null, null, null));
       assertThat(order.breakdown()).as("seed %d equals its quote", seed).isEqualTo(quoted);
 
       for (int round = 0; round < 4; round++) {

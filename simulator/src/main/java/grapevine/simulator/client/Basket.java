@@ -92,6 +92,7 @@ public record Basket(
             new OfferClaims(new TreeMap<>(Map.of(id, new VoucherUsageLimit(1, 1))), null, null),
             null,
             null,
+            null,
             null);
     Extras plain =
         new Extras(extras.discountPence, null, extras.note, extras.timing, extras.pickUp);

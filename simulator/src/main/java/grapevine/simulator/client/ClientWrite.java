@@ -108,7 +108,7 @@ record ClientWrite(
   private OrderBillingTerms billing() {
     return channel.isInPerson()
         ? new OrderBillingTerms(
-            PaymentMethod.CASH, null, null, null, null, null, null, new Counter(null), 5)
+            PaymentMethod.CASH, null, null, null, null, null, null, new Counter(null), 5, null)
         : null;
   }
 }

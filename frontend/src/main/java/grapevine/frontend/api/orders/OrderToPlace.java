@@ -217,12 +217,22 @@ record OrderToPlace(
           claims(prepared),
           language,
           null,
-          cashStep);
+          cashStep,
+          null);
     }
     return method == null && vat == null && breakdown == null && language == null
         ? null
         : new OrderBillingTerms(
-            method, null, null, vat, breakdown, claims(prepared), language, counter, cashStep);
+            method,
+            null,
+            null,
+            vat,
+            breakdown,
+            claims(prepared),
+            language,
+            counter,
+            cashStep,
+            null);
   }
 
   private OfferClaims claims(OrderQuery.PreparedOrder prepared) {

@@ -815,6 +815,43 @@ paths:
         '504': {$ref: '#/components/responses/Unknown'}
         '507': {$ref: '#/components/responses/DiskFull'}
         default: {$ref: '#/components/responses/AnyRequest'}
+  '/v1/restaurants/{restaurantId}/till-movements':
+    parameters: [{$ref: '#/components/parameters/RestaurantId'}, {$ref: '#/components/parameters/CausalToken'},
+      {$ref: '#/components/parameters/Trace'}]
+    post:
+      operationId: moveTillCash
+      tags: [kitchen]
+      summary: Record cash that is paid into or out of the till (restaurant, operators)
+      x-roles: [its-owner, its-manager, its-cook, OPERATOR]
+      description: >-
+        It changes today's `ledger.cashInTillPence`, but not the takings, and is listed in `ledger.till`. To take back a mistake, record the opposite
+        amount. It is refused once the day is cashed up, and needs a majority of the replica managers.
+      security: [{session: []}]
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/TillMovement'}
+            example: {pence: -2000, reason: Basil from the market}
+      responses:
+        '200':
+          description: What was recorded.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/TillMovement'}}}
+        '400': {$ref: '#/components/responses/BadWrite'}
+        '401': {$ref: '#/components/responses/NoAccount'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '409': {$ref: '#/components/responses/NotCorrected'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
   '/v1/restaurants/{restaurantId}/cash-ups':
     parameters: [{$ref: '#/components/parameters/RestaurantId'}, {$ref: '#/components/parameters/CausalToken'},
       {$ref: '#/components/parameters/Trace'}]
@@ -2920,7 +2957,33 @@ paths:
         default: {$ref: '#/components/responses/AnyRequest'}
   '/v1/orders/{orderId}/prepare': {$ref: '#/components/pathItems/KitchenMove', x-operationId: {post: prepareOrder}}
   '/v1/orders/{orderId}/ready': {$ref: '#/components/pathItems/KitchenMove', x-operationId: {post: markOrderReady}}
-  '/v1/orders/{orderId}/collect': {$ref: '#/components/pathItems/KitchenMove', x-operationId: {post: collectOrder}}
+  '/v1/orders/{orderId}/collect':
+    parameters: [{$ref: '#/components/parameters/OrderId'}, {$ref: '#/components/parameters/CausalToken'},
+      {$ref: '#/components/parameters/Trace'}]
+    post:
+      operationId: collectOrder
+      tags: [commands]
+      summary: Hand an order over to the customer (restaurant)
+      x-roles: [its-owner, its-manager, its-cook]
+      description: Repeating the command returns 200 and changes nothing. The body is optional.
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      requestBody:
+        content: {application/json: {schema: {$ref: '#/components/schemas/HandOverPayments'}}}
+      responses:
+        '200': {$ref: '#/components/responses/Order'}
+        '400': {$ref: '#/components/responses/BadWrite'}
+        '401': {$ref: '#/components/responses/NoSession'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoSuchOrder'}
+        '409': {$ref: '#/components/responses/PastThat'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
   '/v1/orders/{orderId}/delay':
     parameters: [{$ref: '#/components/parameters/OrderId'}, {$ref: '#/components/parameters/CausalToken'},
       {$ref: '#/components/parameters/Trace'}]
@@ -2987,6 +3050,111 @@ paths:
         '504': {$ref: '#/components/responses/Unknown'}
         '507': {$ref: '#/components/responses/DiskFull'}
         default: {$ref: '#/components/responses/AnyRequest'}
+  '/v1/orders/{orderId}/amend':
+    parameters: [{$ref: '#/components/parameters/OrderId'}, {$ref: '#/components/parameters/CausalToken'},
+      {$ref: '#/components/parameters/Trace'}]
+    post:
+      operationId: amendOrder
+      tags: [commands]
+      summary: Add dishes to an accepted order, or change its address, time or payment method (restaurant)
+      x-roles: [its-owner, its-manager, its-cook]
+      description: >-
+        Added dishes have today's price and no share in the discount. The rest of the order keeps its prices and fees. A card is never charged more
+        than the customer approved, so the difference is in `toCollectPence`. Once the driver has left, only the address and the payment method can
+        change. An order can have 20 amendments. Concurrent amendments all add their dishes. One that crosses the hand-over or a cancellation counts
+        too, and is marked as `crossed`. Only dishes with counted portions need a majority of the replica managers.
+      security: [{session: []}]
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/AmendmentRequest'}
+            example: {lines: [{itemId: garlic-bread, quantity: 1}]}
+      responses:
+        '200': {$ref: '#/components/responses/Order'}
+        '400': {$ref: '#/components/responses/BadWrite'}
+        '401': {$ref: '#/components/responses/NoAccount'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoSuchOrder'}
+        '409': {$ref: '#/components/responses/NotAmended'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
+        '422': {$ref: '#/components/responses/NotOrderable'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  '/v1/orders/{orderId}/payments':
+    parameters: [{$ref: '#/components/parameters/OrderId'}, {$ref: '#/components/parameters/CausalToken'},
+      {$ref: '#/components/parameters/Trace'}]
+    post:
+      operationId: correctPayments
+      tags: [payments]
+      summary: Correct what was paid at the door or the counter (owner, managers, operators)
+      x-roles: [its-owner, its-manager, OPERATOR]
+      description: >-
+        Replaces all payments of a sale that were not made online, until its day is cashed up. The audit log keeps the old and the new ones. It needs
+        a majority of the replica managers.
+      security: [{session: []}]
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/PaymentCorrection'}
+            example: {payments: [{method: CARD_AT_DOOR, pence: 100}]}
+      responses:
+        '200': {$ref: '#/components/responses/Order'}
+        '400': {$ref: '#/components/responses/BadWrite'}
+        '401': {$ref: '#/components/responses/NoAccount'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoSuchOrder'}
+        '409': {$ref: '#/components/responses/NotCorrected'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  '/v1/orders/{orderId}/void':
+    parameters: [{$ref: '#/components/parameters/OrderId'}, {$ref: '#/components/parameters/CausalToken'},
+      {$ref: '#/components/parameters/Trace'}]
+    post:
+      operationId: voidSale
+      tags: [payments]
+      summary: Void a sale at the counter (whoever made it, owner, managers, operators)
+      x-roles: [its-owner, its-manager, its-cook, OPERATOR]
+      description: >-
+        Cancels an order that was paid at the counter, and records that its payments were given back. A cook can void only their own sales. That is
+        possible until the day is cashed up, unless the order has a refund. The takings list all voids in `ledger.till`. It needs a majority of the
+        replica managers.
+      security: [{session: []}]
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/Voiding'}
+            example: {reason: Wrong dish}
+      responses:
+        '200': {$ref: '#/components/responses/Order'}
+        '400': {$ref: '#/components/responses/BadWrite'}
+        '401': {$ref: '#/components/responses/NoAccount'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoSuchOrder'}
+        '409': {$ref: '#/components/responses/NotCorrected'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
   '/v1/orders/{orderId}/fail-id-check':
     parameters: [{$ref: '#/components/parameters/OrderId'}, {$ref: '#/components/parameters/CausalToken'},
       {$ref: '#/components/parameters/Trace'}]
@@ -3020,7 +3188,33 @@ paths:
   '/v1/orders/{orderId}/claim': {$ref: '#/components/pathItems/Claim', x-operationId: {post: claimDelivery}}
   '/v1/orders/{orderId}/release': {$ref: '#/components/pathItems/Claim', x-operationId: {post: releaseDelivery}}
   '/v1/orders/{orderId}/pick-up': {$ref: '#/components/pathItems/CourierMove', x-operationId: {post: pickUpOrder}}
-  '/v1/orders/{orderId}/deliver': {$ref: '#/components/pathItems/CourierMove', x-operationId: {post: deliverOrder}}
+  '/v1/orders/{orderId}/deliver':
+    parameters: [{$ref: '#/components/parameters/OrderId'}, {$ref: '#/components/parameters/CausalToken'},
+      {$ref: '#/components/parameters/Trace'}]
+    post:
+      operationId: deliverOrder
+      tags: [commands]
+      summary: Hand an order over to the customer (its courier)
+      x-roles: [its-courier]
+      description: Repeating the command returns 200 and changes nothing. The body is optional.
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      requestBody:
+        content: {application/json: {schema: {$ref: '#/components/schemas/HandOverPayments'}}}
+      responses:
+        '200': {$ref: '#/components/responses/Order'}
+        '400': {$ref: '#/components/responses/BadWrite'}
+        '401': {$ref: '#/components/responses/NoSession'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoSuchOrder'}
+        '409': {$ref: '#/components/responses/PastThat'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
   '/v1/orders/{orderId}/fail':
     parameters: [{$ref: '#/components/parameters/OrderId'}, {$ref: '#/components/parameters/CausalToken'},
       {$ref: '#/components/parameters/Trace'}]
@@ -6720,6 +6914,18 @@ components:
         Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
       content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
         {properties: {code: {enum: [ILLEGAL_MOVE]}}}]}}}
+    NotAmended:
+      description: The order's state does not allow this change, or a dish has just run out.
+      headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+        Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+      content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
+        {properties: {code: {enum: [ILLEGAL_MOVE, SOLD_OUT]}}}]}}}
+    NotCorrected:
+      description: The day is cashed up, or the order's state does not allow this.
+      headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+        Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+      content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
+        {properties: {code: {enum: [ILLEGAL_MOVE, DAY_CLOSED]}}}]}}}
     TooLate:
       description: The order's status does not allow this.
       headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
@@ -8009,6 +8215,9 @@ components:
         table: {type: [string, 'null'], maxLength: 100, description: "The table's name. Dishes then have their `tablePercent`, if one is stated"}
         paymentMethod: {anyOf: [{$ref: '#/components/schemas/PaymentMethod'}, {type: 'null'}],
           description: "How the customer has just paid: CASH, or CARD_AT_DOOR for the restaurant's terminal. If absent, the order is paid at `collect`"}
+        payments: {anyOf: [{$ref: '#/components/schemas/RecordedPayments'}, {type: 'null'}],
+          description: 'In place of `paymentMethod`, for a sale that is paid in parts. They must add up to the total, with only the cash rounded'}
+        handedOver: {type: [boolean, 'null'], description: 'True if the customer has paid and got everything. The order is COMPLETED at once'}
         voucher: {type: [string, 'null'], maxLength: 100}
         tipPence: {$ref: '#/components/schemas/SmallPence'}
         deliverTo: {anyOf: [{$ref: '#/components/schemas/DeliverTo'}, {type: 'null'}]}
@@ -8229,7 +8438,7 @@ components:
         restaurantName: {type: string}
         service: {$ref: '#/components/schemas/Service'}
         postcode: {type: [string, 'null']}
-        lines: {type: array, minItems: 1, maxItems: 50, items: {$ref: '#/components/schemas/QuotedLine'}}
+        lines: {type: array, minItems: 1, items: {$ref: '#/components/schemas/QuotedLine'}}
         subtotalPence: {$ref: '#/components/schemas/Pence'}
         discountPence: {$ref: '#/components/schemas/Pence'}
         deliveryFeePence: {$ref: '#/components/schemas/Pence'}
@@ -8242,9 +8451,21 @@ components:
         vat: {$ref: '#/components/schemas/VatShares', description: Absent if no line of the breakdown has a rate}
         breakdown: {$ref: '#/components/schemas/PriceBreakdown',
           description: 'Couriers see only unnamed `offers`, and only before an ID check. Most orders from before feature level 7 have none'}
+        amendments: {type: array, items: {$ref: '#/components/schemas/Amendment'}, description: 'The oldest first. Absent if there are none'}
+        payments:
+          type: array
+          description: What is held or paid towards the total, online and in person. Only automatic refunds are taken off
+          items:
+            type: object
+            additionalProperties: false
+            required: [pence]
+            properties:
+              method: {$ref: '#/components/schemas/PaymentMethod', description: Absent if nobody has said how it was paid in person}
+              pence: {$ref: '#/components/schemas/Pence'}
         paid: {type: boolean, description: 'Whether the customer has paid in full, either online or, for a completed order, at the door'}
         unpaidPence: {type: integer, minimum: 1,
-          description: 'Present if the food was handed over as paid, but the card hold was released or the payment refunded'}
+          description: 'Present if the food was handed over as paid, but the card hold was released or the payment refunded. Also if
+            less was recorded or collected than the total'}
         owedPence: {type: integer, minimum: 1, description: The amount that the restaurant must repay because refunds failed. Absent if there is none}
         payment: {$ref: '#/components/schemas/OrderPayment',
           description: Absent if the order is paid at the door and nothing more is known about its payment}
@@ -8290,7 +8511,8 @@ components:
             are known'}
     Way: {enum: [CASH, CARD_AT_DOOR, AT_DOOR, ONLINE, UNPAID],
       description: 'How an order was paid. AT_DOOR: at the door, but it is not recorded whether in cash or by card. UNPAID: the food was handed over
-        as paid, but the card hold was released or the payment refunded'}
+        as paid, but the card hold was released or the payment refunded. Also if
+            less was recorded or collected than the total'}
     MoneyTaken:
       type: object
       additionalProperties: false
@@ -8570,6 +8792,8 @@ components:
       required: [methods]
       properties:
         methods: {$ref: '#/components/schemas/PaymentMethods', contains: {enum: [CASH, CARD_AT_DOOR]}}
+        cashStepPence: {type: [integer, 'null'], minimum: 1, maximum: 1000,
+          description: 'Round cash to a multiple of this; 1 turns that off. If absent, it stays as it is. A country that rounds cash always does'}
     StripeAccountRequest:
       type: object
       additionalProperties: false
@@ -8586,6 +8810,7 @@ components:
         onlinePossible: {type: boolean, description: 'Whether customers can pay online, provided that `methods` includes ONLINE'}
         whyNotOnline: {type: string, description: A human-readable reason why online payment is not possible. Absent if it is possible}
         account: {type: string, description: 'The Stripe Connect account. Shown only to operators, and only in a marketplace'}
+        cashStepPence: {type: integer, minimum: 2, description: "Present if cash is rounded, by the restaurant's choice or the country's rule"}
     PayAtDoor:
       type: object
       additionalProperties: false
@@ -8626,10 +8851,11 @@ components:
           description: 'Positive if the restaurant lacks money, as after a dispute. Negative if it owes money, as after a failed refund'}
     LedgerEntryKind:
       enum: [SALE, SHORTENING, PAYMENT, CORRECTION, CANCELLATION, REFUND, REFUND_FAILED, REFUND_REPAID, REFUND_CANCELLED, DISPUTE, DISPUTE_WON,
-        CASH_HANDED_IN, ADJUSTMENT, CASH_ROUNDING]
+        CASH_HANDED_IN, ADJUSTMENT, CASH_ROUNDING, AMENDMENT]
       description: >-
-        SALE: an order as it was placed, once it is completed or paid. SHORTENING: the kitchen removed dishes. PAYMENT: a card was
-        charged, or money was collected at the door. These three have the time at which the order reached the kitchen. CORRECTION: an operator
+        SALE: an order as it was placed, once it is completed or paid. SHORTENING and AMENDMENT: staff removed or added dishes.
+        PAYMENT: money was charged online or collected in person, or that was corrected.
+        These four have the time at which the order reached the kitchen. CORRECTION: an operator
         removed dishes from a completed order. CANCELLATION: an order with a sale came to nothing; it has the time of the sale unless an operator
         cancelled a completed order. If a concurrent completion or cancellation wins, a second CANCELLATION with opposite amounts reverses it.
         REFUND: money went back; it reduces the sale unless a correction or cancellation has done so. REFUND_FAILED:
@@ -8669,7 +8895,33 @@ components:
         totals: {$ref: '#/components/schemas/LedgerAmounts', description: '`grossPence` is the net takings: sales less refunds and corrections'}
         ways: {type: array, items: {$ref: '#/components/schemas/LedgerPayment'}, description: 'The money by payment method, after refunds'}
         cashInTillPence: {type: integer,
-          description: 'Cash that was collected at the counter or handed in by drivers, less refunds in cash. It excludes AT_DOOR and any float'}
+          description: 'Cash that was collected at the counter or handed in by drivers, less refunds in cash, plus `till.movedPence`. It
+            excludes AT_DOOR and any float'}
+        till:
+          type: object
+          additionalProperties: false
+          description: Cash that was paid in or out, voided sales, and amendments that crossed the end of their order. Absent if there are none
+          required: [movedPence, items, omitted]
+          properties:
+            movedPence: {type: integer, description: 'Cash paid in, less cash paid out'}
+            omitted: {type: integer, description: How many older items there are}
+            items:
+              type: array
+              maxItems: 1000
+              description: The newest first
+              items:
+                type: object
+                additionalProperties: false
+                required: [kind, at, pence]
+                properties:
+                  kind: {enum: [CASH_MOVED, VOID, CROSSED_AMENDMENT]}
+                  at: {$ref: '#/components/schemas/Time'}
+                  pence: {type: integer, description: "The cash that was moved, the sum that was given back, or the added dishes' price"}
+                  reason: {type: string}
+                  accountId: {type: string}
+                  accountName: {type: string}
+                  orderId: {$ref: '#/components/schemas/Id'}
+                  orderNumber: {$ref: '#/components/schemas/OrderNumber'}
         drivers:
           type: array
           description: 'The drivers who hold money from this period, or are in one of its adjustments. An adjustment moves no debt, so these amounts
@@ -8867,13 +9119,73 @@ components:
         reason: {type: string, description: Absent if the refund was created directly at Stripe}
         at: {$ref: '#/components/schemas/Time'}
         automatic: {type: boolean, description: 'Whether the refund was made automatically, because the order was cancelled or dishes were removed'}
+        chargedAtOnce: {const: true, description: 'Present if the customer has paid online by a method without a hold, such as iDEAL'}
+        door:
+          type: object
+          additionalProperties: false
+          properties:
+            recorded: {$ref: '#/components/schemas/RecordedPayments', description: The parts of `collectedPence`. Absent unless somebody has stated them}
+            cashStepPence: {type: integer, minimum: 2, description: 'What cash is rounded to, whatever method the order names'}
+            soldBy: {type: string, description: The account that entered an order at the counter}
+    RecordedPayments:
+      type: array
+      maxItems: 20
+      items:
+        type: object
+        additionalProperties: false
+        required: [method, pence]
+        properties: {method: {enum: [CASH, CARD_AT_DOOR]}, pence: {type: integer, minimum: 1}}
+    HandOverPayments:
+      type: object
+      additionalProperties: false
+      properties:
+        payments: {anyOf: [{$ref: '#/components/schemas/RecordedPayments'}, {type: 'null'}],
+          description: "What the customer has paid now. If absent, that is `toCollectPence` by the order's method. A shortfall shows as `unpaidPence`"}
+    PaymentCorrection:
+      type: object
+      additionalProperties: false
+      required: [payments]
+      properties: {payments: {$ref: '#/components/schemas/RecordedPayments'}}
+    Voiding:
+      type: object
+      additionalProperties: false
+      required: [reason]
+      properties: {reason: {type: string, minLength: 1, maxLength: 500}}
+    TillMovement:
+      type: object
+      additionalProperties: false
+      required: [pence, reason]
+      properties:
+        pence: {type: integer, not: {const: 0}, description: Negative for cash that is paid out}
+        reason: {type: string, minLength: 1, maxLength: 500}
+    AmendmentRequest:
+      type: object
+      additionalProperties: false
+      description: At least one change is required
+      minProperties: 1
+      properties:
+        lines: {type: [array, 'null'], maxItems: 50, items: {$ref: '#/components/schemas/BasketLine'}, description: The dishes to add}
+        deliverTo: {anyOf: [{$ref: '#/components/schemas/DeliverTo'}, {type: 'null'}], description: 'Replaces the name, the address and the phone number'}
+        postcode: {type: [string, 'null'], maxLength: 100, description: 'Only with `deliverTo`. If absent, the postcode stays'}
+        wantedAt: {type: [string, 'null'], format: date-time, description: Another time on the same business day}
+        paymentMethod: {enum: [CASH, CARD_AT_DOOR, null], description: Only for an order that is not paid yet}
+    Amendment:
+      type: object
+      additionalProperties: false
+      required: [id, at, lines, changes]
+      properties:
+        id: {type: string}
+        at: {$ref: '#/components/schemas/Time'}
+        lines: {type: array, items: {type: integer, minimum: 0}, description: "The places of the added dishes in the order's `lines`"}
+        changes: {type: array, items: {enum: [ADDRESS, TIME, PAYMENT_METHOD]}}
+        crossed: {const: true, description: 'Present if somebody ended the order, or left with it, without knowing of this amendment'}
     OrderEvent:
       type: object
       additionalProperties: false
       required: [status, at, by]
       properties:
         status: {enum: [AWAITING_PAYMENT, PLACED, ACCEPTED, EXPIRED, REJECTED, CANCELLED, PREPARING, READY, OUT_FOR_DELIVERY, DELIVERY_FAILED, COMPLETED, DELAYED, SHORTENED,
-          HANDED_OVER, TAKEN_BACK, REFUND]}
+          HANDED_OVER, TAKEN_BACK, REFUND, AMENDED, PAYMENTS_CORRECTED]}
         at: {$ref: '#/components/schemas/Time'}
         by: {enum: [customer, restaurant, courier, system, operator]}
         reason: {type: string, description: Absent if no reason was given}
@@ -9469,7 +9781,7 @@ components:
     DeedKind:
       enum: [COURIER_APPROVED, APPROVAL_WITHDRAWN, REFUND, REFUND_REPAID, DAY_CASHED_UP, ORDER_CANCELLED, ORDER_SHORTENED, RESET_LINK, INVITATION,
         INVITATION_WITHDRAWN, ACCOUNT_CREATED, ACCOUNT_DELETED, RESTAURANT_GIVEN, OWNER_REMOVED, SETTINGS, EXPORT, ERASURE, RETENTION,
-        KIT_DOWNLOADED, KIT_REVOKED]
+        KIT_DOWNLOADED, KIT_REVOKED, PAYMENTS_CORRECTED, SALE_VOIDED]
       description: ORDER_CANCELLED and ORDER_SHORTENED are an operator's corrections of a completed order
     NamedInRecord:
       type: object
@@ -9833,7 +10145,7 @@ components:
         `order.refund_failed`: a refund has failed or was cancelled at Stripe; `owedPence` says whether the restaurant owes the money.
       enum: [order.placed, order.accepted, order.expired, order.rejected, order.cancelled, order.preparing, order.ready, order.out_for_delivery,
         order.delivery_failed, order.completed, order.delayed, order.shortened, order.handed_over, order.taken_back, order.claimed, order.unclaimed,
-        order.refund, order.refund_failed, order.payment_released, webhook.test]
+        order.refund, order.refund_failed, order.payment_released, webhook.test, order.amended]
     WebhookEvent:
       type: object
       additionalProperties: false
@@ -10613,7 +10925,7 @@ components:
         IDEMPOTENCY_KEY_INVALID, GUEST_INVALID, TOKEN_INVALID, TOKEN_EXPIRED, TOKEN_DATA_LOST, CREDENTIAL_REQUIRED, SESSION_INVALID, SESSION_EXPIRED,
         LOGIN_REQUIRED, NOT_ALLOWED, NOT_FOUND, RESTAURANT_UNKNOWN, POSTCODE_UNKNOWN, ORDER_UNKNOWN, ITEM_UNKNOWN,
         METHOD_NOT_ALLOWED, REQUEST_TIMEOUT, PRICE_CHANGED, TOO_LATE_TO_CANCEL, ILLEGAL_MOVE, NOT_COMPLETED, NAME_TAKEN, CLAIM_LOST,
-        PAYMENT_METHOD_REFUSED, REFUND_TOO_LARGE, REFUND_CONFLICT, ALREADY_CASHED_UP, REFUND_UNKNOWN, SIGNATURE_INVALID, PHOTO_REFUSED, TOO_MANY_PHOTOS,
+        PAYMENT_METHOD_REFUSED, REFUND_TOO_LARGE, REFUND_CONFLICT, ALREADY_CASHED_UP, DAY_CLOSED, REFUND_UNKNOWN, SIGNATURE_INVALID, PHOTO_REFUSED, TOO_MANY_PHOTOS,
         SOLD_OUT, QUARTER_FULL, VOUCHER_USED_UP, VOUCHER_TAKEN, VOUCHER_UNKNOWN, VOUCHERS_FULL, OFFER_UNKNOWN, OFFERS_FULL, REVIEW_UNKNOWN,
         OPTION_UNKNOWN, MENU_FULL, MENU_FILE_REFUSED, ADDRESSES_FULL, FAVOURITES_FULL, CURSOR_EXPIRED, BODY_TOO_LARGE, URI_TOO_LONG, UNSUPPORTED_MEDIA_TYPE, POSTCODE_INVALID, NAME_INVALID,
         EDIT_INVALID, NOT_ORDERABLE, IDEMPOTENCY_KEY_REUSED, TOO_MANY_REQUESTS, HTTPS_REQUIRED, HEADERS_TOO_LARGE, INTERNAL_ERROR, NO_REPLICA_AVAILABLE, OVERLOADED,

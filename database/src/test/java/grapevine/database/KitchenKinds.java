@@ -101,7 +101,8 @@ final class KitchenKinds {
             new RestaurantEdit.SetPaymentMethods(
                 restaurant(some),
                 List.of(PaymentMethod.CASH, some.pick(List.of(PaymentMethod.values()))),
-                some.millis()));
+                some.millis(),
+                null));
     all.put(
         RestaurantEdit.SetStripeAccount.class,
         (some, call) ->

@@ -279,7 +279,8 @@ final class OperationKinds {
         kind == OrderCommandKind.ACCEPT && some.chance(0.3) ? some.millis() : null,
         kind == OrderCommandKind.DELIVER || kind == OrderCommandKind.FAIL ? account(some) : null,
         null,
-        move.to() == OrderStatus.COMPLETED && !isDelay ? Long.valueOf(some.below(900)) : null);
+        move.to() == OrderStatus.COMPLETED && !isDelay ? Long.valueOf(some.below(900)) : null,
+        null);
   }
 
   private static Operation registerName(Universe some) {

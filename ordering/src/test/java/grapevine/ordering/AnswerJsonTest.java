@@ -117,7 +117,7 @@ class AnswerJsonTest {
                 true),
             new RestaurantQuery.FoundMenu(menu()),
             new OrderQuery.Quoted(
-                QUOTE, new PaymentTerms(List.of(PaymentMethod.CASH), "acct_1", true), null),
+                QUOTE, new PaymentTerms(List.of(PaymentMethod.CASH), "acct_1", true, null), null),
             new OrderQuery.PreparedOrder(
                 order(), HASH, QUOTE, "R", false, null, null, null, null, null, null, null, null,
                 null, null, null),
@@ -206,7 +206,8 @@ class AnswerJsonTest {
         null,
         null,
         null,
-        null);
+        null,
+        List.of());
   }
 
   private static RestaurantSummary restaurant() {

@@ -87,7 +87,7 @@ class RightsJsonTest {
   void ways_of_payment_and_corrections_are_written_in_a_fixed_form() {
     assertStoredAs(
         new RestaurantEdit.SetPaymentMethods(
-            "r", List.of(PaymentMethod.ONLINE, PaymentMethod.CASH), 5),
+            "r", List.of(PaymentMethod.ONLINE, PaymentMethod.CASH), 5, null),
         "{'op':'set-payment-methods','restaurantId':'r','methods':['CASH','ONLINE'],'atMillis':5}");
     assertStoredAs(
         new RestaurantEdit.SetStripeAccount("r", "acct_1", 5),

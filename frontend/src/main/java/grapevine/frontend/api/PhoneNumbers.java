@@ -1,12 +1,16 @@
 package grapevine.frontend.api;
 
 import com.google.i18n.phonenumbers.NumberParseException;
+import com.google.i18n.phonenumbers.PhoneNumberMatch;
 import com.google.i18n.phonenumbers.PhoneNumberUtil;
+import com.google.i18n.phonenumbers.PhoneNumberUtil.Leniency;
 import com.google.i18n.phonenumbers.PhoneNumberUtil.PhoneNumberFormat;
 import com.google.i18n.phonenumbers.PhoneNumberUtil.PhoneNumberType;
 import com.google.i18n.phonenumbers.Phonenumber.PhoneNumber;
 import com.google.i18n.phonenumbers.Phonenumber.PhoneNumber.CountryCodeSource;
 import grapevine.common.region.Region;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
 
@@ -17,6 +21,8 @@ import java.util.regex.Pattern;
 public final class PhoneNumbers {
   private static final Pattern ONE_NUMBER =
       Pattern.compile("[\\p{Nd}\\p{Pd}\\p{Cf}\\p{Zs}()+./\uff08\uff09\uff0b\u30fc]{6,40}");
+
+  private static final int MATCH_TRIES_MAX = 20;
 
   private PhoneNumbers() {}
 
@@ -47,6 +53,22 @@ public final class PhoneNumbers {
   /** The digits of {@link #national}, as 0 to 9. */
   public static String digits(String typed, Region region) {
     return PhoneNumberUtil.normalizeDigitsOnly(national(typed, region));
+  }
+
+  /**
+   * The {@link #digits} of each number in a text such as "02 555 01 23 / 0471 22 33 44", without
+   * extensions. Any other text counts as one number.
+   */
+  public static List<String> digitsOfEach(String typed, Region region) {
+    PhoneNumberUtil numbers = PhoneNumberUtil.getInstance();
+    List<String> found = new ArrayList<>();
+    boolean hasExtension = false;
+    for (PhoneNumberMatch match :
+        numbers.findNumbers(typed, region.country(), Leniency.VALID, MATCH_TRIES_MAX)) {
+      found.add(digits(numbers.format(match.number(), PhoneNumberFormat.E164), region));
+      hasExtension |= match.number().hasExtension();
+    }
+    return found.size() > 1 || hasExtension ? found : List.of(digits(typed, region));
   }
 
   /** The same digits in the country's groups. They stay as they are if they are no number there. */

@@ -121,6 +121,10 @@ public enum ProblemCode {
       409,
       "This day is already cashed up, with a different count",
       "Nothing was changed. Later changes to the day appear as adjustments."),
+  DAY_CLOSED(
+      409,
+      "This day is cashed up",
+      "Nothing was changed, because the totals of a day stay as they were counted."),
   NAME_TAKEN(409, "This name is taken", "Choose another name."),
   CLAIM_LOST(
       409,

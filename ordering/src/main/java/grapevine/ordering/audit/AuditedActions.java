@@ -27,6 +27,7 @@ import grapevine.ordering.erasure.RequestErasure;
 import grapevine.ordering.office.AuditedAction;
 import grapevine.ordering.office.AuditedAction.Kind;
 import grapevine.ordering.office.SettingChange;
+import grapevine.ordering.orders.CorrectPayments;
 import grapevine.ordering.orders.CorrectSale;
 import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.OrderCommandKind;
@@ -44,14 +45,15 @@ import java.util.Set;
 
 /** Decides which operations are privileged actions, and what the audit log records for each. */
 public final class AuditedActions {
-  /** Only owners and operators can make these, and managers can cash up. */
+  /** Only owners and operators can make these, and managers can cash up and correct payments. */
   private static final Set<Class<?>> ALWAYS =
       Set.of(
           RefundOrder.class,
           MarkRefundRepaid.class,
           IssueLink.class,
           WithdrawInvitation.class,
-          CashUpDay.class);
+          CashUpDay.class,
+          CorrectPayments.class);
 
   /** Of these, others can make only some, and only for themselves. */
   private static final Set<Class<?>> BY_OPERATORS =
@@ -231,6 +233,13 @@ public final class AuditedActions {
       return Optional.of(
           AuditedAction.of(Kind.REFUND, null, refund.restaurantId(), orderId)
               .with("pence", refund.pence()));
+    }
+    if (operation instanceof CorrectPayments correct) {
+      Kind kind = correct.voidedBy() == null ? Kind.PAYMENTS_CORRECTED : Kind.SALE_VOIDED;
+      return Optional.of(
+          AuditedAction.of(kind, null, correct.restaurantId(), orderId)
+              .with("before", correct.before())
+              .with("payments", correct.payments()));
     }
     if (operation instanceof MarkRefundRepaid mark) {
       return Optional.of(

@@ -43,13 +43,15 @@ public record AuditedAction(
     ERASURE,
     KIT_DOWNLOADED,
     KIT_REVOKED,
+    PAYMENTS_CORRECTED,
+    SALE_VOIDED,
     /** The cluster does this by itself. */
     RETENTION;
 
     /** The feature level from which all replica managers know this kind. */
     public int level() {
       return switch (this) {
-        case KIT_DOWNLOADED, KIT_REVOKED -> FeatureLevel.NINTH;
+        case KIT_DOWNLOADED, KIT_REVOKED, PAYMENTS_CORRECTED, SALE_VOIDED -> FeatureLevel.NINTH;
         case INVITATION_WITHDRAWN, DAY_CASHED_UP -> FeatureLevel.SEVENTH;
         default -> FeatureLevel.SIXTH;
       };

@@ -126,6 +126,19 @@ record AppliedRates(
         dishes, options, parts, delivery, service, feesFollowFood, breakdown.hasFreeDelivery());
   }
 
+  /** These rates, and those of the lines that are added from this place on. */
+  AppliedRates followedBy(AppliedRates added, int firstLine) {
+    Map<Integer, TaxRate> allDishes = new HashMap<>(dishes);
+    added.dishes.forEach((line, rate) -> allDishes.put(firstLine + line, rate));
+    Map<Integer, List<TaxRate>> allParts = new HashMap<>(parts);
+    added.parts.forEach((line, rates) -> allParts.put(firstLine + line, rates));
+    List<Option> allOptions = new ArrayList<>(options);
+    added.options.forEach(
+        it -> allOptions.add(new Option(firstLine + it.line, it.name, it.unitPence, it.rate)));
+    return new AppliedRates(
+        allDishes, allOptions, allParts, delivery, service, feesFollowFood, isFreeDelivery);
+  }
+
   /** Null if no rate is stated. */
   TaxRate ofPart(int line, int part) {
     return parts.containsKey(line) ? parts.get(line).get(part) : null;

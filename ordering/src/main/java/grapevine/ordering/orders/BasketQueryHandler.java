@@ -50,7 +50,7 @@ public record BasketQueryHandler(
     OrderQueryHandler orderAnswers,
     PlaceReader places) {
   /** A priced basket, and what it would reserve of its offers. */
-  private record PricedBasket(Quote quote, OfferChooser.Choice offers, BasketAvailability limits) {
+  record PricedBasket(Quote quote, OfferChooser.Choice offers, BasketAvailability limits) {
     /** Below level 7, an order counts as a use of its voucher even if that takes nothing off. */
     List<OfferCandidate> counted() {
       return limits.offers().stream()
@@ -187,7 +187,7 @@ public record BasketQueryHandler(
    * Asks for the position that a delivery lacks: the restaurant's, or else the customer's. The
    * answer is valid without it.
    */
-  private Answer awaiting(
+  Answer awaiting(
       Answer answer, QuoteRequest request, Optional<Restaurant> restaurant, long atMillis)
       throws CommittedState.Outdated {
     Region region = facts.region();
@@ -348,7 +348,7 @@ public record BasketQueryHandler(
         left.quote.with(BasketAvailability.voucherUsedUp(translator)), left.offers, limits);
   }
 
-  private PricedBasket shownBasket(
+  PricedBasket shownBasket(
       Restaurant restaurant,
       QuoteRequest request,
       Channel channel,
@@ -422,7 +422,7 @@ public record BasketQueryHandler(
     return kitchens.find(restaurantId).map(ConfiguredRestaurant::restaurant);
   }
 
-  private Optional<Restaurant> restaurant(String restaurantId, Channel channel)
+  Optional<Restaurant> restaurant(String restaurantId, Channel channel)
       throws CommittedState.Outdated {
     return restaurant(restaurantId)
         .map(found -> channel == Channel.ONLINE ? found : found.forStaff(channel.isInPerson()));

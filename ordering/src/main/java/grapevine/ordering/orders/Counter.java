@@ -1,7 +1,9 @@
 package grapevine.ordering.orders;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
+import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -10,12 +12,32 @@ import org.jspecify.annotations.Nullable;
  * payment method, it was paid when it was placed. Needs feature level 8.
  *
  * @param table the table's name; null if the customer takes the food away
+ * @param payments null unless the customer has paid in several parts
+ * @param handedOver true if the customer has got everything at once; else null
+ * @param soldBy the account that has entered the order; null below feature level 9
  */
 @NullMarked
 @JsonInclude(JsonInclude.Include.NON_NULL)
-public record Counter(@Nullable String table) {
+public record Counter(
+    @Nullable String table,
+    @Nullable List<PaymentPart> payments,
+    @Nullable Boolean handedOver,
+    @Nullable String soldBy) {
   public Counter {
     Bounds.optional("table", table, Bounds.NAME_CHARS);
+    payments = payments == null ? null : PaymentPart.recorded(payments);
+  }
+
+  public Counter(@Nullable String table) {
+    this(table, null, null, null);
+  }
+
+  public Counter by(String account) {
+    return new Counter(table, payments, handedOver, account);
+  }
+
+  public int level() {
+    return equals(new Counter(table)) ? FeatureLevel.EIGHTH : FeatureLevel.NINTH;
   }
 
   public Channel channel() {

@@ -14,6 +14,7 @@ import grapevine.ordering.Rfc3339;
 import grapevine.ordering.offers.AppliedOffer;
 import grapevine.ordering.offers.DiscountCalculator;
 import grapevine.ordering.offers.OfferBasket;
+import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.payments.Refund;
 import grapevine.ordering.places.Postcode;
 import grapevine.ordering.restaurants.DriverPolicy;
@@ -24,7 +25,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * An order as API v1 shows it. {@code status} is the public name. {@code settled} and {@code
@@ -44,6 +48,7 @@ import java.util.stream.Collectors;
  *     not written
  * @param table as in {@link Counter}
  * @param compactBreakdown as in {@link PlaceOrder#compactBreakdown}; use {@link #breakdown}
+ * @param amendments the oldest first; empty, and then not written, if there are none
  */
 public record Order(
     String id,
@@ -86,7 +91,9 @@ public record Order(
         PriceBreakdown compactBreakdown,
     @JsonView(FeatureLevel.Eighth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
         Boolean atCounter,
-    @JsonView(FeatureLevel.Eighth.class) @JsonInclude(JsonInclude.Include.NON_NULL) String table)
+    @JsonView(FeatureLevel.Eighth.class) @JsonInclude(JsonInclude.Include.NON_NULL) String table,
+    @JsonView(FeatureLevel.Ninth.class) @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        List<Amendment> amendments)
     implements Prices {
   static final String BY_CUSTOMER = "customer";
   static final String BY_RESTAURANT = "restaurant";
@@ -100,6 +107,7 @@ public record Order(
   public Order {
     lines = List.copyOf(lines);
     events = List.copyOf(events);
+    amendments = amendments == null ? List.of() : List.copyOf(amendments);
   }
 
   /**
@@ -174,7 +182,8 @@ public record Order(
         ErasedValues.CUSTOMER.equals(facts.customerId()) ? true : null,
         facts.compactBreakdown(),
         facts.counter() == null ? null : true,
-        facts.counter() == null ? null : facts.counter().table());
+        facts.counter() == null ? null : facts.counter().table(),
+        List.of());
   }
 
   /** The lines of the order's total as it is now, with their discounts and taxes. */
@@ -225,6 +234,68 @@ public record Order(
     return copy.order();
   }
 
+  /** The same order after an amendment. Its fees and its discount stay as agreed. */
+  Order amended(AmendOrder amend) {
+    List<Amendment.Change> changes = new ArrayList<>();
+    Copy copy = new Copy();
+    if (amend.deliverTo() != null) {
+      changes.add(Amendment.Change.ADDRESS);
+      copy.deliverTo = amend.deliverTo();
+      copy.postcode = amend.postcode();
+    }
+    if (amend.wantedAtMillis() != null) {
+      changes.add(Amendment.Change.TIME);
+      copy.wantedAt = Rfc3339.ofMillis(amend.wantedAtMillis());
+    }
+    if (amend.paymentMethod() != null) {
+      changes.add(Amendment.Change.PAYMENT_METHOD);
+      copy.payment = paymentOrAtDoor().toBePaidBy(amend.paymentMethod());
+    }
+    copy.lines = Stream.concat(lines.stream(), amend.lines().stream()).toList();
+    List<Integer> added = IntStream.range(lines.size(), copy.lines.size()).boxed().toList();
+    Amendment shown =
+        new Amendment(amend.id(), Rfc3339.ofMillis(amend.atMillis()), added, changes, false);
+    copy.amendments = Stream.concat(amendments.stream(), Stream.of(shown)).toList();
+    copy.subtotalPence += pence(amend.lines());
+    copy.totalPence += pence(amend.lines());
+    if (amend.rates() != null) {
+      AppliedRates rates =
+          AppliedRates.of(breakdown(), lines)
+              .followedBy(AppliedRates.of(amend.rates(), amend.lines()), lines.size());
+      copy.compactBreakdown =
+          PriceBreakdownCalculator.calculate(
+                  amend.rates().currency(), copy.order(), rates, offers())
+              .compact();
+    }
+    return copy.order();
+  }
+
+  @Override
+  public int placedLineCount() {
+    return lines.size() - amendments.stream().mapToInt(each -> each.lines().size()).sum();
+  }
+
+  public List<String> amendmentIds() {
+    return amendments.stream().map(Amendment::id).toList();
+  }
+
+  /** The present places of the lines that the order had with only these amendments. */
+  List<Integer> placesOfLines(List<String> amendmentIds) {
+    return Stream.concat(
+            IntStream.range(0, placedLineCount()).boxed(),
+            amendments.stream()
+                .filter(each -> amendmentIds.contains(each.id()))
+                .flatMap(each -> each.lines().stream()))
+        .toList();
+  }
+
+  Order withCrossed(Predicate<Amendment> isCrossed) {
+    Copy copy = new Copy();
+    copy.amendments =
+        amendments.stream().map(each -> isCrossed.test(each) ? each.asCrossed() : each).toList();
+    return copy.order();
+  }
+
   /**
    * The same order when the kitchen has taken dishes off. Its offers apply to what is left, even
    * below their minimum, and never give more than before. Below level 7, the discount is at most
@@ -252,19 +323,17 @@ public record Order(
   }
 
   private Order shortenedTo(List<QuotedLine> changed) {
-    long subtotal = 0;
-    for (QuotedLine line : changed) {
-      subtotal = Money.sum(subtotal, line.linePence());
-    }
+    long subtotal = pence(changed);
     Copy copy = new Copy();
     copy.lines = changed;
     copy.subtotalPence = subtotal;
     copy.deliveryFeePence = subtotal == 0 ? 0 : deliveryFeePence;
     copy.serviceFeePence = subtotal == 0 ? 0 : serviceFeePence;
     copy.tipPence = subtotal == 0 ? 0 : tipPence;
-    List<AppliedOffer> kept = offersOn(changed, copy.deliveryFeePence);
+    List<QuotedLine> placed = changed.subList(0, placedLineCount());
+    List<AppliedOffer> kept = offersOn(placed, copy.deliveryFeePence);
     copy.discountPence =
-        offers().isEmpty() ? Math.min(discountPence, subtotal) : AppliedOffer.totalPence(kept);
+        offers().isEmpty() ? Math.min(discountPence, pence(placed)) : AppliedOffer.totalPence(kept);
     copy.totalPence =
         Money.sum(subtotal, copy.deliveryFeePence, copy.serviceFeePence, copy.tipPence)
             - copy.discountPence;
@@ -279,6 +348,10 @@ public record Order(
     return copy.order();
   }
 
+  private static long pence(List<QuotedLine> some) {
+    return Money.sum(some.stream().mapToLong(QuotedLine::linePence).toArray());
+  }
+
   /** What the discount consists of. Empty for an order below level 7. */
   public List<AppliedOffer> offers() {
     return compactBreakdown == null ? List.of() : compactBreakdown.offers();
@@ -289,7 +362,8 @@ public record Order(
         left.stream()
             .map(it -> new OfferBasket.Line(it.itemId(), "", it.unitPricePence(), it.quantity()))
             .toList();
-    long agreed = subtotalPence - discountPence + AppliedOffer.deliveryPence(offers());
+    long agreed =
+        pence(lines.subList(0, left.size())) - discountPence + AppliedOffer.deliveryPence(offers());
     return DiscountCalculator.recalculate(offers(), priced, deliveryFee, agreed);
   }
 
@@ -305,6 +379,11 @@ public record Order(
         : with(events, paymentOrAtDoor().completed(null, pence));
   }
 
+  /** The same order when these are all its payments at the door or the counter. */
+  Order withPaidAtDoor(List<PaymentPart> parts) {
+    return with(events, paymentOrAtDoor().paidAtDoor(parts));
+  }
+
   /** The same order, ready for an operator's correction: what was collected stays what it was. */
   Order withCollectedFixed() {
     OrderPayment known = paymentOrAtDoor();
@@ -316,6 +395,11 @@ public record Order(
   @JsonIgnore
   public boolean isCompleted() {
     return status.equals(OrderStatus.COMPLETED.publicName());
+  }
+
+  /** Whether the food was handed over, also if the order was cancelled since. */
+  public boolean wasEverCompleted() {
+    return events.stream().anyMatch(it -> it.status().equals(OrderStatus.COMPLETED.publicName()));
   }
 
   long lastEventMillis() {
@@ -333,7 +417,10 @@ public record Order(
    * for a lost order, for one that waits for its payment, and for an open one that is paid.
    */
   public long toCollectPence() {
-    return NOTHING_DUE.contains(status) || (wasPaidAtOnce() && !isCompleted()) ? 0 : atDoorPence();
+    if (NOTHING_DUE.contains(status)) {
+      return 0;
+    }
+    return wasPaidAtOnce() && !isCompleted() ? missingPence() : atDoorPence();
   }
 
   /** As {@link PlaceOrder#wasPaidAtOnce}. */
@@ -353,11 +440,27 @@ public record Order(
     return wasCompleted ? atDoorPence() : 0;
   }
 
+  /** The parts of {@link #collectedPence}. */
+  public List<PaymentPart> paidAtDoor() {
+    PaymentMethod chosen = paymentOrAtDoor().method();
+    PaymentPart all =
+        new PaymentPart(chosen == PaymentMethod.ONLINE ? null : chosen, collectedPence());
+    return paymentOrAtDoor().recorded().orElse(all.pence() == 0 ? List.of() : List.of(all));
+  }
+
+  /** What counts towards the total, online and at the door. A person's refund changes nothing. */
+  public List<PaymentPart> payments() {
+    PaymentPart online = new PaymentPart(PaymentMethod.ONLINE, paymentOrAtDoor().onlinePence());
+    return Stream.concat(Stream.of(online), paidAtDoor().stream())
+        .filter(part -> part.pence() > 0)
+        .toList();
+  }
+
   /** Whether the customer has paid all, online or at the door. A refund does not change that. */
   @JsonIgnore
   public boolean isPaid() {
     return !NOTHING_DUE.contains(status)
-        && (wasPaidAtOnce() || toCollectPence() == collectedPence())
+        && toCollectPence() == (isCompleted() ? collectedPence() : 0)
         && unpaidPence() == 0;
   }
 
@@ -367,11 +470,27 @@ public record Order(
     return paymentOrAtDoor().onlinePence() > 0 && uncoveredPence() == 0;
   }
 
-  /** Food without money: it was handed over as paid, but the money is released or refunded. */
+  /**
+   * Food without money: it was handed over as paid, but the money is released or refunded. Or less
+   * was paid than the total, for example because an amendment has crossed the hand-over.
+   */
   public long unpaidPence() {
-    return NOTHING_DUE.contains(status) || paymentOrAtDoor().handedOverAsPaid() == null
-        ? 0
-        : uncoveredPence();
+    OrderPayment known = paymentOrAtDoor();
+    boolean mayLack =
+        known.handedOverAsPaid() != null || known.recorded().isPresent() || !amendments.isEmpty();
+    return isCompleted() && mayLack ? missingPence() : 0;
+  }
+
+  /** The most that can be due at the door: exactly, or in rounded cash. */
+  public long mostAtDoorPence() {
+    OrderPayment known = paymentOrAtDoor();
+    long exact = Math.max(0, totalPence - known.onlinePence());
+    Integer step = known.door() == null ? null : known.door().cashStepPence();
+    return step == null ? exact : exact + step / 2;
+  }
+
+  private long missingPence() {
+    return Math.max(0, uncoveredPence() - collectedPence());
   }
 
   /** What the restaurant owes the customer because refunds have failed. */
@@ -391,8 +510,11 @@ public record Order(
 
   /** What was collected at the door beyond the corrected total, and is not given back yet. */
   public long overpaidPence() {
+    OrderPayment known = paymentOrAtDoor();
     long duePence = isSold() ? uncoveredPence() : 0;
-    return Math.max(0, collectedPence() - duePence - paymentOrAtDoor().refundedPence());
+    // What the card has paid beyond the total has gone back in people's refunds.
+    long spare = Math.max(0, known.onlinePence() - (isSold() ? totalPence : 0));
+    return Math.max(0, collectedPence() - duePence - Math.max(0, known.refundedPence() - spare));
   }
 
   boolean wasRefundedInFull() {
@@ -403,7 +525,14 @@ public record Order(
   public long refundablePence() {
     OrderPayment known = paymentOrAtDoor();
     boolean isTaken = known.online() == OrderPayment.Online.TAKEN && known.onlinePence() > 0;
-    return Math.max(0, (isTaken ? known.onlinePence() : collectedPence()) - known.refundedPence());
+    return Math.max(
+        0, (isTaken ? known.onlinePence() : 0) + collectedPence() - known.refundedPence());
+  }
+
+  /** The most that one refund can be. What is left online goes back before what came on top. */
+  public long nextRefundPence() {
+    long online = refundablePence() - collectedPence();
+    return online > 0 ? online : refundablePence();
   }
 
   private long atDoorPence() {
@@ -515,6 +644,7 @@ public record Order(
     String status = Order.this.status;
     boolean settled = Order.this.settled;
     int durability = Order.this.durability;
+    Postcode postcode = Order.this.postcode;
     List<QuotedLine> lines = Order.this.lines;
     long subtotalPence = Order.this.subtotalPence;
     long discountPence = Order.this.discountPence;
@@ -527,12 +657,14 @@ public record Order(
     String readyAt = Order.this.readyAt;
     List<Event> events = Order.this.events;
     String courier = Order.this.courier;
+    String wantedAt = Order.this.wantedAt;
     ArrivalEstimate arrival = Order.this.arrival;
     String courierName = Order.this.courierName;
     String doorNote = Order.this.doorNote;
     Boolean handedOver = Order.this.handedOver;
     OrderPayment payment = Order.this.payment;
     PriceBreakdown compactBreakdown = Order.this.compactBreakdown;
+    List<Amendment> amendments = Order.this.amendments;
 
     Order order() {
       return new Order(
@@ -567,7 +699,8 @@ public record Order(
           erased,
           compactBreakdown,
           atCounter,
-          table);
+          table,
+          amendments);
     }
   }
 }

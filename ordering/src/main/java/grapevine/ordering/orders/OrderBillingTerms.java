@@ -1,6 +1,7 @@
 package grapevine.ordering.orders;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.offers.OfferClaims;
 import grapevine.ordering.payments.CheckoutParameters;
 import grapevine.ordering.payments.PaymentMethod;
@@ -37,6 +38,10 @@ public record OrderBillingTerms(
   /** The terms of an order below feature level 7. */
   public OrderBillingTerms(PaymentMethod method, String account, String returnUrl, Vat vat) {
     this(method, account, returnUrl, vat, null, null, null, null, null, null);
+  }
+
+  boolean needsNinthLevel() {
+    return localMethods != null || (counter != null && counter.level() > FeatureLevel.EIGHTH);
   }
 
   boolean needsEighthLevel() {

@@ -3,6 +3,7 @@ package grapevine.ordering.orders;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
+import java.util.List;
 
 /**
  * A change of an order, such as accept or cancel. The front end has checked that the command is
@@ -21,6 +22,7 @@ import grapevine.ordering.Bounds;
  *     nobody has collected anything; else null, and not written
  * @param collectedPence what any other completed order showed as due at the door; null, and then
  *     not written, for other commands and below feature level 7
+ * @param closing null, and then not written, if it would be empty
  */
 public record OrderCommand(
     String orderId,
@@ -33,8 +35,23 @@ public record OrderCommand(
     @JsonInclude(JsonInclude.Include.NON_NULL) Long dueAtMillis,
     @JsonInclude(JsonInclude.Include.NON_NULL) String deliveredBy,
     @JsonInclude(JsonInclude.Include.NON_NULL) Boolean paidOnline,
-    @JsonInclude(JsonInclude.Include.NON_NULL) Long collectedPence)
+    @JsonInclude(JsonInclude.Include.NON_NULL) Long collectedPence,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Closing closing)
     implements OrderEvent {
+  /**
+   * What somebody knew who ended the order, or left with it.
+   *
+   * @param amendments the ids of the order's amendments
+   * @param payments what the customer has paid at the hand-over; null if nobody has said
+   */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  public record Closing(List<String> amendments, List<PaymentPart> payments) {
+    public Closing {
+      amendments = Bounds.texts("amendments", amendments, Bounds.LINES, Bounds.ID_CHARS);
+      payments = payments == null ? null : PaymentPart.recorded(payments);
+    }
+  }
+
   public OrderCommand {
     if (!CommandAuthorization.isEverAllowed(kind, by)) {
       throw new IllegalArgumentException(by + " may not " + kind.word() + " an order");
@@ -68,6 +85,7 @@ public record OrderCommand(
         dueAtMillis,
         deliveredBy,
         paidOnline,
+        null,
         null);
   }
 
@@ -82,8 +100,20 @@ public record OrderCommand(
     this(orderId, customerId, by, kind, reason, atMillis, null, null, null, null);
   }
 
+  /** Null unless the command says what was paid. */
+  List<PaymentPart> payments() {
+    return closing == null ? null : closing.payments;
+  }
+
+  boolean knows(Amendment amendment) {
+    return closing != null && closing.amendments.contains(amendment.id());
+  }
+
   @Override
   public int level() {
+    if (closing != null) {
+      return FeatureLevel.NINTH;
+    }
     if (collectedPence != null) {
       return FeatureLevel.SEVENTH;
     }

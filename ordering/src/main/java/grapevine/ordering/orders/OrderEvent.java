@@ -6,7 +6,9 @@ import grapevine.ordering.IndexKeys;
 import grapevine.ordering.IndexedFields;
 import grapevine.ordering.Operation;
 import grapevine.ordering.OperationKind;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** An operation that becomes an event in the history of an order. */
 public sealed interface OrderEvent extends Operation
@@ -15,7 +17,9 @@ public sealed interface OrderEvent extends Operation
         AdjustReservation,
         AssignDriver,
         PayAtDoor,
-        RefundOrder {
+        RefundOrder,
+        AmendOrder,
+        CorrectPayments {
   long atMillis();
 
   /** The status to join with the order's. The lowest changes nothing. */
@@ -25,6 +29,10 @@ public sealed interface OrderEvent extends Operation
 
   /** What people see in the order's history. */
   Order.Event event();
+
+  static <T extends OrderEvent> Stream<T> ofType(Class<T> type, List<OrderEvent> events) {
+    return events.stream().filter(type::isInstance).map(type::cast);
+  }
 
   static Optional<IndexEntry> index(IndexedFields fields) {
     if (fields.orderId() == null || fields.atMillis() == null) {

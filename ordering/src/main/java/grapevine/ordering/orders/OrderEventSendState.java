@@ -43,10 +43,12 @@ public record OrderEventSendState(
       return NOTHING;
     }
     WebhookEvent placed = WebhookEvent.of(EventType.PLACED, "", order.placedAtMillis());
-    WebhookEvent accepted = WebhookEvent.of(EventType.ACCEPTED, "", order.placedAtMillis());
-    boolean isAccepted = order.firstStatus() == OrderStatus.ACCEPTED;
+    EventType first =
+        order.firstStatus() == OrderStatus.COMPLETED ? EventType.COMPLETED : EventType.ACCEPTED;
+    WebhookEvent byStaff = WebhookEvent.of(first, "", order.placedAtMillis());
+    boolean isAnswered = order.firstStatus().compareTo(OrderStatus.PLACED) > 0;
     return new OrderEventSendState(
-        isAccepted ? List.of(placed, accepted) : List.of(placed), null, NOTHING.announced, start);
+        isAnswered ? List.of(placed, byStaff) : List.of(placed), null, NOTHING.announced, start);
   }
 
   OrderEventSendState after(ParsedOrderRow change) {

@@ -1,11 +1,12 @@
 package grapevine.ordering.orders;
 
 import grapevine.ordering.Rfc3339;
-import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Applies events to an order as clients see it. A replica manager applies all of an order's events
@@ -22,7 +23,10 @@ public final class OrderFold {
 
   private OrderFold() {}
 
-  /** The order after one more event. It must not be a hand-over, which only its row can rank. */
+  /**
+   * The order after one more event. It must not be a driver's assignment, an amendment or a
+   * correction of payments, which are ranked among the other rows.
+   */
   public static Order after(OrderQuery.FoundOrder found, OrderEvent event) {
     OrderStatus status = found.exactStatus().join(event.target());
     return after(found.order(), status, found.order().timing(), List.of(event));
@@ -35,49 +39,78 @@ public final class OrderFold {
    */
   static Order after(
       Order before, OrderStatus status, OrderTiming timing, List<OrderEvent> events) {
-    Map<Integer, Integer> left = new HashMap<>();
-    Map<Integer, Integer> corrected = new HashMap<>();
-    List<OrderCommand> completions = new ArrayList<>();
-    boolean hasFailedIdCheck = false;
-    Order order = before.after(status, events.stream().map(OrderEvent::event).toList());
+    Order order =
+        OrderContents.after(
+            before.after(status, events.stream().map(OrderEvent::event).toList()), events);
     for (OrderEvent event : events) {
-      if (event instanceof RemoveOrderItems shorten) {
-        Map<Integer, Integer> into = shorten.byOperator() == null ? left : corrected;
-        shorten.lines().forEach(line -> into.merge(line.line(), line.quantity(), Math::min));
-        hasFailedIdCheck |= shorten.idCheckedBy() != null;
-      } else if (event instanceof OrderCommand command) {
-        if (command.readyAtMillis() != null) {
-          order = order.withReadyAt(Rfc3339.ofMillis(command.readyAtMillis()));
-        }
-        if (command.target() == OrderStatus.COMPLETED) {
-          completions.add(command);
-        }
+      if (event instanceof OrderCommand command && command.readyAtMillis() != null) {
+        order = order.withReadyAt(Rfc3339.ofMillis(command.readyAtMillis()));
+      } else if (event instanceof AmendOrder amend && amend.wantedAtMillis() != null) {
+        order = order.withReadyAt(null);
       }
     }
-    order = (hasFailedIdCheck ? order.withoutAdultsOnly() : order).withLeft(left);
-    // If one of those who completed an order saw a sum to collect, it counts as collected.
-    if (!completions.isEmpty() && completions.stream().allMatch(it -> it.paidOnline() != null)) {
-      order = order.completedAsPaid();
+    List<OrderCommand> commands = OrderEvent.ofType(OrderCommand.class, events).toList();
+    List<OrderCommand> completions =
+        commands.stream().filter(it -> it.target() == OrderStatus.COMPLETED).toList();
+    order = withPayments(withCollected(order, completions), completions, events);
+    List<RemoveOrderItems> corrections =
+        OrderEvent.ofType(RemoveOrderItems.class, events)
+            .filter(it -> it.byOperator() != null)
+            .toList();
+    boolean wasCompleted = before.isCompleted() || order.wasEverCompleted();
+    if (wasCompleted && (status != OrderStatus.COMPLETED || !corrections.isEmpty())) {
+      order = OrderContents.without(order.withCollectedFixed(), corrections);
     }
-    // Food is handed over once, however many tablets say so.
-    long collectedPence = -1;
-    for (OrderCommand completion : completions) {
-      if (completion.collectedPence() != null) {
-        collectedPence = Math.max(collectedPence, completion.collectedPence());
-      }
-    }
-    if (collectedPence >= 0) {
-      order = order.withCollected(collectedPence);
-    }
-    boolean wasCompleted = before.isCompleted() || !completions.isEmpty();
-    if (wasCompleted && (status != OrderStatus.COMPLETED || !corrected.isEmpty())) {
-      order = order.withCollectedFixed().withLeft(corrected);
+    if (!order.amendments().isEmpty()) {
+      order = order.withCrossed(it -> commands.stream().anyMatch(by -> crosses(by, it, status)));
     }
     if (timing == null) {
       return order;
     }
     Long readyAt = order.readyAt() == null ? null : Rfc3339.toMillis(order.readyAt());
     return order.withArrival(timing.arrival(status, sinceMillis(order), readyAt));
+  }
+
+  private static Order withCollected(Order order, List<OrderCommand> completions) {
+    // If one of those who completed an order saw a sum to collect, it counts as collected.
+    if (!completions.isEmpty() && completions.stream().allMatch(it -> it.paidOnline() != null)) {
+      return order.completedAsPaid();
+    }
+    // Food is handed over once, however many tablets say so.
+    return completions.stream()
+        .map(OrderCommand::collectedPence)
+        .filter(Objects::nonNull)
+        .max(Comparator.naturalOrder())
+        .map(order::withCollected)
+        .orElse(order);
+  }
+
+  /** What somebody has stated about payments overrides what is only assumed. */
+  private static Order withPayments(
+      Order order, List<OrderCommand> completions, List<OrderEvent> events) {
+    Optional<CorrectPayments> correction =
+        OrderEvent.ofType(CorrectPayments.class, events).max(CorrectPayments.SEQUENCE);
+    Order corrected = correction.map(it -> order.withPaidAtDoor(it.payments())).orElse(order);
+    if (correction.filter(CorrectPayments::afterHandOver).isPresent()) {
+      return corrected;
+    }
+    List<PaymentPart> atOnce = order.wasPaidAtOnce() ? corrected.paidAtDoor() : List.of();
+    return completions.stream()
+        .map(OrderCommand::payments)
+        .filter(Objects::nonNull)
+        .max(Comparator.comparingLong(PaymentPart::sum))
+        .map(
+            more ->
+                corrected.withPaidAtDoor(Stream.concat(atOnce.stream(), more.stream()).toList()))
+        .orElse(corrected);
+  }
+
+  /** A driver on the road can still learn of another address, but cannot get more dishes. */
+  private static boolean crosses(OrderCommand command, Amendment amendment, OrderStatus status) {
+    OrderStatus target = command.target();
+    boolean hasEnded = target == OrderStatus.COMPLETED || (target == status && status.isFinal());
+    boolean hasLeft = target == OrderStatus.OUT_FOR_DELIVERY && !amendment.lines().isEmpty();
+    return (hasEnded || hasLeft) && !command.knows(amendment);
   }
 
   /** When the order reached its last milestone, or else the kitchen. */

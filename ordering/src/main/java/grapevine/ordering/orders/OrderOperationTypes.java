@@ -18,6 +18,8 @@ public final class OrderOperationTypes {
           event("refund-order", RefundOrder.class).since(FeatureLevel.SIXTH),
           event("start-telling", StartNotifications.class).since(FeatureLevel.SIXTH),
           event("adjust-reservation", AdjustReservation.class).since(FeatureLevel.SIXTH),
+          event("amend-order", AmendOrder.class).since(FeatureLevel.NINTH),
+          event("correct-payments", CorrectPayments.class).since(FeatureLevel.NINTH),
           new OperationType("correct-sale", CorrectSale.class).since(FeatureLevel.SEVENTH),
           new OperationType("reserve-places", ReserveSlots.class).since(FeatureLevel.SIXTH),
           new OperationType("set-quarter-limit", SetSlotCapacity.class)

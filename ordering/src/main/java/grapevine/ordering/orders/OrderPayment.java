@@ -10,6 +10,8 @@ import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.payments.ProviderStatus;
 import grapevine.ordering.payments.Refund;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 
 /**
  * An order's payment status and refunds, as API v1 shows them.
@@ -27,6 +29,8 @@ import java.util.List;
  * @param collectedPence what was paid at once at the counter, or was collected at the door before a
  *     correction or a late merge changed the amount due; else null
  * @param cashStepPence as in {@link OrderBillingTerms}; null unless the method is cash
+ * @param door null if it would be empty, as below feature level 9
+ * @param chargedAtOnce as in {@link ProviderStatus}
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record OrderPayment(
@@ -41,10 +45,29 @@ public record OrderPayment(
     String dispute,
     Boolean handedOverAsPaid,
     Long collectedPence,
-    @JsonView(FeatureLevel.Eighth.class) Integer cashStepPence) {
+    @JsonView(FeatureLevel.Eighth.class) Integer cashStepPence,
+    @JsonView(FeatureLevel.Ninth.class) Door door,
+    @JsonView(FeatureLevel.Ninth.class) Boolean chargedAtOnce) {
   /** Paid at the door, in a way that nobody has stated. */
   static final OrderPayment AT_DOOR =
-      new OrderPayment(null, null, 0, 0, null, null, null, List.of(), null, null, null, null);
+      new OrderPayment(
+          null, null, 0, 0, null, null, null, List.of(), null, null, null, null, null, null);
+
+  /**
+   * What is known about paying at the door or the counter, whatever method the order names.
+   *
+   * @param recorded the parts of {@code collectedPence}; null unless somebody has stated them
+   * @param cashStepPence as in {@link OrderBillingTerms}
+   * @param soldBy as in {@link Counter}
+   */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  public record Door(List<PaymentPart> recorded, Integer cashStepPence, String soldBy) {
+    private static final Door UNKNOWN = new Door(null, null, null);
+
+    public Door {
+      recorded = recorded == null ? null : List.copyOf(recorded);
+    }
+  }
 
   public enum Online {
     UNPAID,
@@ -61,43 +84,74 @@ public record OrderPayment(
 
   public OrderPayment {
     refunds = List.copyOf(refunds);
+    door = Door.UNKNOWN.equals(door) ? null : door;
   }
 
   /** Null if nothing is known but that the order is paid at the door. */
   static OrderPayment of(PlaceOrder placed, PaymentState paying, OrderStatus status) {
     PaymentMethod chosen = placed.billing() == null ? null : placed.billing().method();
     Payment paymentRecord = paying.book();
-    if (chosen == null && paymentRecord == null) {
+    Integer cashStep = placed.billing() == null ? null : placed.billing().cashStepPence();
+    if (chosen == null && paymentRecord == null && cashStep == null) {
       return null;
     }
     ProviderStatus said = paymentRecord == null ? null : paymentRecord.statement();
     boolean isWaiting = status == OrderStatus.AWAITING_PAYMENT;
     boolean isCovered = paymentRecord != null && paying.atDoor() == null && !paying.isHidden();
     PaymentMethod method = paying.atDoor() == null ? chosen : paying.atDoor().method();
-    Integer step =
-        method == PaymentMethod.CASH && placed.billing() != null
-            ? placed.billing().cashStepPence()
-            : null;
-    return new OrderPayment(
-        method,
-        paying.isOnline() ? online(paymentRecord) : null,
-        isCovered ? paymentRecord.coveredPence() : 0,
-        said != null && said.stage() == ProviderStatus.Stage.TAKEN ? said.takenPence() : 0,
-        isWaiting && said != null ? said.url() : null,
-        isWaiting ? Rfc3339.ofMillis(placed.checkout().payByMillis()) : null,
-        paying.openedAtMillis() == null ? null : Rfc3339.ofMillis(paying.openedAtMillis()),
-        paymentRecord == null
-            ? List.of()
-            : paymentRecord.refunds().stream().map(OrderPayment::shown).toList(),
-        said == null ? null : said.dispute(),
-        null,
-        placed.wasPaidAtOnce() ? Long.valueOf(rounded(placed.totalPence(), step)) : null,
-        step);
+    Integer step = method == PaymentMethod.CASH ? cashStep : null;
+    Counter counter = Objects.requireNonNullElse(placed.counter(), new Counter(null));
+    OrderPayment payment =
+        new OrderPayment(
+            method,
+            paying.isOnline() ? online(paymentRecord) : null,
+            isCovered ? paymentRecord.coveredPence() : 0,
+            said != null && said.stage() == ProviderStatus.Stage.TAKEN ? said.takenPence() : 0,
+            isWaiting && said != null ? said.url() : null,
+            isWaiting ? Rfc3339.ofMillis(placed.checkout().payByMillis()) : null,
+            paying.openedAtMillis() == null ? null : Rfc3339.ofMillis(paying.openedAtMillis()),
+            paymentRecord == null
+                ? List.of()
+                : paymentRecord.refunds().stream().map(OrderPayment::shown).toList(),
+            said == null ? null : said.dispute(),
+            null,
+            placed.wasPaidAtOnce() ? Long.valueOf(rounded(placed.totalPence(), step)) : null,
+            step,
+            new Door(null, cashStep, counter.soldBy()),
+            said == null ? null : said.chargedAtOnce());
+    return counter.payments() == null ? payment : payment.paidAtDoor(counter.payments());
   }
 
-  /** What changes hands at the door for an amount that is due. */
+  /** Empty unless somebody has stated them. */
+  public Optional<List<PaymentPart>> recorded() {
+    return Optional.ofNullable(doorOrUnknown().recorded);
+  }
+
+  /** The same when the customer is going to pay in another way at the door. */
+  OrderPayment toBePaidBy(PaymentMethod atDoor) {
+    return with(atDoor, atDoor == PaymentMethod.CASH, handedOverAsPaid, collectedPence, door);
+  }
+
+  /** The same when these are all the payments at the door or the counter. */
+  OrderPayment paidAtDoor(List<PaymentPart> parts) {
+    Door known = doorOrUnknown();
+    return with(
+        parts.isEmpty() ? method : PaymentPart.mainMethod(parts),
+        PaymentPart.sum(parts, PaymentMethod.CASH) > 0,
+        null,
+        PaymentPart.sum(parts),
+        new Door(parts, known.cashStepPence, known.soldBy));
+  }
+
+  private Door doorOrUnknown() {
+    return door == null ? Door.UNKNOWN : door;
+  }
+
+  /** What changes hands at the door for an amount that is due. Only cash is rounded. */
   long rounded(long duePence) {
-    return rounded(duePence, cashStepPence);
+    long byCard = PaymentPart.sum(recorded().orElse(List.of()), PaymentMethod.CARD_AT_DOOR);
+    long exact = Math.min(duePence, byCard);
+    return exact + rounded(duePence - exact, cashStepPence);
   }
 
   private static long rounded(long pence, Integer step) {
@@ -138,7 +192,29 @@ public record OrderPayment(
         disputed,
         asPaid,
         collected,
-        cashStepPence);
+        cashStepPence,
+        door,
+        chargedAtOnce);
+  }
+
+  /** An order that is paid online keeps that method, whatever is paid on top. */
+  private OrderPayment with(
+      PaymentMethod atDoor, boolean hasCash, Boolean asPaid, Long collected, Door newDoor) {
+    return new OrderPayment(
+        onlinePence > 0 ? method : atDoor,
+        online,
+        onlinePence,
+        takenPence,
+        url,
+        payBy,
+        openedAt,
+        refunds,
+        dispute,
+        asPaid,
+        collected,
+        hasCash ? doorOrUnknown().cashStepPence : null,
+        newDoor,
+        chargedAtOnce);
   }
 
   private static Online online(Payment paymentRecord) {

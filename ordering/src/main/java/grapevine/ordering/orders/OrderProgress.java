@@ -58,6 +58,9 @@ public record OrderProgress(
   private static final long UNANNOUNCED = IndexKeys.ofUnannounced();
   private static final long TO_ADJUST = IndexKeys.ofAdjustments();
 
+  /** Open orders whose time has changed. Only {@link #listsAtDueTime} needs this list. */
+  private static final long MOVED = IndexKeys.of("moved orders");
+
   /** While a delivery can be claimed. */
   public static final Set<OrderStatus> OFFERED =
       Set.of(OrderStatus.ACCEPTED, OrderStatus.PREPARING, OrderStatus.READY);
@@ -208,8 +211,8 @@ public record OrderProgress(
         OrderFold.after(
             Order.of(facts, shown, status(), isSettled, durability, first),
             status(),
-            facts.timing(),
-            events.stream().map(Event::operation).toList());
+            timing(),
+            operations());
     Optional<String> driver = handOver().map(OrderProgress::driverOf);
     if (driver.isPresent()) {
       return order.withCourier(driver.get(), null, true);
@@ -217,6 +220,30 @@ public record OrderProgress(
     return claim != null && placed.isDelivery()
         ? order.withCourier(claim.courier, null, false)
         : order;
+  }
+
+  public List<OrderEvent> operations() {
+    return events.stream().map(Event::operation).toList();
+  }
+
+  /** As amended. Null if the order has none, or this release cannot read it. */
+  private OrderTiming timing() {
+    OrderTiming timing = placed.facts == null ? null : placed.facts.timing();
+    if (timing != null && has(AmendOrder.class)) {
+      for (AmendOrder amend :
+          OrderEvent.ofType(AmendOrder.class, operations()).sorted(AmendOrder.SEQUENCE).toList()) {
+        timing = amend.appliedTo(timing, placed.facts.placedAtMillis());
+      }
+    }
+    return timing;
+  }
+
+  /** When the kitchen has to see the order. */
+  private long dueAtMillis() {
+    OrderTiming timing = has(AmendOrder.class) ? timing() : null;
+    return timing == null
+        ? placed.indexEntry.atMillis()
+        : Objects.requireNonNullElse(timing.dueAtMillis(), placed.facts.placedAtMillis());
   }
 
   /** The call ids of the facts that {@link #order} needs. Most orders have no payment record. */
@@ -308,7 +335,7 @@ public record OrderProgress(
   /** An order that is in any list is in one of these, under the time of its own row. */
   public static List<Long> listsAtDueTime(IndexEntry order) {
     long board = Objects.requireNonNullElse(order.audience(), UNANSWERED);
-    return List.of(TO_ADJUST, BOOKS_BEHIND, UNANNOUNCED, board, IndexKeys.forLater(board));
+    return List.of(TO_ADJUST, BOOKS_BEHIND, UNANNOUNCED, MOVED, board, IndexKeys.forLater(board));
   }
 
   /** Where the order stands now: nowhere, once it is finished and nothing has to follow it. */
@@ -331,6 +358,10 @@ public record OrderProgress(
     if (status.isFinal() || paying.isHidden()) {
       return listings;
     }
+    if (dueAtMillis() != dueAtMillis) {
+      listings.add(listing(MOVED, dueAtMillis, null));
+      dueAtMillis = dueAtMillis();
+    }
     if (placed.indexEntry.audience() != null) {
       listings.add(whenDue(placed.indexEntry.audience(), dueAtMillis, null));
     }
@@ -351,7 +382,8 @@ public record OrderProgress(
   }
 
   private void offerToAll(PlaceOrder order, long dueAtMillis, List<WorkListEntry> listings) {
-    long offeredAtMillis = acceptedAtMillis(dueAtMillis);
+    boolean isMoved = dueAtMillis != placed.indexEntry.atMillis();
+    long offeredAtMillis = isMoved ? dueAtMillis : acceptedAtMillis(dueAtMillis);
     DriverPolicy drivers = order.privacyOrNone().drivers();
     if (drivers == DriverPolicy.PUBLIC) {
       listings.add(whenDue(DELIVERIES, offeredAtMillis, null));
@@ -391,7 +423,9 @@ public record OrderProgress(
   }
 
   private WorkListEntry whenDue(long list, long atMillis, GeoPoint pickUp) {
-    return listing(placed.isForLater() ? IndexKeys.forLater(list) : list, atMillis, pickUp);
+    OrderTiming timing = timing();
+    boolean isForLater = timing != null && timing.dueAtMillis() != null;
+    return listing(isForLater ? IndexKeys.forLater(list) : list, atMillis, pickUp);
   }
 
   private WorkListEntry listing(long list, long atMillis, GeoPoint pickUp) {

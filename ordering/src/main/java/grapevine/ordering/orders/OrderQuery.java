@@ -174,6 +174,34 @@ public sealed interface OrderQuery<A extends Answer> extends Query<A> {
       OfferClaims claims,
       @JsonInclude(JsonInclude.Include.NON_NULL) Boolean uncounted) {}
 
+  /**
+   * Asked before an order is amended. Needs feature level 9.
+   *
+   * @param id as in {@link AmendOrder}
+   * @param language as in {@link GetQuote}
+   */
+  record PrepareAmendment(
+      GetOrder order, String id, AmendmentRequest request, long atMillis, String language)
+      implements OrderQuery<PreparedAmendment> {
+    public PrepareAmendment {
+      Bounds.present("order", order);
+      Bounds.required("id", id, Bounds.ID_CHARS);
+      Bounds.present("request", request);
+    }
+  }
+
+  /**
+   * @param issues what is wrong with the new dishes, address or time
+   * @param mustBeForced whether a new dish has counted stock, or an earlier try was forced
+   */
+  record PreparedAmendment(
+      FoundOrder found, List<QuoteIssue> issues, AmendOrder amendment, boolean mustBeForced)
+      implements Answer {
+    public PreparedAmendment {
+      issues = List.copyOf(issues);
+    }
+  }
+
   /** If the viewer may not see the order, the answer is the same as for an unknown order. */
   record GetOrder(String orderId, Viewer viewer) implements OrderQuery<FoundOrder> {
     public GetOrder {

@@ -45,6 +45,9 @@ public record OrderQueryDispatcher(
     if (query instanceof OrderQuery.ListKitchenOrders list) {
       return inbox(list);
     }
+    if (query instanceof OrderQuery.PrepareAmendment prepare) {
+      return new AmendmentPricing(baskets).prepared(prepare);
+    }
     if (query instanceof OrderQuery.GetAdjustment get) {
       return ReservationAdjustments.find(get.orderId(), committed);
     }

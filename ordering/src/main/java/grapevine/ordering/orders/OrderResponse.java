@@ -16,7 +16,7 @@ import java.util.List;
  * @param byTelephone true if the restaurant has entered it for a caller; else null, and not written
  * @param checkId null, and then not written, if nothing that is left is for adults only
  * @param vat as in {@link Quote}
- * @param toCollectPence this and the rest as in {@link Order}
+ * @param payments this and the rest as in {@link Order}
  */
 public record OrderResponse(
     @JsonUnwrapped Order order,
@@ -27,6 +27,7 @@ public record OrderResponse(
     @JsonInclude(JsonInclude.Include.NON_NULL) Boolean byTelephone,
     @JsonInclude(JsonInclude.Include.NON_NULL) IdCheck checkId,
     @JsonInclude(JsonInclude.Include.NON_NULL) List<VatShare> vat,
+    List<PaymentPart> payments,
     long toCollectPence,
     boolean paid,
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) long unpaidPence,
@@ -58,6 +59,7 @@ public record OrderResponse(
         order.channel() == Channel.TELEPHONE ? true : null,
         order.hasAdultsOnly() ? IdCheck.of(order.withoutAdultsOnly()) : null,
         VatShare.ifRated(order.compactBreakdown()),
+        order.payments(),
         order.toCollectPence(),
         order.isPaid(),
         order.unpaidPence(),

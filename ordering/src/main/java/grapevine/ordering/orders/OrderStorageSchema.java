@@ -96,4 +96,9 @@ public final class OrderStorageSchema {
         IndexKeys.ofFact(claimKey(orderId)).high(),
         IndexKeys.ofFact(Payment.key(orderId)).high());
   }
+
+  /** The key of the totals of a business day that is cashed up. */
+  public static String cashUpKey(String restaurantId, String day) {
+    return ForcedStorageSchema.key("cash-up", restaurantId, day);
+  }
 }

@@ -54,16 +54,26 @@ public record OrderTiming(
       return null;
     }
     Long wanted = wantedAt == null ? null : Rfc3339.toMillis(wantedAt);
-    OrderTiming timing =
-        new OrderTiming(arrival.preparationMinutes(), arrival.travelMinutes(), wanted);
-    long due = timing.cookAt(placedAtMillis) - ANSWER_MILLIS_MAX;
     return new OrderTiming(
-        timing.preparationMinutes,
-        timing.travelMinutes,
-        wanted,
+            arrival.preparationMinutes(),
+            arrival.travelMinutes(),
+            wanted,
+            null,
+            arrival.travelUnknown(),
+            null)
+        .dueAfter(placedAtMillis);
+  }
+
+  /** The same times, with the one at which the kitchen has to see the order. */
+  OrderTiming dueAfter(long placedAtMillis) {
+    long due = cookAt(placedAtMillis) - ANSWER_MILLIS_MAX;
+    return new OrderTiming(
+        preparationMinutes,
+        travelMinutes,
+        wantedAtMillis,
         due <= placedAtMillis ? null : due,
-        arrival.travelUnknown(),
-        null);
+        travelUnknown,
+        uncounted);
   }
 
   public OrderTiming countedLater() {

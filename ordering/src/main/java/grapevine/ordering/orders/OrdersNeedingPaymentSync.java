@@ -38,13 +38,17 @@ public final class OrdersNeedingPaymentSync implements OutboxTrigger {
     }
     PlaceOrder placed = found.placed();
     Payment paymentRecord = found.paying().book();
+    long pence =
+        found.order().amendments().isEmpty()
+            ? found.order().totalPence()
+            : found.paying().onlinePart(found.order().totalPence(), placed.totalPence());
     SyncPaymentWithOrder follow =
         new SyncPaymentWithOrder(
             placed.restaurantId(),
             placed.checkout(),
             paymentRecord == null ? null : paymentRecord.decidedFor(),
             found.paying().orderState(found.exactStatus()),
-            found.paying().duePence(found.exactStatus(), found.order().totalPence()),
+            found.paying().duePence(found.exactStatus(), pence),
             nowMillis);
     return Optional.of(new Step(follow, found.records()));
   }

@@ -18,7 +18,7 @@ import java.util.Optional;
  * @param bookHash the content hash of the payment record's row
  * @param atDoor the first choice to pay at the door instead; null without one
  * @param price changes whenever the price does: the total as placed, plus a hash of each row that
- *     has shortened the order
+ *     has shortened or amended the order
  */
 public record PaymentState(
     boolean isOnline, Payment book, long bookHash, PayAtDoor atDoor, long price) {
@@ -53,6 +53,9 @@ public record PaymentState(
     if (event instanceof PayAtDoor choice
         && (atDoor == null || FIRST.compare(choice, atDoor) < 0)) {
       return new PaymentState(isOnline, book, bookHash, choice, price);
+    }
+    if (event instanceof AmendOrder amend && !amend.lines().isEmpty()) {
+      return new PaymentState(isOnline, book, bookHash, atDoor, price + row.callId().high());
     }
     // The reason is left out, so that the payment record is not behind when it is erased.
     return event instanceof RemoveOrderItems shorten
@@ -121,6 +124,17 @@ public record PaymentState(
       return 0L;
     }
     return orderState(status) == UNDECIDED ? null : totalPence;
+  }
+
+  /**
+   * The part of an amended order's total that is due online. The rest is collected at the door,
+   * because a card gives no more than was approved, and is charged only once.
+   */
+  long onlinePart(long totalPence, long approvedPence) {
+    Payment.Decision earlier = book == null ? null : book.decision();
+    return Math.min(
+        totalPence,
+        earlier == null || earlier.duePence() == 0 ? approvedPence : earlier.duePence());
   }
 
   /** Whether the payment record has to be opened, or to follow the order. */

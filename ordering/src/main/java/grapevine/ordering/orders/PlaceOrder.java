@@ -86,6 +86,9 @@ public record PlaceOrder(
     if (paysOnline()) {
       return OrderStatus.AWAITING_PAYMENT;
     }
+    if (counter() != null && counter().handedOver() != null) {
+      return OrderStatus.COMPLETED;
+    }
     return byTelephone == null ? OrderStatus.PLACED : OrderStatus.ACCEPTED;
   }
 
@@ -182,8 +185,8 @@ public record PlaceOrder(
   @Override
   public int level() {
     int ofLines = lines.stream().mapToInt(QuotedLine::level).max().orElse(FeatureLevel.FIRST);
-    if (ofLines > FeatureLevel.EIGHTH) {
-      return ofLines;
+    if (ofLines > FeatureLevel.EIGHTH || (billing != null && billing.needsNinthLevel())) {
+      return FeatureLevel.NINTH;
     }
     if (needsLateCount() || (billing != null && billing.needsEighthLevel())) {
       return FeatureLevel.EIGHTH;

@@ -40,7 +40,9 @@ final class PriceBreakdownCalculator {
         offers.isEmpty() && rates.isFreeDelivery()
             ? 0
             : Math.min(prices.discountPence() - AppliedOffer.deliveryPence(offers), amount(food));
-    discount(food, offFood - discountLines(food, offers));
+    int placedLines = prices.placedLineCount();
+    List<Draft> placed = food.stream().filter(draft -> draft.line < placedLines).toList();
+    discount(placed, offFood - discountLines(placed, offers));
     discount(delivery, Math.min(prices.discountPence() - offFood, amount(delivery)));
 
     List<Draft> all = new ArrayList<>(food);

@@ -14,6 +14,11 @@ public interface Prices {
 
   long tipPence();
 
+  /** How many lines were there from the start. Only they have a share in the discount. */
+  default int placedLineCount() {
+    return lines().size();
+  }
+
   /** Whether anything that is left is for adults only. */
   default boolean hasAdultsOnly() {
     for (QuotedLine line : lines()) {

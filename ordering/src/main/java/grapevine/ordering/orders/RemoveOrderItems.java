@@ -14,6 +14,8 @@ import java.util.List;
  * @param byOperator true if an operator corrects a completed order; else null, and not written
  * @param idCheckedBy who has seen no proof of age, and so removes all that is for adults only; else
  *     null, and not written
+ * @param amendments the ids of those that its author has seen. A concurrent one can move their
+ *     lines. Empty, and then not written, if there are none
  */
 public record RemoveOrderItems(
     String orderId,
@@ -21,7 +23,8 @@ public record RemoveOrderItems(
     @JsonInclude(JsonInclude.Include.NON_NULL) String reason,
     long atMillis,
     @JsonInclude(JsonInclude.Include.NON_NULL) Boolean byOperator,
-    @JsonInclude(JsonInclude.Include.NON_NULL) ActorRole idCheckedBy)
+    @JsonInclude(JsonInclude.Include.NON_NULL) ActorRole idCheckedBy,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> amendments)
     implements OrderEvent {
   /**
    * @param line the line's place in the order, from 0
@@ -37,6 +40,7 @@ public record RemoveOrderItems(
   public RemoveOrderItems {
     Bounds.required("orderId", orderId, Bounds.ID_CHARS);
     lines = Bounds.list("lines", lines, Bounds.LINES);
+    amendments = Bounds.texts("amendments", amendments, Bounds.LINES, Bounds.ID_CHARS);
     Bounds.optional("reason", reason, Bounds.NOTE_CHARS);
   }
 
@@ -47,7 +51,7 @@ public record RemoveOrderItems(
       String reason,
       long atMillis,
       Boolean byOperator) {
-    this(orderId, lines, reason, atMillis, byOperator, null);
+    this(orderId, lines, reason, atMillis, byOperator, null, List.of());
   }
 
   /** By the kitchen. */
@@ -58,11 +62,14 @@ public record RemoveOrderItems(
 
   public static RemoveOrderItems failedIdCheck(String orderId, ActorRole by, long atMillis) {
     return new RemoveOrderItems(
-        orderId, List.of(), "No proof of age was shown", atMillis, null, by);
+        orderId, List.of(), "No proof of age was shown", atMillis, null, by, List.of());
   }
 
   @Override
   public int level() {
+    if (!amendments.isEmpty()) {
+      return FeatureLevel.NINTH;
+    }
     if (idCheckedBy != null) {
       return FeatureLevel.SEVENTH;
     }

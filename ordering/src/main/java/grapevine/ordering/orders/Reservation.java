@@ -3,6 +3,7 @@ package grapevine.ordering.orders;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.ordering.vouchers.ReservedVoucher;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -42,6 +43,18 @@ public record Reservation(
 
   Reservation after(ReservedResources now) {
     return new Reservation(turn + 1, now, restaurantId, portions, voucher, quarter, offers);
+  }
+
+  /** Portions from before a dish's last stocktake no longer count, so they are replaced. */
+  Reservation plus(List<Portions> more) {
+    Map<String, Portions> all = new LinkedHashMap<>();
+    for (Portions each : Stream.concat(portions.stream(), more.stream()).toList()) {
+      Portions earlier = all.get(each.itemId);
+      long before = earlier != null && earlier.stocktake == each.stocktake ? earlier.count : 0;
+      all.put(each.itemId, new Portions(each.itemId, before + each.count, each.stocktake));
+    }
+    return new Reservation(
+        turn, reserved, restaurantId, List.copyOf(all.values()), voucher, quarter, offers);
   }
 
   Reservation withQuarter(long counted) {

@@ -11,7 +11,9 @@ import grapevine.ordering.vouchers.ReservedVoucher;
 import grapevine.ordering.vouchers.VoucherRules;
 import grapevine.ordering.vouchers.VoucherUsageLimit;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -66,6 +68,33 @@ final class ReservationRules {
     }
     change(order.orderId(), wanted, ReservedResources.ALL);
     return ForcedResult.DONE;
+  }
+
+  /** Takes all portions of the added dishes, or none. They go back with those of the order. */
+  ForcedResult add(AmendOrder amend) {
+    Optional<Reservation> known = find(amend.orderId());
+    if (known.isEmpty()
+        ? amend.needsReservation() != null
+        : known.get().reserved() != ReservedResources.ALL) {
+      return ForcedResult.SUPERSEDED;
+    }
+    Map<String, Long> dishes = new LinkedHashMap<>();
+    amend.lines().forEach(line -> line.addPortionsTo(dishes));
+    Reservation added =
+        new Reservation(
+            0,
+            ReservedResources.ALL,
+            amend.restaurantId(),
+            stock.portionsOf(amend.restaurantId(), dishes),
+            null,
+            null,
+            null);
+    Optional<ForcedResult> refusal = stock.refusal(added);
+    if (refusal.isEmpty()) {
+      stock.take(added, 1);
+      keep(amend.orderId(), known.map(before -> before.plus(added.portions())).orElse(added));
+    }
+    return refusal.orElse(ForcedResult.DONE);
   }
 
   private static List<ReservedVoucher> offerUses(PlaceOrder order) {

@@ -173,6 +173,20 @@ public final class InMemoryPaymentProvider implements PaymentProvider {
     return present.stage() == Stage.OPEN;
   }
 
+  /** The customer pays by a method that knows no hold. False if the page is closed. */
+  public synchronized boolean payAtOnce(String checkoutId) {
+    Entry entry = ledger.get(checkoutId);
+    boolean isOffered =
+        entry.statement.stage() == Stage.OPEN && entry.checkout.localMethods() != null;
+    if (isOffered) {
+      String paymentId = checkoutId.replace("cs_", "pi_");
+      keep(
+          ProviderStatus.taken(checkoutId, paymentId, entry.checkout.pence(), List.of(), List.of())
+              .withoutHold());
+    }
+    return isOffered;
+  }
+
   /** An open page or a hold ends by itself. False if there is neither. */
   public synchronized boolean lapse(String checkoutId) {
     ProviderStatus present = ledger.get(checkoutId).statement;
@@ -286,9 +300,10 @@ public final class InMemoryPaymentProvider implements PaymentProvider {
 
   private ProviderStatus keep(
       ProviderStatus taken, List<Refunded> refunds, List<Dispute> disputes) {
-    return keep(
+    ProviderStatus changed =
         ProviderStatus.taken(
-            taken.checkoutId(), taken.paymentId(), taken.takenPence(), refunds, disputes));
+            taken.checkoutId(), taken.paymentId(), taken.takenPence(), refunds, disputes);
+    return keep(taken.chargedAtOnce() == null ? changed : changed.withoutHold());
   }
 
   private ProviderStatus keep(ProviderStatus changed) {

@@ -86,6 +86,11 @@ public record Payment(
     return decision != null && decision.takePence == 0;
   }
 
+  /** Whether there never was a hold, so that only a refund gives the money back. */
+  public boolean wasChargedAtOnce() {
+    return statement != null && statement.chargedAtOnce() != null;
+  }
+
   /** What the provider has taken, or is going to take. */
   public long takePence() {
     return switch (stage()) {

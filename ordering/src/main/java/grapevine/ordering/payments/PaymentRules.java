@@ -49,7 +49,9 @@ public record PaymentRules(ForcedState state) {
     if (payment.decision() != null) {
       return new Payment.Decision(payment.decision().takePence(), duePence);
     }
-    boolean canTake = payment.heldAtMillis() != null && duePence >= payment.checkout().minPence();
+    boolean canTake =
+        payment.heldAtMillis() != null
+            && (duePence >= payment.checkout().minPence() || payment.wasChargedAtOnce());
     return new Payment.Decision(
         canTake ? Math.min(duePence, payment.checkout().pence()) : 0, duePence);
   }
@@ -64,9 +66,10 @@ public record PaymentRules(ForcedState state) {
   /**
    * Gives back what we have decided to take beyond what the order is now worth. If the provider has
    * taken money that this book has released, a restore has lost that decision: a person must look.
+   * That does not hold for money that was charged at once, which no decision has taken.
    */
   private Payment refundingSurplus(Payment payment, long atMillis) {
-    if (payment.decision() == null || payment.releases()) {
+    if (payment.decision() == null || (payment.releases() && !payment.wasChargedAtOnce())) {
       return payment;
     }
     // Earlier refunds count, because a person may have refunded the very dish that is taken off
@@ -210,7 +213,7 @@ public record PaymentRules(ForcedState state) {
   }
 
   /**
-   * A person's refund. It goes through the provider if money was taken there.
+   * A person's refund. It goes through the provider while money is left there.
    *
    * @param atDoorPence what the customer has paid at the door. The restaurant gives that back
    *     itself
@@ -223,11 +226,18 @@ public record PaymentRules(ForcedState state) {
       long atDoorPence,
       List<RefundedLine> lines) {
     Payment payment = find(orderId).orElse(Payment.of(orderId, restaurantId, null));
-    boolean isOnline = payment.coveredPence() > 0 && payment.takePence() > 0;
+    boolean isCovered = payment.coveredPence() > 0 && payment.takePence() > 0;
     long left =
-        isOnline
+        isCovered
             ? payment.refundablePence()
             : atDoorPence - payment.refundedPence(refund -> !refund.isAutomatic());
+    // What was paid at the door on top of an online payment goes back by hand, and last.
+    boolean isTopUp =
+        isCovered && left == 0 && atDoorPence > 0 && state.level() >= FeatureLevel.NINTH;
+    if (isTopUp) {
+      left = payment.takePence() + atDoorPence - payment.refundedPence(any -> true);
+    }
+    boolean isOnline = isCovered && !isTopUp;
     if (payment.refunds().size() >= REFUNDS_MAX || wanted.pence() > left) {
       return new ForcedResult.RefundTooLarge(
           payment.refunds().size() >= REFUNDS_MAX ? 0 : Math.max(0, left));

@@ -31,6 +31,9 @@ public record SyncPaymentWithOrder(
 
   @Override
   public int level() {
+    if (checkout.localMethods() != null) {
+      return FeatureLevel.NINTH;
+    }
     return checkout.currency() == null && checkout.language() == null
         ? ForcedOperation.super.level()
         : FeatureLevel.SEVENTH;

@@ -32,6 +32,7 @@ import grapevine.ordering.reviews.WriteReview;
 import grapevine.ordering.shops.ShopOperationTypes;
 import grapevine.ordering.takings.CashUpDay;
 import grapevine.ordering.takings.HandInCash;
+import grapevine.ordering.takings.MoveTillCash;
 import grapevine.ordering.vouchers.EndVoucher;
 import grapevine.ordering.vouchers.IssueVoucher;
 import grapevine.ordering.webhooks.WebhookOperationTypes;
@@ -65,7 +66,7 @@ public final class AllOperations implements OperationTypes.Provider {
             MessageOperationTypes.TYPES,
             ErasureOperationTypes.TYPES,
             List.of(WriteReview.TYPE, AnswerReview.TYPE),
-            List.of(HandInCash.TYPE, CashUpDay.TYPE),
+            List.of(HandInCash.TYPE, MoveTillCash.TYPE, CashUpDay.TYPE),
             ClusterOperationTypes.TYPES,
             List.of(
                 SetCatalogue.TYPE,

@@ -1,6 +1,8 @@
 package grapevine.ordering.restaurants;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonView;
+import grapevine.common.region.Region;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.DerivedIds;
@@ -22,11 +24,18 @@ import java.util.Optional;
  * @param methods those that it has stated; empty if it has not
  * @param account as in {@link CheckoutParameters}; null if it has none
  * @param onlinePayments as in {@link Settings}
+ * @param cashStepPence the restaurant rounds cash to a multiple of this; null if it has not chosen
+ *     to
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-public record PaymentTerms(List<PaymentMethod> methods, String account, Boolean onlinePayments) {
-  public static final PaymentTerms NONE = new PaymentTerms(List.of(), null, null);
+public record PaymentTerms(
+    List<PaymentMethod> methods,
+    String account,
+    Boolean onlinePayments,
+    @JsonView(FeatureLevel.Ninth.class) Integer cashStepPence) {
+  public static final PaymentTerms NONE = new PaymentTerms(List.of(), null, null, null);
 
+  private static final int CASH_STEP_MAX = 1_000;
   private static final String DEMO_ACCOUNT = "acct_demo";
 
   public PaymentTerms {
@@ -42,13 +51,15 @@ public record PaymentTerms(List<PaymentMethod> methods, String account, Boolean 
     boolean isInvented =
         !DerivedIds.isOwnRestaurant(restaurantId)
             && !OpenDataFetchUpdate.RestaurantFound.isId(restaurantId);
-    List<PaymentMethod> methods =
+    Optional<RestaurantEdit.SetPaymentMethods> stated =
         LastWriteRegisters.remembered(
-                RestaurantEdit.SetPaymentMethods.class,
-                RestaurantEdit.SetPaymentMethods.KIND,
-                RestaurantEdit::restaurantId,
-                restaurantId,
-                facts.committed())
+            RestaurantEdit.SetPaymentMethods.class,
+            RestaurantEdit.SetPaymentMethods.KIND,
+            RestaurantEdit::restaurantId,
+            restaurantId,
+            facts.committed());
+    List<PaymentMethod> methods =
+        stated
             .map(RestaurantEdit.SetPaymentMethods::methods)
             .orElse(isInvented ? List.of(PaymentMethod.values()) : List.of());
     Settings settings = facts.settings();
@@ -70,7 +81,8 @@ public record PaymentTerms(List<PaymentMethod> methods, String account, Boolean 
     return new PaymentTerms(
         methods,
         account,
-        OnlineCurrencies.supports(settings.region()) ? settings.onlinePayments() : Boolean.FALSE);
+        OnlineCurrencies.supports(settings.region()) ? settings.onlinePayments() : Boolean.FALSE,
+        stated.map(RestaurantEdit.SetPaymentMethods::cashStepPence).orElse(null));
   }
 
   /** What a restaurant may state, each way once and in one sequence. */
@@ -85,6 +97,20 @@ public record PaymentTerms(List<PaymentMethod> methods, String account, Boolean 
           "methods needs CASH or CARD_AT_DOOR, so that customers can pay while Stripe is unavailable");
     }
     return stated;
+  }
+
+  /** Null for a step that rounds nothing. */
+  public static Integer statedStep(Integer pence) {
+    if (pence != null) {
+      Bounds.number("cashStepPence", pence, 1, CASH_STEP_MAX);
+    }
+    return pence == null || pence == 1 ? null : pence;
+  }
+
+  /** The larger of the restaurant's step and the country's. Null if cash is not rounded. */
+  public Integer cashStepIn(Region region) {
+    int step = Math.max(region.cashStep(), Objects.requireNonNullElse(cashStepPence, 1));
+    return step == 1 ? null : step;
   }
 
   public List<PaymentMethod> atDoor() {

@@ -409,8 +409,14 @@ public sealed interface RestaurantEdit extends Operation {
   /**
    * Sets the payment methods that a restaurant accepts. At least one is a payment at the door, as a
    * fallback for when the payment provider is unavailable.
+   *
+   * @param cashStepPence as in {@link PaymentTerms}
    */
-  record SetPaymentMethods(String restaurantId, List<PaymentMethod> methods, long atMillis)
+  record SetPaymentMethods(
+      String restaurantId,
+      List<PaymentMethod> methods,
+      long atMillis,
+      @JsonInclude(JsonInclude.Include.NON_NULL) Integer cashStepPence)
       implements RestaurantEdit {
     public static final OperationKind KIND = new OperationKind(41, "payment_methods");
     static final OperationType TYPE =
@@ -420,6 +426,12 @@ public sealed interface RestaurantEdit extends Operation {
     public SetPaymentMethods {
       requireRestaurant(restaurantId);
       methods = PaymentTerms.stated(methods);
+      cashStepPence = PaymentTerms.statedStep(cashStepPence);
+    }
+
+    @Override
+    public int level() {
+      return cashStepPence == null ? TYPE.level() : FeatureLevel.NINTH;
     }
   }
 

@@ -53,10 +53,12 @@ public final class Redaction {
     return ofFact(key, value).filter(left -> Arrays.equals(left, value)).isEmpty();
   }
 
-  /** Most events have neither a customer nor a reason, and that shows without parsing them. */
+  /** Most events have no customer, address or reason, and that shows without parsing them. */
   private static boolean namesAnybody(OperationRow event) {
     String body = new String(event.body().bytes(), StandardCharsets.ISO_8859_1);
-    return body.contains("\"customerId\":\"") || body.contains("\"reason\":\"");
+    return body.contains("\"op\":\"amend-order\"")
+        || body.contains("\"customerId\":\"")
+        || body.contains("\"reason\":\"");
   }
 
   private static Payload ofOrder(Payload body) {

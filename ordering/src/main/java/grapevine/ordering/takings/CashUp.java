@@ -2,7 +2,7 @@ package grapevine.ordering.takings;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.ordering.Bounds;
-import grapevine.ordering.ForcedStorageSchema;
+import grapevine.ordering.orders.OrderStorageSchema;
 import java.util.List;
 
 /**
@@ -27,6 +27,6 @@ public record CashUp(
   }
 
   static String key(String restaurantId, String day) {
-    return ForcedStorageSchema.key("cash-up", restaurantId, day);
+    return OrderStorageSchema.cashUpKey(restaurantId, day);
   }
 }

@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 
 /**
  * Reads one business day of a restaurant from its rows: the day's orders, the other orders whose
- * journals grew on that day, and the cash that was handed in.
+ * journals grew on that day, and the cash that was handed in or moved.
  */
 record DayReader(
     CommittedState committed, OrderReader orders, String restaurantId, BusinessDay day) {
@@ -36,6 +36,16 @@ record DayReader(
   Takings takings() throws CommittedState.Outdated {
     Takings.Sum sum = new Takings.Sum();
     read(order -> sum.add(order, day), entry -> sum.add(entry, day.zone()));
+    each(
+        RowIndex.SUBJECT,
+        MoveTillCash.KIND.register(restaurantId),
+        MoveTillCash.KIND,
+        day.startMillis(),
+        day.endMillis() - 1,
+        row ->
+            row.as(MoveTillCash.class)
+                .filter(cash -> cash.restaurantId().equals(restaurantId))
+                .ifPresent(cash -> sum.add(TillLog.of(cash))));
     return sum.takings();
   }
 

@@ -23,7 +23,7 @@ public record HandInCash(String restaurantId, String driverId, long pence, Strin
     implements Operation {
   public static final OperationKind KIND = new OperationKind(90, "cash_handed_in");
   public static final OperationType TYPE =
-      new OperationType("hand-in-cash", HandInCash.class, KIND, HandInCash::index)
+      new OperationType("hand-in-cash", HandInCash.class, KIND, fields -> index(KIND, fields))
           .since(FeatureLevel.SEVENTH);
 
   public HandInCash {
@@ -44,11 +44,12 @@ public record HandInCash(String restaurantId, String driverId, long pence, Strin
         id, LedgerEntry.Kind.CASH_HANDED_IN, atMillis, zone, null, moved);
   }
 
-  private static Optional<IndexEntry> index(IndexedFields fields) {
+  /** Under the restaurant and the time. */
+  static Optional<IndexEntry> index(OperationKind kind, IndexedFields fields) {
     if (fields.restaurantId() == null || fields.atMillis() == null) {
       return Optional.empty();
     }
-    long key = KIND.register(fields.restaurantId());
-    return Optional.of(new IndexEntry(KIND, key, null, fields.atMillis()));
+    long key = kind.register(fields.restaurantId());
+    return Optional.of(new IndexEntry(kind, key, null, fields.atMillis()));
   }
 }

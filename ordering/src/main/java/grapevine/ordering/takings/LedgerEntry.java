@@ -61,7 +61,9 @@ public record LedgerEntry(
     /** Moves a late change from a day that was cashed up to a day that was not. */
     ADJUSTMENT,
     /** What the restaurant has gained or lost because cash is rounded. It bears no tax. */
-    CASH_ROUNDING
+    CASH_ROUNDING,
+    /** Staff have added dishes. */
+    AMENDMENT
   }
 
   /** An entry that belongs to no order. */

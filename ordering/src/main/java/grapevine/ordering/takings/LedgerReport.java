@@ -1,6 +1,8 @@
 package grapevine.ordering.takings;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonView;
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.BusinessDay;
 import grapevine.ordering.Rfc3339;
 import java.time.Instant;
@@ -17,12 +19,14 @@ import java.util.TreeMap;
  *
  * @param totals its {@code grossPence} is the net takings: the sales less what was taken back
  * @param ways the payments by method, whoever holds the money
- * @param cashInTillPence cash that was collected at the counter or handed in, less refunds in cash
+ * @param cashInTillPence cash that was collected at the counter or handed in, less refunds in cash,
+ *     with what was paid in and out
  * @param drivers those who hold money or are in an adjustment, in the order of their ids. An
  *     adjustment moves no debt, so it is not in their amounts
  * @param deliveries the completed deliveries of each known driver, in the order of their ids
  * @param days those with entries or a cash-up, the oldest first
  * @param hours the hours of the day in which something was sold or taken back, without adjustments
+ * @param till null, and then not written, if it would be empty
  */
 public record LedgerReport(
     LedgerAmounts totals,
@@ -32,7 +36,8 @@ public record LedgerReport(
     List<Deliveries> deliveries,
     List<KindTotal> kinds,
     List<Day> days,
-    List<Hour> hours) {
+    List<Hour> hours,
+    @JsonView(FeatureLevel.Ninth.class) @JsonInclude(JsonInclude.Include.NON_NULL) TillLog till) {
   public static final LedgerReport NONE = new Sum().report();
 
   public LedgerReport {
@@ -115,6 +120,7 @@ public record LedgerReport(
     private final Map<LedgerEntry.Kind, KindTotal> kinds = new EnumMap<>(LedgerEntry.Kind.class);
     private final Map<String, Day> days = new TreeMap<>();
     private final Map<Integer, Hour> hours = new TreeMap<>();
+    private TillLog till = TillLog.EMPTY;
 
     Sum add(LedgerEntry entry, ZoneId zone) {
       LedgerEntry.Kind kind = entry.kind();
@@ -144,6 +150,7 @@ public record LedgerReport(
         unadjusted.pay(ReportedPaymentMethod.AT_DOOR, driver.id, driver.notStatedPence);
       }
       other.deliveries.forEach(this::add);
+      add(other.till == null ? TillLog.EMPTY : other.till);
       other.kinds.forEach(total -> kinds.merge(total.kind, total, KindTotal::plus));
       other.days.forEach(day -> days.put(day.day, day));
       other.hours.forEach(hour -> hours.merge(hour.hour, hour, Hour::plus));
@@ -158,13 +165,17 @@ public record LedgerReport(
       }
     }
 
-    void name(String driverId, String name) {
-      names.put(driverId, name);
+    void add(TillLog more) {
+      till = till.plus(more);
+    }
+
+    void name(String accountId, String name) {
+      names.put(accountId, name);
     }
 
     /** Lists all that was added so far as the totals of one day. */
     Sum asDay(BusinessDay day, Optional<CashUp> cashUp) {
-      if (!kinds.isEmpty() || cashUp.isPresent()) {
+      if (!kinds.isEmpty() || !till.items().isEmpty() || cashUp.isPresent()) {
         LedgerAmounts amounts = totals.amounts();
         String name = day.date().toString();
         days.put(
@@ -172,7 +183,7 @@ public record LedgerReport(
             new Day(
                 name,
                 amounts.withoutDrivers(),
-                amounts.heldBy(null, ReportedPaymentMethod.CASH),
+                amounts.heldBy(null, ReportedPaymentMethod.CASH) + till.movedPence(),
                 cashUp.map(done -> Rfc3339.ofMillis(done.atMillis())).orElse(null),
                 cashUp.map(CashUp::countedCashPence).orElse(null)));
       }
@@ -202,12 +213,21 @@ public record LedgerReport(
       return new LedgerReport(
           amounts,
           amounts.withoutDrivers().payments(),
-          amounts.heldBy(null, ReportedPaymentMethod.CASH),
+          amounts.heldBy(null, ReportedPaymentMethod.CASH) + till.movedPence(),
           List.copyOf(drivers.values()),
           deliveries.values().stream().map(it -> it.called(names.get(it.driverId))).toList(),
           List.copyOf(kinds.values()),
           List.copyOf(days.values()),
-          List.copyOf(hours.values()));
+          List.copyOf(hours.values()),
+          till.items().isEmpty()
+              ? null
+              : new TillLog(till.movedPence(), named(till.items()), till.omitted()));
+    }
+
+    private List<TillLog.Item> named(List<TillLog.Item> items) {
+      return items.stream()
+          .map(it -> it.accountId() == null ? it : it.by(names.get(it.accountId())))
+          .toList();
     }
   }
 }

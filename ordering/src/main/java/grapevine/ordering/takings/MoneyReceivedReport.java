@@ -117,22 +117,20 @@ public record MoneyReceivedReport(
     }
 
     void addPayments(Order order) {
-      ReportedPaymentMethod.paidFor(order)
-          .forEach((way, pence) -> count(new MethodTotal(way, 1, pence)));
+      Map<ReportedPaymentMethod, Long> paid = ReportedPaymentMethod.paidFor(order);
+      paid.forEach((way, pence) -> count(new MethodTotal(way, 1, pence)));
       overpaidPence += order.overpaidPence();
       unpaidPence += order.unpaidPence();
       // A later correction of the order takes nothing out of the driver's pocket.
-      long pence = order.collectedPence();
-      if (order.service() == FulfilmentType.DELIVERY && pence > 0) {
-        ReportedPaymentMethod way = ReportedPaymentMethod.atDoor(order);
+      if (order.service() == FulfilmentType.DELIVERY && order.collectedPence() > 0) {
         count(
             new Driver(
                 order.courier(),
                 null,
                 1,
-                way == ReportedPaymentMethod.CASH ? pence : 0,
-                way == ReportedPaymentMethod.CARD_AT_DOOR ? pence : 0,
-                way == ReportedPaymentMethod.AT_DOOR ? pence : 0));
+                paid.getOrDefault(ReportedPaymentMethod.CASH, 0L),
+                paid.getOrDefault(ReportedPaymentMethod.CARD_AT_DOOR, 0L),
+                paid.getOrDefault(ReportedPaymentMethod.AT_DOOR, 0L)));
       }
     }
 

@@ -3,13 +3,19 @@ package grapevine.ordering.takings;
 import grapevine.common.Hash128;
 import grapevine.ordering.BusinessDay;
 import grapevine.ordering.FulfilmentType;
+import grapevine.ordering.Money;
 import grapevine.ordering.Rfc3339;
+import grapevine.ordering.orders.AmendOrder;
+import grapevine.ordering.orders.CorrectPayments;
 import grapevine.ordering.orders.Order;
+import grapevine.ordering.orders.OrderContents;
+import grapevine.ordering.orders.OrderEvent;
 import grapevine.ordering.orders.OrderNumber;
 import grapevine.ordering.orders.OrderPayment;
 import grapevine.ordering.orders.OrderProgress;
 import grapevine.ordering.orders.OrderReader;
 import grapevine.ordering.orders.OrderStatus;
+import grapevine.ordering.orders.PaymentPart;
 import grapevine.ordering.orders.RefundOrder;
 import grapevine.ordering.orders.RemoveOrderItems;
 import grapevine.ordering.payments.MoneyJournal;
@@ -35,9 +41,9 @@ import java.util.function.Predicate;
  * The ledger entries of one order: a pure function of the order's rows and its {@link
  * MoneyJournal}. Placing and completing an order therefore write nothing for the books.
  *
- * <p>The sale, the kitchen's shortenings and the payments have the time under which the order is
- * filed, unless the journal says that it was handed over on an earlier day. So has whatever the
- * journal gives no date, because no index could find it on another day.
+ * <p>The sale, the kitchen's changes and the payments have the time under which the order is filed,
+ * unless the journal says that it was handed over on an earlier day. So has whatever the journal
+ * gives no date, because no index could find it on another day.
  */
 public final class OrderLedger {
   /**
@@ -73,7 +79,7 @@ public final class OrderLedger {
   /** The newest journal item of each refund, and of the disputes. */
   private final Map<String, Item> newest = new TreeMap<>();
 
-  private final Map<Integer, Integer> correctedQuantities = new TreeMap<>();
+  private final List<RemoveOrderItems> removals = new ArrayList<>();
   private Order sold;
 
   /** Null without a sale. */
@@ -87,7 +93,7 @@ public final class OrderLedger {
     this.found = found;
     this.journal = journal;
     orderMillis = Math.min(filedMillis(), journal.handedOverMillis());
-    wasCompleted = !events(event -> event.operation().target() == OrderStatus.COMPLETED).isEmpty();
+    wasCompleted = found.order().wasEverCompleted();
   }
 
   public static OrderLedger read(OrderReader.Found found, CommittedState committed, ZoneId zone)
@@ -139,10 +145,19 @@ public final class OrderLedger {
     long pence = found.order().refundablePence();
     return new LedgerQuery.Refundable(
         pence,
-        balance == null ? 0 : Math.min(pence, balance.overpaidPence()),
+        balance == null ? 0 : Math.min(pence, inCash(balance.overpaidPence())),
         balance == null || pence == 0 ? List.of() : balance.refundableLines(),
         journal.items().size(),
         balance == null || pence == 0 ? null : balance.refundableDeliveryPence());
+  }
+
+  private long inCash(long pence) {
+    return Money.share(pence, 1, cashStep()) * cashStep();
+  }
+
+  private int cashStep() {
+    OrderPayment payment = found.order().payment();
+    return payment == null || payment.cashStepPence() == null ? 1 : payment.cashStepPence();
   }
 
   private void enterAll() {
@@ -157,17 +172,8 @@ public final class OrderLedger {
         Kind.PAYMENT,
         null,
         LedgerAmounts.paid(ReportedPaymentMethod.ONLINE, null, takenPence));
-    // Below level 7 nobody could record a hand-in, so the cash of those orders counts as handed in.
-    boolean driverOwes =
-        order.service() == FulfilmentType.DELIVERY && found.placed().hasStoredBreakdown();
-    String driver = driverOwes ? order.courier() : null;
-    long collected = order.collectedPence();
-    enter(
-        "3",
-        Kind.PAYMENT,
-        null,
-        LedgerAmounts.paid(ReportedPaymentMethod.atDoor(order), driver, collected));
-    balance = new SaleBalance(sold, takenPence + collected);
+    enterPaymentsAtDoor(order);
+    balance = new SaleBalance(sold, takenPence + order.collectedPence());
     enterRounding("3", null);
 
     Map<String, OrderProgress.Event> corrections = new LinkedHashMap<>();
@@ -193,14 +199,37 @@ public final class OrderLedger {
     waiting.forEach(event -> correct("4" + idOf(event), event, null));
   }
 
+  /** Each change of the payments is an entry: the sale, a top-up, and corrections. */
+  private void enterPaymentsAtDoor(Order order) {
+    List<List<PaymentPart>> stages = new ArrayList<>();
+    if (order.wasPaidAtOnce()) {
+      stages.add(Order.placed(found.placed(), 1).paidAtDoor());
+    }
+    OrderEvent.ofType(CorrectPayments.class, found.progress().operations())
+        .sorted(CorrectPayments.SEQUENCE)
+        .forEach(it -> stages.addAll(List.of(it.before(), it.payments())));
+    stages.add(order.paidAtDoor());
+    // Below level 7 nobody could record a hand-in, so the cash of those orders counts as handed in.
+    boolean driverOwes =
+        order.service() == FulfilmentType.DELIVERY && found.placed().hasStoredBreakdown();
+    String driver = driverOwes ? order.courier() : null;
+    LedgerAmounts before = LedgerAmounts.ZERO;
+    for (int i = 0; i < stages.size(); i++) {
+      LedgerAmounts.Sum paid = new LedgerAmounts.Sum();
+      stages.get(i).forEach(it -> paid.pay(ReportedPaymentMethod.of(it), driver, it.pence()));
+      String place = i == 0 ? "3" : String.format(Locale.ROOT, "3-%02d", i);
+      enter(place, Kind.PAYMENT, null, paid.amounts().minus(before));
+      before = paid.amounts();
+    }
+  }
+
   /** A difference that is smaller than the smallest coin cannot be paid, so nobody owes it. */
   private void enterRounding(String place, Item item) {
-    OrderPayment payment = found.order().payment();
-    if (payment == null || payment.cashStepPence() == null) {
+    if (cashStep() == 1) {
       return;
     }
     long openPence = entries.stream().mapToLong(it -> it.amounts().outstandingPence()).sum();
-    if (Math.abs(openPence) < payment.cashStepPence()) {
+    if (Math.abs(openPence) < cashStep()) {
       LedgerAmounts amounts = new LedgerAmounts.Sum().round(-openPence).amounts();
       enter(place + "-rounding", Kind.CASH_ROUNDING, item, amounts);
       balance.countAsPaid(openPence);
@@ -208,21 +237,19 @@ public final class OrderLedger {
   }
 
   private void enterSale() {
-    Order placed = found.order().wasShortened() ? Order.placed(found.placed(), 1) : found.order();
+    boolean isChanged = found.order().wasShortened() || !found.order().amendments().isEmpty();
+    Order placed = isChanged ? Order.placed(found.placed(), 1) : found.order();
     sold = placed;
     LedgerAmounts before = SaleParts.of(sold.breakdown()).amounts();
     enter("0", Kind.SALE, null, before);
-    Map<Integer, Integer> left = new TreeMap<>();
-    Order allowed = placed;
-    for (OrderProgress.Event event : events(it -> it.operation() instanceof RemoveOrderItems)) {
-      if (event.operation() instanceof RemoveOrderItems shorten && shorten.byOperator() == null) {
-        shorten.lines().forEach(line -> left.merge(line.line(), line.quantity(), Math::min));
-        allowed = shorten.idCheckedBy() == null ? allowed : placed.withoutAdultsOnly();
-        sold = allowed.withLeft(left);
-        LedgerAmounts after = SaleParts.of(sold.breakdown()).amounts();
-        enter("1" + idOf(event), Kind.SHORTENING, null, after.minus(before));
-        before = after;
-      }
+    List<OrderEvent> changes = new ArrayList<>();
+    for (OrderProgress.Event event : events(it -> OrderContents.isChangedBy(it.operation()))) {
+      changes.add(event.operation());
+      sold = OrderContents.after(placed, changes);
+      LedgerAmounts after = SaleParts.of(sold.breakdown()).amounts();
+      Kind kind = event.operation() instanceof AmendOrder ? Kind.AMENDMENT : Kind.SHORTENING;
+      enter("1" + idOf(event), kind, null, after.minus(before));
+      before = after;
     }
   }
 
@@ -230,10 +257,13 @@ public final class OrderLedger {
     if (event.operation() instanceof RemoveOrderItems shorten) {
       return shorten.byOperator() != null && wasCompleted;
     }
-    // A card is charged once its order is ready, so no lower status has ever ended a sale.
+    // A hold is captured once its order is ready, so no lower status has ever ended such a sale.
     OrderStatus target = event.operation().target();
+    Payment online = found.paying().book();
     return target.isLost()
-        && (target == found.exactStatus() || target.compareTo(OrderStatus.READY) > 0);
+        && (target == found.exactStatus()
+            || target.compareTo(OrderStatus.READY) > 0
+            || (online != null && online.wasChargedAtOnce()));
   }
 
   /**
@@ -258,8 +288,8 @@ public final class OrderLedger {
   private void correct(String place, OrderProgress.Event event, Item item) {
     LedgerAmounts before = balance.amounts();
     if (event.operation() instanceof RemoveOrderItems shorten) {
-      shorten.lines().forEach(it -> correctedQuantities.merge(it.line(), it.quantity(), Math::min));
-      balance.correct(sold.withLeft(correctedQuantities));
+      removals.add(shorten);
+      balance.correct(OrderContents.without(sold, removals));
       LedgerEntry entry = enter(place, Kind.CORRECTION, item, balance.amounts().minus(before));
       creditMovedRefunds(entry);
     } else if (item == null && isOverruled(event)) {
@@ -298,10 +328,12 @@ public final class OrderLedger {
     LedgerAmounts before = balance.amounts();
     EnteredCredit earlier = refunds.get(item.id());
     SaleBalance.Credit undone = lastPence == 0 ? null : balance.undo(earlier.credit);
+    // Dishes that are refunded in cash leave the sale at their price, and the rest is rounding.
+    long price = balance.priceOf(item.lines());
+    long pence = price > 0 && Math.abs(price - item.pence()) < cashStep() ? price : item.pence();
     SaleBalance.Credit made =
-        item.pence() == 0
-            ? null
-            : balance.refund(item.pence(), item.lines(), item.isAutomaticRefund());
+        item.pence() == 0 ? null : balance.refund(pence, item.lines(), item.isAutomaticRefund());
+    balance.countAsPaid(made == null ? 0 : pence - item.pence());
     Kind kind = made == null ? Kind.REFUND_CANCELLED : Kind.REFUND;
     LedgerEntry entry = enter(place, kind, item, balance.amounts().minus(before).plus(paid));
     if (undone != null) {
@@ -326,14 +358,31 @@ public final class OrderLedger {
     return entered;
   }
 
-  /** A refund by hand is taken to go back the way that the money came at the door. */
+  /** A refund by hand is taken to go back the way that the money came at the door, cash first. */
   private LedgerAmounts paidOut(Item refund) {
     if (refund.kind() == MoneyJournal.Kind.REFUND_BY_HAND) {
-      return LedgerAmounts.paid(ReportedPaymentMethod.atDoor(found.order()), null, -refund.pence());
+      List<PaymentPart> parts = found.order().paidAtDoor();
+      if (parts.stream().map(ReportedPaymentMethod::of).distinct().count() < 2) {
+        return LedgerAmounts.paid(
+            ReportedPaymentMethod.atDoor(found.order()), null, -refund.pence());
+      }
+      long cash = Math.min(refund.pence(), Math.max(0, cashKeptPence()));
+      return new LedgerAmounts.Sum()
+          .pay(ReportedPaymentMethod.CASH, null, -cash)
+          .pay(ReportedPaymentMethod.CARD_AT_DOOR, null, cash - refund.pence())
+          .amounts();
     }
     return refund.kind() == MoneyJournal.Kind.REFUND_ONLINE
         ? LedgerAmounts.paid(ReportedPaymentMethod.ONLINE, null, -refund.pence())
         : LedgerAmounts.ZERO;
+  }
+
+  private long cashKeptPence() {
+    return entries.stream()
+        .flatMap(entry -> entry.amounts().payments().stream())
+        .filter(paid -> paid.way() == ReportedPaymentMethod.CASH)
+        .mapToLong(LedgerAmounts.Paid::pence)
+        .sum();
   }
 
   /**

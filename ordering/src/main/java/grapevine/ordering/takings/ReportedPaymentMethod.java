@@ -1,6 +1,7 @@
 package grapevine.ordering.takings;
 
 import grapevine.ordering.orders.Order;
+import grapevine.ordering.orders.PaymentPart;
 import grapevine.ordering.payments.PaymentMethod;
 import java.util.EnumMap;
 import java.util.Map;
@@ -18,14 +19,21 @@ public enum ReportedPaymentMethod {
   /** What has come in for an order, before any refund. None is 0. */
   static Map<ReportedPaymentMethod, Long> paidFor(Order order) {
     Map<ReportedPaymentMethod, Long> paid = new EnumMap<>(ReportedPaymentMethod.class);
-    paid.put(atDoor(order), order.collectedPence());
+    order.paidAtDoor().forEach(part -> paid.merge(of(part), part.pence(), Long::sum));
     paid.put(ONLINE, order.payment() == null ? 0 : order.payment().takenPence());
     paid.values().removeIf(pence -> pence == 0);
     return paid;
   }
 
+  /** The first way in which the order was paid at the door, or else the one that it names. */
   static ReportedPaymentMethod atDoor(Order order) {
-    PaymentMethod method = order.payment() == null ? null : order.payment().method();
+    PaymentMethod named = order.payment() == null ? null : order.payment().method();
+    return of(order.paidAtDoor().stream().findFirst().orElse(new PaymentPart(named, 0)));
+  }
+
+  /** For a payment at the door. */
+  static ReportedPaymentMethod of(PaymentPart part) {
+    PaymentMethod method = part.method();
     if (method == PaymentMethod.CASH) {
       return CASH;
     }

@@ -76,6 +76,21 @@ final class SaleBalance {
     return pence > 0 ? pence : null;
   }
 
+  /** What is left of the price of these dishes and fees. */
+  long priceOf(List<RefundedLine> lines) {
+    long pence = 0;
+    for (RefundedLine asked : lines) {
+      int line = asked.line();
+      long whole = left.ofLine(line).totalPence();
+      if (asked.equals(RefundedLine.DELIVERY_FEE)) {
+        pence += whole;
+      } else if (line < quantities.length && asked.quantity() <= quantities[line]) {
+        pence += new RefundableLine(line, quantities[line], whole).priceOf(asked.quantity());
+      }
+    }
+    return pence;
+  }
+
   /** Adds what was lost by rounding cash, or takes off what was gained. */
   void countAsPaid(long pence) {
     keptPence += pence;

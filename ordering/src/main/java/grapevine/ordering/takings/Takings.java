@@ -216,7 +216,12 @@ public record Takings(
       if (order.day().equals(day)) {
         money.addPayments(order.found().order());
         count(order.found());
+        add(TillLog.of(order.found()));
       }
+    }
+
+    void add(TillLog till) {
+      ledger.add(till);
     }
 
     void add(LedgerEntry entry, ZoneId zone) {

@@ -149,6 +149,12 @@ public record TakingsReader(
     for (LedgerReport.Deliveries made : takings.ledger().deliveries()) {
       ledger.name(made.driverId(), nameOf(made.driverId()));
     }
+    TillLog till = takings.ledger().till();
+    for (TillLog.Item item : till == null ? List.<TillLog.Item>of() : till.items()) {
+      if (item.accountId() != null) {
+        ledger.name(item.accountId(), nameOf(item.accountId()));
+      }
+    }
     return takings.with(takings.dishes(), takings.money().with(named), ledger.report());
   }
 

@@ -29,7 +29,8 @@ public enum EventType {
   REFUND_FAILED("order.refund_failed"),
   /** The held money is gone although the order has not come to nothing. */
   PAYMENT_RELEASED("order.payment_released"),
-  TEST("webhook.test");
+  TEST("webhook.test"),
+  AMENDED("order.amended");
 
   private final String text;
 

@@ -196,6 +196,8 @@ class MailComposerTest {
             null,
             null,
             null,
+            null,
+            null,
             null);
     ObjectNode json = Json.mapper().valueToTree(order);
     json.set("payment", Json.mapper().valueToTree(payment));

@@ -313,7 +313,8 @@ public final class PaymentWorkload extends Workload {
                     null,
                     null,
                     isPaidOnline ? true : null,
-                    collectedPence)),
+                    collectedPence,
+                    null)),
         isDone -> then.run());
   }
 

@@ -115,6 +115,8 @@ class LedgerCheckerTest {
             null,
             true,
             null,
+            null,
+            null,
             null);
     LedgerChecker.checkAllRefunded(Map.of("gross", soldPence), 420, atDoorPence, payment, "order");
   }

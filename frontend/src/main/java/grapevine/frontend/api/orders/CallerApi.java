@@ -54,8 +54,8 @@ record CallerApi(ClusterEndpointWrapper calls, CallerIds callers) {
   private CompletableFuture<Reply> find(ApiCallContext call) {
     Request request = call.body(Request.class);
     String caller =
-        callers
-            .ofNumber(request.phone, call.region())
+        callers.ofNumbers(request.phone, call.region()).stream()
+            .findFirst()
             .orElseThrow(
                 () -> ProblemCode.FIELD_INVALID.refusedAt("/phone", "phone has no digits."));
     Matches found = new Matches(call, request.restaurantId, caller);
@@ -107,8 +107,7 @@ record CallerApi(ClusterEndpointWrapper calls, CallerIds callers) {
       List<Order> own =
           page.items().stream()
               .filter(order -> order.restaurantId().equals(restaurantId))
-              .filter(
-                  order -> callers.of(order.deliverTo(), call.region()).equals(Optional.of(caller)))
+              .filter(order -> callers.allOf(order.deliverTo(), call.region()).contains(caller))
               .map(OrderFieldVisibility.KITCHEN::show)
               .toList();
       own.forEach(order -> orders.add(OrderResponse.of(order, durability)));

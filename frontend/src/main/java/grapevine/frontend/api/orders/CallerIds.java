@@ -5,6 +5,7 @@ import grapevine.common.region.Region;
 import grapevine.common.security.GuestIdSigner;
 import grapevine.frontend.api.PhoneNumbers;
 import grapevine.ordering.orders.DeliverTo;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -14,16 +15,24 @@ import org.jspecify.annotations.Nullable;
 record CallerIds(GuestIdSigner guests) {
   private static final int NATIONAL_DIGITS = 10;
 
-  /** Empty without a number. */
+  /** The id of the first number. Empty without one. */
   Optional<String> of(@Nullable DeliverTo customer, Region region) {
-    return Optional.ofNullable(customer).map(DeliverTo::phone).flatMap(it -> ofNumber(it, region));
+    return allOf(customer, region).stream().findFirst();
   }
 
-  Optional<String> ofNumber(String typed, Region region) {
-    String digits = PhoneNumbers.digits(typed, region);
-    return Optional.of(digits.substring(Math.max(0, digits.length() - NATIONAL_DIGITS)))
+  /** One for each of the customer's numbers. */
+  List<String> allOf(@Nullable DeliverTo customer, Region region) {
+    return customer == null || customer.phone() == null
+        ? List.of()
+        : ofNumbers(customer.phone(), region);
+  }
+
+  List<String> ofNumbers(String typed, Region region) {
+    return PhoneNumbers.digitsOfEach(typed, region).stream()
+        .map(digits -> digits.substring(Math.max(0, digits.length() - NATIONAL_DIGITS)))
         .filter(national -> !national.isEmpty())
-        .map(guests::callerOf);
+        .map(guests::callerOf)
+        .toList();
   }
 
   /** Somebody who gives no number is a new customer with each order. */

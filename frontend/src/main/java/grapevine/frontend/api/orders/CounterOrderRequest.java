@@ -6,6 +6,7 @@ import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.orders.BasketLine;
 import grapevine.ordering.orders.Counter;
 import grapevine.ordering.orders.OrderRequest;
+import grapevine.ordering.orders.PaymentPart;
 import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.text.TextCleaner;
 import java.util.List;
@@ -26,7 +27,16 @@ record CounterOrderRequest(OrderRequest order, Counter counter) {
       @JsonProperty("note") @Nullable String note,
       @JsonProperty("expectedTotalPence") @Nullable Long expectedTotalPence,
       @JsonProperty("paymentMethod") @Nullable PaymentMethod paymentMethod,
-      @JsonProperty("table") @Nullable String table) {
+      @JsonProperty("table") @Nullable String table,
+      @JsonProperty("payments") @Nullable List<PaymentPart> payments,
+      @JsonProperty("handedOver") @Nullable Boolean handedOver) {
+    if (payments != null && (payments.isEmpty() || paymentMethod != null)) {
+      throw new IllegalArgumentException("give either paymentMethod, or at least one of payments");
+    }
+    boolean isHandedOver = Boolean.TRUE.equals(handedOver);
+    if (isHandedOver && payments == null && paymentMethod == null) {
+      throw new IllegalArgumentException("handedOver needs paymentMethod or payments");
+    }
     if (service == FulfilmentType.DELIVERY) {
       throw new IllegalArgumentException(
           "service must be COLLECTION; enter a delivery as a telephone order");
@@ -45,7 +55,7 @@ record CounterOrderRequest(OrderRequest order, Counter counter) {
             expectedTotalPence,
             null,
             null,
-            paymentMethod),
-        new Counter(name.isEmpty() ? null : name));
+            payments == null ? paymentMethod : PaymentPart.mainMethod(payments)),
+        new Counter(name.isEmpty() ? null : name, payments, isHandedOver ? true : null, null));
   }
 }

@@ -7,11 +7,15 @@ import grapevine.frontend.api.ClusterEndpointWrapper;
 import grapevine.frontend.api.Paging;
 import grapevine.frontend.api.PathIds;
 import grapevine.frontend.http.ApiRequest;
+import grapevine.frontend.http.Problem;
+import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.QueryParameters;
 import grapevine.frontend.http.Reply;
+import grapevine.frontend.http.RequestRefused;
 import grapevine.frontend.http.Router;
 import grapevine.ordering.Query;
 import grapevine.ordering.orders.KitchenFilter;
+import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderResponse;
 import grapevine.ordering.watch.WatchTarget;
@@ -62,6 +66,13 @@ public final class OrderApi {
 
   public static Reply unchanged(ApiCallContext.QueryResult<OrderQuery.FoundOrder> seen) {
     return Reply.json(200, OrderResponse.of(seen.answer().order(), seen.durability()));
+  }
+
+  /** Refuses a change that the order's state does not allow. */
+  public static RequestRefused illegalMove(Order order, String detail) {
+    return Problem.of(ProblemCode.ILLEGAL_MOVE, detail)
+        .with("orderStatus", order.status())
+        .refused();
   }
 
   private CompletableFuture<Reply> order(ApiCallContext call) {

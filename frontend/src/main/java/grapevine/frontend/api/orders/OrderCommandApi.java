@@ -32,6 +32,7 @@ import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.orders.OrderTiming;
 import grapevine.ordering.orders.OrderTransition;
 import grapevine.ordering.orders.OrderTransition.Verdict;
+import grapevine.ordering.orders.PaymentPart;
 import grapevine.ordering.payments.RecordEarlySale;
 import grapevine.protocol.FrontEndEffect.Acknowledged;
 import java.util.ArrayList;
@@ -73,6 +74,13 @@ record OrderCommandApi(ClusterEndpointWrapper calls) {
   private CompletableFuture<Reply> answer(ApiCallContext call, OrderCommandKind kind) {
     CommandBody body = CommandBody.of(call.request(), kind);
     Command command = new Command(PathIds.order(call.request()), kind, body);
+    return body.payments() == null
+        ? answer(call, command)
+        : call.whenOn(FeatureLevel.NINTH).thenCompose(ready -> answer(call, command));
+  }
+
+  private CompletableFuture<Reply> answer(ApiCallContext call, Command command) {
+    OrderCommandKind kind = command.kind;
     OrderQuery.GetOrder order = new OrderQuery.GetOrder(command.orderId, call.viewer());
     return call.watchedOrder(
             command.orderId, found -> ruling(call, kind, found).verdict() == Verdict.LEGAL)
@@ -183,7 +191,8 @@ record OrderCommandApi(ClusterEndpointWrapper calls) {
             dueAt(command.kind, found.order(), now),
             endsDelivery ? found.order().courier() : null,
             isPaidOnline ? true : null,
-            collects ? Long.valueOf(found.order().toCollectPence()) : null);
+            collects ? Long.valueOf(found.order().toCollectPence()) : null,
+            closing(command, found.order(), by));
     boolean isCorrection = command.kind == OrderCommandKind.CANCEL && isCorrection(call, found);
     return send(
             call,
@@ -204,6 +213,22 @@ record OrderCommandApi(ClusterEndpointWrapper calls) {
                   ? ReservationRelease.of(call, command.orderId).thenApply(done -> reply)
                   : CompletableFuture.completedFuture(reply);
             });
+  }
+
+  /** Null if the command has nothing of it, as below feature level 9. */
+  private static OrderCommand.Closing closing(Command command, Order order, ActorRole by) {
+    OrderStatus target =
+        OrderTransition.of(command.kind, by).map(OrderTransition::to).orElse(OrderStatus.LOWEST);
+    List<PaymentPart> payments = command.body.payments();
+    boolean topsUp =
+        target == OrderStatus.COMPLETED && order.wasPaidAtOnce() && order.toCollectPence() > 0;
+    if (payments == null && topsUp) {
+      payments = List.of(new PaymentPart(order.payment().method(), order.toCollectPence()));
+    }
+    boolean closes = target.isFinal() || target == OrderStatus.OUT_FOR_DELIVERY;
+    return payments != null || (closes && !order.amendments().isEmpty())
+        ? new OrderCommand.Closing(order.amendmentIds(), payments)
+        : null;
   }
 
   /** Never fails. Without a majority, the sale stays in the books of the day that it was for. */

@@ -92,7 +92,13 @@ final class OrderItemRemovalApi {
     }
     RemoveOrderItems facts =
         new RemoveOrderItems(
-            order.id(), body.lines(), body.reason(), call.nowMillis(), isCorrection ? true : null);
+            order.id(),
+            body.lines(),
+            body.reason(),
+            call.nowMillis(),
+            isCorrection ? true : null,
+            null,
+            order.amendmentIds());
     return OrderCommandApi.send(call, "shorten", body, facts, isCorrection ? order : null)
         .thenApply(
             durability ->

@@ -21,6 +21,7 @@ public final class OrderRoutes {
     CallerIds callers = new CallerIds(guests);
     PlaceOrderApi placing = new PlaceOrderApi(calls, openData, quotes, callers);
     router.bind("placeOrder", calls.firstWrite(placing::answer));
+    router.bind("amendOrder", calls.write(new AmendmentApi(openData)::answer));
     new OrderApi(calls).addTo(router);
     new StaffOrderApi(calls, placing, openData).addTo(router);
     new CallerApi(calls, callers).addTo(router);

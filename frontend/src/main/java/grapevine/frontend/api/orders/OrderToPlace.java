@@ -3,6 +3,7 @@ package grapevine.frontend.api.orders;
 import grapevine.common.Hash128;
 import grapevine.common.region.Language;
 import grapevine.common.region.Region;
+import grapevine.common.region.Translator;
 import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.ApiCallContext;
 import grapevine.frontend.http.ProblemCode;
@@ -12,6 +13,7 @@ import grapevine.ordering.offers.AppliedOffer;
 import grapevine.ordering.offers.OfferClaims;
 import grapevine.ordering.orders.Channel;
 import grapevine.ordering.orders.Counter;
+import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderBillingTerms;
 import grapevine.ordering.orders.OrderPrivacySettings;
 import grapevine.ordering.orders.OrderQuery;
@@ -21,11 +23,15 @@ import grapevine.ordering.orders.PlaceOrder;
 import grapevine.ordering.orders.PriceBreakdown;
 import grapevine.ordering.orders.Quote;
 import grapevine.ordering.orders.QuoteRequest;
+import grapevine.ordering.payments.OnlineCurrencies;
 import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.places.Postcode;
 import grapevine.ordering.restaurants.DriverPolicy;
+import grapevine.ordering.restaurants.PaymentTerms;
 import grapevine.ordering.restaurants.Vat;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 
 /**
  * An order that is about to be placed. The order's id is derived from the customer and the
@@ -33,7 +39,7 @@ import java.util.List;
  *
  * @param counter null unless the customer is in the restaurant
  * @param caller as in {@link OfferClaims}; null unless an online order has a code and a number
- * @param cashStep as in {@link OrderBillingTerms}
+ * @param level the cluster's feature level
  * @param origin where the customer returns to after paying online; null for other orders
  * @param language as in {@link PlaceOrder#language}. It is not in the request's hash, so a retry
  *     may have another
@@ -49,7 +55,8 @@ record OrderToPlace(
     Channel channel,
     Counter counter,
     String caller,
-    Integer cashStep,
+    Region region,
+    int level,
     String origin,
     String language) {
 
@@ -67,7 +74,8 @@ record OrderToPlace(
         Channel.ONLINE,
         null,
         hasCode ? callers.of(request.deliverTo(), call.region()).orElse(null) : null,
-        cashStep(call, request),
+        call.region(),
+        call.level(),
         request.paymentMethod() == PaymentMethod.ONLINE ? call.returnOrigin() : null,
         call.languageTag());
   }
@@ -95,19 +103,25 @@ record OrderToPlace(
         call.requestHash(counter == null ? request : List.of(request, counter)),
         atMillis,
         counter == null ? Channel.TELEPHONE : counter.channel(),
-        counter,
+        counter == null || call.level() < FeatureLevel.NINTH
+            ? counter
+            : counter.by(call.viewer().accountId()),
         null,
-        cashStep(call, request),
+        call.region(),
+        call.level(),
         null,
         call.tagOf(Language.of(call.region())));
   }
 
-  /** An order that is to be paid online can still be switched to cash. */
-  private static Integer cashStep(ApiCallContext call, OrderRequest request) {
+  /** An order that is to be paid online can be switched to cash, and from level 9 on any can. */
+  private Integer cashStep(OrderQuery.PreparedOrder prepared) {
     PaymentMethod method = request.paymentMethod();
-    boolean mayBeCash = method == PaymentMethod.CASH || method == PaymentMethod.ONLINE;
-    return mayBeCash && call.level() >= FeatureLevel.EIGHTH && call.region().cashStep() > 1
-        ? call.region().cashStep()
+    boolean mayBeCash =
+        method == PaymentMethod.CASH
+            || method == PaymentMethod.ONLINE
+            || level >= FeatureLevel.NINTH;
+    return mayBeCash && level >= FeatureLevel.EIGHTH
+        ? Objects.requireNonNullElse(prepared.payment(), PaymentTerms.NONE).cashStepIn(region)
         : null;
   }
 
@@ -175,8 +189,21 @@ record OrderToPlace(
         prepared.announced());
   }
 
-  AvailablePaymentMethods choices(
-      OrderQuery.PreparedOrder prepared, boolean isPlayground, Region region) {
+  /** Refuses a sale whose payments do not add up to its total. */
+  void requireWholePayment(OrderQuery.PreparedOrder prepared, Translator translator) {
+    if (counter == null || counter.payments() == null) {
+      return;
+    }
+    Order order = Order.placed(toOperation(prepared), 1);
+    if (!order.isPaid() || order.overpaidPence() > 0) {
+      throw ProblemCode.FIELD_INVALID.refusedAt(
+          "/payments",
+          "The payments must add up to {{amount}}.",
+          Map.of("amount", translator.money(order.totalPence())));
+    }
+  }
+
+  AvailablePaymentMethods choices(OrderQuery.PreparedOrder prepared, boolean isPlayground) {
     return channel == Channel.ONLINE
         ? AvailablePaymentMethods.of(
             prepared.payment(),
@@ -205,7 +232,10 @@ record OrderToPlace(
     Vat vat = prepared.vat();
     PriceBreakdown breakdown = prepared.quote().breakdown();
     PaymentMethod method = request.paymentMethod();
+    Integer cashStep = cashStep(prepared);
     if (method == PaymentMethod.ONLINE) {
+      boolean hasLocalMethods =
+          level >= FeatureLevel.NINTH && OnlineCurrencies.hasLocalMethods(region.currency());
       // The query tells the order's page that the browser comes back from the provider.
       String page = origin + "/#/order/" + orderId() + "?from=payment";
       return new OrderBillingTerms(
@@ -218,7 +248,7 @@ record OrderToPlace(
           language,
           null,
           cashStep,
-          null);
+          hasLocalMethods ? true : null);
     }
     return method == null && vat == null && breakdown == null && language == null
         ? null

@@ -5,6 +5,7 @@ import grapevine.frontend.api.PhoneNumbers;
 import grapevine.frontend.api.places.PostcodeField;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.ordering.FulfilmentType;
+import grapevine.ordering.orders.DeliverTo;
 import grapevine.ordering.orders.OrderRequest;
 import grapevine.ordering.orders.QuoteRequest;
 import grapevine.ordering.places.Postcode;
@@ -35,17 +36,22 @@ final class OrderValidation {
       throw ProblemCode.FIELD_INVALID.refusedAt(
           "/deliverTo", "deliverTo is required for DELIVERY: the name and address.");
     }
-    if (order.service() == FulfilmentType.DELIVERY) {
-      requireHouse(call, order.deliverTo().line1(), postcode);
-    }
     if (order.deliverTo() != null) {
-      requirePhone(call, order.deliverTo().phone());
+      requireRecipient(call, order.service(), order.deliverTo(), postcode);
     }
     Long expected = order.expectedTotalPence();
     if (expected != null && expected < 0) {
       throw ProblemCode.FIELD_INVALID.refusedAt(
           "/expectedTotalPence", "expectedTotalPence must not be negative.");
     }
+  }
+
+  static void requireRecipient(
+      ApiCallContext call, FulfilmentType service, DeliverTo to, Postcode postcode) {
+    if (service == FulfilmentType.DELIVERY) {
+      requireHouse(call, to.line1(), postcode);
+    }
+    requirePhone(call, to.phone());
   }
 
   /** The body of a request for a quote. */

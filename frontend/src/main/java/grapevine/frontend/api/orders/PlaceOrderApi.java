@@ -73,7 +73,7 @@ public record PlaceOrderApi(
     Optional<OrderQuery.PreparedOrder> known =
         quotes
             .find(call, placement.basket(), placement.atMillis())
-            .filter(prepared -> isAsAsked(call, placement, prepared));
+            .filter(prepared -> isAsAsked(placement, prepared));
     if (known.isPresent()) {
       return update(call, placement, known.get());
     }
@@ -87,7 +87,7 @@ public record PlaceOrderApi(
     OrderQuery.PreparedOrder prepared = seen.answer();
     quotes.put(call, placement.basket(), prepared, placement.atMillis());
     boolean isNew = prepared.existing() == null && prepared.quote().orderable();
-    if (isNew && !isAsAsked(call, placement, prepared)) {
+    if (isNew && !isAsAsked(placement, prepared)) {
       // An earlier try may have placed the order as it was asked for: look for it first.
       return call.ask(placement.toQuery(call, true))
           .thenCompose(thorough -> carryOut(call, placement, thorough));
@@ -129,9 +129,7 @@ public record PlaceOrderApi(
       return placeAt(call, placement, plain);
     }
     Quote without =
-        plain
-            .quote()
-            .payableBy(placement.choices(plain, calls.isPlayground(), call.region()).possible());
+        plain.quote().payableBy(placement.choices(plain, calls.isPlayground()).possible());
     Translator translator = call.translator();
     Problem unreachable =
         Problem.of(
@@ -164,8 +162,7 @@ public record PlaceOrderApi(
 
   private CompletableFuture<Reply> placeAt(
       ApiCallContext call, OrderToPlace placement, OrderQuery.PreparedOrder prepared) {
-    AvailablePaymentMethods choices =
-        placement.choices(prepared, calls.isPlayground(), call.region());
+    AvailablePaymentMethods choices = placement.choices(prepared, calls.isPlayground());
     // What is used up can come back before the order is decided, so the price must be agreed too.
     boolean isAgreed =
         isPriceAgreed(placement.request(), prepared.quote())
@@ -182,6 +179,7 @@ public record PlaceOrderApi(
       throw ProblemCode.UPGRADE_UNDER_WAY.refused();
     }
     choices.require(placement.request().paymentMethod(), call.translator());
+    placement.requireWholePayment(prepared, call.translator());
     return prepared.mustBeForced()
         ? force(call, placement, prepared)
         : update(call, placement, prepared);
@@ -191,13 +189,11 @@ public record PlaceOrderApi(
    * Whether the order can be placed with the price, payment method and confirmation that its
    * request has.
    */
-  private boolean isAsAsked(
-      ApiCallContext call, OrderToPlace placement, OrderQuery.PreparedOrder prepared) {
+  private boolean isAsAsked(OrderToPlace placement, OrderQuery.PreparedOrder prepared) {
     PaymentMethod method = placement.request().paymentMethod();
     return isPriceAgreed(placement.request(), prepared.quote())
         && !placement.lacksAgeConfirmation(prepared.quote())
-        && (method == null
-            || placement.choices(prepared, calls.isPlayground(), call.region()).allows(method));
+        && (method == null || placement.choices(prepared, calls.isPlayground()).allows(method));
   }
 
   /**

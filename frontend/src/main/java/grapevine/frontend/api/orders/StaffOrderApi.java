@@ -59,7 +59,7 @@ record StaffOrderApi(
   private CompletableFuture<Reply> placeAtCounter(ApiCallContext call) {
     CounterOrderRequest request = call.body(CounterOrderRequest.class);
     OrderValidation.require(call, request.order());
-    return allowed(call, request.order().restaurantId(), FeatureLevel.EIGHTH)
+    return allowed(call, request.order().restaurantId(), request.counter().level())
         .thenCompose(ready -> placing.placeForStaff(call, request.order(), request.counter()));
   }
 

@@ -34,8 +34,14 @@ record PaymentMethodsApi(ClusterEndpointWrapper calls, OperatorPermissions opera
         .bind("setStripeAccount", calls.firstRepeatableWrite(this::connect));
   }
 
-  record Methods(List<PaymentMethod> methods) {
+  /**
+   * @param cashStepPence null to leave it as it is
+   */
+  record Methods(
+      List<PaymentMethod> methods,
+      @JsonInclude(JsonInclude.Include.NON_NULL) Integer cashStepPence) {
     Methods {
+      PaymentTerms.statedStep(cashStepPence);
       methods = PaymentTerms.stated(methods);
     }
   }
@@ -60,7 +66,8 @@ record PaymentMethodsApi(ClusterEndpointWrapper calls, OperatorPermissions opera
       List<PaymentMethod> methods,
       boolean onlinePossible,
       String whyNotOnline,
-      String account) {}
+      String account,
+      Integer cashStepPence) {}
 
   /** Refuses the request if there is no such restaurant. */
   static CompletableFuture<PaymentTerms> terms(ApiCallContext call, String restaurantId) {
@@ -85,10 +92,20 @@ record PaymentMethodsApi(ClusterEndpointWrapper calls, OperatorPermissions opera
     return CallerPermissions.require(call, Permission.MANAGE, id)
         .thenCompose(
             allowed ->
-                change(
-                    call,
-                    body,
-                    new RestaurantEdit.SetPaymentMethods(id, body.methods(), call.nowMillis())))
+                call.whenOn(
+                    PaymentTerms.statedStep(body.cashStepPence) == null
+                        ? FeatureLevel.SIXTH
+                        : FeatureLevel.NINTH))
+        .thenCompose(ready -> terms(call, id))
+        .thenCompose(
+            known -> {
+              Integer step =
+                  body.cashStepPence == null ? known.cashStepPence() : body.cashStepPence;
+              return change(
+                  call,
+                  body,
+                  new RestaurantEdit.SetPaymentMethods(id, body.methods(), call.nowMillis(), step));
+            })
         .thenApply(terms -> reply(call, id, terms, call.viewer().is(Role.OPERATOR)));
   }
 
@@ -96,15 +113,19 @@ record PaymentMethodsApi(ClusterEndpointWrapper calls, OperatorPermissions opera
     operators.require(call);
     StripeAccount body = call.body(StripeAccount.class);
     String id = PathIds.restaurant(call.request());
-    return change(
-            call, body, new RestaurantEdit.SetStripeAccount(id, body.account(), call.nowMillis()))
+    return terms(call, id)
+        .thenCompose(
+            known ->
+                change(
+                    call,
+                    body,
+                    new RestaurantEdit.SetStripeAccount(id, body.account(), call.nowMillis())))
         .thenApply(terms -> reply(call, id, terms, true));
   }
 
   private static CompletableFuture<PaymentTerms> change(
       ApiCallContext call, Object body, RestaurantEdit edit) {
-    return terms(call, edit.restaurantId())
-        .thenCompose(known -> call.update(body, edit))
+    return call.update(body, edit)
         .thenCompose(
             acknowledged ->
                 call.readBack(
@@ -119,6 +140,13 @@ record PaymentMethodsApi(ClusterEndpointWrapper calls, OperatorPermissions opera
     Optional<String> obstacle = terms.obstacle(calls.isPlayground()).map(call.translator()::text);
     String account = isOperator && !"".equals(terms.account()) ? terms.account() : null;
     return Reply.json(
-        200, new Shown(id, terms.methods(), obstacle.isEmpty(), obstacle.orElse(null), account));
+        200,
+        new Shown(
+            id,
+            terms.methods(),
+            obstacle.isEmpty(),
+            obstacle.orElse(null),
+            account,
+            terms.cashStepIn(call.region())));
   }
 }

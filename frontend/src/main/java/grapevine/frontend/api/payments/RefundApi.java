@@ -16,6 +16,7 @@ import grapevine.frontend.http.RequestRefused;
 import grapevine.frontend.http.Router;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.ForcedResult;
+import grapevine.ordering.Money;
 import grapevine.ordering.accounts.Permission;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.orders.ActorRole;
@@ -119,13 +120,24 @@ record RefundApi(ClusterEndpointWrapper calls) {
                   find(order, id).isPresent()
                       || seen.answer().items().stream().anyMatch(it -> id.equals(it.refundId()));
               Long pence =
-                  isRetry || order.refundablePence() == 0 ? null : price(call, wish.parts(), left);
+                  isRetry || order.refundablePence() == 0
+                      ? null
+                      : inCoins(order, price(call, wish.parts(), left));
               RefundOrder.ByLine lines = new RefundOrder.ByLine(wish.parts(), left.journalItems());
               return toOperation(call, wish, order, pence, lines);
             });
   }
 
-  private static Long price(
+  /** What goes back in cash is rounded like what came in. */
+  private static Long inCoins(Order order, long pence) {
+    Integer step = order.payment() == null ? null : order.payment().cashStepPence();
+    long rounded = step == null ? 0 : Money.share(pence, 1, step) * step;
+    return rounded == 0 || order.payment().onlinePence() > 0
+        ? pence
+        : Math.min(rounded, order.refundablePence());
+  }
+
+  private static long price(
       ApiCallContext call, List<RefundedLine> lines, LedgerQuery.Refundable left) {
     if (left.overpaidPence() > 0) {
       throw refusal(
@@ -175,7 +187,7 @@ record RefundApi(ClusterEndpointWrapper calls) {
       ApiCallContext call, RefundRequest wish, Order order, Long pence, RefundOrder.ByLine lines) {
     String id = call.callId().hex();
     // A retry must get its first answer, although nothing may be left by now.
-    long left = find(order, id).map(OrderPayment.Refunded::pence).orElseGet(order::refundablePence);
+    long left = find(order, id).map(OrderPayment.Refunded::pence).orElseGet(order::nextRefundPence);
     if (left == 0) {
       throw order.payment() != null && !order.payment().refunds().isEmpty()
           ? tooLarge(call, 0)

@@ -17,12 +17,14 @@ import grapevine.ordering.BusinessDay;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.Query;
 import grapevine.ordering.Rfc3339;
+import grapevine.ordering.accounts.Permission;
 import grapevine.ordering.takings.CashUp;
 import grapevine.ordering.takings.CashUpDay;
 import grapevine.ordering.takings.CreditNote;
 import grapevine.ordering.takings.GetTakings;
 import grapevine.ordering.takings.HandInCash;
 import grapevine.ordering.takings.LedgerQuery;
+import grapevine.ordering.takings.MoveTillCash;
 import grapevine.ordering.takings.RefundableLine;
 import grapevine.ordering.takings.Takings;
 import java.time.format.DateTimeParseException;
@@ -30,7 +32,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/** The ledger's endpoints: entries, credit notes, cash that drivers hand in, and cashing up. */
+/**
+ * The ledger's endpoints: entries, credit notes, cash that is handed in or moved, and cashing up.
+ */
 public record LedgerApi(ClusterEndpointWrapper calls) {
   public void addTo(Router router) {
     router
@@ -38,6 +42,7 @@ public record LedgerApi(ClusterEndpointWrapper calls) {
         .bind("listCreditNotes", calls.endpoint(LedgerApi::creditNotes))
         .bind("listCashOwed", calls.endpoint(LedgerApi::cashOwed))
         .bind("handInCash", calls.write(this::handIn))
+        .bind("moveTillCash", calls.write(LedgerApi::moveCash))
         .bind("cashUpDay", calls.write(this::cashUp));
   }
 
@@ -60,6 +65,14 @@ public record LedgerApi(ClusterEndpointWrapper calls) {
       if (countedCashPence != null) {
         Bounds.pence("countedCashPence", countedCashPence);
       }
+    }
+  }
+
+  record TillMovement(Long pence, String reason) {
+    TillMovement {
+      Bounds.present("pence", pence);
+      Bounds.number("pence", pence, -Bounds.SCALED_PENCE, Bounds.SCALED_PENCE);
+      Bounds.required("reason", reason, Bounds.NOTE_CHARS);
     }
   }
 
@@ -153,6 +166,28 @@ public record LedgerApi(ClusterEndpointWrapper calls) {
           "This driver has collected no money for the restaurant in the {{days}} days up to this day. Use an id from the takings.",
           Map.of("days", GetTakings.DAYS_MAX));
     }
+  }
+
+  private static CompletableFuture<Reply> moveCash(ApiCallContext call) {
+    TillMovement body = call.body(TillMovement.class);
+    if (body.pence() == 0) {
+      throw ProblemCode.FIELD_INVALID.refusedAt("/pence", "pence must not be 0.");
+    }
+    String restaurantId = PathIds.restaurant(call.request());
+    String by = CallerPermissions.requireAccount(call);
+    long now = call.nowMillis();
+    String day = BusinessDay.at(now, call.region().zone()).date().toString();
+    MoveTillCash move = new MoveTillCash(restaurantId, day, body.pence(), body.reason(), by, now);
+    return CallerPermissions.require(call, Permission.COOK, restaurantId)
+        .thenCompose(allowed -> call.force(call.callId(), call.requestHash(body), move))
+        .thenApply(
+            ruled -> {
+              if (ruled.result() instanceof ForcedResult.Superseded) {
+                throw ProblemCode.DAY_CLOSED.refused();
+              }
+              ForcedCall.requireDone(ruled.result());
+              return Reply.json(200, body);
+            });
   }
 
   private CompletableFuture<Reply> cashUp(ApiCallContext call) {

@@ -99,9 +99,11 @@ class PaymentMethodsApiTest {
   @Test
   void a_playground_has_online_payments_on_until_an_operator_chooses() {
     List<PaymentMethod> all = List.of(PaymentMethod.values());
-    assertThat(new PaymentTerms(all, "", null).usable(true)).isEqualTo(all);
-    assertThat(new PaymentTerms(all, "", null).usable(false)).doesNotContain(PaymentMethod.ONLINE);
-    assertThat(new PaymentTerms(all, "", false).usable(true)).doesNotContain(PaymentMethod.ONLINE);
+    assertThat(new PaymentTerms(all, "", null, null).usable(true)).isEqualTo(all);
+    assertThat(new PaymentTerms(all, "", null, null).usable(false))
+        .doesNotContain(PaymentMethod.ONLINE);
+    assertThat(new PaymentTerms(all, "", false, null).usable(true))
+        .doesNotContain(PaymentMethod.ONLINE);
   }
 
   @Test

@@ -1,0 +1,90 @@
+package grapevine.ordering.orders;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.DerivedIds;
+import grapevine.ordering.ForcedOperation;
+import grapevine.ordering.ForcedResult;
+import grapevine.ordering.ForcedState;
+import grapevine.ordering.payments.PaymentMethod;
+import grapevine.ordering.places.Postcode;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Staff add dishes to an open order, or change its address, time or payment method. What is null
+ * stays as it is. Concurrent amendments all add their dishes, and the last in {@link #SEQUENCE}
+ * decides the rest. An amendment is forced only if it needs counted stock.
+ *
+ * @param id the call id of this update
+ * @param number one more than the amendments that its author has seen
+ * @param rates a breakdown of the added lines alone, of which only the tax rates count
+ * @param travelMinutes to the new address; null if that is not known
+ * @param wantedAtMillis the new time
+ * @param needsReservation true if the order was placed without a majority; else null. Its own
+ *     portions must then be counted first
+ */
+@NullMarked
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record AmendOrder(
+    String orderId,
+    String restaurantId,
+    String id,
+    int number,
+    List<QuotedLine> lines,
+    @Nullable PriceBreakdown rates,
+    @Nullable DeliverTo deliverTo,
+    @Nullable Postcode postcode,
+    @Nullable Integer travelMinutes,
+    @Nullable Long wantedAtMillis,
+    @Nullable PaymentMethod paymentMethod,
+    @Nullable Boolean needsReservation,
+    long atMillis)
+    implements ForcedOperation, OrderEvent {
+  /** Clocks play no part, so an amendment never moves the lines of those that it has seen. */
+  static final Comparator<AmendOrder> SEQUENCE =
+      Comparator.comparingInt(AmendOrder::number).thenComparing(AmendOrder::id);
+
+  public AmendOrder {
+    DerivedIds.requireOrderId(orderId);
+    Bounds.required("restaurantId", restaurantId, Bounds.ID_CHARS);
+    Bounds.required("id", id, Bounds.ID_CHARS);
+    lines = Bounds.list("lines", lines, Bounds.LINES);
+    if (paymentMethod == PaymentMethod.ONLINE) {
+      throw new IllegalArgumentException("paymentMethod must be CASH or CARD_AT_DOOR");
+    }
+  }
+
+  /** The times of an order that was placed at that moment, after this amendment. */
+  OrderTiming appliedTo(OrderTiming timing, long placedAtMillis) {
+    boolean isUnknown = deliverTo == null ? timing.travelUnknown() != null : travelMinutes == null;
+    return new OrderTiming(
+            timing.preparationMinutes(),
+            deliverTo == null
+                ? timing.travelMinutes()
+                : Objects.requireNonNullElse(travelMinutes, 0),
+            wantedAtMillis == null ? timing.wantedAtMillis() : wantedAtMillis,
+            null,
+            isUnknown ? true : null,
+            null)
+        .dueAfter(placedAtMillis);
+  }
+
+  @Override
+  public ForcedResult decide(ForcedState state) {
+    return new ReservationRules(state).add(this);
+  }
+
+  @Override
+  public boolean getsRow(ForcedResult result) {
+    return result instanceof ForcedResult.Done;
+  }
+
+  @Override
+  public Order.Event event() {
+    return Order.Event.of("AMENDED", atMillis, ActorRole.RESTAURANT, null);
+  }
+}

@@ -1,0 +1,77 @@
+package grapevine.ordering.orders;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.DerivedIds;
+import grapevine.ordering.ForcedOperation;
+import grapevine.ordering.ForcedResult;
+import grapevine.ordering.ForcedState;
+import java.util.Comparator;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Forced update: replaces what an order was paid at the door or the counter, unless its day is
+ * cashed up. A void is a correction to no payments that also cancels the order.
+ *
+ * @param day the business day of the sale
+ * @param number one more than the corrections that its author has seen
+ * @param before what it replaces, for the ledger and the audit log
+ * @param afterHandOver false if what is collected at the hand-over comes on top
+ * @param voidedBy the account that voids the sale; null for other corrections, like the reason
+ */
+@NullMarked
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record CorrectPayments(
+    String orderId,
+    String restaurantId,
+    String day,
+    int number,
+    List<PaymentPart> before,
+    List<PaymentPart> payments,
+    boolean afterHandOver,
+    @Nullable String voidedBy,
+    @Nullable String reason,
+    long atMillis)
+    implements ForcedOperation, OrderEvent {
+  public static final String EVENT = "PAYMENTS_CORRECTED";
+
+  /** The last one counts. */
+  public static final Comparator<CorrectPayments> SEQUENCE =
+      Comparator.comparing((CorrectPayments correction) -> correction.voidedBy != null)
+          .thenComparingInt(CorrectPayments::number);
+
+  public CorrectPayments {
+    DerivedIds.requireOrderId(orderId);
+    Bounds.required("restaurantId", restaurantId, Bounds.ID_CHARS);
+    Bounds.required("day", day, Bounds.NAME_CHARS);
+    before = Bounds.list("before", before, Bounds.LINES);
+    payments = PaymentPart.recorded(payments);
+    Bounds.optional("reason", reason, Bounds.NOTE_CHARS);
+  }
+
+  @Override
+  public ForcedResult decide(ForcedState state) {
+    return state.get(OrderStorageSchema.cashUpKey(restaurantId, day)).isPresent()
+        ? ForcedResult.SUPERSEDED
+        : ForcedResult.DONE;
+  }
+
+  @Override
+  public boolean getsRow(ForcedResult result) {
+    return result instanceof ForcedResult.Done;
+  }
+
+  /** Only this status also ends a sale that was handed over. */
+  @Override
+  public OrderStatus target() {
+    return voidedBy == null ? OrderStatus.LOWEST : OrderStatus.CANCELLED_BY_OPERATOR;
+  }
+
+  @Override
+  public Order.Event event() {
+    String status = voidedBy == null ? EVENT : target().publicName();
+    return Order.Event.of(status, atMillis, ActorRole.RESTAURANT, reason);
+  }
+}

@@ -9105,6 +9105,14 @@ components:
         collectedPence: {$ref: '#/components/schemas/Pence',
           description: 'The amount paid at the counter, or collected at the door before a correction or a concurrent change altered the amount due'}
         cashStepPence: {type: integer, minimum: 2, description: 'Present if the amount in cash is rounded to a multiple of this. `toCollectPence` is rounded'}
+        chargedAtOnce: {const: true, description: 'Present if the customer has paid online by a method without a hold, such as iDEAL'}
+        door:
+          type: object
+          additionalProperties: false
+          properties:
+            recorded: {$ref: '#/components/schemas/RecordedPayments', description: The parts of `collectedPence`. Absent unless somebody has stated them}
+            cashStepPence: {type: integer, minimum: 2, description: 'What cash is rounded to, whatever method the order names'}
+            soldBy: {type: string, description: The account that entered an order at the counter}
     Refund:
       type: object
       additionalProperties: false
@@ -9119,14 +9127,6 @@ components:
         reason: {type: string, description: Absent if the refund was created directly at Stripe}
         at: {$ref: '#/components/schemas/Time'}
         automatic: {type: boolean, description: 'Whether the refund was made automatically, because the order was cancelled or dishes were removed'}
-        chargedAtOnce: {const: true, description: 'Present if the customer has paid online by a method without a hold, such as iDEAL'}
-        door:
-          type: object
-          additionalProperties: false
-          properties:
-            recorded: {$ref: '#/components/schemas/RecordedPayments', description: The parts of `collectedPence`. Absent unless somebody has stated them}
-            cashStepPence: {type: integer, minimum: 2, description: 'What cash is rounded to, whatever method the order names'}
-            soldBy: {type: string, description: The account that entered an order at the counter}
     RecordedPayments:
       type: array
       maxItems: 20
@@ -9825,6 +9825,8 @@ components:
             role: {$ref: '#/components/schemas/Role'}
             job: {$ref: '#/components/schemas/Job'}
             day: {type: string, format: date, description: The day that was cashed up}
+            before: {type: array, items: {type: object}, description: The `method` and `pence` of each payment that was corrected or voided}
+            payments: {$ref: '#/components/schemas/RecordedPayments'}
             erasureId: {$ref: '#/components/schemas/Id'}
             months: {type: integer, minimum: 1, description: The retention period}
             changes:

@@ -2,6 +2,7 @@
 
 import {whoIsIn} from '../accounts/login.js';
 import {courierPush} from '../contacts/push.js';
+import {changesOf} from '../orders/amendments.js';
 import {profileOf} from '../orders/basket-lines.js';
 import {cards, commander, completion, contact, deliverTo, linesOf, liveLine, stepOf, withReason} from '../orders/cards.js';
 import {ID_FAILED, afterFailedIdCheck, idCheck} from '../orders/id-check.js';
@@ -188,12 +189,12 @@ function ownCard(first) {
   const state = h('span', {class: 'soft small', role: 'status'});
   const open = h('p', {class: 'open', role: 'status'});
   const wrong = h('div', {'aria-live': 'assertive'});
-  const way = deliverTo(first).filter(Boolean);
+  const way = h('div');
   const from = pickUpFrom(first);
   const due = h('div');
   const summary = h('summary');
   const lines = h('div');
-  const element = h('li', {class: 'panel ticket job', 'data-order': first.id}, h('h3', {}, first.number, state), open, wrong, from, due, actions,
+  const element = h('li', {class: 'panel ticket job', 'data-order': first.id}, h('h3', {}, first.number, state), open, wrong, from, way, due, actions,
     h('div', {class: 'row'}, h('details', {}, summary, lines),
       h('a', {href: address('order', first.id)}, t('Messages'), h('span', {class: 'unseen'}, ' ', t('about the order {{number}}', {number: first.number})))));
   const doing = (command, body) => press(first.id, command, body);
@@ -206,15 +207,15 @@ function ownCard(first) {
     fill(state, statusText(now.status), readyAt(now));
     // The kitchen can take dishes off, and a hold can lapse.
     const order = waits.includes(ID_FAILED) ? afterFailedIdCheck(now) : now;
-    fill(due, h('p', {}, collectMark(order)), idCheck(order));
+    fill(due, now.amendments && notice('warn', changesOf(now).map(text => h('p', {}, text))), h('p', {}, collectMark(order)), idCheck(order));
     fill(summary, dishes(now));
     fill(lines, linesOf(now));
     fill(open, waits.length > 0 && t('{{steps}}: not sent yet. It will be sent as soon as you are back online.', {steps: waits.map(each => WAITING[each]).join(', ')}));
-    const step = stepOf({...order, status});
+    const step = stepOf({...order, status}) + JSON.stringify(now.deliverTo);
     if (shown !== step) {
       shown = step;
       // The address goes when the courier says that it is over, also without a connection.
-      isOver(status) || status === LATER.release ? way.forEach(line => line.remove()) : from.after(...way);
+      fill(way, !isOver(status) && status !== LATER.release && deliverTo(now));
       fill(actions, steps({...order, status}, doing));
     }
   };

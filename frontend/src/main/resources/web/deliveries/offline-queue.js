@@ -1,5 +1,5 @@
-// Queues a courier's actions while the device is offline. Each is sent exactly once when the connection returns, even after a
-// reload.
+// Queues the moves of a courier or a kitchen, while the device is offline or they can still be undone. Each is sent exactly once,
+// even after a reload.
 
 import {account, newKey, post, wait} from '../shared/api.js';
 import {read, write} from '../shared/store.js';
@@ -9,7 +9,7 @@ const PATIENCE_MILLIS = 8_000;
 const listeners = new Set();
 let isSending = false;
 
-/** The commands that wait, oldest first: {id: the order's, command, body, key, by}. */
+/** The commands that wait, oldest first: {id: the order's, command, body, key, by, heldUntil}. */
 const waiting = () => read('pressed', []);
 
 /** The commands that wait for this order. */
@@ -24,15 +24,25 @@ export function onPressed(listener, signal) {
 const tell = (...news) => listeners.forEach(listener => listener(...news));
 
 /** Sends a command now, or as soon as there is a connection. A second click changes nothing. */
-export function press(id, command, body = {}) {
+export function press(id, command, body = {}, holdMillis = 0) {
   if (!pressed(id).includes(command)) {
-    write('pressed', [...waiting(), {id, command, body, key: newKey(), by: account()?.id}]);
+    write('pressed', [...waiting(), {id, command, body, key: newKey(), by: account()?.id, heldUntil: Date.now() + holdMillis}]);
     tell(id);
   }
   send();
 }
 
-/** Sends what waits. Only the courier who pressed it can send it. */
+const isUndoable = each => each.heldUntil > Date.now();
+
+export const isHeld = id => waiting().some(each => each.id === id && isUndoable(each));
+
+/** Takes back what is still held for this order. */
+export function unpress(id) {
+  write('pressed', waiting().filter(each => each.id !== id || !isUndoable(each)));
+  tell(id);
+}
+
+/** Sends what waits. Only the person who pressed it can send it. */
 export async function send() {
   if (isSending) {
     return;
@@ -40,7 +50,7 @@ export async function send() {
   isSending = true;
   try {
     for (let next = mine(); next; next = mine()) {
-      await sendOne(next);
+      await (isUndoable(next) ? wait(next.heldUntil - Date.now()) : sendOne(next));
     }
   } finally {
     isSending = false;
@@ -54,11 +64,11 @@ async function sendOne({id, command, body, key}) {
     write('pressed', waiting().filter(each => each.key !== key));
     tell(id, answer, problem);
   };
+  tell(id);
   try {
     done(await post(`/v1/orders/${encodeURIComponent(id)}/${command}`, body, {key, patience: PATIENCE_MILLIS}));
   } catch (problem) {
     if (problem.isOpen || problem.retryable) {
-      tell(id);
       await wait(AGAIN_MILLIS);
     } else {
       done(null, problem);

@@ -1,5 +1,6 @@
 // Lists every detail of one order, for the personal data page.
 
+import {changesOf} from '../orders/amendments.js';
 import {METHOD_LABELS} from '../payments/methods.js';
 import {refundState} from '../payments/refunds.js';
 import {h} from '../shared/dom.js';
@@ -43,6 +44,8 @@ const LABELS = {
   totalPence: [t('Total'), money],
   vat: [capital(taxName()), (_, order) => list(vatRows(order), ([label, pence]) => labelled(label, money(pence)))],
   method: [t('Payment method'), oneOf(METHOD_LABELS)],
+  amendments: [t('Order changed'), (_, order) => list(changesOf(order), text)],
+  payments: [t('Payments'), payments => list(payments, ({method, pence}) => [METHOD_LABELS[method], money(pence)].filter(Boolean).join(': '))],
   paid: t('Paid in full'),
   toCollectPence: amount(t('Due on delivery or collection')),
   collectedPence: amount(t('Collected_money')),
@@ -69,5 +72,5 @@ export const orderName = order => tParts('Order {{number}} at {{restaurant}}', {
 
 export const orderFacts = order => [
   h('h3', {}, orderName(order)),
-  facts({...order.deliverTo, ...order.payment, ...order}, LABELS, ['number', 'restaurantName', 'deliverTo', 'payment', 'breakdown', ...TECHNICAL]),
+  facts({...order.deliverTo, ...order.payment, ...order}, LABELS, ['number', 'restaurantName', 'deliverTo', 'payment', 'door', 'chargedAtOnce', 'breakdown', ...TECHNICAL]),
 ];

@@ -1,5 +1,6 @@
 // The audit log view: who performed which privileged action, and when.
 
+import {paymentsText} from '../payments/in-person.js';
 import {get, withQuery} from '../shared/api.js';
 import {h, select} from '../shared/dom.js';
 import {fullDate, money, word} from '../shared/format.js';
@@ -23,6 +24,9 @@ const KINDS = {
     tParts('{{who}} cashed up {{day}} at {{restaurant}}.', {who, day: details.day, restaurant: place(restaurant)})],
   ORDER_CANCELLED: [t('Completed orders cancelled'), (who, {order}) => tParts('{{who}} cancelled the completed {{order}}.', {who, order: orderLink(order)})],
   ORDER_SHORTENED: [t('Items removed'), (who, {order}) => tParts('{{who}} removed items from the completed {{order}}.', {who, order: orderLink(order)})],
+  PAYMENTS_CORRECTED: [t('Payments corrected'), (who, {details, order}) =>
+    tParts('{{who}} corrected the payments of {{order}} from {{before}} to {{after}}.', {who, order: orderLink(order), before: paymentsText(details.before), after: paymentsText(details.payments)})],
+  SALE_VOIDED: [t('Sales voided'), (who, {details, order}) => tParts('{{who}} voided {{order}}, and gave back {{before}}.', {who, order: orderLink(order), before: paymentsText(details.before)})],
   RESET_LINK: [t('Password reset links'), (who, {account}) => tParts('{{who}} created a password reset link for {{person}}.', {who, person: person(account)})],
   INVITATION: [t('Invitations'), (who, {details, restaurant}) => restaurant
     ? tParts('{{who}} invited {{role}} to {{restaurant}}.', {who, role: invitee(details), restaurant: place(restaurant)})

@@ -1,11 +1,12 @@
 // Order cards for kitchens and couriers. Cards are updated in place, so that text being typed into one is not lost.
 
-import {isPaidAtCounter, toCollect} from '../payments/due.js';
+import {toCollect} from '../payments/due.js';
+import {askAtHandOver} from '../payments/in-person.js';
 import {mapLink} from '../places/map.js';
 import {account, newKey, post} from '../shared/api.js';
 import {call, lineFacts} from '../shared/dish-facts.js';
 import {button, collapsible, confirmed, field, fill, h, notice, setText, submitted, unlessBusy} from '../shared/dom.js';
-import {addressLines, clock, dishName, ERASED, money, partLabel, typed, when} from '../shared/format.js';
+import {addressLines, capital, clock, dishName, ERASED, partLabel, typed, when} from '../shared/format.js';
 import {region, t, tParts} from '../shared/i18n.js';
 import {cooksAt} from '../shared/rights.js';
 import {idCheckForm} from './id-check.js';
@@ -85,6 +86,7 @@ export function cards(make, listOf, leaving = () => {}) {
 /**
  * Sends commands for one order. A second click without an answer repeats the same command.
  *
+ * @param {(order: any, command: string) => void} [done]
  * @return (command, body) => whether it was done; if body is a function, its result is kept for the second click
  */
 export function commander(id, said, done = undefined) {
@@ -104,7 +106,8 @@ export function commander(id, said, done = undefined) {
       if (!problem.isOpen) {
         open.delete(which);
       }
-      fill(said, notice('bad', h('p', {}, problem.isOpen ? t('We could not confirm that this went through. Try again: it will not be done twice.') : problem.message)));
+      fill(said, notice('bad', h('p', {}, problem.isOpen ? t('We could not confirm that this went through. Try again: it will not be done twice.') : problem.message),
+        problem.document?.issues?.map(issue => h('p', {}, capital(issue.detail)))));
       return false;
     }
   };
@@ -245,23 +248,25 @@ function choiceLine({choices, variant, parts = []}, label, index) {
 /** A line that names no allergen is `blank-facts`, which cards and tickets show only if the customer has mentioned an allergy. */
 const allergensLine = line => h('p', {class: line.knownAllergens || line.allergens?.length > 0 ? 'allergens' : 'allergens blank-facts'}, lineFacts(line));
 
-/** Asks before an order that is paid in cash is completed, because the takings count its money from then on. */
-const hasCash = order => order.payment?.method !== 'CASH' || toCollect(order) === 0 || isPaidAtCounter(order)
-  || confirmed(t('Have you taken {{amount}} in cash?', {amount: money(toCollect(order))}),
-    t('Order {{number}} will be recorded as paid.', {number: order.number}), t('Yes, cash taken'), t('Not yet'));
-
 const LAST_STEPS = {DELIVERY: ['deliver', t('Delivered'), t('ID checked, delivered')], COLLECTION: ['collect', t('Collected'), t('ID checked, collected')]};
 
 /** The last step, at the door or the counter: {buttons, form}. The form is for a customer without proof of age. */
 export function completion(order, command) {
   const [name, plain, withId] = LAST_STEPS[order.service];
   const noId = order.checkId && idCheckForm(order, command);
-  const done = button(noId ? withId : order.table ? t('Served') : plain, async () => await hasCash(order) && command(name), {class: 'main', 'data-do': name});
-  return {buttons: [done, noId?.open], form: noId?.form};
+  const ask = async () => {
+    const payments = await askAtHandOver(order);
+    return payments && command(name, {payments});
+  };
+  // Cash is counted at the end of the day, and a top-up has no method yet.
+  const isAsked = toCollect(order) > 0 && (order.payment?.method === 'CASH' || order.payments?.length > 0);
+  const done = button(noId ? withId : order.table ? t('Served') : plain, isAsked ? ask : () => command(name), {class: 'main', 'data-do': name});
+  const other = toCollect(order) > 0 && !isAsked && button(t('Record how it was paid'), ask, {class: 'quiet', 'data-do': 'paid-how'});
+  return {buttons: [done, other, noId?.open], form: noId?.form};
 }
 
 /** Changes whenever an order's buttons have to be made anew. */
-export const stepOf = order => JSON.stringify([order.status, order.checkId, toCollect(order)]);
+export const stepOf = order => JSON.stringify([order.status, order.checkId, toCollect(order), order.payment?.method]);
 
 // A stream also waits when a busy server has refused it, so the words name no cause.
 const STATES = {connecting: t('Connecting…'), live: t('Live'), partial: t('A server is out of reach'), waiting: t('Updates paused. Reconnecting…')};

@@ -1,9 +1,10 @@
 // @ts-check
 // Asks for the money of an order at the counter, before the order is placed.
 
+import {askPayments, inCash} from '../payments/in-person.js';
 import {amountInput, brief, penceIn} from '../shared/amounts.js';
 import {answerOf, button, confirmed, field, h, setText, submitted} from '../shared/dom.js';
-import {inCash, money} from '../shared/format.js';
+import {money} from '../shared/format.js';
 import {region, t} from '../shared/i18n.js';
 
 /**
@@ -19,10 +20,11 @@ function likelySums(duePence) {
 
 /**
  * @param {number} totalPence
+ * @param {number} step to which cash is rounded
  * @return {Promise<number | null>} the change to give; null if the customer has not paid
  */
-export async function takeCash(totalPence) {
-  const duePence = inCash(totalPence);
+export async function takeCash(totalPence, step) {
+  const duePence = inCash(totalPence, step);
   /** @type {number | null} */
   let changePence = null;
   /** @param {number} givenPence */
@@ -38,7 +40,7 @@ export async function takeCash(totalPence) {
   other.input.addEventListener('input', () => setText(change, typedPence() >= duePence ? changeFor(typedPence()) : '\u00a0'));
   const dialog = h('dialog', {'aria-labelledby': 'cash-due'},
     h('h2', {id: 'cash-due'}, t('To pay: {{amount}}', {amount: money(duePence)})),
-    duePence !== totalPence && h('p', {class: 'soft'}, t('Payments in cash are rounded to {{amount}}.', {amount: money(region.cashStep)})),
+    duePence !== totalPence && h('p', {class: 'soft'}, t('Payments in cash are rounded to {{amount}}.', {amount: money(step)})),
     h('p', {class: 'tenders'}, button(t('Exact amount'), () => take(duePence), {class: 'main', id: 'cash-exact'}),
       likelySums(duePence).map(pence => button([h('strong', {}, brief(pence)), h('small', {}, changeFor(pence))], () => take(pence), {'data-given': pence}))),
     h('form', {onsubmit: submitted(() => take(typedPence()))}, other, change,
@@ -55,3 +57,7 @@ export async function takeCash(totalPence) {
  */
 export const takeCard = totalPence => confirmed(t('To pay: {{amount}}', {amount: money(totalPence)}),
   t('Enter this amount on your card terminal, and wait until it has accepted the card.'), t('The card was accepted'), t('Back'));
+
+/** @type {(totalPence: number, step: number) => ReturnType<typeof askPayments>} */
+export const takeBoth = (totalPence, step) => askPayments({title: t('To pay: {{amount}}', {amount: money(totalPence)}),
+  text: t('Enter the cash, and then take the rest on your card terminal.'), duePence: totalPence, step, isSplit: true});

@@ -16,6 +16,7 @@ import {reasonText} from '../shared/reasons.js';
 import {address, failure} from '../shared/router.js';
 import {shopBefore} from '../shared/shop-before.js';
 import {follow} from '../shared/stream-lists.js';
+import {changesOf} from './amendments.js';
 import {profileOf} from './basket-lines.js';
 import {sums} from './checkout.js';
 import {offersAfterRemoval} from './customer-offers.js';
@@ -187,6 +188,7 @@ function trouble(order) {
   return [
     shortened && notice('warn', h('p', {class: 'typed', id: 'shortened'}, shortened.by === 'operator' ? t('Customer support has removed items from your order') : t('The restaurant has removed items from your order'), shortened.reason ? `: ${reasonText(shortened.reason)}` : '.'),
       mayCancel(order) && h('p', {}, t('You can still cancel your order.'))),
+    order.amendments && notice('info', h('p', {id: 'amended'}, t('The restaurant has changed your order.')), changesOf(order).map(text => h('p', {}, text))),
     last.status === 'DELAYED' && notice('warn', h('p', {class: 'typed', id: 'delayed'}, t('Sorry, your order is running late'), last.reason ? `: ${last.reason}` : '.'), newTime(order)),
   ];
 }

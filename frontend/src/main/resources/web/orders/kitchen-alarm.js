@@ -1,5 +1,6 @@
-// The new-order alarm. It rings until someone touches the page, and again shortly before an order expires.
+// The alarm for new and amended orders. It rings until someone touches the page, and again shortly before an order expires.
 
+import {onCommand} from '../shared/api.js';
 import {fill, h} from '../shared/dom.js';
 import {clock, dishName} from '../shared/format.js';
 import {t} from '../shared/i18n.js';
@@ -14,6 +15,9 @@ const LOOKS = ['pointerdown', 'pointermove', 'keydown', 'wheel'];
 
 const ringing = new Set();
 const warned = new Set();
+/** The ids of the amendments that this page has made or shown, and the orders whose amendments nobody has noticed yet. */
+const heard = new Set();
+let amended = [];
 let known = null;
 let waiting = [];
 let titleStart = '';
@@ -33,8 +37,9 @@ export function startAlarm(element) {
     title();
   };
   LOOKS.forEach(name => window.addEventListener(name, () => {
-    if (!document.hidden && ringing.size) {
+    if (!document.hidden && isRinging()) {
       ringing.clear();
+      amended = [];
       show();
     }
   }, {passive: true}));
@@ -47,11 +52,26 @@ export function startAlarm(element) {
     warn() && show();
     title();
   }, SECOND_MILLIS);
-  setInterval(() => ringing.size && ring(), RING_MILLIS);
+  setInterval(() => isRinging() && ring(), RING_MILLIS);
+  onCommand(order => {
+    order.amendments?.forEach(({id}) => heard.add(id));
+    amended = amended.filter(each => each.id !== order.id);
+  });
+}
+
+const isRinging = () => ringing.size > 0 || amended.length > 0;
+
+function noticeAmendments(orders) {
+  const changed = orders.filter(order => known?.ids && order.amendments?.some(({id}) => !heard.has(id)));
+  heard.clear();
+  orders.flatMap(order => order.amendments ?? []).forEach(({id}) => heard.add(id));
+  amended = [...amended, ...changed];
+  changed.length > 0 && ring();
 }
 
 function arrive(now) {
   const orders = now?.orders ?? [];
+  noticeAmendments(orders);
   waiting = orders.filter(order => order.status === 'PLACED');
   const ids = new Set(waiting.map(order => order.id));
   [ringing, warned].forEach(set => [...set].filter(id => !ids.has(id)).forEach(id => set.delete(id)));
@@ -84,6 +104,9 @@ function call(orders, what) {
 }
 
 function message() {
+  if (amended.length > 0 && ringing.size === 0) {
+    return h('p', {class: 'calling'}, t('Changed: {{numbers}}', {numbers: [...new Set(amended.map(order => order.number))].join(', ')}));
+  }
   if (waiting.length === 0) {
     return null;
   }

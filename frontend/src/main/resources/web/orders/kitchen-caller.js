@@ -16,7 +16,7 @@ const SERVICES = {COLLECTION: t('Collection'), DELIVERY: t('Delivery')};
 const offsetAt = millis => Date.parse(`${dateOf(millis)}T${clock(millis)}Z`) - millis;
 
 /** The instant at which the region's clocks show this. The first guess can lie on the other side of a change of clock. */
-function instantOf(date, time) {
+export function instantOf(date, time) {
   const shown = Date.parse(`${date}T${time}Z`);
   return new Date(shown - offsetAt(shown - offsetAt(shown))).toISOString();
 }

@@ -20,7 +20,7 @@ export function deliverySteps(command, isOpened) {
   const element = h('div', {class: 'delivering'});
   let shown = '';
   element.show = order => {
-    const which = JSON.stringify([stepOf(order), order.courier, isInHouse(order), order.doorNote]);
+    const which = JSON.stringify([stepOf(order), order.courier, isInHouse(order), order.doorNote, order.deliverTo]);
     if (shown !== which) {
       shown = which;
       fill(element, order.service === 'DELIVERY' && steps(order, command, isOpened));

@@ -1,5 +1,6 @@
 // The kitchen's order board: what is to be cooked, the oldest first, and beside it what is leaving. A card keeps its place until it is ready.
 
+import {send} from '../deliveries/offline-queue.js';
 import {kitchenPush} from '../contacts/push.js';
 import {listen} from '../messages/unread.js';
 import {isNoLongerPaid} from '../payments/due.js';
@@ -56,10 +57,10 @@ export async function inboxView({argument: id, leaving}) {
       askStock();
     });
   };
-  const board = cards(order => ticket(order, {open, promised, isSoldOut, areas, chosen: () => bar.count()}),
+  const board = cards(order => ticket(order, {open, promised, isSoldOut, areas, leaving, chosen: () => bar.count()}),
     order => columns.find(each => each.statuses.includes(order.status))?.list ?? null, keepGaps(lanes, leaving));
   const bar = acceptBar(() => board.all().filter(each => each.order().status === 'PLACED'));
-  const later = laterOrders(order => ticket(order, {open, promised, isSoldOut, areas, chosen: () => {}}));
+  const later = laterOrders(order => ticket(order, {open, promised, isSoldOut, areas, leaving, chosen: () => {}}));
   onOrders(now => {
     live.say(now?.state);
     // Going to the same address asks for the orders again.
@@ -93,6 +94,7 @@ export async function inboxView({argument: id, leaving}) {
     board.card(order)?.said(heard);
     bar.count();
   }, leaving);
+  send();
   const isWorker = cooksAt(id);
   cooking.head.append(totals, toNew, ...isWorker ? [bar.acceptAll] : []);
   return [

@@ -1,6 +1,7 @@
 // Lists orders that expired, were cancelled by someone else, turned out to be unpaid or were lost with a server. They stay on the
 // kitchen board until someone dismisses them.
 
+import {isCrossed, isShort} from '../payments/due.js';
 import {get, onCommand, wasRestored} from '../shared/api.js';
 import {button, fill, h} from '../shared/dom.js';
 import {dishName, money, when} from '../shared/format.js';
@@ -66,7 +67,7 @@ export function lostOrders(path, leaving, ended) {
       const order = await get(`/v1/orders/${encodeURIComponent(id)}`, {signal: leaving});
       open.has(id) || known.delete(id);
       ended(order);
-      (LOST.includes(order.status) || order.unpaidPence > 0) && keep([order]);
+      (LOST.includes(order.status) || order.unpaidPence > 0 || isCrossed(order)) && keep([order]);
     } catch (problem) {
       // Otherwise it asks again at the next change, and the banner reports connection problems.
       if (problem.code === 'ORDER_UNKNOWN' && wasRestored()) {
@@ -92,7 +93,7 @@ export function lostOrders(path, leaving, ended) {
   };
 }
 
-const isNews = order => (order.unpaidPence > 0 || (LOST.includes(order.status) && lastStep(order)?.by !== 'restaurant'))
+const isNews = order => (order.unpaidPence > 0 || isCrossed(order) || (LOST.includes(order.status) && lastStep(order)?.by !== 'restaurant'))
   && Date.now() - Date.parse(lastStep(order)?.at) < SHOWN_MILLIS;
 
 function why(order) {
@@ -101,8 +102,11 @@ function why(order) {
     return t('lost when the server failed. Call the customer: {{details}}',
       {details: [order.deliverTo?.name, order.deliverTo?.phone, ...order.lines.map(line => `${line.quantity} × ${dishName(line)}`)].filter(Boolean).join(', ')});
   }
+  if (isCrossed(order)) {
+    return t('changed just as it was handed over or cancelled. Check what the customer got and paid.');
+  }
   if (order.unpaidPence > 0) {
-    return t('handed over as paid, but {{amount}} was released or refunded.', {amount: money(order.unpaidPence)});
+    return isShort(order) ? t('NOT PAID: {{amount}}', {amount: money(order.unpaidPence)}) : t('handed over as paid, but {{amount}} was released or refunded.', {amount: money(order.unpaidPence)});
   }
   const {by, reason} = lastStep(order) ?? {};
   const what = OUTCOMES[`${order.status} ${by}`] ?? OUTCOMES[order.status];

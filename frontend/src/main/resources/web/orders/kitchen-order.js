@@ -1,5 +1,6 @@
 // The order details dialog on the kitchen board: dishes with their allergens, address, messages and all actions.
 
+import {paymentCorrections} from '../payments/kitchen-correct.js';
 import {workerTalk} from '../messages/talk.js';
 import {markHeard} from '../messages/unread.js';
 import {dueMark, moneyTrouble} from '../payments/due.js';
@@ -10,11 +11,13 @@ import {addressLines, ERASED, isOver, money, statusOf, when} from '../shared/for
 import {t, tParts} from '../shared/i18n.js';
 import {mayRefund} from '../shared/rights.js';
 import {follow} from '../shared/stream-lists.js';
+import {changesOf} from './amendments.js';
+import {addDishes, detailsForm} from './kitchen-amend.js';
 import {cancelForm, commander, completion, courierOf, doorNoteOf, dueAt, linesOf, roleIn, serviceOf, startCooking, stepOf, withReason} from './cards.js';
 import {corrections, shortening} from './corrections.js';
 import {idCheck} from './id-check.js';
 import {deliverySteps} from './kitchen-delivery.js';
-import {outdatedMark, printOrder} from './kitchen-print.js';
+import {outdatedMark, printChanges, printOrder, unprinted} from './kitchen-print.js';
 
 const DELAY_MINUTES = 10;
 const MINUTE_MILLIS = 60_000;
@@ -53,12 +56,19 @@ export function openOrder(first, minutes) {
   let now = first;
   let status = '';
   let details = '';
+  const amending = order => {
+    const {open, form} = detailsForm(order, command);
+    return order.status !== 'PLACED' && !isOver(order.status)
+      && [h('p', {class: 'actions'}, order.status !== 'OUT_FOR_DELIVERY' && addDishes(order, said, showAnswer), open), form];
+  };
+  const changes = button(t('Print the changes'), () => (printChanges(now), show(now)), {class: 'quiet', 'data-do': 'print-changes'});
   const show = order => {
     now = order;
+    changes.hidden = unprinted(order).length === 0;
     fill(state, order.status === 'PLACED' ? t('Waiting to be accepted') : statusOf(order), order.wantedAt && [', ', t('for {{time}}', {time: when(order.wantedAt)})],
       dueAt(order) && [', ', t('to be ready by {{time}}', {time: when(dueAt(order))})],
       courierOf(order) && `. ${courierOf(order)}`);
-    const newer = JSON.stringify([order.lines, order.note, order.doorNote, order.deliverTo, order.erased]);
+    const newer = JSON.stringify([order.amendments, order.lines, order.note, order.doorNote, order.deliverTo, order.erased]);
     if (details !== newer) {
       details = newer;
       fill(facts, content(order));
@@ -66,10 +76,10 @@ export function openOrder(first, minutes) {
     fill(due, h('p', {}, dueMark(order), ' ', outdatedMark(order), ' ', receiptLink(order)), moneyTrouble(order), !refunds && refundList(order));
     refunds?.show(order);
     delivery?.show(order);
-    const which = stepOf(order) + order.lines.map(line => line.quantity);
+    const which = stepOf(order) + JSON.stringify([order.lines.map(line => line.quantity), order.amendments, order.payments, order.payment?.refunds]);
     if (status !== which) {
       status = which;
-      fill(actions, role === 'operator' ? stopping(order, command) : commands(order, command, () => now, minutes));
+      fill(actions, role === 'operator' ? stopping(order, command) : [commands(order, command, () => now, minutes), amending(order)], paymentCorrections(order, command));
     }
     order.erased && talk.remove();
     if (isOver(order.status) && !isFollowed && !leaving.signal.aborted) {
@@ -89,7 +99,7 @@ export function openOrder(first, minutes) {
       button(t('Back to orders'), () => dialog.close(), {class: 'quiet', 'data-do': 'close'})),
     state, due, actions, delivery, said, facts, refunds,
     h('p', {class: 'actions'}, button(t('Print kitchen ticket'), () => print(false), {class: 'quiet', 'data-do': 'print'}),
-      button(t('Print bag ticket'), () => print(true), {class: 'quiet', 'data-do': 'print-bag'})),
+      button(t('Print bag ticket'), () => print(true), {class: 'quiet', 'data-do': 'print-bag'}), changes),
     talk);
   const closed = answerOf(dialog).finally(() => leaving.abort());
   return {id: first.id, show, order: () => now, startRefund: () => refunds.start(), closed};
@@ -101,6 +111,7 @@ function content(order) {
     order.mentionsAllergy && notice('bad', h('p', {}, h('strong', {}, t('Possible allergy: read the note.')))),
     order.note && h('p', {class: 'typed'}, h('strong', {}, tParts('Note: {{note}}', {note: h('bdi', {}, order.note)}))),
     idCheck(order),
+    order.amendments && notice('warn', changesOf(order).map(text => h('p', {}, text))),
     linesOf(order),
     order.erased ? h('p', {class: 'soft'}, ERASED) : to && h('p', {}, order.service === 'DELIVERY' ? parts(to.name, ...addressLines(to, order.postcode)) : parts(to.name), to.phone && [' · ', call(to.phone)]),
     doorNoteOf(order),

@@ -6,6 +6,7 @@ import {h, parts} from '../shared/dom.js';
 import {addressLines, chargeRows, clock, ERASED, isOver, money, vatRows} from '../shared/format.js';
 import {dateFormat, region, t} from '../shared/i18n.js';
 import {read, write} from '../shared/store.js';
+import {changesOf} from './amendments.js';
 import {doorNoteOf, dueAt, isInHouse, linesLeft, linesOf, serviceOf, takenOff, withChoices} from './cards.js';
 
 // Always with the date: nobody knows when paper is read.
@@ -19,9 +20,28 @@ const TOUCHES = ['pointerdown', 'keydown'];
 export function printOrder(order, isForBag) {
   const sheet = h('section', {class: isForBag ? 'printout bag' : 'printout'}, head(order), isForBag ? bag(order) : kitchen(order));
   sheet.classList.toggle('allergic', Boolean(order.mentionsAllergy));
-  const others = read('printed', []).filter(each => each.id !== order.id || each.isForBag !== isForBag);
-  write('printed', [...others, {id: order.id, isForBag, due: dueText(order)}].slice(-PRINTED_MAX));
+  notePrinted(order, isForBag);
   printSheet(sheet);
+}
+
+function notePrinted(order, isForBag) {
+  const others = read('printed', []).filter(each => each.id !== order.id || each.isForBag !== isForBag);
+  write('printed', [...others, {id: order.id, isForBag, due: dueText(order), amendments: order.amendments?.map(({id}) => id)}].slice(-PRINTED_MAX));
+}
+
+/** The amendments that are on no kitchen ticket from this browser. */
+export function unprinted({id, amendments = []}) {
+  const printed = read('printed', []).find(each => each.id === id && !each.isForBag)?.amendments ?? [];
+  return amendments.filter(amendment => !printed.includes(amendment.id));
+}
+
+/** A kitchen ticket without the dishes that are being cooked already, so that nobody cooks them twice. */
+export function printChanges(order) {
+  const amendments = unprinted(order);
+  const added = {...order, lines: amendments.flatMap(({lines}) => lines).map(index => order.lines[index])};
+  const rest = changesOf(order, amendments.map(amendment => ({...amendment, lines: []})));
+  notePrinted(order, false);
+  printSheet(h('section', {class: 'printout'}, h('p', {class: 'warned'}, t('CHANGE to an earlier ticket')), head(order), rest.map(text => h('p', {}, text)), kitchen(added)));
 }
 
 /**
@@ -36,9 +56,9 @@ export function printSheet(sheet) {
   window.print();
 }
 
-/** Warns if a sheet that this browser has printed says something else about the money than the order does now. */
+/** Warns if a sheet that this browser has printed lacks an amendment, or says something else about the money. */
 export function outdatedMark(order) {
-  const old = read('printed', []).find(each => each.id === order.id && each.due !== dueText(order));
+  const old = read('printed', []).find(each => each.id === order.id && (each.due !== dueText(order) || each.amendments?.length !== order.amendments?.length));
   return old && !isOver(order.status)
     ? h('strong', {class: 'mark warn outdated'}, old.isForBag ? t('The bag ticket is out of date: reprint it') : t('The kitchen ticket is out of date: reprint it')) : null;
 }

@@ -6,10 +6,12 @@ import {button, fill, h, setText} from '../shared/dom.js';
 import {clockLeft, dishName, dueTime, ERASED, typed, when} from '../shared/format.js';
 import {t} from '../shared/i18n.js';
 import {cooksAt} from '../shared/rights.js';
+import {changesOf} from './amendments.js';
 import {commander, completion, courierOf, dishesIn, dueAt, linesLeft, linesOf, serviceOf, startCooking, stepOf} from './cards.js';
 import {WARN_MILLIS} from './kitchen-alarm.js';
 import {deliverySteps} from './kitchen-delivery.js';
 import {outdatedMark} from './kitchen-print.js';
+import {undoable} from './kitchen-undo.js';
 
 const MINUTE_MILLIS = 60_000;
 const ANSWER_MILLIS_MAX = 11 * MINUTE_MILLIS;
@@ -17,27 +19,29 @@ const UNCOOKED = ['PLACED', 'ACCEPTED'];
 
 /**
  * @param board open(order), promised(order): what is promised when it is accepted, chosen(): called when a box is ticked,
- *   isSoldOut(itemId), areas(): those to which the restaurant delivers
+ *   isSoldOut(itemId), areas(): those to which the restaurant delivers, leaving: the view's signal
  */
 export function ticket(first, board) {
   const said = h('div', {'aria-live': 'assertive'});
-  const command = commander(first.id, said);
+  const undo = undoable(first.id, commander(first.id, said), said, board.leaving);
+  const {command} = undo;
   const box = h('input', {type: 'checkbox', 'aria-label': t('Select {{number}}', {number: first.number}), onchange: () => board.chosen()});
   const time = h('span', {class: 'left'});
   const action = h('div', {class: 'next'});
   const badges = h('div', {class: 'badges'});
   const what = h('div', {class: 'what'});
   const courier = h('span', {class: 'courier'});
+  const phone = h('span');
   const marks = h('div', {class: 'marks'});
   const due = h('p', {class: 'owing'});
   const isWorker = cooksAt(first.restaurantId);
   const delivery = isWorker ? deliverySteps(command, false) : null;
-  const bottom = h('div', {class: 'bottom'}, due, action, delivery, said);
+  const bottom = h('div', {class: 'bottom'}, due, undo.element, action, delivery, said);
   const element = h('li', {class: 'ticket', 'data-order': first.id},
     h('div', {class: 'top'}, box,
       button(first.number, () => board.open(now), {class: 'number', 'data-do': 'open', 'aria-haspopup': 'dialog'}), time),
     // Notes come before the dishes, because the button covers the end of a card that is longer than the screen.
-    badges, marks, what, h('p', {class: 'reach'}, phoneOf(first), courier), bottom);
+    badges, marks, what, h('p', {class: 'reach'}, phone, courier), bottom);
   let now = first;
   let talk = {unread: 0, mentionsAllergy: false};
   let shown = '';
@@ -52,7 +56,7 @@ export function ticket(first, board) {
       h('span', {class: 'whose'}, nameOf(now)));
     const soldOut = UNCOOKED.includes(now.status) ? linesLeft(now).flatMap(dishesIn).filter(dish => board.isSoldOut(dish.itemId)) : [];
     const unlisted = now.service === 'DELIVERY' && unlistedPostcode(now.postcode, board.areas());
-    fill(marks, outdatedMark(now),
+    fill(marks, changesOf(now).map(text => h('strong', {class: 'mark warn amended'}, text)), outdatedMark(now),
       unlisted && h('strong', {class: 'mark warn unlisted'}, t('Check the address: {{postcode}} is outside the postcodes that you list', {postcode: unlisted})),
       now.wantedAt && h('strong', {class: 'mark'}, t('For {{time}}', {time: when(now.wantedAt)})),
       soldOut.length > 0 && h('strong', {class: 'mark bad sold-out'}, t('Sold out: {{dishes}}', {dishes: [...new Set(soldOut.map(dishName))].join(', ')})),
@@ -92,6 +96,7 @@ export function ticket(first, board) {
       element.dataset.status = order.status;
       box.hidden = !isNew || !isWorker;
       fill(what, linesOf(order));
+      fill(phone, phoneOf(order));
       courier.classList.toggle('claimed', Boolean(order.courier));
       delivery?.show(order);
       mark();

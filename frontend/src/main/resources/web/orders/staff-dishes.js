@@ -23,8 +23,9 @@ const MINUTE_MILLIS = 60_000;
  * @param {Api<'Menu'>} firstMenu
  * @param {() => string} service whose prices are shown
  * @param {AbortSignal} leaving
+ * @param {(line: ReturnType<typeof lineOf>) => string} [take] gets each chosen dish in place of the basket, and says what has become of it
  */
-export function dishGrid(restaurant, firstMenu, service, leaving) {
+export function dishGrid(restaurant, firstMenu, service, leaving, take) {
   let menu = firstMenu;
   const search = field(t('Find a dish'), {id: 'find-dish', type: 'search', autocomplete: 'off', placeholder: t('Find a dish')});
   search.dataset.icon = 'search';
@@ -52,10 +53,10 @@ export function dishGrid(restaurant, firstMenu, service, leaving) {
     }
     const dish = entryOf(menu, listed.id)?.dish ?? listed;
     const plain = !isAsked && plainChoices(dish);
-    const line = await mayFill(restaurant) && (plain ? lineOf(dish, plain, 1)
+    const line = (take || await mayFill(restaurant)) && (plain ? lineOf(dish, plain, 1)
       : await dishDialog(dish, {service: service(), rules, isCollectable: restaurant.services?.includes('COLLECTION'), menu, hasTiles: true}));
     if (line) {
-      said.textContent = !areLeft(restaurant.id, dish.id, line.quantity) ? t('Not added: only {{count}} portions left.', {count: dish.portionsLeft})
+      said.textContent = take ? take(line) : !areLeft(restaurant.id, dish.id, line.quantity) ? t('Not added: only {{count}} portions left.', {count: dish.portionsLeft})
         : add(restaurant, {...line, heading: headingOf(menu, dish)}) ? t('Added {{quantity}} × {{dish}}.', {quantity: line.quantity, dish: dish.name})
           : t('Not added: the order has too many items.');
     }

@@ -1,5 +1,6 @@
 // @ts-check
-// Remembers what staff have sold on this device, so that the usual dishes of a long menu need no scrolling.
+// Remembers what staff have sold on this device, so that the usual dishes of a long menu need no scrolling, and a drink does
+// not go to the kitchen.
 
 import {read, write} from '../shared/store.js';
 
@@ -10,9 +11,21 @@ const SHOWN_MAX = 8;
 const soldIds = restaurantId => read(`sold.${restaurantId}`) ?? [];
 
 /** @param {Api<'Order'>} order */
-export function rememberSale({restaurantId, lines}) {
-  write(`sold.${restaurantId}`, [...soldIds(restaurantId), ...lines.map(line => line.itemId)].slice(-REMEMBERED_LINES));
+export function rememberSale({restaurantId, lines, status, atCounter}) {
+  const ids = lines.map(line => line.itemId);
+  write(`sold.${restaurantId}`, [...soldIds(restaurantId), ...ids].slice(-REMEMBERED_LINES));
+  // A drink that was sold beside a pizza says nothing about the drink.
+  if (status === 'COMPLETED' || (atCounter && needsNoKitchen(restaurantId, lines))) {
+    const others = readyMadeIds(restaurantId).filter(id => !ids.includes(id));
+    write(`ready-made.${restaurantId}`, (status === 'COMPLETED' ? [...others, ...ids] : others).slice(-REMEMBERED_LINES));
+  }
 }
+
+/** @type {(restaurantId: string) => string[]} */
+const readyMadeIds = restaurantId => read(`ready-made.${restaurantId}`) ?? [];
+
+/** @type {(restaurantId: string, lines: {itemId: string}[]) => boolean} Whether all of these were last handed over at once. */
+export const needsNoKitchen = (restaurantId, lines) => lines.length > 0 && lines.every(({itemId}) => readyMadeIds(restaurantId).includes(itemId));
 
 /**
  * The entries keep the menu's order, so that their buttons seldom move. A short menu needs none.

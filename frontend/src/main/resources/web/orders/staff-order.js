@@ -3,15 +3,17 @@
 
 import {hasNamedAreas} from '../places/address.js';
 import {ask, get} from '../shared/api.js';
-import {button, complaint, confirmed, fill, h, notice, submitted} from '../shared/dom.js';
+import {button, checkbox, complaint, confirmed, fill, h, notice, submitted} from '../shared/dom.js';
 import {money, timeSpan} from '../shared/format.js';
 import {region, t} from '../shared/i18n.js';
+import {moveCash} from '../takings/till.js';
 import {learnFacts, lineList, profileOf} from './basket-lines.js';
 import {basketNow, keepBasketAs, limitBy, linesOf, onBasket} from './basket.js';
 import {named, sums} from './checkout.js';
-import {takeCard, takeCash} from './counter-payment.js';
+import {takeBoth, takeCard, takeCash} from './counter-payment.js';
 import {callerForm} from './kitchen-caller.js';
 import {dishGrid} from './staff-dishes.js';
+import {needsNoKitchen} from './staff-often-sold.js';
 import {regularOf} from './staff-regular.js';
 import {forgetOrder, hasOutcome, isSending, refusal, sendOrder, takeOutcome, unanswered} from './staff-sending.js';
 
@@ -30,13 +32,13 @@ export async function staffOrderView({name, argument: id, leaving, again}) {
   }
   const path = `/v1/restaurants/${encodeURIComponent(id)}`;
   // The customer needs the number of an order that is placed, even if the menu cannot be read now.
-  const found = await Promise.all([get(path), get(`${path}/menu`)]).catch(problem => hasOutcome() ? null : Promise.reject(problem));
+  const found = await Promise.all([get(path), get(`${path}/menu`), get(`${path}/payments`)]).catch(problem => hasOutcome() ? null : Promise.reject(problem));
   const told = takeOutcome();
   window.scrollTo(0, 0);
   if (!found) {
     return [title, told, button(t('Next order'), redraw)];
   }
-  const [restaurant, menu] = found;
+  const [restaurant, menu, {cashStepPence = 1}] = found;
   limitBy(menu);
   const customer = callerForm(restaurant.services, name === 'telephone' ? 'TELEPHONE' : 'COUNTER');
   const dishes = dishGrid(restaurant, menu, customer.service, leaving);
@@ -45,17 +47,18 @@ export async function staffOrderView({name, argument: id, leaving, again}) {
   if (hasNamedAreas) {
     Promise.resolve(profileOf(restaurant)).then((/** @type {{outcodes?: string[]}} */ {outcodes}) => customer.offerAreas(outcodes ?? []));
   }
-  return [title, h('div', {class: 'staff-order'}, dishes, orderForm(restaurant.id, customer, told, leaving, redraw))];
+  return [title, h('div', {class: 'staff-order'}, dishes, orderForm(restaurant.id, cashStepPence, customer, told, leaving, redraw))];
 }
 
 /**
  * @param {string} restaurantId
+ * @param {number} cashStep
  * @param {ReturnType<typeof callerForm>} customer
  * @param {HTMLElement | null} told what has become of the last order
  * @param {AbortSignal} leaving
  * @param {() => void} redraw
  */
-function orderForm(restaurantId, customer, told, leaving, redraw) {
+function orderForm(restaurantId, cashStep, customer, told, leaving, redraw) {
   const lines = h('section', {class: 'panel basket'});
   const price = h('div', {id: 'price', 'aria-live': 'polite'});
   const said = h('div', {id: 'said'});
@@ -111,15 +114,18 @@ function orderForm(restaurantId, customer, told, leaving, redraw) {
     const totalPence = total.textContent ? await quoted : null;
     await place(totalPence === null ? {} : {expectedTotalPence: totalPence});
   };
-  /** @param {'CASH' | 'CARD_AT_DOOR'} paymentMethod */
+  const handedOver = checkbox(t('Handed over now: nothing for the kitchen'), {id: 'handed-over'});
+  /** @param {'CASH' | 'CARD_AT_DOOR' | null} paymentMethod null for both */
   const takePayment = async paymentMethod => {
     const totalPence = await quoted ?? await quote();
     if (totalPence === null) {
       basket().lines.length === 0 && fill(price, notice('info', h('p', {}, t('Add a dish first.'))));
       price.scrollIntoView({block: 'center'});
     } else if (form.reportValidity()) {
-      const changePence = paymentMethod === 'CASH' ? await takeCash(totalPence) : await takeCard(totalPence) ? 0 : null;
-      changePence === null || await place({paymentMethod, expectedTotalPence: totalPence}, changePence);
+      const payments = paymentMethod ? undefined : await takeBoth(totalPence, cashStep);
+      const changePence = paymentMethod === 'CASH' ? await takeCash(totalPence, cashStep) : (paymentMethod ? await takeCard(totalPence) : payments) ? 0 : null;
+      const paid = {...(paymentMethod ? {paymentMethod} : {payments}), ...(handedOver.input.checked && {handedOver: true})};
+      changePence === null || await place({...paid, expectedTotalPence: totalPence}, changePence);
     }
   };
   const clear = async () => {
@@ -131,19 +137,21 @@ function orderForm(restaurantId, customer, told, leaving, redraw) {
   const accept = h('button', {type: 'submit', class: 'main', id: 'place'}, t('Place order_telephone'));
   const cash = button(t('Cash'), () => takePayment('CASH'), {class: 'main', id: 'pay-cash'});
   const card = button(t('Card'), () => takePayment('CARD_AT_DOOR'), {class: 'main', id: 'pay-card'});
+  const both = button(t('Cash and card'), () => takePayment(null), {class: 'quiet', id: 'pay-both'});
   const uncertified = region.unsupported?.includes('CERTIFIED_TILLS') && h('p', {class: 'hint', id: 'not-certified'},
     t('Grapevine is not a certified till. Where the law requires one, also record this sale in yours.'));
   const all = h('fieldset', {class: 'bare'}, customer.channels, told, customer.element, lines, price, said, customer.extras,
-    h('p', {}, button(t('Start again'), clear, {class: 'quiet'})),
-    h('div', {class: 'placing'}, uncertified, h('p', {class: 'actions'}, accept, cash, card, total)));
+    h('p', {class: 'actions'}, both, button(t('Start again'), clear, {class: 'quiet'}), moveCash(restaurantId, said)),
+    h('div', {class: 'placing'}, uncertified, handedOver, h('p', {class: 'actions'}, accept, cash, card, total)));
   const form = h('form', {onsubmit: submitted(() => customer.isInPerson() || placeForCaller())}, all);
   const arrange = () => {
     accept.hidden = customer.isInPerson();
-    [cash, card, uncertified].forEach(each => each && (each.hidden = !customer.isInPerson()));
+    [cash, card, both, handedOver, uncertified].forEach(each => each && (each.hidden = !customer.isInPerson()));
     quote();
   };
   const show = () => {
     basket().lines.length > 0 && told?.remove();
+    handedOver.input.checked = needsNoKitchen(restaurantId, basket().lines);
     fill(lines, h('h2', {tabindex: -1}, t('Dishes')), basket().lines.length > 0 ? lineList(basket(), () => {}, true) : h('p', {class: 'soft'}, t('None yet.')));
     arrange();
   };

@@ -2,13 +2,14 @@
 // Sends an order that staff have entered. The request is stored with its idempotency key until the response arrives, so a lost
 // response or a reload repeats the same order.
 
+import {paymentsText} from '../payments/in-person.js';
 import {newKey, post} from '../shared/api.js';
-import {button, h, notice} from '../shared/dom.js';
+import {button, h, notice, trying} from '../shared/dom.js';
 import {money, timeSpan} from '../shared/format.js';
 import {t, tParts} from '../shared/i18n.js';
 import {address} from '../shared/router.js';
 import {forget, read, write} from '../shared/store.js';
-import {empty} from './basket.js';
+import {basketNow, empty, keep} from './basket.js';
 import {named} from './checkout.js';
 import {printOrder} from './kitchen-print.js';
 import {rememberSale} from './staff-often-sold.js';
@@ -16,6 +17,7 @@ import {rememberSale} from './staff-often-sold.js';
 /** @typedef {{message: string, isOpen?: boolean, retryable?: boolean, wasOpen?: boolean, document?: {pointer?: string, issues?: Api<'QuoteIssue'>[]}}} Refusal */
 
 const SENT = 'caller-sent';
+const UNDO_MILLIS = 15_000;
 
 /** @type {HTMLElement | null} What has become of the last order, to be shown once. */
 let outcome = null;
@@ -39,7 +41,7 @@ export const isSending = () => Boolean(read(SENT));
  * @param {number} changePence what the customer gets back
  */
 export function sendOrder(path, body, changePence) {
-  write(SENT, {key: newKey(), path, body, changePence});
+  write(SENT, {key: newKey(), path, body, changePence, basket: basketNow()});
   return send(false);
 }
 
@@ -52,7 +54,7 @@ async function send(mayBePlaced) {
       // An earlier release stored no path.
       const made = await post(sent.path ?? '/v1/telephone-orders', sent.body,
         {key: sent.key, waiting: (/** @type {Refusal} */ problem) => (isOpen = isOpen || Boolean(problem.isOpen))});
-      outcome = placed(made, sent.changePence);
+      outcome = placed(made, sent.changePence, sent.basket);
       if (read(SENT)?.key === sent.key) {
         rememberSale(made);
         forgetOrder();
@@ -87,13 +89,33 @@ function totalAndTime({totalPence, arrival, atCounter, payment}) {
   return arrival.travelUnknown ? t('{{total}}, expected to leave {{time}}.', values) : t('{{total}}, expected {{time}}.', values);
 }
 
-/** @type {(made: Api<'Order'>, changePence: number) => HTMLElement} */
-const placed = (made, changePence) => notice('good',
+/** @type {(made: Api<'Order'>, changePence: number, basket: object) => HTMLElement} */
+const placed = (made, changePence, basket) => notice('good',
   changePence > 0 && h('p', {id: 'change'}, t('Change: {{amount}}', {amount: money(changePence)})),
-  h('p', {id: 'placed', 'data-order': made.id}, h('strong', {}, t('Order {{number}} has been accepted.', {number: made.number})), ' ', totalAndTime(made)),
-  h('p', {class: 'actions'}, button(t('Print kitchen ticket'), () => printOrder(made, false), {class: 'quiet'}),
+  h('p', {id: 'placed', 'data-order': made.id}, h('strong', {}, made.status === 'COMPLETED' ? t('Order {{number}} is sold.', {number: made.number})
+    : t('Order {{number}} has been accepted.', {number: made.number})), ' ', totalAndTime(made)),
+  h('p', {class: 'actions'}, made.payment?.door?.soldBy && undoSale(made, basket), button(t('Print kitchen ticket'), () => printOrder(made, false), {class: 'quiet'}),
     made.atCounter && h('a', {href: `/receipt#${encodeURIComponent(made.id)}`, class: 'button quiet', target: '_blank'}, t('Receipt')),
     h('a', {href: address('inbox', made.restaurantId), class: 'button quiet'}, t('View orders'))));
+
+/**
+ * A sale is sent at once, so that a dead tablet cannot lose it. Undoing it is a void, which puts the dishes back into the basket.
+ *
+ * @param {Api<'Order'>} made
+ * @param {object} basket
+ */
+function undoSale(made, basket) {
+  const key = newKey();
+  const said = h('span', {role: 'alert'});
+  const undo = button(t('Undo'), () => trying(said, async () => {
+    await post(`/v1/orders/${encodeURIComponent(made.id)}/void`, {reason: t('Undone at once')}, {key});
+    undo.closest('.notice').before(notice('warn', h('p', {id: 'undone'},
+      t('Order {{number}} is voided. If you have taken {{payments}}, give it back.', {number: made.number, payments: paymentsText(made.payments ?? [])}))));
+    keep(basket);
+  }), {id: 'undo-sale'});
+  setTimeout(() => undo.remove(), UNDO_MILLIS);
+  return [undo, said];
+}
 
 /** @param {Refusal} problem */
 export const refusal = problem => notice('bad', h('p', {}, problem.message),

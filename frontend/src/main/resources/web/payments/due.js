@@ -3,6 +3,7 @@
 import {h, notice} from '../shared/dom.js';
 import {isOver, money} from '../shared/format.js';
 import {t} from '../shared/i18n.js';
+import {inCash} from './in-person.js';
 
 const HOW = {CASH: t('cash'), CARD_AT_DOOR: t('card')};
 
@@ -14,8 +15,12 @@ export const isPaidOnline = order => order.paid === true && toCollect(order) ===
 
 export const isPaidAtCounter = order => Boolean(order.atCounter && order.payment?.method);
 
+/** Whether dishes were added to an order that is paid online. */
+export const isToppedUp = order => Boolean(order.amendments) && order.payment?.onlinePence > 0 && toCollect(order) > 0;
+
 /** Whether it came in as paid, and its hold has ended or its money has gone back since. */
-export const isNoLongerPaid = order => order.payment?.method === 'ONLINE' && Boolean(order.payment.openedAt) && toCollect(order) > 0 && !isOver(order.status);
+export const isNoLongerPaid = order => order.payment?.method === 'ONLINE' && Boolean(order.payment.openedAt) && toCollect(order) > 0 && !isOver(order.status)
+  && !isToppedUp(order);
 
 /** What was collected at the door. An operator's correction does not change it. */
 export const collected = order => order.payment?.collectedPence ?? (order.status === 'COMPLETED' ? toCollect(order) : 0);
@@ -26,15 +31,18 @@ export const refundedPence = order => (order.payment?.refunds ?? [])
 
 /** What was collected at the door beyond the corrected total, and is not given back yet. */
 export function overpaid(order) {
-  const {onlinePence = 0, cashStepPence: step = 1} = order.payment ?? {};
+  const {onlinePence = 0, cashStepPence: step, door} = order.payment ?? {};
   const isSold = order.status === 'COMPLETED' || (isPaidAtCounter(order) && !isOver(order.status));
-  const duePence = isSold ? Math.round(Math.max(0, order.totalPence - onlinePence) / step) * step : 0;
-  return Math.max(0, collected(order) - duePence - refundedPence(order));
+  const restPence = (isSold ? order.totalPence : 0) - onlinePence;
+  const byCard = (door?.recorded ?? []).filter(({method}) => method === 'CARD_AT_DOOR').reduce((sum, {pence}) => sum + pence, 0);
+  const exact = Math.max(0, Math.min(restPence, byCard));
+  const duePence = exact + inCash(Math.max(0, restPence) - exact, step);
+  return Math.max(0, collected(order) - duePence - Math.max(0, refundedPence(order) + Math.min(0, restPence)));
 }
 
 /** PAID, or the sum with its way if one is stated. Empty if nothing will be handed over. */
 export function dueText(order) {
-  const how = HOW[order.payment?.method];
+  const how = [...new Set(order.payment?.door?.recorded?.map(({method}) => method) ?? [order.payment?.method])].map(method => HOW[method]).filter(Boolean).join(' + ');
   if (order.status === 'AWAITING_PAYMENT' || (isOver(order.status) && order.status !== 'COMPLETED')) {
     return '';
   }
@@ -43,6 +51,9 @@ export function dueText(order) {
   }
   if (isPaidOnline(order)) {
     return t('PAID');
+  }
+  if (order.status !== 'COMPLETED' && order.payments?.length > 0 && toCollect(order) > 0 && !isNoLongerPaid(order)) {
+    return t('Still to pay: {{amount}}', {amount: money(toCollect(order))});
   }
   if (isPaidAtCounter(order) && order.status !== 'COMPLETED') {
     return [t('PAID'), how].join(', ');
@@ -73,15 +84,22 @@ export function collectMark(order) {
 }
 
 export function dueMark(order) {
-  const kind = order.unpaidPence > 0 || isNoLongerPaid(order) ? 'bad' : isPaidOnline(order) || isPaidAtCounter(order) ? 'paid' : '';
+  const kind = order.unpaidPence > 0 || isNoLongerPaid(order) ? 'bad' : isPaidOnline(order) || (isPaidAtCounter(order) && order.paid) ? 'paid' : '';
   return dueText(order) ? h('strong', {class: `due ${kind}`}, dueText(order)) : null;
 }
+
+export const isCrossed = order => Boolean(order.amendments?.some(amendment => amendment.crossed));
+
+/** Whether an unpaid amount is due to added dishes or a short payment, and not to a hold that has ended. */
+export const isShort = order => Boolean(order.amendments || order.payment?.door?.recorded);
 
 /** What somebody has to act on, in whole sentences. */
 export function moneyTrouble(order) {
   const all = [
     isNoLongerPaid(order) && t('The online payment for this order no longer covers it. Take {{amount}} when you hand it over.', {amount: money(toCollect(order))}),
-    order.unpaidPence > 0 && t('Unpaid order: it was handed over as paid, but {{amount}} was released or refunded.', {amount: money(order.unpaidPence)}),
+    isCrossed(order) && t('This order was changed just as it was handed over or cancelled. Check what the customer got and paid.'),
+    order.unpaidPence > 0 && (isShort(order) ? t('The customer has paid {{amount}} less than the total.', {amount: money(order.unpaidPence)})
+      : t('Unpaid order: it was handed over as paid, but {{amount}} was released or refunded.', {amount: money(order.unpaidPence)})),
     overpaid(order) > 0 && (order.status === 'CANCELLED'
       ? t('The order was cancelled after it was paid. Refund the customer {{amount}}. The owner then records the refund.', {amount: money(overpaid(order))})
       : t('The order was corrected after it was paid. Refund the customer {{amount}}, and record the refund.', {amount: money(overpaid(order))})),

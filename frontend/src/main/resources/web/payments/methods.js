@@ -2,10 +2,10 @@
 
 import {get} from '../shared/api.js';
 import {fill, h, notice, radio} from '../shared/dom.js';
-import {t} from '../shared/i18n.js';
+import {region, t} from '../shared/i18n.js';
 import {read, write} from '../shared/store.js';
 
-export const METHOD_LABELS = {CASH: t('Cash'), CARD_AT_DOOR: t('Card at the door'), ONLINE: t('Card online')};
+export const METHOD_LABELS = {CASH: t('Cash'), CARD_AT_DOOR: t('Card at the door'), ONLINE: region.hasLocalMethods ? t('Pay online') : t('Card online')};
 /** Where and how an order is paid in person, by service and method. These fit into each language's sentences with {{how}}. */
 const IN_PERSON = {
   DELIVERY: {ANY: t('at the door'), CASH: t('at the door, in cash'), CARD_AT_DOOR: t('at the door, by card')},
@@ -50,6 +50,8 @@ export function methodChoice(wanted, chosen) {
     wanted === 'ONLINE' && method() !== 'ONLINE' && notice('warn', h('p', {id: 'not-online'}, t('This order cannot be paid online.'))),
     (method() || offered.methods.length === 0) && h('p', {class: 'small', id: 'how-to-pay'}, method() === 'ONLINE'
       ? t('You pay on Stripe’s checkout page. We place a hold on your card now, and charge it when your food is ready.') : t('You pay {{how}}.', {how: whereAndHow(offered.service, method())})),
+    method() === 'ONLINE' && region.hasLocalMethods && h('p', {class: 'small', id: 'charged-at-once'},
+      t('If you choose another method there, such as iDEAL, you are charged at once. You get the money back automatically if the order is declined or cancelled.')),
     method() === 'ONLINE' && playgroundNotice());
   const choose = value => {
     wanted = value;

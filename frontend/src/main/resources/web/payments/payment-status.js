@@ -3,7 +3,7 @@
 import {h, notice} from '../shared/dom.js';
 import {endedUnpaid, isOver, money} from '../shared/format.js';
 import {t, tParts} from '../shared/i18n.js';
-import {isNoLongerPaid, overpaid, toCollect} from './due.js';
+import {isNoLongerPaid, isShort, isToppedUp, overpaid, toCollect} from './due.js';
 import {receiptLink, refundList, refundsInBrief} from './refunds.js';
 import {whereAndHow} from './methods.js';
 
@@ -20,7 +20,8 @@ export function paymentStatus(order) {
   const text = sentences(order).filter(Boolean).join(' ');
   return [
     isNoLongerPaid(order) ? notice('warn', h('p', {id: 'how-to-pay'}, lapsed(order))) : text && h('p', {id: 'how-to-pay'}, text),
-    order.unpaidPence > 0 && notice('warn', h('p', {}, t('{{amount}} of this order is unpaid because the online payment was released or refunded.', {amount: money(order.unpaidPence)}))),
+    order.unpaidPence > 0 && notice('warn', h('p', {}, isShort(order) ? t('{{amount}} of this order is unpaid.', {amount: money(order.unpaidPence)})
+      : t('{{amount}} of this order is unpaid because the online payment was released or refunded.', {amount: money(order.unpaidPence)}))),
     refundList(order),
     order.owedPence > 0 && notice('bad', h('p', {id: 'owed'}, t('The restaurant owes you {{amount}}. Contact them to arrange a refund another way.', {amount: money(order.owedPence)}))),
     overpaid(order) > 0 && notice('warn', h('p', {id: 'overpaid'}, t('The order was corrected after you paid. The restaurant owes you {{amount}}.', {amount: money(overpaid(order))}))),
@@ -38,6 +39,11 @@ function sentences(order) {
   const amount = money(toCollect(order));
   if (isLost(order)) {
     return [online === 'UNPAID' ? t('You have not been charged.') : ofCard];
+  }
+  if (isToppedUp(order)) {
+    const covered = money(onlinePence);
+    return [order.status === 'COMPLETED' ? t('You paid {{online}} online, and {{amount}} in person.', {online: covered, amount})
+      : t('Your online payment covers {{online}}. You pay the rest {{how}}: {{amount}}.', {online: covered, how: whereAndHow(order.service), amount})];
   }
   if (order.status === 'COMPLETED' && toCollect(order) > 0) {
     return [order.service === 'DELIVERY' ? t('Paid at the door: {{amount}}.', {amount}) : t('Paid at the counter: {{amount}}.', {amount}), OF_A_HOLD[online]];

@@ -55,8 +55,10 @@ export const creditNotesOf = (orderId, options) => get(`/v1/orders/${encodeURICo
 /** What can still be given back, and whether Stripe does that. The cluster has the last word. */
 function refundable(order) {
   const {online, onlinePence = 0} = order.payment ?? {};
-  const isOnline = online === 'TAKEN' && onlinePence > 0;
-  return {isOnline, leftPence: (isOnline ? onlinePence : collected(order)) - refundedPence(order), overpaidPence: overpaid(order)};
+  const onCardPence = (online === 'TAKEN' ? onlinePence : 0) - refundedPence(order);
+  // What was paid on top of an online payment goes back last, and by hand.
+  const isOnline = online === 'TAKEN' && onlinePence > 0 && (onCardPence > 0 || collected(order) === 0);
+  return {isOnline, leftPence: onCardPence + (isOnline ? 0 : collected(order)), overpaidPence: overpaid(order)};
 }
 
 export const isRefundable = order => refundable(order).leftPence > 0;

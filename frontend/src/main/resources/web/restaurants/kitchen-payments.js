@@ -3,8 +3,11 @@
 import {atTheDoor, METHOD_LABELS, playgroundNotice} from '../payments/methods.js';
 import {get, put} from '../shared/api.js';
 import {checkbox, h} from '../shared/dom.js';
-import {t} from '../shared/i18n.js';
+import {money} from '../shared/format.js';
+import {region, t} from '../shared/i18n.js';
 import {saving} from './kitchen-form.js';
+
+const USUAL_CASH_STEP = 5 * region.priceStep;
 
 /**
  * The ways to tick, with read(): the body that saves them, or null if they cannot be saved.
@@ -33,12 +36,19 @@ export function methodsField({methods, onlinePossible, whyNotOnline}, mayBeNone 
 
 export async function paymentsView({argument: id, leaving}) {
   const path = `/v1/restaurants/${encodeURIComponent(id)}/payments`;
-  const ways = methodsField(await get(path, {signal: leaving}));
+  const terms = await get(path, {signal: leaving});
+  const ways = methodsField(terms);
+  const step = terms.cashStepPence ?? USUAL_CASH_STEP;
+  const rounds = checkbox(t('Round cash payments to {{amount}}', {amount: money(step)}), {id: 'round-cash', checked: Boolean(terms.cashStepPence), disabled: region.cashStep > 1});
+  const read = () => {
+    const methods = ways.read();
+    return methods && {...methods, ...(!rounds.input.disabled && {cashStepPence: rounds.input.checked ? step : 1})};
+  };
   return [h('h1', {}, t('How customers pay')), saving({
-    id: 'payments', label: t('Save'), read: ways.read,
+    id: 'payments', label: t('Save'), read,
     save: async (wanted, key) => {
       await put(path, wanted, {key});
       return t('Saved. This applies to new orders.');
     },
-  }, ways, h('p', {class: 'hint'}, t('To refund an order, the owner can open it under Orders or Takings.')))];
+  }, ways, rounds, h('p', {class: 'hint'}, t('To refund an order, the owner can open it under Orders or Takings.')))];
 }

@@ -14,9 +14,6 @@ const DAY = dateFormat({weekday: 'short', day: 'numeric', month: 'short', timeZo
 /** An amount in the currency's minor unit. Where that unit is out of use, whole amounts have no decimals. */
 export const money = pence => (region.priceStep > 1 && pence % region.priceStep === 0 ? WHOLE_MONEY : MONEY).format(pence / 10 ** currencyDigits);
 
-/** What changes hands for an amount that is paid in cash. */
-export const inCash = pence => Math.round(pence / region.cashStep) * region.cashStep;
-
 /** 13.5 becomes 13.5% or 13,5 %. */
 export const percent = value => (value / 100).toLocaleString(locale, {style: 'percent', maximumFractionDigits: 3});
 
@@ -134,6 +131,8 @@ const STATUSES = {
   COMPLETED: t('Completed'),
   DELAYED: t('Running late'),
   SHORTENED: t('Items removed'),
+  AMENDED: t('Order changed'),
+  PAYMENTS_CORRECTED: t('Payment corrected'),
   REFUND: t('Refund requested'),
   HANDED_OVER: t('The restaurant will deliver your order'),
   TAKEN_BACK: t('The restaurant is finding another driver'),

@@ -17,6 +17,7 @@ const ENTRIES_AT_ONCE = 50;
 const KINDS = {
   SALE: [t('Sale'), t('Sales')],
   SHORTENING: [t('Items removed')],
+  AMENDMENT: [t('Items added')],
   CORRECTION: [t('Correction'), t('Corrections')],
   CANCELLATION: [t('Cancellation'), t('Cancellations')],
   REFUND: [t('Refund'), t('Refunds')],

@@ -11,6 +11,7 @@ import grapevine.common.region.Language;
 import grapevine.common.region.Region;
 import grapevine.common.region.Translator;
 import grapevine.frontend.http.ApiRequest;
+import grapevine.ordering.payments.OnlineCurrencies;
 import grapevine.ordering.restaurants.DishSizeDetector;
 import java.io.StringReader;
 import java.io.StringWriter;
@@ -111,6 +112,7 @@ public final class PageTemplate {
     region.setAll(Json.mapper().<ObjectNode>valueToTree(translator.region()));
     region.put("priceStep", translator.region().priceStep());
     region.put("cashStep", translator.region().cashStep());
+    region.put("hasLocalMethods", OnlineCurrencies.hasLocalMethods(translator.region().currency()));
     region.put("browserTimeZone", translator.region().timeZoneForBrowsers());
     ObjectNode page = catalogue(translator);
     page.set("region", region);

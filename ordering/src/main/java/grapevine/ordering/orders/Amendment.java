@@ -3,12 +3,14 @@ package grapevine.ordering.orders;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What an {@link AmendOrder} has changed, as API v1 shows it. The new values are in the order.
  *
  * @param lines the places of the added lines in the order
- * @param crossed whether somebody has ended the order, or left with it, without knowing of this
+ * @param crossed true if somebody has ended the order, or left with it, without knowing of this;
+ *     else null
  */
 @NullMarked
 public record Amendment(
@@ -16,7 +18,7 @@ public record Amendment(
     String at,
     List<Integer> lines,
     List<Change> changes,
-    @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean crossed) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean crossed) {
   public enum Change {
     ADDRESS,
     TIME,

@@ -254,7 +254,7 @@ public record Order(
     copy.lines = Stream.concat(lines.stream(), amend.lines().stream()).toList();
     List<Integer> added = IntStream.range(lines.size(), copy.lines.size()).boxed().toList();
     Amendment shown =
-        new Amendment(amend.id(), Rfc3339.ofMillis(amend.atMillis()), added, changes, false);
+        new Amendment(amend.id(), Rfc3339.ofMillis(amend.atMillis()), added, changes, null);
     copy.amendments = Stream.concat(amendments.stream(), Stream.of(shown)).toList();
     copy.subtotalPence += pence(amend.lines());
     copy.totalPence += pence(amend.lines());

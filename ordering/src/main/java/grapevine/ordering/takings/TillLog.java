@@ -83,7 +83,9 @@ public record TillLog(long movedPence, List<Item> items, int omitted) {
                         null,
                         order.id(),
                         OrderNumber.of(order.id()))));
-    order.amendments().stream().filter(Amendment::crossed).forEach(it -> items.add(of(it, order)));
+    order.amendments().stream()
+        .filter(it -> it.crossed() != null)
+        .forEach(it -> items.add(of(it, order)));
     return new TillLog(0, items, 0);
   }
 

@@ -33,6 +33,7 @@ import grapevine.ordering.orders.OrderTiming;
 import grapevine.ordering.orders.OrderTransition;
 import grapevine.ordering.orders.OrderTransition.Verdict;
 import grapevine.ordering.orders.PaymentPart;
+import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.payments.RecordEarlySale;
 import grapevine.protocol.FrontEndEffect.Acknowledged;
 import java.util.ArrayList;
@@ -74,13 +75,6 @@ record OrderCommandApi(ClusterEndpointWrapper calls) {
   private CompletableFuture<Reply> answer(ApiCallContext call, OrderCommandKind kind) {
     CommandBody body = CommandBody.of(call.request(), kind);
     Command command = new Command(PathIds.order(call.request()), kind, body);
-    return body.payments() == null
-        ? answer(call, command)
-        : call.whenOn(FeatureLevel.NINTH).thenCompose(ready -> answer(call, command));
-  }
-
-  private CompletableFuture<Reply> answer(ApiCallContext call, Command command) {
-    OrderCommandKind kind = command.kind;
     OrderQuery.GetOrder order = new OrderQuery.GetOrder(command.orderId, call.viewer());
     return call.watchedOrder(
             command.orderId, found -> ruling(call, kind, found).verdict() == Verdict.LEGAL)
@@ -192,7 +186,7 @@ record OrderCommandApi(ClusterEndpointWrapper calls) {
             endsDelivery ? found.order().courier() : null,
             isPaidOnline ? true : null,
             collects ? Long.valueOf(found.order().toCollectPence()) : null,
-            closing(command, found.order(), by));
+            closing(command, found.order(), by, call.level()));
     boolean isCorrection = command.kind == OrderCommandKind.CANCEL && isCorrection(call, found);
     return send(
             call,
@@ -216,14 +210,20 @@ record OrderCommandApi(ClusterEndpointWrapper calls) {
   }
 
   /** Null if the command has nothing of it, as below feature level 9. */
-  private static OrderCommand.Closing closing(Command command, Order order, ActorRole by) {
+  private static OrderCommand.Closing closing(
+      Command command, Order order, ActorRole by, int level) {
     OrderStatus target =
         OrderTransition.of(command.kind, by).map(OrderTransition::to).orElse(OrderStatus.LOWEST);
     List<PaymentPart> payments = command.body.payments();
+    PaymentMethod method = order.payment() == null ? null : order.payment().method();
+    List<PaymentPart> assumed = List.of(new PaymentPart(method, order.toCollectPence()));
     boolean topsUp =
         target == OrderStatus.COMPLETED && order.wasPaidAtOnce() && order.toCollectPence() > 0;
     if (payments == null && topsUp) {
-      payments = List.of(new PaymentPart(order.payment().method(), order.toCollectPence()));
+      payments = assumed;
+    } else if (level < FeatureLevel.NINTH && assumed.equals(payments)) {
+      // The pages always say what was paid, and must work until an upgrade is finished.
+      payments = null;
     }
     boolean closes = target.isFinal() || target == OrderStatus.OUT_FOR_DELIVERY;
     return payments != null || (closes && !order.amendments().isEmpty())

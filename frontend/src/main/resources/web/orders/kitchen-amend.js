@@ -1,0 +1,87 @@
+// @ts-check
+// The forms with which staff add dishes to an order, or change its details.
+
+import {methodLabel} from '../payments/methods.js';
+import {LINE2, placeFields} from '../places/address.js';
+import {get} from '../shared/api.js';
+import {answerOf, button, collapsible, complaint, field, fill, h, select, submitted, unlessBusy} from '../shared/dom.js';
+import {clock, money, TIME_ZONE_NAME} from '../shared/format.js';
+import {t} from '../shared/i18n.js';
+import {dateOf} from '../shared/opening.js';
+import {linePence, linesOf} from './basket.js';
+import {commander} from './cards.js';
+import {instantOf} from './kitchen-caller.js';
+import {dishGrid} from './staff-dishes.js';
+
+/** @typedef {Api<'Order'>} Order */
+/** @typedef {(name: string, body: object) => Promise<boolean>} Command */
+
+/**
+ * @param {Order} order
+ * @param {HTMLElement} said for a menu that cannot be read
+ * @param {(order: Order) => void} changed
+ */
+export const addDishes = (order, said, changed) => button(t('Add dishes'), async () => {
+  const path = `/v1/restaurants/${encodeURIComponent(order.restaurantId)}`;
+  await Promise.all([get(path), get(`${path}/menu`)]).then(([restaurant, menu]) => chooseDishes(order, restaurant, menu, changed), problem => fill(said, complaint(problem)));
+}, {class: 'quiet', 'data-do': 'add-dishes'});
+
+/** @type {(order: Order, restaurant: Api<'Restaurant'>, menu: Api<'Menu'>, changed: (order: Order) => void) => Promise<void>} */
+async function chooseDishes(order, restaurant, menu, changed) {
+  const leaving = new AbortController();
+  /** @type {{name: string, quantity: number}[]} */
+  const lines = [];
+  const said = h('div', {'aria-live': 'assertive'});
+  const command = commander(order.id, said, changed);
+  const chosen = h('p', {class: 'chips'});
+  const save = button('', async () => await command('amend', {lines: linesOf({lines})}) && dialog.close(), {class: 'main', id: 'amend-dishes'});
+  const show = () => {
+    fill(chosen, lines.map((line, index) => button(`${line.quantity} × ${line.name} ✕`, () => (lines.splice(index, 1), show()),
+      {class: 'chip', 'aria-label': t('Remove {{dish}}', {dish: line.name})})));
+    save.disabled = lines.length === 0;
+    fill(save, t('Add to the order: {{amount}}', {amount: money(lines.reduce((sum, line) => sum + line.quantity * linePence(line, order.service), 0))}));
+  };
+  const grid = dishGrid(restaurant, menu, () => order.service, leaving.signal, line => (lines.push(line), show(), ''));
+  const dialog = h('dialog', {class: 'adding', 'aria-labelledby': 'adding'}, h('h2', {id: 'adding'}, t('Add dishes to {{number}}', {number: order.number})), grid, chosen, said,
+    h('p', {class: 'actions'}, save, button(t('Back'), () => dialog.close(), {class: 'quiet'})));
+  show();
+  await answerOf(dialog);
+  leaving.abort();
+}
+
+/**
+ * Sends only what differs, so that it overwrites nothing that somebody else has just changed.
+ *
+ * @param {Order} order
+ * @param {Command} command
+ */
+export function detailsForm(order, command) {
+  const isDelivery = order.service === 'DELIVERY';
+  const was = {name: '', phone: '', line1: '', line2: '', ...order.deliverTo};
+  /** @type {(label: string, key: keyof typeof was, more?: object) => ReturnType<typeof field>} */
+  const text = (label, key, more) => field(label, {id: `amend-${key}`, value: was[key] ?? '', maxlength: 100, autocomplete: 'off', ...more});
+  const recipient = {name: text(t('Name'), 'name'), phone: text(t('Phone'), 'phone', {type: 'tel'}),
+    ...(isDelivery && {line1: text(t('Address'), 'line1', {required: true}), line2: text(LINE2, 'line2')})};
+  /** @type {any} */
+  const place = isDelivery ? placeFields(order.postcode ?? '', {id: 'amend-postcode', maxlength: 100}) : null;
+  const time = field(t('Time ({{place}})', {place: TIME_ZONE_NAME}), {id: 'amend-time', type: 'time', value: order.wantedAt ? clock(order.wantedAt) : ''});
+  const ways = ['CASH', 'CARD_AT_DOOR'].map(way => [way, methodLabel(way, order.service)]);
+  const oldWay = ways.find(([way]) => way === order.payment?.method)?.[0] ?? '';
+  const method = select(t('Payment method'), oldWay ? ways : [['', t('Cash or card?')], ...ways], oldWay, null, {id: 'amend-method'});
+  const changes = () => {
+    const isMoved = place !== null && place.value() !== order.postcode;
+    const typed = Object.entries(recipient).map(([key, {input}]) => [key, input.value.trim()]).filter(([, value]) => value);
+    const isRetyped = Object.values(recipient).some(({input}) => input.value !== input.defaultValue);
+    return {
+      ...((isRetyped || isMoved) && {deliverTo: Object.fromEntries(typed)}), ...(isMoved && {postcode: place.value()}),
+      ...(time.input.value && time.input.value !== time.input.defaultValue && {wantedAt: instantOf(dateOf(Date.parse(order.wantedAt ?? order.placedAt)), time.input.value)}),
+      ...(method.input.value !== oldWay && {paymentMethod: method.input.value}),
+    };
+  };
+  const save = async () => (Object.keys(changes()).length === 0 || await command('amend', changes())) && turn(false);
+  const form = h('form', {class: 'reason', hidden: true, onsubmit: submitted(() => unlessBusy(form, save))},
+    h('div', {class: 'pair'}, Object.values(recipient), place?.fields, order.status !== 'OUT_FOR_DELIVERY' && time, order.payments?.length === 0 && method),
+    h('p', {class: 'actions'}, h('button', {type: 'submit', class: 'main', id: 'amend-details'}, t('Save')), button(t('Back'), () => turn(false), {class: 'quiet'})));
+  const {open, turn} = collapsible(t('Change details'), 'change-details', form, recipient.name.input);
+  return {open, form};
+}

@@ -1,0 +1,43 @@
+// @ts-check
+// Cash that goes into or out of the till without a sale, and the owner's list of such cash and of voids.
+
+import {saving} from '../restaurants/kitchen-form.js';
+import {amountInput, penceOf, withSymbol} from '../shared/amounts.js';
+import {post} from '../shared/api.js';
+import {answerOf, button, field, fill, h, notice, radio} from '../shared/dom.js';
+import {money, when} from '../shared/format.js';
+import {t} from '../shared/i18n.js';
+
+/**
+ * @param {string} restaurantId
+ * @param {HTMLElement} said
+ */
+export const moveCash = (restaurantId, said) => button(t('Cash in or out'), async () => {
+  const out = radio(t('Paid out'), {name: 'direction', id: 'paid-out', checked: true});
+  const amount = field(withSymbol(t('Amount')), {id: 'moved', ...amountInput(undefined, {minPence: 1})});
+  const reason = field(t('Reason'), {id: 'moved-why', required: true, maxlength: 500});
+  const read = () => ({pence: (out.input.checked ? -1 : 1) * (penceOf(amount) ?? 0), reason: reason.input.value.trim()});
+  /** @type {(body: Api<'TillMovement'>, key: string) => Promise<void>} */
+  const save = async (body, key) => {
+    await post(`/v1/restaurants/${encodeURIComponent(restaurantId)}/till-movements`, body, {key});
+    fill(said, notice('good', h('p', {}, moved(body.pence))));
+    dialog.close();
+  };
+  const dialog = h('dialog', {'aria-labelledby': 'moving'}, h('h2', {id: 'moving'}, t('Cash in or out')),
+    saving({id: 'till', label: t('Record'), read, save, beside: button(t('Back'), () => dialog.close(), {class: 'quiet'})}, out, radio(t('Paid in'), {name: 'direction', id: 'paid-in'}), amount, reason));
+  await answerOf(dialog);
+}, {class: 'quiet', id: 'move-cash'});
+
+/** @param {number} pence */
+const moved = pence => pence < 0 ? t('{{amount}} paid out of the till', {amount: money(-pence)}) : t('{{amount}} paid into the till', {amount: money(pence)});
+
+/** @param {NonNullable<Api<'LedgerReport'>['till']>['items'][number]} item */
+const what = ({kind, pence, orderNumber: number}) => kind === 'CASH_MOVED' ? moved(pence)
+  : kind === 'VOID' ? t('Sale {{number}} of {{amount}} voided', {number, amount: money(pence)})
+    : t('Order {{number}} was changed just as it was handed over or cancelled', {number});
+
+/** @param {Api<'LedgerReport'>} ledger */
+export const tillPanel = ({till}) => till && h('section', {class: 'panel', id: 'till-log'}, h('h2', {}, t('Voids and cash in or out')),
+  h('ul', {class: 'plain'}, till.items.map(item => h('li', {}, h('strong', {}, what(item)),
+    h('p', {class: 'soft small typed'}, [when(item.at), item.accountName, item.reason].filter(Boolean).join(' · '))))),
+  till.omitted > 0 && h('p', {class: 'soft'}, t('And {{number}} more.', {number: till.omitted})));

@@ -1,5 +1,9 @@
 package grapevine.simulator.check;
 
+import grapevine.ordering.orders.CorrectPayments;
+import java.util.TreeMap;
+import java.util.Map;
+import grapevine.ordering.orders.AmendOrder;
 import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.GeoPoint;
 import grapevine.ordering.IndexKeys;
@@ -32,7 +36,7 @@ import java.util.stream.IntStream;
  * An order rebuilt from a scan of all executed operations. This reference model follows the API
  * contract but shares no code with the real order lists, so that the two can be compared.
  *
- * @param events its commands, hand-overs, shortenings, choices of the door, granted refunds and
+ * @param events its commands, hand-overs, shortenings, amendments, choices of the door, granted refunds and corrections, and
  *     refused {@link AdjustReservation}s
  * @param claim null while no courier has it
  * @param book null while it has none
@@ -74,6 +78,8 @@ public record OrderReferenceModel(Row placed, List<Row> events, Claim claim, Boo
     for (Row event : events) {
       if (event.operation instanceof OrderCommand command) {
         status = status.join(command.target());
+      } else if (event.operation instanceof CorrectPayments correct && correct.voidedBy() != null) {
+        status = status.join(OrderStatus.CANCELLED_BY_OPERATOR);
       } else if (event.operation instanceof AdjustReservation) {
         status = status.join(OrderStatus.CANCELLED_BY_RESTAURANT);
       }
@@ -104,23 +110,36 @@ public record OrderReferenceModel(Row placed, List<Row> events, Claim claim, Boo
       return false;
     }
     Payment.Decision decision = book.payment.decision();
-    return decision == null || decision.duePence() != (isWorthless ? 0 : pricePence());
+    if (decision == null || isWorthless) {
+      return decision == null || decision.duePence() != 0;
+    }
+    // What an amendment adds may be left to be paid at the door.
+    return events.stream().anyMatch(event -> event.operation instanceof AmendOrder)
+        ? decision.duePence() > Math.min(pricePence(), facts().totalPence())
+        : decision.duePence() != pricePence();
   }
 
-  /** Online orders have no fees and no discount here. */
+  /** Online orders have no discount here, and each amendment adds one line. */
   private long pricePence() {
-    List<QuotedLine> lines = facts().lines();
-    int[] left = lines.stream().mapToInt(QuotedLine::quantity).toArray();
+    Map<String, QuotedLine> lines = new TreeMap<>();
+    int placedLines = facts().lines().size();
+    IntStream.range(0, placedLines).forEach(i -> lines.put("line " + i, facts().lines().get(i)));
+    Map<String, Integer> left = new TreeMap<>();
     for (Row event : events) {
-      if (event.operation instanceof RemoveOrderItems shorten) {
-        shorten
-            .lines()
-            .forEach(line -> left[line.line()] = Math.min(left[line.line()], line.quantity()));
+      if (event.operation instanceof AmendOrder amend) {
+        lines.put(amend.id(), amend.lines().get(0));
+      } else if (event.operation instanceof RemoveOrderItems shorten) {
+        for (RemoveOrderItems.RemainingQuantity line : shorten.lines()) {
+          int added = line.line() - placedLines;
+          String key = added < 0 ? "line " + line.line() : shorten.amendments().get(added);
+          left.merge(key, line.quantity(), Math::min);
+        }
       }
     }
-    return IntStream.range(0, left.length)
-        .mapToLong(i -> left[i] * lines.get(i).unitPricePence())
-        .sum();
+    lines.forEach((key, line) -> left.merge(key, line.quantity(), Math::min));
+    long pence =
+        lines.keySet().stream().mapToLong(key -> left.get(key) * lines.get(key).unitPricePence()).sum();
+    return pence == 0 ? 0 : pence + facts().deliveryFeePence();
   }
 
   public boolean isForLater() {

@@ -1,5 +1,7 @@
 package grapevine.simulator.check;
 
+import grapevine.ordering.orders.CorrectPayments;
+import grapevine.ordering.orders.AmendOrder;
 import grapevine.ordering.Operation;
 import grapevine.ordering.deliveries.ClaimDelivery;
 import grapevine.ordering.deliveries.ReleaseDelivery;
@@ -86,6 +88,8 @@ final class ReplicaOrdersModel {
     return operation instanceof PlaceOrder
         || operation instanceof OrderCommand
         || operation instanceof RemoveOrderItems
+        || operation instanceof AmendOrder
+        || operation instanceof CorrectPayments
         || operation instanceof PayAtDoor
         || operation instanceof RefundOrder
         || operation instanceof CorrectSale

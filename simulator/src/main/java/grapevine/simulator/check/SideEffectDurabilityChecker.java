@@ -72,7 +72,8 @@ public final class SideEffectDurabilityChecker implements Probe {
           // A person's refund is a forced update, so a majority has it.
           case REFUND ->
               !call.refund().isAutomatic()
-                  || isSafe(call, SideEffectDurabilityChecker::lowersThePrice);
+                  || isSafe(call, SideEffectDurabilityChecker::lowersThePrice)
+                  || (call.checkout().localMethods() != null && mayBeOverdue(call));
         };
     if (!hasReason) {
       throw new InvariantViolated(NAME, "no record on two disks is a reason to " + call);

@@ -1,5 +1,6 @@
 package grapevine.simulator.client;
 
+import grapevine.ordering.restaurants.DriverPolicy;
 import grapevine.common.Hash128;
 import grapevine.common.region.Region;
 import grapevine.ordering.FulfilmentType;
@@ -22,11 +23,20 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The dishes that a simulated customer orders, and the restaurant. There are no fees, so the price
- * is the sum of the order lines.
+ * The dishes that a simulated customer orders, and the restaurant. The price is the sum of the
+ * order lines and the delivery fee.
  */
 public record Basket(
-    String restaurantId, String restaurantName, FulfilmentType service, List<QuotedLine> lines) {
+    String restaurantId,
+    String restaurantName,
+    FulfilmentType service,
+    List<QuotedLine> lines,
+    long deliveryPence) {
+  public Basket(
+      String restaurantId, String restaurantName, FulfilmentType service, List<QuotedLine> lines) {
+    this(restaurantId, restaurantName, service, lines, 0);
+  }
+
   /** The optional parts of an order; all but the discount may be null. */
   public record Extras(
       long discountPence,
@@ -101,7 +111,7 @@ public record Basket(
 
   /** An order of two lines that is to be paid online, to the cluster's own account. */
   PlaceOrder online(
-      String orderId, String customer, Hash128 hash, long atMillis, boolean isAnnounced) {
+      String orderId, String customer, Hash128 hash, long atMillis, boolean isAnnounced, boolean hasLocalMethods) {
     // With two rates, a refund by amount has to be shared, and each share's tax rounded.
     Map<String, TaxRate> rates =
         Map.of(
@@ -109,11 +119,13 @@ public record Basket(
             TaxRate.ofPercent(20),
             lines.get(1).itemId(),
             TaxRate.ofPercent(5));
-    Vat vat = new Vat("GB123456789", restaurantName, "1 Elvet Bridge", null, rates);
+    Vat vat = new Vat("GB123456789", restaurantName, "1 Elvet Bridge", TaxRate.ofPercent(20), rates);
     OrderBillingTerms billing =
-        new OrderBillingTerms(PaymentMethod.ONLINE, "", "https://shop.invalid/", vat);
-    return order(
-        orderId, customer, hash, atMillis, Extras.NONE, billing, isAnnounced ? true : null);
+        new OrderBillingTerms(PaymentMethod.ONLINE, "", "https://shop.invalid/", vat, null, null, null, null, null, hasLocalMethods ? true : null);
+    // The couriers of other workloads must not take the delivery.
+    OrderPrivacySettings privacy = new OrderPrivacySettings(false, null, DriverPolicy.OWN);
+    Extras extras = new Extras(0, null, null, null, null, null, privacy, null);
+    return order(orderId, customer, hash, atMillis, extras, billing, isAnnounced ? true : null);
   }
 
   PlaceOrder order(
@@ -137,10 +149,10 @@ public record Basket(
         lines,
         subtotal,
         extras.discountPence,
+        deliveryPence,
         0,
         0,
-        0,
-        subtotal - extras.discountPence,
+        subtotal + deliveryPence - extras.discountPence,
         extras.voucher,
         null,
         extras.note,

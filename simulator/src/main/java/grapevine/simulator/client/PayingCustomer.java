@@ -1,5 +1,6 @@
 package grapevine.simulator.client;
 
+import grapevine.simulator.world.SimulatedPaymentProvider;
 import grapevine.common.Hash128;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.FulfilmentType;
@@ -27,7 +28,7 @@ import java.util.TreeSet;
 final class PayingCustomer {
   private static final long LOOK_MICROS = 120 * VirtualTimeScheduler.MILLI;
   private static final long DITHER_MICROS = 500 * VirtualTimeScheduler.MILLI;
-  private static final long PIE_PENCE = 400;
+  private static final long DELIVERY_PENCE = 150;
 
   /** Alone it costs less than the provider takes. */
   private static final long MINT_PENCE = 20;
@@ -39,6 +40,8 @@ final class PayingCustomer {
   private final ObservedPurchase purchase;
   private final Habit habit;
   private final boolean isAnnounced;
+  private final boolean hasLocalMethods;
+  private final long deliveryPence;
   private final Set<String> pages = new TreeSet<>();
 
   private enum Habit {
@@ -63,6 +66,8 @@ final class PayingCustomer {
     this.hash = DerivedIds.callId(name, "pies");
     this.purchase = new ObservedPurchase(DerivedIds.orderId(hash), name);
     this.habit = random.chance(0.35) ? Habit.PAYS : random.pick(List.of(Habit.values()));
+    this.hasLocalMethods = workload.isAtNinthLevel();
+    this.deliveryPence = random.chance(0.25) ? DELIVERY_PENCE : 0;
   }
 
   SequentialClient client() {
@@ -90,7 +95,7 @@ final class PayingCustomer {
     boolean isPriceChanging = random.chance(0.2);
     client.update(
         new Request(
-            hash, at -> order(PIE_PENCE + (isPriceChanging ? 10L * random.between(0, 3) : 0))),
+            hash, at -> order(PieShop.PIE_PENCE + (isPriceChanging ? 10L * random.between(0, 3) : 0))),
         isDone -> {
           waitForPage(client);
           if (habit == Habit.PAYS_IN_TWO_TABS) {
@@ -102,9 +107,17 @@ final class PayingCustomer {
   private PlaceOrder order(long piePence) {
     List<QuotedLine> lines =
         List.of(Basket.line("pie", "Pie", 2, piePence), Basket.line("mint", "Mint", 1, MINT_PENCE));
+    FulfilmentType service =
+        deliveryPence == 0 ? FulfilmentType.COLLECTION : FulfilmentType.DELIVERY;
     PlaceOrder order =
-        new Basket(PaymentWorkload.RESTAURANT, "The Pie Shop", FulfilmentType.COLLECTION, lines)
-            .online(purchase.orderId(), client.name, hash, workload.nowMillis(), isAnnounced);
+        new Basket(PaymentWorkload.RESTAURANT, "The Pie Shop", service, lines, deliveryPence)
+            .online(
+                purchase.orderId(),
+                client.name,
+                hash,
+                workload.nowMillis(),
+                isAnnounced,
+                hasLocalMethods);
     purchase.offered(order.totalPence());
     return order;
   }
@@ -169,7 +182,9 @@ final class PayingCustomer {
     workload.later(
         meanMicros,
         () -> {
-          if (!workload.provider().pay(page)) {
+          SimulatedPaymentProvider provider = workload.provider();
+          boolean isAtOnce = hasLocalMethods && random.chance(0.4);
+          if (!(isAtOnce ? provider.model().payAtOnce(page) : provider.pay(page))) {
             workload.reached(CoverageMark.PAGE_WAS_CLOSED);
           } else if (random.chance(0.6)) {
             // The customer comes back from the provider's page.

@@ -1,5 +1,6 @@
 package grapevine.simulator.client;
 
+import grapevine.ordering.orders.Amendment;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.IndexKeys;
@@ -53,7 +54,7 @@ import java.util.function.Consumer;
  * check each order.
  */
 public final class PaymentWorkload extends Workload {
-  static final String RESTAURANT = "pie-shop";
+  static final String RESTAURANT = DerivedIds.restaurantId(DerivedIds.callId("pies", "open"));
   static final int ORDERS_MAX = 10;
 
   private static final long ORDER_MICROS = 700 * VirtualTimeScheduler.MILLI;
@@ -72,6 +73,7 @@ public final class PaymentWorkload extends Workload {
   private final Set<ObservedPurchase> cooked = new LinkedHashSet<>();
   private final LedgerChecker ledger = new LedgerChecker();
   private final Bookkeeper bookkeeper;
+  private final CounterStaff counter = new CounterStaff(this);
   private int clients;
   private boolean isClosed;
 
@@ -135,6 +137,7 @@ public final class PaymentWorkload extends Workload {
     work();
     new RefundingOwner("owner", this).look();
     waitForLevel();
+    openCounter();
   }
 
   /**
@@ -194,6 +197,7 @@ public final class PaymentWorkload extends Workload {
       if (finalAnswer(new OrderQuery.GetOrder(purchase.orderId(), purchase.customerId()))
           instanceof OrderQuery.FoundOrder found) {
         checker(purchase).checkAtRest(found.order(), found.exactStatus());
+        purchase.amendments().checkCounted(found.order());
         finished.put(purchase, found);
         countEnding(purchase, found);
         if (customer.isAnnounced()) {
@@ -206,6 +210,7 @@ public final class PaymentWorkload extends Workload {
       }
     }
     List<LedgerEntry> entries = bookkeeper.inspect();
+    counter.inspect(ledger, entries);
     finished.forEach(
         (purchase, found) -> {
           List<PaymentIssue> issues = issuesOf(purchase.orderId());
@@ -246,6 +251,10 @@ public final class PaymentWorkload extends Workload {
   /** Those that a cook has called ready. */
   List<ObservedPurchase> cooked() {
     return List.copyOf(cooked);
+  }
+
+  boolean isAtNinthLevel() {
+    return world.isKnownToAll(FeatureLevel.NINTH);
   }
 
   boolean isClosed() {
@@ -314,7 +323,7 @@ public final class PaymentWorkload extends Workload {
                     null,
                     isPaidOnline ? true : null,
                     collectedPence,
-                    null)),
+                    handed == null ? null : handed.closing())),
         isDone -> then.run());
   }
 
@@ -359,6 +368,14 @@ public final class PaymentWorkload extends Workload {
       bookkeeper.work();
     } else if (!isOver) {
       world.after(WEBHOOK_MICROS, this::waitForLevel);
+    }
+  }
+
+  private void openCounter() {
+    if (isAtNinthLevel()) {
+      counter.open();
+    } else if (!isOver) {
+      world.after(WEBHOOK_MICROS, this::openCounter);
     }
   }
 
@@ -479,6 +496,12 @@ public final class PaymentWorkload extends Workload {
     reachedIf(
         isCompleted && checker(purchase).unpaidPence(found.order()) > 0,
         CoverageMark.FOOD_WITHOUT_MONEY);
+    boolean isAtOnce = payment.chargedAtOnce() != null;
+    reachedIf(isAtOnce && isCompleted, CoverageMark.CHARGED_AT_ONCE);
+    reachedIf(isAtOnce && found.exactStatus().isLost(), CoverageMark.CHARGED_AT_ONCE_AND_LOST);
+    for (Amendment amendment : found.order().amendments()) {
+      reached(amendment.crossed() == null ? CoverageMark.AMENDED : CoverageMark.AMENDMENT_CROSSED);
+    }
     for (OrderPayment.Refunded refund : payment.refunds()) {
       reachedIf(refund.automatic(), CoverageMark.REFUNDED_BY_ITSELF);
       reachedIf(refund.state() == Refund.State.FAILED, CoverageMark.REFUND_OWED);

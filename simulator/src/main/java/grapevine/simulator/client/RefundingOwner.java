@@ -113,13 +113,18 @@ final class RefundingOwner {
     }
     long pence =
         random.chance(0.2)
-            ? seen.refundablePence()
-            : Math.min(seen.refundablePence(), random.between(1, 4) * 50L);
+            ? seen.nextRefundPence()
+            : Math.min(seen.nextRefundPence(), random.between(1, 4) * 50L);
     refund(purchase, seen, pence, null);
   }
 
   private void refundLine(ObservedPurchase purchase, Order seen, LedgerQuery.Refundable left) {
     if (left.overpaidPence() > 0 || left.lines().isEmpty()) {
+      return;
+    }
+    if (left.deliveryPence() != null && random.chance(0.5)) {
+      List<RefundedLine> fee = List.of(RefundedLine.DELIVERY_FEE);
+      refund(purchase, seen, left.deliveryPence(), new RefundOrder.ByLine(fee, left.journalItems()));
       return;
     }
     RefundableLine line = random.pick(left.lines());
@@ -155,16 +160,19 @@ final class RefundingOwner {
           .beside(owner)
           .force(
               request,
-              result -> result.ifPresent(known -> answered(purchase, id, byLine != null, known)));
+              result -> result.ifPresent(known -> answered(purchase, id, byLine, known)));
     }
   }
 
   private void answered(
-      ObservedPurchase purchase, String id, boolean isByLine, ForcedResult result) {
+      ObservedPurchase purchase, String id, RefundOrder.ByLine byLine, ForcedResult result) {
     boolean isGranted = result instanceof ForcedResult.Done;
     purchase.refundAnswered(id, isGranted);
     workload.reachedIf(isGranted, CoverageMark.REFUND_GRANTED);
-    workload.reachedIf(isGranted && isByLine, CoverageMark.REFUNDED_BY_LINE);
+    if (isGranted && byLine != null) {
+      boolean isFee = byLine.lines().contains(RefundedLine.DELIVERY_FEE);
+      workload.reached(isFee ? CoverageMark.FEE_REFUNDED : CoverageMark.REFUNDED_BY_LINE);
+    }
     workload.reachedIf(
         result instanceof ForcedResult.RefundTooLarge, CoverageMark.REFUND_TOO_LARGE);
   }

@@ -1,5 +1,11 @@
 package grapevine.simulator.client;
 
+import grapevine.ordering.orders.OrderCommandKind;
+import grapevine.ordering.orders.ActorRole;
+import grapevine.ordering.orders.PaymentPart;
+import grapevine.ordering.orders.OrderCommand;
+import grapevine.ordering.orders.OrderStatus;
+import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.accounts.AccountPermissions;
 import grapevine.ordering.accounts.Role;
@@ -28,7 +34,8 @@ import java.util.function.Consumer;
 final class SimulatedKitchenTablet {
   private static final long LOOK_MICROS = 250 * VirtualTimeScheduler.MILLI;
   private static final long LATE_MICROS = 600 * VirtualTimeScheduler.MILLI;
-  private static final Viewer COOK =
+  private static final Set<String> AMENDABLE = Set.of("ACCEPTED", "PREPARING", "READY");
+  static final Viewer COOK =
       new Viewer(
           "cook",
           "cook",
@@ -65,12 +72,20 @@ final class SimulatedKitchenTablet {
   }
 
   private void see(Order order) {
+    if (order.atCounter() != null) {
+      finishSale(order);
+      return;
+    }
     ObservedPurchase purchase = workload.purchase(order.id());
     workload.checker(purchase).checkInKitchen();
     if (workload.isClosed() || busy.contains(order.id()) || random.chance(0.2)) {
       return;
     }
     boolean fails = random.chance(0.07);
+    if (AMENDABLE.contains(order.status()) && workload.isAtNinthLevel() && random.chance(0.15)) {
+      PieShop.addTea(workload, tablet, order, purchase.amendments(), delayMicros());
+    }
+    boolean isDelivery = order.service() == FulfilmentType.DELIVERY;
     switch (order.status()) {
       case "PLACED" -> {
         if (random.chance(0.05)) {
@@ -86,12 +101,12 @@ final class SimulatedKitchenTablet {
         }
         move(order, fails ? OrderTransition.RESTAURANT_CANCELS : OrderTransition.KITCHEN_IS_DONE);
       }
-      case "READY" ->
-          move(
-              order,
-              random.chance(0.2)
-                  ? OrderTransition.RESTAURANT_CANCELS
-                  : OrderTransition.CUSTOMER_COLLECTS);
+      case "READY" -> {
+        OrderTransition next =
+            isDelivery ? OrderTransition.COURIER_PICKS_UP : OrderTransition.CUSTOMER_COLLECTS;
+        move(order, random.chance(0.2) ? OrderTransition.RESTAURANT_CANCELS : next);
+      }
+      case "OUT_FOR_DELIVERY" -> move(order, OrderTransition.COURIER_DELIVERS);
       default -> {}
     }
   }
@@ -99,24 +114,59 @@ final class SimulatedKitchenTablet {
   private void move(Order seen, OrderTransition move) {
     ObservedPurchase purchase = workload.purchase(seen.id());
     ObservedPurchase.HandedOver handed =
-        move == OrderTransition.CUSTOMER_COLLECTS ? purchase.handOver(seen) : null;
+        move.to() == OrderStatus.COMPLETED ? purchase.handOver(seen, closing(seen)) : null;
     busy.add(seen.id());
     send(hand -> workload.move(hand, purchase, move, handed, () -> busy.remove(seen.id())));
   }
 
+  /** Null below feature level 9. */
+  private OrderCommand.Closing closing(Order seen) {
+    if (!workload.isAtNinthLevel()) {
+      return null;
+    }
+    List<PaymentPart> payments = CounterStaff.split(random, seen.toCollectPence(), 1);
+    return new OrderCommand.Closing(seen.amendmentIds(), payments.isEmpty() ? null : payments);
+  }
+
+  /** Takes pies off the order, or the tea that was added last. */
   private void shorten(Order seen) {
-    int pies = random.chance(0.8) ? 1 : 0;
-    List<RemoveOrderItems.RemainingQuantity> left =
-        List.of(new RemoveOrderItems.RemainingQuantity(0, pies));
+    RemoveOrderItems.RemainingQuantity left =
+        !seen.amendments().isEmpty() && random.chance(0.5)
+            ? new RemoveOrderItems.RemainingQuantity(seen.lines().size() - 1, 0)
+            : new RemoveOrderItems.RemainingQuantity(0, random.chance(0.8) ? 1 : 0);
+    List<String> amendments = seen.amendmentIds();
     Request request =
         new Request(
-            DerivedIds.callId(tablet.name, seen.id() + " has " + pies),
-            at -> new RemoveOrderItems(seen.id(), left, null, workload.nowMillis()));
+            DerivedIds.callId(tablet.name, seen.id() + " has " + left + amendments),
+            at ->
+                new RemoveOrderItems(
+                    seen.id(), List.of(left), null, workload.nowMillis(), null, null, amendments));
     send(hand -> hand.update(request, isDone -> {}));
+  }
+
+  /** Clears the board of the sales that {@link CounterStaff} have left when they went home. */
+  private void finishSale(Order seen) {
+    if (!workload.isOver || workload.isClosed() || seen.wasEverCompleted() || !seen.isSold()) {
+      return;
+    }
+    OrderCommand collect =
+        new OrderCommand(
+            seen.id(),
+            null,
+            ActorRole.RESTAURANT,
+            OrderCommandKind.COLLECT,
+            null,
+            workload.nowMillis());
+    Request request = new Request(DerivedIds.callId(tablet.name, seen.id()), at -> collect);
+    workload.beside(tablet).update(request, isDone -> {});
   }
 
   private void send(Consumer<SequentialClient> command) {
     SequentialClient hand = workload.beside(tablet);
-    workload.later(random.chance(0.15) ? LATE_MICROS : 0, () -> command.accept(hand));
+    workload.later(delayMicros(), () -> command.accept(hand));
+  }
+
+  private long delayMicros() {
+    return random.chance(0.15) ? LATE_MICROS : 0;
   }
 }

@@ -78,7 +78,7 @@ final class StorefrontWorkload extends Workload {
     }
   }
 
-  private static RestaurantProfile serving(String district) {
+  static RestaurantProfile serving(String district) {
     return new RestaurantProfile(
         "Leeds Grill",
         List.of("grill"),

@@ -74,17 +74,17 @@ final class OrderQueryReferenceModel {
   /** Whether this class answers a query. The real readers answer all others. */
   boolean answers(Query<?> query) {
     if (query instanceof OrderQuery.GetOrder get) {
-      // It knows no books of money.
-      return !isPaidOnline(get.orderId());
+      // It knows no books of money, and no payments in parts.
+      return !hasPayments(get.orderId());
     }
     return query instanceof OrderQuery.ListOrders;
   }
 
-  private boolean isPaidOnline(String orderId) {
+  private boolean hasPayments(String orderId) {
     return DerivedIds.callIdOf(orderId)
         .map(facts::get)
         .flatMap(Fact::operation)
-        .filter(operation -> operation instanceof PlaceOrder order && order.paysOnline())
+        .filter(operation -> operation instanceof PlaceOrder order && (order.paysOnline() || (order.counter() != null && order.counter().payments() != null)))
         .isPresent();
   }
 

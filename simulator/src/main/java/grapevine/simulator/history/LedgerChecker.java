@@ -1,5 +1,8 @@
 package grapevine.simulator.history;
 
+import grapevine.ordering.TaxRate;
+import grapevine.ordering.orders.PaymentPart;
+import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderPayment;
 import grapevine.ordering.orders.OrderStatus;
@@ -148,6 +151,14 @@ public final class LedgerChecker {
         what,
         "was paid " + takenPence + "p online and " + atDoorPence + "p at the door, not " + paid);
 
+    if (wasCompleted) {
+      OrderCommand.Closing stated = money.purchase().handedOver().orElseThrow().closing();
+      require(
+          stated == null || stated.payments() == null || isPaidAs(paid, stated.payments()),
+          WRONG_MONEY,
+          what,
+          "was paid as in " + stated + ", not " + paid);
+    }
     long keptPence = of(left, PAID) - order.owedPence();
     checkKept(keptPence, order.owedPence(), issues, what);
 
@@ -159,6 +170,41 @@ public final class LedgerChecker {
     if (keptPence <= 0) {
       checkAllRefunded(left, order.totalPence(), atDoorPence, order.payment(), what);
     }
+  }
+
+  /**
+   * The cluster is at rest, and has this sale from the counter.
+   *
+   * @param entries those of all orders
+   */
+  public void checkCounterSale(List<LedgerEntry> entries, Order order, ObservedSale sale) {
+    List<LedgerEntry> own = entries.stream().filter(it -> order.id().equals(it.orderId())).toList();
+    Map<String, Long> left = post(own, entry -> true);
+    String what = order + " with " + left;
+    require(
+        sale.possiblePayments(order).stream().anyMatch(parts -> isPaidAs(left, parts)),
+        WRONG_MONEY,
+        what,
+        "was paid as one of " + sale.possiblePayments(order));
+    long pricePence = sale.pricePence(order);
+    long roundedPence = of(post(own, entry -> entry.kind() == Kind.CASH_ROUNDING), GROSS);
+    require(
+        of(left, GROSS + sale.rate()) == pricePence && of(left, GROSS) == pricePence + roundedPence,
+        WRONG_SALE,
+        what,
+        "has sold " + pricePence + "p at " + sale.rate());
+    require(Math.abs(roundedPence) < sale.cashStep(), WRONG_MONEY, what, "has rounded too much");
+    checkTax(left, sale.rate(), what);
+    require(
+        own.stream().noneMatch(it -> it.kind() == Kind.SALE && sale.isBookedLate(it.atMillis())),
+        WRONG_SALE,
+        own,
+        "was handed over before that");
+  }
+
+  private static boolean isPaidAs(Map<String, Long> accounts, List<PaymentPart> parts) {
+    return Stream.of(PaymentMethod.CASH, PaymentMethod.CARD_AT_DOOR)
+        .allMatch(method -> of(accounts, method.name()) == PaymentPart.sum(parts, method));
   }
 
   /**
@@ -216,16 +262,17 @@ public final class LedgerChecker {
           WRONG_SALE,
           what,
           "exceeds " + whole);
-      long rate = whole.rate().basisPoints();
-      long taxPence = (2 * grossPence * rate + 10_000 + rate) / (2 * (10_000 + rate));
-      require(
-          of(left, TAX + whole.rate()) == taxPence,
-          WRONG_TAX,
-          what,
-          "owes " + taxPence + "p at " + whole.rate());
+      checkTax(left, whole.rate(), what);
       restPence -= grossPence;
     }
     require(restPence == 0, WRONG_SALE, what, "has sold something without its rate");
+  }
+
+  private static void checkTax(Map<String, Long> left, TaxRate rate, String what) {
+    long points = rate.basisPoints();
+    long taxPence =
+        (2 * of(left, GROSS + rate) * points + 10_000 + points) / (2 * (10_000 + points));
+    require(of(left, TAX + rate) == taxPence, WRONG_TAX, what, "owes " + taxPence + "p at " + rate);
   }
 
   private void checkHandIns(List<LedgerEntry> entries) {

@@ -109,9 +109,11 @@ public record MoneyChecker(ObservedPurchase purchase, List<ProviderStatus> pages
       return;
     }
     ObservedPurchase.HandedOver handed = purchase.handedOver().orElseThrow();
+    ObservedAmendments.checkCrossed(
+        order, handed.closing() == null ? List.of() : handed.closing().amendments());
     require(keptPence <= order.totalPence(), WITHOUT_FOOD, keptPence + "p are kept for " + order);
     require(
-        keptPence + handed.collectedPence() <= handed.pricePence(),
+        keptPence + handed.collectedPence() <= handed.pricePence() + unseenPence(order, handed),
         PAID_TWICE,
         keptPence + "p online, and " + handed);
     require(
@@ -125,11 +127,26 @@ public record MoneyChecker(ObservedPurchase purchase, List<ProviderStatus> pages
         unpaidPence(order) + "p are missing for " + order);
   }
 
-  /** For a completed order: the food that nobody has paid, because the cook saw it as paid. */
+  /**
+   * For a completed order: the food that nobody has paid, because the cook saw it as paid or did
+   * not see an amendment.
+   */
   public long unpaidPence(Order order) {
-    return purchase.handedOver().filter(ObservedPurchase.HandedOver::isPaidOnline).isPresent()
-        ? Math.max(0, order.totalPence() - takenPence() + automaticPence() - coveredPence(order))
-        : 0;
+    long onlinePence = takenPence() - automaticPence() + coveredPence(order);
+    return purchase
+        .handedOver()
+        .filter(handed -> handed.isPaidOnline() || !order.amendments().isEmpty())
+        .map(handed -> Math.max(0, order.totalPence() - onlinePence - handed.collectedPence()))
+        .orElse(0L);
+  }
+
+  /** The price of the added dishes that the cook did not see at the hand-over. */
+  private static long unseenPence(Order order, ObservedPurchase.HandedOver handed) {
+    return order.amendments().stream()
+        .filter(it -> handed.closing() == null || !handed.closing().amendments().contains(it.id()))
+        .flatMap(it -> it.lines().stream())
+        .mapToLong(line -> order.lines().get(line).linePence())
+        .sum();
   }
 
   /**
@@ -225,6 +242,7 @@ public record MoneyChecker(ObservedPurchase purchase, List<ProviderStatus> pages
     List<String> lost = List.of("CANCELLED", "REJECTED", "EXPIRED");
     return purchase.hasChosenTheDoor()
         || purchase.prices().size() > 1
+        || (order.wasShortened() && !order.amendments().isEmpty())
         || order.events().stream().anyMatch(event -> lost.contains(event.status()));
   }
 

@@ -1,5 +1,6 @@
 package grapevine.simulator.history;
 
+import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.Order;
 import java.util.Map;
 import java.util.NavigableSet;
@@ -18,6 +19,7 @@ public final class ObservedPurchase {
   private final Map<String, AskedRefund> refunds = new TreeMap<>();
   private final Map<String, String> repeated = new TreeMap<>();
   private final Map<String, Long> repaid = new TreeMap<>();
+  private final ObservedAmendments amendments = new ObservedAmendments();
   private boolean hasChosenTheDoor;
   private HandedOver handedOver;
 
@@ -26,8 +28,10 @@ public final class ObservedPurchase {
    *
    * @param pricePence the price that the cook saw
    * @param collectedPence what the cook has collected at the door
+   * @param closing the amendments that the cook saw, and how the customer paid; null below level 9
    */
-  public record HandedOver(long pricePence, long collectedPence, boolean isPaidOnline) {}
+  public record HandedOver(
+      long pricePence, long collectedPence, boolean isPaidOnline, OrderCommand.Closing closing) {}
 
   /**
    * @param isGranted null while the owner has no answer
@@ -47,6 +51,10 @@ public final class ObservedPurchase {
     return customerId;
   }
 
+  public ObservedAmendments amendments() {
+    return amendments;
+  }
+
   /** One try to place the order. A retry can have another price (R10). */
   public void offered(long pence) {
     prices.add(pence);
@@ -57,9 +65,10 @@ public final class ObservedPurchase {
   }
 
   /** Food is handed over once, however often cooks say so. Returns that one time. */
-  public HandedOver handOver(Order seen) {
+  public HandedOver handOver(Order seen, OrderCommand.Closing closing) {
     if (handedOver == null) {
-      handedOver = new HandedOver(seen.totalPence(), seen.toCollectPence(), seen.isPaidOnline());
+      handedOver =
+          new HandedOver(seen.totalPence(), seen.toCollectPence(), seen.isPaidOnline(), closing);
     }
     return handedOver;
   }

@@ -1,0 +1,315 @@
+package grapevine.simulator.client;
+
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import grapevine.ordering.BusinessDay;
+import grapevine.ordering.DerivedIds;
+import grapevine.ordering.ForcedResult;
+import grapevine.ordering.FulfilmentType;
+import grapevine.common.Hash128;
+import grapevine.ordering.Operation;
+import grapevine.common.region.Region;
+import grapevine.ordering.Rfc3339;
+import grapevine.ordering.orders.ActorRole;
+import grapevine.ordering.orders.CorrectPayments;
+import grapevine.ordering.orders.Counter;
+import grapevine.ordering.orders.Order;
+import grapevine.ordering.orders.OrderBillingTerms;
+import grapevine.ordering.orders.OrderCommand;
+import grapevine.ordering.orders.OrderCommandKind;
+import grapevine.ordering.orders.OrderQuery;
+import grapevine.ordering.orders.OrderTiming;
+import grapevine.ordering.orders.PaymentPart;
+import grapevine.ordering.orders.QuoteRequest;
+import grapevine.ordering.payments.PaymentMethod;
+import grapevine.ordering.payments.RecordEarlySale;
+import grapevine.ordering.takings.LedgerEntry;
+import grapevine.simulator.world.SeededRandom;
+import grapevine.simulator.world.VirtualTimeScheduler;
+import grapevine.simulator.check.CoverageMark;
+import grapevine.simulator.check.InvariantViolated;
+import grapevine.simulator.client.SequentialClient.Request;
+import grapevine.simulator.history.LedgerChecker;
+import grapevine.simulator.history.ObservedAmendments;
+import grapevine.simulator.history.ObservedSale;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Sells at the counter and at tables in a {@link PaymentWorkload}, from feature level 9 on. Sales
+ * are paid in parts and in rounded cash, get more dishes, and are handed over ahead of their day,
+ * corrected and voided. Replica managers price them, and {@link LedgerChecker} checks the books
+ * against what the staff have done.
+ */
+@NullMarked
+final class CounterStaff {
+  private static final int SALES_MAX = 3;
+  private static final int CASH_STEP = 5;
+  private static final long PAUSE_MICROS = 200 * VirtualTimeScheduler.MILLI;
+
+  private final PaymentWorkload workload;
+  private final SequentialClient till;
+  private final SeededRandom random;
+
+  // By order id.
+  private final Map<String, ObservedSale> sales = new LinkedHashMap<>();
+  private final Map<String, List<String>> knownAtHandOver = new LinkedHashMap<>();
+  private final List<String> promised = new ArrayList<>();
+
+  CounterStaff(PaymentWorkload workload) {
+    this.workload = workload;
+    this.till = workload.client("till");
+    this.random = till.random();
+  }
+
+  void open() {
+    Workload.inTurn(
+        PieShop.opening(workload.nowMillis()),
+        (edit, then) -> till.update(request(edit.getClass().getSimpleName(), edit), then, () -> {}),
+        () -> {
+          for (int i = 0; i < SALES_MAX; i++) {
+            String key = "sale " + i;
+            till.after((1 + 4L * i) * PAUSE_MICROS, () -> price(workload.beside(till), key));
+          }
+        });
+  }
+
+  /**
+   * @param entries those of all orders
+   */
+  void inspect(LedgerChecker ledger, List<LedgerEntry> entries) {
+    sales.forEach(
+        (id, sale) -> {
+          if (workload.finalAnswer(query(id)) instanceof OrderQuery.FoundOrder found) {
+            Order order = found.order();
+            sale.amendments().checkCounted(order);
+            if (knownAtHandOver.containsKey(id)) {
+              ObservedAmendments.checkCrossed(order, knownAtHandOver.get(id));
+            }
+            ledger.checkCounterSale(entries, order, sale);
+            workload.reachedIf(order.table() != null, CoverageMark.SOLD_AT_A_TABLE);
+          } else if (promised.contains(id)) {
+            throw new InvariantViolated("paid-without-food", "the sale " + id + " is lost");
+          }
+        });
+  }
+
+  private void price(SequentialClient staff, String key) {
+    if (workload.isOver) {
+      return;
+    }
+    long now = workload.nowMillis();
+    boolean isAtTable = random.chance(0.4);
+    Long wanted = !isAtTable && random.chance(0.4) ? now + TimeUnit.DAYS.toMillis(3) : null;
+    QuoteRequest basket =
+        new QuoteRequest(
+            PaymentWorkload.RESTAURANT,
+            FulfilmentType.COLLECTION,
+            null,
+            PieShop.portions(PieShop.TEA, random.between(1, 4)),
+            null,
+            0);
+    Counter place = new Counter(isAtTable ? "7" : null);
+    String id = DerivedIds.orderId(DerivedIds.callId(till.name, key));
+    staff.check(
+        new OrderQuery.PrepareOrder(
+            id, till.name, basket, now, false, true, null, place.channel().inPerson()),
+        answer -> {
+          if (answer instanceof OrderQuery.PreparedOrder prepared && !workload.isOver) {
+            long pence = basket.lines().get(0).quantity() * PieShop.TEA_PENCE;
+            sales.put(
+                id,
+                new ObservedSale(
+                    isAtTable ? PieShop.AT_TABLE : PieShop.TO_TAKE_AWAY,
+                    CASH_STEP,
+                    pence,
+                    PieShop.TEA_PENCE));
+            List<PaymentPart> payments = split(random, pence, CASH_STEP);
+            Counter counter = new Counter(place.table(), payments, null, till.name);
+            sell(staff, key, prepared, counter, payments, wanted);
+          }
+        },
+        () -> {});
+  }
+
+  private void sell(
+      SequentialClient staff,
+      String key,
+      OrderQuery.PreparedOrder prepared,
+      Counter counter,
+      List<PaymentPart> payments,
+      @Nullable Long wantedAtMillis) {
+    Hash128 hash = DerivedIds.callId(till.name, key);
+    String id = DerivedIds.orderId(hash);
+    long now = workload.nowMillis();
+    OrderBillingTerms billing =
+        new OrderBillingTerms(
+            PaymentPart.mainMethod(payments),
+            null,
+            null,
+            prepared.vat(),
+            prepared.quote().breakdown(),
+            null,
+            null,
+            counter,
+            CASH_STEP,
+            null);
+    OrderTiming timing =
+        OrderTiming.placed(
+            prepared.quote().arrival(),
+            wantedAtMillis == null ? null : Rfc3339.ofMillis(wantedAtMillis),
+            now);
+    Basket.Extras extras = new Basket.Extras(0, null, null, timing, null, null, null, true);
+    Operation order =
+        new Basket(
+                PaymentWorkload.RESTAURANT,
+                prepared.restaurantName(),
+                FulfilmentType.COLLECTION,
+                prepared.quote().lines())
+            .order(id, till.name, hash, now, extras, billing, null);
+    sale(id).isPaid(payments);
+    staff.update(
+        new Request(hash, at -> order),
+        () -> {
+          promised.add(id);
+          look(staff, id, seen -> serve(staff, seen));
+        },
+        () -> {});
+  }
+
+  private void serve(SequentialClient staff, Order placed) {
+    for (int teas = random.between(0, 2); teas > 0; teas--) {
+      PieShop.addTea(workload, staff, placed, sale(placed.id()).amendments(), PAUSE_MICROS);
+    }
+    look(staff, placed.id(), seen -> handOver(staff, seen));
+  }
+
+  private void handOver(SequentialClient staff, Order seen) {
+    String id = seen.id();
+    long now = workload.nowMillis();
+    List<PaymentPart> topUp = split(random, seen.toCollectPence(), 1);
+    List<PaymentPart> all = Stream.concat(seen.paidAtDoor().stream(), topUp.stream()).toList();
+    OrderCommand collect =
+        new OrderCommand(
+            id,
+            null,
+            ActorRole.RESTAURANT,
+            OrderCommandKind.COLLECT,
+            null,
+            now,
+            null,
+            null,
+            null,
+            null,
+            null,
+            new OrderCommand.Closing(seen.amendmentIds(), topUp.isEmpty() ? null : topUp));
+    sale(id).mayBePaid(all);
+    staff.update(
+        request("collect " + id, collect),
+        () -> {
+          sale(id).isPaid(all);
+          knownAtHandOver.put(id, seen.amendmentIds());
+          workload.reachedIf(!topUp.isEmpty(), CoverageMark.TOPPED_UP);
+          if (seen.wantedAt() != null) {
+            recordEarlySale(staff, id, now);
+          }
+          look(staff, id, handedOver -> correct(staff, handedOver, 1));
+        },
+        () -> {});
+  }
+
+  private void recordEarlySale(SequentialClient staff, String id, long now) {
+    workload
+        .beside(staff)
+        .force(
+            request("early " + id, new RecordEarlySale(id, PaymentWorkload.RESTAURANT, now)),
+            result -> {
+              if (result.isPresent()) {
+                sale(id).handedOverEarly(now);
+                workload.reached(CoverageMark.SOLD_EARLY);
+              }
+            });
+  }
+
+  private void correct(SequentialClient staff, Order seen, int number) {
+    if (random.chance(0.3)) {
+      return;
+    }
+    boolean voids = random.chance(0.3);
+    List<PaymentPart> all = voids ? List.of() : split(random, seen.totalPence(), CASH_STEP);
+    long now = workload.nowMillis();
+    CorrectPayments correction =
+        new CorrectPayments(
+            seen.id(),
+            seen.restaurantId(),
+            BusinessDay.at(Math.min(now, seen.dueAtMillis()), Region.byDefault().zone())
+                .date()
+                .toString(),
+            number,
+            seen.paidAtDoor(),
+            all,
+            true,
+            voids ? till.name : null,
+            voids ? "A wrong tap" : null,
+            now);
+    ObservedSale sale = sale(seen.id());
+    sale.mayBePaid(all);
+    staff.force(
+        request("correct " + seen.id() + number, correction),
+        result -> {
+          if (result.orElse(null) instanceof ForcedResult.Done) {
+            sale.isPaid(all);
+            workload.reached(voids ? CoverageMark.SALE_VOIDED : CoverageMark.PAYMENTS_CORRECTED);
+            if (!voids) {
+              look(staff, seen.id(), corrected -> correct(staff, corrected, number + 1));
+            }
+          } else if (result.isPresent()) {
+            sale.refused();
+            workload.reached(CoverageMark.CORRECTION_AFTER_CASH_UP_REFUSED);
+          }
+        });
+  }
+
+  /** Pays by card, in cash that is rounded to the step, or by both. Empty if nothing is due. */
+  static List<PaymentPart> split(SeededRandom random, long pence, int cashStep) {
+    long byCard = random.pick(List.of(0L, pence / 3, pence));
+    long inCash = (pence - byCard + cashStep / 2) / cashStep * cashStep;
+    return Stream.of(
+            new PaymentPart(PaymentMethod.CASH, inCash),
+            new PaymentPart(PaymentMethod.CARD_AT_DOOR, byCard))
+        .filter(part -> part.pence() > 0)
+        .toList();
+  }
+
+  private void look(SequentialClient staff, String id, Consumer<Order> then) {
+    workload.later(
+        PAUSE_MICROS,
+        () ->
+            staff.check(
+                query(id),
+                answer -> {
+                  if (answer instanceof OrderQuery.FoundOrder found && !workload.isOver) {
+                    then.accept(found.order());
+                  }
+                },
+                () -> {}));
+  }
+
+  private ObservedSale sale(String id) {
+    return Objects.requireNonNull(sales.get(id));
+  }
+
+  private Request request(String key, Operation operation) {
+    return new Request(DerivedIds.callId(till.name, key), at -> operation);
+  }
+
+  private static OrderQuery.GetOrder query(String id) {
+    return new OrderQuery.GetOrder(id, SimulatedKitchenTablet.COOK);
+  }
+}

@@ -1,0 +1,100 @@
+package grapevine.simulator.client;
+
+import grapevine.ordering.DerivedIds;
+import grapevine.common.Hash128;
+import grapevine.ordering.Operation;
+import grapevine.ordering.TaxRate;
+import grapevine.ordering.orders.AmendmentRequest;
+import grapevine.ordering.orders.BasketLine;
+import grapevine.ordering.orders.Order;
+import grapevine.ordering.orders.OrderQuery;
+import grapevine.ordering.restaurants.DishDetails;
+import grapevine.ordering.restaurants.RestaurantEdit;
+import grapevine.ordering.restaurants.RestaurantProfile;
+import grapevine.ordering.restaurants.SetVat;
+import grapevine.ordering.restaurants.Vat;
+import grapevine.simulator.client.SequentialClient.Request;
+import grapevine.simulator.history.ObservedAmendments;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+
+/** The restaurant of a {@link PaymentWorkload}: what it sells, and how its staff add a tea. */
+@NullMarked
+final class PieShop {
+  static final String PIE = "pie";
+  static final String TEA = "tea";
+  static final long PIE_PENCE = 400;
+
+  /** No multiple of the smallest coin, so cash is rounded. */
+  static final long TEA_PENCE = 133;
+
+  static final TaxRate AT_TABLE = TaxRate.ofPercent(20);
+  static final TaxRate TO_TAKE_AWAY = TaxRate.ofPercent(9);
+
+  private PieShop() {}
+
+  /** The updates that give the restaurant its profile, its menu and its rates. */
+  static List<Operation> opening(long atMillis) {
+    String id = PaymentWorkload.RESTAURANT;
+    RestaurantProfile profile = StorefrontWorkload.serving("DH1");
+    List<RestaurantEdit.MenuDish> menu = List.of(dish(PIE, PIE_PENCE), dish(TEA, TEA_PENCE));
+    Vat vat =
+        new Vat(
+            "GB123456789",
+            null,
+            null,
+            null,
+            Map.of(PIE, TO_TAKE_AWAY, TEA, TO_TAKE_AWAY),
+            null,
+            null,
+            null,
+            Map.of(PIE, AT_TABLE, TEA, AT_TABLE));
+    return List.of(
+        new RestaurantEdit.SetProfile(id, profile, atMillis),
+        new RestaurantEdit.SetMenu(id, menu, atMillis),
+        new SetVat(id, vat, atMillis));
+  }
+
+  static List<BasketLine> portions(String dish, int quantity) {
+    return List.of(new BasketLine(dish, quantity, List.of()));
+  }
+
+  /** Has a tea priced, as a front end does. The update can arrive after the order has ended. */
+  static void addTea(
+      PaymentWorkload workload,
+      SequentialClient staff,
+      Order seen,
+      ObservedAmendments observed,
+      long delayMicros) {
+    Hash128 hash = DerivedIds.callId(seen.id(), "tea " + observed.nextNumber());
+    SequentialClient hand = workload.beside(staff);
+    hand.check(
+        new OrderQuery.PrepareAmendment(
+            new OrderQuery.GetOrder(seen.id(), SimulatedKitchenTablet.COOK),
+            hash.hex(),
+            new AmendmentRequest(portions(TEA, 1), null, null, null, null),
+            workload.nowMillis(),
+            null),
+        answer -> {
+          if (answer instanceof OrderQuery.PreparedAmendment prepared
+              && prepared.issues().isEmpty()
+              && !workload.isOver) {
+            observed.sent(hash.hex());
+            workload.later(
+                delayMicros,
+                () ->
+                    hand.update(
+                        new Request(hash, at -> prepared.amendment()),
+                        () -> observed.promised(hash.hex()),
+                        () -> {}));
+          }
+        },
+        () -> {});
+  }
+
+  private static RestaurantEdit.MenuDish dish(String id, long pence) {
+    return new RestaurantEdit.MenuDish(
+        id, new DishDetails("Menu", id, pence, List.of(), List.of(), true, null, null, null));
+  }
+}

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -28,11 +29,14 @@ record ControlApi(String key, Ledger ledger, StripeFaults faults, WebhookEventSe
       ID is the id of an order, a session or a PaymentIntent.
         GET  /control/ledger         every payment, as one line of JSON
         GET  /control/status         counts of calls and events, and the stalled calls
-        POST /control/pay, decline, lapse, duplicate, inquire, win-dispute,
+        POST /control/pay, decline   id=ID, and method=ideal|bancontact instead of a card
+        POST /control/lapse, duplicate, inquire, win-dispute,
              lose-dispute, fail-refund, cancel-refund, finish-refund     id=ID
         POST /control/dispute        id=ID, and pence=N for a part of the payment
         POST /control/refund         id=ID&pence=N, as in the dashboard
-        POST /control/balance        is=low|enough; refunds stay pending while low
+        POST /control/balance        is=low|enough; while low, refunds to cards stay
+                                     pending, and others fail
+        POST /control/method         name=ideal|bancontact|sepa_debit&is=on|off; in all accounts
         POST /control/managed        is=on|off; the accounts' default for Managed Payments
         POST /control/next           call=open|read|expire|capture|cancel|refund|list|account
                      |create-webhook|list-webhooks|update-webhook|delete-webhook
@@ -73,8 +77,8 @@ record ControlApi(String key, Ledger ledger, StripeFaults faults, WebhookEventSe
   private Supplier<Object> control(String name, FormParameters form) {
     return switch (name) {
       case "GET status" -> this::status;
-      case "POST pay" -> onPayment(form, ledger::pay);
-      case "POST decline" -> onPayment(form, ledger::decline);
+      case "POST pay" -> byMethod(form, ledger::pay);
+      case "POST decline" -> byMethod(form, ledger::decline);
       case "POST lapse" -> onPayment(form, ledger::lapse);
       case "POST duplicate" -> onPayment(form, ledger::duplicate);
       case "POST inquire" -> onPayment(form, ledger::inquire);
@@ -93,6 +97,11 @@ record ControlApi(String key, Ledger ledger, StripeFaults faults, WebhookEventSe
       }
       case "POST balance" ->
           set(form.oneOf("is", List.of("low", "enough")).equals("low"), ledger::setBalanceLow);
+      case "POST method" -> {
+        String method = form.oneOf("name", PaymentMethods.OPTIONAL);
+        boolean isOn = form.oneOf("is", List.of("on", "off")).equals("on");
+        yield set(method, it -> ledger.setMethodActive(it, isOn));
+      }
       case "POST managed" ->
           set(form.oneOf("is", List.of("on", "off")).equals("on"), ledger::setManagedPayments);
       case "POST next" -> {
@@ -111,6 +120,13 @@ record ControlApi(String key, Ledger ledger, StripeFaults faults, WebhookEventSe
       default ->
           throw StripeApiException.of(404, null, "There is no such control; see standin --help.");
     };
+  }
+
+  private static Supplier<Object> byMethod(
+      FormParameters form, BiFunction<String, String, Payment> control) {
+    String method =
+        form.has("method") ? form.oneOf("method", PaymentMethods.PAYABLE) : PaymentMethods.CARD;
+    return onPayment(form, id -> control.apply(id, method));
   }
 
   private static Supplier<Object> onPayment(

@@ -15,13 +15,13 @@ import org.eclipse.jetty.util.StringUtil;
 record HostedCheckoutPage(Ledger ledger) {
   static final String PATH = "/pay/";
   private static final String FRAME = resource("page.html");
-  private static final String BUTTONS =
+  private static final String CARD_BUTTONS =
       """
-      <form method="post">
       <button name="card" value="accepted" class="first">Pay %s of pretend money</button>
       <button name="card" value="declined">Pretend that my card is declined</button>
-      </form>
       """;
+  private static final String BANK_BUTTON =
+      "<button id=\"pay-%1$s\" name=\"method\" value=\"%1$s\">Pretend to pay with %2$s</button>\n";
 
   void handle(Exchange exchange) throws IOException {
     String id = exchange.path().substring(PATH.length());
@@ -29,8 +29,7 @@ record HostedCheckoutPage(Ledger ledger) {
     if (payment == null) {
       show(exchange, 404, "<h1>There is no such payment</h1><p>Go back to your order.</p>");
     } else if (exchange.method().equals("POST")) {
-      String card = exchange.form().oneOf("card", List.of("accepted", "declined"));
-      Payment after = tryCard(id, card.equals("accepted"));
+      Payment after = press(payment, exchange.form());
       String next = after.paidAtMillis() == null ? exchange.path() : after.terms().successUrl();
       exchange.response().getHeaders().put("Location", next);
       exchange.send(303, "text/plain", new byte[0]);
@@ -56,9 +55,14 @@ record HostedCheckoutPage(Ledger ledger) {
     }
   }
 
-  private Payment tryCard(String id, boolean isAccepted) {
+  private Payment press(Payment payment, FormParameters form) {
+    String id = payment.sessionId();
+    boolean isCard = !form.has("method");
+    String method = isCard ? PaymentMethods.CARD : form.oneOf("method", payment.terms().methods());
+    boolean isAccepted =
+        !isCard || form.oneOf("card", List.of("accepted", "declined")).equals("accepted");
     try {
-      return isAccepted ? ledger.pay(id) : ledger.decline(id);
+      return isAccepted ? ledger.pay(id, method) : ledger.decline(id);
     } catch (StripeApiException closed) {
       // Another tab was faster, or the page has expired.
       return ledger.payment(id);
@@ -80,8 +84,23 @@ record HostedCheckoutPage(Ledger ledger) {
     String declined =
         payment.triedAtMillis() == null
             ? ""
-            : "<p class=\"declined\" role=\"alert\">The card was declined. Try again, or go back.</p>";
-    return head + declined + BUTTONS.formatted(sum) + back(terms.cancelUrl());
+            : "<p class=\"declined\" role=\"alert\">The %s was declined. Try again, or go back.</p>"
+                .formatted(payment.byBank() ? "payment" : "card");
+    return head + declined + buttons(terms.methods(), sum) + back(terms.cancelUrl());
+  }
+
+  private static String buttons(List<String> methods, String sum) {
+    StringBuilder form = new StringBuilder("<form method=\"post\">\n");
+    for (String method : methods) {
+      form.append(
+          switch (method) {
+            case PaymentMethods.CARD -> CARD_BUTTONS.formatted(sum);
+            case "ideal" -> BANK_BUTTON.formatted(method, "iDEAL");
+            case "bancontact" -> BANK_BUTTON.formatted(method, "Bancontact");
+            default -> "";
+          });
+    }
+    return form + "</form>\n";
   }
 
   private static String back(String url) {

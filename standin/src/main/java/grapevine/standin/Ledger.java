@@ -6,9 +6,11 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
@@ -26,12 +28,14 @@ public final class Ledger {
 
   private static final int REFUNDS_MAX = 200;
   private static final int DISPUTES_MAX = 10;
+  private static final int BANK_REFUND_DAYS_MAX = 180;
 
   private final SecureRandom random = new SecureRandom();
   private final LongSupplier clockMillis;
   private final WebhookEventSender events;
   private final PaymentStore store;
   private final LedgerFile journal;
+  private final Set<String> activeMethods = new HashSet<>(PaymentMethods.OPTIONAL);
   private int opened;
   private volatile long leadMillis;
   private boolean isBalanceLow;
@@ -54,19 +58,30 @@ public final class Ledger {
 
   /** The customer's card is accepted. */
   public synchronized Payment pay(String id) {
-    Payment held = in(State.OPEN, id).tried(nowMillis(), true);
-    Payment paid = held.terms().holds() ? held : held.ended(State.CAPTURED, held.terms().pence());
+    return pay(id, PaymentMethods.CARD);
+  }
+
+  /**
+   * @param method card, ideal or bancontact; the session must offer it
+   */
+  public synchronized Payment pay(String id, String method) {
+    Payment paid = offering(method, id).tried(nowMillis(), method, true);
+    boolean isHeld = paid.terms().holds() && !paid.byBank();
     return keep(
-        paid,
-        paid.terms().holds()
-            ? "payment_intent.amount_capturable_updated"
-            : "payment_intent.succeeded",
+        isHeld ? paid : paid.ended(State.CAPTURED, paid.terms().pence()),
+        isHeld ? "payment_intent.amount_capturable_updated" : "payment_intent.succeeded",
         "checkout.session.completed");
   }
 
   /** The customer's card is declined. The page stays open. */
   public synchronized Payment decline(String id) {
-    return keep(in(State.OPEN, id).tried(nowMillis(), false), "payment_intent.payment_failed");
+    return decline(id, PaymentMethods.CARD);
+  }
+
+  /** The card is declined, or the customer gives up at the bank. The page stays open. */
+  public synchronized Payment decline(String id, String method) {
+    return keep(
+        offering(method, id).tried(nowMillis(), method, false), "payment_intent.payment_failed");
   }
 
   /** The bank ends a hold before its time. */
@@ -77,7 +92,8 @@ public final class Ledger {
   /** Takes a second payment with the same metadata, which Grapevine has not asked for. */
   public synchronized Payment duplicate(String id) {
     Payment first = payment(id);
-    Payment second = unpaid(first.account(), first.terms()).tried(nowMillis(), true);
+    Payment second =
+        unpaid(first.account(), first.terms()).tried(nowMillis(), first.method(), true);
     return keep(second.ended(State.CAPTURED, first.terms().pence()), "payment_intent.succeeded");
   }
 
@@ -85,7 +101,16 @@ public final class Ledger {
     return refund(id, pence, Map.of());
   }
 
-  /** While the balance is low, new refunds stay pending. */
+  /** Switches ideal, bancontact or sepa_debit on or off for new sessions. At first, all are on. */
+  public synchronized void setMethodActive(String method, boolean isActive) {
+    if (isActive) {
+      activeMethods.add(method);
+    } else {
+      activeMethods.remove(method);
+    }
+  }
+
+  /** While the balance is low, new refunds to cards stay pending, and all others fail. */
   public synchronized void setBalanceLow(boolean isLow) {
     isBalanceLow = isLow;
   }
@@ -102,17 +127,18 @@ public final class Ledger {
 
   /** The newest refund that has not failed yet fails. One that has succeeded can fail too. */
   public synchronized Payment failRefund(String id) {
-    return endRefund(id, made -> !made.isVoid(), "failed", "refund.failed");
+    return endRefund(payment(id), made -> !made.isVoid(), "failed", "refund.failed");
   }
 
   /** Somebody cancels the newest refund in the dashboard. */
   public synchronized Payment cancelRefund(String id) {
-    return endRefund(id, made -> !made.isVoid(), "canceled", "refund.updated");
+    require(!payment(id).byBank(), null, "Only a refund to a card can be cancelled.");
+    return endRefund(payment(id), made -> !made.isVoid(), "canceled", "refund.updated");
   }
 
   /** The newest pending refund succeeds. */
   public synchronized Payment finishRefund(String id) {
-    return endRefund(id, made -> made.status().equals("pending"), "succeeded", "refund.updated");
+    return endRefund(payment(id), Payment.Refund::isPending, "succeeded", "refund.updated");
   }
 
   /** The customer disputes the whole payment. */
@@ -186,6 +212,10 @@ public final class Ledger {
     return clockMillis.getAsLong() + leadMillis;
   }
 
+  synchronized Set<String> activeMethods() {
+    return Set.copyOf(activeMethods);
+  }
+
   synchronized boolean hasManagedPayments() {
     return hasManagedPayments;
   }
@@ -238,11 +268,19 @@ public final class Ledger {
         "Only " + payment.terms().rules().written(left) + " is left.");
     payment.terms().rules().requireWholeSteps(wanted);
     require(payment.refunds().size() < REFUNDS_MAX, null, "The charge has too many refunds.");
+    require(
+        !payment.byBank()
+            || nowMillis() <= payment.paidAtMillis() + BANK_REFUND_DAYS_MAX * DAY_MILLIS,
+        null,
+        "The charge is older than " + BANK_REFUND_DAYS_MAX + " days, and cannot be refunded.");
     List<Payment.Refund> all = new ArrayList<>(payment.refunds());
     String refundId = "re_%s_%03d".formatted(payment.token(), all.size());
-    String status = isBalanceLow ? "pending" : "succeeded";
+    String status = isBalanceLow || payment.byBank() ? "pending" : "succeeded";
     all.add(new Payment.Refund(refundId, wanted, status, nowMillis(), metadata));
     Payment after = keep(payment.with(all), "refund.created", "charge.refunded");
+    if (isBalanceLow && payment.byBank()) {
+      return failRefund(id);
+    }
     return wanted == left && after.dispute() != null && after.dispute().isOpenInquiry()
         ? keep(after.with(after.dispute().in("warning_closed")), "charge.dispute.closed")
         : after;
@@ -268,8 +306,12 @@ public final class Ledger {
     for (Payment due = store.overdue(nowMillis()); due != null; due = store.overdue(nowMillis())) {
       if (due.state() == State.OPEN) {
         keep(due.ended(State.EXPIRED, 0), "checkout.session.expired");
-      } else {
+      } else if (due.state() == State.HELD) {
         keep(due.ended(State.LAPSED, 0), "payment_intent.canceled");
+      } else {
+        Payment.Refund oldest =
+            due.refunds().stream().filter(Payment.Refund::isPending).findFirst().orElseThrow();
+        endRefund(due, oldest::equals, "succeeded", "refund.updated");
       }
     }
   }
@@ -282,6 +324,7 @@ public final class Ledger {
 
   private Payment beginDispute(String id, String status, Long pence) {
     Payment payment = in(State.CAPTURED, id);
+    require(!payment.byBank(), null, "A payment by " + payment.method() + " cannot be disputed.");
     Payment.Dispute last = payment.dispute();
     require(last == null || !last.isOpen(), "charge_disputed", "A dispute is already open.");
     require(payment.disputes().size() < DISPUTES_MAX, null, "The charge has too many disputes.");
@@ -291,8 +334,7 @@ public final class Ledger {
   }
 
   private Payment endRefund(
-      String id, Predicate<Payment.Refund> mayEnd, String status, String event) {
-    Payment payment = payment(id);
+      Payment payment, Predicate<Payment.Refund> mayEnd, String status, String event) {
     List<Payment.Refund> all = new ArrayList<>(payment.refunds());
     int last = all.size() - 1;
     while (last >= 0 && !mayEnd.test(all.get(last))) {
@@ -313,6 +355,15 @@ public final class Ledger {
     String token = hex.toHexDigits(opened++) + hex.toHexDigits(random.nextLong());
     return new Payment(
         token, account, terms, nowMillis(), State.OPEN, null, null, 0, List.of(), null);
+  }
+
+  private Payment offering(String method, String id) {
+    Payment open = in(State.OPEN, id);
+    require(
+        open.terms().methods().contains(method) && PaymentMethods.PAYABLE.contains(method),
+        null,
+        "Nobody can pay by " + method + " on this page.");
+    return open;
   }
 
   private Payment in(State state, String id) {

@@ -13,8 +13,9 @@ import java.util.stream.Stream;
  * @param token the part that the ids of all these objects share
  * @param account empty for the API key's own account
  * @param triedAtMillis when the PaymentIntent was made; null until the customer tries to pay
- * @param paidAtMillis null until a card is accepted
+ * @param paidAtMillis null until a payment is accepted
  * @param dispute the newest; null if there is none
+ * @param method Stripe's name of the method that the customer has tried last
  */
 public record Payment(
     String token,
@@ -26,8 +27,12 @@ public record Payment(
     Long paidAtMillis,
     long capturedPence,
     List<Refund> refunds,
-    Dispute dispute) {
+    Dispute dispute,
+    String method) {
   static final long HOLD_MILLIS = 7 * Ledger.DAY_MILLIS;
+
+  /** How long the refund of a bank redirect is pending. At Stripe, it can be days. */
+  static final long BANK_REFUND_MILLIS = 2_000;
 
   public enum State {
     OPEN,
@@ -43,6 +48,9 @@ public record Payment(
   /**
    * The parameters that the Checkout Session was created with. {@code description}, {@code
    * cancelUrl} and {@code locale} may be null. The amount is in Stripe's units of the currency.
+   *
+   * @param holds whether a card is held. No other method is
+   * @param methods Stripe's names of the payment methods that the page offers
    */
   public record Terms(
       long pence,
@@ -55,11 +63,13 @@ public record Payment(
       Map<String, String> metadata,
       Map<String, String> intentMetadata,
       String currency,
-      String locale) {
+      String locale,
+      List<String> methods) {
     public Terms {
-      // The ledger files of earlier releases name no currency.
+      // The ledger files of earlier releases name no currency and no methods.
       currency =
           currency == null ? Region.byDefault().currency().toLowerCase(Locale.ROOT) : currency;
+      methods = methods == null ? List.of(PaymentMethods.CARD) : List.copyOf(methods);
     }
 
     StripeCurrency rules() {
@@ -72,6 +82,10 @@ public record Payment(
    */
   public record Refund(
       String id, long pence, String status, long atMillis, Map<String, String> metadata) {
+    boolean isPending() {
+      return status.equals("pending");
+    }
+
     boolean isVoid() {
       return status.equals("failed") || status.equals("canceled");
     }
@@ -103,6 +117,38 @@ public record Payment(
 
   public Payment {
     refunds = List.copyOf(refunds);
+    method = method == null ? PaymentMethods.CARD : method;
+  }
+
+  /** A payment by card. */
+  public Payment(
+      String token,
+      String account,
+      Terms terms,
+      long openedAtMillis,
+      State state,
+      Long triedAtMillis,
+      Long paidAtMillis,
+      long capturedPence,
+      List<Refund> refunds,
+      Dispute dispute) {
+    this(
+        token,
+        account,
+        terms,
+        openedAtMillis,
+        state,
+        triedAtMillis,
+        paidAtMillis,
+        capturedPence,
+        refunds,
+        dispute,
+        null);
+  }
+
+  /** Whether the method is iDEAL or Bancontact. */
+  public boolean byBank() {
+    return !method.equals(PaymentMethods.CARD);
   }
 
   public String sessionId() {
@@ -132,16 +178,22 @@ public record Payment(
     return "dp_" + token + "_" + (disputes().size() - disputes().indexOf(one));
   }
 
-  /** When the page or the hold ends by itself; null if there is neither. */
+  /** When the page, the hold or a bank's refund ends by itself; null if there is none. */
   Long endsAtMillis() {
     return switch (state) {
       case OPEN -> terms.expiresAtMillis();
       case HELD -> paidAtMillis + HOLD_MILLIS;
+      case CAPTURED ->
+          refunds.stream()
+              .filter(refund -> byBank() && refund.isPending())
+              .map(refund -> refund.atMillis() + BANK_REFUND_MILLIS)
+              .findFirst()
+              .orElse(null);
       default -> null;
     };
   }
 
-  Payment tried(long nowMillis, boolean isAccepted) {
+  Payment tried(long nowMillis, String by, boolean isAccepted) {
     return new Payment(
         token,
         account,
@@ -152,7 +204,8 @@ public record Payment(
         isAccepted ? nowMillis : null,
         0,
         refunds,
-        dispute);
+        dispute,
+        by);
   }
 
   Payment ended(State end, long pence) {
@@ -178,6 +231,7 @@ public record Payment(
         paidAtMillis,
         pence,
         all,
-        disputed);
+        disputed,
+        method);
   }
 }

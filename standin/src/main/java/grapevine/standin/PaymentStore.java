@@ -74,7 +74,7 @@ final class PaymentStore {
         tokenByOrder.getOrDefault(id, id.replaceFirst("^(cs_test|pi|dp|re)_([0-9a-f]+).*", "$2")));
   }
 
-  /** A payment whose page or hold has run out; null if there is none. */
+  /** A payment whose page, hold or pending refund has run out; null if there is none. */
   Payment overdue(long nowMillis) {
     boolean isOverdue = !ends.isEmpty() && ends.first().atMillis() <= nowMillis;
     return isOverdue ? byToken.get(ends.first().id()) : null;

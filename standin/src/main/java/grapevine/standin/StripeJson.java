@@ -40,6 +40,7 @@ final class StripeJson {
                 isOpen ? "open" : payment.state() == State.EXPIRED ? "expired" : "complete")
             // Stripe does not say what it is during a hold. A client must not rely on it.
             .put("payment_status", payment.state() == State.CAPTURED ? "paid" : "unpaid");
+    terms.methods().forEach(session.putArray("payment_method_types")::add);
     return payment.triedAtMillis() == null
         ? session.putNull("payment_intent")
         : withIntent(session, payment, expand);
@@ -57,7 +58,10 @@ final class StripeJson {
             .put("amount", terms.pence())
             .put("amount_capturable", payment.state() == State.HELD ? terms.pence() : 0)
             .put("amount_received", payment.capturedPence())
-            .put("capture_method", terms.holds() ? "manual" : "automatic_async")
+            // Stripe does not say what it is if only cards are held. A client must not rely on it.
+            .put(
+                "capture_method",
+                terms.holds() && terms.methods().size() == 1 ? "manual" : "automatic_async")
             .put("description", terms.description())
             .put("cancellation_reason", payment.state() == State.LAPSED ? "expired" : null)
             .put(
@@ -85,10 +89,13 @@ final class StripeJson {
             .put("amount_refunded", payment.refundedPence())
             .put("captured", payment.state() == State.CAPTURED)
             .put("disputed", payment.dispute() != null);
-    ObjectNode card =
-        charge.putObject("payment_method_details").put("type", "card").putObject("card");
-    if (isPaid && payment.terms().holds()) {
-      card.put("capture_before", (atMillis + Payment.HOLD_MILLIS) / 1_000);
+    ObjectNode details =
+        charge
+            .putObject("payment_method_details")
+            .put("type", payment.method())
+            .putObject(payment.method());
+    if (isPaid && payment.terms().holds() && !payment.byBank()) {
+      details.put("capture_before", (atMillis + Payment.HOLD_MILLIS) / 1_000);
     }
     if (has(expand, "refunds")) {
       List<ObjectNode> refunds = new ArrayList<>();
@@ -107,8 +114,10 @@ final class StripeJson {
             .put("amount", made.pence())
             .put("charge", chargeId(payment))
             .put("status", made.status());
-    if (made.status().equals("pending")) {
-      refund.put("pending_reason", "insufficient_funds");
+    // Unlike the other objects, a refund does not say which mode it is in.
+    refund.remove("livemode");
+    if (made.isPending()) {
+      refund.put("pending_reason", payment.byBank() ? "processing" : "insufficient_funds");
     }
     return withIntent(refund, payment, expand);
   }

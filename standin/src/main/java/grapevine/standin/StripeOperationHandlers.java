@@ -65,8 +65,6 @@ record StripeOperationHandlers(
           "Unsupported parameter: payment_method_types. Managed Payments handles this parameter for"
               + " you. Remove payment_method_types, or pass managed_payments[enabled]=false.");
     }
-    // Without it, Stripe would offer whatever the account has switched on, also without holds.
-    form.oneOf("payment_method_types[0]", List.of("card"));
     StripeCurrency currency = StripeCurrency.of(form.text("line_items[0][price_data][currency]"));
     long pence =
         form.number("line_items[0][price_data][unit_amount]", 0, PENCE_MAX)
@@ -75,7 +73,11 @@ record StripeOperationHandlers(
     if (pence > PENCE_MAX) {
       throw StripeApiException.invalid("amount_too_large", "The total can have at most 12 digits.");
     }
-    String capture = "payment_intent_data[capture_method]";
+    PaymentMethods methods = PaymentMethods.of(form, currency, ledger.activeMethods());
+    if (form.has("adaptive_pricing[enabled]")) {
+      // The stand-in converts no prices.
+      form.oneOf("adaptive_pricing[enabled]", List.of("false"));
+    }
     long now = ledger.nowMillis();
     long latest = now + Ledger.DAY_MILLIS;
     Map<String, String> metadata = form.metadata("metadata");
@@ -84,9 +86,7 @@ record StripeOperationHandlers(
         pence,
         form.text("line_items[0][price_data][product_data][name]"),
         form.optional("payment_intent_data[description]"),
-        form.has(capture)
-            && form.oneOf(capture, List.of("manual", "automatic", "automatic_async"))
-                .equals("manual"),
+        methods.holdsCards(),
         url(form, "success_url"),
         form.has("cancel_url") ? url(form, "cancel_url") : null,
         form.has("expires_at")
@@ -95,7 +95,8 @@ record StripeOperationHandlers(
         metadata,
         ofIntent.equals(metadata) ? metadata : ofIntent,
         currency.code(),
-        form.optional("locale"));
+        form.optional("locale"),
+        methods.offered());
   }
 
   private Supplier<StandInResponse> session(FormParameters form, Supplier<Payment> work) {

@@ -23,6 +23,13 @@ record Caller(StripeStandIn standIn, Map<String, String> headers) {
           + "&payment_intent_data[capture_method]=manual&metadata[grapevine_order]=o1"
           + "&success_url=http://127.0.0.1:1/paid&cancel_url=http://127.0.0.1:1/back";
 
+  /** In euros, with the account's methods, and a hold for cards only. */
+  static final String LOCAL_SESSION =
+      SESSION
+          .replace("gbp", "eur")
+          .replace("payment_method_types[0]=card", "excluded_payment_method_types[0]=sepa_debit")
+          .replace("payment_intent_data", "payment_method_options[card]");
+
   private static final OkHttpClient HTTP =
       new OkHttpClient.Builder().followRedirects(false).readTimeout(Duration.ofMinutes(1)).build();
 

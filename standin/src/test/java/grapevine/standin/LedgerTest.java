@@ -64,6 +64,6 @@ class LedgerTest {
   private static Payment.Terms terms(String order) {
     Map<String, String> ids = Map.of("grapevine_order", order);
     return new Payment.Terms(
-        500, "Café", null, true, "http://a", null, 1_000, ids, ids, "gbp", null);
+        500, "Café", null, true, "http://a", null, 1_000, ids, ids, "gbp", null, null);
   }
 }

@@ -26,6 +26,11 @@ final class StripeConversions {
     };
   }
 
+  /** Whether the customer is at the bank, or the bank has yet to answer. */
+  static boolean isUnderWay(PaymentIntent intent) {
+    return intent.getStatus().matches("requires_action|processing");
+  }
+
   /** What is held or taken. */
   static long pence(PaymentIntent intent) {
     return switch (stage(intent)) {

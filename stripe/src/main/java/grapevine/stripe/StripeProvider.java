@@ -19,6 +19,7 @@ import com.stripe.param.RefundListParams;
 import com.stripe.param.checkout.SessionCreateParams;
 import com.stripe.param.checkout.SessionCreateParams.LineItem;
 import com.stripe.param.checkout.SessionCreateParams.PaymentIntentData;
+import com.stripe.param.checkout.SessionExpireParams;
 import com.stripe.param.checkout.SessionRetrieveParams;
 import com.stripe.service.V1Services;
 import grapevine.ordering.payments.CheckoutParameters;
@@ -39,9 +40,10 @@ import java.util.function.Function;
 
 /**
  * Takes payments through Stripe's hosted Checkout, by placing a hold on the card and capturing it
- * later. In a marketplace, each call names the restaurant's account (Connect's direct charges).
- * Each method makes one call to Stripe, unless the payment is disputed or has more than ten
- * refunds. The Stripe library's retries are turned off, because the outbox retries failed calls.
+ * later. {@link LocalMethods} charge at once instead. In a marketplace, each call names the
+ * restaurant's account (Connect's direct charges). Each method makes one call to Stripe, unless the
+ * payment is disputed or has more than ten refunds. The Stripe library's retries are turned off,
+ * because the outbox retries failed calls.
  */
 public final class StripeProvider implements PaymentProvider {
   /** A try reads, settles, refunds and may read again. That fits in the outbox's minute. */
@@ -124,7 +126,7 @@ public final class StripeProvider implements PaymentProvider {
     String id = openOrHeld.checkoutId();
     RequestOptions options = write(checkout, key);
     if (openOrHeld.stage() == Stage.OPEN) {
-      return call(() -> statement(checkout, stripe.checkout().sessions().expire(id, options)));
+      return call(() -> close(checkout, openOrHeld, options));
     }
     PaymentIntentCancelParams none = PaymentIntentCancelParams.builder().build();
     return call(
@@ -133,6 +135,21 @@ public final class StripeProvider implements PaymentProvider {
                 checkout,
                 id,
                 stripe.paymentIntents().cancel(openOrHeld.paymentId(), none, options)));
+  }
+
+  private ProviderStatus close(
+      CheckoutParameters checkout, ProviderStatus open, RequestOptions options)
+      throws StripeException, Failure {
+    SessionExpireParams.Builder expiry = SessionExpireParams.builder();
+    if (hasLocalMethods(checkout)) {
+      if (open.url() == null) {
+        // The page is closed, and only the customer's bank can end the payment.
+        return open;
+      }
+      expiry.addExpand(INTENT_AND_REFUNDS);
+    }
+    return statement(
+        checkout, stripe.checkout().sessions().expire(open.checkoutId(), expiry.build(), options));
   }
 
   @Override
@@ -259,21 +276,28 @@ public final class StripeProvider implements PaymentProvider {
             .setProductData(
                 LineItem.PriceData.ProductData.builder().setName(checkout.title()).build())
             .build();
-    return SessionCreateParams.builder()
+    SessionCreateParams.Builder session = SessionCreateParams.builder();
+    PaymentIntentData.Builder intent = PaymentIntentData.builder();
+    if (hasLocalMethods(checkout)) {
+      LocalMethods.offerIn(session);
+    } else {
+      // From API version 2026-09-30.endive on, this is allowed_payment_method_types.
+      session.addPaymentMethodType(SessionCreateParams.PaymentMethodType.CARD);
+      intent.setCaptureMethod(PaymentIntentData.CaptureMethod.MANUAL);
+    }
+    return session
         .setLocale(locale(checkout.language()))
         .setMode(SessionCreateParams.Mode.PAYMENT)
-        // From API version 2026-09-30.endive on, this is allowed_payment_method_types.
-        .addPaymentMethodType(SessionCreateParams.PaymentMethodType.CARD)
         .addLineItem(LineItem.builder().setQuantity(1L).setPriceData(price).build())
         .setPaymentIntentData(
-            PaymentIntentData.builder()
-                .setCaptureMethod(PaymentIntentData.CaptureMethod.MANUAL)
-                .setDescription(checkout.title())
-                .putAllMetadata(metadata(checkout))
-                .build())
+            intent.setDescription(checkout.title()).putAllMetadata(metadata(checkout)).build())
         .putAllMetadata(metadata(checkout))
         .setSuccessUrl(checkout.returnUrl())
         .setCancelUrl(checkout.returnUrl());
+  }
+
+  private static boolean hasLocalMethods(CheckoutParameters checkout) {
+    return Boolean.TRUE.equals(checkout.localMethods());
   }
 
   /** Null lets Stripe follow the browser. */
@@ -289,15 +313,23 @@ public final class StripeProvider implements PaymentProvider {
     if (intent != null && StripeConversions.stage(intent) != Stage.OPEN) {
       return statement(checkout, session.getId(), intent);
     }
-    boolean isExpired = session.getStatus().equals("expired");
+    // A closed page does not stop a bank, and a payment that fails there cannot be tried again.
+    boolean isReleased =
+        (hasLocalMethods(checkout) && intent != null)
+            ? (isClosed(session) && !StripeConversions.isUnderWay(intent))
+            : session.getStatus().equals("expired");
     return new ProviderStatus(
         session.getId(),
-        isExpired ? Stage.RELEASED : Stage.OPEN,
-        isExpired ? null : session.getUrl(),
+        isReleased ? Stage.RELEASED : Stage.OPEN,
+        isClosed(session) ? null : session.getUrl(),
         session.getPaymentIntent(),
         0,
         List.of(),
         null);
+  }
+
+  private static boolean isClosed(Session session) {
+    return !session.getStatus().equals("open");
   }
 
   private ProviderStatus statement(
@@ -311,12 +343,16 @@ public final class StripeProvider implements PaymentProvider {
     }
     RequestOptions options = in(checkout.account()).build();
     try {
-      return ProviderStatus.taken(
-          checkoutId,
-          intent.getId(),
-          StripeConversions.pence(intent),
-          refundsOf(intent, options),
-          disputesOf(intent, options));
+      ProviderStatus taken =
+          ProviderStatus.taken(
+              checkoutId,
+              intent.getId(),
+              StripeConversions.pence(intent),
+              refundsOf(intent, options),
+              disputesOf(intent, options));
+      return hasLocalMethods(checkout) && !LocalMethods.wasHeld(intent.getLatestChargeObject())
+          ? taken.withoutHold()
+          : taken;
     } catch (StripeException e) {
       // The write before these calls was made, so it must not look refused.
       throw new Failure(StripeErrors.of(e).phrase(), false, false);

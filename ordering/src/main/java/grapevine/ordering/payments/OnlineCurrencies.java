@@ -31,6 +31,14 @@ public final class OnlineCurrencies {
     return region.currencyDigits() == (WITHOUT_DECIMALS.contains(region.currency()) ? 0 : 2);
   }
 
+  /**
+   * Whether Stripe's page can offer a method that charges at once: iDEAL, Bancontact or EPS in
+   * euros, BLIK in zloty, Przelewy24 in both, and TWINT in Swiss francs.
+   */
+  public static boolean hasLocalMethods(String currency) {
+    return Set.of("CHF", "EUR", "PLN").contains(currency);
+  }
+
   /** How many of Stripe's units make one minor unit. */
   public static int unitsPerPenny(String currency) {
     return IN_HUNDREDTHS.contains(currency) ? 100 : 1;

@@ -3,8 +3,9 @@
 # Kills processes between the steps of a payment. The Stripe stand-in's ledger must match every response that users got.
 usage='Usage: faults/pay.sh [COUNT]        default 20
 
-Customers order and pay online through the stand-in for Stripe, which listens on BASE+300. Some pay twice, some never, and some at the
-door. The kitchen rejects orders, removes dishes, cooks and cancels, and its owner issues refunds. The script kills processes
+Customers order and pay online through the stand-in for Stripe, which listens on BASE+300. Half of them use a card, which is held,
+and half iDEAL or Bancontact, which charge at once. Some pay twice, some never, and some at the door.
+The kitchen rejects orders, removes dishes, cooks and cancels, and its owner issues refunds. The script kills processes
 with SIGKILL COUNT times, at each of these points in turn:
 
   before-CALL    the stand-in blocks a call before executing it; the call continues after the restart
@@ -49,7 +50,8 @@ prepare() {
   mkdir "$work/refunds"
   echo "sk_test_$(random_hex)" >"$work/stripe.key"
   echo "whsec_$(random_hex)" >"$work/webhook.secret"
-  replica_options+=(--stripe-url "$standin" --stripe-key-file "$work/stripe.key")
+  # iDEAL and Bancontact need euros, and the demo is British.
+  replica_options+=(--catalogue none --country IE --stripe-url "$standin" --stripe-key-file "$work/stripe.key")
   frontend_options+=(--stripe-webhook-secret-file "$work/webhook.secret")
   checker_options+=(--stripe-url "$standin" --stripe-key-file "$work/stripe.key" --cluster-key "$data/cluster.key" --refunds "$work/refunds")
   webhooks=$(for name in $(frontend_names); do echo "$(url_of "$name")/v1/stripe/events"; done | paste -sd ,)

@@ -13,8 +13,8 @@ import picocli.CommandLine.Option;
     name = "grapevine check pay",
     description = {
       "Customers pay online, a kitchen cooks or rejects the orders, and its owner issues refunds. At the end the "
-          + "ledger of the Stripe stand-in must match every response that they got. The check takes "
-          + "over a demo restaurant, so run it only on a test cluster, as faults/pay.sh does.",
+          + "ledger of the Stripe stand-in must match every response that they got. The check opens "
+          + "a restaurant in Ireland, so run it only on a test cluster with --country IE, as faults/pay.sh does.",
       ""
     },
     footer = {

@@ -24,6 +24,8 @@ record PaymentCheckReport(
     int refunds = ledger.stream().mapToInt(payment -> payment.refunds().size()).sum();
     List<String> lines = new ArrayList<>();
     lines.add("the stand-in has the payments " + states + " and " + refunds + " refunds");
+    long byBank = ledger.stream().filter(Payment::byBank).count();
+    lines.add(byBank + " payments were charged at once");
     lines.addAll(judge.findings());
     violations.forEach(what -> lines.add("VIOLATION " + what));
     if (judge.paid() < atLeast) {

@@ -1,6 +1,7 @@
 package grapevine.faults;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import grapevine.faults.StripeStandInClient.Button;
 import grapevine.ordering.outbox.OutboxSettings;
 import grapevine.standin.Payment;
 import java.util.ArrayList;
@@ -27,6 +28,10 @@ final class PaymentCheckRun {
   private static final Logger LOG = LoggerFactory.getLogger(PaymentCheckRun.class);
   private static final List<PaymentScenario> STORIES = List.of(PaymentScenario.values());
   private static final long LOOK_EVERY_MILLIS = 50;
+
+  /** Each round of all scenarios pays with the next of these. A storm has only cards. */
+  private static final List<Button> BUTTONS =
+      List.of(Button.IDEAL, Button.CARD, Button.BANCONTACT, Button.CARD);
 
   /** Longer than a member waits before it takes over the action of another. */
   private static final long QUIET_MILLIS = 2 * OutboxSettings.STANDARD.takeOverMillis();
@@ -102,14 +107,16 @@ final class PaymentCheckRun {
       int number = visits.getAndIncrement();
       PaymentScenario scenario = STORIES.get(number % STORIES.size());
       ApiUser customer = user(settings.frontEnds(), number / STORIES.size() + number);
+      Button button =
+          isInStorm ? Button.CARD : BUTTONS.get(number / STORIES.size() % BUTTONS.size());
       PaymentScenarioRun visit =
-          new PaymentScenarioRun(shop, customer, kitchen, run + "-" + number, pauseMillis);
+          new PaymentScenarioRun(shop, customer, kitchen, button, run + "-" + number, pauseMillis);
       try {
         visit.play(scenario);
       } catch (InterruptedException | RuntimeException e) {
         if (!isInStorm || visit.told().filter(ObservedPayment::hasExpired).isEmpty()) {
-          violations.offer(scenario + " broke off: " + e);
-          LOG.error("{} broke off: {}", scenario, e.toString());
+          violations.offer(scenario + " by " + button + " broke off: " + e);
+          LOG.error("{} by {} broke off: {}", scenario, button, e.toString());
         }
       }
       visit

@@ -142,6 +142,9 @@ final class PaymentReconciler {
     if (order.isServed() && charged > order.pricePence()) {
       add(Wrong.TWICE, id, charged + "p are held or paid for food of " + order.pricePence() + "p");
     }
+    if (order.isServed() && isChargedAtOnce(id) && !hadPartitions && charged < order.pricePence()) {
+      add(Wrong.TWICE, id, "too much went back: " + refunds(id) + " of " + takenPence(id) + "p");
+    }
     long kept = heldPence(id) + takenPence(id) - refundedPence(id);
     if (!order.isServed() && kept > 0) {
       add(Wrong.KEPT_WITHOUT_FOOD, id, "it is " + order.status() + ", and " + kept + "p are kept");
@@ -163,26 +166,33 @@ final class PaymentReconciler {
               }
             });
     // Nothing else is due for food that was served, because every shortening comes before READY.
-    made.keySet().removeAll(returnedAfterSwitch(order).keySet());
+    made.keySet().removeAll(returnedByItself(order).keySet());
     if (order.isServed() && !order.refunds().keySet().containsAll(made.keySet())) {
       add(Wrong.TWICE, id, "Stripe has the refunds " + made + ", the owner " + order.refunds());
     }
   }
 
   /**
-   * A customer may choose the door and still pay in an open tab. A kitchen across a partition then
-   * takes the money, which goes back by itself. The order must show that it is unpaid.
+   * The automatic refunds that a served order may have. A payment that was charged at once has them
+   * for removed dishes, and if the customer chooses the door and still pays in an open tab. A card
+   * has them only in the second case, if a kitchen across a partition takes the money. The order
+   * must then show that it is unpaid.
    */
-  private Map<String, Long> returnedAfterSwitch(ObservedPayment order) {
+  private Map<String, Long> returnedByItself(ObservedPayment order) {
+    boolean mayHaveAny = isChargedAtOnce(order.orderId()) || (hadPartitions && !order.wasPaid());
     Map<String, Long> automatic = refunds(order.orderId());
-    automatic.keySet().removeIf(id -> !hadPartitions || order.wasPaid() || !id.startsWith("auto-"));
+    automatic.keySet().removeIf(id -> !mayHaveAny || !id.startsWith("auto-"));
     return automatic;
   }
 
   /** What the customer has paid, online and at the door, before the owner's refunds. */
   private long paidPence(ObservedPayment order) {
-    long returned = returnedAfterSwitch(order).values().stream().mapToLong(Long::longValue).sum();
+    long returned = returnedByItself(order).values().stream().mapToLong(Long::longValue).sum();
     return takenPence(order.orderId()) - returned + order.collectedPence();
+  }
+
+  private boolean isChargedAtOnce(String id) {
+    return payments(id).anyMatch(Payment::byBank);
   }
 
   private long heldPence(String id) {

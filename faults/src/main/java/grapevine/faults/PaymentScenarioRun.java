@@ -20,6 +20,7 @@ final class PaymentScenarioRun {
   private final PaymentTestRestaurant shop;
   private final ApiUser customer;
   private final ApiUser owner;
+  private final StripeStandInClient.Button button;
   private final String name;
   private final long pauseMillis;
   private final Map<String, Long> refunds = new TreeMap<>();
@@ -32,10 +33,16 @@ final class PaymentScenarioRun {
    * @param pauseMillis before each step
    */
   PaymentScenarioRun(
-      PaymentTestRestaurant shop, ApiUser customer, ApiUser owner, String name, long pauseMillis) {
+      PaymentTestRestaurant shop,
+      ApiUser customer,
+      ApiUser owner,
+      StripeStandInClient.Button button,
+      String name,
+      long pauseMillis) {
     this.shop = shop;
     this.customer = customer;
     this.owner = owner;
+    this.button = button;
     this.name = name;
     this.pauseMillis = pauseMillis;
   }
@@ -54,7 +61,7 @@ final class PaymentScenarioRun {
           throw new CannotRunException("the key of order " + first + " has also placed " + id());
         }
         String again = page();
-        shop.standIn().pay(page);
+        shop.standIn().pay(page, button);
         serve(again);
       }
       case SHORTENED -> {
@@ -96,12 +103,12 @@ final class PaymentScenarioRun {
       case NEVER_PAID -> step(customer, "cancel", fields());
       case CANCELLED_AND_PAID -> {
         step(customer, "cancel", fields());
-        shop.standIn().pay(page);
+        shop.standIn().pay(page, button);
       }
       case AT_DOOR, AT_DOOR_AND_PAID -> {
         step(customer, "pay-at-door", fields().put("method", "CASH"));
         if (scenario == PaymentScenario.AT_DOOR_AND_PAID) {
-          shop.standIn().pay(page);
+          shop.standIn().pay(page, button);
         }
         awaitInKitchen();
         work("accept", "prepare", "ready");
@@ -138,7 +145,7 @@ final class PaymentScenarioRun {
 
   /** Half of the customers come back from the page. For the others, Stripe's event has to do. */
   private void pay(String page) throws InterruptedException {
-    shop.standIn().pay(page);
+    shop.standIn().pay(page, button);
     if (id().hashCode() % 2 == 0) {
       done(customer, FrontEndRequest.ask(path() + "/payment/check", Json.bytes(fields())));
     }

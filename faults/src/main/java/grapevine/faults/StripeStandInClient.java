@@ -23,6 +23,19 @@ final class StripeStandInClient {
   private final String key;
   private final Duration timeout;
 
+  /** The buttons that pay. A page refuses one that it does not offer. */
+  enum Button {
+    CARD("card=accepted"),
+    IDEAL("method=ideal"),
+    BANCONTACT("method=bancontact");
+
+    private final String form;
+
+    Button(String form) {
+      this.form = form;
+    }
+  }
+
   StripeStandInClient(String url, String key, Duration timeout) {
     this.url = url;
     this.key = key;
@@ -30,7 +43,7 @@ final class StripeStandInClient {
   }
 
   /** Presses the button. A page that is closed by now takes no money, and that is no error. */
-  void pay(String page) throws InterruptedException {
+  void pay(String page, Button button) throws InterruptedException {
     if (!page.startsWith(url + "/")) {
       throw new CannotRunException(
           page + " is not a page of the stand-in; see --stripe-url of replica");
@@ -38,7 +51,7 @@ final class StripeStandInClient {
     send(
         HttpRequest.newBuilder(URI.create(page))
             .header("Content-Type", "application/x-www-form-urlencoded")
-            .POST(HttpRequest.BodyPublishers.ofString("card=accepted")));
+            .POST(HttpRequest.BodyPublishers.ofString(button.form)));
   }
 
   List<Payment> ledger() throws InterruptedException {

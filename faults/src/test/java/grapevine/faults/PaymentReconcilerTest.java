@@ -97,6 +97,21 @@ class PaymentReconcilerTest {
   }
 
   @Test
+  void a_payment_that_was_charged_at_once_gets_back_exactly_what_the_order_is_not_worth() {
+    Refund dish = refund("auto-1", 500);
+    Refund all = refund("auto-1", PRICE);
+    assertThat(verdict(SHORTENED, byIdeal(dish))).endsWith(GOOD);
+    assertThat(verdict(AT_DOOR, byIdeal(all))).endsWith(GOOD);
+    assertThat(verdict(REJECTED, byIdeal(all))).endsWith(GOOD);
+
+    assertThat(verdict(SHORTENED, byIdeal())).endsWith(TWICE);
+    assertThat(verdict(AT_DOOR, byIdeal())).endsWith(TWICE);
+    assertThat(verdict(REJECTED, byIdeal(dish))).endsWith(KEPT);
+    Payment doubled = byIdeal(dish, refund("auto-2", 500));
+    assertThat(verdict(SHORTENED, order -> order.put("unpaidPence", 500), doubled)).endsWith(TWICE);
+  }
+
+  @Test
   void what_is_missing_from_the_order_is_lost() {
     Payment right = taken(PRICE, refund("r", 100));
     assertThat(verdict(REFUNDED, order -> null, right)).endsWith(LOST);
@@ -168,11 +183,16 @@ class PaymentReconcilerTest {
     return payment(State.CAPTURED, pence, refunds);
   }
 
+  private static Payment byIdeal(Refund... refunds) {
+    return new Payment(
+        "t", "", UNUSED.terms(), 0, State.CAPTURED, 0L, 0L, PRICE, List.of(refunds), null, "ideal");
+  }
+
   private static Payment payment(State state, long takenPence, Refund... refunds) {
     Map<String, String> metadata = Map.of("grapevine_order", "o");
     var terms =
         new Payment.Terms(
-            PRICE, "Food", null, true, null, null, 0, metadata, metadata, "gbp", null);
+            PRICE, "Food", null, true, null, null, 0, metadata, metadata, "gbp", null, null);
     Long paidAt = state == State.OPEN ? null : Long.valueOf(0);
     return new Payment(
         "t", "", terms, 0, state, paidAt, paidAt, takenPence, List.of(refunds), null);

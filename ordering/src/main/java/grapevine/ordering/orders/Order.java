@@ -406,10 +406,16 @@ public record Order(
     return Rfc3339.toMillis(events.get(events.size() - 1).at());
   }
 
-  /** Whether only its customer sees it: it was to be paid online, and never was. */
+  /** Whether no kitchen lists it: it was to be paid online, and was not paid in time. */
   @JsonIgnore
   public boolean isHidden() {
     return payment != null && payment.online() != null && payment.openedAt() == null;
+  }
+
+  /** Money that came too late is in the books, and staff must repay it if its refund fails. */
+  @JsonIgnore
+  public boolean isUnknownToStaff() {
+    return isHidden() && payment.chargedAtOnce() == null;
   }
 
   /**

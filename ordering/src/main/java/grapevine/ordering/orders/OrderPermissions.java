@@ -17,7 +17,7 @@ import java.util.Set;
  * @param byAccount as in {@link OrderPrivacySettings}
  * @param courier the account that has the delivery, null while nobody has
  * @param inHouse as in {@link Order#staysInHouse}
- * @param hidden as in {@link Order#isHidden}
+ * @param hidden as in {@link Order#isUnknownToStaff}
  */
 public record OrderPermissions(
     String restaurantId,
@@ -36,7 +36,7 @@ public record OrderPermissions(
         byAccount,
         order.courier(),
         order.staysInHouse(),
-        order.isHidden());
+        order.isUnknownToStaff());
   }
 
   public Set<ActorRole> actors(Viewer viewer) {

@@ -106,7 +106,7 @@ record DayReader(
     boolean counts =
         found.isPresent()
             && found.get().order().restaurantId().equals(restaurantId)
-            && !found.get().paying().isHidden();
+            && !found.get().order().isUnknownToStaff();
     return counts
         ? Optional.of(OrderLedger.read(found.get(), committed, day.zone()))
         : Optional.empty();

@@ -175,6 +175,10 @@ public final class OrderLedger {
     enterPaymentsAtDoor(order);
     balance = new SaleBalance(sold, takenPence + order.collectedPence());
     enterRounding("3", null);
+    if (order.isHidden() && events(it -> it.operation().target() == found.exactStatus()).isEmpty()) {
+      // It was charged after it had ended unpaid, which is no event.
+      cancel("4", null);
+    }
 
     Map<String, OrderProgress.Event> corrections = new LinkedHashMap<>();
     events(this::corrects).forEach(event -> corrections.put(idOf(event), event));
@@ -298,10 +302,15 @@ public final class OrderLedger {
       enter(place, Kind.CANCELLATION, null, LedgerAmounts.ZERO.minus(left));
       enter(place + "-reversed", Kind.CANCELLATION, null, left);
     } else {
-      cancelled = cancelled == null ? before : cancelled;
-      balance.cancel();
-      enter(place, Kind.CANCELLATION, item, balance.amounts().minus(before));
+      cancel(place, item);
     }
+  }
+
+  private void cancel(String place, Item item) {
+    LedgerAmounts before = balance.amounts();
+    cancelled = cancelled == null ? before : cancelled;
+    balance.cancel();
+    enter(place, Kind.CANCELLATION, item, balance.amounts().minus(before));
   }
 
   /** Whether another event has given the order its status. */

@@ -136,7 +136,7 @@ public final class LedgerChecker {
     Predicate<LedgerEntry> isOwn = entry -> order.id().equals(entry.orderId());
     Map<String, Long> left = post(entries, isOwn);
     Map<String, Long> paid = post(entries, isOwn.and(entry -> entry.kind() == Kind.PAYMENT));
-    String what = order.id() + " with " + left;
+    String what = order + " with " + left;
 
     long takenPence = money.pages().stream().mapToLong(ProviderStatus::takenPence).sum();
     long balancePence = takenPence - money.refundedPence();
@@ -167,7 +167,8 @@ public final class LedgerChecker {
       return;
     }
     checkSale(left, order, what);
-    if (keptPence <= 0) {
+    // An amendment that crossed the hand-over was never paid for, so no refund takes it back.
+    if (keptPence <= 0 && money.unseenPence(order) == 0) {
       checkAllRefunded(left, order.totalPence(), atDoorPence, order.payment(), what);
     }
   }

@@ -106,6 +106,10 @@ public record MoneyChecker(ObservedPurchase purchase, List<ProviderStatus> pages
     long keptPence = keptPence(order);
     if (status != OrderStatus.COMPLETED) {
       require(keptPence <= 0, WITHOUT_FOOD, keptPence + "p are kept for " + order);
+      require(
+          keptPence + topUpPence() <= order.overpaidPence() || !order.wasEverCompleted(),
+          WITHOUT_FOOD,
+          "nobody is told to give back what was paid on top of " + order);
       return;
     }
     ObservedPurchase.HandedOver handed = purchase.handedOver().orElseThrow();
@@ -113,7 +117,7 @@ public record MoneyChecker(ObservedPurchase purchase, List<ProviderStatus> pages
         order, handed.closing() == null ? List.of() : handed.closing().amendments());
     require(keptPence <= order.totalPence(), WITHOUT_FOOD, keptPence + "p are kept for " + order);
     require(
-        keptPence + handed.collectedPence() <= handed.pricePence() + unseenPence(order, handed),
+        keptPence + handed.collectedPence() <= handed.pricePence() + unseenPence(order),
         PAID_TWICE,
         keptPence + "p online, and " + handed);
     require(
@@ -141,7 +145,8 @@ public record MoneyChecker(ObservedPurchase purchase, List<ProviderStatus> pages
   }
 
   /** The price of the added dishes that the cook did not see at the hand-over. */
-  private static long unseenPence(Order order, ObservedPurchase.HandedOver handed) {
+  long unseenPence(Order order) {
+    ObservedPurchase.HandedOver handed = purchase.handedOver().orElseThrow();
     return order.amendments().stream()
         .filter(it -> handed.closing() == null || !handed.closing().amendments().contains(it.id()))
         .flatMap(it -> it.lines().stream())
@@ -214,11 +219,24 @@ public record MoneyChecker(ObservedPurchase purchase, List<ProviderStatus> pages
     }
   }
 
-  /** What the customer is without, and nobody is told to give back. */
+  /** What the cook has collected on top of an online payment. */
+  private long topUpPence() {
+    return purchase
+        .handedOver()
+        .filter(handed -> handed.collectedPence() < handed.pricePence())
+        .map(ObservedPurchase.HandedOver::collectedPence)
+        .orElse(0L);
+  }
+
+  /**
+   * What the customer is without of the online payment, and nobody is told to give back. After a
+   * top-up, it does not matter which of the two payments a refund by hand returns.
+   */
   private long keptPence(Order order) {
     long repaid =
         order.payment().refunds().stream()
-            .filter(shown -> shown.state() == Refund.State.BY_HAND && purchase.isRepaid(shown.id()))
+            .filter(shown -> shown.state() == Refund.State.BY_HAND)
+            .filter(shown -> purchase.isRepaid(shown.id()) || topUpPence() > 0)
             .mapToLong(OrderPayment.Refunded::pence)
             .sum();
     return takenPence() - refundedPence() - repaid - order.owedPence();

@@ -1,5 +1,6 @@
 package grapevine.faults;
 
+import java.util.List;
 import grapevine.common.security.SecretFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -69,7 +70,7 @@ public final class PaymentCheckMain extends AbstractCheckCommand {
     FrontEndCalls calls = new RefundMarkerFileClient(settings.timeout(), refunds);
     PaymentCheckReport report =
         new PaymentCheckRun(
-                settings, calls, standIn, /* isInStorm= */ false, () -> RunStage.in(load.control))
+                settings, calls, standIn, List.of(PaymentScenario.values()), /* isInStorm= */ false, () -> RunStage.in(load.control))
             .go(credential(clusterKey), load.atLeast, load.progressFile()::write);
     print(report.lines());
     return report.isGood();

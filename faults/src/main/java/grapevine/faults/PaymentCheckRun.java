@@ -26,7 +26,6 @@ import org.slf4j.LoggerFactory;
  */
 final class PaymentCheckRun {
   private static final Logger LOG = LoggerFactory.getLogger(PaymentCheckRun.class);
-  private static final List<PaymentScenario> STORIES = List.of(PaymentScenario.values());
   private static final long LOOK_EVERY_MILLIS = 50;
 
   /** Each round of all scenarios pays with the next of these. A storm has only cards. */
@@ -39,6 +38,7 @@ final class PaymentCheckRun {
   private final ConsistencySettings settings;
   private final FrontEndCalls calls;
   private final StripeStandInClient standIn;
+  private final List<PaymentScenario> scenarios;
   private final boolean isInStorm;
   private final Supplier<RunStage> stage;
   private final String run = AbstractCheckCommand.newRun();
@@ -57,8 +57,10 @@ final class PaymentCheckRun {
       ConsistencySettings settings,
       FrontEndCalls calls,
       StripeStandInClient standIn,
+      List<PaymentScenario> scenarios,
       boolean isInStorm,
       Supplier<RunStage> stage) {
+    this.scenarios = List.copyOf(scenarios);
     this.isInStorm = isInStorm;
     this.settings = settings;
     this.calls = calls;
@@ -105,10 +107,10 @@ final class PaymentCheckRun {
     long pauseMillis = 1_000L * settings.sessions() / settings.rate();
     while (stage.get() == RunStage.LOAD) {
       int number = visits.getAndIncrement();
-      PaymentScenario scenario = STORIES.get(number % STORIES.size());
-      ApiUser customer = user(settings.frontEnds(), number / STORIES.size() + number);
+      PaymentScenario scenario = scenarios.get(number % scenarios.size());
+      ApiUser customer = user(settings.frontEnds(), number / scenarios.size() + number);
       Button button =
-          isInStorm ? Button.CARD : BUTTONS.get(number / STORIES.size() % BUTTONS.size());
+          isInStorm ? Button.CARD : BUTTONS.get(number / scenarios.size() % BUTTONS.size());
       PaymentScenarioRun visit =
           new PaymentScenarioRun(shop, customer, kitchen, button, run + "-" + number, pauseMillis);
       try {

@@ -19,5 +19,13 @@ enum PaymentScenario {
   /** The customer chooses the door, and then pays in a tab that is still open. */
   AT_DOOR_AND_PAID,
   /** The customer cancels, and then pays in a tab that is still open. */
-  CANCELLED_AND_PAID
+  CANCELLED_AND_PAID,
+  /** The kitchen adds a dish to the paid order, and the customer pays for it at the door. */
+  AMENDED,
+  AMENDED_AND_CANCELLED;
+
+  /** Whether the last release cannot play it. */
+  boolean isNew() {
+    return this == AMENDED || this == AMENDED_AND_CANCELLED;
+  }
 }

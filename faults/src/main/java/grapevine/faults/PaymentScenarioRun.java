@@ -76,6 +76,21 @@ final class PaymentScenarioRun {
         work("prepare", "ready");
         handOver();
       }
+      case AMENDED -> {
+        amend(page);
+        work("prepare", "ready");
+        collectedPence = order.path("toCollectPence").asLong();
+        ObjectNode paid = fields();
+        paid.putArray("payments")
+            .addObject()
+            .put("method", "CARD_AT_DOOR")
+            .put("pence", order.path("totalPence").asLong() - shop.pricePence());
+        step(owner, "collect", paid);
+      }
+      case AMENDED_AND_CANCELLED -> {
+        amend(page);
+        step(owner, "cancel", reason());
+      }
       case REFUNDED -> {
         serve(page);
         refund("all", reason());
@@ -152,6 +167,18 @@ final class PaymentScenarioRun {
     await(customer, "its payment", shown -> shown.path("paid").asBoolean());
     wasPaid = true;
     awaitInKitchen();
+  }
+
+  /** The amendment is sent twice with one key, and must count once. */
+  private void amend(String page) throws InterruptedException {
+    pay(page);
+    work("accept");
+    ObjectNode more = Basket.withLine(fields(), shop.dish().item(), 1);
+    step(owner, "amend", more);
+    step(owner, "amend", more);
+    if (order.path("lines").size() != 2) {
+      throw new CannotRunException("one amendment has made this of order " + id() + ": " + order);
+    }
   }
 
   private void awaitInKitchen() throws InterruptedException {

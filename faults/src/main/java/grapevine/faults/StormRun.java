@@ -1,5 +1,6 @@
 package grapevine.faults;
 
+import java.util.stream.Stream;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import grapevine.common.Json;
@@ -31,6 +32,7 @@ final class StormRun {
   private final long seed;
   private final boolean doDisksFail;
   private final boolean isPlain;
+  private final boolean isUpgrade;
   private final Findings causal;
   private volatile RunStage stage = RunStage.LOAD;
 
@@ -40,6 +42,7 @@ final class StormRun {
   StormRun(StormShop shop, long seed, List<FaultKind> kinds) {
     this.doDisksFail = kinds.stream().anyMatch(FaultKind::losesSingleCopies);
     this.isPlain = kinds.stream().anyMatch(FaultKind::needsPlainOrders);
+    this.isUpgrade = kinds.contains(FaultKind.UPGRADE);
     this.shop = shop;
     this.history = shop.history;
     this.seed = seed;
@@ -118,6 +121,9 @@ final class StormRun {
                 settings(PAYERS, PAYMENT_STEPS_PER_SECOND, StormShop.PATIENCE),
                 shop.calls,
                 standIn,
+                Stream.of(PaymentScenario.values())
+                    .filter(scenario -> !isUpgrade || !scenario.isNew())
+                    .toList(),
                 /* isInStorm= */ true,
                 () -> stage)
             .go(restaurant, owner, 0, count -> {});

@@ -120,7 +120,8 @@ public final class TicketDispatcher {
   private static boolean isChanged(Order order, Order before) {
     return !order.lines().equals(before.lines())
         || !order.note().equals(before.note())
-        || order.paid() != before.paid();
+        || order.paid() != before.paid()
+        || !order.detailsChangedSince(before).isEmpty();
   }
 
   /** Prints an order for the kitchen, however often it was printed. */

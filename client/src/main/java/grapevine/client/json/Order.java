@@ -1,5 +1,6 @@
 package grapevine.client.json;
 
+import java.util.ArrayList;
 import grapevine.ordering.orders.VatShare;
 import java.util.List;
 import java.util.Set;
@@ -114,7 +115,22 @@ public record Order(
 
   /** Whether somebody has to collect money after all, as when a hold has lapsed. */
   public boolean hasLostPaymentSince(Order before) {
-    return before.paid && !paid && toCollectPence > 0;
+    return before.paid && !paid && toCollectPence > Math.max(0, totalPence - before.totalPence);
+  }
+
+  /** What staff have changed, apart from the dishes, as headings for a ticket. */
+  public List<String> detailsChangedSince(Order before) {
+    List<String> changes = new ArrayList<>();
+    if (!erased && !(recipient().equals(before.recipient()) && postcode.equals(before.postcode))) {
+      changes.add(isDelivery() ? "NEW ADDRESS" : "NEW NAME OR PHONE");
+    }
+    if (!wantedAt.equals(before.wantedAt)) {
+      changes.add("NEW TIME");
+    }
+    if (payment != null && before.payment != null && !paid && !payment.method.equals(before.payment.method)) {
+      changes.add("OTHER PAYMENT METHOD");
+    }
+    return changes;
   }
 
   public boolean isForLater() {

@@ -98,6 +98,7 @@ public final class TicketRenderer {
       if (order.hasLostPaymentSince(before)) {
         paper.line(Size.LARGE, true, "NO LONGER PAID");
       }
+      order.detailsChangedSince(before).forEach(change -> paper.line(Size.TALL, true, change));
     }
     head(paper, order);
     paper.line(Size.TALL, order.recipient().name().toString());
@@ -242,6 +243,7 @@ public final class TicketRenderer {
 
   private boolean isSame(Order order, Order before) {
     return order.paid() == before.paid()
+        && order.detailsChangedSince(before).isEmpty()
         && dishes(order).equals(dishes(before))
         && order.note().lines().equals(before.note().lines());
   }

@@ -282,6 +282,25 @@ class TicketRendererTest {
     assertThat(text(forKitchen(tickets, now, now))).contains("AGAIN").doesNotContain("CHANGED");
   }
 
+  @Test
+  void a_new_address_and_time_are_named() {
+    JsonNode before = order("Ada", "", line(1, "Pie"));
+    ObjectNode now = before.deepCopy();
+    now.put("wantedAt", "2026-07-01T19:00:00Z").withObject("/deliverTo").put("line1", "2 Mill Lane");
+    assertThat(text(forKitchen(tickets, now, before)))
+        .containsSubsequence("CHANGED", "NEW ADDRESS", "NEW TIME", "1 x Pie");
+  }
+
+  @Test
+  void a_dish_that_is_added_to_a_paid_order_is_no_lost_payment() {
+    ObjectNode before = order("Ada", "", line(1, "Pie")).deepCopy();
+    ObjectNode now = order("Ada", "", line(1, "Pie") + "," + line(1, "Tea")).deepCopy();
+    now.put("totalPence", 2600).put("toCollectPence", 850);
+    assertThat(text(forKitchen(tickets, now, before.put("paid", true))))
+        .contains("ADDED: 1 x Tea", "COLLECT \u00a38.50 at the door")
+        .doesNotContain("NO LONGER PAID");
+  }
+
   /** The printer's code page has pounds, accents and euros, but no other scripts. */
   @Test
   void letters_are_printed_as_far_as_the_printer_knows_them() {

@@ -8,11 +8,15 @@ import grapevine.ordering.IndexKeys;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Query;
 import grapevine.ordering.orders.ActorRole;
+import grapevine.ordering.orders.AmendOrder;
+import grapevine.ordering.orders.CorrectPayments;
 import grapevine.ordering.orders.CorrectSale;
+import grapevine.ordering.orders.DeliverTo;
 import grapevine.ordering.orders.OrderBillingTerms;
 import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.OrderCommandKind;
 import grapevine.ordering.orders.PayAtDoor;
+import grapevine.ordering.orders.PaymentPart;
 import grapevine.ordering.orders.PlaceOrder;
 import grapevine.ordering.orders.QuotedLine;
 import grapevine.ordering.orders.RefundOrder;
@@ -46,10 +50,12 @@ import grapevine.ordering.takings.CashUp;
 import grapevine.ordering.takings.CashUpDay;
 import grapevine.ordering.takings.HandInCash;
 import grapevine.ordering.takings.LedgerAmounts;
+import grapevine.ordering.takings.MoveTillCash;
 import grapevine.protocol.CallId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 
 /** How to make the operations of payments and of the outbox. */
 final class PaymentKinds {
@@ -128,16 +134,60 @@ final class PaymentKinds {
         (some, call) ->
             new HandInCash(
                 RESTAURANT, some.pick(Universe.ACCOUNTS), some.below(500), "a0", some.millis()));
+    all.put(AmendOrder.class, (some, call) -> amendment(some, call));
+    all.put(CorrectPayments.class, (some, call) -> correctedPayments(some));
+    all.put(
+        MoveTillCash.class,
+        (some, call) ->
+            new MoveTillCash(
+                RESTAURANT, day(some), some.below(500) - 250, "Milk", "a0", some.millis()));
     all.put(
         CashUpDay.class,
         (some, call) ->
             new CashUpDay(
                 RESTAURANT,
-                BusinessDay.at(Universe.NOW, Region.byDefault().zone())
-                    .plus(-some.below(2))
-                    .date()
-                    .toString(),
+                day(some),
                 new CashUp(LedgerAmounts.ZERO, List.of(), (long) some.below(2), some.millis())));
+  }
+
+  private static String day(Universe some) {
+    return BusinessDay.at(Universe.NOW, Region.byDefault().zone())
+        .plus(-some.below(2))
+        .date()
+        .toString();
+  }
+
+  private static Operation amendment(Universe some, CallId call) {
+    QuotedLine tea = new QuotedLine(some.pick(Universe.ITEMS), "Tea", 1, 150, 150, List.of());
+    return new AmendOrder(
+        order(some),
+        RESTAURANT,
+        Hash128.of(call).hex(),
+        1 + some.below(2),
+        some.chance(0.7) ? List.of(tea) : List.of(),
+        null,
+        some.chance(0.3) ? new DeliverTo(some.pick(Universe.NAMES), some.text(), null, null) : null,
+        null,
+        null,
+        some.chance(0.3) ? Long.valueOf(some.millis() + TimeUnit.HOURS.toMillis(2)) : null,
+        some.chance(0.3) ? some.pick(AT_DOOR) : null,
+        null,
+        some.millis());
+  }
+
+  private static Operation correctedPayments(Universe some) {
+    boolean voids = some.chance(0.3);
+    return new CorrectPayments(
+        order(some),
+        RESTAURANT,
+        day(some),
+        1 + some.below(2),
+        List.of(new PaymentPart(PaymentMethod.CASH, PENCE)),
+        voids ? List.of() : List.of(new PaymentPart(some.pick(AT_DOOR), PENCE)),
+        voids || some.chance(0.7),
+        voids ? "a0" : null,
+        voids ? some.text() : null,
+        some.millis());
   }
 
   private static Operation correction(Universe some, CallId call) {

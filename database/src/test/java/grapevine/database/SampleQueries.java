@@ -18,6 +18,7 @@ import grapevine.ordering.messages.MessageQuery;
 import grapevine.ordering.offers.ListRestaurantOffers;
 import grapevine.ordering.office.OfficeQuery;
 import grapevine.ordering.office.StuckReason;
+import grapevine.ordering.orders.AmendmentRequest;
 import grapevine.ordering.orders.BasketLine;
 import grapevine.ordering.orders.KitchenFilter;
 import grapevine.ordering.orders.OrderQuery;
@@ -118,6 +119,14 @@ final class SampleQueries {
     all.add(new DeliveryQuery.GetClaim(order));
     all.add(new OrderQuery.GetAdjustment(order));
     all.add(new OrderQuery.GetPaymentStage(order));
+    AmendmentRequest more = new AmendmentRequest(basket().lines(), null, null, null, null);
+    all.add(
+        new OrderQuery.PrepareAmendment(
+            new OrderQuery.GetOrder(order, OPERATOR),
+            new Hash128(1, 2).hex(),
+            more,
+            Universe.NOW,
+            null));
     all.add(new MessageQuery.GetMessage(Universe.messageId(call)));
     all.add(new MessageQuery.GetNotice("n" + Universe.messageId(call).substring(1)));
     for (String customer : Universe.CUSTOMERS) {

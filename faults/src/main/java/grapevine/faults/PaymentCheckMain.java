@@ -1,10 +1,10 @@
 package grapevine.faults;
 
-import java.util.List;
 import grapevine.common.security.SecretFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -70,7 +70,12 @@ public final class PaymentCheckMain extends AbstractCheckCommand {
     FrontEndCalls calls = new RefundMarkerFileClient(settings.timeout(), refunds);
     PaymentCheckReport report =
         new PaymentCheckRun(
-                settings, calls, standIn, List.of(PaymentScenario.values()), /* isInStorm= */ false, () -> RunStage.in(load.control))
+                settings,
+                calls,
+                standIn,
+                List.of(PaymentScenario.values()),
+                /* isInStorm= */ false,
+                () -> RunStage.in(load.control))
             .go(credential(clusterKey), load.atLeast, load.progressFile()::write);
     print(report.lines());
     return report.isGood();

@@ -326,6 +326,7 @@ class EveryOperationTest {
     post(order + "/fail-id-check", "", courier);
     String driver = post(order + "/deliver", "", courier).text("courier");
     post(RESTAURANT + "/hand-ins", "{\"driverId\":\"" + driver + "\",\"pence\":100}", owner);
+    correctSale(owner);
     String today =
         BusinessDay.at(frontEnd.nowMillis(), Region.byDefault().zone()).date().toString();
     post(RESTAURANT + "/cash-ups", "{\"day\":\"" + today + "\"}", owner);
@@ -368,6 +369,16 @@ class EveryOperationTest {
     done(frontEnd.get("/v1/deliveries/history", driver));
     delete(RESTAURANT + "/staff/driver", owner);
     put("/v1/accounts/driver/approval", "{\"approved\":true}", OPERATOR);
+  }
+
+  private void correctSale(String[] owner) {
+    String lines = "\"lines\":[{\"itemId\":\"chana\",\"quantity\":1}]";
+    String inCash = "{\"restaurantId\":\"vine\",\"paymentMethod\":\"CASH\"," + lines + "}";
+    String sale = "/v1/orders/" + post("/v1/counter-orders", inCash, owner).text("id");
+    post(sale + "/amend", "{" + lines + "}", owner);
+    post(sale + "/payments", "{\"payments\":[{\"method\":\"CASH\",\"pence\":100}]}", owner);
+    post(sale + "/void", "{\"reason\":\"A wrong tap\"}", owner);
+    post(RESTAURANT + "/till-movements", "{\"pence\":-100,\"reason\":\"Milk\"}", owner);
   }
 
   private void serveTheDay() {

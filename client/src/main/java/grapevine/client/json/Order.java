@@ -1,7 +1,7 @@
 package grapevine.client.json;
 
-import java.util.ArrayList;
 import grapevine.ordering.orders.VatShare;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
@@ -127,7 +127,10 @@ public record Order(
     if (!wantedAt.equals(before.wantedAt)) {
       changes.add("NEW TIME");
     }
-    if (payment != null && before.payment != null && !paid && !payment.method.equals(before.payment.method)) {
+    if (payment != null
+        && before.payment != null
+        && !paid
+        && !payment.method.equals(before.payment.method)) {
       changes.add("OTHER PAYMENT METHOD");
     }
     return changes;

@@ -286,7 +286,9 @@ class TicketRendererTest {
   void a_new_address_and_time_are_named() {
     JsonNode before = order("Ada", "", line(1, "Pie"));
     ObjectNode now = before.deepCopy();
-    now.put("wantedAt", "2026-07-01T19:00:00Z").withObject("/deliverTo").put("line1", "2 Mill Lane");
+    now.put("wantedAt", "2026-07-01T19:00:00Z")
+        .withObject("/deliverTo")
+        .put("line1", "2 Mill Lane");
     assertThat(text(forKitchen(tickets, now, before)))
         .containsSubsequence("CHANGED", "NEW ADDRESS", "NEW TIME", "1 x Pie");
   }

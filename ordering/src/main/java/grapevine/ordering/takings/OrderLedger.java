@@ -175,7 +175,8 @@ public final class OrderLedger {
     enterPaymentsAtDoor(order);
     balance = new SaleBalance(sold, takenPence + order.collectedPence());
     enterRounding("3", null);
-    if (order.isHidden() && events(it -> it.operation().target() == found.exactStatus()).isEmpty()) {
+    if (order.isHidden()
+        && events(it -> it.operation().target() == found.exactStatus()).isEmpty()) {
       // It was charged after it had ended unpaid, which is no event.
       cancel("4", null);
     }

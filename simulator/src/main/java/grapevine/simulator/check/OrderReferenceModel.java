@@ -1,16 +1,14 @@
 package grapevine.simulator.check;
 
-import grapevine.ordering.orders.CorrectPayments;
-import java.util.TreeMap;
-import java.util.Map;
-import grapevine.ordering.orders.AmendOrder;
 import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.GeoPoint;
 import grapevine.ordering.IndexKeys;
 import grapevine.ordering.Operation;
 import grapevine.ordering.deliveries.ClaimDelivery;
 import grapevine.ordering.orders.AdjustReservation;
+import grapevine.ordering.orders.AmendOrder;
 import grapevine.ordering.orders.AssignDriver;
+import grapevine.ordering.orders.CorrectPayments;
 import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.OrderCommandKind;
 import grapevine.ordering.orders.OrderStatus;
@@ -28,16 +26,18 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
  * An order rebuilt from a scan of all executed operations. This reference model follows the API
  * contract but shares no code with the real order lists, so that the two can be compared.
  *
- * @param events its commands, hand-overs, shortenings, amendments, choices of the door, granted refunds and corrections, and
- *     refused {@link AdjustReservation}s
+ * @param events its commands, hand-overs, shortenings, amendments, choices of the door, granted
+ *     refunds and corrections, and refused {@link AdjustReservation}s
  * @param claim null while no courier has it
  * @param book null while it has none
  */
@@ -138,7 +138,9 @@ public record OrderReferenceModel(Row placed, List<Row> events, Claim claim, Boo
     }
     lines.forEach((key, line) -> left.merge(key, line.quantity(), Math::min));
     long pence =
-        lines.keySet().stream().mapToLong(key -> left.get(key) * lines.get(key).unitPricePence()).sum();
+        lines.keySet().stream()
+            .mapToLong(key -> left.get(key) * lines.get(key).unitPricePence())
+            .sum();
     return pence == 0 ? 0 : pence + facts().deliveryFeePence();
   }
 

@@ -1,12 +1,12 @@
 package grapevine.simulator.check;
 
-import grapevine.ordering.orders.CorrectPayments;
-import grapevine.ordering.orders.AmendOrder;
 import grapevine.ordering.Operation;
 import grapevine.ordering.deliveries.ClaimDelivery;
 import grapevine.ordering.deliveries.ReleaseDelivery;
 import grapevine.ordering.orders.AdjustReservation;
+import grapevine.ordering.orders.AmendOrder;
 import grapevine.ordering.orders.AssignDriver;
+import grapevine.ordering.orders.CorrectPayments;
 import grapevine.ordering.orders.CorrectSale;
 import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.PayAtDoor;

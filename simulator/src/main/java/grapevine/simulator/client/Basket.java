@@ -1,6 +1,5 @@
 package grapevine.simulator.client;
 
-import grapevine.ordering.restaurants.DriverPolicy;
 import grapevine.common.Hash128;
 import grapevine.common.region.Region;
 import grapevine.ordering.FulfilmentType;
@@ -16,6 +15,7 @@ import grapevine.ordering.orders.PlaceOrder;
 import grapevine.ordering.orders.PriceBreakdown;
 import grapevine.ordering.orders.QuotedLine;
 import grapevine.ordering.payments.PaymentMethod;
+import grapevine.ordering.restaurants.DriverPolicy;
 import grapevine.ordering.restaurants.Vat;
 import grapevine.ordering.vouchers.VoucherUsageLimit;
 import java.util.List;
@@ -111,7 +111,12 @@ public record Basket(
 
   /** An order of two lines that is to be paid online, to the cluster's own account. */
   PlaceOrder online(
-      String orderId, String customer, Hash128 hash, long atMillis, boolean isAnnounced, boolean hasLocalMethods) {
+      String orderId,
+      String customer,
+      Hash128 hash,
+      long atMillis,
+      boolean isAnnounced,
+      boolean hasLocalMethods) {
     // With two rates, a refund by amount has to be shared, and each share's tax rounded.
     Map<String, TaxRate> rates =
         Map.of(
@@ -119,9 +124,20 @@ public record Basket(
             TaxRate.ofPercent(20),
             lines.get(1).itemId(),
             TaxRate.ofPercent(5));
-    Vat vat = new Vat("GB123456789", restaurantName, "1 Elvet Bridge", TaxRate.ofPercent(20), rates);
+    Vat vat =
+        new Vat("GB123456789", restaurantName, "1 Elvet Bridge", TaxRate.ofPercent(20), rates);
     OrderBillingTerms billing =
-        new OrderBillingTerms(PaymentMethod.ONLINE, "", "https://shop.invalid/", vat, null, null, null, null, null, hasLocalMethods ? true : null);
+        new OrderBillingTerms(
+            PaymentMethod.ONLINE,
+            "",
+            "https://shop.invalid/",
+            vat,
+            null,
+            null,
+            null,
+            null,
+            null,
+            hasLocalMethods ? true : null);
     // The couriers of other workloads must not take the delivery.
     OrderPrivacySettings privacy = new OrderPrivacySettings(false, null, DriverPolicy.OWN);
     Extras extras = new Extras(0, null, null, null, null, null, privacy, null);

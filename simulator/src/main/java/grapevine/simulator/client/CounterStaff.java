@@ -1,14 +1,12 @@
 package grapevine.simulator.client;
 
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
+import grapevine.common.Hash128;
+import grapevine.common.region.Region;
 import grapevine.ordering.BusinessDay;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.FulfilmentType;
-import grapevine.common.Hash128;
 import grapevine.ordering.Operation;
-import grapevine.common.region.Region;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.orders.ActorRole;
 import grapevine.ordering.orders.CorrectPayments;
@@ -24,22 +22,24 @@ import grapevine.ordering.orders.QuoteRequest;
 import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.payments.RecordEarlySale;
 import grapevine.ordering.takings.LedgerEntry;
-import grapevine.simulator.world.SeededRandom;
-import grapevine.simulator.world.VirtualTimeScheduler;
 import grapevine.simulator.check.CoverageMark;
 import grapevine.simulator.check.InvariantViolated;
 import grapevine.simulator.client.SequentialClient.Request;
 import grapevine.simulator.history.LedgerChecker;
 import grapevine.simulator.history.ObservedAmendments;
 import grapevine.simulator.history.ObservedSale;
+import grapevine.simulator.world.SeededRandom;
+import grapevine.simulator.world.VirtualTimeScheduler;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sells at the counter and at tables in a {@link PaymentWorkload}, from feature level 9 on. Sales

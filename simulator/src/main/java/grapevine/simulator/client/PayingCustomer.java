@@ -1,6 +1,5 @@
 package grapevine.simulator.client;
 
-import grapevine.simulator.world.SimulatedPaymentProvider;
 import grapevine.common.Hash128;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.FulfilmentType;
@@ -16,6 +15,7 @@ import grapevine.simulator.check.CoverageMark;
 import grapevine.simulator.client.SequentialClient.Request;
 import grapevine.simulator.history.ObservedPurchase;
 import grapevine.simulator.world.SeededRandom;
+import grapevine.simulator.world.SimulatedPaymentProvider;
 import grapevine.simulator.world.VirtualTimeScheduler;
 import java.util.List;
 import java.util.Set;
@@ -95,7 +95,8 @@ final class PayingCustomer {
     boolean isPriceChanging = random.chance(0.2);
     client.update(
         new Request(
-            hash, at -> order(PieShop.PIE_PENCE + (isPriceChanging ? 10L * random.between(0, 3) : 0))),
+            hash,
+            at -> order(PieShop.PIE_PENCE + (isPriceChanging ? 10L * random.between(0, 3) : 0))),
         isDone -> {
           waitForPage(client);
           if (habit == Habit.PAYS_IN_TWO_TABS) {

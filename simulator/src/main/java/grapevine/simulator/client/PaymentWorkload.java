@@ -1,9 +1,9 @@
 package grapevine.simulator.client;
 
-import grapevine.ordering.orders.Amendment;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.IndexKeys;
+import grapevine.ordering.orders.Amendment;
 import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.OrderPayment;
 import grapevine.ordering.orders.OrderQuery;

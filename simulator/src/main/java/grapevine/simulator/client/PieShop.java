@@ -1,7 +1,7 @@
 package grapevine.simulator.client;
 
-import grapevine.ordering.DerivedIds;
 import grapevine.common.Hash128;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Operation;
 import grapevine.ordering.TaxRate;
 import grapevine.ordering.orders.AmendmentRequest;

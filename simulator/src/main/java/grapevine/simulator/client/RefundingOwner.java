@@ -124,7 +124,8 @@ final class RefundingOwner {
     }
     if (left.deliveryPence() != null && random.chance(0.5)) {
       List<RefundedLine> fee = List.of(RefundedLine.DELIVERY_FEE);
-      refund(purchase, seen, left.deliveryPence(), new RefundOrder.ByLine(fee, left.journalItems()));
+      refund(
+          purchase, seen, left.deliveryPence(), new RefundOrder.ByLine(fee, left.journalItems()));
       return;
     }
     RefundableLine line = random.pick(left.lines());
@@ -159,8 +160,7 @@ final class RefundingOwner {
       workload
           .beside(owner)
           .force(
-              request,
-              result -> result.ifPresent(known -> answered(purchase, id, byLine, known)));
+              request, result -> result.ifPresent(known -> answered(purchase, id, byLine, known)));
     }
   }
 

@@ -1,19 +1,19 @@
 package grapevine.simulator.client;
 
-import grapevine.ordering.orders.OrderCommandKind;
-import grapevine.ordering.orders.ActorRole;
-import grapevine.ordering.orders.PaymentPart;
-import grapevine.ordering.orders.OrderCommand;
-import grapevine.ordering.orders.OrderStatus;
-import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.DerivedIds;
+import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.accounts.AccountPermissions;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.StaffRole;
 import grapevine.ordering.accounts.Viewer;
+import grapevine.ordering.orders.ActorRole;
 import grapevine.ordering.orders.Order;
+import grapevine.ordering.orders.OrderCommand;
+import grapevine.ordering.orders.OrderCommandKind;
 import grapevine.ordering.orders.OrderQuery;
+import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.orders.OrderTransition;
+import grapevine.ordering.orders.PaymentPart;
 import grapevine.ordering.orders.RemoveOrderItems;
 import grapevine.simulator.client.SequentialClient.Request;
 import grapevine.simulator.history.ObservedPurchase;

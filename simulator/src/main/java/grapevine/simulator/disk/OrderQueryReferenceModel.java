@@ -84,7 +84,11 @@ final class OrderQueryReferenceModel {
     return DerivedIds.callIdOf(orderId)
         .map(facts::get)
         .flatMap(Fact::operation)
-        .filter(operation -> operation instanceof PlaceOrder order && (order.paysOnline() || (order.counter() != null && order.counter().payments() != null)))
+        .filter(
+            operation ->
+                operation instanceof PlaceOrder order
+                    && (order.paysOnline()
+                        || (order.counter() != null && order.counter().payments() != null)))
         .isPresent();
   }
 

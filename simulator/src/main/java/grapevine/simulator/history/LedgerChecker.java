@@ -1,11 +1,11 @@
 package grapevine.simulator.history;
 
 import grapevine.ordering.TaxRate;
-import grapevine.ordering.orders.PaymentPart;
-import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.Order;
+import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.OrderPayment;
 import grapevine.ordering.orders.OrderStatus;
+import grapevine.ordering.orders.PaymentPart;
 import grapevine.ordering.orders.PriceBreakdown;
 import grapevine.ordering.payments.PaymentIssue;
 import grapevine.ordering.payments.PaymentMethod;

@@ -1,7 +1,7 @@
 package grapevine.simulator.history;
 
-import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.Order;
+import grapevine.ordering.orders.OrderCommand;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;

@@ -177,11 +177,14 @@ final class MarkedPeople {
     runJob(outbox::run);
     String fewer = "{'lines':[{'line':0,'quantity':1}],'reason':'Sorry @MARK'}";
     done("POST", path + "/shorten", fewer, cook);
+    String added = "'lines':[{'itemId':'chana','quantity':1,'note':'Mild for @MARK'}]";
+    done("POST", path + "/amend", "{%s,'deliverTo':{%s}}".formatted(added, door()), cook);
     done("POST", path + "/hand-over", "{'driver':'Driver @MARK'}", cook);
     done("POST", path + "/prepare", "{}", cook);
     done("POST", path + "/ready", "{}", cook);
     done("POST", path + "/pick-up", "{}", driver);
     done("POST", path + "/deliver", "{}", driver);
+    done("POST", path + "/payments", "{'payments':[{'method':'CARD_AT_DOOR','pence':500}]}", cook);
     assertThat(send("POST", path + "/refunds", "{'pence':99999,'reason':'@MARK'}", cook).code())
         .isEqualTo("REFUND_TOO_LARGE");
     done("POST", path + "/refunds", "{'pence':100,'reason':'Cold for @MARK'}", cook);

@@ -208,8 +208,8 @@ class KitchenCardsTest {
     work(collection, "accept", "prepare", "ready");
     browser.awaitText(Workers.card(collection), "To pay: £2.50, cash");
     browser.click(Workers.press(collection, "collect"));
-    browser.awaitText("dialog", "Have you taken £2.50 in cash?");
-    browser.click("dialog .quiet");
+    browser.awaitText("dialog", "£2.50 in cash");
+    browser.click("dialog > .actions:last-child .quiet");
     assertThat(Workers.seen(home, collection, owner).path("status").asText()).isEqualTo("READY");
     browser.click(Workers.press(collection, "collect"));
     browser.click("dialog .main");
@@ -218,7 +218,7 @@ class KitchenCardsTest {
     String delivery = order("DELIVERY", "", line(1, "Chips", ""));
     work(delivery, "accept", "prepare", "ready", "hand-over", "pick-up");
     browser.click(Workers.press(delivery, "deliver"));
-    browser.awaitText("dialog", "Have you taken £");
+    browser.awaitText("dialog", "How did the customer pay?");
     browser.click("dialog .main");
     browser.awaitGone(Workers.card(delivery));
   }
@@ -245,7 +245,7 @@ class KitchenCardsTest {
     long pence = Workers.seen(home, order, owner).path("totalPence").asLong();
     assertThat(pence).isLessThan(800);
     browser.click(Workers.press(order, "collect"));
-    browser.awaitText("dialog", "Have you taken " + PayOnlineTest.pounds(pence));
+    browser.awaitText("dialog", PayOnlineTest.pounds(pence) + " in cash");
     browser.click("dialog .main");
     browser.awaitGone(card);
     assertThat(browser.complaints()).isEmpty();

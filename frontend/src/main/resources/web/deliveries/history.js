@@ -19,8 +19,8 @@ export async function historyView({leaving}) {
   const asked = new Set();
   /** One restaurant at a time, because each answer reads a month of its books. Below feature level 7 there is no answer. */
   const loadOwed = async () => {
-    for (const {restaurantId, restaurantName, method, collectedPence} of [...finished.values()]) {
-      if (collectedPence > 0 && method !== 'CARD_AT_DOOR' && !asked.has(restaurantId)) {
+    for (const {restaurantId, restaurantName, payments} of [...finished.values()]) {
+      if (payments.some(({method, pence}) => pence > 0 && method !== 'CARD_AT_DOOR') && !asked.has(restaurantId)) {
         asked.add(restaurantId);
         owed.append(await cashOwedTo(restaurantId, {signal: leaving}).then(debts => toHandIn(restaurantName, debts),
           () => h('p', {class: 'soft'}, tParts('Ask {{restaurant}} how much cash you still have to hand in.', {restaurant: h('bdi', {}, restaurantName)}))));
@@ -56,7 +56,7 @@ function toHandIn(restaurantName, debts) {
 const brief = order => ({
   id: order.id, number: order.number, restaurantId: order.restaurantId, restaurantName: order.restaurantName, status: order.status,
   at: Date.parse(lastStep(order)?.at ?? order.placedAt), tipPence: order.status === 'COMPLETED' ? order.tipPence : 0,
-  method: order.payment?.method, collectedPence: collected(order),
+  payments: order.payment?.door?.recorded ?? [{method: order.payment?.method, pence: collected(order)}],
 });
 
 /** [date, deliveries] for each day, the newest first. */
@@ -85,7 +85,7 @@ function day(date, deliveries, isCut) {
 
 /** The same sums as the restaurant sees in its takings. */
 function taken(deliveries, isCut) {
-  const sum = isWanted => deliveries.filter(each => isWanted(each.method)).reduce((all, each) => all + each.collectedPence, 0);
+  const sum = isWanted => deliveries.flatMap(each => each.payments).filter(each => isWanted(each.method)).reduce((all, each) => all + each.pence, 0);
   const parts = [
     [t('Taken in cash'), sum(method => method === 'CASH')],
     [t('Taken by card'), sum(method => method === 'CARD_AT_DOOR')],

@@ -5,6 +5,7 @@ import {account, newKey, post, wait} from '../shared/api.js';
 import {read, write} from '../shared/store.js';
 
 const AGAIN_MILLIS = 3_000;
+const LOOK_MILLIS = 100;
 const PATIENCE_MILLIS = 8_000;
 const listeners = new Set();
 let isSending = false;
@@ -23,10 +24,11 @@ export function onPressed(listener, signal) {
 
 const tell = (...news) => listeners.forEach(listener => listener(...news));
 
-/** Sends a command now, or as soon as there is a connection. A second click changes nothing. */
+/** Sends a command when its hold ends and there is a connection. It ends the holds of the order's earlier commands. A second click changes nothing. */
 export function press(id, command, body = {}, holdMillis = 0) {
   if (!pressed(id).includes(command)) {
-    write('pressed', [...waiting(), {id, command, body, key: newKey(), by: account()?.id, heldUntil: Date.now() + holdMillis}]);
+    const earlier = waiting().map(each => each.id === id ? {...each, heldUntil: 0} : each);
+    write('pressed', [...earlier, {id, command, body, key: newKey(), by: account()?.id, heldUntil: Date.now() + holdMillis}]);
     tell(id);
   }
   send();
@@ -49,15 +51,16 @@ export async function send() {
   }
   isSending = true;
   try {
-    for (let next = mine(); next; next = mine()) {
-      await (isUndoable(next) ? wait(next.heldUntil - Date.now()) : sendOne(next));
+    while (mine().length > 0) {
+      const next = mine().find(each => !isUndoable(each));
+      await (next ? sendOne(next) : wait(LOOK_MILLIS));
     }
   } finally {
     isSending = false;
   }
 }
 
-const mine = () => waiting().find(each => each.by === account()?.id);
+const mine = () => waiting().filter(each => each.by === account()?.id);
 
 async function sendOne({id, command, body, key}) {
   const done = (answer, problem) => {

@@ -3,7 +3,7 @@
 import {dueMark} from '../payments/due.js';
 import {unlistedPostcode} from '../places/address.js';
 import {button, fill, h, setText} from '../shared/dom.js';
-import {clockLeft, dishName, dueTime, ERASED, typed, when} from '../shared/format.js';
+import {clockLeft, dishName, dueTime, ERASED, statusText, typed, when} from '../shared/format.js';
 import {t} from '../shared/i18n.js';
 import {cooksAt} from '../shared/rights.js';
 import {changesOf} from './amendments.js';
@@ -23,7 +23,7 @@ const UNCOOKED = ['PLACED', 'ACCEPTED'];
  */
 export function ticket(first, board) {
   const said = h('div', {'aria-live': 'assertive'});
-  const undo = undoable(first.id, commander(first.id, said), said, board.leaving);
+  const undo = undoable(first.id, commander(first.id, said), said, board.leaving, () => showNext());
   const {command} = undo;
   const box = h('input', {type: 'checkbox', 'aria-label': t('Select {{number}}', {number: first.number}), onchange: () => board.chosen()});
   const time = h('span', {class: 'left'});
@@ -36,7 +36,7 @@ export function ticket(first, board) {
   const due = h('p', {class: 'owing'});
   const isWorker = cooksAt(first.restaurantId);
   const delivery = isWorker ? deliverySteps(command, false) : null;
-  const bottom = h('div', {class: 'bottom'}, due, undo.element, action, delivery, said);
+  const bottom = h('div', {class: 'bottom'}, due, h('div', {class: 'moves'}, undo.element, action), delivery, said);
   const element = h('li', {class: 'ticket', 'data-order': first.id},
     h('div', {class: 'top'}, box,
       button(first.number, () => board.open(now), {class: 'number', 'data-do': 'open', 'aria-haspopup': 'dialog'}), time),
@@ -76,12 +76,23 @@ export function ticket(first, board) {
     element.classList.toggle('urgent', left !== null && left < WARN_MILLIS);
     element.classList.toggle('late', isLate);
   };
+  const showNext = () => {
+    const order = undo.expected(now);
+    // A card that is about to leave its place offers nothing, so that a double tap cannot hand it over.
+    const isLeaving = order !== now && !['ACCEPTED', 'PREPARING'].includes(order.status);
+    delivery?.show(now);
+    delivery?.toggleAttribute('hidden', isLeaving);
+    if (shown !== stepOf(order) + isLeaving) {
+      shown = stepOf(order) + isLeaving;
+      fill(action, isLeaving ? h('strong', {'data-icon': 'check'}, statusText(order.status)) : isWorker && next(order, command, () => board.promised(now)));
+    }
+  };
   return {
     element,
     tick,
     mark,
     isCut: () => what.getBoundingClientRect().bottom > bottom.getBoundingClientRect().top + 1,
-    isChosen: () => now.status === 'PLACED' && box.checked,
+    isChosen: () => undo.expected(now).status === 'PLACED' && box.checked,
     accept: () => command('accept', () => board.promised(now)),
     order: () => now,
     mentionsAllergy,
@@ -98,13 +109,9 @@ export function ticket(first, board) {
       fill(what, linesOf(order));
       fill(phone, phoneOf(order));
       courier.classList.toggle('claimed', Boolean(order.courier));
-      delivery?.show(order);
       mark();
       tick();
-      if (shown !== stepOf(order)) {
-        shown = stepOf(order);
-        fill(action, isWorker && next(order, command, () => board.promised(now)));
-      }
+      showNext();
     },
   };
 }

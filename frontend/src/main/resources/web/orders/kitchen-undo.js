@@ -3,39 +3,43 @@
 // reload does not lose it.
 
 import {isHeld, onPressed, press, pressed, unpress} from '../deliveries/offline-queue.js';
-import {button, complaint, fill, h} from '../shared/dom.js';
+import {button, complaint, fill} from '../shared/dom.js';
 import {t} from '../shared/i18n.js';
 
 const UNDO_MILLIS = 4_000;
 
-/** @type {Record<string, string>} */
-const MOVES = {accept: t('Accepted'), prepare: t('Being prepared'), ready: t('Ready'), 'pick-up': t('On its way'), collect: t('Collected'), deliver: t('Delivered')};
+/** @type {Record<string, Api<'Order'>['status']>} */
+const MOVES = {accept: 'ACCEPTED', prepare: 'PREPARING', ready: 'READY', 'pick-up': 'OUT_FOR_DELIVERY', collect: 'COMPLETED', deliver: 'COMPLETED'};
+const STEPS = ['PLACED', ...new Set(Object.values(MOVES))];
 
 /** @typedef {(name: string, body?: object | (() => object)) => Promise<boolean>} Command */
 
 /**
- * The element stands in for the card's buttons while a move waits.
+ * While a move waits, the card offers the next one, so that nobody has to wait for it.
  *
  * @param {string} id the order's
  * @param {Command} atOnce sends the commands that are no moves
  * @param {HTMLElement} said
  * @param {AbortSignal} leaving
+ * @param {() => void} changed
  */
-export function undoable(id, atOnce, said, leaving) {
-  const element = h('p', {class: 'undoing', role: 'status'});
-  const show = () => {
-    const [move] = pressed(id);
-    element.hidden = !move;
-    fill(element, move && [h('strong', {'data-icon': 'check'}, MOVES[move]),
-      isHeld(id) ? button(t('Undo'), () => unpress(id), {'data-do': 'undo'}) : h('span', {class: 'soft'}, t('Saving…'))]);
-  };
-  onPressed((/** @type {string} */ changed, /** @type {unknown} */ _, /** @type {{message: string}} */ problem) => {
-    if (changed === id) {
+export function undoable(id, atOnce, said, leaving, changed) {
+  const element = button(t('Undo'), () => unpress(id), {class: 'undo', 'data-do': 'undo', hidden: !isHeld(id)});
+  /** @type {Api<'Order'>['status'] | undefined} The stream can be slower than the answer. */
+  let answered;
+  onPressed((/** @type {string} */ which, /** @type {Api<'Order'>} */ answer, /** @type {{message: string}} */ problem) => {
+    if (which === id) {
+      answered = answer?.status ?? answered;
+      element.hidden = !isHeld(id);
       fill(said, problem && complaint(problem));
-      show();
+      changed();
     }
   }, leaving);
-  show();
+  /** @param {Api<'Order'>} order */
+  const expected = order => {
+    const status = MOVES[pressed(id).at(-1)] ?? answered;
+    return STEPS.includes(order.status) && STEPS.indexOf(status) > STEPS.indexOf(order.status) ? {...order, status} : order;
+  };
   /** @type {Command} */
   const command = async (name, body = {}) => {
     if (!(name in MOVES)) {
@@ -44,5 +48,5 @@ export function undoable(id, atOnce, said, leaving) {
     press(id, name, typeof body === 'function' ? body() : body, UNDO_MILLIS);
     return true;
   };
-  return {element, command};
+  return {element, command, expected};
 }

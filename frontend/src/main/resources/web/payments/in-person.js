@@ -40,14 +40,15 @@ export async function askPayments({title, text, duePence, step = 1, isSplit = fa
     h('p', {}, h('button', {type: 'submit', id: 'both-paid'}, t('Both parts are paid'))));
   const showSplit = () => {
     split.hidden = false;
+    whole.hidden = true;
     cash.input.focus();
   };
+  const whole = h('p', {class: 'actions', hidden: isSplit},
+    button(t('{{amount}} in cash', {amount: money(inCash(duePence, step))}), () => take(both(inCash(duePence, step), 0)), {class: 'main', id: 'paid-cash'}),
+    button(t('{{amount}} by card', {amount: money(duePence)}), () => take(both(0, duePence)), {id: 'paid-card'}),
+    button(t('Cash and card'), showSplit, {class: 'quiet', id: 'paid-both'}));
   const dialog = h('dialog', {'aria-labelledby': 'how-paid'}, h('h2', {id: 'how-paid'}, title), h('p', {}, text),
-    !isSplit && h('p', {class: 'actions'},
-      button(t('{{amount}} in cash', {amount: money(inCash(duePence, step))}), () => take(both(inCash(duePence, step), 0)), {class: 'main', id: 'paid-cash'}),
-      button(t('{{amount}} by card', {amount: money(duePence)}), () => take(both(0, duePence)), {id: 'paid-card'}),
-      button(t('Cash and card'), showSplit, {class: 'quiet', id: 'paid-both'})),
-    split, h('p', {class: 'actions'}, button(t('Back'), () => dialog.close(), {class: 'quiet'})));
+    whole, split, h('p', {class: 'actions'}, button(t('Back'), () => dialog.close(), {class: 'quiet'})));
   await answerOf(dialog);
   return payments;
 }

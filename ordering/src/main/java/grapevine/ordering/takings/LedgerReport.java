@@ -226,7 +226,7 @@ public record LedgerReport(
 
     private List<TillLog.Item> named(List<TillLog.Item> items) {
       return items.stream()
-          .map(it -> it.accountId() == null ? it : it.by(names.get(it.accountId())))
+          .map(it -> it.accountId() == null ? it : it.by(names.getOrDefault(it.accountId(), it.accountName())))
           .toList();
     }
   }

@@ -1,0 +1,147 @@
+package grapevine.browser;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import grapevine.client.endtoend.RunningCluster;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Staff put their mistakes right on a tablet. */
+@NullMarked
+class CorrectionsPageTest {
+  private static final String STOP_THE_CLOCK = "const at = Date.now(); Date.now = () => at";
+
+  @TempDir static Path folder;
+
+  @RegisterExtension
+  private static final RunningCluster cluster =
+      new RunningCluster(() -> folder, 1, 1).in(LyonShop.FRANCE);
+
+  private static LyonShop shop;
+  @AutoClose private final Browser browser = Browser.open(Browser.TABLET);
+
+  @BeforeAll
+  static void openTheShop() {
+    shop = new LyonShop(cluster.frontEnd(1), "RESTAURANT");
+  }
+
+  @BeforeEach
+  void openTheBoard() {
+    Workers.clearBoard(shop.home, shop.id, shop.owner);
+    browser.readIn("en");
+    Workers.logIn(browser, shop.home + "/kitchen", "Karim");
+    tap("#restaurants a", "#alarm .answers .quiet");
+    browser.awaitText("#live", "Live");
+  }
+
+  @Test
+  void a_move_can_be_undone_and_one_that_waits_survives_a_reload() {
+    String order = shop.order("COLLECTION", "Reine");
+    browser.run(STOP_THE_CLOCK);
+    tap(Workers.press(order, "accept"), Workers.press(order, "prepare"));
+    browser.find(Workers.card(order) + "[data-status=ACCEPTED]");
+    look("undo");
+    tap(Workers.press(order, "undo"));
+    assertThat(seen(order).path("status").asText()).isEqualTo("ACCEPTED");
+
+    tap(Workers.press(order, "prepare"));
+    browser.run("location.reload()");
+    browser.find(Workers.card(order) + "[data-status=PREPARING]");
+  }
+
+  @Test
+  void a_caller_adds_a_dessert_moves_house_and_pays_in_two_parts() {
+    String order = shop.order("DELIVERY", "Reine", "Margherita");
+    shop.work(order, "accept");
+    browser.find(Workers.card(order) + "[data-status=ACCEPTED]");
+    tap(Workers.press(order, "open"), Workers.pressOpened(order, "add-dishes"), dish("Tiramisu"));
+    look("add-dishes");
+    tap("#amend-dishes");
+    browser.awaitText("[data-opened]", "Added: 1 × Tiramisu");
+    tap(Workers.pressOpened(order, "change-details"));
+    browser.type("#amend-line1", "9 rue Vendôme");
+    look("details");
+    tap("#amend-details");
+    browser.awaitText("[data-opened]", "New details: Elodie Martin, 9 rue Vendôme");
+    tap(Workers.pressOpened(order, "close"));
+    browser.awaitText(Workers.card(order), "Added: 1 × Tiramisu");
+    look("amended");
+
+    shop.work(order, "prepare", "ready", "hand-over", "pick-up");
+    tap(Workers.press(order, "deliver"), "#paid-both");
+    browser.type("#cash-part", "10");
+    look("two-parts");
+    tap("#both-paid");
+    browser.awaitGone(Workers.card(order));
+    assertThat(seen(order).path("payments").findValuesAsText("pence"))
+        .containsExactly("1000", "1600");
+    assertThat(browser.complaints()).isEmpty();
+  }
+
+  @Test
+  void the_owner_sees_a_voided_sale_and_the_cash_that_was_paid_out() {
+    tap("#tabs a[href^='#/new/']", dish("Kebab"), "#handed-over", "#pay-card", "dialog .main");
+    String wrong = placed();
+    look("sold");
+    tap("#undo-sale");
+    browser.find("#undone");
+    assertThat(seen(wrong).path("status").asText()).isEqualTo("CANCELLED");
+    browser.awaitText("#to-pay", "7");
+
+    tap("#move-cash");
+    browser.type("#moved", "3");
+    browser.type("#moved-why", "Lemons");
+    tap("#save-till");
+    browser.awaitGone("dialog");
+    Workers.open(browser, "Money");
+    browser.awaitText("#till-log", "Lemons");
+    browser.awaitText("#till-log", "Karim · Undone at once");
+    browser.run("document.querySelector('#till-log').scrollIntoView()");
+    look("till");
+  }
+
+  @Test
+  void a_finished_sale_gets_its_real_payment_and_is_then_voided() {
+    tap("#tabs a[href^='#/new/']", dish("Frites"), "#handed-over", "#pay-card", "dialog .main");
+    String sale = placed();
+    Workers.open(browser, "Orders", "History");
+    look("history");
+    tap(Workers.press(sale, "open"));
+    tap(Workers.pressOpened(sale, "correct-payment"), "#paid-cash");
+    browser.awaitText("[data-opened]", "Payment corrected");
+    assertThat(seen(sale).at("/payments/0/method").asText()).isEqualTo("CASH");
+    tap(Workers.pressOpened(sale, "void"));
+    look("void");
+    tap("[data-void]");
+    browser.awaitText("[data-opened]", "Entered by mistake");
+    assertThat(seen(sale).path("payments")).isEmpty();
+  }
+
+  private static JsonNode seen(String order) {
+    return Workers.seen(shop.home, order, shop.owner);
+  }
+
+  private static String dish(String name) {
+    return "[data-dish='" + shop.dish(name) + "']";
+  }
+
+  private String placed() {
+    return String.valueOf(browser.find("#placed").getDomAttribute("data-order"));
+  }
+
+  private void tap(String... targets) {
+    Stream.of(targets).forEach(browser::click);
+  }
+
+  private void look(String view) {
+    browser.picture("corrections-" + view);
+    Workers.look(browser, view);
+  }
+}

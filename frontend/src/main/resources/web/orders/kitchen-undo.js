@@ -37,7 +37,7 @@ export function undoable(id, atOnce, said, leaving, changed) {
   }, leaving);
   /** @param {Api<'Order'>} order */
   const expected = order => {
-    const status = MOVES[pressed(id).at(-1)] ?? answered;
+    const status = MOVES[pressed(id).pop()] ?? answered;
     return STEPS.includes(order.status) && STEPS.indexOf(status) > STEPS.indexOf(order.status) ? {...order, status} : order;
   };
   /** @type {Command} */

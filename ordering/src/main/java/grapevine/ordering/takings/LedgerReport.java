@@ -226,7 +226,11 @@ public record LedgerReport(
 
     private List<TillLog.Item> named(List<TillLog.Item> items) {
       return items.stream()
-          .map(it -> it.accountId() == null ? it : it.by(names.getOrDefault(it.accountId(), it.accountName())))
+          .map(
+              it ->
+                  it.accountId() == null
+                      ? it
+                      : it.by(names.getOrDefault(it.accountId(), it.accountName())))
           .toList();
     }
   }

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import grapevine.common.Hash128;
+import grapevine.common.region.Region;
+import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.http.RequestRefused;
 import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.orders.ArrivalEstimate;
@@ -60,7 +62,8 @@ class OrderToPlaceTest {
         Channel.ONLINE,
         null,
         null,
-        null,
+        Region.byDefault(),
+        FeatureLevel.KNOWN,
         null,
         null);
   }

@@ -3063,18 +3063,17 @@ paths:
         than the customer approved, so the difference is in `toCollectPence`. Once the driver has left, only the address and the payment method can
         change. An order can have 20 amendments. Concurrent amendments all add their dishes. One that crosses the hand-over or a cancellation counts
         too, and is marked as `crossed`. Only dishes with counted portions need a majority of the replica managers.
-      security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
         content:
           application/json:
             schema: {$ref: '#/components/schemas/AmendmentRequest'}
-            example: {lines: [{itemId: garlic-bread, quantity: 1}]}
+            example: {lines: [{itemId: chana, quantity: 1}]}
       responses:
         '200': {$ref: '#/components/responses/Order'}
         '400': {$ref: '#/components/responses/BadWrite'}
-        '401': {$ref: '#/components/responses/NoAccount'}
+        '401': {$ref: '#/components/responses/NoSession'}
         '403': {$ref: '#/components/responses/NotAllowed'}
         '404': {$ref: '#/components/responses/NoSuchOrder'}
         '409': {$ref: '#/components/responses/NotAmended'}
@@ -3097,7 +3096,6 @@ paths:
       description: >-
         Replaces all payments of a sale that were not made online, until its day is cashed up. The audit log keeps the old and the new ones. It needs
         a majority of the replica managers.
-      security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
@@ -3108,7 +3106,7 @@ paths:
       responses:
         '200': {$ref: '#/components/responses/Order'}
         '400': {$ref: '#/components/responses/BadWrite'}
-        '401': {$ref: '#/components/responses/NoAccount'}
+        '401': {$ref: '#/components/responses/NoSession'}
         '403': {$ref: '#/components/responses/NotAllowed'}
         '404': {$ref: '#/components/responses/NoSuchOrder'}
         '409': {$ref: '#/components/responses/NotCorrected'}
@@ -3132,7 +3130,6 @@ paths:
         Cancels an order that was paid at the counter, and records that its payments were given back. A cook can void only their own sales. That is
         possible until the day is cashed up, unless the order has a refund. The takings list all voids in `ledger.till`. It needs a majority of the
         replica managers.
-      security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
@@ -3143,7 +3140,7 @@ paths:
       responses:
         '200': {$ref: '#/components/responses/Order'}
         '400': {$ref: '#/components/responses/BadWrite'}
-        '401': {$ref: '#/components/responses/NoAccount'}
+        '401': {$ref: '#/components/responses/NoSession'}
         '403': {$ref: '#/components/responses/NotAllowed'}
         '404': {$ref: '#/components/responses/NoSuchOrder'}
         '409': {$ref: '#/components/responses/NotCorrected'}

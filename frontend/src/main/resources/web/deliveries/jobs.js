@@ -17,7 +17,7 @@ import {deliversForAll, drivesFor, recheckRights} from '../shared/rights.js';
 import {address, failure} from '../shared/router.js';
 import {follow} from '../shared/stream-lists.js';
 import {areaChoice, chosenArea, inWords, moreIn, nothingIn, watchOf} from './area.js';
-import {onPressed, press, pressed, send} from './offline-queue.js';
+import {onPressed, press, pressed, send} from '../orders/offline-queue.js';
 
 export async function jobsView({leaving, again}) {
   const live = liveLine();

@@ -1,6 +1,6 @@
 // The kitchen's order board: what is to be cooked, the oldest first, and beside it what is leaving. A card keeps its place until it is ready.
 
-import {send} from '../deliveries/offline-queue.js';
+import {send} from './offline-queue.js';
 import {kitchenPush} from '../contacts/push.js';
 import {listen} from '../messages/unread.js';
 import {isNoLongerPaid} from '../payments/due.js';

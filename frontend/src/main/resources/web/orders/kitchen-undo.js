@@ -2,7 +2,7 @@
 // Holds a move on the board back for some seconds, so that a wrong tap can be undone. The move waits in the browser's storage, so a
 // reload does not lose it.
 
-import {isHeld, onPressed, press, pressed, unpress} from '../deliveries/offline-queue.js';
+import {isHeld, onPressed, press, pressed, unpress} from './offline-queue.js';
 import {button, complaint, fill} from '../shared/dom.js';
 import {t} from '../shared/i18n.js';
 

@@ -219,6 +219,10 @@ final class Scene {
       orderId = place(OnlinePayments.order(PaymentMethod.ONLINE));
       names.put("orderId", orderId);
     }
+    if (!isRefused && path.endsWith("/void")) {
+      orderId = sellAtCounter();
+      names.put("orderId", orderId);
+    }
     if (path.contains("{orderId}") && orderId == null) {
       orderId = place(path.endsWith("/" + OrderCommandKind.COLLECT.word()) && !isRefused);
       names.put("orderId", orderId);
@@ -286,6 +290,18 @@ final class Scene {
         .asText();
   }
 
+  /** By the cook, who may void no other sale. */
+  private String sellAtCounter() {
+    String sale =
+        "{'restaurantId':'%s','paymentMethod':'CASH','lines':[{'itemId':'%s','quantity':1}]}";
+    return Person.account(frontEnd, COOK, Role.CUSTOMER)
+        .post(
+            "/v1/counter-orders",
+            sale.formatted(FakeCluster.RESTAURANT, FakeCluster.ITEM),
+            "sale-" + number)
+        .text("id");
+  }
+
   private String place(boolean isCollected) {
     String order = Basket.order();
     return place(isCollected ? order.replace("DELIVERY", "COLLECTION") : order);
@@ -305,7 +321,7 @@ final class Scene {
       return OrderStatus.COMPLETED;
     }
     String path = sample.operation().path();
-    if (path.contains("/refunds")) {
+    if (path.contains("/refunds") || path.endsWith("/payments")) {
       return OrderStatus.COMPLETED;
     }
     Optional<OrderCommandKind> command =

@@ -74,7 +74,7 @@ class WebPagesTest {
           Map.entry("webhooks", Set.of("restaurants")),
           Map.entry("takings", Set.of("orders", "payments", "restaurants")),
           Map.entry("offers", Set.of("restaurants", "takings", "vouchers")),
-          Map.entry("erasure", Set.of("payments")),
+          Map.entry("erasure", Set.of("orders", "payments")),
           Map.entry(
               "office",
               Set.of(

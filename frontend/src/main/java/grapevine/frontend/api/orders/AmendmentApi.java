@@ -3,7 +3,6 @@ package grapevine.frontend.api.orders;
 import grapevine.common.Hash128;
 import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.ApiCallContext;
-import grapevine.frontend.api.CallerPermissions;
 import grapevine.frontend.api.ForcedCall;
 import grapevine.frontend.api.places.OpenDataQueries;
 import grapevine.frontend.http.Problem;
@@ -30,7 +29,6 @@ record AmendmentApi(OpenDataQueries openData) {
 
   CompletableFuture<Reply> answer(ApiCallContext call) {
     AmendmentRequest request = call.body(AmendmentRequest.class);
-    CallerPermissions.requireAccount(call);
     OrderQuery.PrepareAmendment query =
         new OrderQuery.PrepareAmendment(
             OrderApi.query(call),

@@ -153,13 +153,16 @@ record PaymentCorrectionApi(ClusterEndpointWrapper calls) {
 
   private static CompletableFuture<Order> order(
       ApiCallContext call, Function<Order, Permission> needed) {
-    CallerPermissions.requireAccount(call);
     return call.whenOn(FeatureLevel.NINTH)
         .thenCompose(ready -> call.ask(OrderApi.query(call)))
         .thenApply(seen -> seen.answer().order())
         .thenCompose(
-            order ->
-                CallerPermissions.require(call, needed.apply(order), order.restaurantId())
-                    .thenApply(allowed -> order));
+            order -> {
+              if (call.viewer().accountId() == null) {
+                throw ProblemCode.NOT_ALLOWED.refused(Permission.MANAGE.rule());
+              }
+              return CallerPermissions.require(call, needed.apply(order), order.restaurantId())
+                  .thenApply(allowed -> order);
+            });
   }
 }

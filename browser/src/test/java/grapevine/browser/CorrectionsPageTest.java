@@ -116,12 +116,12 @@ class CorrectionsPageTest {
     look("history");
     tap(Workers.press(sale, "open"));
     tap(Workers.pressOpened(sale, "correct-payment"), "#paid-cash");
-    browser.awaitText("[data-opened]", "Payment corrected");
+    browser.awaitText("[data-opened]", "Paid €3.00, cash");
     assertThat(seen(sale).at("/payments/0/method").asText()).isEqualTo("CASH");
     tap(Workers.pressOpened(sale, "void"));
     look("void");
     tap("[data-void]");
-    browser.awaitText("[data-opened]", "Entered by mistake");
+    browser.awaitText("[data-opened]", "Cancelled");
     assertThat(seen(sale).path("payments")).isEmpty();
   }
 

@@ -141,7 +141,16 @@ final class SimulatedKitchenTablet {
             at ->
                 new RemoveOrderItems(
                     seen.id(), List.of(left), null, workload.nowMillis(), null, null, amendments));
-    send(hand -> hand.update(request, isDone -> {}));
+    Runnable promise =
+        () -> {
+          if (left.line() > 0) {
+            workload
+                .purchase(seen.id())
+                .amendments()
+                .removed(amendments.get(amendments.size() - 1));
+          }
+        };
+    send(hand -> hand.update(request, promise, () -> {}));
   }
 
   /** Clears the board of the sales that {@link CounterStaff} have left when they went home. */

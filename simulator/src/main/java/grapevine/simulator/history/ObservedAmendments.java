@@ -13,6 +13,7 @@ import org.jspecify.annotations.NullMarked;
 public final class ObservedAmendments {
   private final Set<String> sent = new TreeSet<>();
   private final Set<String> promised = new TreeSet<>();
+  private final Set<String> removed = new TreeSet<>();
   private int numbers;
 
   public int nextNumber() {
@@ -28,13 +29,24 @@ public final class ObservedAmendments {
     promised.add(id);
   }
 
-  /** At rest: each amendment counts once. */
+  /** The removal of the amendment's line can no longer be lost. */
+  public void removed(String id) {
+    removed.add(id);
+  }
+
+  /** At rest: each amendment counts once, unless its line was removed. */
   public void checkCounted(Order order) {
     List<String> ids = order.amendmentIds();
     if (!ids.containsAll(promised)
         || !sent.containsAll(ids)
         || new TreeSet<>(ids).size() != order.lines().size() - order.placedLineCount()) {
       throw new InvariantViolated("amendment-lost", promised + " were promised for " + order);
+    }
+    for (Amendment amendment : order.amendments()) {
+      if (removed.contains(amendment.id())
+          && order.lines().get(amendment.lines().get(0)).quantity() > 0) {
+        throw new InvariantViolated("removal-lost", amendment + " is still in " + order);
+      }
     }
   }
 

@@ -40,6 +40,7 @@ import {tax, TAX_TITLE} from './shared/tax-name.js';
 import {shopView} from './shops/kitchen-shop.js';
 import {historyView} from './takings/history.js';
 import {moneyView} from './takings/money.js';
+import {moveCash} from './takings/till.js';
 import {webhooksView} from './webhooks/webhooks.js';
 
 const main = document.getElementById('main');
@@ -48,8 +49,8 @@ const JOBS = {MANAGER: t('Manager'), COOK: t('Cook'), DRIVER: t('Driver')};
 /** The views of one restaurant, with the permission that each needs. A view is a tab of one of the five places, or part of such a view. */
 const VIEWS = new Map([
   ['inbox', {place: 'Orders', tab: t('Live orders'), needs: 'COOK', show: withCasesNotice(inboxView)}],
-  ['new', {place: 'Orders', tab: t('New order'), needs: 'COOK', show: staffOrderView}],
-  ['telephone', {partOf: 'new', needs: 'COOK', show: staffOrderView}],
+  ['new', {place: 'Orders', tab: t('New order'), needs: 'COOK', show: context => staffOrderView(context, moveCash)}],
+  ['telephone', {partOf: 'new', needs: 'COOK', show: context => staffOrderView(context, moveCash)}],
   ['ledger', {place: 'Orders', tab: t('History'), needs: 'COOK', show: historyView}],
   ['reviews', {place: 'Orders', tab: t('Reviews'), needs: 'COOK', show: reviewsView}],
 

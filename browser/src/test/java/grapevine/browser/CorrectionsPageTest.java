@@ -118,7 +118,9 @@ class CorrectionsPageTest {
     tap(Workers.pressOpened(sale, "correct-payment"), "#paid-cash");
     browser.awaitText("[data-opened]", "Paid €3.00, cash");
     assertThat(seen(sale).at("/payments/0/method").asText()).isEqualTo("CASH");
-    tap(Workers.pressOpened(sale, "void"));
+    tap(Workers.pressOpened(sale, "close"));
+    browser.awaitText(Workers.card(sale), "Cash");
+    tap(Workers.press(sale, "start-void"));
     look("void");
     tap("[data-void]");
     browser.awaitText("[data-opened]", "Cancelled");

@@ -83,11 +83,19 @@ class OrderLedgerTest {
     requireLives(400);
   }
 
+  @Test
+  void a_refund_in_the_dashboard_replaces_the_part_of_a_failed_one_that_it_covers() {
+    for (int seed = 0; seed < 10; seed++) {
+      new Life(new SplittableRandom(seed), true).refundAllAndMoreInTheDashboard();
+    }
+  }
+
   private static void requireLives(int seeds) {
     Set<LedgerEntry.Kind> seen = EnumSet.noneOf(LedgerEntry.Kind.class);
     for (int seed = 0; seed < seeds; seed++) {
       try {
-        new Life(new SplittableRandom(seed)).run().forEach(entry -> seen.add(entry.kind()));
+        SplittableRandom random = new SplittableRandom(seed);
+        new Life(random, random.nextBoolean()).run().forEach(entry -> seen.add(entry.kind()));
       } catch (AssertionError failed) {
         throw new AssertionError("seed " + seed, failed);
       }
@@ -96,7 +104,8 @@ class OrderLedgerTest {
         .containsExactly(
             LedgerEntry.Kind.CASH_HANDED_IN,
             LedgerEntry.Kind.ADJUSTMENT,
-            LedgerEntry.Kind.CASH_ROUNDING);
+            LedgerEntry.Kind.CASH_ROUNDING,
+            LedgerEntry.Kind.AMENDMENT);
   }
 
   /** One order in one replica manager. */
@@ -115,9 +124,28 @@ class OrderLedgerTest {
     private long forced;
     private long paidPence;
 
-    Life(SplittableRandom random) {
+    Life(SplittableRandom random, boolean isOnline) {
       this.random = random;
-      isOnline = random.nextBoolean();
+      this.isOnline = isOnline;
+    }
+
+    /** Grapevine hears of the dashboard's refund before it hears that its own has failed. */
+    void refundAllAndMoreInTheDashboard() {
+      force(new RaiseFeatureLevel(FeatureLevel.SIXTH));
+      sell();
+      force(new RaiseFeatureLevel(FeatureLevel.NINTH));
+      long soldTax = sum(entries()).taxPence();
+      long pence = order().refundablePence();
+      refund(pence, null);
+      String id = payment().refunds().get(payment().refunds().size() - 1).id();
+      atProvider.put(id, new ProviderStatus.Refunded(id, pence, Refund.State.PENDING, now));
+      atProvider.put("re_1", new ProviderStatus.Refunded("re_1", 30, Refund.State.DONE, now));
+      tell(ProviderStatus.Stage.TAKEN);
+      atProvider.put(id, new ProviderStatus.Refunded(id, pence, Refund.State.FAILED, now));
+      tell(ProviderStatus.Stage.TAKEN);
+
+      assertThat(sum(entries()).grossPence()).isZero();
+      assertThat(notes().notes().stream().mapToLong(it -> it.taxPence()).sum()).isEqualTo(soldTax);
     }
 
     List<LedgerEntry> run() {

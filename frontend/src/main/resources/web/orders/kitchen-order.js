@@ -33,7 +33,7 @@ const minutesFromNow = minutes => new Date(Date.now() + minutes * MINUTE_MILLIS)
 /**
  * Opens an order.
  *
- * @return {id, show(order), order(): as it is shown, startRefund(), closed: a promise}
+ * @return {id, show(order), order(): as it is shown, startRefund(), startVoid(), closed: a promise}
  */
 export function openOrder(first, minutes) {
   const leaving = new AbortController();
@@ -102,7 +102,7 @@ export function openOrder(first, minutes) {
       button(t('Print bag ticket'), () => print(true), {class: 'quiet', 'data-do': 'print-bag'}), changes),
     talk);
   const closed = answerOf(dialog).finally(() => leaving.abort());
-  return {id: first.id, show, order: () => now, startRefund: () => refunds.start(), closed};
+  return {id: first.id, show, order: () => now, startRefund: () => refunds.start(), startVoid: () => actions.querySelector('[data-do=void]').click(), closed};
 }
 
 function content(order) {

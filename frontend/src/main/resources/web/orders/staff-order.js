@@ -6,7 +6,6 @@ import {ask, get} from '../shared/api.js';
 import {button, checkbox, complaint, confirmed, fill, h, notice, submitted} from '../shared/dom.js';
 import {money, timeSpan} from '../shared/format.js';
 import {region, t} from '../shared/i18n.js';
-import {moveCash} from '../takings/till.js';
 import {learnFacts, lineList, profileOf} from './basket-lines.js';
 import {basketNow, keepBasketAs, limitBy, linesOf, onBasket} from './basket.js';
 import {named, sums} from './checkout.js';
@@ -23,8 +22,13 @@ const WAIVED = {BELOW_MINIMUM: t('This is below your minimum order for delivery.
 // Apart from the basket that the cook may have as a customer.
 keepBasketAs('caller-basket');
 
-/** @param {{name: string, argument: string, leaving: AbortSignal, again: () => void}} context */
-export async function staffOrderView({name, argument: id, leaving, again}) {
+/** @typedef {(restaurantId: string, said: HTMLElement) => HTMLElement} TillButton */
+
+/**
+ * @param {{name: string, argument: string, leaving: AbortSignal, again: () => void}} context
+ * @param {TillButton} moveCash
+ */
+export async function staffOrderView({name, argument: id, leaving, again}, moveCash) {
   const redraw = () => leaving.aborted || again();
   const title = h('h1', {class: 'unseen'}, t('New order'));
   if (isSending()) {
@@ -47,7 +51,7 @@ export async function staffOrderView({name, argument: id, leaving, again}) {
   if (hasNamedAreas) {
     Promise.resolve(profileOf(restaurant)).then((/** @type {{outcodes?: string[]}} */ {outcodes}) => customer.offerAreas(outcodes ?? []));
   }
-  return [title, h('div', {class: 'staff-order'}, dishes, orderForm(restaurant.id, cashStepPence, customer, told, leaving, redraw))];
+  return [title, h('div', {class: 'staff-order'}, dishes, orderForm(restaurant.id, cashStepPence, customer, told, leaving, redraw, moveCash))];
 }
 
 /**
@@ -57,8 +61,9 @@ export async function staffOrderView({name, argument: id, leaving, again}) {
  * @param {HTMLElement | null} told what has become of the last order
  * @param {AbortSignal} leaving
  * @param {() => void} redraw
+ * @param {TillButton} moveCash
  */
-function orderForm(restaurantId, cashStep, customer, told, leaving, redraw) {
+function orderForm(restaurantId, cashStep, customer, told, leaving, redraw, moveCash) {
   const lines = h('section', {class: 'panel basket'});
   const price = h('div', {id: 'price', 'aria-live': 'polite'});
   const said = h('div', {id: 'said'});

@@ -11,24 +11,30 @@ import {askPayments, paymentsText} from './in-person.js';
 
 const REASONS = [t('Entered by mistake'), t('The customer changed their mind'), t('The payment failed')];
 
+/** @param {Api<'Order'>} order */
+const paidInPerson = order => (order.payments ?? []).filter(({method}) => method !== 'ONLINE');
+
+/** @param {Api<'Order'>} order */
+export function mayVoid(order) {
+  const soldBy = order.payment?.door?.soldBy;
+  return Boolean(soldBy) && paidInPerson(order).length > 0 && order.payment?.refunds.length === 0 && (may('MANAGE', order.restaurantId) || soldBy === account()?.id);
+}
+
 /**
  * @param {Api<'Order'>} order
  * @param {Command} command
  */
 export function paymentCorrections(order, command) {
-  const inPerson = (order.payments ?? []).filter(({method}) => method !== 'ONLINE');
-  const isManager = may('MANAGE', order.restaurantId);
+  const inPerson = paidInPerson(order);
   const stands = order.status !== 'CANCELLED' && (inPerson.length > 0 || Boolean(order.unpaidPence));
   const correct = async () => {
     const payments = await askPayments({title: t('How did the customer pay?'), text: t('Recorded so far: {{payments}}.', {payments: paymentsText(inPerson)}),
       duePence: order.totalPence - (order.payment?.onlinePence ?? 0), step: order.payment?.door?.cashStepPence});
     return payments && command('payments', {payments});
   };
-  const soldBy = order.payment?.door?.soldBy;
-  const mayVoid = soldBy && inPerson.length > 0 && order.payment?.refunds.length === 0 && (isManager || soldBy === account()?.id);
   const reasons = REASONS.map(reason => button(reason, () => command('void', {reason}), {'data-void': ''}));
   const form = h('div', {class: 'reason', hidden: true}, h('p', {}, t('Give back {{payments}}. Why is this sale voided?', {payments: paymentsText(inPerson)})),
     h('p', {class: 'actions'}, reasons, button(t('Back'), () => turn(false), {class: 'quiet'})));
   const {open, turn} = collapsible(t('Void sale'), 'void', form, reasons[0]);
-  return [h('p', {class: 'actions'}, stands && isManager && button(t('Correct the payment'), correct, {class: 'quiet', 'data-do': 'correct-payment'}), mayVoid && open), mayVoid && form];
+  return [h('p', {class: 'actions'}, stands && may('MANAGE', order.restaurantId) && button(t('Correct the payment'), correct, {class: 'quiet', 'data-do': 'correct-payment'}), mayVoid(order) && open), mayVoid(order) && form];
 }

@@ -3,6 +3,7 @@
 import {serviceOf} from '../orders/cards.js';
 import {settings} from '../orders/kitchen-accept.js';
 import {openOrder} from '../orders/kitchen-order.js';
+import {mayVoid} from '../payments/kitchen-correct.js';
 import {methodLabel} from '../payments/methods.js';
 import {isRefundable, refundsInBrief} from '../payments/refunds.js';
 import {get, withQuery} from '../shared/api.js';
@@ -75,14 +76,16 @@ function row(first, changed) {
   };
   const refund = button(t('Refund_verb'), () => open().startRefund(),
     {class: 'quiet', 'data-do': 'start-refund', 'aria-haspopup': 'dialog', 'aria-label': t('Refund order {{number}}', {number: order.number})});
+  const voiding = button(t('Void sale'), () => open().startVoid(), {class: 'quiet', 'data-do': 'start-void', 'aria-haspopup': 'dialog'});
   const show = () => {
     fill(words, brief(order));
     total.textContent = money(order.totalPence);
+    voiding.hidden = !mayVoid(order);
     refund.hidden = !mayRefund(order.restaurantId) || !isRefundable(order);
   };
   show();
   return h('li', {class: 'past-order', 'data-order': order.id},
-    button(order.number, open, {class: 'quiet', 'data-do': 'open', 'aria-haspopup': 'dialog'}), words, total, refund);
+    button(order.number, open, {class: 'quiet', 'data-do': 'open', 'aria-haspopup': 'dialog'}), words, total, h('span', {class: 'giving-back'}, voiding, refund));
 }
 
 const brief = order => [

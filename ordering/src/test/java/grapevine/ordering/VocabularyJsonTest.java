@@ -1,5 +1,9 @@
 package grapevine.ordering;
 
+import grapevine.ordering.takings.MoveTillCash;
+import grapevine.ordering.orders.PaymentPart;
+import grapevine.ordering.orders.CorrectPayments;
+import grapevine.ordering.orders.AmendOrder;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.Hash128;
@@ -400,6 +404,36 @@ class VocabularyJsonTest {
         {"op":"mark-repaid","orderId":"PAID","refundId":"f"}\
         """
             .replace("PAID", PAID));
+  }
+
+  @Test
+  void corrections_are_written_in_a_fixed_order() {
+    assertReadsBack(
+        new AmendOrder(
+            PAID, "r", "a", 1, List.of(), null, null, null, 7, 9L, PaymentMethod.CASH, true, 5),
+        Operation.class,
+        """
+        {"op":"amend-order","orderId":"PAID","restaurantId":"r","id":"a","number":1,"lines":[],\
+        "travelMinutes":7,"wantedAtMillis":9,"paymentMethod":"CASH","needsReservation":true,"atMillis":5}\
+        """
+            .replace("PAID", PAID));
+    List<PaymentPart> cash = List.of(new PaymentPart(PaymentMethod.CASH, 300));
+    assertReadsBack(
+        new CorrectPayments(PAID, "r", "2026-03-01", 1, cash, List.of(), true, "a", "Wrong", 5),
+        Operation.class,
+        """
+        {"op":"correct-payments","orderId":"PAID","restaurantId":"r","day":"2026-03-01","number":1,\
+        "before":[{"method":"CASH","pence":300}],"payments":[],"afterHandOver":true,\
+        "voidedBy":"a","reason":"Wrong","atMillis":5}\
+        """
+            .replace("PAID", PAID));
+    assertReadsBack(
+        new MoveTillCash("r", "2026-03-01", -300, "Lemons", "a", 5),
+        Operation.class,
+        """
+        {"op":"move-till-cash","restaurantId":"r","day":"2026-03-01","pence":-300,"reason":"Lemons",\
+        "by":"a","atMillis":5}\
+        """);
   }
 
   @Test

@@ -31,7 +31,8 @@ package grapevine.common.release;
  *       delivery fee can be refunded by itself.
  *   <li>9: the sixth release. The cluster key can be replaced, and a failed refund is owed only as
  *       far as other refunds leave room for it. Choices can be repeated, go on a half, be
- *       preselected, and be missing for some variants.
+ *       preselected, and be missing for some variants. Orders can be amended, paid in parts or by a
+ *       method that charges at once, and voided. Cash can go into or out of the till.
  * </ul>
  */
 public final class FeatureLevel {

@@ -130,6 +130,14 @@ public record Payment(
     return !refunds.isEmpty() || (statement != null && statement.dispute() != null);
   }
 
+  /** Whether the refund returns money that was paid at the door, and repays no failed one. */
+  boolean isFromTheDoor(Refund refund) {
+    return refund.state() == Refund.State.BY_HAND
+        && !refund.isAutomatic()
+        && !refund.isRepaid()
+        && !statement.has(refund);
+  }
+
   Optional<Refund> refund(String id) {
     return refunds.stream().filter(refund -> refund.id().equals(id)).findFirst();
   }

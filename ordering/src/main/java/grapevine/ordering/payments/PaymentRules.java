@@ -30,8 +30,7 @@ public record PaymentRules(ForcedState state) {
     Payment payment = known.filter(found -> found.checkout() != null).orElse(null);
     if (payment == null) {
       // A refund by hand can come first, if the order was paid at the door while no payment record
-      // could
-      // open.
+      // could open.
       payment =
           Payment.of(order.checkout().orderId(), order.restaurantId(), order.checkout())
               .with(known.map(Payment::refunds).orElse(List.of()));
@@ -103,8 +102,7 @@ public record PaymentRules(ForcedState state) {
     boolean isRepaymentKnown = state.level() >= FeatureLevel.NINTH;
     return payment.refunds().stream()
         .dropWhile(refund -> !isRepaymentKnown && !refund.isAutomatic())
-        .filter(refund -> refund.state() == Refund.State.BY_HAND && !refund.isAutomatic())
-        .filter(refund -> !payment.statement().has(refund) && !refund.isRepaid())
+        .filter(payment::isFromTheDoor)
         .mapToLong(Refund::countedPence)
         .sum();
   }
@@ -234,12 +232,13 @@ public record PaymentRules(ForcedState state) {
             ? payment.refundablePence()
             : atDoorPence - payment.refundedPence(refund -> !refund.isAutomatic());
     // What was paid at the door on top of an online payment goes back by hand, and last.
-    boolean isTopUp =
-        isCovered && left == 0 && atDoorPence > 0 && state.level() >= FeatureLevel.NINTH;
-    if (isTopUp) {
-      left = payment.takePence() + atDoorPence - payment.refundedPence(any -> true);
+    boolean isOnline = isCovered;
+    if (isCovered && atDoorPence > 0 && state.level() >= FeatureLevel.NINTH) {
+      long ofTopUp = Math.min(atDoorPence, payment.refundedPence(payment::isFromTheDoor));
+      long leftOnline = payment.takePence() - payment.refundedPence(any -> true) + ofTopUp;
+      isOnline = leftOnline > 0;
+      left = isOnline ? leftOnline : leftOnline + atDoorPence - ofTopUp;
     }
-    boolean isOnline = isCovered && !isTopUp;
     if (payment.refunds().size() >= REFUNDS_MAX || wanted.pence() > left) {
       return new ForcedResult.RefundTooLarge(
           payment.refunds().size() >= REFUNDS_MAX ? 0 : Math.max(0, left));

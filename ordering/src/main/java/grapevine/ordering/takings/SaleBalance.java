@@ -161,16 +161,20 @@ final class SaleBalance {
    */
   Credit undo(Credit refund) {
     LedgerAmounts before = uncredited.amounts();
-    left = left.plus(refund.sold);
-    uncredited = uncredited.plus(refund.credited);
+    // A later refund that found nothing left to reduce takes over a part of this one.
+    boolean isOverRefunded = keptPence < 0 && left.totalPence() == 0;
     keptPence += refund.pence;
+    SaleParts sold = isOverRefunded ? refund.sold.share(Math.max(0, keptPence)) : refund.sold;
+    SaleParts credited = refund.credited.minus(refund.sold).plus(sold);
+    left = left.plus(sold);
+    uncredited = uncredited.plus(credited);
     refund.lines.forEach(line -> quantities[line.line()] += line.quantity());
     fit();
     return new Credit(
         -refund.pence,
         refund.lines,
-        SaleParts.NONE.minus(refund.sold),
-        SaleParts.NONE.minus(refund.credited),
+        SaleParts.NONE.minus(sold),
+        SaleParts.NONE.minus(credited),
         before.minus(uncredited.amounts()));
   }
 

@@ -1,5 +1,6 @@
 package grapevine.ordering.payments;
 
+import java.util.function.BiFunction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.Hash128;
@@ -124,6 +125,26 @@ class PaymentRulesTest {
     rules.ask(new RefreshPayment(ORDER, 1));
     assertThat(refunds()).containsExactly("a 700 BY_HAND");
     assertThat(facts).containsOnlyKeys(Payment.key(ORDER));
+  }
+
+  @Test
+  void no_more_goes_back_by_hand_than_was_paid_on_top_of_an_online_payment() {
+    new RaiseFeatureLevel(9).decide(state);
+    take();
+    BiFunction<String, Long, ForcedResult> refund =
+        (id, pence) ->
+            rules.refund(ORDER, "r", new Refund(id, pence, State.WANTED, "Cold", 1), 300, List.of());
+    refund.apply("a", 2000L);
+    assertThat(refund.apply("b", 301L)).isEqualTo(new ForcedResult.RefundTooLarge(300));
+    refund.apply("b", 300L);
+    tell(Stage.TAKEN, IN_DASHBOARD);
+    refund.apply("c", 1500L);
+    refund.apply("d", 300L);
+
+    assertThat(refunds())
+        .containsExactly(
+            "a 2000 STOPPED", "b 300 BY_HAND", "re_1 200 DONE", "c 1500 WANTED", "d 300 WANTED");
+    assertThat(refund.apply("e", 1L)).isEqualTo(new ForcedResult.RefundTooLarge(0));
   }
 
   @Test

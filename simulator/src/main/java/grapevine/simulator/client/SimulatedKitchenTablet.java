@@ -96,7 +96,7 @@ final class SimulatedKitchenTablet {
       }
       case "ACCEPTED" -> move(order, OrderTransition.KITCHEN_STARTS);
       case "PREPARING" -> {
-        if (random.chance(0.15)) {
+        if (random.chance(order.amendments().isEmpty() ? 0.15 : 0.7)) {
           shorten(order);
         }
         move(order, fails ? OrderTransition.RESTAURANT_CANCELS : OrderTransition.KITCHEN_IS_DONE);

@@ -1,5 +1,6 @@
 package grapevine.browser;
 
+import grapevine.ordering.restaurants.MenuChoice;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.client.endtoend.RunningCluster;
@@ -172,8 +173,8 @@ class MenuFiltersTest {
               "Smalls",
               "Cans")) {
         for (List<String> allergens : Arrays.asList(null, List.<String>of(), List.of("milk"))) {
-          List<Menu.Choice> choices =
-              List.of(new Menu.Choice("c", choice, 0, null, allergens, null));
+          List<MenuChoice> choices =
+              List.of(new MenuChoice("c", choice, 0, null, allergens, null));
           List<Menu.Option> options = List.of(new Menu.Option("o", option, 1, 1, choices));
           dishes.add(
               new Menu.Item(

@@ -1,5 +1,6 @@
 package grapevine.database;
 
+import grapevine.ordering.restaurants.MenuChoice;
 import grapevine.database.OperationKinds.Generator;
 import grapevine.ordering.OpeningHours;
 import grapevine.ordering.Operation;
@@ -172,7 +173,7 @@ final class KitchenKinds {
 
   private static Menu.Option group(Universe some) {
     return new Menu.Option(
-        GROUP, "Heat", 0, 1, List.of(new Menu.Choice(GROUP + "_hot", "Hot", some.below(3))));
+        GROUP, "Heat", 0, 1, List.of(new MenuChoice(GROUP + "_hot", "Hot", some.below(3))));
   }
 
   private static Availability availability(Universe some) {

@@ -145,7 +145,7 @@ class OrderLedgerTest {
       tell(ProviderStatus.Stage.TAKEN);
 
       assertThat(sum(entries()).grossPence()).isZero();
-      assertThat(notes().notes().stream().mapToLong(it -> it.taxPence()).sum()).isEqualTo(soldTax);
+      assertThat(notes().items().stream().mapToLong(CreditNote::taxPence).sum()).isEqualTo(soldTax);
     }
 
     List<LedgerEntry> run() {

@@ -38,7 +38,7 @@ export function choiceSearch(id, menu, said, changed) {
  * @param {string} id
  * @param {Parameters<typeof choiceSearch>[1]} menu
  */
-function placesByName(id, {items, optionGroups}) {
+export function placesByName(id, {items, optionGroups}) {
   /** @type {Map<string, Place[]>} */
   const byName = new Map();
   /** @type {(path: string, option: Api<'Option'>, dishIds: string[]) => void} */

@@ -1,7 +1,7 @@
 // The form for adding, copying or editing a dish or a meal deal. What a simple dish does not need is folded away. Each part sends
 // back what it was given with its own changes, so that saving drops no field that the form does not show.
 
-import {limitText} from '../dishes/dish-terms.js';
+import {halfPricing, limitText} from '../dishes/dish-terms.js';
 import {photoOrNull, picturesOf, setDishPhoto} from '../photos/dish-photos.js';
 import {photoField} from '../photos/upload.js';
 import {amountInput, penceOf, withSymbol} from '../shared/amounts.js';
@@ -17,7 +17,7 @@ import {availabilityFields, headingAvailability} from './kitchen-availability.js
 import {stepEditor} from './kitchen-deal.js';
 import {complete, fieldsOfRows, fold, growing, saving} from './kitchen-form.js';
 import {halvesEditor} from './kitchen-halves.js';
-import {distinct, isDeal, isHalfAndHalf, isPizza, isStep, keyOf, menuPath, servicesOffered, staffMenu} from './kitchen-menu-parts.js';
+import {distinct, isDeal, isPizza, isStep, keyOf, menuPath, servicesOffered, staffMenu} from './kitchen-menu-parts.js';
 import {optionalAmount, optionEditor, OPTIONS_MAX} from './kitchen-options.js';
 import {variantsEditor} from './kitchen-variants.js';
 
@@ -29,7 +29,7 @@ export async function dishView({argument: id, query, leaving}) {
   const [menu, {delivery, collection}, pictures, known] = await Promise.all([staffMenu(id, leaving), servicesOffered(id, leaving), wanted && picturesOf(id, leaving),
     (wanted ?? copied) && get(menuPath(id, 'items', wanted ?? copied), {signal: leaving})]);
   const asDeal = known ? isDeal(known) : query.has('deal');
-  const asHalves = known ? isHalfAndHalf(known) : query.has('halves');
+  const asHalves = known ? Boolean(halfPricing(known)) : query.has('halves');
   const category = query.get('category') ?? (asDeal ? menu.items.find(isDeal) : asHalves ? menu.items.find(isPizza) : menu.items[menu.items.length - 1])?.category ?? '';
   const dish = wanted ? known : {...NEW, category, ...known, id: undefined, name: ''};
   const before = wanted ? photoOrNull(pictures.get(wanted)) : null;

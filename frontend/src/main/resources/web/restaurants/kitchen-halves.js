@@ -1,12 +1,12 @@
 // @ts-check
 // The editor for a pizza that is half one dish and half another. It writes the dish's sizes and an option for each half.
 
-import {basePence, variantsOf} from '../dishes/dish-terms.js';
+import {basePence, halfPricing, variantsOf} from '../dishes/dish-terms.js';
 import {fill, h, select} from '../shared/dom.js';
 import {t} from '../shared/i18n.js';
 import {dishPicker} from './dish-picker.js';
 import {refuse} from './kitchen-form.js';
-import {byName, isDeal, isHalfAndHalf, keyOf} from './kitchen-menu-parts.js';
+import {byName, isDeal, keyOf} from './kitchen-menu-parts.js';
 import {CHOICES_MAX} from './kitchen-options.js';
 
 /** @typedef {{id?: string, options: Api<'Option'>[]}} Edited */
@@ -19,7 +19,7 @@ import {CHOICES_MAX} from './kitchen-options.js';
  */
 export function halvesEditor(dishes, dish) {
   const had = dish.options.filter(option => option.half);
-  const entries = dishes.filter(each => each.onMenu && !isDeal(each) && !isHalfAndHalf(each) && !each.rules?.adultsOnly).map(pizza => ({
+  const entries = dishes.filter(each => each.onMenu && !isDeal(each) && !halfPricing(each) && !each.rules?.adultsOnly).map(pizza => ({
     category: pizza.category, name: pizza.name, pizza, isChosen: had.some(half => half.choices.some(choice => choice.dish?.itemId === pizza.id))}));
   const pizzas = () => entries.filter(entry => entry.isChosen).map(entry => entry.pizza);
   const pricing = select(t('Customers pay'), [['HIGHER', t('The higher of the two prices')], ['AVERAGE', t('The average of the two prices')]],

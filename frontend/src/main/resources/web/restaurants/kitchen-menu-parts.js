@@ -36,8 +36,6 @@ export function byName(things, nameOf) {
 /** Whether the option is a step of a meal deal: its choices stand for dishes. */
 export const isStep = option => !option.variants && !option.half && option.choices.some(choice => choice.dish);
 
-export const isHalfAndHalf = dish => dish.options.some(option => option.half);
-
 export const isPizza = dish => /pizz/i.test(`${dish.category} ${dish.name}`);
 
 export const isDeal = dish => dish.options.some(option => isStep(option) && option.min > 0);

@@ -1,7 +1,7 @@
 // The kitchen's list of dishes by category, with prices, stock and remaining portions. The full form for a dish is in kitchen-dish.js.
 // What cooks see of it is translated.
 
-import {limitText, variantsOf} from '../dishes/dish-terms.js';
+import {halfPricing, limitText, variantsOf} from '../dishes/dish-terms.js';
 import {batchOf} from '../photos/batch.js';
 import {picturesOf} from '../photos/dish-photos.js';
 import {amountInput, penceIn, symbol, withSymbol} from '../shared/amounts.js';
@@ -15,8 +15,9 @@ import {picture} from '../shared/picture.js';
 import {may} from '../shared/rights.js';
 import {address} from '../shared/router.js';
 import {finds, wordsOf} from '../shared/search-words.js';
+import {placesByName} from './choice-search.js';
 import {headingAvailability} from './kitchen-availability.js';
-import {byName, choiceSwitches, fromPrice, isDeal, isHalfAndHalf, isPizza, isStep, keyOf, menuPath, reporter, staffMenu, stockText, switchChoice, turning} from './kitchen-menu-parts.js';
+import {byName, choiceSwitches, fromPrice, isDeal, isPizza, isStep, menuPath, reporter, staffMenu, stockText, switchChoice, turning} from './kitchen-menu-parts.js';
 import {unratedNotice} from './kitchen-vat.js';
 
 const usualFilters = () => [
@@ -29,7 +30,7 @@ const usualFilters = () => [
 
 const soldOutChoices = dish => dish.options.flatMap(option => option.choices).filter(choice => choice.soldOut);
 
-const lacksAllergens = dish => !isDeal(dish) && !isHalfAndHalf(dish) && allergensOf(dish) === null && !(variantsOf(dish).length > 0 && variantsOf(dish).every(each => each.allergens));
+const lacksAllergens = dish => !isDeal(dish) && !halfPricing(dish) && allergensOf(dish) === null && !(variantsOf(dish).length > 0 && variantsOf(dish).every(each => each.allergens));
 
 export async function menuView({argument: id, query, leaving}) {
   const [menu, shop, pictures] = await Promise.all([staffMenu(id, leaving),
@@ -133,7 +134,7 @@ function gist({menu}, dish) {
 
 function price({isManager}, dish, change) {
   const variants = variantsOf(dish).filter(each => each.onMenu !== false);
-  if (isHalfAndHalf(dish)) {
+  if (halfPricing(dish)) {
     return h('span', {class: 'dish-price'}, t('By its halves'));
   }
   if (!isManager || variantsOf(dish).length > 0) {
@@ -169,16 +170,16 @@ function restOf(page, dish, {path, change, show}) {
 }
 
 /** Lamb runs out for every curry at once. Returns a button that switches all choices of this name, or nothing if no other needs it. */
-function onAllDishes({id, rows, said}, choice, inStock) {
-  const alike = rows().flatMap(line => line.dish.options.filter(option => !isStep(option) && !option.half).flatMap(option => option.choices)
-    .filter(each => line.dish.onMenu && each.onMenu !== false && keyOf(each.name) === keyOf(choice.name)).map(each => ({line, each})));
-  const left = () => alike.filter(({each}) => each !== choice && Boolean(each.soldOut) === inStock);
-  const count = new Set(alike.map(({line}) => line)).size;
+function onAllDishes({id, menu, rows, said}, choice, inStock) {
+  const items = rows().map(line => line.dish).filter(dish => dish.onMenu);
+  const alike = placesByName(id, {...menu, items}).find(places => places.some(place => place.choice === choice)) ?? [];
+  const left = () => alike.filter(place => place.choice !== choice && Boolean(place.choice.soldOut) === inStock);
+  const count = new Set(alike.flatMap(place => place.dishIds)).size;
   const values = {name: choice.name, number: count};
   return count > 1 && left().length > 0 && button(inStock ? t('In stock on all {{number}} dishes', values) : t('Sold out on all {{number}} dishes', values), () => said.report(async () => {
-    for (const {line, each} of left()) {
-      await switchChoice(menuPath(id, 'items', line.dish.id), each, inStock);
-      line.show();
+    for (const place of left()) {
+      await switchChoice(place.path, place.choice, inStock);
+      rows().filter(line => place.dishIds.includes(line.dish.id)).forEach(line => line.show());
     }
   }, inStock ? t('{{name}} is in stock on all {{number}} dishes.', values) : t('{{name}} is sold out on all {{number}} dishes.', values)), {class: 'main', id: 'on-all-dishes'});
 }

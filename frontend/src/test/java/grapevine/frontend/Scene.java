@@ -1,5 +1,6 @@
 package grapevine.frontend;
 
+import grapevine.ordering.restaurants.MenuChoice;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.security.GuestIdSigner;
@@ -248,7 +249,7 @@ final class Scene {
     names.put("groupId", groupId);
     names.put("choiceId", "hot");
     Menu.Option heat =
-        new Menu.Option(groupId, "Heat", 0, 1, List.of(new Menu.Choice("hot", "Hot", 0)));
+        new Menu.Option(groupId, "Heat", 0, 1, List.of(new MenuChoice("hot", "Hot", 0)));
     frontEnd
         .cluster()
         .make(new RestaurantEdit.SetOptionGroup(FakeCluster.RESTAURANT, groupId, heat, 1));

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -33,6 +34,7 @@ final class SizeGroups {
   /** For each option of the dish: the file's group for each size that has one. */
   private final List<Map<String, ImportedOption>> options = new ArrayList<>();
 
+  private final IdentityHashMap<ImportedOption, Set<String>> choiceKeys = new IdentityHashMap<>();
   private final ImportCollector findings;
 
   SizeGroups(ImportCollector findings) {
@@ -43,10 +45,10 @@ final class SizeGroups {
   void add(String size, List<ImportedOption> groups) {
     sizes.add(size);
     for (ImportedOption group : groups) {
-      Set<String> choices = group.choicesByKey().keySet();
+      choiceKeys.put(group, group.choicesByKey().keySet());
       List<String> words = words(group.name());
       options.stream()
-          .filter(bySize -> !bySize.containsKey(size) && fits(first(bySize), group, choices))
+          .filter(bySize -> !bySize.containsKey(size) && fits(first(bySize), group))
           .max(Comparator.comparingLong(bySize -> shared(words, words(first(bySize).name()))))
           .orElseGet(this::newOption)
           .put(size, group);
@@ -64,13 +66,13 @@ final class SizeGroups {
     return bySize;
   }
 
-  private static boolean fits(ImportedOption one, ImportedOption other, Set<String> otherChoices) {
+  private boolean fits(ImportedOption one, ImportedOption other) {
     return one.min() == other.min()
         && limit(one) == limit(other)
         && Objects.equals(one.repeatable(), other.repeatable())
         && HalfGroups.Side.in(one.name()) == HalfGroups.Side.in(other.name())
         && hasHalves(one) == hasHalves(other)
-        && !Collections.disjoint(one.choicesByKey().keySet(), otherChoices);
+        && !Collections.disjoint(choiceKeys.get(one), choiceKeys.get(other));
   }
 
   private ImportedOption merged(Map<String, ImportedOption> bySize, @Nullable String dish) {

@@ -1,5 +1,6 @@
 package grapevine.ordering;
 
+import grapevine.ordering.restaurants.MenuChoice;
 import static grapevine.ordering.VocabularyJsonTest.DOOR;
 import static grapevine.ordering.VocabularyJsonTest.HASH;
 import static grapevine.ordering.VocabularyJsonTest.LINE;
@@ -233,7 +234,7 @@ class AnswerJsonTest {
 
   private static Menu menu() {
     Menu.Option heat =
-        new Menu.Option("heat", "Heat", 1, 1, List.of(new Menu.Choice("heat-mild", "Mild", 0)));
+        new Menu.Option("heat", "Heat", 1, 1, List.of(new MenuChoice("heat-mild", "Mild", 0)));
     Menu.Item chana =
         new Menu.Item(
             "chana",

@@ -1,5 +1,6 @@
 package grapevine.ordering;
 
+import grapevine.ordering.restaurants.MenuChoice;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -98,10 +99,10 @@ class KitchenJsonTest {
         new RestaurantEdit.SetDishAvailability("r", "d-1", false, 5, 9L),
         "{\"op\":\"switch-dish\",\"restaurantId\":\"r\",\"itemId\":\"d-1\",\"inStock\":false,"
             + "\"atMillis\":5,\"untilMillis\":9}");
-    List<Menu.Choice> choices =
+    List<MenuChoice> choices =
         List.of(
-            new Menu.Choice("size-small", "Small", 0),
-            new Menu.Choice("size-big", "Big", 99, List.of("vegan"), List.of(), false));
+            new MenuChoice("size-small", "Small", 0),
+            new MenuChoice("size-big", "Big", 99, List.of("vegan"), List.of(), false));
     DishDetails tea =
         new DishDetails(
             "Drinks",
@@ -145,7 +146,7 @@ class KitchenJsonTest {
 
   @Test
   void an_answer_for_the_first_release_has_only_fields_that_it_knows() {
-    Menu.Choice hot = new Menu.Choice("heat-hot", "Hot", 0, List.of(), List.of(), null);
+    MenuChoice hot = new MenuChoice("heat-hot", "Hot", 0, List.of(), List.of(), null);
     Menu.Item chana =
         new Menu.Item(
             "chana",
@@ -225,8 +226,8 @@ class KitchenJsonTest {
 
   @Test
   void the_parts_that_dishes_share_are_written_in_a_fixed_order() {
-    Menu.Choice ham =
-        new Menu.Choice("g_ham", "Ham", 90)
+    MenuChoice ham =
+        new MenuChoice("g_ham", "Ham", 90)
             .withPricesByVariant(Map.of("Large", 150L, "Family", 200L))
             .withDish(new Menu.DishReference("ham", null));
     assertReadsBack(
@@ -253,10 +254,10 @@ class KitchenJsonTest {
 
   @Test
   void a_dish_with_variants_is_written_with_the_lowest_price_and_surcharges() {
-    List<Menu.Choice> sizes =
+    List<MenuChoice> sizes =
         List.of(
-            new Menu.Choice("l", "Large", 0).withFullPrice(new Menu.FullPrice(500, 450L)),
-            new Menu.Choice("s", "Small", 0).withFullPrice(new Menu.FullPrice(300, null)));
+            new MenuChoice("l", "Large", 0).withFullPrice(new Menu.FullPrice(500, 450L)),
+            new MenuChoice("s", "Small", 0).withFullPrice(new Menu.FullPrice(300, null)));
     List<Menu.Option> options = List.of(new Menu.Option("size", "Size", 1, 1, sizes, true));
     DishDetails beer =
         new DishDetails("Drinks", "Beer", 0, List.of(), List.of(), true, null, null, options)

@@ -1,5 +1,6 @@
 package grapevine.frontend.fake;
 
+import grapevine.ordering.restaurants.MenuChoice;
 import grapevine.common.region.Region;
 import grapevine.ordering.GeoPoint;
 import grapevine.ordering.OpeningHours;
@@ -26,7 +27,7 @@ final class SmallCatalogue {
       with(
           List.of(
               new Menu.Option(
-                  "heat", "Heat", 0, 1, List.of(new Menu.Choice("extra-hot", "Extra hot", 0)))));
+                  "heat", "Heat", 0, 1, List.of(new MenuChoice("extra-hot", "Extra hot", 0)))));
 
   private SmallCatalogue() {}
 

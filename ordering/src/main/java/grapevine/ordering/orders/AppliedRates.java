@@ -1,5 +1,6 @@
 package grapevine.ordering.orders;
 
+import grapevine.ordering.restaurants.MenuChoice;
 import grapevine.ordering.BusinessDay;
 import grapevine.ordering.TaxRate;
 import grapevine.ordering.orders.PriceBreakdown.Kind;
@@ -65,7 +66,7 @@ record AppliedRates(
       }
       Map<String, TaxRate> rates = vat.options().getOrDefault(lines.get(i).itemId(), Map.of());
       for (Selection selection : choices.get(i).selections()) {
-        Menu.Choice choice = selection.choice();
+        MenuChoice choice = selection.choice();
         if (selection.pence() > 0 && choice.dish() == null && rates.containsKey(choice.id())) {
           String label = choices.get(i).label(selection);
           options.add(new Option(i, label, selection.pence(), rates.get(choice.id())));

@@ -1,5 +1,6 @@
 package grapevine.ordering.orders;
 
+import grapevine.ordering.restaurants.MenuChoice;
 import grapevine.common.region.Region;
 import grapevine.common.region.Translator;
 import grapevine.ordering.Money;
@@ -84,7 +85,7 @@ final class ChoiceCheck {
     variantName =
         Variants.of(item.options()).stream()
             .filter(it -> choiceIds.contains(it.id()))
-            .map(Menu.Choice::name)
+            .map(MenuChoice::name)
             .findFirst()
             .orElse(null);
     options = Variants.optionsFor(item.options(), variantName);
@@ -117,7 +118,7 @@ final class ChoiceCheck {
     return List.copyOf(valid);
   }
 
-  List<Menu.Choice> chosen() {
+  List<MenuChoice> chosen() {
     return valid.stream().map(Selection::choice).toList();
   }
 
@@ -145,7 +146,7 @@ final class ChoiceCheck {
     return find(choiceId, (option, choice) -> choice.dish() != null).isPresent();
   }
 
-  private Optional<Menu.Choice> find(String choiceId, BiPredicate<Menu.Option, Menu.Choice> test) {
+  private Optional<MenuChoice> find(String choiceId, BiPredicate<Menu.Option, MenuChoice> test) {
     return item.options().stream()
         .flatMap(
             option ->
@@ -175,7 +176,7 @@ final class ChoiceCheck {
 
   private void checkOption(Menu.Option option, Map<String, Integer> unmatched) {
     List<Selection> found = new ArrayList<>();
-    for (Menu.Choice choice : option.choices()) {
+    for (MenuChoice choice : option.choices()) {
       for (Side side : Side.allowedFor(choice)) {
         Integer times = unmatched.remove(side.idOf(choice));
         if (times != null && choice.dish() == null) {
@@ -205,7 +206,7 @@ final class ChoiceCheck {
   }
 
   private String whyNot(String sent) {
-    Menu.Choice known = find(Side.choiceId(sent), (option, choice) -> true).orElse(null);
+    MenuChoice known = find(Side.choiceId(sent), (option, choice) -> true).orElse(null);
     if (known == null) {
       return translator.text("not a choice of {{dish}}", Map.of("dish", item.name()));
     }

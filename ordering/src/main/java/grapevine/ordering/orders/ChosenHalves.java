@@ -5,6 +5,7 @@ import grapevine.ordering.restaurants.HalfAndHalf;
 import grapevine.ordering.restaurants.HalfPricing;
 import grapevine.ordering.restaurants.MealDeals;
 import grapevine.ordering.restaurants.Menu;
+import grapevine.ordering.restaurants.MenuChoice;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
@@ -40,7 +41,7 @@ record ChosenHalves(List<Menu.Entry> dishes, long extraPence) {
     }
     List<MealDeals.Part> halves = new ArrayList<>();
     for (Selection selection : check.selections()) {
-      Menu.Choice choice = selection.choice();
+      MenuChoice choice = selection.choice();
       if (choice.halfOf() != null) {
         MealDeals.Part half = HalfAndHalf.inSize(menu, choice.halfOf(), size).orElseThrow();
         halves.add(half);

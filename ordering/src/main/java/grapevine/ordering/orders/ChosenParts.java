@@ -1,5 +1,6 @@
 package grapevine.ordering.orders;
 
+import grapevine.ordering.restaurants.MenuChoice;
 import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.Money;
 import grapevine.ordering.restaurants.DietaryInfo;
@@ -29,7 +30,7 @@ final class ChosenParts {
    * @param halves of this portion
    */
   private record Portion(
-      Menu.Choice choice,
+      MenuChoice choice,
       String label,
       int index,
       MealDeals.Part part,
@@ -47,7 +48,7 @@ final class ChosenParts {
   private final Menu.Item item;
   private final ChoiceCheck check;
   private final ChosenHalves halves;
-  private final List<Menu.Choice> chosen = new ArrayList<>();
+  private final List<MenuChoice> chosen = new ArrayList<>();
   private final List<Portion> parts = new ArrayList<>();
   private final List<QuotedLine.Part> quoted = new ArrayList<>();
 
@@ -69,7 +70,7 @@ final class ChosenParts {
     this.check = check;
     this.halves = ChosenHalves.of(menu, item, check.variantName(), check, service, atMillis);
     for (Selection selection : check.selections()) {
-      Menu.Choice choice = selection.choice();
+      MenuChoice choice = selection.choice();
       if (choice.dish() == null) {
         chosen.add(choice);
         continue;
@@ -80,7 +81,7 @@ final class ChosenParts {
       ChoiceCheck own = check.checkPart(asked, choice.name(), sent, index);
       DietaryInfo.Allergens allergens = part.allergens(own.chosen());
       boolean isDishStated = own.names().containsAll(allergens.notStatedFor());
-      Menu.Choice claimed =
+      MenuChoice claimed =
           choice.withClaims(part.diet(own.chosen()), isDishStated ? allergens.contains() : null);
       chosen.add(claimed);
       String size = part.variant().isEmpty() ? own.variantName() : part.variant().get(0).name();
@@ -93,7 +94,7 @@ final class ChosenParts {
   }
 
   /** The portions of one choice follow each other, in the order in which they were sent. */
-  private int nextIndex(Menu.Choice choice, List<String> sent) {
+  private int nextIndex(MenuChoice choice, List<String> sent) {
     Portion last = parts.isEmpty() ? null : parts.get(parts.size() - 1);
     int from = last != null && last.choice.id().equals(choice.id()) ? last.index + 1 : 0;
     return from + sent.subList(from, sent.size()).indexOf(choice.id());

@@ -3,6 +3,7 @@ package grapevine.ordering.orders;
 import grapevine.ordering.Money;
 import grapevine.ordering.restaurants.ChoiceRules;
 import grapevine.ordering.restaurants.Menu;
+import grapevine.ordering.restaurants.MenuChoice;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
@@ -13,7 +14,7 @@ import org.jspecify.annotations.NullMarked;
  * @param choice with the prices that it has with the chosen variant
  */
 @NullMarked
-record Selection(Menu.Option option, Menu.Choice choice, Side side, int quantity) {
+record Selection(Menu.Option option, MenuChoice choice, Side side, int quantity) {
   /** Where a choice goes. A request names a half after the choice's id, as in {@code ham@left}. */
   enum Side {
     WHOLE(""),
@@ -29,7 +30,7 @@ record Selection(Menu.Option option, Menu.Choice choice, Side side, int quantity
       this.suffix = suffix;
     }
 
-    static List<Side> allowedFor(Menu.Choice choice) {
+    static List<Side> allowedFor(MenuChoice choice) {
       return ChoiceRules.orNone(choice.rules()).halfPrice() == null ? ONLY_WHOLE : ALL;
     }
 
@@ -40,7 +41,7 @@ record Selection(Menu.Option option, Menu.Choice choice, Side side, int quantity
           : sent;
     }
 
-    String idOf(Menu.Choice choice) {
+    String idOf(MenuChoice choice) {
       return this == WHOLE ? choice.id() : choice.id() + suffix;
     }
   }

@@ -6,6 +6,7 @@ import grapevine.ordering.Bounds;
 import grapevine.ordering.orders.Selection.Side;
 import grapevine.ordering.restaurants.DishSizeDetector;
 import grapevine.ordering.restaurants.Menu;
+import grapevine.ordering.restaurants.MenuChoice;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -59,7 +60,7 @@ final class SelectionLabels {
     this.language = Language.of(region);
     Map<String, String> groupByName = new HashMap<>();
     for (Menu.Option option : options) {
-      for (Menu.Choice choice : option.choices()) {
+      for (MenuChoice choice : option.choices()) {
         String first = groupByName.putIfAbsent(lower(choice.name()), option.id());
         if (first != null && !first.equals(option.id())) {
           namedGroupIds.add(first);
@@ -101,7 +102,7 @@ final class SelectionLabels {
   List<Selection> meanings(String label) {
     List<Selection> all = new ArrayList<>();
     for (Menu.Option option : options) {
-      for (Menu.Choice choice : option.choices()) {
+      for (MenuChoice choice : option.choices()) {
         if (label.contains(choice.name())) {
           int most = option.repeatable() == null ? 1 : Bounds.CHOICES;
           for (int quantity = 1; quantity <= most; quantity++) {
@@ -123,7 +124,7 @@ final class SelectionLabels {
   }
 
   private String withoutGroup(Selection selection) {
-    String name = numbered(selection.choice(), selection.option().choices(), Menu.Choice::name);
+    String name = numbered(selection.choice(), selection.option().choices(), MenuChoice::name);
     // One of the choice "2 × Egg" must not read like two of the choice "Egg".
     boolean isPlain =
         selection.quantity() == 1

@@ -26,7 +26,7 @@ public record ChoiceRules(
     @Nullable String halfOf) {
   public static final ChoiceRules NONE = new ChoiceRules(null, List.of(), null);
 
-  /** What a choice adds on one half. The fields mean the same as those of a {@link Menu.Choice}. */
+  /** What a choice adds on one half. The fields mean the same as those of a {@link MenuChoice}. */
   public record HalfPrice(
       long pricePence,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Long> pricesByVariant) {

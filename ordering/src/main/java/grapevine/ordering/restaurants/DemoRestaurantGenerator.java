@@ -222,15 +222,15 @@ final class DemoRestaurantGenerator {
         DishSizeDetector.isSizeOf(
             dish.name(),
             new Menu.Option(optionId, option.name(), option.min(), option.max(), List.of()));
-    List<Menu.Choice> choices = new ArrayList<>();
+    List<MenuChoice> choices = new ArrayList<>();
     for (MenusFile.DishChoice choice : option.choices()) {
       // Two options of a dish can have choices with the same name. The option's id keeps them
       // apart.
       String id = optionId + "-" + Slug.of(choice.name());
       choices.add(
           isSize
-              ? new Menu.Choice(id, choice.name(), choice.pricePence())
-              : new Menu.Choice(
+              ? new MenuChoice(id, choice.name(), choice.pricePence())
+              : new MenuChoice(
                   id,
                   choice.name(),
                   choice.pricePence(),
@@ -263,9 +263,9 @@ final class DemoRestaurantGenerator {
   }
 
   private static Menu.Option unstated(Menu.Option option) {
-    List<Menu.Choice> choices =
+    List<MenuChoice> choices =
         option.choices().stream()
-            .map(choice -> new Menu.Choice(choice.id(), choice.name(), choice.pricePence()))
+            .map(choice -> new MenuChoice(choice.id(), choice.name(), choice.pricePence()))
             .toList();
     return new Menu.Option(option.id(), option.name(), option.min(), option.max(), choices);
   }

@@ -43,15 +43,15 @@ public final class DietaryInfo {
    */
   record Common(List<String> diet, List<String> allergens, Boolean isStated, List<String> inSome) {}
 
-  public static List<String> diet(Menu.Item item, List<Menu.Choice> chosen) {
-    Optional<Menu.Choice> variant = Variants.chosen(item, chosen);
-    Optional<Menu.Choice> first = firstHalf(chosen).or(() -> variant);
+  public static List<String> diet(Menu.Item item, List<MenuChoice> chosen) {
+    Optional<MenuChoice> variant = Variants.chosen(item, chosen);
+    Optional<MenuChoice> first = firstHalf(chosen).or(() -> variant);
     List<String> base = first.isPresent() ? first.get().diet() : item.diet();
     return suited(base, extras(item, chosen, variant));
   }
 
   /** Those of the base diets that every choice suits. */
-  public static List<String> suited(List<String> base, List<Menu.Choice> choices) {
+  public static List<String> suited(List<String> base, List<MenuChoice> choices) {
     List<String> suited =
         DishDetails.DIETS.stream()
             .filter(diet -> suits(base, diet))
@@ -69,11 +69,11 @@ public final class DietaryInfo {
         && (stated.contains(diet) || (diet.equals(VEGETARIAN) && stated.contains(VEGAN)));
   }
 
-  public static Allergens allergens(Menu.Item item, List<Menu.Choice> chosen) {
-    Optional<Menu.Choice> variant = Variants.chosen(item, chosen);
+  public static Allergens allergens(Menu.Item item, List<MenuChoice> chosen) {
+    Optional<MenuChoice> variant = Variants.chosen(item, chosen);
     Set<String> contains = new TreeSet<>(item.allergens());
     List<String> notStatedFor = new ArrayList<>();
-    List<Menu.Choice> parts = new ArrayList<>(extras(item, chosen, variant));
+    List<MenuChoice> parts = new ArrayList<>(extras(item, chosen, variant));
     if (firstHalf(chosen).isEmpty()) {
       if (variant.isPresent()) {
         parts.add(0, variant.get());
@@ -82,7 +82,7 @@ public final class DietaryInfo {
         notStatedFor.add(item.name());
       }
     }
-    for (Menu.Choice part : parts) {
+    for (MenuChoice part : parts) {
       if (part.allergens() == null) {
         notStatedFor.add(part.name());
       } else {
@@ -92,12 +92,12 @@ public final class DietaryInfo {
     return new Allergens(List.copyOf(contains), notStatedFor.stream().distinct().toList());
   }
 
-  private static Optional<Menu.Choice> firstHalf(List<Menu.Choice> chosen) {
+  private static Optional<MenuChoice> firstHalf(List<MenuChoice> chosen) {
     return chosen.stream().filter(choice -> choice.halfOf() != null).findFirst();
   }
 
-  private static List<Menu.Choice> extras(
-      Menu.Item item, List<Menu.Choice> chosen, Optional<Menu.Choice> variant) {
+  private static List<MenuChoice> extras(
+      Menu.Item item, List<MenuChoice> chosen, Optional<MenuChoice> variant) {
     return chosen.stream()
         .filter(choice -> variant.isEmpty() || !choice.id().equals(variant.get().id()))
         .filter(choice -> !DishSizeDetector.isSameFood(item, choice))
@@ -109,7 +109,7 @@ public final class DietaryInfo {
    * the dish and the other sizes what it does not state, because they are the same food. "Chicken"
    * may differ from the dish in unknown ways.
    */
-  static Menu.Choice inFull(StaffDishView dish, Menu.Choice variant) {
+  static MenuChoice inFull(StaffDishView dish, MenuChoice variant) {
     boolean isSize = DishSizeDetector.isAmount(variant.name());
     List<String> own = variant.allergens() == null && isSize ? inSizes(dish) : variant.allergens();
     Set<String> all = new TreeSet<>(dish.allergens());
@@ -126,7 +126,7 @@ public final class DietaryInfo {
         Variants.of(dish.options()).stream()
             .filter(
                 variant -> variant.allergens() != null && DishSizeDetector.isAmount(variant.name()))
-            .map(Menu.Choice::allergens)
+            .map(MenuChoice::allergens)
             .toList();
     return stated.isEmpty() ? null : stated.stream().flatMap(List::stream).toList();
   }
@@ -134,7 +134,7 @@ public final class DietaryInfo {
   /**
    * @param variants each {@link #inFull}; empty for a dish without variants
    */
-  static Common common(StaffDishView dish, List<Menu.Choice> variants) {
+  static Common common(StaffDishView dish, List<MenuChoice> variants) {
     if (variants.isEmpty()) {
       return new Common(dish.diet(), dish.allergens(), dish.allergensStated(), List.of());
     }

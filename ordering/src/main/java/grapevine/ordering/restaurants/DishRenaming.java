@@ -34,7 +34,7 @@ public record DishRenaming(StaffDishView before, StaffDishView after) {
     return edits;
   }
 
-  private Menu.Choice renamed(Menu.Choice choice) {
+  private MenuChoice renamed(MenuChoice choice) {
     Menu.DishReference named = choice.dish();
     if (named == null
         || !named.itemId().equals(before.id())

@@ -67,7 +67,7 @@ public final class DishSizeDetector {
    * Whether the choice leaves the dish as it is. Tills also list "Chicken" and "Lamb" as sizes, and
    * "Large" can be the chips that come with a dish. So both names count.
    */
-  public static boolean isSameFood(Menu.Item item, Menu.Choice choice) {
+  public static boolean isSameFood(Menu.Item item, MenuChoice choice) {
     return choice.diet() == null
         && (choice.allergens() == null || choice.allergens().isEmpty())
         && isAmount(choice.name())
@@ -98,7 +98,7 @@ public final class DishSizeDetector {
   }
 
   /** Imports went by the name of the choice, and the command line by that of the option. */
-  private static boolean isMadeUp(Menu.Option option, Menu.Choice choice) {
+  private static boolean isMadeUp(Menu.Option option, MenuChoice choice) {
     return choice.diet() != null
         && choice.dish() == null
         && choice.diet().containsAll(DishDetails.DIETS)
@@ -107,7 +107,7 @@ public final class DishSizeDetector {
   }
 
   /** An allergen in the list was put there by the owner. */
-  private static Menu.Choice unstated(Menu.Choice choice) {
+  private static MenuChoice unstated(MenuChoice choice) {
     List<String> allergens = List.of().equals(choice.allergens()) ? null : choice.allergens();
     return choice.withClaims(null, allergens);
   }

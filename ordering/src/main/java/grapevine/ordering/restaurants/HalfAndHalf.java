@@ -44,8 +44,8 @@ public final class HalfAndHalf {
   }
 
   /** The variant as {@link MealDeals.Part} has it. Case and accents in its name do not matter. */
-  private static Optional<List<Menu.Choice>> variant(Menu.Item dish, @Nullable String size) {
-    List<Menu.Choice> variants = Variants.of(dish.options());
+  private static Optional<List<MenuChoice>> variant(Menu.Item dish, @Nullable String size) {
+    List<MenuChoice> variants = Variants.of(dish.options());
     return size == null
         ? Optional.of(variants).filter(List::isEmpty)
         : variants.stream()
@@ -61,7 +61,7 @@ public final class HalfAndHalf {
    * @param wholes the dishes on the menu that are not made of halves, by id
    */
   static StaffDishView resolved(StaffDishView dish, Map<String, Menu.Item> wholes) {
-    List<String> sizes = Variants.of(dish.options()).stream().map(Menu.Choice::name).toList();
+    List<String> sizes = Variants.of(dish.options()).stream().map(MenuChoice::name).toList();
     List<Menu.Option> options =
         dish.options().stream()
             .map(it -> it.half() == null ? it : withHalves(it.onMenu(), sizes, wholes))
@@ -106,8 +106,8 @@ public final class HalfAndHalf {
 
   private static Menu.Option withHalves(
       Menu.Option option, List<String> sizes, Map<String, Menu.Item> wholes) {
-    List<Menu.Choice> halves = new ArrayList<>();
-    for (Menu.Choice choice : option.choices()) {
+    List<MenuChoice> halves = new ArrayList<>();
+    for (MenuChoice choice : option.choices()) {
       Menu.Item whole = choice.dish() == null ? null : wholes.get(choice.dish().itemId());
       if (whole == null
           || MealDeals.isDeal(whole.options())
@@ -118,7 +118,7 @@ public final class HalfAndHalf {
       if (sizes.isEmpty() ? variant(whole, null).isPresent() : !lacking.equals(sizes)) {
         Boolean preselected = ChoiceRules.orNone(choice.rules()).preselected();
         halves.add(
-            new Menu.Choice(choice.id(), whole.name(), choice.pricePence())
+            new MenuChoice(choice.id(), whole.name(), choice.pricePence())
                 .withClaims(whole.diet(), allergens(whole))
                 .withSoldOut(whole.inStock() ? choice.soldOut() : new Menu.SoldOut(whole.backAt()))
                 .withRules(new ChoiceRules(preselected, lacking, null, whole.id())));
@@ -190,7 +190,7 @@ public final class HalfAndHalf {
         .filter(option -> option.half() != null)
         .flatMap(option -> option.choices().stream())
         .filter(half -> choiceIds.contains(prefix + half.id()))
-        .map(Menu.Choice::halfOf)
+        .map(MenuChoice::halfOf)
         .distinct()
         .toList();
   }

@@ -21,7 +21,7 @@ public final class MealDeals {
    *
    * @param variant the named variant, or nothing; as a list, because it is the dish's choices
    */
-  public record Part(Menu.Entry entry, List<Menu.Choice> variant) {
+  public record Part(Menu.Entry entry, List<MenuChoice> variant) {
     public Menu.Item item() {
       return entry.item();
     }
@@ -32,14 +32,14 @@ public final class MealDeals {
       if (!now.inStock()) {
         return new Menu.SoldOut(now.backAt());
       }
-      return Variants.chosen(now, variant).map(Menu.Choice::soldOut).orElse(null);
+      return Variants.chosen(now, variant).map(MenuChoice::soldOut).orElse(null);
     }
 
     /** What the part costs on its own. */
     public long pence(FulfilmentType service) {
       Menu.Item dish = item().pricedFor(service);
       return dish.pricePence()
-          + Variants.chosen(dish, variant).map(Menu.Choice::pricePence).orElse(0L);
+          + Variants.chosen(dish, variant).map(MenuChoice::pricePence).orElse(0L);
     }
 
     /**
@@ -62,16 +62,16 @@ public final class MealDeals {
     }
 
     /** The diets of the part with these of its own choices. */
-    public List<String> diet(List<Menu.Choice> chosen) {
+    public List<String> diet(List<MenuChoice> chosen) {
       return DietaryInfo.diet(item(), withVariant(chosen));
     }
 
-    public DietaryInfo.Allergens allergens(List<Menu.Choice> chosen) {
+    public DietaryInfo.Allergens allergens(List<MenuChoice> chosen) {
       return DietaryInfo.allergens(item(), withVariant(chosen));
     }
 
     /** Until a variant is named or chosen, the part can be any of them. */
-    private List<Menu.Choice> withVariant(List<Menu.Choice> chosen) {
+    private List<MenuChoice> withVariant(List<MenuChoice> chosen) {
       boolean isOpen = variant.isEmpty() && Variants.chosen(item(), chosen).isEmpty();
       return Stream.concat(
               (isOpen ? Variants.of(item().options()) : variant).stream(), chosen.stream())
@@ -97,7 +97,7 @@ public final class MealDeals {
    * Empty if the choice names no dish, or one that has left the menu, lost the variant or become a
    * deal itself.
    */
-  public static Optional<Part> partOf(Menu menu, Menu.Choice choice) {
+  public static Optional<Part> partOf(Menu menu, MenuChoice choice) {
     Menu.DishReference named = choice.dish();
     Optional<Menu.Entry> entry =
         named == null
@@ -122,7 +122,7 @@ public final class MealDeals {
     List<String> ids = new ArrayList<>(List.of(itemId));
     ids.addAll(HalfAndHalf.dishesIn(menu, itemId, choiceIds, ""));
     for (Menu.Option option : menu.find(itemId).map(it -> it.item().options()).orElse(List.of())) {
-      for (Menu.Choice choice : option.choices()) {
+      for (MenuChoice choice : option.choices()) {
         for (int i = 0; choice.dish() != null && i < choiceIds.size(); i++) {
           if (choice.id().equals(choiceIds.get(i))) {
             ids.add(choice.dish().itemId());
@@ -156,8 +156,8 @@ public final class MealDeals {
     }
     List<Menu.Option> options = new ArrayList<>();
     for (Menu.Option option : item.options()) {
-      List<Menu.Choice> choices = new ArrayList<>();
-      for (Menu.Choice choice : option.choices()) {
+      List<MenuChoice> choices = new ArrayList<>();
+      for (MenuChoice choice : option.choices()) {
         if (choice.dish() == null) {
           choices.add(choice);
         } else {
@@ -170,7 +170,7 @@ public final class MealDeals {
         .at(atMillis);
   }
 
-  private static Menu.Choice like(Part part, Menu.Choice choice, long atMillis) {
+  private static MenuChoice like(Part part, MenuChoice choice, long atMillis) {
     DietaryInfo.Allergens allergens = part.allergens(List.of());
     return choice
         .withClaims(
@@ -193,7 +193,7 @@ public final class MealDeals {
                             .orElse(Objects.requireNonNullElse(choice.allergens(), List.of())))
                 .toList();
         known.forEach(sometimes::addAll);
-        for (Menu.Choice choice : option.choices()) {
+        for (MenuChoice choice : option.choices()) {
           partOf(menu, choice).ifPresent(part -> sometimes.addAll(part.inRequiredOptions()));
         }
         known.get(0).stream()
@@ -211,7 +211,7 @@ public final class MealDeals {
    */
   private static boolean statesAllergens(Menu menu, Menu.Item deal) {
     List<Menu.Option> required = deal.options().stream().filter(it -> it.min() > 0).toList();
-    List<Menu.Choice> choices = required.stream().flatMap(it -> it.choices().stream()).toList();
+    List<MenuChoice> choices = required.stream().flatMap(it -> it.choices().stream()).toList();
     if (choices.stream().anyMatch(choice -> choice.dish() != null && choice.allergens() == null)) {
       return false;
     }

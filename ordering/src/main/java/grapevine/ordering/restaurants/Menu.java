@@ -293,7 +293,7 @@ public record Menu(String restaurantId, boolean demo, List<Category> categories)
       String name,
       int min,
       int max,
-      List<Choice> choices,
+      List<MenuChoice> choices,
       @JsonView(FeatureLevel.Seventh.class) @JsonInclude(JsonInclude.Include.NON_NULL)
           Boolean variants,
       @JsonView(FeatureLevel.Ninth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -316,12 +316,12 @@ public record Menu(String restaurantId, boolean demo, List<Category> categories)
 
     /** An option with only the fields that feature level 8 has. */
     public Option(
-        String id, String name, int min, int max, List<Choice> choices, Boolean variants) {
+        String id, String name, int min, int max, List<MenuChoice> choices, Boolean variants) {
       this(id, name, min, max, choices, variants, null, null);
     }
 
     /** An option whose choices are not variants. */
-    public Option(String id, String name, int min, int max, List<Choice> choices) {
+    public Option(String id, String name, int min, int max, List<MenuChoice> choices) {
       this(id, name, min, max, choices, null);
     }
 
@@ -331,8 +331,8 @@ public record Menu(String restaurantId, boolean demo, List<Category> categories)
 
     /** Whether a choice stands for the whole of another dish; see {@link MealDeals}. */
     public boolean namesDishes() {
-      for (Choice choice : choices) {
-        if (choice.dish != null) {
+      for (MenuChoice choice : choices) {
+        if (choice.dish() != null) {
           return half == null;
         }
       }
@@ -340,11 +340,11 @@ public record Menu(String restaurantId, boolean demo, List<Category> categories)
     }
 
     /** "Any two pizzas" in a meal deal can always be the same pizza twice. */
-    public boolean mayRepeat(Choice choice) {
-      return repeatable != null || choice.dish != null;
+    public boolean mayRepeat(MenuChoice choice) {
+      return repeatable != null || choice.dish() != null;
     }
 
-    public Option withChoices(List<Choice> others) {
+    public Option withChoices(List<MenuChoice> others) {
       return others == choices
           ? this
           : new Option(id, name, min, max, others, variants, repeatable, half);
@@ -358,9 +358,9 @@ public record Menu(String restaurantId, boolean demo, List<Category> categories)
       if (hasVariants()) {
         return this;
       }
-      List<Choice> offered = new ArrayList<>();
-      for (Choice choice : choices) {
-        if (choice.rules == null || choice.rules.allows(variantName)) {
+      List<MenuChoice> offered = new ArrayList<>();
+      for (MenuChoice choice : choices) {
+        if (choice.rules() == null || choice.rules().allows(variantName)) {
           offered.add(choice.pricedFor(variantName));
         }
       }
@@ -369,13 +369,13 @@ public record Menu(String restaurantId, boolean demo, List<Category> categories)
     }
 
     /** The option with each choice changed. */
-    public Option map(UnaryOperator<Choice> change) {
+    public Option map(UnaryOperator<MenuChoice> change) {
       return withChoices(mapped(choices, change));
     }
 
     /** The option without the choices that are off the menu. */
     Option onMenu() {
-      List<Choice> shown = choices.stream().filter(Choice::isOnMenu).toList();
+      List<MenuChoice> shown = choices.stream().filter(MenuChoice::isOnMenu).toList();
       return shown.size() == choices.size() ? this : withChoices(shown);
     }
 
@@ -383,7 +383,7 @@ public record Menu(String restaurantId, boolean demo, List<Category> categories)
     Option at(long atMillis) {
       return map(
           choice ->
-              choice.soldOut != null && choice.soldOut.isOverAt(atMillis)
+              choice.soldOut() != null && choice.soldOut().isOverAt(atMillis)
                   ? choice.withSoldOut(null)
                   : choice);
     }
@@ -392,259 +392,24 @@ public record Menu(String restaurantId, boolean demo, List<Category> categories)
     private boolean lacksChoices() {
       int left = 0;
       for (int i = 0; i < choices.size() && left < min; i++) {
-        Choice choice = choices.get(i);
-        if (choice.soldOut == null) {
+        MenuChoice choice = choices.get(i);
+        if (choice.soldOut() == null) {
           left += mayRepeat(choice) ? min : 1;
         }
       }
       return left < min
-          && (choices.isEmpty() || choices.stream().anyMatch(Choice::isForAllVariants));
+          && (choices.isEmpty() || choices.stream().anyMatch(MenuChoice::isForAllVariants));
     }
 
     /** The feature level that the option needs in an operation (R26). */
     int level() {
       if (repeatable != null
           || half != null
-          || choices.stream().anyMatch(choice -> choice.rules != null)) {
+          || choices.stream().anyMatch(choice -> choice.rules() != null)) {
         return FeatureLevel.NINTH;
       }
-      boolean isSeventh = hasVariants() || choices.stream().anyMatch(Choice::needsSeventhLevel);
+      boolean isSeventh = hasVariants() || choices.stream().anyMatch(MenuChoice::needsSeventhLevel);
       return isSeventh ? FeatureLevel.SEVENTH : FeatureLevel.ABOVE_FIRST;
-    }
-  }
-
-  /**
-   * One choice within an option. Its id is unique within the dish, so a basket can name choices
-   * without their options. Its price is added to the dish's price.
-   *
-   * @param diet the diets that the choice suits; null if not stated
-   * @param allergens what the choice adds to the dish's allergens; null if not stated
-   * @param onMenu false if the choice cannot be had at the moment; else null, and not written
-   * @param fullPrice what the dish costs as this variant; null if the choice is not a variant
-   * @param pricesByVariant the prices that replace {@code pricePence}, by the variant's name
-   * @param dish the dish of the menu that this choice of a meal deal stands for; else null
-   * @param soldOut null while the choice is in stock. It is read from a register of its own, so
-   *     edits of dishes and groups do not store it
-   * @param rules null if there are none
-   */
-  public record Choice(
-      String id,
-      String name,
-      long pricePence,
-      @JsonView(FeatureLevel.Fifth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
-          List<String> diet,
-      @JsonView(FeatureLevel.Fifth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
-          List<String> allergens,
-      @JsonInclude(JsonInclude.Include.NON_NULL) Boolean onMenu,
-      @JsonView(FeatureLevel.Seventh.class) @JsonInclude(JsonInclude.Include.NON_NULL)
-          FullPrice fullPrice,
-      @JsonView(FeatureLevel.Seventh.class) @JsonInclude(JsonInclude.Include.NON_EMPTY)
-          Map<String, Long> pricesByVariant,
-      @JsonView(FeatureLevel.Seventh.class) @JsonInclude(JsonInclude.Include.NON_NULL)
-          DishReference dish,
-      @JsonView(FeatureLevel.Seventh.class) @JsonInclude(JsonInclude.Include.NON_NULL)
-          SoldOut soldOut,
-      @JsonView(FeatureLevel.Ninth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
-          ChoiceRules rules) {
-    public Choice {
-      Bounds.required("id", id, Bounds.ID_CHARS);
-      Bounds.required("name", name, Bounds.NAME_CHARS);
-      Bounds.pence("pricePence", pricePence);
-      diet = diet == null ? null : Bounds.list("diet", diet, Bounds.DISH_WORDS);
-      allergens = allergens == null ? null : Bounds.list("allergens", allergens, Bounds.DISH_WORDS);
-      onMenu = Boolean.FALSE.equals(onMenu) ? false : null;
-      pricesByVariant = Variants.checkedPrices(pricesByVariant);
-      rules = ChoiceRules.NONE.equals(rules) ? null : rules;
-    }
-
-    /** A choice without rules. */
-    public Choice(
-        String id,
-        String name,
-        long pricePence,
-        List<String> diet,
-        List<String> allergens,
-        Boolean onMenu,
-        FullPrice fullPrice,
-        Map<String, Long> pricesByVariant,
-        DishReference dish,
-        SoldOut soldOut) {
-      this(
-          id,
-          name,
-          pricePence,
-          diet,
-          allergens,
-          onMenu,
-          fullPrice,
-          pricesByVariant,
-          dish,
-          soldOut,
-          null);
-    }
-
-    /** A choice that has one price and stands for no other dish. */
-    public Choice(
-        String id,
-        String name,
-        long pricePence,
-        List<String> diet,
-        List<String> allergens,
-        Boolean onMenu) {
-      this(id, name, pricePence, diet, allergens, onMenu, null, Map.of(), null, null);
-    }
-
-    /** A choice of which only the price is known. */
-    public Choice(String id, String name, long pricePence) {
-      this(id, name, pricePence, null, null, null);
-    }
-
-    /** What the choice costs with this variant. Case and accents in the name do not matter. */
-    public long priceWith(String variantName) {
-      return Variants.price(pricesByVariant, variantName, pricePence);
-    }
-
-    private Choice pricedFor(String variantName) {
-      Choice priced = withPrice(priceWith(variantName));
-      return rules == null ? priced : priced.withRules(rules.pricedFor(variantName));
-    }
-
-    /** The id of the dish that customers get half of; null for any other choice. */
-    public String halfOf() {
-      return rules == null ? null : rules.halfOf();
-    }
-
-    private boolean isForAllVariants() {
-      return rules == null || rules.notWith().isEmpty();
-    }
-
-    /** Whether the choice adds to the price of its dish, at least with some variant. */
-    public boolean hasPrice() {
-      return pricePence > 0
-          || pricesByVariant.values().stream().anyMatch(pence -> pence > 0)
-          || (rules != null && rules.halfPrice() != null);
-    }
-
-    Choice withName(String other) {
-      return new Choice(
-          id,
-          other,
-          pricePence,
-          diet,
-          allergens,
-          onMenu,
-          fullPrice,
-          pricesByVariant,
-          dish,
-          soldOut,
-          rules);
-    }
-
-    public Choice withPrice(long pence) {
-      return pence == pricePence
-          ? this
-          : new Choice(
-              id,
-              name,
-              pence,
-              diet,
-              allergens,
-              onMenu,
-              fullPrice,
-              pricesByVariant,
-              dish,
-              soldOut,
-              rules);
-    }
-
-    public Choice withClaims(List<String> diets, List<String> contained) {
-      return new Choice(
-          id,
-          name,
-          pricePence,
-          diets,
-          contained,
-          onMenu,
-          fullPrice,
-          pricesByVariant,
-          dish,
-          soldOut,
-          rules);
-    }
-
-    public Choice withFullPrice(FullPrice price) {
-      return new Choice(
-          id,
-          name,
-          pricePence,
-          diet,
-          allergens,
-          onMenu,
-          price,
-          pricesByVariant,
-          dish,
-          soldOut,
-          rules);
-    }
-
-    public Choice withPricesByVariant(Map<String, Long> prices) {
-      return new Choice(
-          id, name, pricePence, diet, allergens, onMenu, fullPrice, prices, dish, soldOut, rules);
-    }
-
-    public Choice withDish(DishReference named) {
-      return new Choice(
-          id,
-          name,
-          pricePence,
-          diet,
-          allergens,
-          onMenu,
-          fullPrice,
-          pricesByVariant,
-          named,
-          soldOut,
-          rules);
-    }
-
-    public Choice withSoldOut(SoldOut state) {
-      return Objects.equals(state, soldOut)
-          ? this
-          : new Choice(
-              id,
-              name,
-              pricePence,
-              diet,
-              allergens,
-              onMenu,
-              fullPrice,
-              pricesByVariant,
-              dish,
-              state,
-              rules);
-    }
-
-    public Choice withRules(ChoiceRules others) {
-      return new Choice(
-          id,
-          name,
-          pricePence,
-          diet,
-          allergens,
-          onMenu,
-          fullPrice,
-          pricesByVariant,
-          dish,
-          soldOut,
-          others);
-    }
-
-    boolean isOnMenu() {
-      return onMenu == null;
-    }
-
-    private boolean needsSeventhLevel() {
-      return fullPrice != null || !pricesByVariant.isEmpty() || dish != null || soldOut != null;
     }
   }
 

@@ -102,7 +102,7 @@ record MenuPartReader(
       Collection<Menu.Option> options,
       String itemId,
       Map<String, ValueWithRow<RestaurantEdit.SetChoiceAvailability>> switches) {
-    UnaryOperator<Menu.Choice> switched =
+    UnaryOperator<MenuChoice> switched =
         choice -> {
           ValueWithRow<RestaurantEdit.SetChoiceAvailability> last =
               switches.get(RestaurantEdit.SetChoiceAvailability.key(itemId, choice.id()));

@@ -167,7 +167,7 @@ public record StaffDishView(
                     option.choices().size() >= option.min()
                         || option.choices().stream().anyMatch(option::mayRepeat));
     shown = Variants.map(shown, variant -> DietaryInfo.inFull(this, variant));
-    List<Menu.Choice> variants = Variants.of(shown);
+    List<MenuChoice> variants = Variants.of(shown);
     long pence = Variants.lowest(variants, FulfilmentType.DELIVERY).orElse(pricePence);
     DietaryInfo.Common common = DietaryInfo.common(this, variants);
     return new Menu.Item(
@@ -187,7 +187,7 @@ public record StaffDishView(
         null);
   }
 
-  private DishRules rulesWith(List<Menu.Choice> variants) {
+  private DishRules rulesWith(List<MenuChoice> variants) {
     boolean differs =
         variants.stream().anyMatch(it -> it.fullPrice().collectionPricePence() != null);
     return DishRules.orNone(rules)

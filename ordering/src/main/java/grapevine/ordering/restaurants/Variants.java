@@ -22,7 +22,7 @@ public final class Variants {
   private Variants() {}
 
   /** The variants among these options; empty if there are none. */
-  public static List<Menu.Choice> of(List<Menu.Option> options) {
+  public static List<MenuChoice> of(List<Menu.Option> options) {
     for (Menu.Option option : options) {
       if (option.hasVariants()) {
         return option.choices();
@@ -32,8 +32,8 @@ public final class Variants {
   }
 
   /** The variant among the choices; empty if the dish has no variants, or none is chosen. */
-  public static Optional<Menu.Choice> chosen(Menu.Item item, List<Menu.Choice> chosen) {
-    for (Menu.Choice variant : of(item.options())) {
+  public static Optional<MenuChoice> chosen(Menu.Item item, List<MenuChoice> chosen) {
+    for (MenuChoice variant : of(item.options())) {
       if (chosen.stream().anyMatch(choice -> choice.id().equals(variant.id()))) {
         return Optional.of(variant);
       }
@@ -43,7 +43,7 @@ public final class Variants {
 
   /** The options with each variant changed. */
   public static List<Menu.Option> map(
-      List<Menu.Option> options, UnaryOperator<Menu.Choice> change) {
+      List<Menu.Option> options, UnaryOperator<MenuChoice> change) {
     return options.stream()
         .map(option -> option.hasVariants() ? option.map(change) : option)
         .toList();
@@ -94,7 +94,7 @@ public final class Variants {
   }
 
   /** The lowest full price for this service; empty without variants. */
-  static OptionalLong lowest(List<Menu.Choice> variants, FulfilmentType service) {
+  static OptionalLong lowest(List<MenuChoice> variants, FulfilmentType service) {
     return variants.stream().mapToLong(variant -> variant.fullPrice().pence(service)).min();
   }
 

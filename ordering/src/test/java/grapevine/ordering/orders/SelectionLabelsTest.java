@@ -7,6 +7,7 @@ import grapevine.common.region.Translator;
 import grapevine.ordering.orders.Selection.Side;
 import grapevine.ordering.restaurants.ChoiceRules;
 import grapevine.ordering.restaurants.Menu;
+import grapevine.ordering.restaurants.MenuChoice;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -106,7 +107,7 @@ class SelectionLabelsTest {
 
   /** Sorted, so that equal orders have equal lists. */
   private static List<String> randomIds(List<Menu.Option> options, Random random) {
-    List<Menu.Choice> choices = options.stream().flatMap(it -> it.choices().stream()).toList();
+    List<MenuChoice> choices = options.stream().flatMap(it -> it.choices().stream()).toList();
     List<String> ids = new ArrayList<>();
     for (int i = random.nextInt(4); i > 0; i--) {
       Side side = List.of(Side.WHOLE, Side.WHOLE, Side.LEFT, Side.RIGHT).get(random.nextInt(4));
@@ -134,9 +135,9 @@ class SelectionLabelsTest {
 
   /** The choices have the group's id and their index. All can be repeated, and go on a half. */
   private static Menu.Option group(String id, String name, String... choices) {
-    List<Menu.Choice> all =
+    List<MenuChoice> all =
         IntStream.range(0, choices.length)
-            .mapToObj(i -> new Menu.Choice(id + i, choices[i], 100).withRules(HALVES))
+            .mapToObj(i -> new MenuChoice(id + i, choices[i], 100).withRules(HALVES))
             .toList();
     return new Menu.Option(id, name, 0, 30, all, null, true, null);
   }

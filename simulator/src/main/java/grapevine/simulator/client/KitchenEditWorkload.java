@@ -1,5 +1,6 @@
 package grapevine.simulator.client;
 
+import grapevine.ordering.restaurants.MenuChoice;
 import grapevine.common.Hash128;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Answer;
@@ -191,7 +192,7 @@ final class KitchenEditWorkload extends Workload {
   }
 
   private static Operation group(long number, long atMillis) {
-    List<Menu.Choice> choices = List.of(new Menu.Choice(CHOICE, "Chilli", number));
+    List<MenuChoice> choices = List.of(new MenuChoice(CHOICE, "Chilli", number));
     return new RestaurantEdit.SetOptionGroup(
         RESTAURANT, GROUP, new Menu.Option(GROUP, "Sauce", 0, 1, choices), atMillis);
   }
@@ -199,7 +200,7 @@ final class KitchenEditWorkload extends Workload {
   private static Operation groupWithRules(long number, long atMillis) {
     ChoiceRules rules =
         new ChoiceRules(true, List.of("Small"), new ChoiceRules.HalfPrice(number, Map.of()));
-    List<Menu.Choice> choices = List.of(new Menu.Choice(CHOICE, "Chilli", number).withRules(rules));
+    List<MenuChoice> choices = List.of(new MenuChoice(CHOICE, "Chilli", number).withRules(rules));
     return new RestaurantEdit.SetOptionGroup(
         RESTAURANT,
         GROUP,
@@ -274,8 +275,8 @@ final class KitchenEditWorkload extends Workload {
   }
 
   private void requireSharedParts(Owner reader, RestaurantConfiguration kitchen) {
-    Optional<Menu.Choice> choice = kitchen.optionGroup(GROUP).map(group -> group.choices().get(0));
-    requireNewest(reader, GROUP, choice.map(Menu.Choice::pricePence).orElse(0L));
+    Optional<MenuChoice> choice = kitchen.optionGroup(GROUP).map(group -> group.choices().get(0));
+    requireNewest(reader, GROUP, choice.map(MenuChoice::pricePence).orElse(0L));
     if (choice.isPresent()) {
       Menu.SoldOut soldOut = choice.get().soldOut();
       requireNewest(

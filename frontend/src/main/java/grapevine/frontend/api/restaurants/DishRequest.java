@@ -1,5 +1,6 @@
 package grapevine.frontend.api.restaurants;
 
+import grapevine.ordering.restaurants.MenuChoice;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.region.Region;
 import grapevine.ordering.Bounds;
@@ -60,7 +61,7 @@ public record DishRequest(
             ? keptOptions(now)
             : OptionRequest.ofDish(
                 options, now.map(StaffDishView::options).orElse(List.of()), region);
-    List<Menu.Choice> variants = offered == null ? List.of() : Variants.of(offered);
+    List<MenuChoice> variants = offered == null ? List.of() : Variants.of(offered);
     boolean isPricedByVariants =
         options != null && options.stream().anyMatch(OptionRequest::statesAllFullPrices);
     Optional<Long> priceNow =

@@ -1,5 +1,6 @@
 package grapevine.frontend.api.restaurants;
 
+import grapevine.ordering.restaurants.MenuChoice;
 import grapevine.menus.ImportedChoice;
 import grapevine.menus.ImportedDish;
 import grapevine.menus.ImportedOption;
@@ -115,7 +116,7 @@ final class MenuToFile {
         option.id(), option.name(), option.min(), option.max(), choices, kind, option.repeatable());
   }
 
-  private ImportedChoice choice(Menu.Choice choice) {
+  private ImportedChoice choice(MenuChoice choice) {
     ChoiceRules rules = ChoiceRules.orNone(choice.rules());
     ChoiceRules.HalfPrice half = rules.halfPrice();
     return new ImportedChoice(
@@ -147,7 +148,7 @@ final class MenuToFile {
   }
 
   /** Customers no longer see such a choice of a meal deal, and an import would refuse it. */
-  private boolean hasLostVariant(Menu.Choice choice) {
+  private boolean hasLostVariant(MenuChoice choice) {
     return choice.dish() != null
         && choice.dish().variantId() != null
         && variantName(choice.dish()) == null;
@@ -158,7 +159,7 @@ final class MenuToFile {
     return Stream.ofNullable(byId.get(named.itemId()))
         .flatMap(dish -> Variants.of(dish.options()).stream())
         .filter(each -> each.id().equals(named.variantId()))
-        .map(Menu.Choice::name)
+        .map(MenuChoice::name)
         .findFirst()
         .orElse(null);
   }

@@ -1,5 +1,6 @@
 package grapevine.frontend.api.restaurants;
 
+import grapevine.ordering.restaurants.MenuChoice;
 import grapevine.common.region.Phrase;
 import grapevine.menus.ImportedChoice;
 import grapevine.menus.ImportedDish;
@@ -169,7 +170,7 @@ final class OptionMerge {
               : option.min() == 1
                   && option.max() == 1
                   && before.filter(Menu.Option::hasVariants).isPresent();
-      List<Menu.Choice> choices =
+      List<MenuChoice> choices =
           choices(dish, option, before, isVariants, name -> choiceIds.unique(id + "-" + name));
       Menu.Option merged =
           new Menu.Option(
@@ -222,7 +223,7 @@ final class OptionMerge {
   }
 
   /** A variant that the file does not list keeps its surcharge on the dish's new price. */
-  private static Menu.Choice repriced(Menu.Choice choice, ImportedDish dish) {
+  private static MenuChoice repriced(MenuChoice choice, ImportedDish dish) {
     return choice.fullPrice() == null
         ? choice
         : choice.withFullPrice(
@@ -231,26 +232,26 @@ final class OptionMerge {
                 choice.fullPrice().collectionPricePence()));
   }
 
-  private List<Menu.Choice> choices(
+  private List<MenuChoice> choices(
       ImportedDish dish,
       ImportedOption option,
       Optional<Menu.Option> before,
       boolean isVariants,
       UnaryOperator<String> newId) {
-    List<Menu.Choice> old = new ArrayList<>(before.map(Menu.Option::choices).orElse(List.of()));
-    List<Menu.Choice> choices = new ArrayList<>();
+    List<MenuChoice> old = new ArrayList<>(before.map(Menu.Option::choices).orElse(List.of()));
+    List<MenuChoice> choices = new ArrayList<>();
     for (ImportedChoice choice : option.choices()) {
-      Optional<Menu.Choice> was = take(old, each -> isSameName(each.name(), choice.name()));
-      String id = was.map(Menu.Choice::id).orElseGet(() -> newId.apply(choice.name()));
-      Menu.Choice plain = choice(id, choice, dish.id() != null ? Optional.empty() : was);
-      Optional<Menu.Choice> kept = MenuMerge.isWhole(dish) ? Optional.empty() : was;
-      Menu.Choice merged =
+      Optional<MenuChoice> was = take(old, each -> isSameName(each.name(), choice.name()));
+      String id = was.map(MenuChoice::id).orElseGet(() -> newId.apply(choice.name()));
+      MenuChoice plain = choice(id, choice, dish.id() != null ? Optional.empty() : was);
+      Optional<MenuChoice> kept = MenuMerge.isWhole(dish) ? Optional.empty() : was;
+      MenuChoice merged =
           isVariants ? variant(plain, dish, choice, kept) : extra(plain, dish, choice, kept);
       boolean mayHalve = !isVariants && merged.dish() == null;
       choices.add(
           merged.withRules(
               choice.rules() == null
-                  ? kept.map(Menu.Choice::rules).orElse(null)
+                  ? kept.map(MenuChoice::rules).orElse(null)
                   : rules(choice.rules(), mayHalve)));
     }
     return choices;
@@ -274,27 +275,27 @@ final class OptionMerge {
     return prices;
   }
 
-  private static Menu.Choice choice(String id, ImportedChoice choice, Optional<Menu.Choice> kept) {
-    return new Menu.Choice(
+  private static MenuChoice choice(String id, ImportedChoice choice, Optional<MenuChoice> kept) {
+    return new MenuChoice(
         id,
         choice.name(),
         choice.pricePence(),
-        choice.diet() == null ? kept.map(Menu.Choice::diet).orElse(null) : choice.diet(),
+        choice.diet() == null ? kept.map(MenuChoice::diet).orElse(null) : choice.diet(),
         choice.allergens() == null
-            ? kept.map(Menu.Choice::allergens).orElse(null)
+            ? kept.map(MenuChoice::allergens).orElse(null)
             : choice.allergens(),
-        choice.onMenu() == null ? kept.map(Menu.Choice::onMenu).orElse(null) : choice.onMenu());
+        choice.onMenu() == null ? kept.map(MenuChoice::onMenu).orElse(null) : choice.onMenu());
   }
 
-  private static Menu.Choice variant(
-      Menu.Choice plain, ImportedDish dish, ImportedChoice choice, Optional<Menu.Choice> kept) {
+  private static MenuChoice variant(
+      MenuChoice plain, ImportedDish dish, ImportedChoice choice, Optional<MenuChoice> kept) {
     long pence = dish.pricePence() + plain.pricePence();
     Long collection =
         MenuMerge.collectionPence(
             dish,
             choice.collectionPricePence(),
             pence,
-            kept.map(Menu.Choice::fullPrice).map(Menu.FullPrice::collectionPricePence));
+            kept.map(MenuChoice::fullPrice).map(Menu.FullPrice::collectionPricePence));
     // A size takes its claims from its dish, so that a later edit of the dish holds for it too.
     boolean repeatsDish =
         dish.id() == null
@@ -308,8 +309,8 @@ final class OptionMerge {
         .withFullPrice(new Menu.FullPrice(pence, collection));
   }
 
-  private Menu.Choice extra(
-      Menu.Choice plain, ImportedDish dish, ImportedChoice choice, Optional<Menu.Choice> kept) {
+  private MenuChoice extra(
+      MenuChoice plain, ImportedDish dish, ImportedChoice choice, Optional<MenuChoice> kept) {
     Map<String, Long> prices = prices(choice.pricesByVariant());
     if (choice.pricesByVariant() == null) {
       // They would hide a price that the file changes.
@@ -320,14 +321,14 @@ final class OptionMerge {
         .withPricesByVariant(prices)
         .withDish(
             choice.part() == null
-                ? kept.map(Menu.Choice::dish).orElse(null)
+                ? kept.map(MenuChoice::dish).orElse(null)
                 : parts.apply(dish, choice.part()));
   }
 
   private static Set<String> choiceIds(List<Menu.Option> options) {
     return options.stream()
         .flatMap(option -> option.choices().stream())
-        .map(Menu.Choice::id)
+        .map(MenuChoice::id)
         .collect(Collectors.toCollection(HashSet::new));
   }
 

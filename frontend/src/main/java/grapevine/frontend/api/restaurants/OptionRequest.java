@@ -1,5 +1,6 @@
 package grapevine.frontend.api.restaurants;
 
+import grapevine.ordering.restaurants.MenuChoice;
 import static grapevine.frontend.api.restaurants.RestaurantEditErrors.unless;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
@@ -117,7 +118,7 @@ record OptionRequest(
       List<Menu.Option> options, List<OptionRequest> sent, long dishPence) {
     List<Menu.Option> priced = new ArrayList<>();
     for (int i = 0; i < options.size(); i++) {
-      List<Menu.Choice> choices = new ArrayList<>(options.get(i).choices());
+      List<MenuChoice> choices = new ArrayList<>(options.get(i).choices());
       for (int k = 0; options.get(i).hasVariants() && k < choices.size(); k++) {
         if (sent == null || sent.get(i).choices.get(k).fullPrice == null) {
           choices.set(k, repriced(choices.get(k), dishPence + choices.get(k).pricePence()));
@@ -128,7 +129,7 @@ record OptionRequest(
     return priced;
   }
 
-  private static Menu.Choice repriced(Menu.Choice variant, long pence) {
+  private static MenuChoice repriced(MenuChoice variant, long pence) {
     Menu.FullPrice old = variant.fullPrice();
     Long collection = old == null ? null : old.collectionPricePence();
     return variant.withFullPrice(new Menu.FullPrice(pence, collection));
@@ -154,9 +155,9 @@ record OptionRequest(
         half == null,
         "/half",
         "A half belongs to one dish, so a shared option group cannot be one.");
-    List<Menu.Choice> old = now.map(Menu.Option::choices).orElse(List.of());
+    List<MenuChoice> old = now.map(Menu.Option::choices).orElse(List.of());
     Set<String> taken =
-        old.stream().map(Menu.Choice::id).collect(Collectors.toCollection(HashSet::new));
+        old.stream().map(MenuChoice::id).collect(Collectors.toCollection(HashSet::new));
     Set<String> unclaimed = new HashSet<>(taken);
     Set<String> unnamed = new HashSet<>(taken);
     if (choices != null) {
@@ -167,7 +168,7 @@ record OptionRequest(
           if (unclaimed.remove(choice.id)) {
             return choice.id;
           }
-          for (Menu.Choice each : old) {
+          for (MenuChoice each : old) {
             if (each.name().equalsIgnoreCase(choice.name.strip()) && unnamed.remove(each.id())) {
               return each.id();
             }
@@ -209,7 +210,7 @@ record OptionRequest(
             "A half names a dish that is not made of halves, and no variant of it.");
         continue;
       }
-      List<Menu.Choice> all = Variants.of(options.get());
+      List<MenuChoice> all = Variants.of(options.get());
       unless(
           named.variantId() == null
               ? all.isEmpty()
@@ -238,12 +239,12 @@ record OptionRequest(
         Map.of("max", Bounds.OPTION_CHOICES));
     boolean isVariants =
         variants == null ? now.filter(Menu.Option::hasVariants).isPresent() : variants;
-    List<Menu.Choice> old = now.map(Menu.Option::choices).orElse(List.of());
+    List<MenuChoice> old = now.map(Menu.Option::choices).orElse(List.of());
     Set<String> names = new HashSet<>();
-    List<Menu.Choice> all = new ArrayList<>();
+    List<MenuChoice> all = new ArrayList<>();
     for (int i = 0; i < sent.size(); i++) {
       String at = pointer + "/choices/" + i;
-      Menu.Choice choice = choice(at, sent.get(i), idOf, old, isVariants, region);
+      MenuChoice choice = choice(at, sent.get(i), idOf, old, isVariants, region);
       // Toppings and orders refer to a variant by its name.
       unless(
           !isVariants || names.add(FoldedText.of(choice.name())),
@@ -288,17 +289,17 @@ record OptionRequest(
         : option;
   }
 
-  private static Menu.Choice choice(
+  private static MenuChoice choice(
       String pointer,
       Choice sent,
       Function<Choice, String> idOf,
-      List<Menu.Choice> old,
+      List<MenuChoice> old,
       boolean isVariant,
       Region region) {
     unless(sent != null, pointer, "A choice needs a name.");
     String name = DishRequest.text(pointer + "/name", sent.name, Optional.empty());
     String id = idOf.apply(sent);
-    Optional<Menu.Choice> now = old.stream().filter(each -> each.id().equals(id)).findFirst();
+    Optional<MenuChoice> now = old.stream().filter(each -> each.id().equals(id)).findFirst();
     unless(
         isVariant || sent.fullPrice == null,
         pointer + "/fullPrice",
@@ -309,23 +310,23 @@ record OptionRequest(
         "A variant cannot have prices by variant. Give it a full price.");
     Menu.FullPrice fullPrice =
         sent.fullPrice == null
-            ? now.map(Menu.Choice::fullPrice).orElse(null)
+            ? now.map(MenuChoice::fullPrice).orElse(null)
             : sent.fullPrice.parsed(pointer + "/fullPrice");
     Map<String, Long> prices =
         sent.pricesByVariant == null
-            ? now.map(Menu.Choice::pricesByVariant).orElse(Map.of())
+            ? now.map(MenuChoice::pricesByVariant).orElse(Map.of())
             : prices(pointer + "/pricesByVariant", sent.pricesByVariant);
     Menu.DishReference dish =
-        sent.dish == null ? now.map(Menu.Choice::dish).orElse(null) : sent.dish;
+        sent.dish == null ? now.map(MenuChoice::dish).orElse(null) : sent.dish;
     ChoiceRules rules =
         sent.rules == null
-            ? ChoiceRules.orNone(now.map(Menu.Choice::rules).orElse(null))
+            ? ChoiceRules.orNone(now.map(MenuChoice::rules).orElse(null))
             : rules(pointer + "/rules", sent.rules);
     unless(
         rules.halfPrice() == null || (!isVariant && dish == null),
         pointer + "/rules/halfPrice",
         "A variant, or a dish of a meal deal, cannot go on one half.");
-    return new Menu.Choice(
+    return new MenuChoice(
         id,
         name,
         DishRequest.price(pointer + "/pricePence", sent.pricePence, Optional.of(0L)),

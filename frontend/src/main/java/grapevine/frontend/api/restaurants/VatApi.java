@@ -1,5 +1,6 @@
 package grapevine.frontend.api.restaurants;
 
+import grapevine.ordering.restaurants.MenuChoice;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.region.Region;
 import grapevine.common.release.FeatureLevel;
@@ -95,7 +96,7 @@ record VatApi(ClusterEndpointWrapper calls) {
       Map<String, TaxRate> rates = vat.options().getOrDefault(dish.id(), Map.of());
       List<Option> options = new ArrayList<>();
       for (Menu.Option group : kitchen.optionsOf(dish)) {
-        for (Menu.Choice choice : group.choices()) {
+        for (MenuChoice choice : group.choices()) {
           if (choice.hasPrice() && choice.dish() == null) {
             options.add(
                 new Option(choice.id(), group.name(), choice.name(), rates.get(choice.id())));

@@ -1,5 +1,6 @@
 package grapevine.frontend.api.restaurants;
 
+import grapevine.ordering.restaurants.MenuChoice;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.region.Country;
 import grapevine.common.region.Language;
@@ -97,7 +98,7 @@ record VatRequest(
             kitchen.optionsOf(dish).stream()
                 .flatMap(option -> option.choices().stream())
                 .filter(choice -> choice.hasPrice() && choice.dish() == null)
-                .map(Menu.Choice::id)
+                .map(MenuChoice::id)
                 .collect(Collectors.toSet()));
       }
       return new MenuIds(MenuSorting.byHeading(kitchen.dishes(), StaffDishView::category), choices);

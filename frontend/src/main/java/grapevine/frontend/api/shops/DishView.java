@@ -1,5 +1,6 @@
 package grapevine.frontend.api.shops;
 
+import grapevine.ordering.restaurants.MenuChoice;
 import grapevine.common.region.Translator;
 import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.restaurants.Availability;
@@ -119,20 +120,20 @@ record DishView(
 
   /** The price of each variant with those required choices that come first in this order. */
   private static LongStream totals(Menu.Item item, Comparator<Long> order) {
-    List<Menu.Choice> variants = left(Variants.of(item.options()));
+    List<MenuChoice> variants = left(Variants.of(item.options()));
     return variants.isEmpty()
         ? LongStream.of(item.pricePence() + requiredPence(item, null, order))
         : variants.stream()
             .mapToLong(it -> item.pricePence() + it.pricePence() + requiredPence(item, it, order));
   }
 
-  private static long requiredPence(Menu.Item item, Menu.Choice variant, Comparator<Long> order) {
+  private static long requiredPence(Menu.Item item, MenuChoice variant, Comparator<Long> order) {
     long pence = 0;
     for (Menu.Option option :
         Variants.optionsFor(item.options(), variant == null ? null : variant.name())) {
       if (option.min() > 0 && !option.hasVariants()) {
         List<Long> prices = new ArrayList<>();
-        for (Menu.Choice choice : left(option.choices())) {
+        for (MenuChoice choice : left(option.choices())) {
           prices.addAll(
               Collections.nCopies(
                   option.mayRepeat(choice) ? option.min() : 1, choice.pricePence()));
@@ -144,8 +145,8 @@ record DishView(
   }
 
   /** The choices that are not sold out, or all if none is left. */
-  private static List<Menu.Choice> left(List<Menu.Choice> choices) {
-    List<Menu.Choice> left = choices.stream().filter(it -> it.soldOut() == null).toList();
+  private static List<MenuChoice> left(List<MenuChoice> choices) {
+    List<MenuChoice> left = choices.stream().filter(it -> it.soldOut() == null).toList();
     return left.isEmpty() ? choices : left;
   }
 
@@ -170,12 +171,12 @@ record DishView(
   /** What holds for all variants and required choices, and what holds for only some. */
   private static String facts(Menu.Item item, Translator translator) {
     List<String> all = item.allergens();
-    List<Menu.Choice> required = required(item).flatMap(List::stream).toList();
+    List<MenuChoice> required = required(item).flatMap(List::stream).toList();
     List<String> some =
         Stream.concat(
                 item.someVariantsContain().stream(),
                 required.stream()
-                    .map(Menu.Choice::allergens)
+                    .map(MenuChoice::allergens)
                     .filter(Objects::nonNull)
                     .flatMap(List::stream))
             .filter(allergen -> !all.contains(allergen))
@@ -217,7 +218,7 @@ record DishView(
   }
 
   private static Stream<String> possibleDiets(Menu.Item item) {
-    List<Menu.Choice> variants = Variants.of(item.options());
+    List<MenuChoice> variants = Variants.of(item.options());
     return DishDetails.DIETS.stream()
         .filter(
             diet ->
@@ -231,7 +232,7 @@ record DishView(
   }
 
   /** The choices of each required option. The dish itself states its variants and parts. */
-  private static Stream<List<Menu.Choice>> required(Menu.Item item) {
+  private static Stream<List<MenuChoice>> required(Menu.Item item) {
     return item.options().stream()
         .filter(option -> option.min() > 0 && !option.hasVariants())
         .map(option -> option.choices().stream().filter(it -> it.dish() == null).toList())
@@ -239,7 +240,7 @@ record DishView(
   }
 
   /** A choice that states no diet counts against one only if it adds an allergen. */
-  private static boolean keeps(Menu.Choice choice, String diet) {
+  private static boolean keeps(MenuChoice choice, String diet) {
     return choice.diet() == null
         ? choice.allergens() == null || choice.allergens().isEmpty()
         : DietaryInfo.suits(choice.diet(), diet);

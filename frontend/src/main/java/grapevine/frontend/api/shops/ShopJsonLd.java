@@ -1,5 +1,6 @@
 package grapevine.frontend.api.shops;
 
+import grapevine.ordering.restaurants.MenuChoice;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.common.Json;
@@ -93,7 +94,7 @@ final class ShopJsonLd {
           .put("@type", "QuantitativeValue")
           .put("minValue", option.min())
           .put("maxValue", option.max());
-      for (Menu.Choice choice : option.choices()) {
+      for (MenuChoice choice : option.choices()) {
         ObjectNode addOn = add(group, "hasMenuItem", "MenuItem", choice.name());
         offer(addOn, choice.pricePence());
         addClaims(addOn, choice.diet(), choice.allergens());

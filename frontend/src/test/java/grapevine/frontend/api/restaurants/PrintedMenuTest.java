@@ -1,5 +1,6 @@
 package grapevine.frontend.api.restaurants;
 
+import grapevine.ordering.restaurants.MenuChoice;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -249,7 +250,7 @@ class PrintedMenuTest {
   void a_saved_menu_carries_groups_and_headings_and_newer_edits_win() {
     String heat = add("/menu/option-groups", HEAT);
     Menu.Option saved =
-        new Menu.Option(heat, "Spice", 0, 1, List.of(new Menu.Choice("c", "Hot", 0)));
+        new Menu.Option(heat, "Spice", 0, 1, List.of(new MenuChoice("c", "Hot", 0)));
     Availability collected = new Availability(null, List.of(FulfilmentType.COLLECTION));
     save(1, List.of(saved), List.of(new HeadingRules("Curries", collected)));
     assertThat(firstDish("").at("/options/0/name").asText()).isEqualTo("Spice");
@@ -269,7 +270,7 @@ class PrintedMenuTest {
             .mapToObj(
                 n ->
                     new Menu.Option(
-                        "group_" + n, "G", 0, 1, List.of(new Menu.Choice("c" + n, "C", 0))))
+                        "group_" + n, "G", 0, 1, List.of(new MenuChoice("c" + n, "C", 0))))
             .toList();
     Availability collected = new Availability(null, List.of(FulfilmentType.COLLECTION));
     save(

@@ -27,7 +27,7 @@ export function undoable(id, atOnce, said, leaving, changed) {
   const element = button(t('Undo'), () => unpress(id), {class: 'undo', 'data-do': 'undo', hidden: !isHeld(id)});
   /** @type {Api<'Order'>['status'] | undefined} The stream can be slower than the answer. */
   let answered;
-  onPressed((/** @type {string} */ which, /** @type {Api<'Order'>} */ answer, /** @type {{message: string}} */ problem) => {
+  onPressed((which, answer, problem) => {
     if (which === id) {
       answered = answer?.status ?? answered;
       element.hidden = !isHeld(id);
@@ -37,7 +37,7 @@ export function undoable(id, atOnce, said, leaving, changed) {
   }, leaving);
   /** @param {Api<'Order'>} order */
   const expected = order => {
-    const status = MOVES[pressed(id).pop()] ?? answered;
+    const status = MOVES[pressed(id).pop() ?? ''] ?? answered;
     return STEPS.includes(order.status) && STEPS.indexOf(status) > STEPS.indexOf(order.status) ? {...order, status} : order;
   };
   /** @type {Command} */

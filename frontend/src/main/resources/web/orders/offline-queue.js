@@ -19,7 +19,7 @@ const listeners = new Set();
 let isSending = false;
 
 /** @type {() => Move[]} The oldest first. */
-const waiting = () => read('pressed', []);
+const waiting = () => read('pressed') ?? [];
 
 /** @type {(id: string) => string[]} The commands that wait for this order. */
 export const pressed = id => waiting().filter(each => each.id === id).map(each => each.command);

@@ -1,6 +1,5 @@
 package grapevine.ordering.payments;
 
-import java.util.function.BiFunction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.Hash128;
@@ -131,20 +130,17 @@ class PaymentRulesTest {
   void no_more_goes_back_by_hand_than_was_paid_on_top_of_an_online_payment() {
     new RaiseFeatureLevel(9).decide(state);
     take();
-    BiFunction<String, Long, ForcedResult> refund =
-        (id, pence) ->
-            rules.refund(ORDER, "r", new Refund(id, pence, State.WANTED, "Cold", 1), 300, List.of());
-    refund.apply("a", 2000L);
-    assertThat(refund.apply("b", 301L)).isEqualTo(new ForcedResult.RefundTooLarge(300));
-    refund.apply("b", 300L);
+    refundWithTopUp("a", 2000);
+    assertThat(refundWithTopUp("b", 301)).isEqualTo(new ForcedResult.RefundTooLarge(300));
+    refundWithTopUp("b", 300);
     tell(Stage.TAKEN, IN_DASHBOARD);
-    refund.apply("c", 1500L);
-    refund.apply("d", 300L);
+    refundWithTopUp("c", 1500);
+    refundWithTopUp("d", 300);
 
     assertThat(refunds())
         .containsExactly(
             "a 2000 STOPPED", "b 300 BY_HAND", "re_1 200 DONE", "c 1500 WANTED", "d 300 WANTED");
-    assertThat(refund.apply("e", 1L)).isEqualTo(new ForcedResult.RefundTooLarge(0));
+    assertThat(refundWithTopUp("e", 1)).isEqualTo(new ForcedResult.RefundTooLarge(0));
   }
 
   @Test
@@ -444,6 +440,10 @@ class PaymentRulesTest {
 
   private ForcedResult refund(String id, long pence) {
     return rules.refund(ORDER, "r", new Refund(id, pence, State.WANTED, "Cold", 1), 0, List.of());
+  }
+
+  private ForcedResult refundWithTopUp(String id, long pence) {
+    return rules.refund(ORDER, "r", new Refund(id, pence, State.WANTED, "Cold", 1), 300, List.of());
   }
 
   private List<String> refunds() {

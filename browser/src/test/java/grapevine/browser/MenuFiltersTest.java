@@ -1,6 +1,5 @@
 package grapevine.browser;
 
-import grapevine.ordering.restaurants.MenuChoice;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.client.endtoend.RunningCluster;
@@ -9,6 +8,7 @@ import grapevine.common.region.Language;
 import grapevine.common.time.TestClock;
 import grapevine.ordering.restaurants.DishSizeDetector;
 import grapevine.ordering.restaurants.Menu;
+import grapevine.ordering.restaurants.MenuChoice;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -173,8 +173,7 @@ class MenuFiltersTest {
               "Smalls",
               "Cans")) {
         for (List<String> allergens : Arrays.asList(null, List.<String>of(), List.of("milk"))) {
-          List<MenuChoice> choices =
-              List.of(new MenuChoice("c", choice, 0, null, allergens, null));
+          List<MenuChoice> choices = List.of(new MenuChoice("c", choice, 0, null, allergens, null));
           List<Menu.Option> options = List.of(new Menu.Option("o", option, 1, 1, choices));
           dishes.add(
               new Menu.Item(

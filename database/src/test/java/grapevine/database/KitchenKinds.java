@@ -1,6 +1,5 @@
 package grapevine.database;
 
-import grapevine.ordering.restaurants.MenuChoice;
 import grapevine.database.OperationKinds.Generator;
 import grapevine.ordering.OpeningHours;
 import grapevine.ordering.Operation;
@@ -16,6 +15,7 @@ import grapevine.ordering.restaurants.DishDetails;
 import grapevine.ordering.restaurants.DriverPolicy;
 import grapevine.ordering.restaurants.HeadingRules;
 import grapevine.ordering.restaurants.Menu;
+import grapevine.ordering.restaurants.MenuChoice;
 import grapevine.ordering.restaurants.OutagePolicy;
 import grapevine.ordering.restaurants.RestaurantEdit;
 import grapevine.ordering.restaurants.RestaurantProfile;

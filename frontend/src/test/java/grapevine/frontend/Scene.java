@@ -1,6 +1,5 @@
 package grapevine.frontend;
 
-import grapevine.ordering.restaurants.MenuChoice;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.security.GuestIdSigner;
@@ -38,6 +37,7 @@ import grapevine.ordering.orders.OrderTransition;
 import grapevine.ordering.orders.RefundOrder;
 import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.restaurants.Menu;
+import grapevine.ordering.restaurants.MenuChoice;
 import grapevine.ordering.restaurants.RestaurantEdit;
 import grapevine.ordering.vouchers.IssueVoucher;
 import grapevine.protocol.Token;

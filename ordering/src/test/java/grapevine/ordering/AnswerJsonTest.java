@@ -1,6 +1,5 @@
 package grapevine.ordering;
 
-import grapevine.ordering.restaurants.MenuChoice;
 import static grapevine.ordering.VocabularyJsonTest.DOOR;
 import static grapevine.ordering.VocabularyJsonTest.HASH;
 import static grapevine.ordering.VocabularyJsonTest.LINE;
@@ -25,6 +24,7 @@ import grapevine.ordering.orders.Slot;
 import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.payments.ProviderStatus;
 import grapevine.ordering.restaurants.Menu;
+import grapevine.ordering.restaurants.MenuChoice;
 import grapevine.ordering.restaurants.PaymentTerms;
 import grapevine.ordering.restaurants.RestaurantPage;
 import grapevine.ordering.restaurants.RestaurantQuery;

@@ -1,6 +1,5 @@
 package grapevine.ordering;
 
-import grapevine.ordering.restaurants.MenuChoice;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -16,6 +15,7 @@ import grapevine.ordering.restaurants.DeliveryTerms;
 import grapevine.ordering.restaurants.DishDetails;
 import grapevine.ordering.restaurants.DishRules;
 import grapevine.ordering.restaurants.Menu;
+import grapevine.ordering.restaurants.MenuChoice;
 import grapevine.ordering.restaurants.RestaurantConfiguration;
 import grapevine.ordering.restaurants.RestaurantEdit;
 import grapevine.ordering.restaurants.RestaurantProfile;

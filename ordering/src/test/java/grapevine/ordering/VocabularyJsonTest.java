@@ -1,9 +1,5 @@
 package grapevine.ordering;
 
-import grapevine.ordering.takings.MoveTillCash;
-import grapevine.ordering.orders.PaymentPart;
-import grapevine.ordering.orders.CorrectPayments;
-import grapevine.ordering.orders.AmendOrder;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.Hash128;
@@ -73,7 +69,9 @@ import grapevine.ordering.office.RecordDataExport;
 import grapevine.ordering.office.RecordKitDownload;
 import grapevine.ordering.office.StuckReason;
 import grapevine.ordering.orders.ActorRole;
+import grapevine.ordering.orders.AmendOrder;
 import grapevine.ordering.orders.BasketLine;
+import grapevine.ordering.orders.CorrectPayments;
 import grapevine.ordering.orders.CorrectSale;
 import grapevine.ordering.orders.DeliverTo;
 import grapevine.ordering.orders.OrderCommand;
@@ -81,6 +79,7 @@ import grapevine.ordering.orders.OrderCommandKind;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.orders.PayAtDoor;
+import grapevine.ordering.orders.PaymentPart;
 import grapevine.ordering.orders.PlaceOrder;
 import grapevine.ordering.orders.QuoteRequest;
 import grapevine.ordering.orders.QuotedLine;
@@ -121,6 +120,7 @@ import grapevine.ordering.takings.CashUp;
 import grapevine.ordering.takings.CashUpDay;
 import grapevine.ordering.takings.HandInCash;
 import grapevine.ordering.takings.LedgerAmounts;
+import grapevine.ordering.takings.MoveTillCash;
 import grapevine.ordering.takings.ReportedPaymentMethod;
 import grapevine.ordering.vouchers.EndVoucher;
 import grapevine.ordering.vouchers.GetVoucher;

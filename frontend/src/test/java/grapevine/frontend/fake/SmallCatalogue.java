@@ -1,6 +1,5 @@
 package grapevine.frontend.fake;
 
-import grapevine.ordering.restaurants.MenuChoice;
 import grapevine.common.region.Region;
 import grapevine.ordering.GeoPoint;
 import grapevine.ordering.OpeningHours;
@@ -10,6 +9,7 @@ import grapevine.ordering.restaurants.BuiltInCatalogueSearch;
 import grapevine.ordering.restaurants.DeliveryTerms;
 import grapevine.ordering.restaurants.DishDetails;
 import grapevine.ordering.restaurants.Menu;
+import grapevine.ordering.restaurants.MenuChoice;
 import grapevine.ordering.restaurants.Restaurant;
 import java.util.List;
 

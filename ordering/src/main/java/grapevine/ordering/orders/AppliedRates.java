@@ -1,11 +1,10 @@
 package grapevine.ordering.orders;
 
-import grapevine.ordering.restaurants.MenuChoice;
 import grapevine.ordering.BusinessDay;
 import grapevine.ordering.TaxRate;
 import grapevine.ordering.orders.PriceBreakdown.Kind;
 import grapevine.ordering.orders.PriceBreakdown.Line;
-import grapevine.ordering.restaurants.Menu;
+import grapevine.ordering.restaurants.MenuChoice;
 import grapevine.ordering.restaurants.Vat;
 import java.util.ArrayList;
 import java.util.HashMap;

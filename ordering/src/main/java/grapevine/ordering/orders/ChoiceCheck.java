@@ -1,6 +1,5 @@
 package grapevine.ordering.orders;
 
-import grapevine.ordering.restaurants.MenuChoice;
 import grapevine.common.region.Region;
 import grapevine.common.region.Translator;
 import grapevine.ordering.Money;
@@ -8,6 +7,7 @@ import grapevine.ordering.orders.QuoteIssue.Code;
 import grapevine.ordering.orders.Selection.Side;
 import grapevine.ordering.restaurants.MealDeals;
 import grapevine.ordering.restaurants.Menu;
+import grapevine.ordering.restaurants.MenuChoice;
 import grapevine.ordering.restaurants.Variants;
 import java.util.ArrayList;
 import java.util.Collections;

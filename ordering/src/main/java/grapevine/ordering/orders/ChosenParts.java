@@ -1,12 +1,12 @@
 package grapevine.ordering.orders;
 
-import grapevine.ordering.restaurants.MenuChoice;
 import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.Money;
 import grapevine.ordering.restaurants.DietaryInfo;
 import grapevine.ordering.restaurants.DishRules;
 import grapevine.ordering.restaurants.MealDeals;
 import grapevine.ordering.restaurants.Menu;
+import grapevine.ordering.restaurants.MenuChoice;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashSet;

@@ -42,8 +42,7 @@ public final class Variants {
   }
 
   /** The options with each variant changed. */
-  public static List<Menu.Option> map(
-      List<Menu.Option> options, UnaryOperator<MenuChoice> change) {
+  public static List<Menu.Option> map(List<Menu.Option> options, UnaryOperator<MenuChoice> change) {
     return options.stream()
         .map(option -> option.hasVariants() ? option.map(change) : option)
         .toList();

@@ -1,6 +1,5 @@
 package grapevine.simulator.client;
 
-import grapevine.ordering.restaurants.MenuChoice;
 import grapevine.common.Hash128;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Answer;
@@ -16,6 +15,7 @@ import grapevine.ordering.restaurants.DeliveryTerms;
 import grapevine.ordering.restaurants.DishDetails;
 import grapevine.ordering.restaurants.HeadingRules;
 import grapevine.ordering.restaurants.Menu;
+import grapevine.ordering.restaurants.MenuChoice;
 import grapevine.ordering.restaurants.Restaurant;
 import grapevine.ordering.restaurants.RestaurantConfiguration;
 import grapevine.ordering.restaurants.RestaurantEdit;

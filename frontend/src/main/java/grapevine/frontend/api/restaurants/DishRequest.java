@@ -1,12 +1,12 @@
 package grapevine.frontend.api.restaurants;
 
-import grapevine.ordering.restaurants.MenuChoice;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.region.Region;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.restaurants.DishDetails;
 import grapevine.ordering.restaurants.DishRules;
 import grapevine.ordering.restaurants.Menu;
+import grapevine.ordering.restaurants.MenuChoice;
 import grapevine.ordering.restaurants.MenuSorting;
 import grapevine.ordering.restaurants.RestaurantConfiguration;
 import grapevine.ordering.restaurants.StaffDishView;

@@ -1,6 +1,5 @@
 package grapevine.frontend.api.restaurants;
 
-import grapevine.ordering.restaurants.MenuChoice;
 import grapevine.menus.ImportedChoice;
 import grapevine.menus.ImportedDish;
 import grapevine.menus.ImportedOption;
@@ -11,6 +10,7 @@ import grapevine.ordering.restaurants.ChoiceRules;
 import grapevine.ordering.restaurants.DishRules;
 import grapevine.ordering.restaurants.HalfPricing;
 import grapevine.ordering.restaurants.Menu;
+import grapevine.ordering.restaurants.MenuChoice;
 import grapevine.ordering.restaurants.MenuSorting;
 import grapevine.ordering.restaurants.RestaurantConfiguration;
 import grapevine.ordering.restaurants.StaffDishView;

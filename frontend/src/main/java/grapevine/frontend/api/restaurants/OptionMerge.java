@@ -1,6 +1,5 @@
 package grapevine.frontend.api.restaurants;
 
-import grapevine.ordering.restaurants.MenuChoice;
 import grapevine.common.region.Phrase;
 import grapevine.menus.ImportedChoice;
 import grapevine.menus.ImportedDish;
@@ -10,6 +9,7 @@ import grapevine.ordering.restaurants.ChoiceRules;
 import grapevine.ordering.restaurants.DishSizeDetector;
 import grapevine.ordering.restaurants.HalfPricing;
 import grapevine.ordering.restaurants.Menu;
+import grapevine.ordering.restaurants.MenuChoice;
 import grapevine.ordering.restaurants.MenuSorting;
 import grapevine.ordering.restaurants.OptionGroupIds;
 import grapevine.ordering.restaurants.RestaurantConfiguration;

@@ -1,6 +1,5 @@
 package grapevine.frontend.api.restaurants;
 
-import grapevine.ordering.restaurants.MenuChoice;
 import static grapevine.frontend.api.restaurants.RestaurantEditErrors.unless;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
@@ -13,6 +12,7 @@ import grapevine.ordering.restaurants.HalfAndHalf;
 import grapevine.ordering.restaurants.HalfPricing;
 import grapevine.ordering.restaurants.MealDeals;
 import grapevine.ordering.restaurants.Menu;
+import grapevine.ordering.restaurants.MenuChoice;
 import grapevine.ordering.restaurants.OptionGroupIds;
 import grapevine.ordering.restaurants.RestaurantConfiguration;
 import grapevine.ordering.restaurants.Slug;

@@ -1,6 +1,5 @@
 package grapevine.frontend.api.restaurants;
 
-import grapevine.ordering.restaurants.MenuChoice;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.region.Region;
 import grapevine.common.release.FeatureLevel;
@@ -13,6 +12,7 @@ import grapevine.frontend.http.Router;
 import grapevine.ordering.TaxRate;
 import grapevine.ordering.accounts.Permission;
 import grapevine.ordering.restaurants.Menu;
+import grapevine.ordering.restaurants.MenuChoice;
 import grapevine.ordering.restaurants.MenuSorting;
 import grapevine.ordering.restaurants.RestaurantConfiguration;
 import grapevine.ordering.restaurants.RestaurantQuery;

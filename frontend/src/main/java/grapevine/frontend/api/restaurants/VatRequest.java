@@ -1,6 +1,5 @@
 package grapevine.frontend.api.restaurants;
 
-import grapevine.ordering.restaurants.MenuChoice;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.region.Country;
 import grapevine.common.region.Language;
@@ -9,7 +8,7 @@ import grapevine.common.region.TaxNumberFormat;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.BusinessDay;
 import grapevine.ordering.TaxRate;
-import grapevine.ordering.restaurants.Menu;
+import grapevine.ordering.restaurants.MenuChoice;
 import grapevine.ordering.restaurants.MenuSorting;
 import grapevine.ordering.restaurants.RestaurantConfiguration;
 import grapevine.ordering.restaurants.StaffDishView;

@@ -1,6 +1,5 @@
 package grapevine.frontend.api.shops;
 
-import grapevine.ordering.restaurants.MenuChoice;
 import grapevine.common.region.Translator;
 import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.restaurants.Availability;
@@ -9,6 +8,7 @@ import grapevine.ordering.restaurants.DishDetails;
 import grapevine.ordering.restaurants.DishRules;
 import grapevine.ordering.restaurants.HalfAndHalf;
 import grapevine.ordering.restaurants.Menu;
+import grapevine.ordering.restaurants.MenuChoice;
 import grapevine.ordering.restaurants.Variants;
 import java.util.ArrayList;
 import java.util.Collections;

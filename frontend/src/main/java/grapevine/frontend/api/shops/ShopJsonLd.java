@@ -1,6 +1,5 @@
 package grapevine.frontend.api.shops;
 
-import grapevine.ordering.restaurants.MenuChoice;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.common.Json;
@@ -8,6 +7,7 @@ import grapevine.common.region.Region;
 import grapevine.frontend.api.PageTemplate;
 import grapevine.menus.GrapevineShopPageReader;
 import grapevine.ordering.restaurants.Menu;
+import grapevine.ordering.restaurants.MenuChoice;
 import grapevine.ordering.restaurants.RestaurantProfile;
 import grapevine.ordering.restaurants.RestaurantSummary;
 import java.math.BigDecimal;

@@ -1,6 +1,5 @@
 package grapevine.frontend.api.restaurants;
 
-import grapevine.ordering.restaurants.MenuChoice;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -17,6 +16,7 @@ import grapevine.ordering.restaurants.Availability;
 import grapevine.ordering.restaurants.DishDetails;
 import grapevine.ordering.restaurants.HeadingRules;
 import grapevine.ordering.restaurants.Menu;
+import grapevine.ordering.restaurants.MenuChoice;
 import grapevine.ordering.restaurants.RestaurantEdit;
 import java.util.List;
 import java.util.stream.IntStream;

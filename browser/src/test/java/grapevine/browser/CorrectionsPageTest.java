@@ -66,6 +66,8 @@ class CorrectionsPageTest {
     look("add-dishes");
     tap("#amend-dishes");
     browser.awaitText("[data-opened]", "Added: 1 × Tiramisu");
+    tap(Workers.pressOpened(order, "change-details"), "#amend-details");
+    assertThat(seen(order).path("amendments")).as("nothing was retyped").hasSize(1);
     tap(Workers.pressOpened(order, "change-details"));
     browser.type("#amend-line1", "9 rue Vendôme");
     look("details");
@@ -125,6 +127,19 @@ class CorrectionsPageTest {
     tap("[data-void]");
     browser.awaitText("[data-opened]", "Cancelled");
     assertThat(seen(sale).path("payments")).isEmpty();
+  }
+
+  @Test
+  void an_order_that_is_opened_from_the_history_is_up_to_date() {
+    String order = shop.order("COLLECTION", "Reine");
+    shop.work(order, "accept", "prepare", "ready");
+    Workers.open(browser, "Orders", "History");
+    browser.find(Workers.press(order, "open"));
+    shop.work(order, "collect");
+
+    tap(Workers.press(order, "open"));
+
+    browser.find(Workers.pressOpened(order, "correct-payment"));
   }
 
   private static JsonNode seen(String order) {

@@ -106,7 +106,9 @@ export function commander(id, said, done = undefined) {
       if (!problem.isOpen) {
         open.delete(which);
       }
-      fill(said, notice('bad', h('p', {}, problem.isOpen ? t('We could not confirm that this went through. Try again: it will not be done twice.') : problem.message),
+      // The usual words for these codes are about a customer's basket.
+      const why = ['NOT_ORDERABLE', 'SOLD_OUT'].includes(problem.code) ? problem.document.detail : problem.message;
+      fill(said, notice('bad', h('p', {}, problem.isOpen ? t('We could not confirm that this went through. Try again: it will not be done twice.') : why),
         problem.document?.issues?.map(issue => h('p', {}, capital(issue.detail)))));
       return false;
     }

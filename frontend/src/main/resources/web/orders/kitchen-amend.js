@@ -68,13 +68,14 @@ export function detailsForm(order, command) {
   const ways = ['CASH', 'CARD_AT_DOOR'].map(way => [way, methodLabel(way, order.service)]);
   const oldWay = ways.find(([way]) => way === order.payment?.method)?.[0] ?? '';
   const method = select(t('Payment method'), oldWay ? ways : [['', t('Cash or card?')], ...ways], oldWay, null, {id: 'amend-method'});
+  const recipientNow = () => Object.values(recipient).map(({input}) => input.value.trim()).join('\n');
+  const [oldRecipient, oldTime] = [recipientNow(), time.input.value];
   const changes = () => {
     const isMoved = place !== null && place.value() !== order.postcode;
     const typed = Object.entries(recipient).map(([key, {input}]) => [key, input.value.trim()]).filter(([, value]) => value);
-    const isRetyped = Object.values(recipient).some(({input}) => input.value !== input.defaultValue);
     return {
-      ...((isRetyped || isMoved) && {deliverTo: Object.fromEntries(typed)}), ...(isMoved && {postcode: place.value()}),
-      ...(time.input.value && time.input.value !== time.input.defaultValue && {wantedAt: instantOf(dateOf(Date.parse(order.wantedAt ?? order.placedAt)), time.input.value)}),
+      ...((recipientNow() !== oldRecipient || isMoved) && {deliverTo: Object.fromEntries(typed)}), ...(isMoved && {postcode: place.value()}),
+      ...(time.input.value && time.input.value !== oldTime && {wantedAt: instantOf(dateOf(Date.parse(order.wantedAt ?? order.placedAt)), time.input.value)}),
       ...(method.input.value !== oldWay && {paymentMethod: method.input.value}),
     };
   };

@@ -29,8 +29,8 @@ let board = {path: '', known: new Map(), lost: new Map()};
 
 const markSeen = ids => write('seen', [...read('seen', []), ...ids].slice(-REMEMBERED_MAX));
 
-// What this page did itself is no news.
-onCommand(order => LOST.includes(order.status) && markSeen([order.id]));
+// What this page did itself is no news. The stream can have told of it before the answer.
+onCommand(order => LOST.includes(order.status) && (markSeen([order.id]), board.show?.()));
 
 /**
  * The list of lost orders; see(orders) takes all open ones, and asks what has become of those that have left.
@@ -56,6 +56,7 @@ export function lostOrders(path, leaving, ended) {
         button(t('Dismiss'), () => dismiss([order]), {class: 'quiet tiny', 'aria-label': t('Dismiss {{number}}', {number: order.number})})))),
       left.length > 1 && button(t('Dismiss all'), () => dismiss(left), {class: 'quiet tiny', id: 'dismiss-all'})));
   };
+  board.show = show;
   const keep = orders => {
     orders.forEach(order => lost.set(order.id, order));
     [...lost.keys()].slice(0, -REMEMBERED_MAX).forEach(id => lost.delete(id));

@@ -33,9 +33,10 @@ const minutesFromNow = minutes => new Date(Date.now() + minutes * MINUTE_MILLIS)
 /**
  * Opens an order.
  *
+ * @param isOffBoard true if no board is going to show its changes
  * @return {id, show(order), order(): as it is shown, startRefund(), startVoid(), closed: a promise}
  */
-export function openOrder(first, minutes) {
+export function openOrder(first, minutes, isOffBoard = false) {
   const leaving = new AbortController();
   const said = h('div', {'aria-live': 'assertive'});
   const state = h('p', {class: 'stands', role: 'status'});
@@ -82,7 +83,7 @@ export function openOrder(first, minutes) {
       fill(actions, role === 'operator' ? stopping(order, command) : [commands(order, command, () => now, minutes), amending(order)], paymentCorrections(order, command));
     }
     order.erased && talk.remove();
-    if (isOver(order.status) && !isFollowed && !leaving.signal.aborted) {
+    if ((isOffBoard || isOver(order.status)) && !isFollowed && !leaving.signal.aborted) {
       // No board follows a past order, but it can still be refunded or erased.
       isFollowed = true;
       const stop = follow(`order:${first.id}`, {list: ([newest]) => newest && show(newest), refused: problem => fill(said, complaint(problem))});

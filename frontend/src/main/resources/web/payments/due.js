@@ -25,9 +25,11 @@ export const isNoLongerPaid = order => order.payment?.method === 'ONLINE' && Boo
 /** What was collected at the door. An operator's correction does not change it. */
 export const collected = order => order.payment?.collectedPence ?? (order.status === 'COMPLETED' ? toCollect(order) : 0);
 
-/** What people have refunded, or tried to. Automatic refunds are taken off onlinePence already. */
-export const refundedPence = order => (order.payment?.refunds ?? [])
-  .filter(refund => !refund.automatic && refund.state !== 'STOPPED').reduce((sum, refund) => sum + refund.pence, 0);
+/** What people have refunded of the payments that count, or tried to. Automatic refunds are taken off onlinePence already. */
+export function refundedPence({payment}) {
+  const sum = isWanted => (payment?.refunds ?? []).filter(({automatic, state}) => !automatic && isWanted(state)).reduce((all, {pence}) => all + pence, 0);
+  return sum(state => state === 'BY_HAND') + Math.min(payment?.onlinePence ?? 0, sum(state => state !== 'BY_HAND' && state !== 'STOPPED'));
+}
 
 /** What was collected at the door beyond the corrected total, and is not given back yet. */
 export function overpaid(order) {

@@ -33,7 +33,7 @@ export function paymentCorrections(order, command) {
     return payments && command('payments', {payments});
   };
   const reasons = REASONS.map(reason => button(reason, () => command('void', {reason}), {'data-void': ''}));
-  const form = h('div', {class: 'reason', hidden: true}, h('p', {}, t('Give back {{payments}}. Why is this sale voided?', {payments: paymentsText(inPerson)})),
+  const form = h('div', {class: 'reason', hidden: true}, h('p', {}, t('Why is this sale voided? Once that is done, give back {{payments}}.', {payments: paymentsText(inPerson)})),
     h('p', {class: 'actions'}, reasons, button(t('Back'), () => turn(false), {class: 'quiet'})));
   const {open, turn} = collapsible(t('Void sale'), 'void', form, reasons[0]);
   return [h('p', {class: 'actions'}, stands && may('MANAGE', order.restaurantId) && button(t('Correct the payment'), correct, {class: 'quiet', 'data-do': 'correct-payment'}), mayVoid(order) && open), mayVoid(order) && form];

@@ -21,13 +21,13 @@ const REASON_CHARS_MAX = 500;
 const DELIVERY_FEE = 'delivery';
 const NOTES_PATIENCE_MILLIS = 2_000;
 
-export const refundState = state => STATES[state] ?? state;
+export const refundState = (state, order) => state === 'DONE' && order.payment?.chargedAtOnce ? t('sent to the bank account') : STATES[state] ?? state;
 
 /** @param after (refund) => what stands below it */
 export function refundList(order, after = () => null) {
   const refunds = order.payment?.refunds ?? [];
   return refunds.length > 0 && h('ul', {class: 'plain refunds', 'aria-label': t('Refunds')}, refunds.map(refund => h('li', {'data-state': refund.state},
-    h('p', {}, h('strong', {}, t('Refund of {{amount}}: {{state}}', {amount: money(refund.pence), state: refundState(refund.state)})), h('span', {class: 'soft small'}, ` · ${when(refund.at)}`)),
+    h('p', {}, h('strong', {}, t('Refund of {{amount}}: {{state}}', {amount: money(refund.pence), state: refundState(refund.state, order)})), h('span', {class: 'soft small'}, ` · ${when(refund.at)}`)),
     refund.reason && h('p', {class: 'typed small'}, reasonText(refund.reason)), after(refund))));
 }
 
@@ -58,7 +58,7 @@ function refundable(order) {
   const onCardPence = (online === 'TAKEN' ? onlinePence : 0) - refundedPence(order);
   // What was paid on top of an online payment goes back last, and by hand.
   const isOnline = online === 'TAKEN' && onlinePence > 0 && (onCardPence > 0 || collected(order) === 0);
-  return {isOnline, leftPence: onCardPence + (isOnline ? 0 : collected(order)), overpaidPence: overpaid(order)};
+  return {isOnline, leftPence: onCardPence + (isOnline ? 0 : collected(order)), overpaidPence: overpaid(order), cashStep: order.payment?.cashStepPence};
 }
 
 export const isRefundable = order => refundable(order).leftPence > 0;
@@ -221,8 +221,9 @@ function refundForm(path, said, changed, loadItems) {
     difference.textContent = t('Overpayment: {{amount}}', {amount: money(overpaidPence)});
     element.hidden = leftPence <= 0 && sent === null;
     all.textContent = t('Full remaining amount: {{amount}}', {amount: money(Math.max(0, leftPence))});
-    how.textContent = now.isOnline ? t('The refund will be sent to the customer’s card. This cannot be undone.')
-      : t('This order was paid in person, so the restaurant must refund the customer directly. This form only records the refund.');
+    how.textContent = now.isOnline ? t('Stripe sends the refund back the way that the customer paid. This cannot be undone.')
+      : [t('This order was paid in person, so the restaurant must refund the customer directly. This form only records the refund.'),
+        t('Give it back the way that it was paid, cash first.'), now.cashStep && t('Payments in cash are rounded to {{amount}}.', {amount: money(now.cashStep)})].filter(Boolean).join(' ');
   };
   return element;
 }

@@ -64,7 +64,7 @@ function row(first, changed) {
   const words = h('div');
   const total = h('strong');
   const open = () => {
-    const opened = openOrder(order, settings().minutes);
+    const opened = openOrder(order, settings().minutes, true);
     opened.closed.then(() => {
       if (JSON.stringify(opened.order()) !== JSON.stringify(order)) {
         order = opened.order();
@@ -88,10 +88,13 @@ function row(first, changed) {
     button(order.number, open, {class: 'quiet', 'data-do': 'open', 'aria-haspopup': 'dialog'}), words, total, h('span', {class: 'giving-back'}, voiding, refund));
 }
 
+const methodsOf = ({payments, payment, service}) =>
+  [...new Set((payments?.length > 1 ? payments : [payment]).map(each => methodLabel(each?.method, service)))].filter(Boolean).join(' + ');
+
 const brief = order => [
   h('p', {}, h('bdi', {}, order.erased ? ERASED : order.deliverTo?.name ?? (order.atCounter ? serviceOf(order) : t('No name'))),
     [order.atCounter && (order.erased || order.deliverTo?.name) && serviceOf(order),
-      when(order.placedAt), statusText(order.status), methodLabel(order.payment?.method, order.service), refundsInBrief(order), order.byTelephone && t('By telephone')]
+      when(order.placedAt), statusText(order.status), methodsOf(order), refundsInBrief(order), order.byTelephone && t('By telephone')]
       .filter(Boolean).map(text => ` · ${text}`).join('')),
   h('p', {class: 'soft small'}, order.lines.filter(line => line.quantity > 0).map(line => `${line.quantity} × ${dishName(line)}`).join(', ')),
 ];

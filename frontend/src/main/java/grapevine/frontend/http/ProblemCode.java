@@ -124,7 +124,7 @@ public enum ProblemCode {
   DAY_CLOSED(
       409,
       "This day is cashed up",
-      "Nothing was changed, because the totals of a day stay as they were counted."),
+      "Nothing was changed, because this day is cashed up. An order can still be refunded."),
   NAME_TAKEN(409, "This name is taken", "Choose another name."),
   CLAIM_LOST(
       409,

@@ -12,6 +12,7 @@ import grapevine.ordering.payments.Refund;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * An order's payment status and refunds, as API v1 shows them.
@@ -158,10 +159,19 @@ public record OrderPayment(
     return step == null ? pence : Money.share(pence, 1, step) * step;
   }
 
-  /** What people have refunded. Automatic refunds are taken off {@code onlinePence} already. */
+  /**
+   * What people have refunded of the payments that count. Automatic refunds are taken off {@code
+   * onlinePence} already, and after a switch to the door the card's money does not count.
+   */
   long refundedPence() {
+    long byHand = refundedPence(state -> state == Refund.State.BY_HAND);
+    long online = refundedPence(state -> state != Refund.State.STOPPED) - byHand;
+    return byHand + Math.min(online, onlinePence);
+  }
+
+  private long refundedPence(Predicate<Refund.State> which) {
     return refunds.stream()
-        .filter(refund -> !refund.automatic && refund.state != Refund.State.STOPPED)
+        .filter(refund -> !refund.automatic && which.test(refund.state))
         .mapToLong(Refunded::pence)
         .sum();
   }

@@ -351,8 +351,11 @@ public final class OrderLedger {
   }
 
   private SaleBalance.Credit takeOffSale(Item refund) {
-    // Dishes that are refunded in cash leave the sale at their price, and the rest is rounding.
-    long price = balance.priceOf(refund.lines());
+    // Cash repays dishes or an overpayment at their exact amount, and the rest is rounding.
+    long price =
+        refund.lines().isEmpty() && isFromTheDoor(refund)
+            ? balance.overpaidPence()
+            : balance.priceOf(refund.lines());
     long pence =
         price > 0 && Math.abs(price - refund.pence()) < cashStep() ? price : refund.pence();
     // After a switch to the door, the card gets its own money back, so cash repays none of that.

@@ -129,7 +129,7 @@ public enum CoverageMark {
   SOLD_EARLY(1),
   PAYMENTS_CORRECTED(1),
   SALE_VOIDED(1),
-  CORRECTION_AFTER_CASH_UP_REFUSED(1),
+  CORRECTION_TOO_LATE(1),
   // From here on, only runs with erasures reach them.
   ERASURE_RUN(500),
   ERASURE_COMPLETE(600),

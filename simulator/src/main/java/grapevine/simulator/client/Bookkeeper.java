@@ -59,8 +59,8 @@ final class Bookkeeper {
   List<LedgerEntry> inspect() {
     List<LedgerEntry> entries = new ArrayList<>();
     List<LedgerReport.Day> days = new ArrayList<>();
-    // A clock can have been ahead, and an adjustment moves on by one more day.
-    BusinessDay last = today().plus(2);
+    // A clock can have been ahead, and a sale can be for a later day.
+    BusinessDay last = today().plus(1 + CounterStaff.DAYS_AHEAD);
     for (BusinessDay day = first;
         !day.date().isAfter(last.date());
         day = day.plus(GetTakings.DAYS_MAX)) {

@@ -49,6 +49,7 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 final class CounterStaff {
+  static final int DAYS_AHEAD = 3;
   private static final int SALES_MAX = 3;
   private static final int CASH_STEP = 5;
   private static final long PAUSE_MICROS = 200 * VirtualTimeScheduler.MILLI;
@@ -106,7 +107,8 @@ final class CounterStaff {
     }
     long now = workload.nowMillis();
     boolean isAtTable = random.chance(0.4);
-    Long wanted = !isAtTable && random.chance(0.4) ? now + TimeUnit.DAYS.toMillis(3) : null;
+    Long wanted =
+        !isAtTable && random.chance(0.4) ? now + TimeUnit.DAYS.toMillis(DAYS_AHEAD) : null;
     QuoteRequest basket =
         new QuoteRequest(
             PaymentWorkload.RESTAURANT,
@@ -271,7 +273,7 @@ final class CounterStaff {
             }
           } else if (result.isPresent()) {
             sale.refused();
-            workload.reached(CoverageMark.CORRECTION_AFTER_CASH_UP_REFUSED);
+            workload.reached(CoverageMark.CORRECTION_TOO_LATE);
           }
         });
   }

@@ -145,6 +145,8 @@ class TillApiTest {
     assertThat(notes.path("overpaidPence").asInt()).isEqualTo(450);
     done(dutch.send(id, "refunds", "{'pence':450,'reason':'No beer'}"));
     assertBooks("CASH 1180", 1180);
+    assertThat(dutch.ledger().at("/totals/rates").findValuesAsText("grossPence"))
+        .containsExactly("1182");
   }
 
   @Test

@@ -220,7 +220,7 @@ class CourierPageTest {
       browser.click("#free " + Workers.press(order, "claim"));
       browser.find("#mine " + Workers.card(order) + " .way:nth-of-type(2) a[target]");
       assertThat(browser.count("#mine " + Workers.card(order) + " .way a[target]")).isEqualTo(2);
-      assertThat(browser.text("#mine .way:nth-of-type(3) bdi")).isEqualTo("Ada King");
+      assertThat(browser.text("#mine .job > div > .way bdi")).isEqualTo("Ada King");
       assertThat(browser.complaints()).isEmpty();
     }
   }

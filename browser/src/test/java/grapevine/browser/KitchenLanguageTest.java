@@ -117,7 +117,7 @@ class KitchenLanguageTest {
     browser.click(Workers.press(second, "no-id-" + second));
     check("board");
     browser.click(Workers.press(second, "collect"));
-    browser.find("#question");
+    browser.find("#how-paid");
     check("cash");
     browser.click("dialog .main");
     browser.awaitGone(Workers.card(second));

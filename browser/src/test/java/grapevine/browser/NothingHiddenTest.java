@@ -113,6 +113,7 @@ class NothingHiddenTest {
     String order = collectTomorrow();
     String question = "dialog[aria-labelledby=question]";
     browser.click(Workers.press(order, "accept"));
+    browser.find(Workers.card(order) + "[data-status=ACCEPTED]");
     browser.click(Workers.press(order, "prepare"));
     browser.click(question + " .quiet");
     browser.awaitGone(question);

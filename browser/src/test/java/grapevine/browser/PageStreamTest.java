@@ -53,8 +53,10 @@ class PageStreamTest {
     String accepted = Workers.order(home, customer);
     openBoard("");
     browser.find(Workers.card(accepted));
+    // The dialog sends its move at once, while the card would hold it back.
+    browser.click(Workers.press(accepted, "open"));
     String next = holdBack(() -> Workers.order(home, customer));
-    browser.click(Workers.press(accepted, "accept"));
+    browser.click(Workers.pressOpened(accepted, "accept"));
     browser.find(".cooking [data-status=ACCEPTED]" + Workers.card(accepted));
     browser.run("tap.pass(earlier)");
     browser.find(Workers.card(next));

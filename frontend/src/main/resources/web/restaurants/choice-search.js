@@ -17,7 +17,7 @@ const SHOWN_MAX = 20;
  * @param {() => void} changed is called after choices have been switched
  */
 export function choiceSearch(id, menu, said, changed) {
-  const all = placesByName(id, menu);
+  const all = placesByName(id, menu, false);
   const search = field(t('Find a choice'), {id: 'find-choice', type: 'search', autocomplete: 'off'},
     t('For example, mushrooms. One switch marks it as sold out in all dishes.'));
   const list = h('ul', {class: 'plain choice-stock', id: 'found-choices'});
@@ -33,16 +33,17 @@ export function choiceSearch(id, menu, said, changed) {
 }
 
 /**
- * A dish of a meal deal has that dish's switch, and a variant is no ingredient.
+ * A dish of a meal deal has that dish's switch, so it is left out.
  *
  * @param {string} id
  * @param {Parameters<typeof choiceSearch>[1]} menu
+ * @param {boolean} ofVariants whether to list variants or the other choices
  */
-export function placesByName(id, {items, optionGroups}) {
+export function placesByName(id, {items, optionGroups}, ofVariants) {
   /** @type {Map<string, Place[]>} */
   const byName = new Map();
   /** @type {(path: string, option: Api<'Option'>, dishIds: string[]) => void} */
-  const add = (path, option, dishIds) => option.choices.filter(choice => !option.variants && !choice.dish && choice.onMenu !== false).forEach(choice => {
+  const add = (path, option, dishIds) => option.choices.filter(choice => Boolean(option.variants) === ofVariants && !choice.dish && choice.onMenu !== false).forEach(choice => {
     // "Mushroom" and "Mushrooms" run out together.
     const key = keyOf(choice.name).replace(/s$/, '');
     byName.set(key, [...byName.get(key) ?? [], {path, choice, dishIds}]);

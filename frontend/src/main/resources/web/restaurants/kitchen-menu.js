@@ -165,14 +165,14 @@ function restOf(page, dish, {path, change, show}) {
       oneField(h('label', {}, t('Portions left'), ' ', portions), t('Set_verb'), t('Set how many portions of {{name}} are left', {name: dish.name}),
         () => left() === dish.portionsLeft, () => limit(left()))),
     dish.options.filter(option => !isStep(option) && !option.half).map(option => [h('h4', {}, option.name),
-      choiceSwitches(path, option, said, show, (choice, inStock) => onAllDishes(page, choice, inStock))]),
+      choiceSwitches(path, option, said, show, (choice, inStock) => onAllDishes(page, option, choice, inStock))]),
   ];
 }
 
 /** Lamb runs out for every curry at once. Returns a button that switches all choices of this name, or nothing if no other needs it. */
-function onAllDishes({id, menu, rows, said}, choice, inStock) {
+function onAllDishes({id, menu, rows, said}, option, choice, inStock) {
   const items = rows().map(line => line.dish).filter(dish => dish.onMenu);
-  const alike = placesByName(id, {...menu, items}).find(places => places.some(place => place.choice === choice)) ?? [];
+  const alike = placesByName(id, {...menu, items}, Boolean(option.variants)).find(places => places.some(place => place.choice === choice)) ?? [];
   const left = () => alike.filter(place => place.choice !== choice && Boolean(place.choice.soldOut) === inStock);
   const count = new Set(alike.flatMap(place => place.dishIds)).size;
   const values = {name: choice.name, number: count};

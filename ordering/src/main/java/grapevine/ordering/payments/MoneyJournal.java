@@ -121,6 +121,10 @@ public record MoneyJournal(List<Item> items) {
         .orElse(Long.MAX_VALUE);
   }
 
+  boolean isDated(String refundId) {
+    return items.stream().noneMatch(item -> item.atMillis == null && item.id.equals(refundId));
+  }
+
   boolean hasFailed(String refundId) {
     return items.stream()
         .anyMatch(item -> item.kind == Kind.REFUND_FAILED && item.id.equals(refundId));

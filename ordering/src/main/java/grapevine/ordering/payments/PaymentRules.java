@@ -91,17 +91,26 @@ public record PaymentRules(ForcedState state) {
   }
 
   /**
-   * A customer whose choice of the door came after the money was taken has paid twice. All that was
-   * taken goes back by itself, and what the restaurant then refunds by hand is the other money.
+   * What the restaurant has refunded by hand of money from the door, which gives nothing back to
+   * the card. A customer has paid in both places after a top-up, or if the choice of the door came
+   * after the money was taken.
    */
   private long refundedAtDoorPence(Payment payment) {
-    if (payment.decidedFor() != Payment.AT_DOOR || state.level() < FeatureLevel.SEVENTH) {
+    boolean isSwitched = payment.decidedFor() == Payment.AT_DOOR;
+    if (state.level() >= FeatureLevel.NINTH) {
+      // An undated refund is from below level 7, and could be a failed one that was repaid.
+      return payment.refundedPence(
+          refund ->
+              payment.isFromTheDoor(refund)
+                  && (isSwitched
+                      || MoneyJournal.in(state, payment.orderId()).isDated(refund.id())));
+    }
+    if (!isSwitched || state.level() < FeatureLevel.SEVENTH) {
       return 0;
     }
     // Below level 9, an earlier refund by hand could be a failed one that was repaid.
-    boolean isRepaymentKnown = state.level() >= FeatureLevel.NINTH;
     return payment.refunds().stream()
-        .dropWhile(refund -> !isRepaymentKnown && !refund.isAutomatic())
+        .dropWhile(refund -> !refund.isAutomatic())
         .filter(payment::isFromTheDoor)
         .mapToLong(Refund::countedPence)
         .sum();

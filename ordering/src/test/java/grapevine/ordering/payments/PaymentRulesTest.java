@@ -358,6 +358,18 @@ class PaymentRulesTest {
   }
 
   @Test
+  void a_refund_of_cash_does_not_lessen_what_a_cancellation_gives_back_to_the_card() {
+    new RaiseFeatureLevel(9).decide(state);
+    hold();
+    refundWithTopUp("cash", 200);
+    follow(2000L);
+    tell(Stage.TAKEN);
+    follow(0L);
+
+    assertThat(refunds()).containsExactly("cash 200 BY_HAND", "auto-1 2000 WANTED");
+  }
+
+  @Test
   void a_restored_book_does_not_refund_by_itself_what_it_has_released() {
     hold();
     follow(0L);

@@ -107,7 +107,8 @@ public record MoneyChecker(ObservedPurchase purchase, List<ProviderStatus> pages
     if (status != OrderStatus.COMPLETED) {
       require(keptPence <= 0, WITHOUT_FOOD, keptPence + "p are kept for " + order);
       require(
-          keptPence + topUpPence() <= order.overpaidPence() || !order.wasEverCompleted(),
+          keptPence + topUpPence() - byHandPence(order, false) <= order.overpaidPence()
+              || !order.wasEverCompleted(),
           WITHOUT_FOOD,
           "nobody is told to give back what was paid on top of " + order);
       return;
@@ -228,18 +229,18 @@ public record MoneyChecker(ObservedPurchase purchase, List<ProviderStatus> pages
         .orElse(0L);
   }
 
-  /**
-   * What the customer is without of the online payment, and nobody is told to give back. After a
-   * top-up, it does not matter which of the two payments a refund by hand returns.
-   */
+  /** What the customer is without of the online payment, and nobody is told to give back. */
   private long keptPence(Order order) {
-    long repaid =
-        order.payment().refunds().stream()
-            .filter(shown -> shown.state() == Refund.State.BY_HAND)
-            .filter(shown -> purchase.isRepaid(shown.id()) || topUpPence() > 0)
-            .mapToLong(OrderPayment.Refunded::pence)
-            .sum();
-    return takenPence() - refundedPence() - repaid - order.owedPence();
+    return takenPence() - refundedPence() - byHandPence(order, true) - order.owedPence();
+  }
+
+  /** The refunds by hand that repay failed ones, or else those that return money from the door. */
+  private long byHandPence(Order order, boolean isRepayment) {
+    return order.payment().refunds().stream()
+        .filter(shown -> shown.state() == Refund.State.BY_HAND)
+        .filter(shown -> purchase.isRepaid(shown.id()) == isRepayment)
+        .mapToLong(OrderPayment.Refunded::pence)
+        .sum();
   }
 
   /** What the provider has sent back, or is going to. */

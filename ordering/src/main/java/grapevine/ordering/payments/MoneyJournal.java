@@ -121,8 +121,14 @@ public record MoneyJournal(List<Item> items) {
         .orElse(Long.MAX_VALUE);
   }
 
-  boolean isDated(String refundId) {
-    return items.stream().noneMatch(item -> item.atMillis == null && item.id.equals(refundId));
+  /**
+   * Whether this refund has returned money from the door. A failed one that was repaid by hand has
+   * an earlier item of another kind, or is from below level 7 and so has no date.
+   */
+  public boolean isFromTheDoor(String refundId) {
+    return items.stream()
+        .filter(item -> item.id.equals(refundId))
+        .allMatch(item -> item.atMillis != null && item.kind == Kind.REFUND_BY_HAND);
   }
 
   boolean hasFailed(String refundId) {

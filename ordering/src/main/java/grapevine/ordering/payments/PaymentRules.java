@@ -96,14 +96,16 @@ public record PaymentRules(ForcedState state) {
    * after the money was taken.
    */
   private long refundedAtDoorPence(Payment payment) {
+    if (payment.refunds().isEmpty()) {
+      return 0;
+    }
     boolean isSwitched = payment.decidedFor() == Payment.AT_DOOR;
     if (state.level() >= FeatureLevel.NINTH) {
-      // An undated refund is from below level 7, and could be a failed one that was repaid.
+      // The journal lacks the changes that are being decided, so the record is asked too.
+      MoneyJournal journal = MoneyJournal.in(state, payment.orderId());
       return payment.refundedPence(
           refund ->
-              payment.isFromTheDoor(refund)
-                  && (isSwitched
-                      || MoneyJournal.in(state, payment.orderId()).isDated(refund.id())));
+              payment.isFromTheDoor(refund) && (isSwitched || journal.isFromTheDoor(refund.id())));
     }
     if (!isSwitched || state.level() < FeatureLevel.SEVENTH) {
       return 0;
@@ -236,18 +238,19 @@ public record PaymentRules(ForcedState state) {
       List<RefundedLine> lines) {
     Payment payment = find(orderId).orElse(Payment.of(orderId, restaurantId, null));
     boolean isCovered = payment.coveredPence() > 0 && payment.takePence() > 0;
-    long left =
-        isCovered
-            ? payment.refundablePence()
-            : atDoorPence - payment.refundedPence(refund -> !refund.isAutomatic());
     // What was paid at the door on top of an online payment goes back by hand, and last.
-    boolean isOnline = isCovered;
-    if (isCovered && atDoorPence > 0 && state.level() >= FeatureLevel.NINTH) {
-      long ofTopUp = Math.min(atDoorPence, payment.refundedPence(payment::isFromTheDoor));
-      long leftOnline = payment.takePence() - payment.refundedPence(any -> true) + ofTopUp;
-      isOnline = leftOnline > 0;
-      left = isOnline ? leftOnline : leftOnline + atDoorPence - ofTopUp;
-    }
+    boolean isToppedUp = isCovered && atDoorPence > 0 && state.level() >= FeatureLevel.NINTH;
+    long leftOfBoth = payment.takePence() + atDoorPence - payment.refundedPence(any -> true);
+    long leftOnline =
+        isToppedUp
+            ? leftOfBoth - Math.max(0, atDoorPence - refundedAtDoorPence(payment))
+            : payment.refundablePence();
+    boolean isOnline = isToppedUp ? leftOnline > 0 : isCovered;
+    long leftByHand =
+        isToppedUp
+            ? leftOfBoth
+            : atDoorPence - payment.refundedPence(refund -> !refund.isAutomatic());
+    long left = isOnline ? leftOnline : leftByHand;
     if (payment.refunds().size() >= REFUNDS_MAX || wanted.pence() > left) {
       return new ForcedResult.RefundTooLarge(
           payment.refunds().size() >= REFUNDS_MAX ? 0 : Math.max(0, left));

@@ -353,31 +353,26 @@ public final class OrderLedger {
   private SaleBalance.Credit takeOffSale(Item refund) {
     // Cash repays dishes or an overpayment at their exact amount, and the rest is rounding.
     long price =
-        refund.lines().isEmpty() && isFromTheDoor(refund)
+        refund.lines().isEmpty() && journal.isFromTheDoor(refund.id())
             ? balance.overpaidPence()
             : balance.priceOf(refund.lines());
     long pence =
         price > 0 && Math.abs(price - refund.pence()) < cashStep() ? price : refund.pence();
     // After a switch to the door, the card gets its own money back, so cash repays none of that.
-    long ofCard = isFromTheDoor(refund) && found.paying().atDoor() != null ? leftOnCardPence() : 0;
+    long ofCard =
+        journal.isFromTheDoor(refund.id()) && found.paying().atDoor() != null
+            ? leftOnCardPence()
+            : 0;
     balance.countAsPaid(-ofCard);
     SaleBalance.Credit made = balance.refund(pence, refund.lines(), refund.isAutomaticRefund());
     balance.countAsPaid(ofCard + pence - refund.pence());
     return made;
   }
 
-  /** A failed refund that was repaid by hand has an earlier item, or is from below level 7. */
-  private boolean isFromTheDoor(Item refund) {
-    return refund.atMillis() != null
-        && journal.items().stream()
-            .filter(item -> item.id().equals(refund.id()))
-            .allMatch(item -> item.kind() == MoneyJournal.Kind.REFUND_BY_HAND);
-  }
-
   private long leftOnCardPence() {
     long refunded =
         newest.values().stream()
-            .filter(item -> item.isRefund() && !isFromTheDoor(item))
+            .filter(item -> item.isRefund() && !journal.isFromTheDoor(item.id()))
             .mapToLong(Item::pence)
             .sum();
     return Math.max(0, found.order().payment().takenPence() - refunded);

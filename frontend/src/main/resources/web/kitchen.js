@@ -46,11 +46,14 @@ import {webhooksView} from './webhooks/webhooks.js';
 const main = document.getElementById('main');
 const PLACES = {Orders: t('Orders'), Menu: t('Menu'), Offers: t('Offers'), Money: t('Money'), Settings: t('Settings')};
 const JOBS = {MANAGER: t('Manager'), COOK: t('Cook'), DRIVER: t('Driver')};
+/** The takings build on the orders, so the order form cannot import the till's button. */
+const newOrderView = context => staffOrderView(context, moveCash);
+
 /** The views of one restaurant, with the permission that each needs. A view is a tab of one of the five places, or part of such a view. */
 const VIEWS = new Map([
   ['inbox', {place: 'Orders', tab: t('Live orders'), needs: 'COOK', show: withCasesNotice(inboxView)}],
-  ['new', {place: 'Orders', tab: t('New order'), needs: 'COOK', show: context => staffOrderView(context, moveCash)}],
-  ['telephone', {partOf: 'new', needs: 'COOK', show: context => staffOrderView(context, moveCash)}],
+  ['new', {place: 'Orders', tab: t('New order'), needs: 'COOK', show: newOrderView}],
+  ['telephone', {partOf: 'new', needs: 'COOK', show: newOrderView}],
   ['ledger', {place: 'Orders', tab: t('History'), needs: 'COOK', show: historyView}],
   ['reviews', {place: 'Orders', tab: t('Reviews'), needs: 'COOK', show: reviewsView}],
 

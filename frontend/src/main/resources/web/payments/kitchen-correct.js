@@ -35,6 +35,7 @@ export function paymentCorrections(order, command) {
   const reasons = REASONS.map(reason => button(reason, () => command('void', {reason}), {'data-void': ''}));
   const form = h('div', {class: 'reason', hidden: true}, h('p', {}, t('Why is this sale voided? Once that is done, give back {{payments}}.', {payments: paymentsText(inPerson)})),
     h('p', {class: 'actions'}, reasons, button(t('Back'), () => turn(false), {class: 'quiet'})));
+  const isVoidable = mayVoid(order);
   const {open, turn} = collapsible(t('Void sale'), 'void', form, reasons[0]);
-  return [h('p', {class: 'actions'}, stands && may('MANAGE', order.restaurantId) && button(t('Correct the payment'), correct, {class: 'quiet', 'data-do': 'correct-payment'}), mayVoid(order) && open), mayVoid(order) && form];
+  return [h('p', {class: 'actions'}, stands && may('MANAGE', order.restaurantId) && button(t('Correct the payment'), correct, {class: 'quiet', 'data-do': 'correct-payment'}), isVoidable && open), isVoidable && form];
 }

@@ -17,7 +17,7 @@ const SHOWN_MAX = 20;
  * @param {() => void} changed is called after choices have been switched
  */
 export function choiceSearch(id, menu, said, changed) {
-  const all = placesByName(id, menu, false);
+  const all = [...placesByName(id, menu, false).values()];
   const search = field(t('Find a choice'), {id: 'find-choice', type: 'search', autocomplete: 'off'},
     t('For example, mushrooms. One switch marks it as sold out in all dishes.'));
   const list = h('ul', {class: 'plain choice-stock', id: 'found-choices'});
@@ -33,6 +33,13 @@ export function choiceSearch(id, menu, said, changed) {
 }
 
 /**
+ * "Mushroom" and "Mushrooms" run out together.
+ *
+ * @param {Api<'Choice'>} choice
+ */
+export const nameOf = choice => keyOf(choice.name).replace(/s$/, '');
+
+/**
  * A dish of a meal deal has that dish's switch, so it is left out.
  *
  * @param {string} id
@@ -44,15 +51,15 @@ export function placesByName(id, {items, optionGroups}, ofVariants) {
   const byName = new Map();
   /** @type {(path: string, option: Api<'Option'>, dishIds: string[]) => void} */
   const add = (path, option, dishIds) => option.choices.filter(choice => Boolean(option.variants) === ofVariants && !choice.dish && choice.onMenu !== false).forEach(choice => {
-    // "Mushroom" and "Mushrooms" run out together.
-    const key = keyOf(choice.name).replace(/s$/, '');
-    byName.set(key, [...byName.get(key) ?? [], {path, choice, dishIds}]);
+    const places = byName.get(nameOf(choice)) ?? [];
+    places.push({path, choice, dishIds});
+    byName.set(nameOf(choice), places);
   });
   for (const group of optionGroups) {
     add(menuPath(id, 'option-groups', group.id), group, items.filter(dish => dish.optionGroupIds?.includes(group.id)).map(dish => dish.id));
   }
   items.forEach(dish => dish.options.forEach(option => add(menuPath(id, 'items', dish.id), option, [dish.id])));
-  return [...byName.values()];
+  return byName;
 }
 
 /**

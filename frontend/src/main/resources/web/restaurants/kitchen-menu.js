@@ -15,7 +15,7 @@ import {picture} from '../shared/picture.js';
 import {may} from '../shared/rights.js';
 import {address} from '../shared/router.js';
 import {finds, wordsOf} from '../shared/search-words.js';
-import {placesByName} from './choice-search.js';
+import {nameOf, placesByName} from './choice-search.js';
 import {headingAvailability} from './kitchen-availability.js';
 import {byName, choiceSwitches, fromPrice, isDeal, isPizza, isStep, menuPath, reporter, staffMenu, stockText, switchChoice, turning} from './kitchen-menu-parts.js';
 import {unratedNotice} from './kitchen-vat.js';
@@ -165,16 +165,17 @@ function restOf(page, dish, {path, change, show}) {
       oneField(h('label', {}, t('Portions left'), ' ', portions), t('Set_verb'), t('Set how many portions of {{name}} are left', {name: dish.name}),
         () => left() === dish.portionsLeft, () => limit(left()))),
     dish.options.filter(option => !isStep(option) && !option.half).map(option => [h('h4', {}, option.name),
-      choiceSwitches(path, option, said, show, (choice, inStock) => onAllDishes(page, option, choice, inStock))]),
+      choiceSwitches(path, option, said, show, (choice, inStock) => onAllDishes(page, dish, option, choice, inStock))]),
   ];
 }
 
 /** Lamb runs out for every curry at once. Returns a button that switches all choices of this name, or nothing if no other needs it. */
-function onAllDishes({id, menu, rows, said}, option, choice, inStock) {
-  const items = rows().map(line => line.dish).filter(dish => dish.onMenu);
-  const alike = placesByName(id, {...menu, items}, Boolean(option.variants)).find(places => places.some(place => place.choice === choice)) ?? [];
+function onAllDishes({id, menu, rows, said}, dish, option, choice, inStock) {
+  const items = rows().map(line => line.dish).filter(each => each.onMenu);
+  const alike = placesByName(id, {...menu, items}, Boolean(option.variants)).get(nameOf(choice)) ?? [];
   const left = () => alike.filter(place => place.choice !== choice && Boolean(place.choice.soldOut) === inStock);
-  const count = new Set(alike.flatMap(place => place.dishIds)).size;
+  // The switched dish counts also while it is off the menu.
+  const count = new Set([dish.id, ...alike.flatMap(place => place.dishIds)]).size;
   const values = {name: choice.name, number: count};
   return count > 1 && left().length > 0 && button(inStock ? t('In stock on all {{number}} dishes', values) : t('Sold out on all {{number}} dishes', values), () => said.report(async () => {
     for (const place of left()) {

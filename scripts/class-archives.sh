@@ -8,8 +8,8 @@ root=$(CDPATH='' cd -P -- "$(dirname "$0")/.." && pwd)
 
 find_java
 set -- "$(archive_of replica)" "$(archive_of frontend)" "$(archive_of client)"
-# A checkout builds serve only when it is used.
-if [ -e "$(jar_of serve)" ]; then
+# A checkout builds serve only when it is used. Its archive is trained on an order that is paid at the stand-in for Stripe.
+if [ -e "$(jar_of serve)" ] && [ -e "$(jar_of standin)" ]; then
   has_archive serve || set -- "$@" "$(archive_of serve)"
 fi
 if [ $# -eq 3 ] && has_archive replica && has_archive frontend && has_archive client; then exit 0; fi

@@ -2,6 +2,8 @@ package grapevine.launcher;
 
 import java.io.File;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +16,7 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -23,9 +26,14 @@ import java.util.stream.Stream;
  * faster. Errors are not fatal: without an archive, a process only starts more slowly.
  */
 public final class ClassArchives {
-  private static final List<String> PARTS = List.of("replica", "frontend", "client", "serve");
+  private static final List<String> PARTS = List.of("replica", "frontend", "client");
   private static final int STEP_SECONDS_MAX = 300;
-  private static final Pattern READY = Pattern.compile(" ready at http://(\\S+) in ");
+  private static final int REPLICA_PORT_OFFSET = 100;
+  private static final List<String> SHORT_LIVED =
+      List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
+
+  private static final Pattern READY =
+      Pattern.compile(" (?:ready|listens) at http://([\\d.]+:\\d+)");
 
   /** Postcode, restaurant, two of a dish, checkout, name and address, yes. */
   private static final String TYPED =
@@ -62,9 +70,12 @@ public final class ClassArchives {
       removeOldReleases(archives.get(0).getParent().getParent());
     }
     learnClasses();
-    listClassesOfServe();
-    for (int i = 0; i < archives.size(); i++) {
+    for (int i = 0; i < PARTS.size(); i++) {
       dump(PARTS.get(i), archives.get(i));
+    }
+    if (archives.size() > PARTS.size()) {
+      learnClassesOfServe();
+      dump("serve", archives.get(PARTS.size()));
     }
   }
 
@@ -101,14 +112,61 @@ public final class ClassArchives {
                     work.resolve("session.json"))
                 .redirectInput(typed.toFile()));
     await("client", () -> !client.isAlive());
-    processes.forEach(Process::destroy);
-    await("replica", () -> processes.stream().noneMatch(Process::isAlive));
+    stopAll("replica");
   }
 
-  /** It runs a replica manager and a front end, and few classes of its own. */
-  private void listClassesOfServe() throws IOException {
+  private void stopAll(String part) {
+    processes.forEach(Process::destroy);
+    await(part, () -> processes.stream().noneMatch(Process::isAlive));
+  }
+
+  /** Takes a paid order through a shop of one machine. */
+  private void learnClassesOfServe() throws IOException {
+    Path key = Files.writeString(work.resolve("stripe.key"), "sk_test_" + madeUpSecret());
+    Path secret = Files.writeString(work.resolve("stripe.secret"), "whsec_" + madeUpSecret());
+    int port = freePortOfServe();
+    String shop = ClusterConfig.HOST + ":" + port;
+    String stripe =
+        serve(
+            "standin",
+            List.of("--port", 0, "--key-file", key, "--webhook-secret-file", secret),
+            List.of("--webhook", "http://" + shop + "/v1/stripe/events"));
+    List<Object> data = List.of("--data", work.resolve("shop"));
+    List<Object> options =
+        List.of(
+            List.of("--port", port, "--country", "GB", "--stripe-url", "http://" + stripe),
+            List.of("--stripe-key-file", key, "--stripe-webhook-secret-file", secret));
+    Process machine = start("serve", learning("serve", data, options));
+    await("serve", () -> !machine.isAlive() || log("serve").contains("  orders  "));
+    if (!machine.isAlive()) {
+      throw failure("serve");
+    }
+    String link = ExternalCommandRunner.output(java("serve", SHORT_LIVED, "--set-up", data));
+    new TrainingOrder(shop, stripe).run(link);
+    stopAll("serve");
+    addClassesOfLinks();
+  }
+
+  private static String madeUpSecret() {
+    return UUID.randomUUID().toString().replace("-", "");
+  }
+
+  /** Serve cannot choose its ports by itself. */
+  private static int freePortOfServe() throws IOException {
+    while (true) {
+      try (ServerSocket probe = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+        int port = probe.getLocalPort() - REPLICA_PORT_OFFSET;
+        if (!LocalHttp.isListening(port)) {
+          return port;
+        }
+      }
+    }
+  }
+
+  /** One machine has no links over the network, but a shop of several machines needs them. */
+  private void addClassesOfLinks() throws IOException {
     Set<String> lines = new LinkedHashSet<>();
-    for (String part : List.of("replica", "frontend")) {
+    for (String part : List.of("serve", "replica", "frontend")) {
       // Java 18 and later number the classes, and the numbers of two lists would clash.
       Files.readAllLines(work.resolve(part + ".classes"))
           .forEach(line -> lines.add(line.replaceFirst(" id: \\d+$", "")));
@@ -125,7 +183,7 @@ public final class ClassArchives {
 
   private ProcessBuilder learning(String part, Object... arguments) {
     String list = "-XX:DumpLoadedClassList=" + work.resolve(part + ".classes");
-    return java(part, List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", list), arguments);
+    return java(part, List.of(SHORT_LIVED, list), arguments);
   }
 
   private void dump(String part, Path archive) throws IOException {
@@ -158,7 +216,7 @@ public final class ClassArchives {
     Files.move(next, archive, StandardCopyOption.ATOMIC_MOVE);
   }
 
-  private ProcessBuilder java(String part, List<String> flags, Object... arguments) {
+  private ProcessBuilder java(String part, List<?> flags, Object... arguments) {
     Path java = Path.of(System.getProperty("java.home"), "bin", "java");
     return ExternalCommandRunner.command(java, flags, "-jar", jar(part), List.of(arguments));
   }

@@ -9,6 +9,7 @@ import java.net.Proxy;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
@@ -42,7 +43,7 @@ final class LocalHttp {
   }
 
   static Optional<String> get(String url, int millis, Map<String, String> headers) {
-    return send(url, null, millis, headers);
+    return attempt("GET", url, null, millis, headers);
   }
 
   /** Whether the process has answered the request, or has found a mistake in it. */
@@ -58,7 +59,20 @@ final class LocalHttp {
   }
 
   static Optional<String> post(String url, String json, Map<String, String> headers) {
-    return send(url, json, PATIENT_MILLIS, headers);
+    Map<String, String> typed = new HashMap<>(headers);
+    typed.put("Content-Type", "application/json");
+    return attempt("POST", url, json, PATIENT_MILLIS, typed);
+  }
+
+  /** Returns the body of a successful answer, and throws for any other. */
+  static String send(String method, String url, @Nullable String body, Map<String, String> headers)
+      throws IOException {
+    return read(request(method, url, body, PATIENT_MILLIS, headers));
+  }
+
+  /** For an answer that has no end. */
+  static InputStream stream(String url, Map<String, String> headers) throws IOException {
+    return request("GET", url, null, PATIENT_MILLIS, headers);
   }
 
   private static HttpURLConnection open(String url, int millis) throws IOException {
@@ -72,21 +86,31 @@ final class LocalHttp {
     return connection;
   }
 
-  private static Optional<String> send(
-      String url, String json, int millis, Map<String, String> headers) {
+  private static Optional<String> attempt(
+      String method, String url, String body, int millis, Map<String, String> headers) {
     try {
-      HttpURLConnection connection = open(url, millis);
-      headers.forEach(connection::setRequestProperty);
-      if (json != null) {
-        connection.setRequestProperty("Content-Type", "application/json");
-        connection.setDoOutput(true);
-        connection.getOutputStream().write(json.getBytes(StandardCharsets.UTF_8));
-      }
-      try (InputStream body = connection.getInputStream()) {
-        return Optional.of(new String(body.readNBytes(ANSWER_BYTES_MAX), StandardCharsets.UTF_8));
-      }
+      return Optional.of(read(request(method, url, body, millis, headers)));
     } catch (IOException refused) {
       return Optional.empty();
+    }
+  }
+
+  private static InputStream request(
+      String method, String url, String body, int millis, Map<String, String> headers)
+      throws IOException {
+    HttpURLConnection connection = open(url, millis);
+    connection.setRequestMethod(method);
+    headers.forEach(connection::setRequestProperty);
+    if (body != null) {
+      connection.setDoOutput(true);
+      connection.getOutputStream().write(body.getBytes(StandardCharsets.UTF_8));
+    }
+    return connection.getInputStream();
+  }
+
+  private static String read(InputStream answer) throws IOException {
+    try (answer) {
+      return new String(answer.readNBytes(ANSWER_BYTES_MAX), StandardCharsets.UTF_8);
     }
   }
 }

@@ -79,10 +79,11 @@ public final class StripeProvider implements PaymentProvider {
   /** The library inspects hundreds of its classes before it reads the first answer. */
   @Override
   public void warmUp() {
-    ApiResource.GSON.getAdapter(Session.class);
-    ApiResource.GSON.getAdapter(PaymentIntent.class);
-    ApiResource.GSON.getAdapter(Charge.class);
-    ApiResource.GSON.getAdapter(SessionCreateParams.class);
+    // It reads answers with this instance, and not with its public GSON.
+    ApiResource.INTERNAL_GSON.getAdapter(Session.class);
+    ApiResource.INTERNAL_GSON.getAdapter(PaymentIntent.class);
+    ApiResource.INTERNAL_GSON.getAdapter(Charge.class);
+    SessionCreateParams.builder().build().toMap();
   }
 
   @Override

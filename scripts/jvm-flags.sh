@@ -17,6 +17,7 @@ find_flags() { # part; sets flags
     serve)
       heap=$(heap_mb)
       flags="$(server_flags) $(heap_flags "$heap") $(collector_flags "$heap") -XX:MetaspaceSize=160m $(compiler_flags_of_serve)"
+      flags="$flags $(huge_pages_flag)"
       ;;
     # Enough for a full ledger. It takes only what it needs.
     standin) flags="-Xms16m -Xmx640m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xshare:auto -XX:+ExitOnOutOfMemoryError" ;;
@@ -94,26 +95,28 @@ part_flags() {
   echo -Xms64m -XX:NewSize=24m
   server_flags
   serial_collector_flags
-  compiler_flags
+  compiler_flags 5000 1500 30000
   huge_pages_flag
 }
 
-compiler_flags() {
+compiler_flags() { # after how many calls of a method the second compiler takes it; or so many calls, and so many with its loops
   # Java's second compiler begins later with loops, so that it leaves out code that runs only at the start.
-  echo -XX:Tier4InvocationThreshold=5000 -XX:Tier4MinInvocationThreshold=1500
-  echo -XX:Tier4CompileThreshold=30000 -XX:Tier4BackEdgeThreshold=400000
+  echo "-XX:Tier4InvocationThreshold=$1" "-XX:Tier4MinInvocationThreshold=$2"
+  echo "-XX:Tier4CompileThreshold=$3" -XX:Tier4BackEdgeThreshold=400000
   # It spends most of its time on loops, and on huge methods into which it inlines all that they call. With less of both, new
   # processes reach their speed sooner.
   echo -XX:MaxInlineLevel=9 -XX:LoopOptsCount=5 -XX:LoopUnrollLimit=0 -XX:-UseSuperWord -XX:-PartialPeelLoop -XX:-LoopUnswitching
 }
 
-# On one core, the second compiler would take half of the processor from the first customers.
+# A takeaway's code never runs often enough to repay the second compiler. Until then, the compiler and the profiling that it needs
+# would take half of a small machine from the customers.
 compiler_flags_of_serve() {
-  if is_one_core; then
+  if is_one_core || { [ "$(nproc 2>/dev/null)" = 2 ] && [ "$(memory_mb)" -le 4096 ]; }; then
     echo -XX:TieredStopAtLevel=1
   else
-    compiler_flags
-    echo -XX:FreqInlineSize=200 -XX:InlineSmallCode=1500
+    compiler_flags 15000 5000 60000
+    # While the second compiler has work, no more code is slowed down to profile it.
+    echo -XX:Tier3DelayOn=0 -XX:Tier3DelayOff=0 -XX:FreqInlineSize=200 -XX:InlineSmallCode=1500
   fi
 }
 

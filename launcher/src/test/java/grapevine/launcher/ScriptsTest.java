@@ -64,9 +64,11 @@ class ScriptsTest {
   }
 
   @Test
-  void on_one_core_serve_uses_only_the_first_compiler() throws Exception {
-    assertThat(flagsOfServe(512, 1)).contains("TieredStopAtLevel=1");
-    assertThat(flagsOfServe(512, 2)).doesNotContain("TieredStopAtLevel");
+  void on_a_small_machine_serve_uses_only_the_first_compiler() throws Exception {
+    assertThat(flagsOfServe(8_192, 1)).contains("TieredStopAtLevel=1");
+    assertThat(flagsOfServe(4_096, 2)).contains("TieredStopAtLevel=1");
+    assertThat(flagsOfServe(8_192, 2)).doesNotContain("TieredStopAtLevel");
+    assertThat(flagsOfServe(4_096, 4)).doesNotContain("TieredStopAtLevel");
   }
 
   @Test

@@ -22,11 +22,14 @@ final class WorkSelector {
   /** So many entries of each cause are read in one look. */
   static final int OF_CAUSE_MAX = 128;
 
-  /** Under overload, a look reads only so many orders for their webhooks, emails and pushes. */
+  /**
+   * Each slow look takes a third off the orders that the next reads for their webhooks, emails and
+   * pushes, down to so many. After a larger cut they would fall behind on a machine that has time.
+   */
   static final int UNANNOUNCED_OVERLOADED_MAX = 12;
 
   /** So many more with each look afterwards. All at once would overload it again. */
-  private static final int UNANNOUNCED_GROWTH = 2;
+  private static final int UNANNOUNCED_GROWTH = 6;
 
   /** An entry that stays listed is read ever more rarely, down to this part of the first rate. */
   private static final int SLOWER_MAX = 10;
@@ -55,7 +58,7 @@ final class WorkSelector {
   void looked(boolean wasSlow) {
     unannouncedMax =
         wasSlow
-            ? UNANNOUNCED_OVERLOADED_MAX
+            ? Math.max(UNANNOUNCED_OVERLOADED_MAX, unannouncedMax * 2 / 3)
             : Math.min(OF_CAUSE_MAX, unannouncedMax + UNANNOUNCED_GROWTH);
   }
 

@@ -461,13 +461,31 @@ class OutboxTest {
                 new OutboxInput.Listed(
                     now += 100, there, true, OptionalLong.empty(), entries, List.of(), List.of()),
                 any -> true);
-    selector.looked(true);
+    for (int i = 0; i < 6; i++) {
+      selector.looked(true);
+    }
 
     assertThat(look.get()).hasSize(many + many / 3);
     assertThat(look.get()).hasSize(many / 3);
     assertThat(selector.behindMillis()).isEqualTo(100);
     assertThat(look.get()).hasSize(many / 3);
     assertThat(selector.behindMillis()).isZero();
+  }
+
+  @Test
+  void one_slow_look_leaves_most_of_the_room_for_announcements() {
+    List<WorkListEntry> entries = new ArrayList<>();
+    for (int i = 0; i < WorkSelector.OF_CAUSE_MAX; i++) {
+      entries.add(new WorkListEntry(IndexKeys.ofUnannounced(), ListCursor.endOf(i), 0, null));
+    }
+    OutboxInput.Listed listed =
+        new OutboxInput.Listed(
+            now, there, true, OptionalLong.empty(), entries, List.of(), List.of());
+    WorkSelector selector = new WorkSelector(ONE, SETTINGS);
+
+    selector.looked(true);
+
+    assertThat(selector.causes(listed, any -> true)).hasSize(WorkSelector.OF_CAUSE_MAX * 2 / 3);
   }
 
   @Test

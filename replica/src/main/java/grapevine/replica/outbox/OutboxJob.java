@@ -39,13 +39,13 @@ public final class OutboxJob {
   private static final int BURST = 8;
 
   /**
-   * An order waits for the running look, and the next one takes its action. The provider's answer
-   * waits again, and a fourth look saves it.
+   * A payment waits for the running look, the next one takes its action, and a third saves the
+   * provider's answer.
    */
-  private static final int LOOKS_FOR_PAYMENT_PAGE = 4;
+  private static final int LOOKS_FOR_PAYMENT = 3;
 
   /** With such looks, a paid order reaches its kitchen only just in time. */
-  private static final long SLOW_LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(125);
+  private static final long SLOW_LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(175);
 
   /** Webhooks, emails and pushes may wait so many times longer than a payment. */
   private static final int ANNOUNCEMENT_PATIENCE = 5;
@@ -148,7 +148,7 @@ public final class OutboxJob {
     if (lookNanos > GAP_NANOS / 2 || outbox.behindMillis() > 0) {
       long millis =
           Math.max(
-              LOOKS_FOR_PAYMENT_PAGE * TimeUnit.NANOSECONDS.toMillis(lookNanos),
+              LOOKS_FOR_PAYMENT * TimeUnit.NANOSECONDS.toMillis(lookNanos),
               outbox.behindMillis() / ANNOUNCEMENT_PATIENCE);
       frontEnds.accept(new LinkMessage.Backlog((int) Math.min(Integer.MAX_VALUE, millis)));
     }

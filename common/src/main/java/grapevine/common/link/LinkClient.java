@@ -38,6 +38,14 @@ public final class LinkClient implements Link {
 
     /** In the order in which the other end sent them. */
     void received(List<LinkMessage> messages);
+
+    /**
+     * For a link inside one process: takes the messages on the sender's thread, if that needs no
+     * waiting. Any thread may call this, at any time. After false, they come to {@link #received}.
+     */
+    default boolean tryReceive(List<LinkMessage> messages) {
+      return false;
+    }
   }
 
   private final LinkDialler dialler;

@@ -25,7 +25,7 @@ import grapevine.protocol.UnobservedWrite;
 import grapevine.protocol.VectorTimestamp;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -78,7 +78,9 @@ public final class FrontEndLoop implements ReplicaLinks.Listener, AutoCloseable 
 
   // Below: used only during turns.
   private final FrontEnd core;
-  private final Map<Long, OpenCall> calls = new HashMap<>();
+  // The oldest first.
+  private final Map<Long, OpenCall> calls = new LinkedHashMap<>();
+  private final int patientTicks;
   private final FrontEndDirectory sightings;
   private final ProcessReleaseTracker releases = new ProcessReleaseTracker();
   private final MembershipTracker members;
@@ -126,6 +128,7 @@ public final class FrontEndLoop implements ReplicaLinks.Listener, AutoCloseable 
     this.completions = new CompletionBatcher(executor);
     this.metrics = metrics;
     this.core = new FrontEnd(settings);
+    this.patientTicks = Math.min(settings.suspectTicks(), settings.hedgeTicks());
     this.sightings = new FrontEndDirectory(webOrigins);
     metrics.queue(turns::waiting);
   }
@@ -139,6 +142,7 @@ public final class FrontEndLoop implements ReplicaLinks.Listener, AutoCloseable 
       CompletableFuture<Completion> completion,
       FrontEndMetrics.CallMeters kind,
       long sinceNanos,
+      long sinceTick,
       List<String> standbys) {}
 
   /** Must be called before the start. */
@@ -289,7 +293,12 @@ public final class FrontEndLoop implements ReplicaLinks.Listener, AutoCloseable 
 
   @Override
   public void received(String replica, List<LinkMessage> messages) {
-    turns.offerPatiently(() -> messages.forEach(message -> receive(replica, message)));
+    turns.offerPatiently(() -> receiveAll(replica, messages));
+  }
+
+  @Override
+  public boolean tryReceive(String replica, List<LinkMessage> messages) {
+    return turns.offer(() -> receiveAll(replica, messages));
   }
 
   /**
@@ -310,11 +319,12 @@ public final class FrontEndLoop implements ReplicaLinks.Listener, AutoCloseable 
   private CompletableFuture<Completion> call(
       FrontEndMetrics.CallMeters kind, LongFunction<FrontEndInput> input) {
     CompletableFuture<Completion> completion = new CompletableFuture<>();
-    OpenCall open = new OpenCall(completion, kind, clock.nanos(), new ArrayList<>(0));
+    long sinceNanos = clock.nanos();
     Runnable begin =
         () -> {
           lastCall += 2;
-          calls.put(lastCall, open);
+          calls.put(
+              lastCall, new OpenCall(completion, kind, sinceNanos, ticks, new ArrayList<>(0)));
           if (kind == metrics.updates()) {
             openUpdates++;
           }
@@ -329,20 +339,32 @@ public final class FrontEndLoop implements ReplicaLinks.Listener, AutoCloseable 
   }
 
   /**
-   * How many ticks from now on have no effect: none during calls, else all until the next report.
+   * How many ticks the loop may sleep through: until the next report, the next batch, or the first
+   * tick at which the core can find a call slow.
    */
   private int quietTicks() {
-    return core.isQuiet() && outgoing.isEmpty()
-        ? REPORT_TICKS - 1 - (int) (ticks % REPORT_TICKS)
-        : 0;
+    long quiet = Math.min(REPORT_TICKS - 1 - ticks % REPORT_TICKS, outgoing.quietTicks(ticks));
+    if (!calls.isEmpty()) {
+      long oldestTick = calls.values().iterator().next().sinceTick;
+      quiet = Math.min(quiet, oldestTick + patientTicks - 1 - ticks);
+    }
+    return (int) Math.max(0, quiet);
   }
 
-  /** Lets the ticks pass that have had no effect since the last turn. */
+  /**
+   * Makes up for the ticks that the loop has slept through. They came before this turn's inputs.
+   */
   private long passQuietTicks(long nextTickNanos) {
     long missed = Math.max(0, (clock.nanos() - nextTickNanos) / TICK_NANOS);
     int quiet = (int) Math.min(missed, quietTicks());
-    core.pass(quiet);
-    ticks += quiet;
+    if (core.isQuiet()) {
+      core.pass(quiet);
+      ticks += quiet;
+    } else {
+      for (int i = 0; i < quiet; i++) {
+        tick();
+      }
+    }
     return nextTickNanos + quiet * TICK_NANOS;
   }
 
@@ -397,6 +419,10 @@ public final class FrontEndLoop implements ReplicaLinks.Listener, AutoCloseable 
     if (cluster.levelOf(replica) >= LinkMessage.Releases.LEVEL) {
       outgoing.add(replica, new LinkMessage.Releases(release(), 0, List.of()));
     }
+  }
+
+  private void receiveAll(String replica, List<LinkMessage> messages) {
+    messages.forEach(message -> receive(replica, message));
   }
 
   private void receive(String replica, LinkMessage message) {

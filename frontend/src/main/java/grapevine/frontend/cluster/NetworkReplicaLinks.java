@@ -230,6 +230,11 @@ public final class NetworkReplicaLinks implements ReplicaLinks {
       public void received(List<LinkMessage> messages) {
         listener.received(replica, messages);
       }
+
+      @Override
+      public boolean tryReceive(List<LinkMessage> messages) {
+        return listener.tryReceive(replica, messages);
+      }
     };
   }
 }

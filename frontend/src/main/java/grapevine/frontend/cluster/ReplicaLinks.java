@@ -21,6 +21,11 @@ public interface ReplicaLinks extends AutoCloseable {
     void closed(String replica);
 
     void received(String replica, List<LinkMessage> messages);
+
+    /** As {@link grapevine.common.link.LinkClient.Listener#tryReceive}. */
+    default boolean tryReceive(String replica, List<LinkMessage> messages) {
+      return false;
+    }
   }
 
   void start(Listener listener);

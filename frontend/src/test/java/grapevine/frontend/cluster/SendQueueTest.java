@@ -21,11 +21,12 @@ class SendQueueTest {
       new LinkMessage.Call(
           new ReplicaCall.UpdateCall(
               4, new Update(new CallId(1, 1), Token.EMPTY, 1, 1, Payload.EMPTY), 1));
+  private static final LinkMessage STANDBY =
+      new LinkMessage.Standby(new ReplicaCall.QueryCall(3, Token.EMPTY, Payload.EMPTY, 1));
   private static final LinkMessage CANCEL = new LinkMessage.Cancel(3);
 
   private final List<List<LinkMessage>> frames = new ArrayList<>();
-  private final SendQueue queue =
-      new SendQueue((replica, frame) -> frames.add(frame), Optional.of("local"));
+  private SendQueue queue = new SendQueue((replica, frame) -> frames.add(frame), Optional.empty());
 
   @Test
   void with_few_streams_no_call_waits() {
@@ -37,12 +38,45 @@ class SendQueueTest {
 
   @Test
   void no_call_to_the_replica_manager_in_the_same_process_waits() {
-    turn(0, BUSY, UPDATE);
+    shareProcess();
+    queue.add("local", UPDATE);
+    queue.flush(0, BUSY);
     queue.add("local", UPDATE);
     queue.flush(0, BUSY);
 
     assertThat(frames).containsExactly(List.of(UPDATE), List.of(UPDATE));
-    assertThat(queue.isEmpty()).isTrue();
+  }
+
+  @Test
+  void beside_a_local_replica_manager_the_other_copies_wait_for_a_whole_batch() {
+    shareProcess();
+    turn(100, BUSY, UPDATE);
+    assertThat(queue.quietTicks(100)).isEqualTo(SendQueue.LONG_BATCH_TICKS - 1);
+    turn(101, BUSY, STANDBY, CANCEL);
+    turn(100 + SendQueue.LONG_BATCH_TICKS - 1, BUSY);
+    assertThat(frames).isEmpty();
+
+    turn(100 + SendQueue.LONG_BATCH_TICKS, BUSY);
+    assertThat(frames).containsExactly(List.of(UPDATE, STANDBY, CANCEL));
+  }
+
+  @Test
+  void the_cancel_of_a_standby_query_that_has_left_does_not_wait_for_a_batch() {
+    shareProcess();
+    turn(0, BUSY, STANDBY);
+    turn(SendQueue.LONG_BATCH_TICKS, BUSY);
+    turn(SendQueue.LONG_BATCH_TICKS, BUSY, CANCEL);
+    turn(SendQueue.LONG_BATCH_TICKS + 1, BUSY);
+
+    assertThat(frames).containsExactly(List.of(STANDBY), List.of(CANCEL));
+  }
+
+  @Test
+  void a_takeaways_machine_sends_both_copies_at_once() {
+    shareProcess();
+    turn(0, BUSY - 1, UPDATE, STANDBY);
+
+    assertThat(frames).containsExactly(List.of(UPDATE, STANDBY));
   }
 
   @Test
@@ -51,11 +85,11 @@ class SendQueueTest {
     turn(0, BUSY, UPDATE, QUERY);
     turn(SendQueue.BATCH_TICKS - 1, BUSY, UPDATE);
     assertThat(frames).containsExactly(List.of(UPDATE), List.of(QUERY));
-    assertThat(queue.isEmpty()).isFalse();
+    assertThat(queue.quietTicks(SendQueue.BATCH_TICKS - 1)).isZero();
 
     turn(SendQueue.BATCH_TICKS, BUSY);
     assertThat(frames).last().isEqualTo(List.of(UPDATE, UPDATE));
-    assertThat(queue.isEmpty()).isTrue();
+    assertThat(queue.quietTicks(SendQueue.BATCH_TICKS)).isEqualTo(Long.MAX_VALUE);
   }
 
   @Test
@@ -69,7 +103,7 @@ class SendQueueTest {
 
     turn(tick + 1, BUSY, QUERY);
     assertThat(frames).isEmpty();
-    turn(tick + SendQueue.HEAVY_BATCH_TICKS, BUSY);
+    turn(tick + SendQueue.LONG_BATCH_TICKS, BUSY);
     assertThat(frames).containsExactly(List.of(QUERY));
 
     turn(2 * tick, BUSY, UPDATE);
@@ -86,6 +120,10 @@ class SendQueueTest {
 
     turn(1, 0);
     assertThat(frames).last().isEqualTo(List.of(CANCEL));
+  }
+
+  private void shareProcess() {
+    queue = new SendQueue((replica, frame) -> frames.add(frame), Optional.of("local"));
   }
 
   private void turn(long tick, int streams, LinkMessage... messages) {

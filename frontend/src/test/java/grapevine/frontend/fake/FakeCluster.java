@@ -111,6 +111,7 @@ public final class FakeCluster implements ReplicaLinks {
   private final Map<Long, Runnable> standbys = new ConcurrentSkipListMap<>();
   private volatile boolean holdsStandbys;
   private volatile boolean losesCalls;
+  private volatile boolean hasLeftCallOpen;
   private boolean isDemo = true;
 
   private final Set<String> silent = ConcurrentHashMap.newKeySet();
@@ -161,6 +162,9 @@ public final class FakeCluster implements ReplicaLinks {
 
   @Override
   public void send(String name, List<LinkMessage> messages) {
+    if (losesCalls || holdsStandbys || silent.contains(name)) {
+      hasLeftCallOpen = true;
+    }
     messages.stream()
         .filter(message -> !(losesCalls && message instanceof LinkMessage.Call))
         .forEach(message -> send(name, message));
@@ -173,6 +177,9 @@ public final class FakeCluster implements ReplicaLinks {
     FakeReplica replica = replicas.get(name);
     if (message instanceof LinkMessage.Call call) {
       ReplicaReply reply = replica.answer(call.call());
+      if (reply == null || reply.outcome() != CallOutcome.DONE) {
+        hasLeftCallOpen = true;
+      }
       if (reply != null) {
         listener.received(name, List.of(new LinkMessage.Reply(reply)));
       }
@@ -188,6 +195,11 @@ public final class FakeCluster implements ReplicaLinks {
     } else if (message instanceof LinkMessage.Watch watch) {
       isWatched = watch.isOn();
     }
+  }
+
+  /** Whether a call may have got no result, so that the front end waits for its timers. */
+  boolean hasLeftCallOpen() {
+    return hasLeftCallOpen;
   }
 
   /** From now on the second copies of queries wait for {@link #releaseStandbys}. */
@@ -559,6 +571,11 @@ public final class FakeCluster implements ReplicaLinks {
 
   public void reportFullDisk(String name) {
     listener.received(name, List.of(new LinkMessage.DiskFull()));
+  }
+
+  public void reportBacklog(int millis) {
+    listener.received(
+        replicas.keySet().iterator().next(), List.of(new LinkMessage.Backlog(millis)));
   }
 
   /** Lets all replica managers send their status, as real ones do regularly. */

@@ -69,7 +69,7 @@ public final class RunningFrontEnd implements BeforeEachCallback, AfterEachCallb
   private final OkHttpClient http;
   private final Callable<AccessSettings> access;
   private final VirtualTime clock = new VirtualTime(Instant.parse("2027-01-15T08:00:00Z"));
-  private final SteppedTime time = new SteppedTime(clock);
+  private final SteppedTime time = new SteppedTime(clock, () -> cluster().hasLeftCallOpen());
   private FakeCluster cluster;
   private FrontEndProcess process;
 

@@ -4,6 +4,7 @@ import grapevine.common.time.HostClock;
 import grapevine.common.time.Scheduler;
 import grapevine.common.time.VirtualTime;
 import grapevine.frontend.cluster.FrontEndLoop;
+import grapevine.protocol.FrontEndSettings;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -18,6 +19,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import javax.net.SocketFactory;
 
@@ -28,6 +30,11 @@ import javax.net.SocketFactory;
  */
 final class SteppedTime extends SocketFactory {
   private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(FrontEndLoop.TICK_MILLIS);
+
+  /** With an open call, the front end's loop sleeps at most until that call is slow. */
+  private static final long SLEEP_NANOS_MAX =
+      FrontEndSettings.standard(List.of(), 2).suspectTicks() * TICK_NANOS;
+
   private static final Duration STREAM_STEP = Duration.ofMillis(50);
 
   /**
@@ -53,11 +60,13 @@ final class SteppedTime extends SocketFactory {
   private record Timer(String executor, ScheduledFuture<?> task) {}
 
   private final VirtualTime time;
+  private final BooleanSupplier mayHaveOpenCall;
   private final List<Timer> timers = new CopyOnWriteArrayList<>();
   private Awaited awaited = Awaited.ANSWER;
   private long awaitedSinceNanos;
 
-  SteppedTime(VirtualTime time) {
+  SteppedTime(VirtualTime time, BooleanSupplier mayHaveOpenCall) {
+    this.mayHaveOpenCall = mayHaveOpenCall;
     this.time = time;
   }
 
@@ -140,7 +149,9 @@ final class SteppedTime extends SocketFactory {
     return switch (timer.executor) {
       case "pauses" -> awaited != Awaited.NOTHING;
       case "loop" ->
-          awaited != Awaited.NOTHING && timer.task.getDelay(TimeUnit.NANOSECONDS) <= TICK_NANOS;
+          awaited != Awaited.NOTHING
+              && timer.task.getDelay(TimeUnit.NANOSECONDS)
+                  <= (mayHaveOpenCall.getAsBoolean() ? SLEEP_NANOS_MAX : TICK_NANOS);
       case "cluster-feed" -> false; // It repeats for ever.
       default -> awaited == Awaited.FIRST_EVENT;
     };

@@ -27,7 +27,9 @@ import grapevine.replica.member.ReleaseMonitor;
 import grapevine.replica.member.UpdateResubmission;
 import grapevine.replica.status.ReplicaMetrics;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
 
@@ -135,6 +137,8 @@ public final class LinkMessageDispatcher implements IncomingLink.Listener {
   private void take(IncomingLink connection, List<LinkMessage> messages) {
     long nowNanos = clock.nanos();
     List<QueuedInput> arrivals = new ArrayList<>(messages.size());
+    // By call. A query that is cancelled in its own frame needs no timer.
+    Map<Long, QueuedInput> toHold = new LinkedHashMap<>();
     Optional<ProcessIdentity> sender = connection.identity();
     for (LinkMessage message : messages) {
       if (sender.isPresent() && !LinkPermissions.maySend(sender.get(), message)) {
@@ -150,10 +154,13 @@ public final class LinkMessageDispatcher implements IncomingLink.Listener {
       } else if (message instanceof LinkMessage.Standby standby) {
         connection.countCall();
         QueuedInput query = QueuedInput.call(standby.query(), connection, nowNanos);
-        if (covered.isTraced() || !standbys.hold(query)) {
+        if (covered.isTraced()) {
           arrivals.add(query);
+        } else {
+          toHold.put(standby.query().call(), query);
         }
       } else if (message instanceof LinkMessage.Cancel cancel) {
+        toHold.remove(cancel.call());
         standbys.cancel(connection, cancel.call());
       } else if (message instanceof LinkMessage.Consensus ordering) {
         if (isKnown(ordering.sender())) {
@@ -175,6 +182,11 @@ public final class LinkMessageDispatcher implements IncomingLink.Listener {
         connection.watch(watch.isOn());
       }
       // Only replica managers send replies, statuses and changes. They are ignored here.
+    }
+    for (QueuedInput query : toHold.values()) {
+      if (!standbys.hold(query)) {
+        arrivals.add(query);
+      }
     }
     if (!arrivals.isEmpty()) {
       admit(connection, arrivals);

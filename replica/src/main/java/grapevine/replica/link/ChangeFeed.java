@@ -22,6 +22,12 @@ import java.util.function.Consumer;
 public final class ChangeFeed implements ChangeListener {
   private static final long PAUSE_MILLIS = 40;
 
+  /**
+   * Where a front end shares this process, the others have their own replica managers too. They
+   * need these changes only while theirs is behind or away.
+   */
+  private static final long MACHINE_PAUSE_MILLIS = 200;
+
   record Watchers(BooleanSupplier isAny, Consumer<LinkMessage> link) {}
 
   private final Watchers local;
@@ -36,7 +42,8 @@ public final class ChangeFeed implements ChangeListener {
         connections.watchers(true),
         connections.watchers(false),
         task -> {
-          var unused = timer.schedule(task, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
+          long millis = connections.isAnyLocal() ? MACHINE_PAUSE_MILLIS : PAUSE_MILLIS;
+          var unused = timer.schedule(task, millis, TimeUnit.MILLISECONDS);
         });
   }
 

@@ -67,6 +67,11 @@ public final class IncomingLinks {
     return isAny(link -> !link.isLocal());
   }
 
+  /** Whether a front end in this process has a link. */
+  boolean isAnyLocal() {
+    return isAny(IncomingLink::isLocal);
+  }
+
   /** The front ends with open event streams: the one in this process, or else all others. */
   ChangeFeed.Watchers watchers(boolean isLocal) {
     Predicate<IncomingLink> isMeant = link -> link.isWatching() && link.isLocal() == isLocal;

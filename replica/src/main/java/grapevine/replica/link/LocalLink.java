@@ -21,8 +21,10 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The link from a front end to the replica manager in its own process. Messages pass as objects.
- * The front end's thread hands them to the replica manager, which never blocks. This link's own
- * thread brings the replies, so that the replica manager never waits for the front end.
+ * The front end's thread hands them to the replica manager, which never blocks. The replica
+ * manager's threads hand replies and changes back, because waking another thread would cost more
+ * than they do. This link's own thread brings all other messages, and those for which the front end
+ * has no room, so that the replica manager never waits.
  */
 @NullMarked
 public final class LocalLink implements Link {
@@ -133,6 +135,9 @@ public final class LocalLink implements Link {
     private List<LinkMessage> waiting = new ArrayList<>();
     private volatile @Nullable String reason;
 
+    /** Whether the link's thread has brought all messages. No later one may overtake them. */
+    private volatile boolean isDrained;
+
     Connection(Entrance at) {
       level = at.level;
       incoming =
@@ -159,6 +164,7 @@ public final class LocalLink implements Link {
     /** Waits for messages. Empty when the connection has ended. */
     synchronized List<LinkMessage> take() throws InterruptedException {
       while (waiting.isEmpty() && reason == null) {
+        isDrained = true;
         wait();
       }
       List<LinkMessage> taken = reason == null ? waiting : List.of();
@@ -172,10 +178,19 @@ public final class LocalLink implements Link {
 
     @Override
     public void send(List<? extends LinkMessage> messages) {
-      if (!offer(messages)) {
+      if (!handBack(messages) && !offer(messages)) {
         LOG.warn("{} reads too slowly and was disconnected", remote());
         incoming.cut();
       }
+    }
+
+    /** Only what does no harm if it arrives just after the link has closed. */
+    private boolean handBack(List<? extends LinkMessage> messages) {
+      return isDrained
+          && reason == null
+          && messages.stream()
+              .allMatch(it -> it instanceof LinkMessage.Reply || it instanceof LinkMessage.Changes)
+          && listener.tryReceive(List.copyOf(messages));
     }
 
     /** False if the queue is full. */
@@ -183,6 +198,7 @@ public final class LocalLink implements Link {
       if (reason != null) {
         return true;
       }
+      isDrained = false;
       waiting.addAll(messages);
       notifyAll();
       return waiting.size() <= WAITING_MAX;

@@ -181,7 +181,8 @@ public final class EventLoop implements AutoCloseable {
       }
       pace.await();
       batch.clear();
-      long waitedNanos = queue.takeInto(batch, BATCH_MAX, nextTickNanos + quietNanos());
+      long waitedNanos =
+          queue.takeInto(batch, BATCH_MAX, wakeNanos(nextTickNanos, nextReportNanos));
       nextTickNanos = passQuietTicks(nextTickNanos);
       if (!batch.isEmpty()) {
         gauge.record(clock.nanos(), waitedNanos);
@@ -232,8 +233,11 @@ public final class EventLoop implements AutoCloseable {
     }
   }
 
-  private long quietNanos() {
-    return isPublished ? Math.min(core.quietTicks(), QUIET_TICKS_MAX) * QueuedInput.TICK_NANOS : 0;
+  /** When the next tick has an effect, or else the core's state is due to be published. */
+  private long wakeNanos(long nextTickNanos, long nextReportNanos) {
+    long quietNanos = Math.min(core.quietTicks(), QUIET_TICKS_MAX) * QueuedInput.TICK_NANOS;
+    long untilReportNanos = Math.max(0, nextReportNanos - nextTickNanos);
+    return nextTickNanos + (isPublished ? quietNanos : Math.min(quietNanos, untilReportNanos));
   }
 
   /** Lets the ticks pass that have had no effect since the last turn. */

@@ -7,6 +7,7 @@ import grapevine.common.link.LinkCounters;
 import grapevine.common.link.LinkMessage;
 import grapevine.common.release.FeatureLevel;
 import grapevine.common.tls.ProcessIdentity;
+import grapevine.protocol.VectorTimestamp;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
@@ -16,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -27,6 +29,11 @@ class LocalLinkTest {
   private static final LinkMessage SECOND = new LinkMessage.Cancel(2);
   private static final LinkMessage DEFECT = new LinkMessage.Cancel(3);
 
+  private static final LinkMessage CHANGES =
+      new LinkMessage.Changes(List.of(1L), VectorTimestamp.ZERO);
+
+  private volatile boolean hasRoom;
+  private volatile @Nullable Thread handedBackOn;
   private final BlockingQueue<Object> heard = new LinkedBlockingQueue<>();
   private volatile CompletableFuture<String> reading = CompletableFuture.completedFuture("");
   private volatile IncomingLinks links = new IncomingLinks(new LinkCounters());
@@ -54,6 +61,33 @@ class LocalLinkTest {
     assertThat(next()).isSameAs(FIRST);
     assertThat(next()).isSameAs(SECOND);
     assertThat(link.level()).isEqualTo(FeatureLevel.KNOWN);
+  }
+
+  @Test
+  void changes_are_handed_back_on_the_senders_thread_once_earlier_messages_have_arrived()
+      throws InterruptedException {
+    hasRoom = true;
+    reading = new CompletableFuture<>();
+    link.send(List.of(FIRST));
+    expect(FIRST);
+    link.send(List.of(CHANGES));
+    assertThat(heard).isEmpty();
+    reading.complete("");
+    expect(CHANGES);
+
+    while (handedBackOn == null) {
+      link.send(List.of(CHANGES));
+      expect(CHANGES);
+    }
+    assertThat(handedBackOn).isSameAs(Thread.currentThread());
+  }
+
+  @Test
+  void what_the_front_end_has_no_room_for_comes_later() throws InterruptedException {
+    link.send(List.of(CHANGES));
+
+    expect(CHANGES);
+    assertThat(handedBackOn).isNull();
   }
 
   @Test
@@ -132,6 +166,15 @@ class LocalLinkTest {
     @Override
     public void closed(String reason) {
       heard.add("closed");
+    }
+
+    @Override
+    public boolean tryReceive(List<LinkMessage> messages) {
+      if (hasRoom) {
+        handedBackOn = Thread.currentThread();
+        heard.addAll(messages);
+      }
+      return hasRoom;
     }
 
     @Override

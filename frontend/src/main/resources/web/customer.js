@@ -1,15 +1,12 @@
 // The entry script of the customer's page: its views and its header.
 
-import {basketCount, basketNow, onBasket} from './orders/basket.js';
-import {isOpenOrder} from './orders/placing.js';
-import {startView} from './places/postcode.js';
+import {basketCount, basketNow, isOpenOrder, onBasket} from './orders/basket.js';
 import {menuView} from './restaurants/customer-menu.js';
-import {favouritesView, restaurantsView} from './restaurants/customer-restaurants.js';
-import {account, onSession, Problem} from './shared/api.js';
+import {account, onSession} from './shared/api.js';
 import {startBanner} from './shared/banner.js';
 import {h, setOrRemove} from './shared/dom.js';
 import {t} from './shared/i18n.js';
-import {address, go, place, showAs, start} from './shared/router.js';
+import {address, go, loaded, place, showAs, start} from './shared/router.js';
 import {shopBefore} from './shared/shop-before.js';
 
 const main = document.getElementById('main');
@@ -20,23 +17,30 @@ const onlyShop = document.querySelector('header [data-only]') && {
 };
 const toOnlyShop = onlyShop && (() => go(address('menu', onlyShop.id), {replace: true}));
 
-/** The views that load after the first one is shown, so that a shop works sooner on a slow network. */
+/** The views that a shop does not wait for, so that it works sooner on a slow network. A page without a shop preloads the first three. */
 const LATER = {
+  start: async () => (await import('./places/postcode.js')).startView,
+  restaurants: async () => (await import('./restaurants/customer-restaurants.js')).restaurantsView,
+  favourites: async () => (await import('./restaurants/customer-restaurants.js')).favouritesView,
   checkout: async () => (await import('./orders/checkout.js')).checkoutView,
   order: async () => (await import('./orders/customer-order.js')).orderView,
   orders: async () => (await import('./orders/customer-orders.js')).ordersView,
   account: async () => (await import('./accounts/account.js')).accountView,
 };
 
-/** They must be here before this front end fails, because scripts come from no other. */
-const loadAll = () => Object.values(LATER).forEach(load => load().catch(() => {}));
+let isLoadingAll = false;
 
-const later = name => async context => {
-  const view = await LATER[name]().catch(() => {
-    throw new Problem('NO_ANSWER', t('This page did not load fully. Check your connection and reload the page.'));
-  });
-  return view(context);
-};
+/** They must be here before this front end fails, because scripts come from no other. */
+function loadAll() {
+  if (!isLoadingAll) {
+    isLoadingAll = true;
+    Object.values(LATER).forEach(load => load().catch(() => {}));
+    import('./restaurants/customer-about.js').catch(() => {});
+    import('./orders/order-again.js').then(({startOrderAgain}) => startOrderAgain(), () => {});
+  }
+}
+
+const later = name => async context => (await loaded(LATER[name]()))(context);
 
 /** Puts the way back to the shop above a view, and keeps the shop's colour unless the view is about another's basket. */
 const belowShop = (view, isWanted = () => true) => async context => {
@@ -103,14 +107,14 @@ if (!served) {
   loadAll();
 }
 start(main, {
-  '': toOnlyShop ?? startView,
-  restaurants: restaurantsView,
+  '': toOnlyShop ?? later('start'),
+  restaurants: later('restaurants'),
   menu: context => menuView(context).finally(loadAll),
   // A checkout with dishes has its own way back.
   checkout: belowShop(later('checkout'), () => basketCount() === 0),
   order: belowShop(later('order')),
   orders: belowShop(later('orders')),
-  favourites: toOnlyShop ?? favouritesView,
+  favourites: toOnlyShop ?? later('favourites'),
   account: belowShop(later('account')),
 }, 'Grapevine', served);
 
@@ -119,6 +123,3 @@ onSession((me, why) => {
     go(why === 'expired' ? address('account') : location.hash);
   }
 });
-
-// Not before the first view, which must not wait for its scripts. The page works without it.
-import('./orders/order-again.js').then(({startOrderAgain}) => startOrderAgain(), () => {});

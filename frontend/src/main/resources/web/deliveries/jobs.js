@@ -3,9 +3,9 @@
 import {whoIsIn} from '../accounts/login.js';
 import {courierPush} from '../contacts/push.js';
 import {changesOf} from '../orders/amendments.js';
-import {profileOf} from '../orders/basket-lines.js';
 import {cards, commander, completion, contact, deliverTo, linesOf, liveLine, stepOf, withReason} from '../orders/cards.js';
 import {ID_FAILED, afterFailedIdCheck, idCheck} from '../orders/id-check.js';
+import {profileOf} from '../orders/shop-reads.js';
 import {collectMark} from '../payments/due.js';
 import {mapLink} from '../places/map.js';
 import {account} from '../shared/api.js';

@@ -12,6 +12,7 @@ import {t} from '../shared/i18n.js';
 import {read} from '../shared/store.js';
 import {amount, basketNow, changeLine, linePence, linesOf, menuOf, serviceOf, setNote, setQuantity} from './basket.js';
 import {learnOffers} from './customer-offers.js';
+import {knownProfile} from './shop-reads.js';
 
 const PATIENCE_MILLIS = 1_000;
 /** Another time or service ends these issues, so their lines need not go. Their details name the dish. */
@@ -27,24 +28,6 @@ let faults = new Map();
 
 /** Restaurants use the same ids for different dishes. */
 const keyOf = (restaurantId, {itemId, choices}) => [restaurantId, itemId, ...choices].join('|');
-
-/** What a restaurant says of itself. Before an upgrade has ended, restaurants have neither services nor a profile. */
-export const profileOf = ({id, services}) => services ? profile(id) : {};
-
-/** The profile that was read last, so that the checkout need not ask again. */
-let lastProfile = null;
-
-/** Menus and orders are shown without it if it does not arrive. */
-async function profile(restaurantId) {
-  try {
-    return (lastProfile = await get(`/v1/restaurants/${encodeURIComponent(restaurantId)}/profile`, {patience: PATIENCE_MILLIS}));
-  } catch {
-    return {};
-  }
-}
-
-/** The profile of the basket's restaurant, which the shop has usually read already. */
-export const knownProfile = async restaurantId => lastProfile?.restaurantId === restaurantId ? lastProfile : profile(restaurantId);
 
 /** The number to ask about allergens; null if none is known, or if all allergens are stated. */
 async function phoneFor(restaurantId, lines) {

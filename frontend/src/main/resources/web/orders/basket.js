@@ -19,6 +19,9 @@ let stored = 'basket';
  */
 export const basketNow = () => read(stored);
 
+/** Whether the basket was sent as an order, and has no answer yet: see placing.js. */
+export const isOpenOrder = () => read('placing')?.sent === true;
+
 export const basketCount = () => (basketNow()?.lines ?? []).reduce((sum, line) => sum + line.quantity, 0);
 
 /** What one portion of a line cost when it was added. A basket of an earlier release has no price for collection. */

@@ -6,15 +6,10 @@ import {button, fill, h, select} from '../shared/dom.js';
 import {clock, when} from '../shared/format.js';
 import {t} from '../shared/i18n.js';
 import {addDays, appliesAt, covers, dateOf, dayName, isClosedOn} from '../shared/opening.js';
-import {restaurantNearKitchen} from './customer-side.js';
+import {knownRestaurant} from './shop-reads.js';
 
 const DAYS_AHEAD = 14;
 const PATIENCE_MILLIS = 5_000;
-
-/** The restaurant whose menu was read last, so that its checkout need not ask again. */
-let last = null;
-
-export const restaurantOf = async id => (last = await restaurantNearKitchen(id));
 
 /** The days for which orders are taken, each as [date, name]. */
 export function orderDays() {
@@ -106,7 +101,7 @@ export function timeForm(restaurantId, chosen, order, changed, leaving) {
   return {element: h('div', {class: 'fields'}, day, time, why), later, lacksTime: () => !time.input.validity.valid, refresh};
 }
 
-const openingHoursOf = async id => (last?.id === id ? last : await restaurantOf(id).catch(() => ({}))).opening;
+const openingHoursOf = async id => (await knownRestaurant(id).catch(() => ({}))).opening;
 
 /** Without the hours all days stay, and each says for itself that it has no times. */
 function markClosedDays(days, opening) {

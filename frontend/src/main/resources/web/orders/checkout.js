@@ -14,14 +14,15 @@ import {privacyLink} from '../shared/privacy-link.js';
 import {address, go, progress} from '../shared/router.js';
 import {empty} from '../shared/states.js';
 import {onChange, read, write} from '../shared/store.js';
-import {faultOf, isPassing, knownProfile, learnFacts, lineList} from './basket-lines.js';
-import {basketNow, basketPence, linePence, linesOf, menuOf, onBasket, serviceOf} from './basket.js';
+import {faultOf, isPassing, learnFacts, lineList} from './basket-lines.js';
+import {basketNow, basketPence, isOpenOrder, linePence, linesOf, menuOf, onBasket, serviceOf} from './basket.js';
 import {deliveryForm} from './checkout-details.js';
 import {timeForm} from './checkout-time.js';
 import {tipChoice} from './checkout-tip.js';
 import {learnOffers, offerNotes} from './customer-offers.js';
 import {moveNearKitchen} from './customer-side.js';
-import {giveUp, isOpenOrder, placeOnce, placing} from './placing.js';
+import {giveUp, placeOnce, placing} from './placing.js';
+import {knownProfile} from './shop-reads.js';
 import {followUnpaid, unpaidId} from './unpaid-basket.js';
 
 /**

@@ -1,31 +1,20 @@
 // Offers for customers: the row of offers in a shop, and what the basket says about savings, near misses and stamp cards.
 
 import {basketNow, basketPence, linesOf, serviceOf} from './basket.js';
-import {ask, get} from '../shared/api.js';
+import {ask} from '../shared/api.js';
 import {answerOf, fill, h} from '../shared/dom.js';
 import {discountRows, money, typed} from '../shared/format.js';
 import {t} from '../shared/i18n.js';
 import {read} from '../shared/store.js';
 import {EITHER, offerTerms} from '../shared/offer-terms.js';
+import {knownOffers} from './shop-reads.js';
 
-const PATIENCE_MILLIS = 1_000;
 /** With these reasons a code does not stop the order, so no issue of the quote mentions it. */
 const HARMLESS = ['NOTHING_TO_SAVE', 'BETTER_OFFER'];
 
-/** The offers of the shop that was read last, as {restaurantId, found: a promise}. */
-let listed = null;
 /** What the last quote has said, as {restaurantId, quote, tip}. */
 let known = null;
 let turns = 0;
-
-/** A shop is shown without its offers if they do not arrive. They still apply. */
-export function readOffers(restaurantId) {
-  const found = get(`/v1/restaurants/${encodeURIComponent(restaurantId)}/public-offers`, {patience: PATIENCE_MILLIS}).then(({items}) => items, () => []);
-  listed = {restaurantId, found};
-  return found;
-}
-
-const offersOf = restaurantId => listed?.restaurantId === restaurantId ? listed.found : readOffers(restaurantId);
 
 /** The server renders the same elements from menu.html. */
 export const offerRow = offers => offers.length > 0 && h('div', {class: 'chips', id: 'shop-offers', role: 'group', 'aria-label': t('Offers')},
@@ -75,7 +64,7 @@ async function collectionTip(basket, {discountPence}) {
     return null;
   }
   const {restaurantId} = basket;
-  const offers = await offersOf(restaurantId);
+  const offers = await knownOffers(restaurantId);
   const ids = offers.filter(offer => !offer.code && offer.conditions.service === 'COLLECTION').map(offer => offer.id);
   if (ids.length === 0) {
     return null;
@@ -130,7 +119,7 @@ export function offersAfterRemoval(order) {
   const givesDish = type => ['FREE_DISH', 'CHEAPEST_FREE'].includes(type);
   const element = h('p', {class: 'small', id: 'offers-left'}, order.discountPence > 0 && [t('You keep your discount on what is left, even below a minimum spend.'), ' ']);
   if (!discountRows(order).some(([, , type]) => givesDish(type))) {
-    offersOf(order.restaurantId).then(offers => offers.some(offer => givesDish(offer.reward.type))
+    knownOffers(order.restaurantId).then(offers => offers.some(offer => givesDish(offer.reward.type))
       && element.append(t('An offer with a free dish ends when its dishes are removed, so the total may stay the same.')));
   }
   return element;

@@ -17,12 +17,12 @@ import {address, failure} from '../shared/router.js';
 import {shopBefore} from '../shared/shop-before.js';
 import {follow} from '../shared/stream-lists.js';
 import {changesOf} from './amendments.js';
-import {profileOf} from './basket-lines.js';
 import {sums} from './checkout.js';
 import {offersAfterRemoval} from './customer-offers.js';
 import {reorder} from './customer-orders.js';
 import {waitingNotice} from './customer-waiting.js';
 import {justPlaced} from './placing.js';
+import {profileOf} from './shop-reads.js';
 import {stepsOf} from './steps.js';
 import {followUnpaid} from './unpaid-basket.js';
 

@@ -10,9 +10,8 @@ import {t, tParts} from '../shared/i18n.js';
 import {address, go} from '../shared/router.js';
 import {empty} from '../shared/states.js';
 import {write} from '../shared/store.js';
-import {headingOf, keep, limitBy, linePence, mayFill} from './basket.js';
+import {headingOf, isOpenOrder, keep, limitBy, linePence, mayFill} from './basket.js';
 import {offerDetails} from './checkout-details.js';
-import {isOpenOrder} from './placing.js';
 
 const PAGE = 20;
 

@@ -10,7 +10,6 @@ import {button, every, fill, h, notice, setOrRemove, setText} from '../shared/do
 import {t} from '../shared/i18n.js';
 import {cooksAt} from '../shared/rights.js';
 import {failure, go} from '../shared/router.js';
-import {profileOf} from './basket-lines.js';
 import {cards, liveLine} from './cards.js';
 import {acceptBar, promised, settings} from './kitchen-accept.js';
 import {closedNotice} from './kitchen-closed.js';
@@ -20,6 +19,7 @@ import {openOrder} from './kitchen-order.js';
 import {markCut, ticket} from './kitchen-ticket.js';
 import {cookingTotals} from './kitchen-totals.js';
 import {onOrders} from './kitchen-watch.js';
+import {profileOf} from './shop-reads.js';
 
 const SECOND_MILLIS = 1_000;
 const MINUTE_MILLIS = 60_000;
@@ -121,7 +121,7 @@ function soldOutDishes(path, leaving, changed) {
 function deliveryAreas(restaurant, arrived) {
   let areas = [];
   if (hasNamedAreas) {
-    Promise.resolve(profileOf(restaurant)).then(({outcodes = []}) => {
+    profileOf(restaurant).then(({outcodes = []}) => {
       areas = outcodes;
       arrived();
     });

@@ -10,9 +10,6 @@ import {setAside} from './unpaid-basket.js';
 const AGAIN_MILLIS = 3_000;
 const LEFT = 'LEFT';
 
-/** Whether an order was sent but not answered yet. */
-export const isOpenOrder = () => read('placing')?.sent === true;
-
 /** The order being placed: {key, sent, body, by: the customer}. Created if there is none. */
 export function placing() {
   const known = read('placing');

@@ -6,11 +6,12 @@ import {ask, get} from '../shared/api.js';
 import {button, checkbox, complaint, confirmed, fill, h, notice, submitted} from '../shared/dom.js';
 import {money, timeSpan} from '../shared/format.js';
 import {region, t} from '../shared/i18n.js';
-import {learnFacts, lineList, profileOf} from './basket-lines.js';
+import {learnFacts, lineList} from './basket-lines.js';
 import {basketNow, keepBasketAs, limitBy, linesOf, onBasket} from './basket.js';
 import {named, sums} from './checkout.js';
 import {takeBoth, takeCard, takeCash} from './counter-payment.js';
 import {callerForm} from './kitchen-caller.js';
+import {profileOf} from './shop-reads.js';
 import {dishGrid} from './staff-dishes.js';
 import {needsNoKitchen} from './staff-often-sold.js';
 import {regularOf} from './staff-regular.js';
@@ -49,7 +50,7 @@ export async function staffOrderView({name, argument: id, leaving, again}, moveC
   customer.onChange(dishes.followService);
   customer.fieldOf('name').after(regularOf(restaurant, customer, dishes.menu, leaving));
   if (hasNamedAreas) {
-    Promise.resolve(profileOf(restaurant)).then((/** @type {{outcodes?: string[]}} */ {outcodes}) => customer.offerAreas(outcodes ?? []));
+    profileOf(restaurant).then((/** @type {{outcodes?: string[]}} */ {outcodes}) => customer.offerAreas(outcodes ?? []));
   }
   return [title, h('div', {class: 'staff-order'}, dishes, orderForm(restaurant.id, cashStepPence, customer, told, leaving, redraw, moveCash))];
 }

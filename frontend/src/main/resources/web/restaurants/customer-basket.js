@@ -9,7 +9,7 @@ import {money} from '../shared/format.js';
 import {t} from '../shared/i18n.js';
 import {address} from '../shared/router.js';
 import {empty} from '../shared/states.js';
-import {delivers} from './customer-restaurants.js';
+import {delivers} from './customer-shop.js';
 
 /** Keeps all three up to date. Returns a function that draws them again for other terms of the restaurant. */
 export function showBasket(root, restaurant, leaving) {

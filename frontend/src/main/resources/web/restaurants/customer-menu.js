@@ -4,25 +4,23 @@
 import {againstChoice} from '../dishes/customer-needs.js';
 import {dishDialog, lineFor} from '../dishes/dish-dialog.js';
 import {entryOf, rulesOf, servicesOf} from '../dishes/dish-terms.js';
-import {askFacts, profileOf} from '../orders/basket-lines.js';
+import {askFacts} from '../orders/basket-lines.js';
 import {add, areLeft, basketNow, headingOf, limitBy, mayFill, serviceOf} from '../orders/basket.js';
-import {restaurantOf, slotsOf} from '../orders/checkout-time.js';
-import {greetRegular, offersDialog, readOffers} from '../orders/customer-offers.js';
-import {rememberPostcode} from '../places/postcode.js';
+import {greetRegular, offersDialog} from '../orders/customer-offers.js';
+import {readShop} from '../orders/shop-reads.js';
 import {get, withQuery} from '../shared/api.js';
 import {call, needs} from '../shared/dish-facts.js';
 import {fill, h, notice} from '../shared/dom.js';
 import {tidyPostcode} from '../shared/format.js';
 import {t} from '../shared/i18n.js';
 import {addDays, dateOf, openingOf} from '../shared/opening.js';
-import {address, showAs} from '../shared/router.js';
+import {address, loaded, showAs} from '../shared/router.js';
 import {rememberShop} from '../shared/shop-before.js';
-import {read} from '../shared/store.js';
-import {about} from './customer-about.js';
+import {failed} from '../shared/states.js';
+import {read, write} from '../shared/store.js';
 import {showBasket} from './customer-basket.js';
 import {MenuFilters} from './customer-filters.js';
 import {Headings} from './customer-headings.js';
-import {favouriteIds, heart} from './customer-restaurants.js';
 import {dishesOf, isSoldOut, photoOf, shopMarkup, termsOf} from './customer-shop.js';
 
 const PATIENCE_MILLIS = 1_000;
@@ -30,11 +28,10 @@ const PATIENCE_MILLIS = 1_000;
 export async function menuView({argument: id, query, leaving}) {
   // The postcode may come from a link.
   const postcode = query.get('postcode') ?? read('postcode', '');
-  rememberPostcode(postcode);
-  const path = `/v1/restaurants/${encodeURIComponent(id)}`;
-  const found = restaurantOf(id);
-  const [restaurant, menu, shop, offers, profile, isOpenLater] = await Promise.all([
-    found, get(`${path}/menu`), shopOf(path), readOffers(id), found.then(profileOf), found.then(it => takesOrdersForLater(it, postcode, leaving)),
+  write('postcode', postcode);
+  const found = readShop(id);
+  const [{restaurant, menu, shop, offers, profile}, isOpenLater] = await Promise.all([
+    found, found.then(it => takesOrdersForLater(it.restaurant, postcode, leaving)),
     // Facts that came later would move the lines of the basket.
     basketNow() && askFacts(basketNow(), leaving)]);
   if (leaving.aborted) {
@@ -58,15 +55,13 @@ export async function menuView({argument: id, query, leaving}) {
   return root;
 }
 
-/** A menu is shown without pictures if they do not arrive. */
-const shopOf = path => get(`${path}/shop`, {patience: PATIENCE_MILLIS}).catch(() => ({}));
-
 async function takesOrdersForLater(restaurant, postcode, leaving) {
-  const to = restaurant.services?.includes('COLLECTION') ? '' : postcode;
-  const hasTimesOn = async date => (await slotsOf(restaurant.id, date, to, leaving))?.length > 0;
   if (restaurant.openNow) {
     return false;
   }
+  const {slotsOf} = await loaded(import('../orders/checkout-time.js'));
+  const to = restaurant.services?.includes('COLLECTION') ? '' : postcode;
+  const hasTimesOn = async date => (await slotsOf(restaurant.id, date, to, leaving))?.length > 0;
   // A restaurant that opens shortly before midnight has its first time on the next day. One whose kitchen is absent cannot say when it opens.
   const day = dateOf(restaurant.opensAt ?? Date.now());
   return await hasTimesOn(day) || hasTimesOn(addDays(day, 1));
@@ -101,10 +96,17 @@ class ShopPage {
       this.filters = new MenuFilters(root, menu, () => this.headings.rewind());
     }
     root.querySelector('#unstated span')?.replaceWith(call(profile.phone));
-    root.append(this.said, about(restaurant, profile, leaving));
+    root.append(this.said);
+    this.aboutShown = this.addAbout();
     this.showBasketFor = showBasket(root, restaurant, leaving);
     root.addEventListener('click', event => this.act(event.target.closest('[data-do]')?.dataset ?? {}));
     root.dataset.live = '';
+  }
+
+  /** It is the end of the page, so no tap waits for its scripts. */
+  async addAbout() {
+    this.said.after(await loaded(import('./customer-about.js'))
+      .then(({about}) => about(this.restaurant, this.profile, this.leaving), problem => failed(problem, () => location.reload())));
   }
 
   /** The way back to the list, for those who came from it, and the heart, if there are other restaurants. */
@@ -114,7 +116,8 @@ class ShopPage {
       head.prepend(h('a', {class: 'button quiet round shop-back', 'data-icon': 'back', 'aria-label': t('Restaurants'), href: address('restaurants', '', {postcode})}));
     }
     if (!document.querySelector('header [data-only]')) {
-      head.append(heart(this.restaurant, await favouriteIds()));
+      // The page works without it, and the section at its end says that scripts are missing.
+      await import('./customer-restaurants.js').then(async ({favouriteIds, heart}) => head.append(heart(this.restaurant, await favouriteIds())), () => {});
     }
   }
 
@@ -138,7 +141,8 @@ class ShopPage {
   async act({do: what, on}) {
     const dish = dishesOf(this.menu).find(each => each.id === on);
     if (what === 'about') {
-      const heading = this.root.querySelector('#about');
+      await this.aboutShown;
+      const heading = this.root.querySelector('#about') ?? this.said.nextElementSibling;
       heading.focus({preventScroll: true});
       heading.scrollIntoView();
     } else if (what === 'offers') {

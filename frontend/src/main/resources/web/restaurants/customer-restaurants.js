@@ -12,6 +12,7 @@ import {picture} from '../shared/picture.js';
 import {address, go} from '../shared/router.js';
 import {empty, failed} from '../shared/states.js';
 import {read} from '../shared/store.js';
+import {delivers} from './customer-shop.js';
 
 const SORTS = [['', hasPositions ? t('Nearest first') : t('Open first')], ['rating', t('Top rated first')], ['fee', t('Cheapest delivery first')]];
 const PAGE = 24;
@@ -160,8 +161,6 @@ export const minutes = ({etaMinutes, distanceMetres}) =>
   distanceMetres === null ? t('{{minutes}} min to prepare', {minutes: etaMinutes.join('–')}) : t('{{minutes}} min', {minutes: etaMinutes.join('–')});
 
 /** Older replica managers do not say how the food gets to the customer: then it is delivered. */
-export const delivers = ({services}) => services?.includes('DELIVERY') ?? true;
-
 const SOURCES = {osm: t('Real place, demo menu'), catalogue: t('Fictional restaurant')};
 
 export function tags(restaurant) {

@@ -12,7 +12,8 @@ import {areaList, money, rating, word} from '../shared/format.js';
 import {locale, t} from '../shared/i18n.js';
 import {openingOf} from '../shared/opening.js';
 import {picture, pictureUrl} from '../shared/picture.js';
-import {delivers} from './customer-restaurants.js';
+
+export const delivers = ({services}) => services?.includes('DELIVERY') ?? true;
 
 export const dishesOf = menu => menu.categories.flatMap(category => category.items);
 

@@ -78,10 +78,15 @@ function sessionChanged(why = '') {
 onChange(['session'], () => toldId !== loggedInId() && sessionChanged('elsewhere'));
 
 const lossListeners = new Set();
+let hasLost = false;
 
 /** Calls the listener when data that this browser has seen is lost: the cluster was restored from a backup. */
 export function onLoss(listener) {
   lossListeners.add(listener);
+  // A shop's page makes its first calls before anybody listens.
+  if (hasLost) {
+    listener();
+  }
 }
 
 /** Whether this browser has noticed a restore in the last two days. */
@@ -134,9 +139,9 @@ export function headers(extra = {}, tokens = read('tokens', [])) {
 }
 
 /** Stores the identity and the causal token of an answer. The new token replaces those that were sent. */
-export function learn(answer, sent) {
+export function learn(answer, sent, takesGuest = true) {
   const guest = answer.headers.get('Grapevine-Guest');
-  if (guest && !read('guest')) {
+  if (guest && takesGuest && !read('guest')) {
     write('guest', guest);
   }
   const token = answer.headers.get('Causal-Token');
@@ -185,7 +190,7 @@ async function attempt(call, signal) {
   } finally {
     clearTimeout(slow);
   }
-  side || learn(answer, sent);
+  side || learn(answer, sent, !call.isPublic);
   if (side) {
     side.tokens = isUnable(document) ? [] : [answer.headers.get('Causal-Token') ?? side.tokens].flat();
   } else if (isUnable(document)) {
@@ -216,6 +221,7 @@ export function mends(problem) {
     forget('tokens');
     if (problem.code === 'TOKEN_DATA_LOST') {
       write('restored', Date.now());
+      hasLost = true;
       lossListeners.forEach(listener => listener());
     }
     return true;
@@ -310,15 +316,16 @@ function renewCookie() {
  * @param body sent as JSON, or as it is if it is a file
  * @param options key (for a write), signal, patience (milliseconds), waiting(problem, tries): called before each retry,
  *   check(): throws a Problem if the call must not be sent again; wantsFile: whether the answer is a file;
- *   millis: how long one try may take; side: where to send it, as in routeOrders
+ *   millis: how long one try may take; side: where to send it, as in routeOrders;
+ *   isPublic: whether every guest gets the same answer, so that it need not wait for the first identity
  */
 export async function call(method, path, body, options = {}) {
   const isRead = SAFE.has(method);
   const patience = options.patience ?? (isRead ? READ_PATIENCE_MILLIS : WRITE_PATIENCE_MILLIS);
   const full = {...options, patience};
-  await ensureGuest();
+  await (options.isPublic || ensureGuest());
   renewCookie();
-  return persist({method, path, body, key: options.key, check: options.check, side: options.side, wantsFile: options.wantsFile, millis: options.millis ?? (isRead ? READ_MILLIS : WRITE_MILLIS)}, full);
+  return persist({method, path, body, isPublic: options.isPublic, key: options.key, check: options.check, side: options.side, wantsFile: options.wantsFile, millis: options.millis ?? (isRead ? READ_MILLIS : WRITE_MILLIS)}, full);
 }
 
 export const get = async (path, options) => (await call('GET', path, undefined, options)).json;

@@ -1,6 +1,7 @@
 // Chooses the view from the URL fragment: #/name/argument?query. The server never sees the fragment, the back button works, and
 // a reload shows the same view. A view can also have a path of its own: see showAs.
 
+import {Problem} from './api.js';
 import {fill, h} from './dom.js';
 import {t} from './i18n.js';
 import {failed, loading} from './states.js';
@@ -115,6 +116,11 @@ export function start(main, views, title, served = null) {
 }
 
 const isRepeat = ({oldURL, newURL}) => new URL(oldURL).pathname !== new URL(newURL).pathname;
+
+/** Waits for the import of a script that a page loads late. */
+export const loaded = script => script.catch(() => {
+  throw new Problem('NO_ANSWER', t('This page did not load fully. Check your connection and reload the page.'));
+});
 
 export const progress = (text = t('Loading…')) =>
   h('div', {class: 'progress', role: 'status'}, h('progress', {'aria-label': text}), h('p', {}, text));

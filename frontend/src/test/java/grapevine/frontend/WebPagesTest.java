@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.common.Json;
+import grapevine.frontend.fake.FakeCluster;
 import grapevine.frontend.fake.RunningFrontEnd;
 import grapevine.protocol.CallOutcome;
 import java.io.ByteArrayInputStream;
@@ -285,6 +286,21 @@ class WebPagesTest {
         assertThat(new GZIPInputStream(new ByteArrayInputStream(packed)).readAllBytes())
             .isEqualTo(whole);
       }
+    }
+  }
+
+  @Test
+  void a_menu_is_compressed_for_a_client_that_reads_that() throws IOException {
+    String path = "/v1/restaurants/" + FakeCluster.RESTAURANT + "/menu";
+    try (Response plain = frontEnd.stream(path, "Accept-Encoding", "identity");
+        Response small =
+            frontEnd
+                .uncheckedClient()
+                .newCall(frontEnd.request(path, "Accept-Encoding", "gzip").build())
+                .execute()) {
+      assertThat(small.header("Content-Encoding")).isEqualTo("gzip");
+      assertThat(new GZIPInputStream(small.body().byteStream()).readAllBytes())
+          .isEqualTo(plain.body().bytes());
     }
   }
 

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Reads a script and the modules that it imports, directly or indirectly. Scripts and modules are
@@ -26,12 +27,14 @@ public final class JavaScriptModules {
   private JavaScriptModules() {}
 
   /**
-   * The modules that a script needs before it starts, so that a page can preload them in parallel.
-   * Without preloading, the browser needs a round trip for each level of imports.
+   * The scripts and the modules that they need before they start, so that a page can preload them
+   * in parallel. Without preloading, the browser needs a round trip for each level of imports.
    */
-  public static List<String> importsOf(String script) {
-    List<String> found = reach(script, STATIC_IMPORT);
-    return List.copyOf(found.subList(1, found.size()));
+  public static List<String> neededBy(String... scripts) {
+    return Stream.of(scripts)
+        .flatMap(script -> reach(script, STATIC_IMPORT).stream())
+        .distinct()
+        .toList();
   }
 
   /** The catalogue keys that a script uses, including those of modules that it loads later. */

@@ -52,7 +52,9 @@ public final class PageTemplate {
    */
   public PageTemplate(String name, Function<Translator, ?> usualModel) {
     String source = WebPages.text(name + ".html");
-    this.script = SCRIPT.matcher(source).results().map(found -> found.group(1)).findFirst();
+    // The last script imports all that come before it.
+    this.script =
+        SCRIPT.matcher(source).results().map(found -> found.group(1)).reduce((first, last) -> last);
     this.usualModel = usualModel;
     this.template =
         Mustache.compiler()

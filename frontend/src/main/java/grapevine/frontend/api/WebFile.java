@@ -2,13 +2,10 @@ package grapevine.frontend.api;
 
 import grapevine.common.Sha256;
 import grapevine.frontend.http.ApiRequest;
+import grapevine.frontend.http.Gzip;
 import grapevine.frontend.http.Reply;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
-import java.util.zip.GZIPOutputStream;
 
 /**
  * A static file for browsers, kept both plain and compressed. Browsers must revalidate a cached
@@ -34,7 +31,7 @@ public final class WebFile {
   WebFile(String type, byte[] bytes) {
     this.type = type;
     this.plain = new Content(bytes);
-    this.compressed = new Content(compress(bytes));
+    this.compressed = new Content(Gzip.compress(bytes));
   }
 
   private static final class Content {
@@ -72,7 +69,7 @@ public final class WebFile {
   }
 
   Reply reply(int status, ApiRequest request) {
-    boolean isAble = request.header("Accept-Encoding").orElse("").contains("gzip");
+    boolean isAble = Gzip.isReadBy(request);
     Content content = isAble ? compressed : plain;
     boolean isKept =
         status == 200
@@ -84,15 +81,5 @@ public final class WebFile {
         .with("Vary", "Accept-Encoding")
         .with("Cache-Control", "no-cache")
         .with(WebRelease.HEADER, WebRelease.TAG);
-  }
-
-  private static byte[] compress(byte[] content) {
-    ByteArrayOutputStream smaller = new ByteArrayOutputStream();
-    try (GZIPOutputStream gzip = new GZIPOutputStream(smaller)) {
-      gzip.write(content);
-    } catch (IOException e) {
-      throw new UncheckedIOException("writing to memory failed", e);
-    }
-    return smaller.toByteArray();
   }
 }

@@ -87,6 +87,17 @@ public final class Reply {
     return new Reply(status, contentType, body, more, problem, stream);
   }
 
+  /**
+   * The same with a compressed body, if the client reads that. Only for a body without secrets,
+   * which its compressed size could give away.
+   */
+  public Reply compressedFor(ApiRequest request) {
+    return Gzip.isReadBy(request)
+        ? new Reply(status, contentType, Gzip.compress(body), headers, problem, stream)
+            .with("Content-Encoding", "gzip")
+        : this;
+  }
+
   public int status() {
     return status;
   }

@@ -138,7 +138,7 @@ record RestaurantApi(ClusterEndpointWrapper calls, OpenDataQueries openData) {
                     other ->
                         CompletableFuture.completedFuture(
                             ApiCallContext.understood(query, other).answer().menu()))
-                .thenApply(call::jsonWithCurrency));
+                .thenApply(menu -> call.jsonWithCurrency(menu).compressedFor(request)));
   }
 
   private long wantedAt(QueryParameters parameters) {

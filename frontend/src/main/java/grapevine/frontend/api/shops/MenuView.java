@@ -11,7 +11,6 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -42,8 +41,6 @@ record MenuView(
     String unstated,
     List<Offer> offers,
     List<Category> categories) {
-  private static final int DISHES_ON_FIRST_SCREEN = 3;
-
   record Term(String value, String label) {}
 
   /**
@@ -92,15 +89,6 @@ record MenuView(
 
   boolean hasDishes() {
     return !categories.isEmpty();
-  }
-
-  List<Picture> firstPhotos() {
-    return categories.stream()
-        .flatMap(category -> category.dishes().stream())
-        .limit(DISHES_ON_FIRST_SCREEN)
-        .map(DishView::photo)
-        .filter(Objects::nonNull)
-        .toList();
   }
 
   private static String kind(RestaurantSummary restaurant, Translator translator) {

@@ -79,7 +79,7 @@ public record ShopApi(ClusterEndpointWrapper calls, PhotoStore photos) {
             ? plain(call, id)
             : call.ask(new ShopQuery.GetShop(id))
                 .thenCompose(seen -> InitialShopSlug.given(call, seen.answer()));
-    return shop.thenApply(found -> reply(call, found));
+    return shop.thenApply(found -> reply(call, found).compressedFor(call.request()));
   }
 
   private static CompletableFuture<Reply> showOnly(ApiCallContext call) {

@@ -14,7 +14,12 @@ final class ShopTemplate {
   /** Roughly: a page, its compressed form, and the content that it was made from. */
   private static final int BYTES_MAX = 24 << 20;
 
-  private static final List<String> MODULES = JavaScriptModules.importsOf("customer.js");
+  /** Those that the first calls need come first. */
+  private static final List<String> SHOP_MODULES =
+      JavaScriptModules.neededBy("orders/shop-reads.js", "customer.js");
+
+  private static final List<String> START_MODULES =
+      JavaScriptModules.neededBy("customer.js", "restaurants/customer-restaurants.js");
 
   private final PageTemplate page =
       new PageTemplate(
@@ -46,7 +51,7 @@ final class ShopTemplate {
       ShopManifestApi.Links app, ShopPageMetadata head, MenuView menu, String searchData) {
     @SuppressWarnings("UnusedMethod") // The template calls it.
     List<String> modules() {
-      return MODULES;
+      return menu == null ? START_MODULES : SHOP_MODULES;
     }
   }
 

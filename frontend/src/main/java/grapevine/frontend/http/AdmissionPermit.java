@@ -1,11 +1,18 @@
 package grapevine.frontend.http;
 
+import grapevine.common.Hash128;
+import grapevine.frontend.http.AdmissionControl.Verdict;
+
 /**
  * Represents one admitted request in the concurrency limit that {@link AdmissionControl} enforces.
  * Thread-safe.
  */
 final class AdmissionPermit {
+  private static final String GUEST = "Grapevine-Guest";
+  private static final String IDEMPOTENCY_KEY = "Idempotency-Key";
+
   private final AdmissionControl admission;
+  private Verdict verdict = Verdict.REFUSED;
   private long sinceNanos;
   private boolean isTaken;
 
@@ -13,11 +20,27 @@ final class AdmissionPermit {
     this.admission = admission;
   }
 
-  /** Returns false when the limit is reached. */
-  synchronized boolean take(Priority priority) {
-    isTaken = admission.enter(priority);
+  /** Returns false if the request is refused. */
+  synchronized boolean take(Priority priority, ApiRequest request) {
+    String guest = request.header(GUEST).or(() -> request.cookie(GUEST)).orElse("");
+    // Anybody can make new guests, so they count only where many callers share an address.
+    String caller = request.publicAddress().orElse(guest);
+    verdict =
+        priority == Priority.ORDER
+            ? admission.enterOrder(orderId(guest, request), caller)
+            : admission.enter(priority, caller);
+    isTaken = verdict != Verdict.REFUSED;
     sinceNanos = admission.nanos();
     return isTaken;
+  }
+
+  private static long orderId(String guest, ApiRequest request) {
+    String key = request.header(IDEMPOTENCY_KEY).orElse("");
+    return Hash128.ofText("grapevine/admitted-order/1", guest, key).low();
+  }
+
+  synchronized boolean isForLookUpOnly() {
+    return verdict == Verdict.LOOK_UP_ONLY;
   }
 
   /**

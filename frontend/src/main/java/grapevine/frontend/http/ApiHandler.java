@@ -108,7 +108,7 @@ final class ApiHandler extends Handler.Abstract.NonBlocking {
     if (match.isOpen()) {
       return match.endpoint().answer(request);
     }
-    if (!request.place().take(match.priority())) {
+    if (!request.place().take(match.priority(), request)) {
       throw ProblemCode.OVERLOADED.refused();
     }
     CompletableFuture<Reply> answered;

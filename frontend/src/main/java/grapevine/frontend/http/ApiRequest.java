@@ -61,6 +61,13 @@ public final class ApiRequest {
     place.giveBack(null);
   }
 
+  /**
+   * Whether the front end is too busy for a new order, and may only find that of an earlier try.
+   */
+  public boolean isForLookUpOnly() {
+    return place.isForLookUpOnly();
+  }
+
   /** The language of {@code Content-Language}. English without it, or if it has no catalogue. */
   public Language language() {
     return languageIn(headers);
@@ -87,6 +94,11 @@ public final class ApiRequest {
   /** The client's address; behind a proxy that is not trusted, the proxy's. */
   public String remoteAddress() {
     return caller.network();
+  }
+
+  /** Empty for an address that can stand for all customers, such as a proxy's. */
+  Optional<String> publicAddress() {
+    return caller.isLimited() ? Optional.of(caller.network()) : Optional.empty();
   }
 
   /** The scheme, host and port that the client says it has called. */

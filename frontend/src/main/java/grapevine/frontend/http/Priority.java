@@ -9,8 +9,11 @@ enum Priority {
   /** A customer who has not begun to order. Nothing is lost if they wait. */
   BROWSING,
 
-  /** A customer who is about to add an order. */
-  CHECKOUT,
+  /** A customer who is at the checkout, and asks for a price. */
+  QUOTE,
+
+  /** A customer who has pressed the button that orders. */
+  ORDER,
 
   /** Kitchens, drivers, payments, confirmed orders and everything else. */
   UNDER_WAY;
@@ -28,12 +31,14 @@ enum Priority {
           "redirectToShopPage",
           "getSitemap");
 
-  static final Set<String> OF_CHECKOUT = Set.of("createQuote", "placeOrder");
+  static final String OF_QUOTE = "createQuote";
+  static final String OF_ORDER = "placeOrder";
 
   static Priority of(String operationId) {
-    if (OF_BROWSING.contains(operationId)) {
-      return BROWSING;
-    }
-    return OF_CHECKOUT.contains(operationId) ? CHECKOUT : UNDER_WAY;
+    return switch (operationId) {
+      case OF_QUOTE -> QUOTE;
+      case OF_ORDER -> ORDER;
+      default -> OF_BROWSING.contains(operationId) ? BROWSING : UNDER_WAY;
+    };
   }
 }

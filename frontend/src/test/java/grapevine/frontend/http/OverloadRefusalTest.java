@@ -9,6 +9,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -26,6 +27,7 @@ class OverloadRefusalTest {
       new ServerConnector(server, 1, 1, new HttpConnectionFactory());
   private final AdmissionControl admission = new AdmissionControl(new VirtualTime());
   private final AtomicInteger begun = new AtomicInteger();
+  private final AtomicInteger lookups = new AtomicInteger();
   private final CountDownLatch hashing = new CountDownLatch(1);
   private final CompletableFuture<Reply> hashed = new CompletableFuture<>();
   private final HttpClient client = HttpClient.newHttpClient();
@@ -39,7 +41,7 @@ class OverloadRefusalTest {
             .bind(
                 "placeOrder",
                 request -> {
-                  begun.incrementAndGet();
+                  (request.isForLookUpOnly() ? lookups : begun).incrementAndGet();
                   return CompletableFuture.completedFuture(Reply.json(201, Map.of()));
                 })
             .bind(
@@ -58,7 +60,7 @@ class OverloadRefusalTest {
     server.setHandler(new ApiHandler(router, admission, CorsPolicy.NONE));
     server.start();
     for (int i = 0; i < ConcurrencyLimit.REST; i++) {
-      admission.enter(Priority.CHECKOUT);
+      admission.enter(Priority.UNDER_WAY, "");
     }
   }
 
@@ -68,7 +70,13 @@ class OverloadRefusalTest {
   }
 
   @Test
-  void refuses_before_any_work_and_keeps_the_connection() throws Exception {
+  void refuses_before_any_work_once_its_lookups_are_used_up_and_keeps_the_connection()
+      throws Exception {
+    for (int i = 0; i < AdmissionControl.LOOKUPS_MAX; i++) {
+      order();
+    }
+    assertThat(lookups).hasValue(AdmissionControl.LOOKUPS_MAX);
+
     for (int i = 0; i < 20; i++) {
       HttpResponse<String> refused = order();
       assertThat(refused.statusCode()).isEqualTo(503);
@@ -97,8 +105,9 @@ class OverloadRefusalTest {
   @Test
   void admits_a_request_when_another_has_finished() throws Exception {
     admission.leave(admission.nanos(), Reply.json(200, Map.of()));
-    assertThat(order().statusCode()).isEqualTo(201);
-    assertThat(order().statusCode()).isEqualTo(201);
+    order();
+    order();
+    assertThat(begun).hasValue(2);
   }
 
   @Test
@@ -106,14 +115,36 @@ class OverloadRefusalTest {
     admission.leave(admission.nanos(), Reply.json(200, Map.of()));
     var login = client.sendAsync(post("/v1/sessions"), HttpResponse.BodyHandlers.ofString());
     hashing.await();
-    assertThat(order().statusCode()).isEqualTo(201);
+    order();
+    assertThat(begun).hasValue(1);
     hashed.complete(Reply.json(201, Map.of()));
     assertThat(login.join().statusCode()).isEqualTo(201);
     assertThat(admission.underWay()).isEqualTo(ConcurrencyLimit.REST - 1);
   }
 
+  @Test
+  void a_retry_is_known_by_its_key_and_its_guest() throws Exception {
+    admission.leave(admission.nanos(), null);
+    order("first", "ann");
+    admission.enter(Priority.UNDER_WAY, "");
+
+    order("first", "ann");
+    assertThat(begun).hasValue(2);
+    order("second", "ann");
+    order("first", "bob");
+    assertThat(lookups).hasValue(2);
+  }
+
   private HttpResponse<String> order() throws Exception {
-    return client.send(post("/v1/orders"), HttpResponse.BodyHandlers.ofString());
+    return order(UUID.randomUUID().toString(), "ann");
+  }
+
+  private HttpResponse<String> order(String key, String guest) throws Exception {
+    HttpRequest order =
+        HttpRequest.newBuilder(post("/v1/orders"), (name, value) -> true)
+            .headers("Idempotency-Key", key, "Grapevine-Guest", guest)
+            .build();
+    return client.send(order, HttpResponse.BodyHandlers.ofString());
   }
 
   private HttpRequest post(String path) {

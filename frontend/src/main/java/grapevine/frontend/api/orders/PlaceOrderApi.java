@@ -70,6 +70,10 @@ public record PlaceOrderApi(
 
   private CompletableFuture<Reply> place(ApiCallContext call, OrderRequest request) {
     OrderToPlace placement = OrderToPlace.of(call, request, callers, calls.nowMillis());
+    if (call.request().isForLookUpOnly()) {
+      return call.ask(placement.toQuery(call, true))
+          .thenCompose(seen -> replayOrRefuse(call, placement, seen));
+    }
     Optional<OrderQuery.PreparedOrder> known =
         quotes
             .find(call, placement.basket(), placement.atMillis())
@@ -80,6 +84,16 @@ public record PlaceOrderApi(
     return openData
         .ask(call, placement.toQuery(call, false))
         .thenCompose(seen -> checkPrice(call, placement, seen));
+  }
+
+  private CompletableFuture<Reply> replayOrRefuse(
+      ApiCallContext call, OrderToPlace placement, QueryResult<OrderQuery.PreparedOrder> seen) {
+    if (seen.answer().existing() == null) {
+      // Otherwise this refusal would be taken for the cluster's.
+      call.request().giveUpPlace();
+      throw ProblemCode.OVERLOADED.refused();
+    }
+    return carryOut(call, placement, seen);
   }
 
   private CompletableFuture<Reply> checkPrice(

@@ -6,6 +6,7 @@ import grapevine.frontend.fake.Basket;
 import grapevine.frontend.fake.HttpAnswer;
 import grapevine.frontend.fake.RunningFrontEnd;
 import grapevine.protocol.CallOutcome;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -327,6 +328,31 @@ class PlaceOrderTest {
     HttpAnswer gone = place("k1", Basket.order());
     assertThat(gone.refusal()).isEqualTo("503 NO_REPLICA_AVAILABLE");
     assertThat(gone.header("Retry-After")).isEqualTo("1");
+  }
+
+  /** The retry has a guest that its first try lacked, so the front end takes it for a new order. */
+  @Test
+  void while_new_orders_are_refused_a_retry_finds_the_order_that_was_placed() {
+    HttpAnswer placed = place("k1", Basket.order());
+    String[] guest = {"Grapevine-Guest", placed.header("Grapevine-Guest")};
+    for (int i = 0; i < 3; i++) {
+      frontEnd.cluster().reportBacklog(60_000);
+      frontEnd.advance(Duration.ofMillis(250));
+      place("late" + i, Basket.order());
+    }
+    HttpAnswer last = placed;
+    for (int i = 0; i < 100 && last.status() == 201; i++) {
+      last = place("new" + i, Basket.order(), guest);
+    }
+    assertThat(last.refusal()).isEqualTo("503 OVERLOADED");
+    int orders = frontEnd.cluster().orderCount();
+
+    HttpAnswer retried = place("k1", Basket.order(), guest);
+
+    assertThat(retried.header("Idempotent-Replayed")).isEqualTo("true");
+    assertThat(retried.text("id")).isEqualTo(placed.text("id"));
+    assertThat(place("another", Basket.order(), guest).refusal()).isEqualTo("503 OVERLOADED");
+    assertThat(frontEnd.cluster().orderCount()).isEqualTo(orders);
   }
 
   /** Quotes still work, because they write nothing. */

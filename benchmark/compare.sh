@@ -1,13 +1,13 @@
 #!/usr/bin/env bash
 # Compares Grapevine with conventional alternatives, on this machine and in one run: an HTTP service on top of Redis or PostgreSQL.
-# Each keeps three copies, and has an order on two disks before it acknowledges it.
+# Each keeps three copies, and has an order on two disks before it acknowledges it. With --single, each keeps one, and syncs that.
 set -u
 
 root=$(dirname "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")")
 here=$root/benchmark/compare
 readonly root here host=127.0.0.1
 
-peers=() rounds=3 seconds=10 warm_up=20 orders=100000 base=27000 json='' keep=false serve=false earlier=''
+peers=() rounds=3 seconds=10 warm_up=20 orders=100000 base=27000 json='' keep=false serve=false copies=3 earlier=''
 connections=(1 16 64 256) operations=(place read)
 systems=() work='' runs=''
 
@@ -28,8 +28,9 @@ main() {
   trap 'exit 130' INT
   trap 'exit 143' TERM HUP
   install_programs
-  "$root/grapevine" build && "$root/grapevine" bench --version >/dev/null || exit
-  ! $serve || { "$root/grapevine" serve --help >/dev/null && "$root/grapevine" build; } || exit
+  build "$root"
+  [ -z "$earlier" ] || build "$earlier"
+  "$root/grapevine" bench --version >/dev/null || exit
   refuse_busy_ports
   make_directory
   write_notes
@@ -38,6 +39,12 @@ main() {
   warm_up_systems
   measure_rounds
   report
+}
+
+# The class archive of serve is made only once serve has been built.
+build() { # clone
+  ! $serve || "$1/grapevine" serve --help >/dev/null || exit
+  "$1/grapevine" build || exit
 }
 
 # --- arguments ---------------------------------------------------------------------------------------------------
@@ -49,6 +56,7 @@ read_arguments() {
       --help | -h) print_help; exit 0 ;;
       --keep) keep=true ;;
       --serve) serve=true ;;
+      --single) serve=true copies=1 ;;
       --rounds | --seconds | --warm-up | --orders | --port | --connections | --operations | --json | --before)
         case ${2-} in '' | --*) wrong "$1 needs a value" ;; esac
         read_option "$1" "$2"
@@ -116,6 +124,7 @@ the result shows how much other load there was. Baskets differ and reads are spr
   --operations "O ..."   place (an order) and read (a customer's own order by its id); default "place read"
   --orders N             how many orders the reads are spread over; they are placed first (default 100000)
   --serve                measure three machines of "grapevine serve", and not the four processes of launch.sh; the first gets the load
+  --single               measure one machine of "grapevine serve", one Redis and one PostgreSQL; each syncs before it answers
   --before DIR           also measure the Grapevine of this other clone, for example of the last release, as "before"
   --json FILE            also write every run and the comparison to this file
   --port BASE            first port to use (default 27000)
@@ -125,6 +134,7 @@ the result shows how much other load there was. Baskets differ and reads are spr
 
 Examples:
   benchmark/compare.sh
+  benchmark/compare.sh --single --warm-up 120 --connections 64 --operations place
   benchmark/compare.sh redis --connections "64 256" --operations place --json /tmp/place.json
   benchmark/compare.sh none --rounds 1 --seconds 5 --connections 64
   benchmark/compare.sh none --before ../grapevine-released
@@ -152,7 +162,7 @@ write_notes() {
   {
     echo "# $(date -u '+%Y-%m-%d %H:%M UTC'), $(nproc) x $(sed -n 's/^model name[^:]*: //p' /proc/cpuinfo | head -n 1)," \
       "Linux $(uname -r), load before $(cut -d' ' -f1-3 /proc/loadavg)"
-    echo "# $rounds rounds of $seconds s after $warm_up s of warm-up; ${systems[*]}; Grapevine at" \
+    echo "# $rounds rounds of $seconds s after $warm_up s of warm-up; ${systems[*]}; copies of each order: $copies; Grapevine at" \
       "$(git -C "$root" describe --always --dirty 2>/dev/null || echo unknown)$(peer_versions)"
   } >"$runs"
 }

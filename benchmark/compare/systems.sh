@@ -22,14 +22,17 @@ url_of() { # system
 
 ports_of() { # system
   case $1 in
-    grapevine) ports_of_cluster "$base"; ! $serve || echo $((base + 1)) $((base + 2)) ;;
+    grapevine) ports_of_cluster "$base" ;;
     before) ports_of_cluster $((base + before_offset)) ;;
     redis) seq $((base + redis_offset)) $((base + redis_offset + 2)); echo $((base + redis_tier_offset)) ;;
     postgresql) seq $((base + postgresql_offset)) $((base + postgresql_offset + 2)); echo $((base + postgresql_tier_offset)) ;;
   esac
 }
 
-ports_of_cluster() { echo "$1" $(($1 + replica_offset)) $(($1 + replica_offset + 1)) $(($1 + replica_offset + 2)); }
+ports_of_cluster() { # first port
+  if $serve; then seq "$1" $(($1 + 2)); else echo "$1"; fi
+  seq $(($1 + replica_offset)) $(($1 + replica_offset + 2))
+}
 
 refuse_busy_ports() {
   local system port
@@ -74,28 +77,34 @@ await() { # name, log, command that succeeds when it has started
 }
 
 start_tier() { # redis|postgresql port store-port
-  spawn "$1" "$1-tier" "${java[@]}" grapevine.benchmark.tier.BaselineMain "$1" --port "$2" --store "$host:$3"
+  spawn "$1" "$1-tier" "${java[@]}" grapevine.benchmark.tier.BaselineMain "$1" --port "$2" --store "$host:$3" --copies "$copies"
   await "the HTTP service on top of $1" "$1-tier" is_listening "$2"
 }
 
 # --- Grapevine ---------------------------------------------------------------------------------------------------
 
-start_grapevine() { if $serve; then start_machines; else start_cluster grapevine "$root" "$base"; fi; }
+start_grapevine() { start_clone grapevine "$root" "$base"; }
 
-start_machines() {
-  local number join=()
-  for number in 1 2 3; do
-    [ "$number" = 1 ] || join=(--join "$("$root/grapevine" cluster add-machine --json --data "$work/m1" | jq -r .code)")
-    spawn grapevine "m$number" "$root/grapevine" serve --data "$work/m$number" --port $((base + number - 1)) ${join[@]+"${join[@]}"}
-    await "machine $number" "m$number" grep -q '^  orders ' "$work/logs/m$number.log"
+start_before() { start_clone before "$earlier" $((base + before_offset)); }
+
+start_clone() { if $serve; then start_machines "$@"; else start_cluster "$@"; fi; } # system checkout port
+
+start_machines() { # system checkout port
+  local number name join=()
+  for ((number = 1; number <= copies; number++)); do
+    name=$1-m$number
+    [ "$number" = 1 ] || join=(--join "$("$2/grapevine" cluster add-machine --json --data "$work/$1-m1" | jq -r .code)")
+    spawn "$1" "$name" "$2/grapevine" serve --data "$work/$name" --port $(($3 + number - 1)) ${join[@]+"${join[@]}"}
+    await "machine $number" "$name" grep -q '^  orders ' "$work/logs/$name.log"
   done
-  open_restaurant
+  open_restaurant "$1" "$2"
 }
 
 # A real shop has no demo, so this makes a restaurant with the dishes of order.json.
-open_restaurant() {
-  local link session='' restaurant dish login='"name": "Owner", "password": "invented words for a benchmark"'
-  link=$("$root/grapevine" serve --set-up --data "$work/m1")
+open_restaurant() { # system checkout
+  local url link session='' restaurant dish login='"name": "Owner", "password": "invented words for a benchmark"'
+  url=$(url_of "$1")
+  link=$("$2/grapevine" serve --set-up --data "$work/$1-m1")
   as_operator POST /v1/links/use "{\"secret\": \"${link#*#}\", $login}" >/dev/null
   session=$(as_operator POST /v1/sessions "{$login}" | jq -er .session) || exit
   restaurant=$(as_operator POST /v1/restaurants '{"name": "Burgers", "postcode": "DH1 3LE"}' | jq -er '.id // .restaurantId') || exit
@@ -104,18 +113,16 @@ open_restaurant() {
     as_operator POST "/v1/restaurants/$restaurant/menu/items" "{\"category\": \"Menu\", \"name\": \"$dish\", \"pricePence\": 650}"
   done >"$work/dishes"
   jq -c --arg id "$restaurant" --slurpfile dishes "$work/dishes" \
-    '.restaurantId = $id | reduce range(3) as $i (.; .lines[$i].itemId = $dishes[$i].id)' "$here/order.json" >"$work/order-grapevine.json"
+    '.restaurantId = $id | reduce range(3) as $i (.; .lines[$i].itemId = $dishes[$i].id)' "$here/order.json" >"$work/order-$1.json"
 }
 
 as_operator() { # method path JSON
   curl -sS --fail-with-body --retry 5 -X "$1" ${session:+-H "Authorization: Bearer $session"} -H "Idempotency-Key: $(cat /proc/sys/kernel/random/uuid)" \
-    -H 'Content-Type: application/json' -d "$3" -o "$work/answer" "$(url_of grapevine)$2" || fail "$1 $2 was refused: $(cat "$work/answer")"
+    -H 'Content-Type: application/json' -d "$3" -o "$work/answer" "$url$2" || fail "$1 $2 was refused: $(cat "$work/answer")"
   cat "$work/answer"
 }
 
 order_of() { if [ -e "$work/order-$1.json" ]; then echo "$work/order-$1.json"; else echo "$here/order.json"; fi; } # system
-
-start_before() { start_cluster before "$earlier" $((base + before_offset)); }
 
 # On a busy machine the start may take longer than launch.sh allows, so this tries again.
 start_cluster() { # system checkout port
@@ -130,7 +137,7 @@ start_cluster() { # system checkout port
 
 start_redis() {
   local primary=$((base + redis_offset)) port follow
-  for port in "$primary" $((primary + 1)) $((primary + 2)); do
+  for ((port = primary; port < primary + copies; port++)); do
     follow=()
     [ "$port" = "$primary" ] || follow=(--replicaof "$host $primary")
     mkdir -p "$work/redis/$port"
@@ -139,7 +146,7 @@ start_redis() {
       ${follow[@]+"${follow[@]}"}
     await "Redis" "redis-$port" is_listening "$port"
   done
-  await "Redis' replication" "redis-$primary" has_both_replicas "$primary"
+  [ "$copies" = 1 ] || await "Redis' replication" "redis-$primary" has_both_replicas "$primary"
   start_tier redis $((base + redis_tier_offset)) "$primary"
 }
 
@@ -150,7 +157,7 @@ has_both_replicas() { # port
 # --- PostgreSQL --------------------------------------------------------------------------------------------------
 
 start_postgresql() {
-  local primary=$((base + postgresql_offset)) data=$work/postgresql standby
+  local primary=$((base + postgresql_offset)) data=$work/postgresql
   mkdir "$data"
   [ "$EUID" -ne 0 ] || chown postgres "$data"
   # The user postgres may have no access to the current directory.
@@ -170,6 +177,13 @@ hot_standby = on
 synchronous_commit = on
 CONF
   start_server 1
+  [ "$copies" = 1 ] || start_standbys "$primary" "$data"
+  cd "$root" || exit
+  start_tier postgresql $((base + postgresql_tier_offset)) "$primary"
+}
+
+start_standbys() { # the primary's port, the directory of all servers
+  local primary=$1 data=$2 standby
   for standby in 2 3; do
     as_postgres "$postgresql_bin/pg_basebackup" -h "$host" -p "$primary" -U postgres -D "$data/$standby" -R -c fast ||
       fail "PostgreSQL's standby $standby could not be made"
@@ -182,8 +196,6 @@ CONF
   sql -c "alter system set synchronous_standby_names = 'ANY 1 (standby2, standby3)'" -c 'select pg_reload_conf()' \
     >/dev/null || fail "PostgreSQL's standbys could not be made synchronous"
   await "PostgreSQL's replication" postgresql-1 has_both_standbys
-  cd "$root" || exit
-  start_tier postgresql $((base + postgresql_tier_offset)) "$primary"
 }
 
 # PostgreSQL refuses to run as root.

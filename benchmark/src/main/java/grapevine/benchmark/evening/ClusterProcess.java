@@ -1,5 +1,6 @@
 package grapevine.benchmark.evening;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
@@ -7,7 +8,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -26,6 +29,8 @@ final class ClusterProcess {
   private static final int THREADS = 17;
   private static final int START_TICKS = 19;
   private static final int RESIDENT_PAGES = 21;
+  // The place in /proc/PID/task/TID/schedstat.
+  private static final int TIME_SLICES = 2;
   private static final int TICK_MILLIS = 10;
   private static final int PAGE_BYTES = 4096;
   private static final int JCMD_SECONDS_MAX = 60;
@@ -88,6 +93,22 @@ final class ClusterProcess {
                     TICK_MILLIS
                         * (Long.parseLong(stat[USER_TICKS]) + Long.parseLong(stat[SYSTEM_TICKS])));
     return cpuMillis;
+  }
+
+  /** How often each thread has been given a processor so far, by the thread's directory. */
+  Map<Path, Long> threadSwitches() {
+    Map<Path, Long> switches = new HashMap<>();
+    File[] threads = new File("/proc/" + pid + "/task").listFiles();
+    for (File thread : threads == null ? new File[0] : threads) {
+      try {
+        String[] counts =
+            Files.readString(thread.toPath().resolve("schedstat")).strip().split(" ", -1);
+        switches.put(thread.toPath(), Long.parseLong(counts[TIME_SLICES]));
+      } catch (IOException ended) {
+        // Threads end only after they have been idle, so it had few.
+      }
+    }
+    return switches;
   }
 
   /** Sends SIGKILL. */

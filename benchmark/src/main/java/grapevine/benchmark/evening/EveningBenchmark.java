@@ -6,6 +6,8 @@ import grapevine.benchmark.http.SelectorLoop;
 import grapevine.ordering.orders.OrderStatus;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -192,6 +194,7 @@ final class EveningBenchmark {
     isStepRunning = true;
     loop.runFor(millis / 3);
     int doneBefore = statistics.done;
+    Map<Path, Long> switchesBefore = threadSwitches();
     Map<String, Long> before = cpuMillis();
     long measuredFrom = System.nanoTime();
     loop.runFor(millis - millis / 3);
@@ -201,6 +204,12 @@ final class EveningBenchmark {
     Map<String, Double> cores = new LinkedHashMap<>();
     cpuMillis()
         .forEach((name, used) -> cores.put(name, (used - before.get(name)) / measuredMillis));
+    long switches =
+        threadSwitches().entrySet().stream()
+            .mapToLong(
+                thread -> thread.getValue() - switchesBefore.getOrDefault(thread.getKey(), 0L))
+            .sum();
+    statistics.switchesPerOrder = Math.round(1000 * switches / measuredMillis / rate);
     statistics.streamsOpen = countLive();
     drain();
     loop.runUntil(uploaded::isDone, PHOTOS_MILLIS_MAX);
@@ -296,6 +305,12 @@ final class EveningBenchmark {
         () -> statistics.running == 0 && statistics.webhooksAwaited == 0, DRAIN_MILLIS_MAX);
     orders.values().forEach(order -> order.giveUp("still under way after a minute"));
     loop.runFor(LAST_NEWS_MILLIS);
+  }
+
+  private Map<Path, Long> threadSwitches() {
+    Map<Path, Long> all = new HashMap<>();
+    processes.forEach(process -> all.putAll(process.threadSwitches()));
+    return all;
   }
 
   private Map<String, Long> cpuMillis() {

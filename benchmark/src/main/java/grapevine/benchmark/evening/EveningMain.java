@@ -119,7 +119,7 @@ public final class EveningMain implements Callable<Integer> {
     }
     Map<String, Run> runs = new LinkedHashMap<>();
     if (options.before != null) {
-      runs.put("before", measure(country, options.before, null, false));
+      runs.put("before", measure(country, options.before, null, options.hasOnlyPayments));
     }
     if (!options.hasOnlyPayments) {
       runs.put(

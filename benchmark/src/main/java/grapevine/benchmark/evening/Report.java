@@ -75,7 +75,9 @@ record Report(PrintStream out) {
                         "%s %.2f (%.1f)",
                         name, step.cores().get(name), step.cpuMillisPerOrder().get(name)))
             .collect(Collectors.joining(", "));
-    line("     cores (ms/order): %s", processes);
+    line(
+        "     cores (ms/order): %s; %,d thread switches an order",
+        processes, step.switchesPerOrder());
     line(
         "     seen: %,d orders by kitchens, %,d offers by couriers, %,d steps by customers",
         step.kitchensSee().count(), step.couriersSee().count(), step.customersSee().count());

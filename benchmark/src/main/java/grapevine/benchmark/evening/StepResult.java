@@ -19,6 +19,7 @@ import java.util.TreeMap;
  * @param cores processors in use, by process and for "cluster", "generator", "stand-in" and
  *     "receiver"
  * @param cpuMillisPerOrder by the same names
+ * @param switchesPerOrder how often a thread of the cluster was given a processor
  * @param photos null if none were uploaded
  */
 record StepResult(
@@ -42,6 +43,7 @@ record StepResult(
     Latency generatorLate,
     Map<String, Double> cores,
     Map<String, Double> cpuMillisPerOrder,
+    long switchesPerOrder,
     PhotoUploads.Result photos) {
   static final String CLUSTER = "cluster";
   static final String GENERATOR = "generator";
@@ -75,6 +77,7 @@ record StepResult(
         statistics.late.summary(),
         cores,
         perOrder,
+        statistics.switchesPerOrder,
         photos);
   }
 }

@@ -31,6 +31,7 @@ final class StepStatistics {
 
   double deliveredPerSecond;
   long streamsOpen;
+  long switchesPerOrder;
 
   void failed(String why) {
     failures.merge(why, 1, Integer::sum);

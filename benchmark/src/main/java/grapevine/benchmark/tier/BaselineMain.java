@@ -35,6 +35,11 @@ public final class BaselineMain implements Callable<Integer> {
       description = "Address of the store's primary.")
   private HostPort address;
 
+  @Option(
+      names = "--copies",
+      description = "How many servers the store has. Default: ${DEFAULT-VALUE}")
+  private int copies = 3;
+
   public static void main(String[] args) {
     System.exit(
         new CommandLine(new BaselineMain())
@@ -54,7 +59,7 @@ public final class BaselineMain implements Callable<Integer> {
 
   private OrderStore open() {
     return switch (kind) {
-      case redis -> new RedisOrders(address, BaselineOrderService.WORKERS);
+      case redis -> new RedisOrders(address, BaselineOrderService.WORKERS, copies > 1);
       case postgresql -> new PostgresOrders(address, BaselineOrderService.WORKERS);
     };
   }

@@ -8,7 +8,7 @@ import java.util.Optional;
  */
 interface OrderStore extends AutoCloseable {
   /**
-   * Stores a new order and returns its id once at least two of three copies have it on disk.
+   * Stores a new order and returns its id once it is on disk, at two servers if there are three.
    *
    * @throws StoreException if that is not certain
    */

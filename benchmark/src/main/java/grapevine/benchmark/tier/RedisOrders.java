@@ -12,14 +12,18 @@ import redis.clients.jedis.Pipeline;
 import redis.clients.jedis.Response;
 import redis.clients.jedis.exceptions.JedisException;
 
-/** Stores each order under a key, and acknowledges it when at least one replica has it too. */
+/**
+ * Stores each order under a key, and acknowledges it when the server has synced it, and if there
+ * are replicas, when one has it too.
+ */
 final class RedisOrders implements OrderStore {
-  private static final int REPLICAS = 1;
   private static final int TIMEOUT_MILLIS = 5_000;
 
   private final JedisPool pool;
+  private final boolean hasReplicas;
 
-  RedisOrders(HostPort address, int connections) {
+  RedisOrders(HostPort address, int connections, boolean hasReplicas) {
+    this.hasReplicas = hasReplicas;
     JedisPoolConfig config = new JedisPoolConfig();
     config.setMaxTotal(connections);
     config.setMaxIdle(connections);
@@ -35,10 +39,10 @@ final class RedisOrders implements OrderStore {
         Pipeline pipeline = redis.pipelined()) {
       Response<String> stored = pipeline.set(key(id), order);
       // 0 means no timeout here. The socket's timeout ends the call, and the outcome is unknown.
-      Response<Long> copies = pipeline.waitReplicas(REPLICAS, 0);
+      Response<Long> copies = hasReplicas ? pipeline.waitReplicas(1, 0) : null;
       pipeline.sync();
       stored.get();
-      if (copies.get() < REPLICAS) {
+      if (hasReplicas && copies.get() < 1) {
         throw new StoreException("only the primary has the order");
       }
       return id;

@@ -17,7 +17,7 @@ prepare_customers() {
       *) known=(--known "$work/customers-grapevine") ;;
     esac
     "${java[@]}" grapevine.benchmark.compare.CreateTestCustomersMain --url "$(url_of "$system")" --body "$(order_of "$system")" \
-      --guests "$guests" --orders "$each" --output "$work/customers-$system" ${known[@]+"${known[@]}"} ||
+      --copies "$copies" --guests "$guests" --orders "$each" --output "$work/customers-$system" ${known[@]+"${known[@]}"} ||
       fail "$system did not take the orders; --keep keeps its logs"
   done
 }

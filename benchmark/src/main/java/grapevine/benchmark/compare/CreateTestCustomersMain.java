@@ -46,6 +46,11 @@ public final class CreateTestCustomersMain implements Callable<Integer> {
   @Option(names = "--orders", description = "Orders of each customer (default: ${DEFAULT-VALUE}).")
   private int orders = 32;
 
+  @Option(
+      names = "--copies",
+      description = "How many copies the system keeps (default: ${DEFAULT-VALUE}).")
+  private int copies = 3;
+
   public static void main(String[] args) {
     System.exit(
         new CommandLine(new CreateTestCustomersMain())
@@ -59,7 +64,7 @@ public final class CreateTestCustomersMain implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    SetupRequests calls = new SetupRequests(url, Files.readString(body).strip());
+    SetupRequests calls = new SetupRequests(url, Files.readString(body).strip(), copies > 1);
     List<String> lines = new ArrayList<>();
     ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE);
     try {

@@ -29,8 +29,10 @@ final class SetupRequests {
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(TIMEOUT).build();
   private final URI orders;
   private final String body;
+  private final boolean needsTwoDisks;
 
-  SetupRequests(URI base, String body) {
+  SetupRequests(URI base, String body, boolean needsTwoDisks) {
+    this.needsTwoDisks = needsTwoDisks;
     this.orders = base.resolve("/v1/orders");
     this.body = body;
   }
@@ -46,7 +48,7 @@ final class SetupRequests {
 
   private Customer withOneMore(Customer customer) throws IOException, InterruptedException {
     HttpResponse<byte[]> response = place(customer);
-    for (int tries = 1; isOnOneDisk(response); tries++) {
+    for (int tries = 1; needsTwoDisks && isOnOneDisk(response); tries++) {
       if (tries == TRIES_MAX) {
         throw new IOException("orders are on one disk only: is a replica manager missing?");
       }

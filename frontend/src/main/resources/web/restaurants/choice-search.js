@@ -51,9 +51,10 @@ export function placesByName(id, {items, optionGroups}, ofVariants) {
   const byName = new Map();
   /** @type {(path: string, option: Api<'Option'>, dishIds: string[]) => void} */
   const add = (path, option, dishIds) => option.choices.filter(choice => Boolean(option.variants) === ofVariants && !choice.dish && choice.onMenu !== false).forEach(choice => {
-    const places = byName.get(nameOf(choice)) ?? [];
+    const name = nameOf(choice);
+    const places = byName.get(name) ?? [];
     places.push({path, choice, dishIds});
-    byName.set(nameOf(choice), places);
+    byName.set(name, places);
   });
   for (const group of optionGroups) {
     add(menuPath(id, 'option-groups', group.id), group, items.filter(dish => dish.optionGroupIds?.includes(group.id)).map(dish => dish.id));

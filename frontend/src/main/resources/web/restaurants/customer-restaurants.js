@@ -160,7 +160,6 @@ const deliveryTerms = restaurant => delivers(restaurant)
 export const minutes = ({etaMinutes, distanceMetres}) =>
   distanceMetres === null ? t('{{minutes}} min to prepare', {minutes: etaMinutes.join('–')}) : t('{{minutes}} min', {minutes: etaMinutes.join('–')});
 
-/** Older replica managers do not say how the food gets to the customer: then it is delivered. */
 const SOURCES = {osm: t('Real place, demo menu'), catalogue: t('Fictional restaurant')};
 
 export function tags(restaurant) {

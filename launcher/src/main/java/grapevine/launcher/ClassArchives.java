@@ -28,7 +28,6 @@ import java.util.stream.Stream;
 public final class ClassArchives {
   private static final List<String> PARTS = List.of("replica", "frontend", "client");
   private static final int STEP_SECONDS_MAX = 300;
-  private static final int REPLICA_PORT_OFFSET = 100;
   private static final List<String> SHORT_LIVED =
       List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
 
@@ -155,7 +154,7 @@ public final class ClassArchives {
   private static int freePortOfServe() throws IOException {
     while (true) {
       try (ServerSocket probe = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-        int port = probe.getLocalPort() - REPLICA_PORT_OFFSET;
+        int port = probe.getLocalPort() - ClusterConfig.REPLICA_PORT_OFFSET;
         if (!LocalHttp.isListening(port)) {
           return port;
         }

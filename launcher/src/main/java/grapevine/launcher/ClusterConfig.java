@@ -27,7 +27,7 @@ final class ClusterConfig {
   static final String STAND_IN_KEY = STAND_IN + "/key";
   static final String STAND_IN_SECRET = STAND_IN + "/webhook-secret";
   private static final int STAND_IN_PORT_OFFSET = 99;
-  private static final int REPLICA_PORT_OFFSET = 100;
+  static final int REPLICA_PORT_OFFSET = 100;
   static final int PORT_MAX = 65_535 - REPLICA_PORT_OFFSET - REPLICAS_MAX;
 
   /**

@@ -60,13 +60,22 @@ class MetricsTest {
                     .contains("\ngrapevine_peer_lag_records{peer=\"rm2\"} 0.0\n")
                     .containsPattern("\ngrapevine_recent_rows [1-9]")
                     .contains("\ngrapevine_calls_total{kind=\"update\",outcome=\"done\"} 1.0\n")
-                    .doesNotContain(
-                        "\ngrapevine_calls_total{kind=\"query\",outcome=\"done\"} 0.0\n")
                     .doesNotContain("\ngrapevine_commit_seconds_count 0\n")
                     .containsPattern("\ngrapevine_gossip_records_total\\{direction=\"\\w+\"} [1-9]")
                     .containsPattern("\ngrapevine_link_bytes_total\\{direction=\"received\"} [1-9]")
                     .contains("\ngrapevine_status 0.0\n")
                     .contains("\ngrapevine_diverged_total 0.0\n"));
+  }
+
+  /** The other one holds a standby copy, which is usually cancelled before it runs. */
+  @Test
+  void a_query_is_counted_by_the_replica_manager_that_answers_it() {
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(scrape(cluster.replica("rm1")) + scrape(cluster.replica("rm2")))
+                    .containsPattern(
+                        "\ngrapevine_calls_total\\{kind=\"query\",outcome=\"done\"} [1-9]"));
   }
 
   @Test

@@ -29,7 +29,7 @@ import java.util.function.Supplier;
  * the event loop last.
  */
 public final class FrontEndProcess {
-  /** A new order is late if it takes longer to reach its kitchen, or to get its payment page. */
+  /** A new order is late if it takes longer to reach its kitchen. */
   private static final double ORDER_WAIT_NANOS_MAX = 1e9;
 
   private final ProcessMetrics process = new ProcessMetrics();

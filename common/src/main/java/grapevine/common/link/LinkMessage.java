@@ -98,7 +98,7 @@ public sealed interface LinkMessage {
   }
 
   /**
-   * The sender's outbox is busy, and would take so long to get a payment page. Only for front ends
+   * The sender's outbox is busy, and would take so long to confirm a payment. Only for front ends
    * that know level {@link #LEVEL}.
    */
   record Backlog(int millis) implements LinkMessage {

@@ -1,5 +1,7 @@
 package grapevine.frontend.api;
 
+import static grapevine.frontend.http.ApiRequest.GUEST;
+
 import grapevine.common.security.GuestIdSigner;
 import grapevine.common.security.TokenRefusal;
 import grapevine.frontend.http.ApiRequest;
@@ -21,7 +23,6 @@ import java.util.regex.Pattern;
  * both.
  */
 public record Authenticator(GuestIdSigner signer, SessionSigner sessions, LongSupplier nowMillis) {
-  static final String GUEST = "Grapevine-Guest";
   public static final Duration COOKIE_LIFE = Duration.ofDays(365);
 
   private static final Pattern BEARER = Pattern.compile("(?i:Bearer) +(\\S+)");
@@ -138,8 +139,7 @@ public record Authenticator(GuestIdSigner signer, SessionSigner sessions, LongSu
   }
 
   private Optional<Customer> shown(ApiRequest request) {
-    Optional<String> credential =
-        request.header(GUEST).or(() -> request.cookie(GUEST)).filter(text -> !text.isEmpty());
+    Optional<String> credential = request.guestCredential();
     return credential.map(
         text ->
             signer

@@ -45,7 +45,7 @@ public record CausalTokens(TokenSigner signer, LongSupplier nowMillis) {
   // A client that sends our headers and no cookies keeps the token itself.
   private static boolean isForBrowser(ApiRequest request) {
     boolean sendsHeaders =
-        request.header(NAME).isPresent() || request.header(Authenticator.GUEST).isPresent();
+        request.header(NAME).isPresent() || request.header(ApiRequest.GUEST).isPresent();
     return !sendsHeaders || request.header("Cookie").isPresent();
   }
 

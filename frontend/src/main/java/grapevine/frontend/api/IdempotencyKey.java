@@ -10,11 +10,10 @@ import java.util.UUID;
  * same customer is a retry of the same write.
  */
 public record IdempotencyKey(String text) {
-  private static final String HEADER = "Idempotency-Key";
   private static final int CHARS_MAX = 128;
 
   public static IdempotencyKey of(ApiRequest request) {
-    List<String> lines = request.headerLines(HEADER);
+    List<String> lines = request.headerLines(ApiRequest.IDEMPOTENCY_KEY);
     if (lines.isEmpty()) {
       throw ProblemCode.IDEMPOTENCY_KEY_REQUIRED.refused();
     }
@@ -26,7 +25,7 @@ public record IdempotencyKey(String text) {
 
   /** For writes that are harmless to repeat. Without a key, every request counts as a new write. */
   public static IdempotencyKey ofOrFresh(ApiRequest request) {
-    return request.headerLines(HEADER).isEmpty()
+    return request.headerLines(ApiRequest.IDEMPOTENCY_KEY).isEmpty()
         ? new IdempotencyKey(UUID.randomUUID().toString())
         : of(request);
   }

@@ -230,7 +230,7 @@ public final class FrontEndLoop implements ReplicaLinks.Listener, AutoCloseable 
     return kitchens;
   }
 
-  /** How long a new order would wait for its payment page. Safe on any thread. */
+  /** How long a payment would wait for the outbox. Safe on any thread. */
   public long outboxBacklogNanos() {
     return outboxBacklog.nanos(clock.nanos());
   }

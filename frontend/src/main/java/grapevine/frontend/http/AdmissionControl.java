@@ -15,8 +15,8 @@ import org.slf4j.LoggerFactory;
  * cannot finish. Rejecting a request is cheap and never blocks.
  *
  * <p>Requests of a lower {@link Priority} are refused sooner. Their rate is also limited while a
- * new order would reach its kitchen or get its payment page late, because answering requests
- * quickly says nothing about the work that follows them.
+ * new order would reach its kitchen late, because answering requests quickly says nothing about the
+ * work that follows them.
  *
  * <p>A customer who retries an order must learn what has become of it. So the retry of an order
  * that was admitted here counts as under way. One that went to another front end looks like a new
@@ -81,8 +81,8 @@ public final class AdmissionControl {
   }
 
   /**
-   * @param lateness how long a new order would wait for its kitchen or its payment page, as a part
-   *     of the time that it may wait
+   * @param lateness how long a new order would wait for its kitchen, as a part of the time that it
+   *     may wait
    */
   public AdmissionControl(HostClock clock, DoubleSupplier lateness) {
     this.lateness = lateness;

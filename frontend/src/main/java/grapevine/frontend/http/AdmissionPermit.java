@@ -8,9 +8,6 @@ import grapevine.frontend.http.AdmissionControl.Verdict;
  * Thread-safe.
  */
 final class AdmissionPermit {
-  private static final String GUEST = "Grapevine-Guest";
-  private static final String IDEMPOTENCY_KEY = "Idempotency-Key";
-
   private final AdmissionControl admission;
   private Verdict verdict = Verdict.REFUSED;
   private long sinceNanos;
@@ -22,7 +19,7 @@ final class AdmissionPermit {
 
   /** Returns false if the request is refused. */
   synchronized boolean take(Priority priority, ApiRequest request) {
-    String guest = request.header(GUEST).or(() -> request.cookie(GUEST)).orElse("");
+    String guest = request.guestCredential().orElse("");
     // Anybody can make new guests, so they count only where many callers share an address.
     String caller = request.publicAddress().orElse(guest);
     verdict =
@@ -35,7 +32,7 @@ final class AdmissionPermit {
   }
 
   private static long orderId(String guest, ApiRequest request) {
-    String key = request.header(IDEMPOTENCY_KEY).orElse("");
+    String key = request.header(ApiRequest.IDEMPOTENCY_KEY).orElse("");
     return Hash128.ofText("grapevine/admitted-order/1", guest, key).low();
   }
 

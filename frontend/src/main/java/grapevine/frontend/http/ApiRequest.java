@@ -21,6 +21,11 @@ import org.eclipse.jetty.server.Request;
  * variables extracted. Safe to use on any thread.
  */
 public final class ApiRequest {
+  /** The name of both a header and a cookie. */
+  public static final String GUEST = "Grapevine-Guest";
+
+  public static final String IDEMPOTENCY_KEY = "Idempotency-Key";
+
   private final List<String> captures;
   private final HttpFields headers;
   private final List<HttpCookie> cookies;
@@ -94,6 +99,11 @@ public final class ApiRequest {
   /** The client's address; behind a proxy that is not trusted, the proxy's. */
   public String remoteAddress() {
     return caller.network();
+  }
+
+  /** The guest's credential, as the client has sent it. It is not verified yet. */
+  public Optional<String> guestCredential() {
+    return header(GUEST).or(() -> cookie(GUEST)).filter(text -> !text.isEmpty());
   }
 
   /** Empty for an address that can stand for all customers, such as a proxy's. */

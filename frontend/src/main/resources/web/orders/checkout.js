@@ -5,7 +5,7 @@ import {emailField} from '../contacts/email.js';
 import {hoursOfLines} from '../dishes/dish-terms.js';
 import {methodChoice} from '../payments/methods.js';
 import {hasNamedAreas, PLACE} from '../places/address.js';
-import {rememberPostcode, suggested} from '../places/postcode.js';
+import {suggested} from '../places/postcode.js';
 import {ask, get} from '../shared/api.js';
 import {button, checkbox, complaint, field, fill, h, notice, radio, submitted} from '../shared/dom.js';
 import {capital, chargeRows, dishName, dueTime, money, timeSpan, vatRows} from '../shared/format.js';
@@ -278,7 +278,7 @@ class Checkout {
     this.age.hidden = this.isAdult.input.disabled = !quote.ageConfirmationRequired;
     if (this.postcode() && !quote.issues.some(({pointer}) => pointer === '/postcode')) {
       // The shop then shows the fee and the minimum order for this address.
-      rememberPostcode(this.postcode());
+      write('postcode', this.postcode());
     }
     this.showWhyNot(quote.issues);
     this.showButton();

@@ -7,7 +7,7 @@ import {region, t} from '../shared/i18n.js';
 import {picture} from '../shared/picture.js';
 import {address, go} from '../shared/router.js';
 import {icon} from '../shared/states.js';
-import {read, write} from '../shared/store.js';
+import {read} from '../shared/store.js';
 import {hasNamedAreas, hasPositions, PLACE} from './address.js';
 
 const TYPING_MILLIS = 200;
@@ -89,6 +89,3 @@ function suggest(input, list) {
     }, TYPING_MILLIS);
   });
 }
-
-/** Keeps the postcode for the next visit. */
-export const rememberPostcode = postcode => write('postcode', postcode);

@@ -2,7 +2,7 @@
 // undoes them.
 
 import {hasPositions} from '../places/address.js';
-import {postcodeForm, rememberPostcode, suggested} from '../places/postcode.js';
+import {postcodeForm, suggested} from '../places/postcode.js';
 import {caller, get, put, remove, withQuery} from '../shared/api.js';
 import {button, field, h, notice, select, submitted} from '../shared/dom.js';
 import {distance, money, rating, tidyPostcode, when, word} from '../shared/format.js';
@@ -11,7 +11,7 @@ import {openingOf} from '../shared/opening.js';
 import {picture} from '../shared/picture.js';
 import {address, go} from '../shared/router.js';
 import {empty, failed} from '../shared/states.js';
-import {read} from '../shared/store.js';
+import {read, write} from '../shared/store.js';
 import {delivers} from './customer-shop.js';
 
 const SORTS = [['', hasPositions ? t('Nearest first') : t('Open first')], ['rating', t('Top rated first')], ['fee', t('Cheapest delivery first')]];
@@ -38,7 +38,7 @@ export async function restaurantsView({query, again, leaving}) {
   }
   // If the user has left this view, a newer postcode may be stored.
   if (!leaving.aborted) {
-    rememberPostcode(asked.postcode);
+    write('postcode', asked.postcode);
   }
   return [
     h('div', {class: 'around'}, h('h1', {}, t('Restaurants near {{postcode}}', {postcode: tidyPostcode(asked.postcode)})),

@@ -237,30 +237,34 @@ public record PaymentRules(ForcedState state) {
       long atDoorPence,
       List<RefundedLine> lines) {
     Payment payment = find(orderId).orElse(Payment.of(orderId, restaurantId, null));
-    boolean isCovered = payment.coveredPence() > 0 && payment.takePence() > 0;
-    // What was paid at the door on top of an online payment goes back by hand, and last.
-    boolean isToppedUp = isCovered && atDoorPence > 0 && state.level() >= FeatureLevel.NINTH;
-    long leftOfBoth = payment.takePence() + atDoorPence - payment.refundedPence(any -> true);
-    long leftOnline =
-        isToppedUp
-            ? leftOfBoth - Math.max(0, atDoorPence - refundedAtDoorPence(payment))
-            : payment.refundablePence();
-    boolean isOnline = isToppedUp ? leftOnline > 0 : isCovered;
-    long leftByHand =
-        isToppedUp
-            ? leftOfBoth
-            : atDoorPence - payment.refundedPence(refund -> !refund.isAutomatic());
-    long left = isOnline ? leftOnline : leftByHand;
-    if (payment.refunds().size() >= REFUNDS_MAX || wanted.pence() > left) {
+    Refundable left = refundable(payment, atDoorPence);
+    if (payment.refunds().size() >= REFUNDS_MAX || wanted.pence() > left.pence) {
       return new ForcedResult.RefundTooLarge(
-          payment.refunds().size() >= REFUNDS_MAX ? 0 : Math.max(0, left));
+          payment.refunds().size() >= REFUNDS_MAX ? 0 : Math.max(0, left.pence));
     }
-    Payment after = payment.plus(isOnline ? wanted : wanted.in(Refund.State.BY_HAND));
+    Payment after = payment.plus(left.isOnline ? wanted : wanted.in(Refund.State.BY_HAND));
     keep(after, wanted.atMillis(), lines);
-    if (isOnline) {
+    if (left.isOnline) {
       Action.want(after.task(), wanted.atMillis(), state);
     }
     return ForcedResult.DONE;
+  }
+
+  /** The most that the next refund may be, and whether it goes through the provider. */
+  private record Refundable(long pence, boolean isOnline) {}
+
+  private Refundable refundable(Payment payment, long atDoorPence) {
+    if (payment.coveredPence() <= 0 || payment.takePence() <= 0) {
+      return new Refundable(
+          atDoorPence - payment.refundedPence(refund -> !refund.isAutomatic()), false);
+    }
+    if (atDoorPence <= 0 || state.level() < FeatureLevel.NINTH) {
+      return new Refundable(payment.refundablePence(), true);
+    }
+    // What was paid at the door on top of an online payment goes back by hand, and last.
+    long ofBoth = payment.takePence() + atDoorPence - payment.refundedPence(any -> true);
+    long online = ofBoth - Math.max(0, atDoorPence - refundedAtDoorPence(payment));
+    return online > 0 ? new Refundable(online, true) : new Refundable(ofBoth, false);
   }
 
   ForcedResult repaid(MarkRefundRepaid mark) {

@@ -42,7 +42,7 @@ heap_flags() { # largest heap in MB
 # The best size of the heap at the start depends on the collector.
 collector_flags() { # largest heap in MB
   # G1 has shorter pauses than either collector, but would add 100 MB to a takeaway's memory.
-  if [ "$1" -lt 768 ] || is_one_core; then
+  if [ "$1" -lt 768 ] || [ "$(cores)" = 1 ]; then
     # A takeaway's heap reaches this size anyway. Growing to it would cost a full collection while the first orders wait.
     echo "-Xms$(($1 < 160 ? $1 : 160))m $(serial_collector_flags)"
   else
@@ -52,7 +52,8 @@ collector_flags() { # largest heap in MB
   fi
 }
 
-is_one_core() { [ "$(nproc 2>/dev/null)" = 1 ]; }
+# Empty where it is not known.
+cores() { nproc 2>/dev/null || :; }
 
 serial_collector_flags() {
   echo -XX:+UseSerialGC
@@ -95,14 +96,14 @@ part_flags() {
   echo -Xms64m -XX:NewSize=24m
   server_flags
   serial_collector_flags
-  compiler_flags 5000 1500 30000
+  echo -XX:Tier4MinInvocationThreshold=1500 -XX:Tier4CompileThreshold=30000
+  compiler_flags
   huge_pages_flag
 }
 
-compiler_flags() { # after how many calls of a method the second compiler takes it; or so many calls, and so many with its loops
+compiler_flags() {
   # Java's second compiler begins later with loops, so that it leaves out code that runs only at the start.
-  echo "-XX:Tier4InvocationThreshold=$1" "-XX:Tier4MinInvocationThreshold=$2"
-  echo "-XX:Tier4CompileThreshold=$3" -XX:Tier4BackEdgeThreshold=400000
+  echo -XX:Tier4BackEdgeThreshold=400000
   # It spends most of its time on loops, and on huge methods into which it inlines all that they call. With less of both, new
   # processes reach their speed sooner.
   echo -XX:MaxInlineLevel=9 -XX:LoopOptsCount=5 -XX:LoopUnrollLimit=0 -XX:-UseSuperWord -XX:-PartialPeelLoop -XX:-LoopUnswitching
@@ -111,10 +112,12 @@ compiler_flags() { # after how many calls of a method the second compiler takes 
 # A takeaway's code never runs often enough to repay the second compiler. Until then, the compiler and the profiling that it needs
 # would take half of a small machine from the customers.
 compiler_flags_of_serve() {
-  if is_one_core || { [ "$(nproc 2>/dev/null)" = 2 ] && [ "$(memory_mb)" -le 4096 ]; }; then
+  if [ "$(cores)" = 1 ] || { [ "$(cores)" = 2 ] && [ "$(memory_mb)" -le 4096 ]; }; then
     echo -XX:TieredStopAtLevel=1
   else
-    compiler_flags 15000 5000 60000
+    compiler_flags
+    # It takes a method only after three times the usual number of calls.
+    echo -XX:Tier4InvocationThreshold=15000 -XX:Tier4MinInvocationThreshold=5000 -XX:Tier4CompileThreshold=60000
     # While the second compiler has work, no more code is slowed down to profile it.
     echo -XX:Tier3DelayOn=0 -XX:Tier3DelayOff=0 -XX:FreqInlineSize=200 -XX:InlineSmallCode=1500
   fi

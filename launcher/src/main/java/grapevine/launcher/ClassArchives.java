@@ -16,8 +16,8 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.UUID;
 import java.util.function.BooleanSupplier;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -33,6 +33,9 @@ public final class ClassArchives {
 
   private static final Pattern READY =
       Pattern.compile(" (?:ready|listens) at http://([\\d.]+:\\d+)");
+
+  /** A line of the report that serve prints last. */
+  private static final Pattern SHOP_READY = Pattern.compile(" {2}orders {2}");
 
   /** Postcode, restaurant, two of a dish, checkout, name and address, yes. */
   private static final String TYPED =
@@ -121,8 +124,9 @@ public final class ClassArchives {
 
   /** Takes a paid order through a shop of one machine. */
   private void learnClassesOfServe() throws IOException {
-    Path key = Files.writeString(work.resolve("stripe.key"), "sk_test_" + madeUpSecret());
-    Path secret = Files.writeString(work.resolve("stripe.secret"), "whsec_" + madeUpSecret());
+    Path key = Files.writeString(work.resolve("stripe.key"), StartCommand.newSecret("sk_test_"));
+    Path secret =
+        Files.writeString(work.resolve("stripe.secret"), StartCommand.newSecret("whsec_"));
     int port = freePortOfServe();
     String shop = ClusterConfig.HOST + ":" + port;
     String stripe =
@@ -135,19 +139,11 @@ public final class ClassArchives {
         List.of(
             List.of("--port", port, "--country", "GB", "--stripe-url", "http://" + stripe),
             List.of("--stripe-key-file", key, "--stripe-webhook-secret-file", secret));
-    Process machine = start("serve", learning("serve", data, options));
-    await("serve", () -> !machine.isAlive() || log("serve").contains("  orders  "));
-    if (!machine.isAlive()) {
-      throw failure("serve");
-    }
+    startUntil(SHOP_READY, "serve", data, options);
     String link = ExternalCommandRunner.output(java("serve", SHORT_LIVED, "--set-up", data));
     new TrainingOrder(shop, stripe).run(link);
     stopAll("serve");
     addClassesOfLinks();
-  }
-
-  private static String madeUpSecret() {
-    return UUID.randomUUID().toString().replace("-", "");
   }
 
   /** Serve cannot choose its ports by itself. */
@@ -175,9 +171,14 @@ public final class ClassArchives {
 
   /** Returns the address at which the process listens. */
   private String serve(String part, Object... options) throws IOException {
+    return startUntil(READY, part, options).group(1);
+  }
+
+  private MatchResult startUntil(Pattern logged, String part, Object... options)
+      throws IOException {
     Process process = start(part, learning(part, options));
-    await(part, () -> !process.isAlive() || READY.matcher(log(part)).find());
-    return READY.matcher(log(part)).results().findFirst().orElseThrow(() -> failure(part)).group(1);
+    await(part, () -> !process.isAlive() || logged.matcher(log(part)).find());
+    return logged.matcher(log(part)).results().findFirst().orElseThrow(() -> failure(part));
   }
 
   private ProcessBuilder learning(String part, Object... arguments) {

@@ -173,7 +173,7 @@ final class StartCommand {
     return newSecret("encrypted-");
   }
 
-  private static String newSecret(String prefix) {
+  static String newSecret(String prefix) {
     byte[] secret = new byte[32];
     new SecureRandom().nextBytes(secret);
     return prefix + HexFormat.of().formatHex(secret) + "\n";

@@ -179,6 +179,31 @@ class MenuEditorTest {
   }
 
   @Test
+  void a_dish_that_is_off_the_menu_can_switch_a_choice_on_all_dishes() {
+    open(Browser.TABLET, "Sides,Chips,3.00");
+    browser.click("#new-dish");
+    browser.type("#dish-name", "Lassi");
+    browser.type("#dish-heading", "Drinks");
+    browser.click("#variants-fold > summary");
+    addVariant("Glass", "3", "");
+    addVariant("Jug", "8", "");
+    browser.type("#variants-name", "Size");
+    browser.click("[data-do=save-and-copy]");
+    browser.awaitText("#main", "This is a copy of Lassi");
+    browser.type("#dish-name", "Lemonade");
+    save("Lemonade", "from £3.00");
+
+    browser.click(row("Lemonade") + "//*[@data-more]");
+    browser.click("[aria-label='On the menu: Lemonade']");
+    browser.awaitText("#said", "Lemonade is off the menu");
+    browser.click("[aria-label='In stock: Jug']");
+    browser.click("#on-all-dishes");
+
+    browser.awaitText("#said", "Jug is sold out on all 2 dishes");
+    assertThat(dish("Lassi").at("/options/0/choices/1").has("soldOut")).isTrue();
+  }
+
+  @Test
   void a_curry_a_lunch_menu_and_beer_among_five_hundred_dishes() {
     open(
         Browser.PHONE,

@@ -364,9 +364,29 @@ public final class OrderLedger {
             ? leftOnCardPence()
             : 0;
     balance.countAsPaid(-ofCard);
-    SaleBalance.Credit made = balance.refund(pence, refund.lines(), refund.isAutomaticRefund());
+    long offSaleMax = refund.isAutomaticRefund() ? offSaleMaxOf(refund) : pence;
+    SaleBalance.Credit made = balance.refund(pence, refund.lines(), offSaleMax);
     balance.countAsPaid(ofCard + pence - refund.pence());
     return made;
+  }
+
+  /**
+   * An automatic refund returns a surplus, and leaves the sale alone. But added dishes can have
+   * made that surplus smaller. Then the refunds by people that were counted against it reduce the
+   * sale after all, because the customer is not asked to pay them again.
+   */
+  private long offSaleMaxOf(Item automatic) {
+    if (found.order().amendments().isEmpty()) {
+      return 0;
+    }
+    long pence = 0;
+    for (Item other : newest.values()) {
+      if (other.isRefund() && other.pence() > 0 && !other.id().equals(automatic.id())) {
+        SaleBalance.Credit credit = refunds.get(other.id()).credit;
+        pence += (other.isAutomaticRefund() ? 0 : credit.pence()) - credit.sold().totalPence();
+      }
+    }
+    return pence;
   }
 
   private long leftOnCardPence() {

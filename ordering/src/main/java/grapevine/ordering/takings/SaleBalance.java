@@ -108,10 +108,10 @@ final class SaleBalance {
   }
 
   /**
-   * @param isAutomatic an automatic refund returns a surplus, and never reduces the sale
+   * @param offSaleMax the most that this refund may take off the sale
    */
-  Credit refund(long pence, List<RefundedLine> lines, boolean isAutomatic) {
-    long offSale = isAutomatic ? 0 : Math.max(0, pence - overpaidPence());
+  Credit refund(long pence, List<RefundedLine> lines, long offSaleMax) {
+    long offSale = Math.max(0, Math.min(offSaleMax, pence - overpaidPence()));
     SaleParts named = SaleParts.NONE;
     List<RefundedLine> taken = new ArrayList<>();
     for (RefundedLine asked : lines) {
@@ -152,7 +152,7 @@ final class SaleBalance {
     boolean hasMoved =
         uncredited.totalPence() == left.totalPence()
             && !uncredited.amounts().equals(left.amounts());
-    return hasMoved ? Optional.of(refund(0, List.of(), true)) : Optional.empty();
+    return hasMoved ? Optional.of(refund(0, List.of(), 0)) : Optional.empty();
   }
 
   /**

@@ -7,12 +7,15 @@ import static grapevine.frontend.fake.Shop.done;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.frontend.fake.DutchShop;
 import grapevine.frontend.fake.OnlinePayments;
 import grapevine.frontend.fake.Person;
 import grapevine.frontend.fake.RunningFrontEnd;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.orders.PayAtDoor;
+import grapevine.ordering.orders.RemoveOrderItems;
+import grapevine.ordering.orders.RemoveOrderItems.RemainingQuantity;
 import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.payments.ProviderStatus;
 import java.util.List;
@@ -114,8 +117,39 @@ class DutchPaymentsTest {
     assertThat(dutch.ledger().at("/totals/grossPence").asInt(-1)).isZero();
   }
 
+  /** Seed 9443424. The till does not ask for the restaurant's own refund back. */
+  @Test
+  void a_refund_that_stood_for_a_removed_dish_reduces_the_sale_once_another_dish_is_added() {
+    ObjectNode basket =
+        dutch.shop.basket(dutch.pizza).put("service", "COLLECTION").put("postcode", "1012 AB");
+    ((ObjectNode) basket.at("/lines/0")).put("quantity", 2);
+    String id =
+        chargedAtOnce(
+            done(dutch.shop.order("ann", basket.put("paymentMethod", "ONLINE")))
+                .path("id")
+                .asText());
+    dutch.shop.work(id, "accept", "prepare", "ready");
+    payments.run();
+    done(dutch.send(id, "refunds", "{'pence':200,'reason':'Cold'}"));
+    // From a cook who has not seen that the order is ready.
+    List<RemainingQuantity> left = List.of(new RemainingQuantity(0, 1));
+    frontEnd.cluster().make(new RemoveOrderItems(id, left, null, frontEnd.nowMillis()));
+    payments.run();
+
+    assertThat(done(dutch.addBeer(id)).path("toCollectPence").asInt()).isEqualTo(BEER - 200);
+    done(dutch.send(id, "collect", "{'payments':[{'method':'CASH','pence':248}]}"));
+
+    assertThat(refunds(id)).containsExactly(200L, PIZZA - 200L);
+    assertThat(parts(dutch.ledger().path("ways"))).contains("ONLINE 1182", "CASH 248");
+    assertThat(dutch.ledger().at("/totals/grossPence").asInt()).isEqualTo(PIZZA + BEER - 200);
+    assertNoIssues();
+  }
+
   private String chargedAtOnce() {
-    String id = dutch.order("COLLECTION", "ONLINE");
+    return chargedAtOnce(dutch.order("COLLECTION", "ONLINE"));
+  }
+
+  private String chargedAtOnce(String id) {
     payments.run();
     assertThat(payments.provider().payAtOnce(payments.statement(id).checkoutId())).isTrue();
     payments.ask(id);

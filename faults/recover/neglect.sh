@@ -59,7 +59,7 @@ old_name_keeps_working() {
 next_machine_renews_the_certificate() {
   local host minutes overdue=$(($(date +%s) - 10 * 86400))
   add_machine 1 2
-  drop "ip saddr $authority_address" "ip daddr $authority_address"
+  wall wall "ip saddr $authority_address drop" "ip daddr $authority_address drop"
   for host in 1 2; do
     on "$host" age_certificates "$overdue" "$site"
     on "$host" inside systemctl restart grapevine

@@ -46,7 +46,7 @@ old_server_explains() { # an order that only it has, one that the backup has too
 }
 
 unreachable_storage_closes_no_shop() {
-  drop 'tcp sport 22' 'tcp dport 22'
+  wall wall 'tcp sport 22 drop' 'tcp dport 22 drop'
   start_shop
   paid_order patient@example.test
 }

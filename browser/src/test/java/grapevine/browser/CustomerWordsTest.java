@@ -211,6 +211,27 @@ class CustomerWordsTest {
   }
 
   @Test
+  void a_checkout_without_times_today_offers_the_first_time_of_a_later_day() {
+    ZoneId london = ZoneId.of("Europe/London");
+    LocalDate opens = TestClock.today(london).plusDays(2);
+    pause("\"" + opens.atTime(12, 0).atZone(london).toInstant() + "\"");
+    try {
+      Customer.fillBasket(browser, home);
+      Customer.toCheckout(browser);
+      browser.awaitText("#no-times", "Choose another day");
+      browser.picture("first-time-of-a-later-day");
+
+      browser.click("#first-time");
+
+      browser.awaitTrue("document.querySelector('#no-times').hidden");
+      assertThat(browser.run("return document.querySelector('#day').value"))
+          .isEqualTo(opens.toString());
+    } finally {
+      pause("null");
+    }
+  }
+
+  @Test
   void the_menu_shows_the_hours_and_the_checkout_offers_no_day_that_is_closed() {
     LocalDate closed = TestClock.today(ZoneId.of("Europe/London")).plusDays(3);
     String week = "{\"hours\":{\"mon-sun\":[[\"00:00\",\"00:00\"]]},\"dates\":";

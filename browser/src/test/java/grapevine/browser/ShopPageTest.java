@@ -137,6 +137,24 @@ class ShopPageTest {
   }
 
   @Test
+  void an_early_tap_for_the_hours_does_not_take_the_customer_from_a_dish() {
+    browser.beforePages(HOLD_API);
+    browser.visit(shop);
+    browser.run(
+        "['[data-do=about]', '[data-do=add][data-on=margherita-starters]']"
+            + ".forEach(css => document.querySelector(css).click())");
+    browser.run("release()");
+
+    browser.await("[data-on=margherita-starters][data-count='1']");
+    browser.await("#about");
+    browser.awaitGone("[data-do=about][aria-busy]");
+    assertThat(number("scrollY")).isZero();
+
+    browser.click("[data-do=about]");
+    browser.awaitTrue("document.activeElement.id === 'about' && scrollY > 0");
+  }
+
+  @Test
   void the_headings_stay_in_reach_and_follow() {
     browser.visit(shop);
     browser.click(".jump [data-on='2']");

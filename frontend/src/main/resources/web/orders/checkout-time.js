@@ -48,7 +48,7 @@ export function timeForm(restaurantId, chosen, order, changed, leaving) {
     const isOpen = millis => !order.isCollected() || !opening || covers(opening, millis - 1);
     return free && free.filter(({at}) => isOpen(Date.parse(at)) && dishHours.every(each => appliesAt(each, Date.parse(at))));
   };
-  /** Offers the first time for dishes that are not served now. It is not chosen unasked, because the customer may want food now. */
+  /** Offers the first time if this day has none, or for dishes that are not served now. It is not chosen unasked, because the customer may want food now. */
   const offerFirst = async (dishHours, mine) => {
     for (const {value: date} of [...day.input.options].filter(each => !each.disabled && !dishHours.some(week => isClosedOn(each.value, week) && isClosedOn(addDays(each.value, -1), week)))) {
       const slots = await timesOn(date);
@@ -86,7 +86,7 @@ export function timeForm(restaurantId, chosen, order, changed, leaving) {
     why.textContent = why.hidden ? '' : slots ? t('No times are available on this day. Choose another day.') : t('We could not load the times. Choose the day again.');
     time.input.setCustomValidity(why.textContent);
     fill(later);
-    if (dishHours.length > 0 && !lacksPostcode && !mayBeNow && !slots?.some(slot => slot.at === keep)) {
+    if ((dishHours.length > 0 || slots?.length === 0) && !lacksPostcode && !mayBeNow && !slots?.some(slot => slot.at === keep)) {
       offerFirst(dishHours, mine);
     }
     order.shown();

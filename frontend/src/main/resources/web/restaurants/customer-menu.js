@@ -89,7 +89,7 @@ function takeOver(built) {
 
 class ShopPage {
   constructor(root, {restaurant, profile, menu, shop, offers}, leaving) {
-    Object.assign(this, {root, restaurant, profile, menu, shop, offers, leaving});
+    Object.assign(this, {root, restaurant, profile, menu, shop, offers, leaving, acts: 0});
     this.said = h('p', {role: 'status', class: 'unseen', id: 'added'});
     if (menu.categories.length > 0) {
       this.headings = new Headings(root, leaving);
@@ -107,6 +107,20 @@ class ShopPage {
   async addAbout() {
     this.said.after(await loaded(import('./customer-about.js'))
       .then(({about}) => about(this.restaurant, this.profile, this.leaving), problem => failed(problem, () => location.reload())));
+  }
+
+  /** Its scripts can come seconds later. A customer who has tapped or scrolled meanwhile is not taken away. */
+  async goToAbout() {
+    const [acts, top] = [this.acts, scrollY];
+    const button = this.root.querySelector('[data-do=about]');
+    button.setAttribute('aria-busy', 'true');
+    await this.aboutShown;
+    button.removeAttribute('aria-busy');
+    if (acts === this.acts && top === scrollY) {
+      const heading = this.root.querySelector('#about') ?? this.said.nextElementSibling;
+      heading.focus({preventScroll: true});
+      heading.scrollIntoView();
+    }
   }
 
   /** The way back to the list, for those who came from it, and the heart, if there are other restaurants. */
@@ -139,12 +153,10 @@ class ShopPage {
 
   /** Does what a button stands for. */
   async act({do: what, on}) {
+    this.acts++;
     const dish = dishesOf(this.menu).find(each => each.id === on);
     if (what === 'about') {
-      await this.aboutShown;
-      const heading = this.root.querySelector('#about') ?? this.said.nextElementSibling;
-      heading.focus({preventScroll: true});
-      heading.scrollIntoView();
+      this.goToAbout();
     } else if (what === 'offers') {
       await offersDialog(this.offers, on, dishesOf(this.menu));
     } else if (what === 'filter') {

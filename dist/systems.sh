@@ -49,7 +49,8 @@ unpack_system() { # tar file
 
 boot() { # option of systemd-nspawn that says which network the system has
   switch_on "$1"
-  until inside systemctl is-system-running 2>/dev/null | grep -qE 'running|degraded'; do
+  # The exit code is of no use: it is also a failure for a system that has booted with a failed unit.
+  until [[ $(inside systemctl is-system-running 2>/dev/null) =~ running|degraded ]]; do
     kill -0 "$(cat "$root.pid")" || { cat "$root.log"; exit 1; }
     sleep 0.2
   done

@@ -44,18 +44,13 @@ class MenuEditorTest {
   @Order(1)
   void pizzas_in_sizes_with_shared_toppings_and_a_family_deal() {
     open(Browser.TABLET, "Sides,Chips,3.00\nSides,Wings,5.00\nDrinks,Cola,1.50");
-    browser.click("#new-dish");
-    browser.type("#dish-name", "Margherita");
-    browser.type("#dish-heading", "Pizzas");
-    browser.click("#variants-fold > summary");
+    beginDishWithVariants("Margherita", "Pizzas");
     addVariant("10 inch", "8.5", "");
     addVariant("12 inch", "£11", "10");
     browser.type("#variants-name", "Size");
     browser.click("#dish > fieldset input[value=vegetarian]");
     look("variants", "#dish-description");
-    browser.click("[data-do=save-and-copy]");
-    browser.awaitText("#main", "This is a copy of Margherita");
-    browser.type("#dish-name", "Funghi");
+    saveAndCopy("Margherita", "Funghi");
     browser.type("[data-variant=price]", "9,50");
     save("Funghi", "from £9.50");
 
@@ -181,16 +176,11 @@ class MenuEditorTest {
   @Test
   void a_dish_that_is_off_the_menu_can_switch_a_choice_on_all_dishes() {
     open(Browser.TABLET, "Sides,Chips,3.00");
-    browser.click("#new-dish");
-    browser.type("#dish-name", "Lassi");
-    browser.type("#dish-heading", "Drinks");
-    browser.click("#variants-fold > summary");
+    beginDishWithVariants("Lassi", "Drinks");
     addVariant("Glass", "3", "");
     addVariant("Jug", "8", "");
     browser.type("#variants-name", "Size");
-    browser.click("[data-do=save-and-copy]");
-    browser.awaitText("#main", "This is a copy of Lassi");
-    browser.type("#dish-name", "Lemonade");
+    saveAndCopy("Lassi", "Lemonade");
     save("Lemonade", "from £3.00");
 
     browser.click(row("Lemonade") + "//*[@data-more]");
@@ -286,6 +276,19 @@ class MenuEditorTest {
     browser = Browser.open(size);
     Workers.logIn(browser, home + "/kitchen", "Olga");
     browser.visit(home + "/kitchen#/menu/" + Customer.RESTAURANT);
+  }
+
+  private void beginDishWithVariants(String name, String heading) {
+    browser.click("#new-dish");
+    browser.type("#dish-name", name);
+    browser.type("#dish-heading", heading);
+    browser.click("#variants-fold > summary");
+  }
+
+  private void saveAndCopy(String name, String nameOfCopy) {
+    browser.click("[data-do=save-and-copy]");
+    browser.awaitText("#main", "This is a copy of " + name);
+    browser.type("#dish-name", nameOfCopy);
   }
 
   private void addVariant(String name, String price, String collection) {

@@ -91,6 +91,10 @@ class CustomerLeavesTest {
     placeWithoutAnswer();
     inAnotherTab("localStorage.removeItem('grapevine.placing')");
     browser.awaitText("#said", "was not sent again");
+
+    // A tab can read another's change before the browser tells it of that change.
+    browser.run("dispatchEvent(new StorageEvent('storage', {key: 'grapevine.placing'}))");
+    assertThat(browser.text("#said")).contains("was not sent again");
   }
 
   @Test

@@ -159,7 +159,10 @@ class Checkout {
       this.again();
       return;
     }
-    this.refusal?.remove();
+    // The news that another tab has given the order up can come after the message that says so.
+    if (JSON.stringify(basketNow()) !== this.refusedBasket) {
+      this.refusal?.remove();
+    }
     this.showLines();
     this.refresh();
     this.time.refresh();
@@ -364,6 +367,7 @@ class Checkout {
     this.time.refresh();
     // The next quote shows the other issues at their causes.
     this.refusal = refusal(problem, ({code}) => code === 'AGE_NOT_CONFIRMED');
+    this.refusedBasket = JSON.stringify(basketNow());
     fill(this.said, this.refusal);
   }
 }

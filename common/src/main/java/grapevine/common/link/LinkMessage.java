@@ -98,8 +98,8 @@ public sealed interface LinkMessage {
   }
 
   /**
-   * The sender's outbox is busy, and would take so long to confirm a payment. Only for front ends
-   * that know level {@link #LEVEL}.
+   * The sender's outbox is busy, and would take so long to confirm a payment. Version 0.4.0 sends
+   * the longer wait for a payment page instead. Only for front ends that know level {@link #LEVEL}.
    */
   record Backlog(int millis) implements LinkMessage {
     public static final int LEVEL = FeatureLevel.EIGHTH;

@@ -373,7 +373,8 @@ public final class OrderLedger {
   /**
    * An automatic refund returns a surplus, and leaves the sale alone. But added dishes can have
    * made that surplus smaller. Then the refunds by people that were counted against it reduce the
-   * sale after all, because the customer is not asked to pay them again.
+   * sale after all, because the customer is not asked to pay them again. Orders of earlier releases
+   * have no amendments, so their books stay as they were.
    */
   private long offSaleMaxOf(Item automatic) {
     if (found.order().amendments().isEmpty()) {

@@ -127,13 +127,11 @@ same_release() { # launcher, the cluster's JSON
   fi
 }
 
+# The program that makes them gives up by itself when a step takes too long, and then an archive is missing.
 await_archives() {
-  local pid_file=$HOME/.local/share/grapevine/run/archives.pid seconds=$SECONDS
-  while kill -0 "$(cut -d' ' -f1 "$pid_file")" 2>/dev/null; do
-    [ $((SECONDS - seconds)) -lt 120 ] || { echo "the class archives are not finished" >&2; exit 1; }
-    sleep 0.2
-  done
-  ls -l "$HOME"/.local/share/grapevine/archives/*/*.jsa
+  local pid_file=$HOME/.local/share/grapevine/run/archives.pid
+  while kill -0 "$(cut -d' ' -f1 "$pid_file")" 2>/dev/null; do sleep 0.2; done
+  ls -l "$HOME"/.local/share/grapevine/archives/*/grapevine-{replica,frontend,client,serve}-*.jsa
 }
 
 main "$@"

@@ -68,7 +68,7 @@ try() {
   if $quick; then "$grapevine" up --stop; else try_more "$port"; fi
 
   step "leaves nothing but its data and the user's session"
-  rm -rf "$HOME/.local/share/grapevine" "$HOME/.grapevine" "$HOME/backup.db" "$HOME/cluster.json"
+  rm -rf "$HOME/.local/share/grapevine" "$HOME/.grapevine" "$HOME/backup.db" "$HOME"/erasures-*.txt "$HOME/cluster.json"
   left=$(find "$HOME" -type f; pgrep -af -- "-jar $place" || true)
   [ -z "$left" ] || { echo "left behind: $left" >&2; exit 1; }
 }

@@ -3027,7 +3027,7 @@ paths:
       description: >-
         Fees and tip do not change. The discount is capped at the price of the remaining dishes. The customer can cancel the changed order until it
         is READY. If two people remove dishes at the same time, each line keeps the smaller quantity. An operator can correct a COMPLETED order with
-        this request; that needs a reason and a majority of the replica managers.
+        this request; that needs a reason and a majority of the replica managers. Staff can remove dishes until the order leaves the restaurant.
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
@@ -3056,10 +3056,11 @@ paths:
     post:
       operationId: amendOrder
       tags: [commands]
-      summary: Add dishes to an accepted order, or change its address, time or payment method (restaurant)
+      summary: Add dishes to an accepted order, or change its service, address, time or payment method (restaurant)
       x-roles: [its-owner, its-manager, its-cook]
       description: >-
-        Added dishes have today's price and no share in the discount. The rest of the order keeps its prices and fees. A card is never charged more
+        Added dishes have today's price and no share in the discount. The other dishes keep their prices, and only `service` and `newFee` change
+        the fees. A new time moves the order to that slot, even if it is full. A card is never charged more
         than the customer approved, so the difference is in `toCollectPence`. Once the driver has left, only the address and the payment method can
         change. An order can have 20 amendments. Concurrent amendments all add their dishes. One that crosses the hand-over or a cancellation counts
         too, and is marked as `crossed`. Only dishes with counted portions need a majority of the replica managers.
@@ -3433,8 +3434,8 @@ paths:
       summary: Refund an order (owner, operators)
       x-roles: [its-owner, OPERATOR]
       description: >-
-        An online payment is refunded through Stripe. For an order that was paid at the door, this request records a refund that the restaurant pays
-        itself. A retry with the same idempotency key refunds only once. This request needs a majority of the replica managers. Manual refunds are
+        An online payment is refunded through Stripe. For money that was paid in person, this request records a refund that the restaurant pays
+        itself. One request can return both. A retry with the same idempotency key refunds only once. This request needs a majority of the replica managers. Manual refunds are
         allowed until the order has 20 refunds. An order stays marked as `paid` after a manual refund.
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
@@ -3458,6 +3459,38 @@ paths:
         '504': {$ref: '#/components/responses/Unknown'}
         '507': {$ref: '#/components/responses/DiskFull'}
         default: {$ref: '#/components/responses/AnyRequest'}
+  '/v1/orders/{orderId}/refunds/quotes':
+    parameters: [{$ref: '#/components/parameters/OrderId'},
+      {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    post:
+      operationId: createRefundQuote
+      tags: [payments]
+      summary: Ask what a refund would return, and by which methods (owner, operators)
+      x-roles: [its-owner, OPERATOR]
+      description: This request takes the body of `refundOrder`, has the same refusals, and changes nothing.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/RefundRequest'}
+            example: {pence: 250, reason: The rice was cold}
+      responses:
+        '200':
+          description: The quote.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/RefundQuote'}}}
+        '400': {$ref: '#/components/responses/BadBody'}
+        '401': {$ref: '#/components/responses/NoSession'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoSuchOrder'}
+        '409': {$ref: '#/components/responses/NotRefundable'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+
   '/v1/orders/{orderId}/refunds/{refundId}/repaid':
     parameters: [{$ref: '#/components/parameters/OrderId'}, {$ref: '#/components/parameters/RefundId'},
       {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
@@ -3469,7 +3502,7 @@ paths:
       description: Repeating the request returns 200 and changes nothing. It needs a majority of the replica managers. The body is optional.
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
-        content: {application/json: {schema: {$ref: '#/components/schemas/NoFields'}}}
+        content: {application/json: {schema: {$ref: '#/components/schemas/Repayment'}}}
       responses:
         '200': {$ref: '#/components/responses/Order'}
         '400': {$ref: '#/components/responses/BadWrite'}
@@ -6886,7 +6919,7 @@ components:
       headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
         Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
       content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
-        {properties: {code: {enum: [REFUND_TOO_LARGE, REFUND_CONFLICT]}}}]}}}
+        {properties: {code: {enum: [REFUND_TOO_LARGE, REFUND_CONFLICT, ORDER_CHANGED]}}}]}}}
     CashedUp:
       description: The day is already cashed up, with a different count.
       headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
@@ -6922,7 +6955,7 @@ components:
       headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
         Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
       content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
-        {properties: {code: {enum: [ILLEGAL_MOVE, DAY_CLOSED]}}}]}}}
+        {properties: {code: {enum: [ILLEGAL_MOVE, DAY_CLOSED, ORDER_CHANGED]}}}]}}}
     TooLate:
       description: The order's status does not allow this.
       headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
@@ -8464,6 +8497,7 @@ components:
           description: 'Present if the food was handed over as paid, but the card hold was released or the payment refunded. Also if
             less was recorded or collected than the total'}
         owedPence: {type: integer, minimum: 1, description: The amount that the restaurant must repay because refunds failed. Absent if there is none}
+        balance: {$ref: '#/components/schemas/Balance'}
         payment: {$ref: '#/components/schemas/OrderPayment',
           description: Absent if the order is paid at the door and nothing more is known about its payment}
         deliverTo:
@@ -8848,11 +8882,11 @@ components:
           description: 'Positive if the restaurant lacks money, as after a dispute. Negative if it owes money, as after a failed refund'}
     LedgerEntryKind:
       enum: [SALE, SHORTENING, PAYMENT, CORRECTION, CANCELLATION, REFUND, REFUND_FAILED, REFUND_REPAID, REFUND_CANCELLED, DISPUTE, DISPUTE_WON,
-        CASH_HANDED_IN, ADJUSTMENT, CASH_ROUNDING, AMENDMENT]
+        CASH_HANDED_IN, ADJUSTMENT, CASH_ROUNDING, AMENDMENT, TIP]
       description: >-
-        SALE: an order as it was placed, once it is completed or paid. SHORTENING and AMENDMENT: staff removed or added dishes.
-        PAYMENT: money was charged online or collected in person, or that was corrected.
-        These four have the time at which the order reached the kitchen. CORRECTION: an operator
+        SALE: an order as it was placed, once it is completed or paid. SHORTENING and AMENDMENT: staff removed or added dishes, or changed the fees.
+        PAYMENT: money was charged online or collected in person, or that was corrected. TIP: a tip was given at the hand-over.
+        These five have the time at which the order reached the kitchen. CORRECTION: an operator
         removed dishes from a completed order. CANCELLATION: an order with a sale came to nothing; it has the time of the sale unless an operator
         cancelled a completed order. If a concurrent completion or cancellation wins, a second CANCELLATION with opposite amounts reverses it.
         REFUND: money went back; it reduces the sale unless a correction or cancellation has done so. REFUND_FAILED:
@@ -8911,7 +8945,8 @@ components:
                 additionalProperties: false
                 required: [kind, at, pence]
                 properties:
-                  kind: {enum: [CASH_MOVED, VOID, CROSSED_AMENDMENT]}
+                  kind: {enum: [CASH_MOVED, VOID, CROSSED_AMENDMENT, METHOD_NOT_STATED, UNPAID, OVERPAID],
+                    description: 'The last three need feature level 10, and name an order of the period that is in that state now'}
                   at: {$ref: '#/components/schemas/Time'}
                   pence: {type: integer, description: "The cash that was moved, the sum that was given back, or the added dishes' price"}
                   reason: {type: string}
@@ -9079,8 +9114,54 @@ components:
             required: [line, quantity]
             properties: {line: {type: integer, minimum: 0, maximum: 49}, quantity: {type: integer, minimum: 1, maximum: 99}}
         deliveryFee: {type: [boolean, 'null'], description: 'Refunds what is left of the delivery fee, alone or with `lines`. Needs feature level 8'}
+        method: {enum: [CASH, CARD_AT_DOOR, ONLINE, null],
+          description: 'How the money goes back. The default is the way that it came, and any other needs feature level 10'}
+        shown: {$ref: '#/components/schemas/Shown'}
         reason: {allOf: [{$ref: '#/components/schemas/Note'}, {pattern: '\S'}],
           description: 'The reason for the refund, which is shown to the customer'}
+    Balance:
+      type: object
+      additionalProperties: false
+      description: The sums of the order's account. For couriers, all that is about refunds is 0
+      required: [duePence, dueInCashPence, collectedPence, payablePence, overpaidPence, refundablePence, refundedPence, refundingPence, owedPence, ways]
+      properties:
+        duePence: {$ref: '#/components/schemas/Pence', description: 'What the customer still has to pay, before cash is rounded'}
+        dueInCashPence: {$ref: '#/components/schemas/Pence', description: The same in whole coins}
+        collectedPence: {$ref: '#/components/schemas/Pence', description: 'What was paid at the door or the counter, before refunds'}
+        payablePence: {$ref: '#/components/schemas/Pence',
+          description: 'What a correction of the payments should add up to, before cash is rounded'}
+        overpaidPence: {$ref: '#/components/schemas/Pence', description: What staff have to give back. An automatic refund is never part of it}
+        refundablePence: {$ref: '#/components/schemas/Pence', description: What the customer has paid and not got back}
+        refundedPence: {$ref: '#/components/schemas/Pence', description: What has gone back}
+        refundingPence: {$ref: '#/components/schemas/Pence', description: What Stripe has yet to send back}
+        owedPence: {$ref: '#/components/schemas/Pence', description: What the restaurant has to repay because refunds have failed}
+        ways:
+          type: array
+          description: 'The payments, the oldest first, each with what is left of it to return'
+          items: {$ref: '#/components/schemas/LedgerPayment'}
+    Shown:
+      type: object
+      additionalProperties: false
+      description: What the screen showed of the order when the command was given. A field that is absent is not compared
+      properties:
+        totalPence: {type: integer, minimum: 0}
+        toCollectPence: {type: integer, minimum: 0}
+        refundablePence: {type: integer, minimum: 0, description: As in `balance`}
+        amendments: {type: integer, minimum: 0, description: How many amendments the order had}
+    RefundQuote:
+      type: object
+      additionalProperties: false
+      required: [pence, ways]
+      properties:
+        currency: {$ref: '#/components/schemas/Currency'}
+        pence: {$ref: '#/components/schemas/Pence'}
+        ways: {type: array, items: {$ref: '#/components/schemas/LedgerPayment'}, description: How much goes back by each method}
+    Repayment:
+      type: object
+      additionalProperties: false
+      properties:
+        method: {enum: [CASH, CARD_AT_DOOR, null],
+          description: 'Leave it out for a bank transfer, which touches neither till nor terminal. Needs feature level 10'}
     OrderPayment:
       type: object
       additionalProperties: false
@@ -9124,6 +9205,9 @@ components:
         reason: {type: string, description: Absent if the refund was created directly at Stripe}
         at: {$ref: '#/components/schemas/Time'}
         automatic: {type: boolean, description: 'Whether the refund was made automatically, because the order was cancelled or dishes were removed'}
+        payment: {enum: [CASH, CARD_AT_DOOR, AT_DOOR, ONLINE],
+          description: 'The payment that it returns. A request that spans several payments makes one refund for each. Needs feature level 10'}
+        method: {enum: [CASH, CARD_AT_DOOR, AT_DOOR, ONLINE], description: 'How the money goes back; AT_DOOR if nobody has said. Needs feature level 10'}
     RecordedPayments:
       type: array
       maxItems: 20
@@ -9138,16 +9222,21 @@ components:
       properties:
         payments: {anyOf: [{$ref: '#/components/schemas/RecordedPayments'}, {type: 'null'}],
           description: "What the customer has paid now. If absent, that is `toCollectPence` by the order's method. A shortfall shows as `unpaidPence`"}
+        tipPence: {type: [integer, 'null'], minimum: 0,
+          description: 'The part of `payments` that is a tip. Without `payments`, it comes on top of what is due. Needs feature level 10'}
+        shown: {$ref: '#/components/schemas/Shown',
+          description: 'If the order has changed since, what was shown is recorded, and the difference is unpaid or overpaid. Money that was taken
+            for an order that has ended since is recorded too'}
     PaymentCorrection:
       type: object
       additionalProperties: false
       required: [payments]
-      properties: {payments: {$ref: '#/components/schemas/RecordedPayments'}}
+      properties: {payments: {$ref: '#/components/schemas/RecordedPayments'}, shown: {$ref: '#/components/schemas/Shown'}}
     Voiding:
       type: object
       additionalProperties: false
       required: [reason]
-      properties: {reason: {type: string, minLength: 1, maxLength: 500}}
+      properties: {reason: {type: string, minLength: 1, maxLength: 500}, shown: {$ref: '#/components/schemas/Shown'}}
     TillMovement:
       type: object
       additionalProperties: false
@@ -9166,6 +9255,9 @@ components:
         postcode: {type: [string, 'null'], maxLength: 100, description: 'Only with `deliverTo`. If absent, the postcode stays'}
         wantedAt: {type: [string, 'null'], format: date-time, description: Another time on the same business day}
         paymentMethod: {enum: [CASH, CARD_AT_DOOR, null], description: Only for an order that is not paid yet}
+        service: {enum: [DELIVERY, COLLECTION, null],
+          description: 'Changes the service and its fees. A delivery needs `deliverTo` and `postcode`. Not for counter orders. Needs feature level 10'}
+        newFee: {type: [boolean, 'null'], description: 'With `deliverTo`: charges the delivery fee of the new address. Needs feature level 10'}
     Amendment:
       type: object
       additionalProperties: false
@@ -9174,7 +9266,7 @@ components:
         id: {type: string}
         at: {$ref: '#/components/schemas/Time'}
         lines: {type: array, items: {type: integer, minimum: 0}, description: "The places of the added dishes in the order's `lines`"}
-        changes: {type: array, items: {enum: [ADDRESS, TIME, PAYMENT_METHOD]}}
+        changes: {type: array, items: {enum: [ADDRESS, TIME, PAYMENT_METHOD, SERVICE, FEE]}}
         crossed: {const: true, description: 'Present if somebody ended the order, or left with it, without knowing of this amendment'}
     OrderEvent:
       type: object
@@ -10924,7 +11016,7 @@ components:
         IDEMPOTENCY_KEY_INVALID, GUEST_INVALID, TOKEN_INVALID, TOKEN_EXPIRED, TOKEN_DATA_LOST, CREDENTIAL_REQUIRED, SESSION_INVALID, SESSION_EXPIRED,
         LOGIN_REQUIRED, NOT_ALLOWED, NOT_FOUND, RESTAURANT_UNKNOWN, POSTCODE_UNKNOWN, ORDER_UNKNOWN, ITEM_UNKNOWN,
         METHOD_NOT_ALLOWED, REQUEST_TIMEOUT, PRICE_CHANGED, TOO_LATE_TO_CANCEL, ILLEGAL_MOVE, NOT_COMPLETED, NAME_TAKEN, CLAIM_LOST,
-        PAYMENT_METHOD_REFUSED, REFUND_TOO_LARGE, REFUND_CONFLICT, ALREADY_CASHED_UP, DAY_CLOSED, REFUND_UNKNOWN, SIGNATURE_INVALID, PHOTO_REFUSED, TOO_MANY_PHOTOS,
+        PAYMENT_METHOD_REFUSED, REFUND_TOO_LARGE, REFUND_CONFLICT, ORDER_CHANGED, ALREADY_CASHED_UP, DAY_CLOSED, REFUND_UNKNOWN, SIGNATURE_INVALID, PHOTO_REFUSED, TOO_MANY_PHOTOS,
         SOLD_OUT, QUARTER_FULL, VOUCHER_USED_UP, VOUCHER_TAKEN, VOUCHER_UNKNOWN, VOUCHERS_FULL, OFFER_UNKNOWN, OFFERS_FULL, REVIEW_UNKNOWN,
         OPTION_UNKNOWN, MENU_FULL, MENU_FILE_REFUSED, ADDRESSES_FULL, FAVOURITES_FULL, CURSOR_EXPIRED, BODY_TOO_LARGE, URI_TOO_LONG, UNSUPPORTED_MEDIA_TYPE, POSTCODE_INVALID, NAME_INVALID,
         EDIT_INVALID, NOT_ORDERABLE, IDEMPOTENCY_KEY_REUSED, TOO_MANY_REQUESTS, HTTPS_REQUIRED, HEADERS_TOO_LARGE, INTERNAL_ERROR, NO_REPLICA_AVAILABLE, OVERLOADED,

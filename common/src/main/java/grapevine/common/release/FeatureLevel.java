@@ -33,6 +33,9 @@ package grapevine.common.release;
  *       far as other refunds leave room for it. Choices can be repeated, go on a half, be
  *       preselected, and be missing for some variants. Orders can be amended, paid in parts or by a
  *       method that charges at once, and voided. Cash can go into or out of the till.
+ *   <li>10: the seventh release. Hand-overs, refunds and corrections record their postings, and
+ *       orders show their balance. A hand-over can have a tip, and a refund its own method. An
+ *       amendment can change the service, the fee and the time slot.
  * </ul>
  */
 public final class FeatureLevel {
@@ -60,8 +63,11 @@ public final class FeatureLevel {
   /** What the additions of the sixth release need. */
   public static final int NINTH = 9;
 
+  /** What the additions of the seventh release need. */
+  public static final int TENTH = 10;
+
   /** The highest that this release knows. */
-  public static final int KNOWN = NINTH;
+  public static final int KNOWN = TENTH;
 
   /** Sent by both ends of a link before it opens; a process of the first release sends none. */
   public static final String HEADER = "Grapevine-Level";
@@ -86,6 +92,9 @@ public final class FeatureLevel {
   /** Marks the fields of an answer that processes of level 8 would refuse. */
   public interface Ninth extends Eighth {}
 
+  /** Marks the fields of an answer that processes of level 9 would refuse. */
+  public interface Tenth extends Ninth {}
+
   /** The fields that processes of this level read. Every higher level reads more. */
   public static Class<?> viewOf(int level) {
     if (level <= FIFTH) {
@@ -95,7 +104,8 @@ public final class FeatureLevel {
       case SIXTH -> Sixth.class;
       case SEVENTH -> Seventh.class;
       case EIGHTH -> Eighth.class;
-      default -> Ninth.class;
+      case NINTH -> Ninth.class;
+      default -> Tenth.class;
     };
   }
 

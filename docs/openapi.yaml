@@ -8859,7 +8859,7 @@ components:
       required: [way, pence]
       properties:
         way: {$ref: '#/components/schemas/Way',
-          description: 'Never UNPAID. A refund that the restaurant pays itself has the way of the payment at the door, or else AT_DOOR'}
+          description: 'Never UNPAID. AT_DOOR if nobody has said how, as for a failed refund that is repaid by bank transfer'}
         driverId: {type: string,
           description: 'The driver who holds the money; `others` after the first 1,000. Absent if the restaurant or Stripe holds it'}
         pence: {type: integer, description: Negative for money that went out}
@@ -9115,7 +9115,7 @@ components:
             properties: {line: {type: integer, minimum: 0, maximum: 49}, quantity: {type: integer, minimum: 1, maximum: 99}}
         deliveryFee: {type: [boolean, 'null'], description: 'Refunds what is left of the delivery fee, alone or with `lines`. Needs feature level 8'}
         method: {enum: [CASH, CARD_AT_DOOR, ONLINE, null],
-          description: 'How the money goes back. The default is the way that it came, and any other needs feature level 10'}
+          description: 'How the money goes back. The default is the way that it came, and naming one needs feature level 10'}
         shown: {$ref: '#/components/schemas/Shown'}
         reason: {allOf: [{$ref: '#/components/schemas/Note'}, {pattern: '\S'}],
           description: 'The reason for the refund, which is shown to the customer'}

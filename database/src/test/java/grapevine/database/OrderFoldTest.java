@@ -9,18 +9,18 @@ import grapevine.ordering.orders.ActorRole;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.OrderCommandKind;
-import grapevine.ordering.orders.OrderEvent;
 import grapevine.ordering.orders.OrderFold;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderTiming;
-import grapevine.ordering.orders.RemoveOrderItems;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A front end's answer to a command is the order that a replica manager shows afterwards. */
+/**
+ * A front end's answer to a command that does not end the order is the order that a replica manager
+ * shows afterwards.
+ */
 class OrderFoldTest {
   private static final String ORDER = Samples.orderId("a");
   private static final long MINUTE_MILLIS = 60_000;
@@ -41,20 +41,9 @@ class OrderFoldTest {
     step(command(ActorRole.RESTAURANT, OrderCommandKind.READY, 30, null));
     step(command(ActorRole.RESTAURANT, OrderCommandKind.DELAY, 41, 70 * MINUTE_MILLIS));
     step(command(ActorRole.COURIER, OrderCommandKind.PICK_UP, 50, null));
-    step(command(ActorRole.COURIER, OrderCommandKind.DELIVER, 60, null));
-    step(
-        new RemoveOrderItems(
-            ORDER,
-            List.of(new RemoveOrderItems.RemainingQuantity(0, 0)),
-            "cold",
-            70 * MINUTE_MILLIS,
-            true));
-    step(command(ActorRole.OPERATOR, OrderCommandKind.CANCEL, 80, null));
-
-    assertThat(read().order().collectedPence()).isEqualTo(900);
   }
 
-  private void step(OrderEvent event) {
+  private void step(OrderCommand event) {
     Order answered = OrderFold.after(read(), event);
     rows.make("event-" + event.atMillis(), event);
     rows.commit();

@@ -16,6 +16,7 @@ import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.answer.QueryCaches;
 import grapevine.ordering.answer.QueryEngine;
 import grapevine.ordering.audit.AuditedOperation;
+import grapevine.ordering.books.EntryKind;
 import grapevine.ordering.cluster.RaiseFeatureLevel;
 import grapevine.ordering.execution.OrderingState;
 import grapevine.ordering.orders.ActorRole;
@@ -27,6 +28,8 @@ import grapevine.ordering.orders.OrderReader;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.orders.QuotedLine;
 import grapevine.ordering.orders.RefundOrder;
+import grapevine.ordering.orders.Refundable;
+import grapevine.ordering.orders.RefundableLine;
 import grapevine.ordering.orders.RemoveOrderItems;
 import grapevine.ordering.payments.CheckoutParameters;
 import grapevine.ordering.payments.MarkRefundRepaid;
@@ -48,7 +51,6 @@ import grapevine.ordering.takings.LedgerAmounts;
 import grapevine.ordering.takings.LedgerEntry;
 import grapevine.ordering.takings.LedgerQuery;
 import grapevine.ordering.takings.OrderLedger;
-import grapevine.ordering.takings.RefundableLine;
 import grapevine.protocol.LogRecord;
 import grapevine.protocol.Payload;
 import java.util.ArrayList;
@@ -91,7 +93,7 @@ class OrderLedgerTest {
   }
 
   private static void requireLives(int seeds) {
-    Set<LedgerEntry.Kind> seen = EnumSet.noneOf(LedgerEntry.Kind.class);
+    Set<EntryKind> seen = EnumSet.noneOf(EntryKind.class);
     for (int seed = 0; seed < seeds; seed++) {
       try {
         SplittableRandom random = new SplittableRandom(seed);
@@ -102,10 +104,11 @@ class OrderLedgerTest {
     }
     assertThat(EnumSet.complementOf(EnumSet.copyOf(seen)))
         .containsExactly(
-            LedgerEntry.Kind.CASH_HANDED_IN,
-            LedgerEntry.Kind.ADJUSTMENT,
-            LedgerEntry.Kind.CASH_ROUNDING,
-            LedgerEntry.Kind.AMENDMENT);
+            EntryKind.CASH_HANDED_IN,
+            EntryKind.ADJUSTMENT,
+            EntryKind.CASH_ROUNDING,
+            EntryKind.AMENDMENT,
+            EntryKind.TIP);
   }
 
   /** One order in one replica manager. */
@@ -118,7 +121,7 @@ class OrderLedgerTest {
     private final Map<String, ProviderStatus.Refunded> atProvider = new LinkedHashMap<>();
     private final boolean isOnline;
     private List<ProviderStatus.Dispute> disputes = List.of();
-    private LedgerQuery.Refundable outdated;
+    private Refundable outdated;
     private long now = Universe.NOW;
     private long causal;
     private long forced;
@@ -135,7 +138,7 @@ class OrderLedgerTest {
       sell();
       force(new RaiseFeatureLevel(FeatureLevel.NINTH));
       long soldTax = sum(entries()).taxPence();
-      long pence = order().refundablePence();
+      long pence = order().balance().refundablePence();
       refund(pence, null);
       String id = payment().refunds().get(payment().refunds().size() - 1).id();
       atProvider.put(id, new ProviderStatus.Refunded(id, pence, Refund.State.PENDING, now));
@@ -171,8 +174,8 @@ class OrderLedgerTest {
         requireSameTax(soldTax, sum(entries));
       }
       sync();
-      if (order().refundablePence() > 0) {
-        refund(order().refundablePence(), null);
+      if (order().balance().refundablePence() > 0) {
+        refund(order().balance().refundablePence(), null);
       }
 
       LedgerAmounts end = sum(entries());
@@ -180,7 +183,7 @@ class OrderLedgerTest {
       assertThat(List.of(end.grossPence(), end.taxPence(), end.tipPence())).containsOnly(0L);
       long disputed =
           disputes.stream().filter(it -> it.withdrawsMoney()).mapToLong(it -> it.pence()).sum();
-      assertThat(end.outstandingPence()).isEqualTo(disputed - order().owedPence());
+      assertThat(end.outstandingPence()).isEqualTo(disputed - order().balance().owedPence());
       requireCreditNotes(soldTax);
       requireTakings(end);
       return entries();
@@ -247,7 +250,7 @@ class OrderLedgerTest {
 
     private void sell() {
       Payload placed = Payload.of(orderJson());
-      state.executeAgain(Samples.record(Samples.ME, ++causal, "sold", causal, placed));
+      state.executeAgain(Samples.record(Samples.ME, ++causal, "sold", lamport(), placed));
       if (isOnline) {
         sync();
         tell(ProviderStatus.Stage.HELD);
@@ -320,8 +323,8 @@ class OrderLedgerTest {
     }
 
     private void step() {
-      LedgerQuery.Refundable current = notes().refundable();
-      LedgerQuery.Refundable seen = random.nextInt(4) == 0 ? outdated : current;
+      Refundable current = notes().refundable();
+      Refundable seen = random.nextInt(4) == 0 ? outdated : current;
       outdated = current;
       switch (random.nextInt(12)) {
         case 0, 1, 2 -> refund(1 + random.nextLong(1 + seen.pence() / 2), null);
@@ -341,7 +344,7 @@ class OrderLedgerTest {
       }
     }
 
-    private void refundLine(LedgerQuery.Refundable seen) {
+    private void refundLine(Refundable seen) {
       if (!isSeventh() || seen.lines().isEmpty() || seen.overpaidPence() > 0) {
         return;
       }
@@ -358,7 +361,7 @@ class OrderLedgerTest {
     }
 
     private boolean refund(long pence, RefundOrder.ByLine lines) {
-      long atDoor = order().collectedPence();
+      long atDoor = order().balance().collectedPence();
       return force(
           new RefundOrder(
               ORDER,
@@ -433,12 +436,16 @@ class OrderLedgerTest {
 
     private void make(Operation event) {
       Payload payload = Payload.of(Json.bytes(event));
-      state.executeAgain(Samples.record(Samples.ME, ++causal, "c" + causal, causal, payload));
+      state.executeAgain(Samples.record(Samples.ME, ++causal, "c" + causal, lamport(), payload));
     }
 
     private boolean force(Operation operation) {
-      LogRecord record = Samples.forced(++forced, "f" + forced, forced, operation);
+      LogRecord record = Samples.forced(++forced, "f" + forced, lamport(), operation);
       return Samples.resultOf(state.decide(record)) instanceof ForcedResult.Done;
+    }
+
+    private long lamport() {
+      return causal + forced;
     }
 
     private CommittedState committed() {
@@ -465,11 +472,7 @@ class OrderLedgerTest {
     }
 
     private List<LedgerEntry> entries() {
-      try {
-        return OrderLedger.read(found(), committed(), Region.byDefault().zone()).entries();
-      } catch (CommittedState.Outdated impossible) {
-        throw new AssertionError(impossible);
-      }
+      return new OrderLedger(found().account(), Region.byDefault().zone()).entries();
     }
 
     private LedgerQuery.FoundCreditNotes notes() {

@@ -119,7 +119,8 @@ final class SampleQueries {
     all.add(new DeliveryQuery.GetClaim(order));
     all.add(new OrderQuery.GetAdjustment(order));
     all.add(new OrderQuery.GetPaymentStage(order));
-    AmendmentRequest more = new AmendmentRequest(basket().lines(), null, null, null, null);
+    AmendmentRequest more =
+        new AmendmentRequest(basket().lines(), null, null, null, null, null, null);
     all.add(
         new OrderQuery.PrepareAmendment(
             new OrderQuery.GetOrder(order, OPERATOR),

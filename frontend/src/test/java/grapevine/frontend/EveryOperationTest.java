@@ -427,6 +427,7 @@ class EveryOperationTest {
     done(frontEnd.post(order + "/payment/check", "", guest));
     post(order + "/pay-at-door", "{\"method\":\"CASH\"}", guest);
     frontEnd.cluster().move(placed.text("id"), OrderStatus.COMPLETED);
+    done(frontEnd.post(order + "/refunds/quotes", "{\"reason\":\"Cold\"}", owner));
     HttpAnswer refunded = post(order + "/refunds", "{\"reason\":\"Cold\"}", owner);
     post(
         order + "/refunds/" + refunded.json().at("/payment/refunds/0/id").asText() + "/repaid",

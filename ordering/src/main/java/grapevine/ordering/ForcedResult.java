@@ -68,4 +68,7 @@ public sealed interface ForcedResult {
 
   /** The requested refund exceeds the amount that can still be refunded. */
   record RefundTooLarge(long leftPence) implements ForcedResult {}
+
+  /** Another update has changed the order's account since this one was checked against it. */
+  record AccountChanged() implements ForcedResult {}
 }

@@ -61,7 +61,9 @@ class AnswerJsonTest {
         "deliveryFeePence":250,"serviceFeePence":50,"tipPence":0,"totalPence":2000,"deliverTo":{"name":"Ann",\
         "line1":"1 Stockton Road","line2":null,"phone":"07700 900000"},"note":null,\
         "placedAt":"1970-01-01T00:00:00.001Z","readyAt":null,"events":[{"status":"PLACED",\
-        "at":"1970-01-01T00:00:00.001Z","by":"customer"}],"courier":null}\
+        "at":"1970-01-01T00:00:00.001Z","by":"customer"}],"courier":null,"balance":{"duePence":2000,\
+        "dueInCashPence":2000,"collectedPence":0,"payablePence":0,"overpaidPence":0,"refundablePence":0,\
+        "refundedPence":0,"refundingPence":0,"owedPence":0,"ways":[]}}\
         """);
   }
 
@@ -208,7 +210,8 @@ class AnswerJsonTest {
         null,
         null,
         null,
-        List.of());
+        List.of(),
+        null);
   }
 
   private static RestaurantSummary restaurant() {

@@ -33,7 +33,7 @@ class ArchitectureTest {
           List.of("accounts", "connections"),
           List.of("places"),
           List.of("contacts", "payments", "reviews", "vouchers", "webhooks"),
-          List.of("offers", "restaurants"),
+          List.of("books", "offers", "restaurants"),
           List.of("orders", "shops"),
           List.of("watch"),
           List.of("deliveries", "messages", "notifications", "office", "takings"),

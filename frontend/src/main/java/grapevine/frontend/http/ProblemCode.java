@@ -117,6 +117,10 @@ public enum ProblemCode {
       409,
       "The order's refunds have just changed",
       "Nothing was refunded. Check what is left to refund, and try again with a new idempotency key."),
+  ORDER_CHANGED(
+      409,
+      "The order has changed",
+      "Nothing was changed. Read the order, and try again with a new idempotency key."),
   ALREADY_CASHED_UP(
       409,
       "This day is already cashed up, with a different count",

@@ -29,23 +29,24 @@ record MoneyChangeText(Notification notification, Order order, Translator transl
           translator.text("The new total is {{amount}}.", amount(order.totalPence()))
               + " "
               + money);
-      if (order.overpaidPence() > 0) {
+      if (order.balance().overpaidPence() > 0) {
         parts.add(
             translator.text(
                 "You have paid {{amount}} too much. Ask the restaurant for a refund.",
-                amount(order.overpaidPence())));
+                amount(order.balance().overpaidPence())));
       }
       return parts;
     }
     notification.refundsOf(order).forEach(refund -> parts.add(describe(refund)));
     // A customer who has changed to paying at the door gets the online payment back, and still
     // pays.
-    boolean isDueAtDoor = order.toCollectPence() > order.collectedPence();
+    boolean isDueAtDoor = order.toCollectPence() > order.balance().collectedPence();
     parts.add(
         isDueAtDoor
             ? money
             : translator.text(
-                "After refunds, you have paid {{amount}}.", amount(order.netPaidPence())));
+                "After refunds, you have paid {{amount}}.",
+                amount(order.balance().netPaidPence())));
     return parts;
   }
 

@@ -10,7 +10,6 @@ import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderPayment;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.orders.PresetReasons;
-import grapevine.ordering.payments.Refund;
 import grapevine.ordering.takings.CreditNote;
 import grapevine.ordering.takings.Receipt;
 import java.util.List;
@@ -114,10 +113,10 @@ public record OrderStatusText(
   }
 
   private static String moneyBack(Order order, Translator translator) {
-    if (order.collectedPence() > 0) {
+    if (order.balance().collectedPence() > 0) {
       return translator.text(
           "You have paid {{amount}}. Ask the restaurant about a refund.",
-          amount(order.collectedPence(), translator));
+          amount(order.balance().collectedPence(), translator));
     }
     OrderPayment payment = order.payment();
     if (payment == null || payment.online() == null) {
@@ -139,16 +138,12 @@ public record OrderStatusText(
   }
 
   private static String refunds(Order order, Translator translator) {
-    if (order.owedPence() > 0) {
+    if (order.balance().owedPence() > 0) {
       return translator.text(
           "A refund has failed, so the restaurant owes you {{amount}}.",
-          amount(order.owedPence(), translator));
+          amount(order.balance().owedPence(), translator));
     }
-    long pence =
-        order.payment().refunds().stream()
-            .filter(refund -> refund.state() != Refund.State.STOPPED)
-            .mapToLong(OrderPayment.Refunded::pence)
-            .sum();
+    long pence = order.balance().refundedPence() + order.balance().refundingPence();
     return pence > 0
         ? translator.text("You will be refunded {{amount}}.", amount(pence, translator))
         : translator.text(

@@ -9,6 +9,7 @@ import grapevine.ordering.contacts.ContactReader;
 import grapevine.ordering.contacts.PushSubscription;
 import grapevine.ordering.contacts.SetEmail;
 import grapevine.ordering.contacts.SetSubscription;
+import grapevine.ordering.orders.Fulfilment;
 import grapevine.ordering.orders.OrderProgress;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.orders.PlaceOrder;
@@ -64,7 +65,8 @@ record RecipientFinder(ContactReader contacts, PlaceOrder order) {
     }
     Optional<Long> offered = news.forCouriers();
     if (offered.isPresent()) {
-      messages.addAll(offers(offered.get(), progress.placed().indexEntry().atMillis()));
+      messages.addAll(
+          offers(progress.fulfilment(), offered.get(), progress.placed().indexEntry().atMillis()));
     }
     // A customer who cancels gets no message, but has to hear it if the kitchen wins.
     boolean hasCustomer = email.isPresent() || !devices.isEmpty();
@@ -103,15 +105,15 @@ record RecipientFinder(ContactReader contacts, PlaceOrder order) {
   }
 
   /** A restaurant that prefers its own drivers tells them at once, wherever they are. */
-  private List<Notification> offers(long offeredAtMillis, long dueAtMillis)
+  private List<Notification> offers(Fulfilment delivery, long offeredAtMillis, long dueAtMillis)
       throws CommittedState.Outdated {
-    DriverPolicy drivers = order.privacyOrNone().drivers();
+    DriverPolicy drivers = delivery.drivers();
     List<SetSubscription> own = drivers == DriverPolicy.PUBLIC ? List.of() : ownDrivers();
     List<Notification> messages =
         new ArrayList<>(pushes(own, NotificationType.OFFER, offeredAtMillis));
     if (drivers != DriverPolicy.OWN) {
       List<SetSubscription> near =
-          new ArrayList<>(contacts.couriersNear(order.pickUp(), order.district()));
+          new ArrayList<>(contacts.couriersNear(delivery.pickUp(), delivery.district()));
       near.removeAll(own);
       List<SetSubscription> others =
           first(

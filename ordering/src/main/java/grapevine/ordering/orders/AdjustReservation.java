@@ -29,6 +29,7 @@ import java.util.TreeMap;
  *     operation gets a row, as an event of the order
  * @param atMillis the time of that event
  * @param uncounted null, and then not written, unless the order has no reservation yet
+ * @param quarter the time slot to move to, even if it is full; else null, and not written
  */
 public record AdjustReservation(
     String orderId,
@@ -37,7 +38,8 @@ public record AdjustReservation(
     SortedMap<String, Long> left,
     boolean mayCancel,
     long atMillis,
-    @JsonInclude(JsonInclude.Include.NON_NULL) Uncounted uncounted)
+    @JsonInclude(JsonInclude.Include.NON_NULL) Uncounted uncounted,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Long quarter)
     implements ForcedOperation, OrderEvent {
   /**
    * What an order needs that was placed without a majority. It gets that even beyond the limits.
@@ -64,7 +66,7 @@ public record AdjustReservation(
       SortedMap<String, Long> left,
       boolean mayCancel,
       long atMillis) {
-    this(orderId, turn, to, left, mayCancel, atMillis, null);
+    this(orderId, turn, to, left, mayCancel, atMillis, null, null);
   }
 
   public AdjustReservation {
@@ -100,6 +102,9 @@ public record AdjustReservation(
 
   @Override
   public int level() {
+    if (quarter != null) {
+      return FeatureLevel.TENTH;
+    }
     return uncounted == null ? FeatureLevel.SIXTH : FeatureLevel.EIGHTH;
   }
 

@@ -1,23 +1,28 @@
 package grapevine.ordering.orders;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
+import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.places.Postcode;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Staff add dishes to an open order, or change its address, time or payment method. What is null
- * stays as it is. Concurrent amendments all add their dishes, and the last in {@link #SEQUENCE}
- * decides the rest. An amendment is forced only if it needs counted stock.
+ * Staff add dishes to an open order, or change its service, address, time or payment method. What
+ * is null stays as it is. Concurrent amendments all add their dishes, and the last in {@link
+ * #SEQUENCE} decides the rest. An amendment is forced only if it needs counted stock.
  *
  * @param id the call id of this update
  * @param number one more than the amendments that its author has seen
@@ -26,6 +31,8 @@ import org.jspecify.annotations.Nullable;
  * @param wantedAtMillis the new time
  * @param needsReservation true if the order was placed without a majority; else null. Its own
  *     portions must then be counted first
+ * @param fulfilment null unless the service or the fees change. Needs feature level 10
+ * @param quarter the time slot of the new time; null below feature level 10
  */
 @NullMarked
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -42,11 +49,46 @@ public record AmendOrder(
     @Nullable Long wantedAtMillis,
     @Nullable PaymentMethod paymentMethod,
     @Nullable Boolean needsReservation,
-    long atMillis)
+    long atMillis,
+    @Nullable Fulfilment fulfilment,
+    @Nullable Long quarter)
     implements ForcedOperation, OrderEvent {
   /** Clocks play no part, so an amendment never moves the lines of those that it has seen. */
   static final Comparator<AmendOrder> SEQUENCE =
       Comparator.comparingInt(AmendOrder::number).thenComparing(AmendOrder::id);
+
+  /** An amendment as feature level 9 has it. */
+  public AmendOrder(
+      String orderId,
+      String restaurantId,
+      String id,
+      int number,
+      List<QuotedLine> lines,
+      @Nullable PriceBreakdown rates,
+      @Nullable DeliverTo deliverTo,
+      @Nullable Postcode postcode,
+      @Nullable Integer travelMinutes,
+      @Nullable Long wantedAtMillis,
+      @Nullable PaymentMethod paymentMethod,
+      @Nullable Boolean needsReservation,
+      long atMillis) {
+    this(
+        orderId,
+        restaurantId,
+        id,
+        number,
+        lines,
+        rates,
+        deliverTo,
+        postcode,
+        travelMinutes,
+        wantedAtMillis,
+        paymentMethod,
+        needsReservation,
+        atMillis,
+        null,
+        null);
+  }
 
   public AmendOrder {
     DerivedIds.requireOrderId(orderId);
@@ -58,14 +100,65 @@ public record AmendOrder(
     }
   }
 
+  /** The amendments among these events, in their {@link #SEQUENCE}. */
+  static List<AmendOrder> in(List<OrderEvent> events) {
+    List<AmendOrder> amendments = new ArrayList<>(0);
+    for (OrderEvent event : events) {
+      if (event instanceof AmendOrder amend) {
+        amendments.add(amend);
+      }
+    }
+    amendments.sort(SEQUENCE);
+    return amendments;
+  }
+
+  /** The value that the last of these amendments to set a field has given it. */
+  static <T> Optional<T> last(
+      List<AmendOrder> amendments, Function<AmendOrder, @Nullable T> field) {
+    T last = null;
+    for (AmendOrder amend : amendments) {
+      T value = field.apply(amend);
+      last = value == null ? last : value;
+    }
+    return Optional.ofNullable(last);
+  }
+
+  boolean changesPrice() {
+    return !lines.isEmpty() || fulfilment != null;
+  }
+
+  /**
+   * @param before the order's service before this amendment
+   */
+  List<Amendment.Change> changes(FulfilmentType before) {
+    List<Amendment.Change> changes = new ArrayList<>();
+    if (deliverTo != null) {
+      changes.add(Amendment.Change.ADDRESS);
+    }
+    if (wantedAtMillis != null) {
+      changes.add(Amendment.Change.TIME);
+    }
+    if (paymentMethod != null) {
+      changes.add(Amendment.Change.PAYMENT_METHOD);
+    }
+    if (fulfilment != null) {
+      changes.add(fulfilment.service() == before ? Amendment.Change.FEE : Amendment.Change.SERVICE);
+    }
+    return changes;
+  }
+
+  @Override
+  public int level() {
+    return fulfilment == null && quarter == null ? FeatureLevel.NINTH : FeatureLevel.TENTH;
+  }
+
   /** The times of an order that was placed at that moment, after this amendment. */
   OrderTiming appliedTo(OrderTiming timing, long placedAtMillis) {
-    boolean isUnknown = deliverTo == null ? timing.travelUnknown() != null : travelMinutes == null;
+    boolean staysPut = deliverTo == null && fulfilment == null;
+    boolean isUnknown = staysPut ? timing.travelUnknown() != null : travelMinutes == null;
     return new OrderTiming(
             timing.preparationMinutes(),
-            deliverTo == null
-                ? timing.travelMinutes()
-                : Objects.requireNonNullElse(travelMinutes, 0),
+            staysPut ? timing.travelMinutes() : Objects.requireNonNullElse(travelMinutes, 0),
             wantedAtMillis == null ? timing.wantedAtMillis() : wantedAtMillis,
             null,
             isUnknown ? true : null,

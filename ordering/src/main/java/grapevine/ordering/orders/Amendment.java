@@ -22,7 +22,9 @@ public record Amendment(
   public enum Change {
     ADDRESS,
     TIME,
-    PAYMENT_METHOD
+    PAYMENT_METHOD,
+    SERVICE,
+    FEE
   }
 
   public Amendment {

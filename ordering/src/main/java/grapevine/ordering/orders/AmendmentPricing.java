@@ -1,15 +1,23 @@
 package grapevine.ordering.orders;
 
 import grapevine.common.Hash128;
+import grapevine.common.region.Region;
 import grapevine.common.region.Translator;
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Answer;
+import grapevine.ordering.BusinessDay;
+import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.places.Postcode;
 import grapevine.ordering.restaurants.BuiltInCatalogueSearch;
+import grapevine.ordering.restaurants.DriverPolicy;
 import grapevine.ordering.restaurants.Restaurant;
+import grapevine.ordering.restaurants.Vat;
 import grapevine.ordering.state.CommittedState;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** Prices an amendment like a basket that staff enter, but without offers and time slots. */
 @NullMarked
@@ -40,7 +48,12 @@ record AmendmentPricing(BasketQueryHandler baskets) {
         new OrderQuery.PreparedAmendment(
             found,
             quote.issues().stream().filter(request::causes).toList(),
-            amendment(prepare, order, basket, quote),
+            amendment(
+                prepare,
+                order,
+                basket,
+                quote,
+                fulfilment(prepare, order, restaurant.get(), basket, quote, limits)),
             limits.touchStock(basket, restaurant.get().menu())
                 || baskets.facts().isDecided(Hash128.ofHex(prepare.id()).toCallId()));
     return request.postcode() == null
@@ -49,12 +62,22 @@ record AmendmentPricing(BasketQueryHandler baskets) {
   }
 
   private AmendOrder amendment(
-      OrderQuery.PrepareAmendment prepare, Order order, QuoteRequest basket, Quote quote)
+      OrderQuery.PrepareAmendment prepare,
+      Order order,
+      QuoteRequest basket,
+      Quote quote,
+      @Nullable Fulfilment fulfilment)
       throws CommittedState.Outdated {
     AmendmentRequest request = prepare.request();
     // A quote has no arrival if the order's own time is too near by now.
     ArrivalEstimate way = quote.arrival() == null ? order.arrival() : quote.arrival();
     boolean moves = request.deliverTo() != null;
+    Integer travelMinutes = way != null && way.travelUnknown() == null ? way.travelMinutes() : null;
+    if (Fulfilment.COLLECTION.equals(fulfilment)) {
+      travelMinutes = 0;
+    }
+    Long wantedAtMillis = request.wantedAt() == null ? null : basket.wantedAtMillis();
+    boolean takesSlot = baskets.facts().committed().level() >= FeatureLevel.TENTH;
     PlaceOrder placed = baskets.orders().find(order.id()).orElseThrow().placed();
     return new AmendOrder(
         order.id(),
@@ -65,10 +88,48 @@ record AmendmentPricing(BasketQueryHandler baskets) {
         quote.lines().isEmpty() ? null : quote.breakdown(),
         request.deliverTo(),
         moves ? Postcode.parse(basket.postcode(), baskets.facts().region()).orElse(null) : null,
-        moves && way != null && way.travelUnknown() == null ? way.travelMinutes() : null,
-        request.wantedAt() == null ? null : basket.wantedAtMillis(),
+        moves || fulfilment != null ? travelMinutes : null,
+        wantedAtMillis,
         request.paymentMethod(),
         placed.needsLateCount() ? true : null,
-        prepare.atMillis());
+        prepare.atMillis(),
+        fulfilment,
+        takesSlot && wantedAtMillis != null ? QuarterHour.of(wantedAtMillis) : null);
+  }
+
+  /** Null if the service and the fees stay. The fees are those of all the order's dishes. */
+  private @Nullable Fulfilment fulfilment(
+      OrderQuery.PrepareAmendment prepare,
+      Order order,
+      Restaurant restaurant,
+      QuoteRequest basket,
+      Quote added,
+      BasketAvailability limits)
+      throws CommittedState.Outdated {
+    boolean isNewService = basket.service() != order.service();
+    if (basket.service() == FulfilmentType.COLLECTION) {
+      return isNewService ? Fulfilment.COLLECTION : null;
+    }
+    if (!isNewService && prepare.request().newFee() == null) {
+      return null;
+    }
+    Region region = baskets.facts().region();
+    long subtotal = order.subtotalPence() + added.subtotalPence();
+    long forMillis = Objects.requireNonNullElse(basket.wantedAtMillis(), prepare.atMillis());
+    Vat stated = Vat.of(restaurant.id(), baskets.facts());
+    Vat vat =
+        stated.number() == null ? Vat.NONE : stated.on(BusinessDay.at(forMillis, region.zone()));
+    Integer metres = restaurant.metresTo(baskets.placeOf(basket, region, prepare.atMillis()));
+    return new Fulfilment(
+        FulfilmentType.DELIVERY,
+        Pricing.deliveryFee(restaurant, basket, subtotal, metres, region),
+        isNewService ? Pricing.serviceFee(limits, subtotal, region) : order.serviceFeePence(),
+        vat.deliveryPercent(),
+        vat.servicePercent(),
+        baskets.position(restaurant, prepare.atMillis()),
+        restaurant.postcode().map(Postcode::district).orElse(null),
+        isNewService
+            ? DriverPolicy.of(restaurant.id(), baskets.facts())
+            : Objects.requireNonNullElse(order.drivers(), DriverPolicy.PUBLIC));
   }
 }

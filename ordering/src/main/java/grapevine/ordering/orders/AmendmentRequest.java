@@ -3,13 +3,20 @@ package grapevine.ordering.orders;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
+import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.payments.PaymentMethod;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** The body of {@code POST /v1/orders/{id}/amend}. What is null stays as it is. */
+/**
+ * The body of {@code POST /v1/orders/{id}/amend}. What is null stays as it is.
+ *
+ * @param newFee true to charge the delivery fee of the new address; else null
+ */
 @NullMarked
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record AmendmentRequest(
@@ -17,8 +24,16 @@ public record AmendmentRequest(
     @Nullable DeliverTo deliverTo,
     @Nullable String postcode,
     @Nullable String wantedAt,
-    @Nullable PaymentMethod paymentMethod) {
+    @Nullable PaymentMethod paymentMethod,
+    @Nullable FulfilmentType service,
+    @Nullable Boolean newFee) {
+  private static final int AMENDMENTS_MAX = 20;
+
   public AmendmentRequest {
+    newFee = Boolean.TRUE.equals(newFee) ? true : null;
+    if (newFee != null && deliverTo == null) {
+      throw new IllegalArgumentException("deliverTo is required with newFee");
+    }
     lines = Bounds.list("lines", lines, Bounds.LINES);
     Bounds.optional("postcode", postcode, Bounds.ID_CHARS);
     Bounds.time("wantedAt", wantedAt);
@@ -28,9 +43,13 @@ public record AmendmentRequest(
     if (postcode != null && deliverTo == null) {
       throw new IllegalArgumentException("deliverTo is required with a new postcode");
     }
-    if (lines.isEmpty() && deliverTo == null && wantedAt == null && paymentMethod == null) {
+    if (lines.isEmpty()
+        && deliverTo == null
+        && wantedAt == null
+        && paymentMethod == null
+        && service == null) {
       throw new IllegalArgumentException(
-          "give at least one of lines, deliverTo, wantedAt and paymentMethod");
+          "give at least one of lines, deliverTo, wantedAt, paymentMethod and service");
     }
   }
 
@@ -40,9 +59,57 @@ public record AmendmentRequest(
       @JsonProperty("deliverTo") OrderRequest.@Nullable Recipient deliverTo,
       @JsonProperty("postcode") @Nullable String postcode,
       @JsonProperty("wantedAt") @Nullable String wantedAt,
-      @JsonProperty("paymentMethod") @Nullable PaymentMethod paymentMethod) {
+      @JsonProperty("paymentMethod") @Nullable PaymentMethod paymentMethod,
+      @JsonProperty("service") @Nullable FulfilmentType service,
+      @JsonProperty("newFee") @Nullable Boolean newFee) {
     DeliverTo to = deliverTo == null ? null : deliverTo.toDeliverTo();
-    return new AmendmentRequest(lines, to, postcode, wantedAt, paymentMethod);
+    return new AmendmentRequest(lines, to, postcode, wantedAt, paymentMethod, service, newFee);
+  }
+
+  /** The feature level that the request needs. */
+  public int level() {
+    return service == null && newFee == null ? FeatureLevel.NINTH : FeatureLevel.TENTH;
+  }
+
+  /** The order's service after this request. */
+  public FulfilmentType serviceOf(Order order) {
+    return service == null ? order.service() : service;
+  }
+
+  /** Empty if the order, which is accepted, can be changed in this way. */
+  public Optional<CommandRefusal> refusal(Order order, OrderStatus status) {
+    boolean changesService = serviceOf(order) != order.service();
+    if (status.isFinal()) {
+      return illegal("This order has ended, so it cannot be changed. Enter a new order.");
+    }
+    if (status == OrderStatus.OUT_FOR_DELIVERY
+        && (!lines.isEmpty() || wantedAt != null || changesService)) {
+      return illegal(
+          "The driver has left. Only the address and the payment method can still change.");
+    }
+    if (paymentMethod != null && !order.payments().isEmpty()) {
+      return illegal(
+          "This order is paid already. If more is due, record the method at the hand-over.");
+    }
+    if (changesService && order.atCounter() != null) {
+      return illegal("An order at the counter cannot become a delivery. Enter a telephone order.");
+    }
+    if (order.amendments().size() >= AMENDMENTS_MAX
+        || order.lines().size() + lines.size() > Bounds.LINES) {
+      return illegal("This order has too many changes or dishes. Enter a new order.");
+    }
+    return changesService
+            && service == FulfilmentType.DELIVERY
+            && (deliverTo == null || postcode == null)
+        ? Optional.of(
+            CommandRefusal.invalid(
+                deliverTo == null ? "/deliverTo" : "/postcode",
+                "A delivery needs an address and a postcode."))
+        : Optional.empty();
+  }
+
+  private static Optional<CommandRefusal> illegal(String detail) {
+    return Optional.of(CommandRefusal.illegal(detail));
   }
 
   /** The new dishes alone, for the order's address and time as they are going to be. */
@@ -50,7 +117,7 @@ public record AmendmentRequest(
     String old = order.postcode() == null ? null : order.postcode().text();
     return new QuoteRequest(
         order.restaurantId(),
-        order.service(),
+        serviceOf(order),
         postcode == null ? old : postcode,
         lines,
         null,
@@ -62,6 +129,7 @@ public record AmendmentRequest(
   boolean causes(QuoteIssue issue) {
     return issue.pointer().startsWith("/lines/")
         || (issue.pointer().equals("/postcode") && postcode != null)
+        || (issue.pointer().equals("/service") && service != null)
         || (issue.pointer().equals("/wantedAt") && wantedAt != null);
   }
 }

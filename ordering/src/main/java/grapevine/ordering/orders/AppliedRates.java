@@ -139,6 +139,12 @@ record AppliedRates(
         allDishes, allOptions, allParts, delivery, service, feesFollowFood, isFreeDelivery);
   }
 
+  /** These rates with those of new fees. */
+  AppliedRates with(Fulfilment fees) {
+    return new AppliedRates(
+        dishes, options, parts, fees.deliveryRate(), fees.serviceRate(), true, isFreeDelivery);
+  }
+
   /** Null if no rate is stated. */
   TaxRate ofPart(int line, int part) {
     return parts.containsKey(line) ? parts.get(line).get(part) : null;

@@ -314,7 +314,7 @@ public record BasketQueryHandler(
   }
 
   /** Null if it is not known. The postcode may have been looked up since the profile was saved. */
-  private GeoPoint position(Restaurant restaurant, long atMillis) throws CommittedState.Outdated {
+  GeoPoint position(Restaurant restaurant, long atMillis) throws CommittedState.Outdated {
     Optional<Postcode> postcode = restaurant.postcode();
     if (restaurant.position() != null || postcode.isEmpty()) {
       return restaurant.position();
@@ -356,9 +356,7 @@ public record BasketQueryHandler(
       long atMillis,
       Translator translator)
       throws CommittedState.Outdated {
-    Optional<Postcode> postcode = Postcode.parse(request.postcode(), translator.region());
-    Optional<PostcodePositionEstimate> place =
-        postcode.isEmpty() ? Optional.empty() : places.find(postcode.get(), atMillis).place();
+    Optional<PostcodePositionEstimate> place = placeOf(request, translator.region(), atMillis);
     Vat stated = committed.level() < FeatureLevel.SEVENTH ? null : Vat.of(restaurant.id(), facts);
     Vat vat =
         stated != null && channel == Channel.TABLE
@@ -384,6 +382,12 @@ public record BasketQueryHandler(
               translator);
     }
     return new PricedBasket(priced.quote(), priced.offers(), limits);
+  }
+
+  Optional<PostcodePositionEstimate> placeOf(QuoteRequest request, Region region, long atMillis)
+      throws CommittedState.Outdated {
+    Optional<Postcode> postcode = Postcode.parse(request.postcode(), region);
+    return postcode.isEmpty() ? Optional.empty() : places.find(postcode.get(), atMillis).place();
   }
 
   Answer slots(OrderQuery.ListSlots list) throws CommittedState.Outdated {

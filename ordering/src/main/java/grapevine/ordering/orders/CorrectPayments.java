@@ -1,12 +1,13 @@
 package grapevine.ordering.orders;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
-import java.util.Comparator;
+import grapevine.ordering.payments.MoneyJournal;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -17,9 +18,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param day the business day of the sale
  * @param number one more than the corrections that its author has seen
- * @param before what it replaces, for the ledger and the audit log
+ * @param before what it replaces, for the audit log
  * @param afterHandOver false if what is collected at the hand-over comes on top
  * @param voidedBy the account that voids the sale; null for other corrections, like the reason
+ * @param postings null below feature level 10
  */
 @NullMarked
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -33,14 +35,36 @@ public record CorrectPayments(
     boolean afterHandOver,
     @Nullable String voidedBy,
     @Nullable String reason,
-    long atMillis)
+    long atMillis,
+    @Nullable Postings postings)
     implements ForcedOperation, OrderEvent {
   public static final String EVENT = "PAYMENTS_CORRECTED";
 
-  /** The last one counts. */
-  public static final Comparator<CorrectPayments> SEQUENCE =
-      Comparator.comparing((CorrectPayments correction) -> correction.voidedBy != null)
-          .thenComparingInt(CorrectPayments::number);
+  /** A correction without postings. */
+  public CorrectPayments(
+      String orderId,
+      String restaurantId,
+      String day,
+      int number,
+      List<PaymentPart> before,
+      List<PaymentPart> payments,
+      boolean afterHandOver,
+      @Nullable String voidedBy,
+      @Nullable String reason,
+      long atMillis) {
+    this(
+        orderId,
+        restaurantId,
+        day,
+        number,
+        before,
+        payments,
+        afterHandOver,
+        voidedBy,
+        reason,
+        atMillis,
+        null);
+  }
 
   public CorrectPayments {
     DerivedIds.requireOrderId(orderId);
@@ -51,11 +75,38 @@ public record CorrectPayments(
     Bounds.optional("reason", reason, Bounds.NOTE_CHARS);
   }
 
+  CorrectPayments with(Postings made) {
+    return new CorrectPayments(
+        orderId,
+        restaurantId,
+        day,
+        number,
+        before,
+        payments,
+        afterHandOver,
+        voidedBy,
+        reason,
+        atMillis,
+        made);
+  }
+
+  @Override
+  public int level() {
+    return postings == null ? FeatureLevel.NINTH : FeatureLevel.TENTH;
+  }
+
   @Override
   public ForcedResult decide(ForcedState state) {
-    return state.get(OrderStorageSchema.cashUpKey(restaurantId, day)).isPresent()
-        ? ForcedResult.SUPERSEDED
-        : ForcedResult.DONE;
+    if (state.get(OrderStorageSchema.cashUpKey(restaurantId, day)).isPresent()) {
+      return ForcedResult.SUPERSEDED;
+    }
+    if (postings != null) {
+      if (!MoneyJournal.hasVersion(postings.version(), orderId, state)) {
+        return new ForcedResult.AccountChanged();
+      }
+      MoneyJournal.addCorrection(orderId, restaurantId, EVENT, atMillis, postings.seen(), state);
+    }
+    return ForcedResult.DONE;
   }
 
   @Override

@@ -31,7 +31,7 @@ public record CorrectSale(String correctionId, String restaurantId, Operation ev
   @Override
   public ForcedResult decide(ForcedState state) {
     long atMillis = ((OrderEvent) event).atMillis();
-    MoneyJournal.addCorrection(orderId(), restaurantId, correctionId, atMillis, state);
+    MoneyJournal.addCorrection(orderId(), restaurantId, correctionId, atMillis, null, state);
     return ForcedResult.DONE;
   }
 

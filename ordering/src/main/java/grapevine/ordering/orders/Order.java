@@ -6,28 +6,21 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonView;
 import grapevine.common.region.Region;
 import grapevine.common.release.FeatureLevel;
-import grapevine.ordering.Bounds;
 import grapevine.ordering.ErasedValues;
 import grapevine.ordering.FulfilmentType;
-import grapevine.ordering.Money;
 import grapevine.ordering.Rfc3339;
+import grapevine.ordering.books.Balance;
+import grapevine.ordering.books.CashRounding;
 import grapevine.ordering.offers.AppliedOffer;
-import grapevine.ordering.offers.DiscountCalculator;
-import grapevine.ordering.offers.OfferBasket;
 import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.payments.Refund;
 import grapevine.ordering.places.Postcode;
 import grapevine.ordering.restaurants.DriverPolicy;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
+import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -49,6 +42,7 @@ import java.util.stream.Stream;
  * @param table as in {@link Counter}
  * @param compactBreakdown as in {@link PlaceOrder#compactBreakdown}; use {@link #breakdown}
  * @param amendments the oldest first; empty, and then not written, if there are none
+ * @param balance the sums of its account. A cluster below feature level 10 does not send them
  */
 public record Order(
     String id,
@@ -93,21 +87,20 @@ public record Order(
         Boolean atCounter,
     @JsonView(FeatureLevel.Eighth.class) @JsonInclude(JsonInclude.Include.NON_NULL) String table,
     @JsonView(FeatureLevel.Ninth.class) @JsonInclude(JsonInclude.Include.NON_EMPTY)
-        List<Amendment> amendments)
+        List<Amendment> amendments,
+    @JsonView(FeatureLevel.Tenth.class) Balance balance)
     implements Prices {
   static final String BY_CUSTOMER = "customer";
   static final String BY_RESTAURANT = "restaurant";
-
-  private static final Set<String> NOTHING_DUE =
-      Arrays.stream(OrderStatus.values())
-          .filter(status -> status.isLost() || status == OrderStatus.AWAITING_PAYMENT)
-          .map(OrderStatus::publicName)
-          .collect(Collectors.toUnmodifiableSet());
 
   public Order {
     lines = List.copyOf(lines);
     events = List.copyOf(events);
     amendments = amendments == null ? List.of() : List.copyOf(amendments);
+    if (balance == null) {
+      OrderPayment known = payment == null ? OrderPayment.AT_DOOR : payment;
+      balance = ReleasedOrders.balance(status, totalPence, known, atCounter != null);
+    }
   }
 
   /**
@@ -133,57 +126,58 @@ public record Order(
 
   /** The order right after its acknowledgement, before anything else can have happened to it. */
   public static Order placed(PlaceOrder facts, int durability) {
-    return of(
-        facts, PaymentState.of(facts), facts.firstStatus(), false, durability, facts.firstEvents());
+    return of(OrderAccount.of(facts), false, durability, facts.firstEvents());
   }
 
-  /** Makes an order from the operation that placed it and from its events. */
+  /** Makes an order from its account. {@link OrderFold} then adds the times of its events. */
   public static Order of(
-      PlaceOrder facts,
-      PaymentState paying,
-      OrderStatus status,
-      boolean settled,
-      int durability,
-      List<Event> events) {
-    OrderPrivacySettings privacy = facts.privacyOrNone();
+      OrderAccount account, boolean settled, int durability, List<Event> events) {
+    PlaceOrder facts = account.placed();
+    OrderContents contents = account.contents();
+    List<AmendOrder> amendments = AmendOrder.in(account.operations());
+    Fulfilment fulfilment = Fulfilment.of(facts, amendments);
+    Optional<AmendOrder> moved =
+        AmendOrder.last(amendments, it -> it.deliverTo() == null ? null : it);
+    Long wantedAtMillis =
+        AmendOrder.last(amendments, AmendOrder::wantedAtMillis)
+            .orElse(facts.timing() == null ? null : facts.timing().wantedAtMillis());
     return new Order(
         facts.orderId(),
-        status.publicName(),
+        account.status().publicName(),
         settled,
         durability,
         facts.restaurantId(),
         facts.restaurantName(),
-        facts.service(),
-        facts.postcode(),
-        facts.lines(),
-        facts.subtotalPence(),
-        facts.discountPence(),
-        facts.deliveryFeePence(),
-        facts.serviceFeePence(),
-        facts.tipPence(),
-        facts.totalPence(),
-        facts.deliverTo(),
+        fulfilment.service(),
+        moved.isEmpty() ? facts.postcode() : moved.get().postcode(),
+        contents.lines(),
+        contents.subtotalPence(),
+        contents.discountPence(),
+        contents.deliveryFeePence(),
+        contents.serviceFeePence(),
+        contents.tipPence(),
+        contents.totalPence(),
+        moved.isEmpty() ? facts.deliverTo() : moved.get().deliverTo(),
         facts.note(),
         Rfc3339.ofMillis(facts.placedAtMillis()),
         null,
         events,
         null,
-        facts.timing() == null || facts.timing().wantedAtMillis() == null
-            ? null
-            : Rfc3339.ofMillis(facts.timing().wantedAtMillis()),
+        wantedAtMillis == null ? null : Rfc3339.ofMillis(wantedAtMillis),
         facts.timing() == null
             ? null
-            : facts.timing().arrival(status, facts.placedAtMillis(), null),
+            : facts.timing().arrival(account.status(), facts.placedAtMillis(), null),
         null,
-        privacy.doorNote(),
-        privacy.drivers() == DriverPolicy.PUBLIC ? null : privacy.drivers(),
+        facts.privacyOrNone().doorNote(),
+        fulfilment.drivers() == DriverPolicy.PUBLIC ? null : fulfilment.drivers(),
         null,
-        OrderPayment.of(facts, paying, status),
+        OrderPayment.of(account),
         ErasedValues.CUSTOMER.equals(facts.customerId()) ? true : null,
-        facts.compactBreakdown(),
+        contents.compactBreakdown(),
         facts.counter() == null ? null : true,
         facts.counter() == null ? null : facts.counter().table(),
-        List.of());
+        contents.amendments(),
+        account.balance());
   }
 
   /** The lines of the order's total as it is now, with their discounts and taxes. */
@@ -205,9 +199,6 @@ public record Order(
     copy.status = next.publicName();
     copy.events = new ArrayList<>(events);
     copy.events.addAll(more);
-    if (payment != null && next != OrderStatus.AWAITING_PAYMENT) {
-      copy.payment = payment.notWaiting();
-    }
     return copy.order();
   }
 
@@ -234,59 +225,13 @@ public record Order(
     return copy.order();
   }
 
-  /** The same order after an amendment. Its fees and its discount stay as agreed. */
-  Order amended(AmendOrder amend) {
-    List<Amendment.Change> changes = new ArrayList<>();
-    Copy copy = new Copy();
-    if (amend.deliverTo() != null) {
-      changes.add(Amendment.Change.ADDRESS);
-      copy.deliverTo = amend.deliverTo();
-      copy.postcode = amend.postcode();
-    }
-    if (amend.wantedAtMillis() != null) {
-      changes.add(Amendment.Change.TIME);
-      copy.wantedAt = Rfc3339.ofMillis(amend.wantedAtMillis());
-    }
-    if (amend.paymentMethod() != null) {
-      changes.add(Amendment.Change.PAYMENT_METHOD);
-      copy.payment = paymentOrAtDoor().toBePaidBy(amend.paymentMethod());
-    }
-    copy.lines = Stream.concat(lines.stream(), amend.lines().stream()).toList();
-    List<Integer> added = IntStream.range(lines.size(), copy.lines.size()).boxed().toList();
-    Amendment shown =
-        new Amendment(amend.id(), Rfc3339.ofMillis(amend.atMillis()), added, changes, null);
-    copy.amendments = Stream.concat(amendments.stream(), Stream.of(shown)).toList();
-    copy.subtotalPence += pence(amend.lines());
-    copy.totalPence += pence(amend.lines());
-    if (amend.rates() != null) {
-      AppliedRates rates =
-          AppliedRates.of(breakdown(), lines)
-              .followedBy(AppliedRates.of(amend.rates(), amend.lines()), lines.size());
-      copy.compactBreakdown =
-          PriceBreakdownCalculator.calculate(
-                  amend.rates().currency(), copy.order(), rates, offers())
-              .compact();
-    }
-    return copy.order();
-  }
-
   @Override
   public int placedLineCount() {
-    return lines.size() - amendments.stream().mapToInt(each -> each.lines().size()).sum();
+    return OrderContents.of(this).placedLineCount();
   }
 
   public List<String> amendmentIds() {
     return amendments.stream().map(Amendment::id).toList();
-  }
-
-  /** The present places of the lines that the order had with only these amendments. */
-  List<Integer> placesOfLines(List<String> amendmentIds) {
-    return Stream.concat(
-            IntStream.range(0, placedLineCount()).boxed(),
-            amendments.stream()
-                .filter(each -> amendmentIds.contains(each.id()))
-                .flatMap(each -> each.lines().stream()))
-        .toList();
   }
 
   Order withCrossed(Predicate<Amendment> isCrossed) {
@@ -296,100 +241,9 @@ public record Order(
     return copy.order();
   }
 
-  /**
-   * The same order when the kitchen has taken dishes off. Its offers apply to what is left, even
-   * below their minimum, and never give more than before. Below level 7, the discount is at most
-   * the price of the dishes that are left. Fees and tip stay as agreed, but nobody pays for an
-   * order without food.
-   *
-   * @param left the quantities that are left, by the line's place
-   */
-  public Order withLeft(Map<Integer, Integer> left) {
-    if (left.isEmpty()) {
-      return this;
-    }
-    List<QuotedLine> changed = new ArrayList<>();
-    for (int i = 0; i < lines.size(); i++) {
-      changed.add(lines.get(i).withLeft(left.getOrDefault(i, Bounds.QUANTITY)));
-    }
-    return shortenedTo(changed);
-  }
-
-  /** The same order after a failed ID check, priced as in {@link #withLeft}. */
-  public Order withoutAdultsOnly() {
-    return hasAdultsOnly()
-        ? shortenedTo(lines.stream().map(QuotedLine::withoutAdultsOnly).toList())
-        : this;
-  }
-
-  private Order shortenedTo(List<QuotedLine> changed) {
-    long subtotal = pence(changed);
-    Copy copy = new Copy();
-    copy.lines = changed;
-    copy.subtotalPence = subtotal;
-    copy.deliveryFeePence = subtotal == 0 ? 0 : deliveryFeePence;
-    copy.serviceFeePence = subtotal == 0 ? 0 : serviceFeePence;
-    copy.tipPence = subtotal == 0 ? 0 : tipPence;
-    List<QuotedLine> placed = changed.subList(0, placedLineCount());
-    List<AppliedOffer> kept = offersOn(placed, copy.deliveryFeePence);
-    copy.discountPence =
-        offers().isEmpty() ? Math.min(discountPence, pence(placed)) : AppliedOffer.totalPence(kept);
-    copy.totalPence =
-        Money.sum(subtotal, copy.deliveryFeePence, copy.serviceFeePence, copy.tipPence)
-            - copy.discountPence;
-    if (compactBreakdown != null && !compactBreakdown.lines().isEmpty()) {
-      AppliedRates rates = AppliedRates.of(compactBreakdown, lines);
-      copy.compactBreakdown =
-          PriceBreakdownCalculator.calculate(
-              compactBreakdown.currency(), copy.order(), rates, kept);
-    } else if (compactBreakdown != null) {
-      copy.compactBreakdown = new PriceBreakdown(compactBreakdown.currency(), List.of(), kept);
-    }
-    return copy.order();
-  }
-
-  private static long pence(List<QuotedLine> some) {
-    return Money.sum(some.stream().mapToLong(QuotedLine::linePence).toArray());
-  }
-
   /** What the discount consists of. Empty for an order below level 7. */
   public List<AppliedOffer> offers() {
     return compactBreakdown == null ? List.of() : compactBreakdown.offers();
-  }
-
-  private List<AppliedOffer> offersOn(List<QuotedLine> left, long deliveryFee) {
-    List<OfferBasket.Line> priced =
-        left.stream()
-            .map(it -> new OfferBasket.Line(it.itemId(), "", it.unitPricePence(), it.quantity()))
-            .toList();
-    long agreed =
-        pence(lines.subList(0, left.size())) - discountPence + AppliedOffer.deliveryPence(offers());
-    return DiscountCalculator.recalculate(offers(), priced, deliveryFee, agreed);
-  }
-
-  /** The same order when its food was handed over because it was shown as paid online. */
-  Order completedAsPaid() {
-    return with(events, paymentOrAtDoor().completed(true, null));
-  }
-
-  /** The same order when this much was collected, although a merge may have changed its total. */
-  Order withCollected(long pence) {
-    return pence == uncoveredPence() || wasPaidAtOnce()
-        ? this
-        : with(events, paymentOrAtDoor().completed(null, pence));
-  }
-
-  /** The same order when these are all its payments at the door or the counter. */
-  Order withPaidAtDoor(List<PaymentPart> parts) {
-    return with(events, paymentOrAtDoor().paidAtDoor(parts));
-  }
-
-  /** The same order, ready for an operator's correction: what was collected stays what it was. */
-  Order withCollectedFixed() {
-    OrderPayment known = paymentOrAtDoor();
-    return known.handedOverAsPaid() != null || known.collectedPence() != null
-        ? this
-        : with(events, known.completed(null, uncoveredPence()));
   }
 
   @JsonIgnore
@@ -418,40 +272,46 @@ public record Order(
     return isHidden() && payment.chargedAtOnce() == null;
   }
 
-  /**
-   * What the customer pays at the door; for a completed order, what was collected there. It is 0
-   * for a lost order, for one that waits for its payment, and for an open one that is paid.
-   */
+  /** What the customer pays at the door; for a completed order, what was collected there. */
   public long toCollectPence() {
-    if (NOTHING_DUE.contains(status)) {
-      return 0;
-    }
-    return wasPaidAtOnce() && !isCompleted() ? missingPence() : atDoorPence();
+    return isCompleted() ? balance.collectedPence() : duePence();
   }
 
-  /** As {@link PlaceOrder#wasPaidAtOnce}. */
+  /** What was not paid for food that is handed over. */
+  public long unpaidPence() {
+    return isCompleted() ? duePence() : 0;
+  }
+
+  /** Whether the customer has paid all, online or at the door. A refund does not change that. */
+  @JsonIgnore
+  public boolean isPaid() {
+    return !isLost()
+        && !status.equals(OrderStatus.AWAITING_PAYMENT.publicName())
+        && duePence() == 0;
+  }
+
+  /** Whether nobody has to collect anything, because the money is held or taken online. */
+  @JsonIgnore
+  public boolean isPaidOnline() {
+    return paymentOrAtDoor().onlinePence() > 0 && balance.collectedPence() + duePence() == 0;
+  }
+
+  /**
+   * Whether it is an order at the counter for which money was taken when it was placed, or since.
+   */
   public boolean wasPaidAtOnce() {
-    return atCounter != null && paymentOrAtDoor().method() != null;
+    return atCounter != null && paymentOrAtDoor().collectedPence() != null;
   }
 
   /** Whether the sale stands: the order is completed, or was paid at once and is not lost. */
   @JsonIgnore
   public boolean isSold() {
-    return isCompleted() || (wasPaidAtOnce() && !NOTHING_DUE.contains(status));
+    return isCompleted() || (wasPaidAtOnce() && !isLost());
   }
 
-  /** What was collected at the door, also if an operator has cancelled the order since. */
-  public long collectedPence() {
-    boolean wasCompleted = isCompleted() || paymentOrAtDoor().collectedPence() != null;
-    return wasCompleted ? atDoorPence() : 0;
-  }
-
-  /** The parts of {@link #collectedPence}. */
+  /** The parts of {@link Balance#collectedPence}. */
   public List<PaymentPart> paidAtDoor() {
-    PaymentMethod chosen = paymentOrAtDoor().method();
-    PaymentPart all =
-        new PaymentPart(chosen == PaymentMethod.ONLINE ? null : chosen, collectedPence());
-    return paymentOrAtDoor().recorded().orElse(all.pence() == 0 ? List.of() : List.of(all));
+    return paymentOrAtDoor().paidAtDoor(balance.collectedPence());
   }
 
   /** What counts towards the total, online and at the door. A person's refund changes nothing. */
@@ -462,94 +322,36 @@ public record Order(
         .toList();
   }
 
-  /** Whether the customer has paid all, online or at the door. A refund does not change that. */
-  @JsonIgnore
-  public boolean isPaid() {
-    return !NOTHING_DUE.contains(status)
-        && toCollectPence() == (isCompleted() ? collectedPence() : 0)
-        && unpaidPence() == 0;
-  }
-
-  /** Whether nobody has to collect anything, because the money is held or taken online. */
-  @JsonIgnore
-  public boolean isPaidOnline() {
-    return paymentOrAtDoor().onlinePence() > 0 && uncoveredPence() == 0;
-  }
-
-  /**
-   * Food without money: it was handed over as paid, but the money is released or refunded. Or less
-   * was paid than the total, for example because an amendment has crossed the hand-over.
-   */
-  public long unpaidPence() {
-    OrderPayment known = paymentOrAtDoor();
-    boolean mayLack =
-        known.handedOverAsPaid() != null || known.recorded().isPresent() || !amendments.isEmpty();
-    return isCompleted() && mayLack ? missingPence() : 0;
-  }
-
-  /** The most that can be due at the door: exactly, or in rounded cash. */
-  public long mostAtDoorPence() {
-    OrderPayment known = paymentOrAtDoor();
-    long exact = Math.max(0, totalPence - known.onlinePence());
-    Integer step = known.door() == null ? null : known.door().cashStepPence();
-    return step == null ? exact : exact + step / 2;
-  }
-
-  private long missingPence() {
-    return Math.max(0, uncoveredPence() - collectedPence());
-  }
-
-  /** What the restaurant owes the customer because refunds have failed. */
-  public long owedPence() {
-    return paymentOrAtDoor().refunds().stream()
-        .filter(refund -> refund.state() == Refund.State.FAILED)
-        .mapToLong(OrderPayment.Refunded::pence)
-        .sum();
-  }
-
-  /** What the customer has paid, less the refunds that have not failed. */
-  public long netPaidPence() {
-    OrderPayment known = paymentOrAtDoor();
-    return Math.max(
-        0, known.onlinePence() + collectedPence() - known.refundedPence() + owedPence());
-  }
-
-  /** What was collected at the door beyond the corrected total, and is not given back yet. */
-  public long overpaidPence() {
-    OrderPayment known = paymentOrAtDoor();
-    long duePence = isSold() ? uncoveredPence() : 0;
-    // What the card has paid beyond the total has gone back in people's refunds.
-    long spare = Math.max(0, known.onlinePence() - (isSold() ? totalPence : 0));
-    return Math.max(0, collectedPence() - duePence - Math.max(0, known.refundedPence() - spare));
-  }
-
   boolean wasRefundedInFull() {
-    return paymentOrAtDoor().refundedPence() > 0 && refundablePence() == 0;
+    return balance.refundablePence() == 0
+        && refunds().stream().anyMatch(it -> !it.automatic() && it.state() != Refund.State.STOPPED);
   }
 
-  /** What people can still refund, of money that was taken online or collected at the door. */
-  public long refundablePence() {
-    OrderPayment known = paymentOrAtDoor();
-    boolean isTaken = known.online() == OrderPayment.Online.TAKEN && known.onlinePence() > 0;
-    return Math.max(
-        0, (isTaken ? known.onlinePence() : 0) + collectedPence() - known.refundedPence());
+  /** Null if nobody has said how it is paid. */
+  PaymentMethod paymentMethod() {
+    return paymentOrAtDoor().method();
   }
 
-  /** The most that one refund can be. What is left online goes back before what came on top. */
-  public long nextRefundPence() {
-    long online = refundablePence() - collectedPence();
-    return online > 0 ? online : refundablePence();
+  /** All that were asked for, the oldest first. */
+  public List<OrderPayment.Refunded> refunds() {
+    return paymentOrAtDoor().refunds();
   }
 
-  private long atDoorPence() {
-    OrderPayment known = paymentOrAtDoor();
-    return known.handedOverAsPaid() != null
-        ? 0
-        : Objects.requireNonNullElse(known.collectedPence(), uncoveredPence());
+  CashRounding cashRounding() {
+    return CashRounding.to(paymentOrAtDoor().cashStep());
   }
 
-  private long uncoveredPence() {
-    return paymentOrAtDoor().rounded(Math.max(0, totalPence - paymentOrAtDoor().onlinePence()));
+  /** An amount as it changes hands by the order's method. */
+  long inItsMethod(long pence) {
+    return CashRounding.to(paymentOrAtDoor().cashStepPence()).inCoins(pence);
+  }
+
+  private long duePence() {
+    return inItsMethod(balance.duePence());
+  }
+
+  private boolean isLost() {
+    return OrderStatus.namesLost(status);
   }
 
   private OrderPayment paymentOrAtDoor() {
@@ -615,11 +417,15 @@ public record Order(
 
   /** The same order without refunds and disputes; see {@link OrderFieldVisibility}. */
   Order withoutRefunds() {
-    return payment == null
-        ? this
-        : with(
-            events.stream().filter(event -> !event.status().equals(RefundOrder.EVENT)).toList(),
-            payment.forCourier());
+    if (payment == null) {
+      return this;
+    }
+    Copy copy = new Copy();
+    copy.events =
+        events.stream().filter(event -> !event.status().equals(RefundOrder.EVENT)).toList();
+    copy.payment = payment.forCourier();
+    copy.balance = balance.withoutRefunds();
+    return copy.order();
   }
 
   /**
@@ -638,32 +444,20 @@ public record Order(
     return compactBreakdown == null ? this : copy.order();
   }
 
-  private Order with(List<Event> newEvents, OrderPayment newPayment) {
-    Copy copy = new Copy();
-    copy.events = newEvents;
-    copy.payment = newPayment;
-    return copy.order();
-  }
-
   /** The fields that can differ in a copy of this order. */
   private final class Copy {
     String status = Order.this.status;
     boolean settled = Order.this.settled;
     int durability = Order.this.durability;
-    Postcode postcode = Order.this.postcode;
+
     List<QuotedLine> lines = Order.this.lines;
-    long subtotalPence = Order.this.subtotalPence;
-    long discountPence = Order.this.discountPence;
-    long deliveryFeePence = Order.this.deliveryFeePence;
-    long serviceFeePence = Order.this.serviceFeePence;
-    long tipPence = Order.this.tipPence;
-    long totalPence = Order.this.totalPence;
+
     DeliverTo deliverTo = Order.this.deliverTo;
     String note = Order.this.note;
     String readyAt = Order.this.readyAt;
     List<Event> events = Order.this.events;
     String courier = Order.this.courier;
-    String wantedAt = Order.this.wantedAt;
+
     ArrivalEstimate arrival = Order.this.arrival;
     String courierName = Order.this.courierName;
     String doorNote = Order.this.doorNote;
@@ -671,6 +465,7 @@ public record Order(
     OrderPayment payment = Order.this.payment;
     PriceBreakdown compactBreakdown = Order.this.compactBreakdown;
     List<Amendment> amendments = Order.this.amendments;
+    Balance balance = Order.this.balance;
 
     Order order() {
       return new Order(
@@ -706,7 +501,8 @@ public record Order(
           compactBreakdown,
           atCounter,
           table,
-          amendments);
+          amendments,
+          balance);
     }
   }
 }

@@ -21,7 +21,7 @@ import java.util.List;
  * @param paidOnline true if the command completes an order that was shown as paid online, so that
  *     nobody has collected anything; else null, and not written
  * @param collectedPence what any other completed order showed as due at the door; null, and then
- *     not written, for other commands and below feature level 7
+ *     not written, for other commands and outside the feature levels 7 to 9
  * @param closing null, and then not written, if it would be empty
  */
 public record OrderCommand(
@@ -42,10 +42,16 @@ public record OrderCommand(
    * What somebody knew who ended the order, or left with it.
    *
    * @param amendments the ids of the order's amendments
-   * @param payments what the customer has paid at the hand-over; null if nobody has said
+   * @param payments what the customer has paid at the hand-over; null if nobody has said, and from
+   *     feature level 10 on
+   * @param handOver null for other commands, and below feature level 10
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
-  public record Closing(List<String> amendments, List<PaymentPart> payments) {
+  public record Closing(List<String> amendments, List<PaymentPart> payments, HandOver handOver) {
+    public Closing(List<String> amendments, List<PaymentPart> payments) {
+      this(amendments, payments, null);
+    }
+
     public Closing {
       amendments = Bounds.texts("amendments", amendments, Bounds.LINES, Bounds.ID_CHARS);
       payments = payments == null ? null : PaymentPart.recorded(payments);
@@ -105,6 +111,11 @@ public record OrderCommand(
     return closing == null ? null : closing.payments;
   }
 
+  /** Null unless the command completes an order from feature level 10 on. */
+  HandOver handOver() {
+    return closing == null ? null : closing.handOver;
+  }
+
   boolean knows(Amendment amendment) {
     return closing != null && closing.amendments.contains(amendment.id());
   }
@@ -112,7 +123,7 @@ public record OrderCommand(
   @Override
   public int level() {
     if (closing != null) {
-      return FeatureLevel.NINTH;
+      return closing.handOver == null ? FeatureLevel.NINTH : FeatureLevel.TENTH;
     }
     if (collectedPence != null) {
       return FeatureLevel.SEVENTH;

@@ -27,6 +27,11 @@ public sealed interface OrderEvent extends Operation
     return OrderStatus.LOWEST;
   }
 
+  /** What the event has recorded for the order's account; null if it has recorded nothing. */
+  default Postings postings() {
+    return null;
+  }
+
   /** What people see in the order's history. */
   Order.Event event();
 

@@ -1,17 +1,13 @@
 package grapevine.ordering.orders;
 
 import grapevine.ordering.Rfc3339;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
- * Applies events to an order as clients see it. A replica manager applies all of an order's events
- * to the order as it was placed. A front end applies a command to the order that it has read, so
- * that its response matches the next read.
+ * Adds events to the history of an order as clients see it, with the times that follow from them. A
+ * replica manager adds all of an order's events. A front end adds a command to the order that it
+ * has read, so that its response matches the next read.
  */
 public final class OrderFold {
   /** The events in an order's history from which its arrival is estimated. */
@@ -23,11 +19,8 @@ public final class OrderFold {
 
   private OrderFold() {}
 
-  /**
-   * The order after one more event. It must not be a driver's assignment, an amendment or a
-   * correction of payments, which are ranked among the other rows.
-   */
-  public static Order after(OrderQuery.FoundOrder found, OrderEvent event) {
+  /** The order after one more command, which must not end it: that changes its account. */
+  public static Order after(OrderQuery.FoundOrder found, OrderCommand event) {
     OrderStatus status = found.exactStatus().join(event.target());
     return after(found.order(), status, found.order().timing(), List.of(event));
   }
@@ -39,9 +32,7 @@ public final class OrderFold {
    */
   static Order after(
       Order before, OrderStatus status, OrderTiming timing, List<OrderEvent> events) {
-    Order order =
-        OrderContents.after(
-            before.after(status, events.stream().map(OrderEvent::event).toList()), events);
+    Order order = before.after(status, events.stream().map(OrderEvent::event).toList());
     for (OrderEvent event : events) {
       if (event instanceof OrderCommand command && command.readyAtMillis() != null) {
         order = order.withReadyAt(Rfc3339.ofMillis(command.readyAtMillis()));
@@ -49,20 +40,8 @@ public final class OrderFold {
         order = order.withReadyAt(null);
       }
     }
-    List<OrderCommand> commands = OrderEvent.ofType(OrderCommand.class, events).toList();
-    List<OrderCommand> completions =
-        commands.stream().filter(it -> it.target() == OrderStatus.COMPLETED).toList();
-    order = withPayments(withCollected(order, completions), completions, events);
-    List<RemoveOrderItems> corrections =
-        OrderEvent.ofType(RemoveOrderItems.class, events)
-            .filter(it -> it.byOperator() != null)
-            .toList();
-    boolean wasCompleted = before.isCompleted() || order.wasEverCompleted();
-    if (wasCompleted && (status != OrderStatus.COMPLETED || !corrections.isEmpty())) {
-      order = OrderContents.without(order.withCollectedFixed(), corrections);
-    }
     if (!order.amendments().isEmpty()) {
-      order = order.withCrossed(it -> commands.stream().anyMatch(by -> crosses(by, it, status)));
+      order = order.withCrossed(it -> isCrossed(it, events, status));
     }
     if (timing == null) {
       return order;
@@ -71,45 +50,21 @@ public final class OrderFold {
     return order.withArrival(timing.arrival(status, sinceMillis(order), readyAt));
   }
 
-  private static Order withCollected(Order order, List<OrderCommand> completions) {
-    // If one of those who completed an order saw a sum to collect, it counts as collected.
-    if (!completions.isEmpty() && completions.stream().allMatch(it -> it.paidOnline() != null)) {
-      return order.completedAsPaid();
-    }
-    // Food is handed over once, however many tablets say so.
-    return completions.stream()
-        .map(OrderCommand::collectedPence)
-        .filter(Objects::nonNull)
-        .max(Comparator.naturalOrder())
-        .map(order::withCollected)
-        .orElse(order);
-  }
-
-  /** What somebody has stated about payments overrides what is only assumed. */
-  private static Order withPayments(
-      Order order, List<OrderCommand> completions, List<OrderEvent> events) {
-    Optional<CorrectPayments> correction =
-        OrderEvent.ofType(CorrectPayments.class, events).max(CorrectPayments.SEQUENCE);
-    Order corrected = correction.map(it -> order.withPaidAtDoor(it.payments())).orElse(order);
-    if (correction.filter(CorrectPayments::afterHandOver).isPresent()) {
-      return corrected;
-    }
-    List<PaymentPart> atOnce = order.wasPaidAtOnce() ? corrected.paidAtDoor() : List.of();
-    return completions.stream()
-        .map(OrderCommand::payments)
-        .filter(Objects::nonNull)
-        .max(Comparator.comparingLong(PaymentPart::sum))
-        .map(
-            more ->
-                corrected.withPaidAtDoor(Stream.concat(atOnce.stream(), more.stream()).toList()))
-        .orElse(corrected);
+  /** Whether somebody has ended the order, or left with it, without knowing of the amendment. */
+  public static boolean isCrossed(
+      Amendment amendment, List<OrderEvent> events, OrderStatus status) {
+    return OrderEvent.ofType(OrderCommand.class, events)
+        .anyMatch(by -> crosses(by, amendment, status));
   }
 
   /** A driver on the road can still learn of another address, but cannot get more dishes. */
   private static boolean crosses(OrderCommand command, Amendment amendment, OrderStatus status) {
     OrderStatus target = command.target();
     boolean hasEnded = target == OrderStatus.COMPLETED || (target == status && status.isFinal());
-    boolean hasLeft = target == OrderStatus.OUT_FOR_DELIVERY && !amendment.lines().isEmpty();
+    boolean hasLeft =
+        target == OrderStatus.OUT_FOR_DELIVERY
+            && (!amendment.lines().isEmpty()
+                || amendment.changes().contains(Amendment.Change.SERVICE));
     return (hasEnded || hasLeft) && !command.knows(amendment);
   }
 

@@ -3,16 +3,15 @@ package grapevine.ordering.orders;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonView;
 import grapevine.common.release.FeatureLevel;
-import grapevine.ordering.Money;
 import grapevine.ordering.Rfc3339;
+import grapevine.ordering.books.ReportedPaymentMethod;
+import grapevine.ordering.books.Transfer;
 import grapevine.ordering.payments.Payment;
 import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.payments.ProviderStatus;
 import grapevine.ordering.payments.Refund;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /**
  * An order's payment status and refunds, as API v1 shows them.
@@ -78,10 +77,26 @@ public record OrderPayment(
     RELEASED
   }
 
-  /** A {@link Refund}; {@code at} is RFC 3339. */
+  /**
+   * A {@link Refund}; {@code at} is RFC 3339.
+   *
+   * @param payment this and the method as in {@link Transfer}. The method is null while it is owed
+   */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record Refunded(
-      String id, long pence, Refund.State state, String reason, String at, boolean automatic) {}
+      String id,
+      long pence,
+      Refund.State state,
+      String reason,
+      String at,
+      boolean automatic,
+      @JsonView(FeatureLevel.Tenth.class) ReportedPaymentMethod payment,
+      @JsonView(FeatureLevel.Tenth.class) ReportedPaymentMethod method) {
+    public Refunded(
+        String id, long pence, Refund.State state, String reason, String at, boolean automatic) {
+      this(id, pence, state, reason, at, automatic, null, null);
+    }
+  }
 
   public OrderPayment {
     refunds = List.copyOf(refunds);
@@ -89,142 +104,92 @@ public record OrderPayment(
   }
 
   /** Null if nothing is known but that the order is paid at the door. */
-  static OrderPayment of(PlaceOrder placed, PaymentState paying, OrderStatus status) {
-    PaymentMethod chosen = placed.billing() == null ? null : placed.billing().method();
+  static OrderPayment of(OrderAccount account) {
+    PlaceOrder placed = account.placed();
+    PaymentState paying = account.paying();
     Payment paymentRecord = paying.book();
-    Integer cashStep = placed.billing() == null ? null : placed.billing().cashStepPence();
-    if (chosen == null && paymentRecord == null && cashStep == null) {
-      return null;
-    }
     ProviderStatus said = paymentRecord == null ? null : paymentRecord.statement();
-    boolean isWaiting = status == OrderStatus.AWAITING_PAYMENT;
-    boolean isCovered = paymentRecord != null && paying.atDoor() == null && !paying.isHidden();
-    PaymentMethod method = paying.atDoor() == null ? chosen : paying.atDoor().method();
-    Integer step = method == PaymentMethod.CASH ? cashStep : null;
-    Counter counter = Objects.requireNonNullElse(placed.counter(), new Counter(null));
+    boolean isWaiting = account.status() == OrderStatus.AWAITING_PAYMENT;
+    long onlinePence =
+        paymentRecord != null && paying.isOnlineCounted() ? paymentRecord.coveredPence() : 0;
+    List<PaymentPart> atDoor = account.paidAtDoor();
+    boolean isStated = account.arePaymentsStated();
+    PaymentMethod method =
+        isStated && !atDoor.isEmpty() ? PaymentPart.mainMethod(atDoor) : account.method();
+    Integer cashStep = placed.billing() == null ? null : placed.billing().cashStepPence();
+    boolean isAsPaid = !isStated && wasHandedOverAsPaid(account);
     OrderPayment payment =
         new OrderPayment(
-            method,
+            onlinePence > 0 ? PaymentMethod.ONLINE : method,
             paying.isOnline() ? online(paymentRecord) : null,
-            isCovered ? paymentRecord.coveredPence() : 0,
-            said != null && said.stage() == ProviderStatus.Stage.TAKEN ? said.takenPence() : 0,
+            onlinePence,
+            paying.takenPence(),
             isWaiting && said != null ? said.url() : null,
             isWaiting ? Rfc3339.ofMillis(placed.checkout().payByMillis()) : null,
             paying.openedAtMillis() == null ? null : Rfc3339.ofMillis(paying.openedAtMillis()),
-            paymentRecord == null
-                ? List.of()
-                : paymentRecord.refunds().stream().map(OrderPayment::shown).toList(),
+            paying.refunds().stream().map(it -> shown(it, account.transferOf(it.id()))).toList(),
             said == null ? null : said.dispute(),
-            null,
-            placed.wasPaidAtOnce() ? Long.valueOf(rounded(placed.totalPence(), step)) : null,
-            step,
-            new Door(null, cashStep, counter.soldBy()),
+            isAsPaid ? true : null,
+            isStated || (!isAsPaid && needsCollected(account, onlinePence))
+                ? Long.valueOf(PaymentPart.sum(atDoor))
+                : null,
+            account.isPaidInCash() ? cashStep : null,
+            new Door(
+                isStated ? atDoor : null,
+                cashStep,
+                placed.counter() == null ? null : placed.counter().soldBy()),
             said == null ? null : said.chargedAtOnce());
-    return counter.payments() == null ? payment : payment.paidAtDoor(counter.payments());
+    return payment.equals(AT_DOOR) ? null : payment;
   }
 
   /** Empty unless somebody has stated them. */
   public Optional<List<PaymentPart>> recorded() {
-    return Optional.ofNullable(doorOrUnknown().recorded);
+    return Optional.ofNullable(door == null ? null : door.recorded);
   }
 
-  /** The same when the customer is going to pay in another way at the door. */
-  OrderPayment toBePaidBy(PaymentMethod atDoor) {
-    return with(atDoor, atDoor == PaymentMethod.CASH, handedOverAsPaid, collectedPence, door);
+  /** The parts of what was collected at the door. */
+  List<PaymentPart> paidAtDoor(long collected) {
+    return recorded().orElse(PaymentPart.assumed(method, collected));
   }
 
-  /** The same when these are all the payments at the door or the counter. */
-  OrderPayment paidAtDoor(List<PaymentPart> parts) {
-    Door known = doorOrUnknown();
-    return with(
-        parts.isEmpty() ? method : PaymentPart.mainMethod(parts),
-        PaymentPart.sum(parts, PaymentMethod.CASH) > 0,
-        null,
-        PaymentPart.sum(parts),
-        new Door(parts, known.cashStepPence, known.soldBy));
-  }
-
-  private Door doorOrUnknown() {
-    return door == null ? Door.UNKNOWN : door;
-  }
-
-  /** What changes hands at the door for an amount that is due. Only cash is rounded. */
-  long rounded(long duePence) {
-    long byCard = PaymentPart.sum(recorded().orElse(List.of()), PaymentMethod.CARD_AT_DOOR);
-    long exact = Math.min(duePence, byCard);
-    return exact + rounded(duePence - exact, cashStepPence);
-  }
-
-  private static long rounded(long pence, Integer step) {
-    return step == null ? pence : Money.share(pence, 1, step) * step;
-  }
-
-  /**
-   * What people have refunded of the payments that count. Automatic refunds are taken off {@code
-   * onlinePence} already, and after a switch to the door the card's money does not count.
-   */
-  long refundedPence() {
-    long byHand = refundedPence(state -> state == Refund.State.BY_HAND);
-    long online = refundedPence(state -> state != Refund.State.STOPPED) - byHand;
-    return byHand + Math.min(online, onlinePence);
-  }
-
-  private long refundedPence(Predicate<Refund.State> which) {
-    return refunds.stream()
-        .filter(refund -> !refund.automatic && which.test(refund.state))
-        .mapToLong(Refunded::pence)
-        .sum();
-  }
-
-  OrderPayment notWaiting() {
-    return with(null, null, refunds, dispute, handedOverAsPaid, collectedPence);
+  /** What cash is rounded to, whatever the method; null if it is not rounded. */
+  Integer cashStep() {
+    return door == null || door.cashStepPence == null ? cashStepPence : door.cashStepPence;
   }
 
   OrderPayment forCourier() {
-    return with(null, payBy, List.of(), null, handedOverAsPaid, collectedPence);
-  }
-
-  OrderPayment completed(Boolean asPaid, Long collected) {
-    return with(url, payBy, refunds, dispute, asPaid, collected);
-  }
-
-  private OrderPayment with(
-      String page, String by, List<Refunded> all, String disputed, Boolean asPaid, Long collected) {
     return new OrderPayment(
         method,
         online,
         onlinePence,
         takenPence,
-        page,
-        by,
+        null,
+        payBy,
         openedAt,
-        all,
-        disputed,
-        asPaid,
-        collected,
+        List.of(),
+        null,
+        handedOverAsPaid,
+        collectedPence,
         cashStepPence,
         door,
         chargedAtOnce);
   }
 
-  /** An order that is paid online keeps that method, whatever is paid on top. */
-  private OrderPayment with(
-      PaymentMethod atDoor, boolean hasCash, Boolean asPaid, Long collected, Door newDoor) {
-    return new OrderPayment(
-        onlinePence > 0 ? method : atDoor,
-        online,
-        onlinePence,
-        takenPence,
-        url,
-        payBy,
-        openedAt,
-        refunds,
-        dispute,
-        asPaid,
-        collected,
-        hasCash ? doorOrUnknown().cashStepPence : null,
-        newDoor,
-        chargedAtOnce);
+  private static boolean wasHandedOverAsPaid(OrderAccount account) {
+    List<OrderCommand> handOvers =
+        OrderEvent.ofType(OrderCommand.class, account.operations())
+            .filter(it -> it.target() == OrderStatus.COMPLETED)
+            .toList();
+    return !handOvers.isEmpty() && handOvers.stream().allMatch(it -> it.paidOnline() != null);
+  }
+
+  /** Without that field, clients take the rest of a completed order's total as collected. */
+  private static boolean needsCollected(OrderAccount account, long onlinePence) {
+    if (account.placed().wasPaidAtOnce() || account.status() != OrderStatus.COMPLETED) {
+      return account.placed().wasPaidAtOnce() || account.wasCompleted();
+    }
+    return account.collectedExactlyPence()
+        != Math.max(0, account.contents().totalPence() - onlinePence);
   }
 
   private static Online online(Payment paymentRecord) {
@@ -237,13 +202,16 @@ public record OrderPayment(
   }
 
   /** Clients of API v1 know STOPPED as the one state of a refund that does not count. */
-  private static Refunded shown(Refund refund) {
+  private static Refunded shown(Refund refund, Transfer transfer) {
+    boolean hasMoved = transfer != null && transfer.method() != ReportedPaymentMethod.UNPAID;
     return new Refunded(
         refund.id(),
         refund.pence(),
         refund.state() == Refund.State.CANCELLED ? Refund.State.STOPPED : refund.state(),
         refund.reason(),
         Rfc3339.ofMillis(refund.atMillis()),
-        refund.isAutomatic());
+        refund.isAutomatic(),
+        transfer == null ? null : transfer.payment(),
+        hasMoved ? transfer.method() : null);
   }
 }

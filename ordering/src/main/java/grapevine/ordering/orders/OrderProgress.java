@@ -7,6 +7,7 @@ import grapevine.ordering.GeoPoint;
 import grapevine.ordering.IndexEntry;
 import grapevine.ordering.IndexKeys;
 import grapevine.ordering.OperationKind;
+import grapevine.ordering.payments.MoneyJournal;
 import grapevine.ordering.payments.Payment;
 import grapevine.ordering.places.DeliveryOfferMapCell;
 import grapevine.ordering.restaurants.DriverPolicy;
@@ -18,6 +19,7 @@ import grapevine.ordering.state.WorkListEntry;
 import grapevine.ordering.webhooks.WebhookEvent;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Dot;
+import grapevine.protocol.MemberId;
 import grapevine.protocol.VectorTimestamp;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -34,9 +36,9 @@ import java.util.stream.Stream;
  * order's entries in the lists of unfinished work.
  *
  * @param events the oldest first
- * @param ofEvents the status without what the payment record of money says
+ * @param ofEvents the status without what the payment record says
  * @param claim null while no courier has claimed it
- * @param reserved what it has of its reservation; null without one
+ * @param reservation null without one
  * @param rowsHash the sum of the content hashes of the order and its events
  * @param bytes the size of these rows
  */
@@ -45,7 +47,7 @@ public record OrderProgress(
     List<Event> events,
     OrderStatus ofEvents,
     Claim claim,
-    ReservedResources reserved,
+    Reservation reservation,
     PaymentState paying,
     OrderEventSendState announcing,
     long rowsHash,
@@ -87,10 +89,6 @@ public record OrderProgress(
   public record Placed(CallId order, IndexEntry indexEntry, Dot dot, PlaceOrder facts) {
     public boolean isForLater() {
       return facts != null && facts.timing() != null && facts.timing().dueAtMillis() != null;
-    }
-
-    boolean isDelivery() {
-      return facts != null && facts.service() == FulfilmentType.DELIVERY;
     }
   }
 
@@ -155,7 +153,7 @@ public record OrderProgress(
   /** The records of its rows, as a timestamp. */
   public VectorTimestamp records() {
     return dots().stream()
-        .map(OrderReader::upTo)
+        .map(OperationRow::upTo)
         .reduce(VectorTimestamp.ZERO, VectorTimestamp::merge);
   }
 
@@ -175,7 +173,7 @@ public record OrderProgress(
           events,
           ofEvents,
           change.isClaim() ? claimIn(change) : claim,
-          change.reserved() == null ? reserved : change.reserved(),
+          change.reservation() == null ? reservation : change.reservation(),
           change.book() == null ? paying : paying.with(change.book(), row),
           announcing.after(change),
           rowsHash,
@@ -189,7 +187,7 @@ public record OrderProgress(
         List.copyOf(all),
         ofEvents.join(event.target()),
         claim,
-        reserved,
+        reservation,
         paying.after(event, row),
         announcing.after(change),
         rowsHash + row.contentHash(),
@@ -202,36 +200,63 @@ public record OrderProgress(
   }
 
   /** The order as people see it, without the name of its courier. */
-  Order order(boolean isSettled, int durability) {
-    PlaceOrder facts = placed.facts;
-    PaymentState shown = shownPaying();
-    List<Order.Event> first = new ArrayList<>(facts.firstEvents());
-    shown.event().ifPresent(first::add);
+  Order order(OrderAccount account, boolean isSettled, int durability) {
+    List<Order.Event> first = new ArrayList<>(placed.facts.firstEvents());
+    account.paying().event().ifPresent(first::add);
     Order order =
         OrderFold.after(
-            Order.of(facts, shown, status(), isSettled, durability, first),
+            Order.of(account, isSettled, durability, first),
             status(),
             timing(),
-            operations());
-    Optional<String> driver = handOver().map(OrderProgress::driverOf);
-    if (driver.isPresent()) {
-      return order.withCourier(driver.get(), null, true);
-    }
-    return claim != null && placed.isDelivery()
-        ? order.withCourier(claim.courier, null, false)
-        : order;
+            account.operations());
+    return account.courier() == null
+        ? order
+        : order.withCourier(account.courier(), null, handOver().isPresent());
+  }
+
+  /**
+   * @param stored the order's journal, if it has one
+   */
+  OrderAccount account(Optional<MoneyJournal> stored) {
+    PaymentState shown = shownPaying();
+    String courier =
+        handOver()
+            .map(OrderProgress::driverOf)
+            .orElse(claim != null && isDelivery() ? claim.courier : null);
+    return new OrderAccount(
+        placed.facts, shown, status(), events, MoneyJournal.of(stored, shown.book()), courier);
+  }
+
+  /** Most orders have no journal, and need no look-up. */
+  boolean mayHaveJournal() {
+    Payment payment = shownPaying().book();
+    return (payment != null && payment.hasRefundsOrDisputes())
+        || (placed.isForLater() && ofEvents.compareTo(OrderStatus.COMPLETED) >= 0)
+        || events.stream().anyMatch(event -> event.dot().origin().equals(MemberId.FORCED));
   }
 
   public List<OrderEvent> operations() {
     return events.stream().map(Event::operation).toList();
   }
 
+  /** As amended. Only for an order that this release can read. */
+  public Fulfilment fulfilment() {
+    return Fulfilment.of(placed.facts, amendments());
+  }
+
+  private boolean isDelivery() {
+    return placed.facts != null && fulfilment().service() == FulfilmentType.DELIVERY;
+  }
+
+  private List<AmendOrder> amendments() {
+    return has(AmendOrder.class) ? AmendOrder.in(operations()) : List.of();
+  }
+
   /** As amended. Null if the order has none, or this release cannot read it. */
   private OrderTiming timing() {
     OrderTiming timing = placed.facts == null ? null : placed.facts.timing();
-    if (timing != null && has(AmendOrder.class)) {
-      for (AmendOrder amend :
-          OrderEvent.ofType(AmendOrder.class, operations()).sorted(AmendOrder.SEQUENCE).toList()) {
+    if (timing != null) {
+      for (AmendOrder amend : amendments()) {
         timing = amend.appliedTo(timing, placed.facts.placedAtMillis());
       }
     }
@@ -272,7 +297,7 @@ public record OrderProgress(
 
   /** Changes whenever people would see a change. */
   long version() {
-    boolean isClaimed = claim != null && placed.isDelivery();
+    boolean isClaimed = claim != null && isDelivery();
     return rowsHash + shownPaying().bookHash() + (isClaimed ? claim.forced : 0);
   }
 
@@ -281,12 +306,19 @@ public record OrderProgress(
     return Stream.concat(Stream.of(placed.dot), events.stream().map(Event::dot)).toList();
   }
 
-  /** The hand-over that counts. Empty if there is none, or the restaurant has taken it back. */
+  /**
+   * The hand-over that counts. Empty if there is none, the restaurant has taken it back, or the
+   * order has become a collection.
+   */
   private Optional<Event> handOver() {
     return events.stream()
         .filter(event -> event.operation instanceof AssignDriver)
         .max(BY_LAMPORT)
-        .filter(event -> driverOf(event) != null);
+        .filter(event -> driverOf(event) != null && !hasBecomeCollection());
+  }
+
+  private boolean hasBecomeCollection() {
+    return has(AmendOrder.class) && !isDelivery();
   }
 
   private static String driverOf(Event handOver) {
@@ -295,10 +327,7 @@ public record OrderProgress(
 
   /** Whether it is a delivery that waits for a courier. */
   public boolean isOffered() {
-    return placed.isDelivery()
-        && claim == null
-        && OFFERED.contains(status())
-        && handOver().isEmpty();
+    return isDelivery() && claim == null && OFFERED.contains(status()) && handOver().isEmpty();
   }
 
   /** What has yet to be announced. */
@@ -319,17 +348,24 @@ public record OrderProgress(
   }
 
   /**
-   * Whether it has more or less of its reservation than it should.
+   * Whether it has more or less of its reservation than it should, or the wrong time slot.
    *
    * @param has null without a reservation. A state that was read to be shown does not know it
    */
-  boolean needsAdjustment(ReservedResources has) {
+  boolean needsAdjustment(Reservation has) {
     if (has != null) {
-      return has != rightlyReserved();
+      return has.reserved() != rightlyReserved() || newQuarter(has) != null;
     }
     return placed.facts != null
         && placed.facts.needsLateCount()
         && rightlyReserved() != ReservedResources.NOTHING;
+  }
+
+  /** The time slot that the order was moved to. Null unless it is counted for another one. */
+  Long newQuarter(Reservation has) {
+    return AmendOrder.last(amendments(), AmendOrder::quarter)
+        .filter(quarter -> has.quarter() != null && !has.quarter().equals(quarter))
+        .orElse(null);
   }
 
   /** An order that is in any list is in one of these, under the time of its own row. */
@@ -342,7 +378,7 @@ public record OrderProgress(
   public List<WorkListEntry> listings() {
     List<WorkListEntry> listings = new ArrayList<>();
     long dueAtMillis = placed.indexEntry.atMillis();
-    if (needsAdjustment(reserved)) {
+    if (needsAdjustment(reservation)) {
       listings.add(listing(TO_ADJUST, dueAtMillis, null));
     }
     OrderStatus status = status();
@@ -372,19 +408,19 @@ public record OrderProgress(
     Event handed = handOver().orElse(null);
     if (handed != null) {
       listings.add(listing(IndexKeys.ofCourier(driverOf(handed)), handed.indexedAtMillis, null));
-    } else if (claim != null) {
+    } else if (claim != null && !hasBecomeCollection()) {
       listings.add(listing(IndexKeys.ofCourier(claim.courier), claim.forced, null));
     } else if (isOffered()) {
-      offerToAll(placed.facts, dueAtMillis, listings);
+      offerToAll(fulfilment(), dueAtMillis, listings);
       listings.add(whenDue(IndexKeys.ofOffers(placed.facts.restaurantId()), dueAtMillis, null));
     }
     return listings;
   }
 
-  private void offerToAll(PlaceOrder order, long dueAtMillis, List<WorkListEntry> listings) {
+  private void offerToAll(Fulfilment order, long dueAtMillis, List<WorkListEntry> listings) {
     boolean isMoved = dueAtMillis != placed.indexEntry.atMillis();
     long offeredAtMillis = isMoved ? dueAtMillis : acceptedAtMillis(dueAtMillis);
-    DriverPolicy drivers = order.privacyOrNone().drivers();
+    DriverPolicy drivers = order.drivers();
     if (drivers == DriverPolicy.PUBLIC) {
       listings.add(whenDue(DELIVERIES, offeredAtMillis, null));
       for (long area : areas(order)) {
@@ -413,7 +449,7 @@ public record OrderProgress(
   }
 
   /** The keys of the lists in which couriers find a delivery by their area. */
-  private static List<Long> areas(PlaceOrder order) {
+  private static List<Long> areas(Fulfilment order) {
     long cell = DeliveryOfferMapCell.of(order.pickUp()).key();
     if (order.district() == null) {
       return List.of(cell);

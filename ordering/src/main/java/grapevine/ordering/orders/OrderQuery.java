@@ -1,14 +1,17 @@
 package grapevine.ordering.orders;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import grapevine.common.Hash128;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.GeoPoint;
+import grapevine.ordering.Operation;
 import grapevine.ordering.Query;
 import grapevine.ordering.accounts.Viewer;
+import grapevine.ordering.books.Transfer;
 import grapevine.ordering.offers.OfferClaims;
 import grapevine.ordering.payments.ProviderStatus;
 import grapevine.ordering.places.Postcode;
@@ -199,6 +202,38 @@ public sealed interface OrderQuery<A extends Answer> extends Query<A> {
       implements Answer {
     public PreparedAmendment {
       issues = List.copyOf(issues);
+    }
+  }
+
+  /**
+   * Asked before a refund, a void or a correction of payments. Needs feature level 10.
+   *
+   * @param id of the refund: the call id of the request
+   */
+  record PrepareCorrection(
+      GetOrder order,
+      String id,
+      @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "kind") Correction request,
+      long atMillis)
+      implements OrderQuery<PreparedCorrection> {
+    public PrepareCorrection {
+      Bounds.present("order", order);
+      Bounds.required("id", id, Bounds.ID_CHARS);
+      Bounds.present("request", request);
+    }
+  }
+
+  /**
+   * What {@link CorrectionRules} has decided.
+   *
+   * @param update the forced update; null if the command is refused, or changes nothing
+   * @param transfers how a new refund goes back; else empty
+   * @param refusal null unless the command is refused
+   */
+  record PreparedCorrection(Operation update, List<Transfer> transfers, CommandRefusal refusal)
+      implements Answer {
+    public PreparedCorrection {
+      transfers = List.copyOf(transfers);
     }
   }
 

@@ -48,6 +48,9 @@ public record OrderQueryDispatcher(
     if (query instanceof OrderQuery.PrepareAmendment prepare) {
       return new AmendmentPricing(baskets).prepared(prepare);
     }
+    if (query instanceof OrderQuery.PrepareCorrection prepare) {
+      return correction(prepare);
+    }
     if (query instanceof OrderQuery.GetAdjustment get) {
       return ReservationAdjustments.find(get.orderId(), committed);
     }
@@ -66,6 +69,14 @@ public record OrderQueryDispatcher(
       return baskets.slots(list);
     }
     return baskets.basket((OrderQuery.GetBasket) query);
+  }
+
+  private Answer correction(OrderQuery.PrepareCorrection prepare) throws CommittedState.Outdated {
+    Optional<OrderQueryHandler.OrderWithRoles> part =
+        orders.part(prepare.order().orderId(), prepare.order().viewer());
+    return part.isEmpty()
+        ? OrderQueryHandler.unknown()
+        : CorrectionRules.decide(part.get().found(), prepare, facts.region().zone());
   }
 
   private Answer inbox(OrderQuery.ListKitchenOrders list) throws CommittedState.Outdated {

@@ -138,7 +138,8 @@ public record OrderQueryHandler(CommittedState committed, OrderReader orders, Fa
     // Front ends keep an order until its version changes, and the courier's name with it.
     boolean isErased = account.filter(Account::hasLostName).isPresent();
     Order named = order.withCourier(courier, name, order.handedOver() != null);
-    return new Found(named, found.progress(), found.version() + (isErased ? 1 : 0));
+    return new Found(
+        named, found.progress(), found.account(), found.version() + (isErased ? 1 : 0));
   }
 
   /**

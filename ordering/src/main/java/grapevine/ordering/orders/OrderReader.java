@@ -3,6 +3,7 @@ package grapevine.ordering.orders;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.IndexKeys;
 import grapevine.ordering.OperationKind;
+import grapevine.ordering.payments.MoneyJournal;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.OperationRow;
 import grapevine.protocol.CallId;
@@ -32,7 +33,7 @@ public record OrderReader(CommittedState committed, Durability safety) {
    *
    * @param version as in a {@link grapevine.ordering.state.WorkListEntry}
    */
-  public record Found(Order order, OrderProgress progress, long version) {
+  public record Found(Order order, OrderProgress progress, OrderAccount account, long version) {
     public OrderStatus exactStatus() {
       return progress.status();
     }
@@ -71,12 +72,6 @@ public record OrderReader(CommittedState committed, Durability safety) {
     }
   }
 
-  public static VectorTimestamp upTo(Dot dot) {
-    return dot.origin().equals(MemberId.FORCED)
-        ? VectorTimestamp.ZERO.withForced(dot.n())
-        : VectorTimestamp.of(dot);
-  }
-
   /** For callers that show no durability. */
   public static OrderReader once(CommittedState state) {
     return new OrderReader(state, new Durability(state.timestamps().settled(), 1));
@@ -89,23 +84,23 @@ public record OrderReader(CommittedState committed, Durability safety) {
 
   /** Finds an order of any customer. */
   public Optional<Found> find(String orderId) throws CommittedState.Outdated {
-    Optional<CallId> id = DerivedIds.callIdOf(orderId);
-    if (id.isEmpty()) {
-      return Optional.empty();
-    }
-    Optional<OrderProgress> progress = new OrderProgressReader(committed).live(id.get());
-    if (progress.isEmpty()) {
-      progress =
-          new OrderProgressReader(committed)
-              .fold(id.get(), committed.orderAndEvents(id.get()), OrderProgress::shownFacts);
-    }
-    return progress.flatMap(state -> found(state, Optional.empty()));
+    return found(progress(orderId), Optional.empty());
   }
 
   /** The order that this row placed. Empty if the row is no order, or another customer's order. */
   public Optional<Found> of(OperationRow row, Optional<String> customerId)
       throws CommittedState.Outdated {
-    return progress(row, committed).flatMap(state -> found(state, customerId));
+    return found(progress(row, committed), customerId);
+  }
+
+  /** For readers that need only the order's money. */
+  public Optional<OrderAccount> account(String orderId) throws CommittedState.Outdated {
+    return account(progress(orderId));
+  }
+
+  /** The same for the order that this row placed. */
+  public Optional<OrderAccount> account(OperationRow row) throws CommittedState.Outdated {
+    return account(progress(row, committed));
   }
 
   /** As {@link PaymentState#isHidden}, for the row of an order. */
@@ -116,6 +111,18 @@ public record OrderReader(CommittedState committed, Durability safety) {
         new OrderProgressReader(committed).live(row.callId()).isPresent()
             || row.as(PlaceOrder.class).filter(PlaceOrder::paysOnline).isPresent();
     return mayBeHidden && progress(row, committed).orElseThrow().paying().isHidden();
+  }
+
+  private Optional<OrderProgress> progress(String orderId) throws CommittedState.Outdated {
+    Optional<CallId> id = DerivedIds.callIdOf(orderId);
+    if (id.isEmpty()) {
+      return Optional.empty();
+    }
+    OrderProgressReader reader = new OrderProgressReader(committed);
+    Optional<OrderProgress> live = reader.live(id.get());
+    return live.isPresent()
+        ? live
+        : reader.fold(id.get(), committed.orderAndEvents(id.get()), OrderProgress::shownFacts);
   }
 
   private static Optional<OrderProgress> progress(OperationRow row, CommittedState committed)
@@ -129,14 +136,33 @@ public record OrderReader(CommittedState committed, Durability safety) {
     return new OrderProgressReader(committed).fold(row.callId(), rows, OrderProgress::shownFacts);
   }
 
-  private Optional<Found> found(OrderProgress progress, Optional<String> customerId) {
-    PlaceOrder placed = progress.placed().facts();
-    // Two customers can have the same fingerprint.
-    if (placed == null || !customerId.orElse(placed.customerId()).equals(placed.customerId())) {
+  private Optional<OrderAccount> account(Optional<OrderProgress> read)
+      throws CommittedState.Outdated {
+    OrderProgress progress = read.filter(it -> it.placed().facts() != null).orElse(null);
+    if (progress == null) {
       return Optional.empty();
     }
+    String key = MoneyJournal.key(progress.placed().facts().orderId());
+    return Optional.of(
+        progress.account(
+            progress.mayHaveJournal()
+                ? committed.fact(key, MoneyJournal.class)
+                : Optional.empty()));
+  }
+
+  private Optional<Found> found(Optional<OrderProgress> read, Optional<String> customerId)
+      throws CommittedState.Outdated {
+    // Two customers can have the same fingerprint.
+    Optional<OrderAccount> account =
+        account(read)
+            .filter(
+                it -> customerId.isEmpty() || customerId.get().equals(it.placed().customerId()));
+    if (account.isEmpty()) {
+      return Optional.empty();
+    }
+    OrderProgress progress = read.orElseThrow();
     boolean isSettled = progress.dots().stream().allMatch(safety::isSettled);
-    Order order = progress.order(isSettled, safety.durability());
-    return Optional.of(new Found(order, progress, progress.version()));
+    Order order = progress.order(account.get(), isSettled, safety.durability());
+    return Optional.of(new Found(order, progress, account.get(), progress.version()));
   }
 }

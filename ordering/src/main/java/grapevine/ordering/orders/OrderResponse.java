@@ -39,8 +39,13 @@ public record OrderResponse(
    * @param restLeft false if nothing would be left to hand over
    */
   public record IdCheck(boolean restLeft, long restToCollectPence) {
-    static IdCheck of(Order rest) {
-      return new IdCheck(rest.subtotalPence() > 0, rest.toCollectPence());
+    static IdCheck of(Order order) {
+      OrderContents rest = OrderContents.of(order).withoutAdultsOnly();
+      long duePence =
+          Math.max(0, order.balance().duePence() - order.totalPence() + rest.totalPence());
+      return new IdCheck(
+          rest.subtotalPence() > 0,
+          order.isCompleted() ? order.toCollectPence() : order.inItsMethod(duePence));
     }
   }
 
@@ -57,13 +62,13 @@ public record OrderResponse(
             || AllergyMentionDetector.isIn(order.doorNote())
             || order.lines().stream().anyMatch(line -> AllergyMentionDetector.isIn(line.note())),
         order.channel() == Channel.TELEPHONE ? true : null,
-        order.hasAdultsOnly() ? IdCheck.of(order.withoutAdultsOnly()) : null,
+        order.hasAdultsOnly() ? IdCheck.of(order) : null,
         VatShare.ifRated(order.compactBreakdown()),
         order.payments(),
         order.toCollectPence(),
         order.isPaid(),
         order.unpaidPence(),
-        order.owedPence());
+        order.balance().owedPence());
   }
 
   /** An order right after an update that a concurrent one may still overrule. */

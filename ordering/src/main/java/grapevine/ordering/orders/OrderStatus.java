@@ -2,6 +2,8 @@ package grapevine.ordering.orders;
 
 import java.util.Arrays;
 import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The status of an order. The statuses are declared by rank, the lowest first. If commands are
@@ -26,6 +28,12 @@ public enum OrderStatus {
 
   /** Joining it changes nothing. */
   public static final OrderStatus LOWEST = AWAITING_PAYMENT;
+
+  private static final Set<String> LOST_NAMES =
+      Arrays.stream(values())
+          .filter(OrderStatus::isLost)
+          .map(OrderStatus::publicName)
+          .collect(Collectors.toUnmodifiableSet());
 
   /**
    * Returns the higher status. This is commutative, associative and idempotent, so the result does
@@ -72,7 +80,6 @@ public enum OrderStatus {
 
   /** As {@link #isLost}, for a status as clients see it. */
   public static boolean namesLost(String publicName) {
-    return Arrays.stream(values())
-        .anyMatch(it -> it.isLost() && it.publicName().equals(publicName));
+    return LOST_NAMES.contains(publicName);
   }
 }

@@ -1,5 +1,6 @@
 package grapevine.ordering.orders;
 
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.IndexKeys;
 import grapevine.ordering.orders.OrderReader.Found;
 import grapevine.ordering.outbox.OutboxTrigger;
@@ -38,10 +39,16 @@ public final class OrdersNeedingPaymentSync implements OutboxTrigger {
     }
     PlaceOrder placed = found.placed();
     Payment paymentRecord = found.paying().book();
+    long totalPence = found.order().totalPence() - found.account().tipAtDoorPence();
     long pence =
         found.order().amendments().isEmpty()
-            ? found.order().totalPence()
-            : found.paying().onlinePart(found.order().totalPence(), placed.totalPence());
+            ? totalPence
+            : found.paying().onlinePart(totalPence, placed.totalPence());
+    // Only money that is taken can go back.
+    boolean mayRefund =
+        state.level() >= FeatureLevel.TENTH
+            && paymentRecord != null
+            && paymentRecord.takePence() > 0;
     SyncPaymentWithOrder follow =
         new SyncPaymentWithOrder(
             placed.restaurantId(),
@@ -49,7 +56,8 @@ public final class OrdersNeedingPaymentSync implements OutboxTrigger {
             paymentRecord == null ? null : paymentRecord.decidedFor(),
             found.paying().orderState(found.exactStatus()),
             found.paying().duePence(found.exactStatus(), pence),
-            nowMillis);
+            nowMillis,
+            mayRefund ? found.account().forProvider() : null);
     return Optional.of(new Step(follow, found.records()));
   }
 

@@ -15,7 +15,7 @@ import java.util.Optional;
  * it. Exactly one of this record's last five fields is not null.
  *
  * @param claim who has claimed the delivery
- * @param reserved what the order has of its reservation
+ * @param reservation what the order has reserved
  * @param announced what webhooks have been told
  */
 public record ParsedOrderRow(
@@ -23,7 +23,7 @@ public record ParsedOrderRow(
     OperationRow row,
     Operation event,
     OrderStorageSchema.ClaimFact claim,
-    ReservedResources reserved,
+    Reservation reservation,
     Payment book,
     WebhookStorageSchema.Announced announced) {
 
@@ -63,7 +63,7 @@ public record ParsedOrderRow(
                     row,
                     null,
                     claimed.isEmpty() ? null : Fact.read(row, OrderStorageSchema.ClaimFact.class),
-                    reserving.isEmpty() ? null : Fact.read(row, Reservation.class).reserved(),
+                    reserving.isEmpty() ? null : Fact.read(row, Reservation.class),
                     paid.isEmpty() ? null : Fact.read(row, Payment.class),
                     told.isEmpty() ? null : Fact.read(row, WebhookStorageSchema.Announced.class)));
   }

@@ -2,6 +2,8 @@ package grapevine.ordering.orders;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.ordering.Bounds;
+import grapevine.ordering.books.ReportedPaymentMethod;
+import grapevine.ordering.books.Transfer;
 import grapevine.ordering.payments.PaymentMethod;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
@@ -27,6 +29,32 @@ public record PaymentPart(@Nullable PaymentMethod method, long pence) {
       Bounds.number("pence", part.pence, 1, Bounds.SCALED_PENCE);
     }
     return all;
+  }
+
+  static PaymentPart of(Transfer transfer) {
+    boolean isStated = transfer.method() != ReportedPaymentMethod.AT_DOOR;
+    return new PaymentPart(
+        isStated ? PaymentMethod.valueOf(transfer.method().name()) : null, transfer.pence());
+  }
+
+  /**
+   * @param method null if nobody has said how
+   */
+  static ReportedPaymentMethod wayOf(@Nullable PaymentMethod method) {
+    return method == null
+        ? ReportedPaymentMethod.AT_DOOR
+        : ReportedPaymentMethod.valueOf(method.name());
+  }
+
+  /** What a customer is taken to pay in person for an order with this method. None is 0. */
+  static List<PaymentPart> assumed(@Nullable PaymentMethod method, long pence) {
+    return pence <= 0
+        ? List.of()
+        : List.of(new PaymentPart(method == PaymentMethod.ONLINE ? null : method, pence));
+  }
+
+  public ReportedPaymentMethod way() {
+    return wayOf(method);
   }
 
   public static long sum(List<PaymentPart> payments) {

@@ -4,9 +4,12 @@ import grapevine.common.Json;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.payments.Payment;
+import grapevine.ordering.payments.ProviderStatus;
+import grapevine.ordering.payments.Refund;
 import grapevine.ordering.state.OperationRow;
 import grapevine.protocol.Payload;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -54,7 +57,7 @@ public record PaymentState(
         && (atDoor == null || FIRST.compare(choice, atDoor) < 0)) {
       return new PaymentState(isOnline, book, bookHash, choice, price);
     }
-    if (event instanceof AmendOrder amend && !amend.lines().isEmpty()) {
+    if (event instanceof AmendOrder amend && amend.changesPrice()) {
       return new PaymentState(isOnline, book, bookHash, atDoor, price + row.callId().high());
     }
     // The reason is left out, so that the payment record is not behind when it is erased.
@@ -79,6 +82,37 @@ public record PaymentState(
   /** Whether only its customer sees the order. */
   public boolean isHidden() {
     return isOnline && openedAtMillis() == null;
+  }
+
+  /** Whether the online payment pays for the order. Otherwise all of it goes back. */
+  boolean isOnlineCounted() {
+    return atDoor == null && !isHidden();
+  }
+
+  /** What the provider has charged, before any refund. */
+  public long takenPence() {
+    return book != null && book.stage() == ProviderStatus.Stage.TAKEN ? book.takePence() : 0;
+  }
+
+  /** What is held on the card, and is going to be taken. */
+  long heldPence() {
+    if (book == null || book.stage() != ProviderStatus.Stage.HELD) {
+      return 0;
+    }
+    return book.decision() == null ? book.checkout().pence() : book.takePence();
+  }
+
+  public List<Refund> refunds() {
+    return book == null ? List.of() : book.refunds();
+  }
+
+  public boolean wasChargedAtOnce() {
+    return book != null && book.wasChargedAtOnce();
+  }
+
+  /** Whether no automatic refund can follow from the order as it is now. */
+  boolean isSettledFor(OrderStatus status) {
+    return !isOnline || (!isBehind(status) && book.decision() != null);
   }
 
   /** The status to join with that of the order's events. */

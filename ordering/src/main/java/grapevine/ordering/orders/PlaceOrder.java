@@ -17,6 +17,7 @@ import grapevine.ordering.IndexedFields;
 import grapevine.ordering.OperationKind;
 import grapevine.ordering.OperationType;
 import grapevine.ordering.Rfc3339;
+import grapevine.ordering.books.CashRounding;
 import grapevine.ordering.offers.OfferClaims;
 import grapevine.ordering.payments.CheckoutParameters;
 import grapevine.ordering.payments.PaymentMethod;
@@ -26,6 +27,7 @@ import grapevine.protocol.CallId;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -111,6 +113,22 @@ public record PlaceOrder(
   /** Whether the customer has paid at the counter while the order was placed. */
   public boolean wasPaidAtOnce() {
     return counter() != null && billing.method() != null;
+  }
+
+  /** Only for an order that {@link #wasPaidAtOnce}. */
+  List<PaymentPart> paidAtOnce() {
+    long pence =
+        billing.method() == PaymentMethod.CASH ? cashRounding().inCoins(totalPence) : totalPence;
+    return Objects.requireNonNullElse(
+        counter().payments(), PaymentPart.assumed(billing.method(), pence));
+  }
+
+  CashRounding cashRounding() {
+    return CashRounding.to(billing == null ? null : billing.cashStepPence());
+  }
+
+  public Channel channel() {
+    return Channel.of(byTelephone, counter() == null ? null : counter().channel());
   }
 
   public boolean paysOnline() {

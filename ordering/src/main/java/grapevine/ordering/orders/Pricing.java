@@ -103,7 +103,7 @@ public final class Pricing {
         new OrderTimeCheck(restaurant, timing, limits.quarters(), atMillis)
             .check(translator, issues);
     long deliveryFee =
-        isDelivery ? terms(restaurant, request, translator.region()).feeFor(subtotal, metres) : 0;
+        isDelivery ? deliveryFee(restaurant, request, subtotal, metres, translator.region()) : 0;
     OfferChooser.Choice offers =
         limits.offers().isEmpty()
             ? OfferChooser.Choice.NONE
@@ -111,9 +111,7 @@ public final class Pricing {
                 limits.offers(), offerBasket(restaurant, lines, deliveryFee, occasion), translator);
     checkCode(request, limits, offers, translator, issues);
     long discount = AppliedOffer.totalPence(offers.applied());
-    long step = translator.region().priceStep();
-    long serviceFee =
-        isDelivery && subtotal > 0 ? limits.serviceFee().on(subtotal) / step * step : 0;
+    long serviceFee = isDelivery ? serviceFee(limits, subtotal, translator.region()) : 0;
     long total =
         Money.minus(Money.sum(subtotal, deliveryFee, serviceFee, request.tipPence()), discount);
     Quote quote =
@@ -147,6 +145,20 @@ public final class Pricing {
         PriceBreakdownCalculator.calculate(
             translator.region().currency(), quote, rates, offers.applied());
     return new Priced(quote.with(breakdown.compact(), offers.hints()), offers);
+  }
+
+  /**
+   * @param metres null if the distance is not known
+   */
+  static long deliveryFee(
+      Restaurant restaurant, QuoteRequest request, long subtotal, Integer metres, Region region) {
+    return terms(restaurant, request, region).feeFor(subtotal, metres);
+  }
+
+  /** Only a delivery has one. */
+  static long serviceFee(BasketAvailability limits, long subtotal, Region region) {
+    long step = region.priceStep();
+    return subtotal > 0 ? limits.serviceFee().on(subtotal) / step * step : 0;
   }
 
   private static OfferBasket offerBasket(

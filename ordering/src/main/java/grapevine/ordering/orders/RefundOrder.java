@@ -7,10 +7,13 @@ import grapevine.ordering.DerivedIds;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
+import grapevine.ordering.books.ReportedPaymentMethod;
+import grapevine.ordering.books.Transfer;
 import grapevine.ordering.payments.MoneyJournal;
 import grapevine.ordering.payments.PaymentRules;
 import grapevine.ordering.payments.Refund;
 import grapevine.ordering.payments.RefundedLine;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -20,6 +23,7 @@ import java.util.List;
  * @param refundId the call id of this update
  * @param atDoorPence what the customer has paid at the door
  * @param byLine null, and then not written, for a refund by amount
+ * @param postings null, and then not written, below feature level 10
  */
 public record RefundOrder(
     String orderId,
@@ -30,7 +34,8 @@ public record RefundOrder(
     ActorRole by,
     String reason,
     long atMillis,
-    @JsonInclude(JsonInclude.Include.NON_NULL) ByLine byLine)
+    @JsonInclude(JsonInclude.Include.NON_NULL) ByLine byLine,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Postings postings)
     implements ForcedOperation, OrderEvent {
   static final String EVENT = "REFUND";
 
@@ -54,7 +59,21 @@ public record RefundOrder(
     Bounds.required("reason", reason, Bounds.NOTE_CHARS);
   }
 
-  /** A refund by amount. */
+  /** A refund without postings. */
+  public RefundOrder(
+      String orderId,
+      String restaurantId,
+      String refundId,
+      long pence,
+      long atDoorPence,
+      ActorRole by,
+      String reason,
+      long atMillis,
+      ByLine byLine) {
+    this(orderId, restaurantId, refundId, pence, atDoorPence, by, reason, atMillis, byLine, null);
+  }
+
+  /** The same by amount. */
   public RefundOrder(
       String orderId,
       String restaurantId,
@@ -67,8 +86,29 @@ public record RefundOrder(
     this(orderId, restaurantId, refundId, pence, atDoorPence, by, reason, atMillis, null);
   }
 
+  /** The id of the refund for one of the payments that this returns, counted from 0. */
+  String idOfPart(int part) {
+    return part == 0 ? refundId : refundId + "-" + (part + 1);
+  }
+
+  public static boolean isPartOf(String partId, String refundId) {
+    return partId.equals(refundId) || partId.startsWith(refundId + "-");
+  }
+
+  List<RefundedLine> lines() {
+    return byLine == null ? List.of() : byLine.lines;
+  }
+
+  RefundOrder with(Postings made) {
+    return new RefundOrder(
+        orderId, restaurantId, refundId, pence, atDoorPence, by, reason, atMillis, byLine, made);
+  }
+
   @Override
   public int level() {
+    if (postings != null) {
+      return FeatureLevel.TENTH;
+    }
     if (byLine != null && byLine.lines.contains(RefundedLine.DELIVERY_FEE)) {
       return FeatureLevel.EIGHTH;
     }
@@ -77,12 +117,33 @@ public record RefundOrder(
 
   @Override
   public ForcedResult decide(ForcedState state) {
-    if (byLine != null && byLine.journalItems != MoneyJournal.in(state, orderId).items().size()) {
+    if (postings != null) {
+      if (!MoneyJournal.hasVersion(postings.version(), orderId, state)) {
+        return new ForcedResult.AccountChanged();
+      }
+      new PaymentRules(state).refund(orderId, restaurantId, parts(), postings.seen());
+      return ForcedResult.DONE;
+    }
+    if (byLine != null && !MoneyJournal.hasVersion(byLine.journalItems, orderId, state)) {
       return ForcedResult.SUPERSEDED;
     }
-    List<RefundedLine> lines = byLine == null ? List.of() : byLine.lines;
     Refund refund = new Refund(refundId, pence, Refund.State.WANTED, reason, atMillis);
-    return new PaymentRules(state).refund(orderId, restaurantId, refund, atDoorPence, lines);
+    return new PaymentRules(state).refund(orderId, restaurantId, refund, atDoorPence, lines());
+  }
+
+  private List<Refund> parts() {
+    List<Refund> parts = new ArrayList<>();
+    for (Transfer transfer : postings.transfers()) {
+      Refund part =
+          new Refund(
+              idOfPart(parts.size()), -transfer.pence(), Refund.State.WANTED, reason, atMillis);
+      if (transfer.payment() != ReportedPaymentMethod.ONLINE) {
+        parts.add(part.in(Refund.State.BY_HAND));
+      } else {
+        parts.add(transfer.method() == transfer.payment() ? part : part.inPlaceOfProvider());
+      }
+    }
+    return parts;
   }
 
   @Override

@@ -13,7 +13,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Finds orders whose reservation must be released, taken again, or taken for the first time
+ * Finds orders whose reservation must be released, taken again, moved, or taken for the first time
  * (invariant 31). Not thread-safe.
  *
  * <p>Orders that were placed below feature level 6 have no reservation. Portions are not restocked
@@ -58,8 +58,8 @@ public final class ReservationAdjustments implements AutoCloseable {
     Optional<Reservation> reservation =
         state.fact(OrderStorageSchema.reservationKey(orderId), Reservation.class);
     Optional<Found> found = OrderReader.once(state).find(orderId);
-    ReservedResources has = reservation.map(Reservation::reserved).orElse(null);
-    if (found.isEmpty() || !found.get().progress().needsAdjustment(has)) {
+
+    if (found.isEmpty() || !found.get().progress().needsAdjustment(reservation.orElse(null))) {
       return NONE;
     }
     ReservedResources right = found.get().progress().rightlyReserved();
@@ -68,15 +68,25 @@ public final class ReservationAdjustments implements AutoCloseable {
       AdjustReservation.Uncounted needs = AdjustReservation.Uncounted.of(found.get().placed());
       return new OrderQuery.FoundAdjustment(
           new AdjustReservation(
-              orderId, 0, right, left(order), false, order.placedAtMillis(), needs),
+              orderId, 0, right, left(order), false, order.placedAtMillis(), needs, null),
           true);
     }
     OrderStatus status = found.get().exactStatus();
-    boolean isInKitchen = !status.isFinal() && status != OrderStatus.OUT_FOR_DELIVERY;
+    ReservedResources has = reservation.get().reserved();
+    boolean isReopenedInKitchen =
+        has != right && !status.isFinal() && status != OrderStatus.OUT_FOR_DELIVERY;
+    Long quarter = found.get().progress().newQuarter(reservation.get());
     long lastMillis = order.lastEventMillis();
     AdjustReservation adjustment =
         new AdjustReservation(
-            orderId, reservation.get().turn(), right, left(order), isInKitchen, lastMillis + 1);
+            orderId,
+            reservation.get().turn(),
+            right,
+            left(order),
+            isReopenedInKitchen,
+            lastMillis + 1,
+            null,
+            quarter);
     // Until the order has settled, a kitchen beyond a split network may be cooking it.
     boolean isGivingBack = right.compareTo(has) < 0;
     return new OrderQuery.FoundAdjustment(adjustment, !isGivingBack || order.settled());

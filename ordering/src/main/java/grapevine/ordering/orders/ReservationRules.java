@@ -124,6 +124,12 @@ final class ReservationRules {
       return ForcedResult.DONE;
     }
     Reservation before = meant.get().shortened(adjust.left());
+    if (adjust.quarter() != null) {
+      int places = share(before.reserved(), ReservedResources.ALL);
+      quarters.take(before, -places);
+      before = before.withQuarter(adjust.quarter());
+      quarters.take(before, places);
+    }
     Optional<ForcedResult> refusal = adjust.mayCancel() ? refusalAgain(before) : Optional.empty();
     change(adjust.orderId(), before, refusal.isPresent() ? before.reserved() : adjust.to());
     return refusal.orElse(ForcedResult.DONE);

@@ -10,6 +10,7 @@ import grapevine.ordering.orders.OrderReader.Found;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.CommittedStateSource;
 import grapevine.ordering.state.ListCursor;
+import grapevine.ordering.state.OperationRow;
 import grapevine.ordering.state.WorkListEntry;
 import grapevine.ordering.state.WorkListRange;
 import grapevine.protocol.CallId;
@@ -57,7 +58,7 @@ public record UnansweredOrders(CommittedStateSource states) implements AutoClose
               dueAtMillis + ANSWER_MILLIS_MAX);
       return new Update(
           hash.toCallId(),
-          new Token(OrderReader.upTo(dot), List.of(), lamport),
+          new Token(OperationRow.upTo(dot), List.of(), lamport),
           lamport,
           hash.low(),
           Payload.of(Json.bytes(command)));

@@ -1,7 +1,9 @@
 package grapevine.ordering.outbox;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.Operation;
+import grapevine.protocol.VectorTimestamp;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -12,9 +14,14 @@ import java.util.stream.Stream;
  * @param note as in {@link Action}
  * @param findings what the attempt has learned, as operations without rows. They are decided with
  *     its end
+ * @param after the records that the findings depend on. Only their proposer needs them
  */
 public record AttemptResult(
-    Outcome ending, long againAtMillis, String note, List<Operation> findings) {
+    Outcome ending,
+    long againAtMillis,
+    String note,
+    List<Operation> findings,
+    @JsonIgnore VectorTimestamp after) {
   public enum Outcome {
     DONE,
     /** Nothing went wrong, and there is more to do later. */
@@ -25,27 +32,36 @@ public record AttemptResult(
 
   public AttemptResult {
     findings = List.copyOf(findings);
+    after = after == null ? VectorTimestamp.ZERO : after;
   }
 
   public static AttemptResult done(String note) {
-    return new AttemptResult(Outcome.DONE, 0, note, List.of());
+    return new AttemptResult(Outcome.DONE, 0, note, List.of(), null);
   }
 
   public static AttemptResult later(long againAtMillis) {
-    return new AttemptResult(Outcome.LATER, againAtMillis, null, List.of());
+    return new AttemptResult(Outcome.LATER, againAtMillis, null, List.of(), null);
   }
 
   public static AttemptResult failed(String note, long againAtMillis) {
-    return new AttemptResult(Outcome.FAILED, againAtMillis, note, List.of());
+    return new AttemptResult(Outcome.FAILED, againAtMillis, note, List.of(), null);
   }
 
   public static AttemptResult givenUp(String note) {
-    return new AttemptResult(Outcome.GIVEN_UP, 0, note, List.of());
+    return new AttemptResult(Outcome.GIVEN_UP, 0, note, List.of(), null);
   }
 
   public AttemptResult finding(ForcedOperation finding) {
     return new AttemptResult(
-        ending, againAtMillis, note, Stream.concat(findings.stream(), Stream.of(finding)).toList());
+        ending,
+        againAtMillis,
+        note,
+        Stream.concat(findings.stream(), Stream.of(finding)).toList(),
+        after);
+  }
+
+  public AttemptResult following(VectorTimestamp records) {
+    return new AttemptResult(ending, againAtMillis, note, findings, records);
   }
 
   boolean hasFailed() {

@@ -223,6 +223,9 @@ public final class Outbox {
   private List<OutboxEffect> propose(List<OutboxTrigger.Step> caused, Collection<Action> wanted) {
     List<Operation> steps = new ArrayList<>(ends.values());
     VectorTimestamp after = VectorTimestamp.ZERO;
+    for (EndAction end : ends.values()) {
+      after = after.merge(end.attempt().after());
+    }
     for (OutboxTrigger.Step step : caused) {
       steps.add(step.operation());
       after = after.merge(step.after());

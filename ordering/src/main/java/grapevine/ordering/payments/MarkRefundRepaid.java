@@ -12,10 +12,18 @@ import grapevine.ordering.ForcedState;
  * Forced update: records that the restaurant has paid the customer directly after a refund failed.
  *
  * @param atMillis null, and then not written, below feature level 7
+ * @param method null, and then not written, if nobody has said how
  */
 public record MarkRefundRepaid(
-    String orderId, String refundId, @JsonInclude(JsonInclude.Include.NON_NULL) Long atMillis)
+    String orderId,
+    String refundId,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Long atMillis,
+    @JsonInclude(JsonInclude.Include.NON_NULL) PaymentMethod method)
     implements ForcedOperation {
+  public MarkRefundRepaid(String orderId, String refundId, Long atMillis) {
+    this(orderId, refundId, atMillis, null);
+  }
+
   public MarkRefundRepaid {
     DerivedIds.requireOrderId(orderId);
     Bounds.required("refundId", refundId, Bounds.ID_CHARS);
@@ -23,6 +31,9 @@ public record MarkRefundRepaid(
 
   @Override
   public int level() {
+    if (method != null) {
+      return FeatureLevel.TENTH;
+    }
     return atMillis == null ? FeatureLevel.SIXTH : FeatureLevel.SEVENTH;
   }
 

@@ -7,6 +7,7 @@ import grapevine.ordering.ForcedState;
 import grapevine.ordering.ForcedStorageSchema;
 import grapevine.ordering.IndexEntry;
 import grapevine.ordering.IndexKeys;
+import grapevine.protocol.CallId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -36,24 +37,35 @@ public record MoneyJournal(List<Item> items) {
     REFUND_CANCELLED,
     /** The sum that banks have taken back has changed. */
     DISPUTED,
-    /** An operator has cancelled a completed order, or removed dishes from it. */
+    /**
+     * An operator has cancelled a completed order, or removed dishes from it. From level 10 on,
+     * also a correction of the payments.
+     */
     CORRECTION,
     /** An order for a later day was handed over already. Needs feature level 8. */
     EARLY_SALE
   }
 
   /**
-   * @param id of the refund, or the call id of the correction; empty for disputes
+   * @param id of the refund, or the call id of an operator's correction; empty for disputes
    * @param pence the new amount of the refund or of all disputes; 0 for a correction
    * @param atMillis null if it happened below level 7
    * @param lines what a refund is for; empty for a refund by amount
+   * @param seen as in {@link Cause}
+   * @param method as in {@link Cause}
    */
   public record Item(
       Kind kind,
       String id,
       long pence,
       @JsonInclude(JsonInclude.Include.NON_NULL) Long atMillis,
-      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<RefundedLine> lines) {
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<RefundedLine> lines,
+      @JsonInclude(JsonInclude.Include.NON_NULL) List<Long> seen,
+      @JsonInclude(JsonInclude.Include.NON_NULL) PaymentMethod method) {
+    public Item(Kind kind, String id, long pence, Long atMillis, List<RefundedLine> lines) {
+      this(kind, id, pence, atMillis, lines, null, null);
+    }
+
     public Item {
       lines = lines == null ? List.of() : List.copyOf(lines);
     }
@@ -66,6 +78,25 @@ public record MoneyJournal(List<Item> items) {
     @JsonIgnore
     public boolean isAutomaticRefund() {
       return id.startsWith(Refund.AUTOMATIC);
+    }
+  }
+
+  /**
+   * What a forced update knows about the items that it adds.
+   *
+   * @param atMillis as in {@link Item}, like the lines
+   * @param seen the order's events that the update follows, as {@link #fingerprint} names them.
+   *     Null below feature level 10, and if the update cannot change the sale
+   * @param method how a failed refund was repaid; null if nobody has said
+   */
+  record Cause(Long atMillis, List<RefundedLine> lines, List<Long> seen, PaymentMethod method) {
+    Cause(Long atMillis, List<Long> seen) {
+      this(atMillis, List.of(), seen, null);
+    }
+
+    private Item item(Kind kind, String id, long pence) {
+      return new Item(
+          kind, id, pence, atMillis, lines, seen, kind == Kind.REFUND_BY_HAND ? method : null);
     }
   }
 
@@ -91,7 +122,12 @@ public record MoneyJournal(List<Item> items) {
    */
   public static MoneyJournal of(Optional<MoneyJournal> stored, Payment payment) {
     return stored.orElseGet(
-        () -> payment == null ? EMPTY : EMPTY.following(payment, null, List.of()));
+        () -> payment == null ? EMPTY : EMPTY.following(payment, new Cause(null, null)));
+  }
+
+  /** How an item names an event that it follows. */
+  public static long fingerprint(CallId event) {
+    return event.high() ^ event.low();
   }
 
   /** The index keys of the listings that can have items from this span of time. */
@@ -101,9 +137,17 @@ public record MoneyJournal(List<Item> items) {
         .toList();
   }
 
+  /**
+   * @param seen as in {@link Cause}
+   */
   public static void addCorrection(
-      String orderId, String restaurantId, String callId, long atMillis, ForcedState state) {
-    add(new Item(Kind.CORRECTION, callId, 0, atMillis, List.of()), orderId, restaurantId, state);
+      String orderId,
+      String restaurantId,
+      String id,
+      long atMillis,
+      List<Long> seen,
+      ForcedState state) {
+    add(new Cause(atMillis, seen).item(Kind.CORRECTION, id, 0), orderId, restaurantId, state);
   }
 
   static void add(Item item, String orderId, String restaurantId, ForcedState state) {
@@ -125,7 +169,7 @@ public record MoneyJournal(List<Item> items) {
    * Whether this refund has returned money from the door. A failed one that was repaid by hand has
    * an earlier item of another kind, or is from below level 7 and so has no date.
    */
-  public boolean isFromTheDoor(String refundId) {
+  boolean isFromTheDoor(String refundId) {
     return items.stream()
         .filter(item -> item.id.equals(refundId))
         .allMatch(item -> item.atMillis != null && item.kind == Kind.REFUND_BY_HAND);
@@ -137,17 +181,16 @@ public record MoneyJournal(List<Item> items) {
   }
 
   /** Appends what has changed in a payment record. Call it before the record is stored. */
-  static void follow(Payment next, long atMillis, List<RefundedLine> lines, ForcedState state) {
+  static void follow(Payment next, Cause cause, ForcedState state) {
     // Most payments have neither refunds nor disputes, and cost nothing here.
     if (!next.hasRefundsOrDisputes() || state.level() < FeatureLevel.SEVENTH) {
       return;
     }
     MoneyJournal before = in(state, next.orderId());
     boolean isSorted = state.level() >= FeatureLevel.EIGHTH;
-    MoneyJournal after =
-        before.following(isSorted ? before.reducedFirst(next) : next, atMillis, lines);
+    MoneyJournal after = before.following(isSorted ? before.reducedFirst(next) : next, cause);
     if (!after.equals(before)) {
-      after.keep(next.orderId(), next.restaurantId(), atMillis, state);
+      after.keep(next.orderId(), next.restaurantId(), cause.atMillis, state);
     }
   }
 
@@ -163,22 +206,27 @@ public record MoneyJournal(List<Item> items) {
         && refund.countedPence() < last(refund.id(), Kind.REFUND_CANCELLED).pence;
   }
 
-  public static MoneyJournal in(ForcedState state, String orderId) {
+  /** Whether nothing was added since the journal had this many items. */
+  public static boolean hasVersion(int version, String orderId, ForcedState state) {
+    return in(state, orderId).items.size() == version;
+  }
+
+  static MoneyJournal in(ForcedState state, String orderId) {
     return of(
         state.find(key(orderId), MoneyJournal.class),
         state.find(Payment.key(orderId), Payment.class).orElse(null));
   }
 
-  private MoneyJournal following(Payment payment, Long atMillis, List<RefundedLine> lines) {
+  private MoneyJournal following(Payment payment, Cause cause) {
     List<Item> longer = new ArrayList<>(items);
     for (Refund refund : payment.refunds()) {
       Item last = last(refund.id(), Kind.REFUND_CANCELLED);
       if (last.kind != kindOf(refund) || last.pence != refund.countedPence()) {
-        longer.add(new Item(kindOf(refund), refund.id(), refund.countedPence(), atMillis, lines));
+        longer.add(cause.item(kindOf(refund), refund.id(), refund.countedPence()));
       }
     }
     if (last("", Kind.DISPUTED).pence != payment.disputedPence()) {
-      longer.add(new Item(Kind.DISPUTED, "", payment.disputedPence(), atMillis, List.of()));
+      longer.add(new Item(Kind.DISPUTED, "", payment.disputedPence(), cause.atMillis, List.of()));
     }
     return new MoneyJournal(longer);
   }

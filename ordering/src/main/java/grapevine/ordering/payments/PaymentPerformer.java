@@ -1,10 +1,16 @@
 package grapevine.ordering.payments;
 
+import grapevine.common.release.FeatureLevel;
+import grapevine.ordering.DerivedIds;
+import grapevine.ordering.IndexKeys;
+import grapevine.ordering.OperationKind;
 import grapevine.ordering.outbox.Action;
 import grapevine.ordering.outbox.ActionPerformer;
 import grapevine.ordering.outbox.AttemptResult;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.CommittedStateSource;
+import grapevine.ordering.state.OperationRow;
+import grapevine.protocol.VectorTimestamp;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -41,7 +47,7 @@ public record PaymentPerformer(PaymentProvider provider) implements ActionPerfor
     Payment book =
         states.newest(state -> state.fact(Payment.key(orderId), Payment.class)).orElseThrow();
     int level = states.newest(CommittedState::level);
-    return new PaymentAttempt(provider, book, action, level, nowMillis).make();
+    return new PaymentAttempt(provider, book, action, states, level, nowMillis).make();
   }
 
   /**
@@ -53,17 +59,24 @@ public record PaymentPerformer(PaymentProvider provider) implements ActionPerfor
     private final Payment book;
     private final CheckoutParameters checkout;
     private final Action action;
+    private final CommittedStateSource states;
     private final int level;
     private final long nowMillis;
     private final List<String> refused = new ArrayList<>();
     private ProviderStatus said;
 
     PaymentAttempt(
-        PaymentProvider provider, Payment book, Action action, int level, long nowMillis) {
+        PaymentProvider provider,
+        Payment book,
+        Action action,
+        CommittedStateSource states,
+        int level,
+        long nowMillis) {
       this.provider = provider;
       this.book = book;
       this.checkout = book.checkout();
       this.action = action;
+      this.states = states;
       this.level = level;
       this.nowMillis = nowMillis;
     }
@@ -72,7 +85,7 @@ public record PaymentPerformer(PaymentProvider provider) implements ActionPerfor
       boolean isLate = nowMillis >= checkout.payByMillis();
       if (book.statement() == null && (book.releases() || isLate)) {
         // No customer has seen a page, so nobody can have paid.
-        return recovered(AttemptResult.done(null).finding(note(true)));
+        return recovered(noting(AttemptResult.done(null), true));
       }
       try {
         said =
@@ -81,7 +94,7 @@ public record PaymentPerformer(PaymentProvider provider) implements ActionPerfor
                 : provider.read(checkout, book.statement().checkoutId());
         settle(isLate);
         refund();
-        return recovered(next().finding(note(isOverdue())));
+        return recovered(noting(next(), isOverdue()));
       } catch (PaymentProvider.Failure failure) {
         return failed(failure);
       }
@@ -114,7 +127,7 @@ public record PaymentPerformer(PaymentProvider provider) implements ActionPerfor
           isStuck && action.failures() >= FAILURES_MAX
               ? AttemptResult.givenUp(failure.getMessage())
               : AttemptResult.failed(failure.getMessage(), nowMillis + pause);
-      attempt = attempt.finding(note(isOverdue()));
+      attempt = noting(attempt, isOverdue());
       return action.failures() < FAILURES_QUIET
           ? attempt
           : attempt.finding(
@@ -206,9 +219,26 @@ public record PaymentPerformer(PaymentProvider provider) implements ActionPerfor
       return nowMillis >= checkout.payByMillis() + PATIENCE_MILLIS;
     }
 
-    private RecordProviderStatus note(boolean isOverdue) {
+    /** A refund takes its place in the order's account after the events that are known now. */
+    private AttemptResult noting(AttemptResult attempt, boolean isOverdue) {
       ProviderStatus readable = said == null ? null : said.atLevel(level);
-      return new RecordProviderStatus(book.orderId(), readable, refused, isOverdue, nowMillis);
+      List<Long> seen = null;
+      VectorTimestamp after = VectorTimestamp.ZERO;
+      if (level >= FeatureLevel.TENTH && said != null && !said.refunds().isEmpty()) {
+        long key = IndexKeys.ofOrder(DerivedIds.callIdOf(book.orderId()).orElseThrow());
+        List<OperationRow> events =
+            states.newest(state -> state.ofSubject(key, OperationKind.ORDER_EVENT));
+        seen = events.stream().map(row -> MoneyJournal.fingerprint(row.callId())).sorted().toList();
+        after =
+            events.stream()
+                .map(row -> OperationRow.upTo(row.dot()))
+                .reduce(after, VectorTimestamp::merge);
+      }
+      return attempt
+          .following(after)
+          .finding(
+              new RecordProviderStatus(
+                  book.orderId(), readable, refused, isOverdue, nowMillis, seen));
     }
 
     /** An order's id is its call id, and so is the id of a person's refund. */

@@ -24,7 +24,11 @@ public record PaymentRules(ForcedState state) {
   /** Opens the payment record of an order, or lets it follow the order. */
   ForcedResult follow(SyncPaymentWithOrder order) {
     Optional<Payment> known = find(order.checkout().orderId());
-    if (!known.map(Payment::decidedFor).equals(Optional.ofNullable(order.before()))) {
+    SyncPaymentWithOrder.AccountState account = order.account();
+    long surplusPence = account == null ? 0 : account.surplusPence();
+    if (!known.map(Payment::decidedFor).equals(Optional.ofNullable(order.before()))
+        || (surplusPence > 0
+            && !MoneyJournal.hasVersion(account.version(), order.checkout().orderId(), state))) {
       return ForcedResult.SUPERSEDED;
     }
     Payment payment = known.filter(found -> found.checkout() != null).orElse(null);
@@ -36,10 +40,16 @@ public record PaymentRules(ForcedState state) {
               .with(known.map(Payment::refunds).orElse(List.of()));
       Reconciliation.begin(order.checkout().account(), order.atMillis(), state);
     }
-    Payment.Decision decision =
-        order.duePence() == null ? payment.decision() : decide(payment, order.duePence());
+    Payment.Decision decision = payment.decision();
+    if (order.duePence() != null) {
+      // What goes back is not due online, or the order would count as unpaid.
+      long mostPence = surplusPence > 0 ? payment.coveredPence() - surplusPence : Long.MAX_VALUE;
+      decision = decide(payment, Math.min(order.duePence(), mostPence));
+    }
     Payment decided = limitingDebts(payment.decided(decision, order.orderState()));
-    keepAndAct(refundingSurplus(decided, order.atMillis()), order.atMillis());
+    keepAndAct(
+        refundingSurplus(decided, surplusPence, order.atMillis()),
+        new MoneyJournal.Cause(order.atMillis(), account == null ? null : account.seen()));
     return ForcedResult.DONE;
   }
 
@@ -66,15 +76,18 @@ public record PaymentRules(ForcedState state) {
    * Gives back what we have decided to take beyond what the order is now worth. If the provider has
    * taken money that this book has released, a restore has lost that decision: a person must look.
    * That does not hold for money that was charged at once, which no decision has taken.
+   *
+   * @param leastPence what has to go back whatever the order is worth
    */
-  private Payment refundingSurplus(Payment payment, long atMillis) {
+  private Payment refundingSurplus(Payment payment, long leastPence, long atMillis) {
     if (payment.decision() == null || (payment.releases() && !payment.wasChargedAtOnce())) {
       return payment;
     }
     // Earlier refunds count, because a person may have refunded the very dish that is taken off
     // now.
     long refunded = payment.refundedPence(any -> true) - refundedAtDoorPence(payment);
-    long surplus = payment.takePence() - refunded - payment.decision().duePence();
+    long left = payment.takePence() - refunded;
+    long surplus = Math.max(left - payment.decision().duePence(), Math.min(leastPence, left));
     if (surplus <= 0) {
       return payment;
     }
@@ -124,7 +137,8 @@ public record PaymentRules(ForcedState state) {
       return ForcedResult.SUPERSEDED;
     }
     Payment told = limitingDebts(told(before, note));
-    Payment after = refundingSurplus(told, note.atMillis());
+    Payment after = refundingSurplus(told, unreplacedPence(before, told), note.atMillis());
+    MoneyJournal.Cause cause = new MoneyJournal.Cause(note.atMillis(), note.seen());
     // An attempt makes no refund while the payment record lacks one, so what still is wanted needs
     // another try.
     boolean hasWaited =
@@ -132,11 +146,29 @@ public record PaymentRules(ForcedState state) {
             && before.lacksRefundOf(note.statement(), state.level())
             && after.refundedPence(refund -> refund.state() == Refund.State.WANTED) > 0;
     if (hasWaited || !after.equals(told)) {
-      keepAndAct(after, note.atMillis());
+      keepAndAct(after, cause);
     } else if (!after.equals(before)) {
-      keep(after, note.atMillis());
+      keep(after, cause);
     }
     return ForcedResult.DONE;
+  }
+
+  /**
+   * What is missing of the automatic refunds that were just stopped. It must still go back if the
+   * order has reopened, because the customer is then asked for it at the door.
+   */
+  private long unreplacedPence(Payment before, Payment told) {
+    if (told.refunds().isEmpty() || state.level() < FeatureLevel.TENTH) {
+      return 0;
+    }
+    long pence = 0;
+    for (Refund refund : told.refunds()) {
+      long counted = before.refund(refund.id()).map(Refund::countedPence).orElse(0L);
+      if (counted == 0 || (refund.isAutomatic() && refund.state() == Refund.State.STOPPED)) {
+        pence += counted - refund.countedPence();
+      }
+    }
+    return pence;
   }
 
   private Payment told(Payment payment, RecordProviderStatus note) {
@@ -224,7 +256,22 @@ public record PaymentRules(ForcedState state) {
   }
 
   /**
-   * A person's refund. It goes through the provider while money is left there.
+   * A person's refund that was checked against the order's account.
+   *
+   * @param parts one for each payment that it returns
+   * @param seen as in {@link MoneyJournal.Cause}
+   */
+  public void refund(String orderId, String restaurantId, List<Refund> parts, List<Long> seen) {
+    Payment payment = find(orderId).orElse(Payment.of(orderId, restaurantId, null));
+    for (Refund part : parts) {
+      payment = payment.plus(part);
+    }
+    keepRefund(payment, new MoneyJournal.Cause(parts.get(0).atMillis(), seen), parts.get(0));
+  }
+
+  /**
+   * A person's refund below feature level 10. It goes through the provider while money is left
+   * there.
    *
    * @param atDoorPence what the customer has paid at the door. The restaurant gives that back
    *     itself
@@ -242,12 +289,18 @@ public record PaymentRules(ForcedState state) {
       return new ForcedResult.RefundTooLarge(
           payment.refunds().size() >= REFUNDS_MAX ? 0 : Math.max(0, left.pence));
     }
-    Payment after = payment.plus(left.isOnline ? wanted : wanted.in(Refund.State.BY_HAND));
-    keep(after, wanted.atMillis(), lines);
-    if (left.isOnline) {
-      Action.want(after.task(), wanted.atMillis(), state);
-    }
+    Refund made = left.isOnline ? wanted : wanted.in(Refund.State.BY_HAND);
+    keepRefund(
+        payment.plus(made), new MoneyJournal.Cause(made.atMillis(), lines, null, null), made);
     return ForcedResult.DONE;
+  }
+
+  private void keepRefund(Payment payment, MoneyJournal.Cause cause, Refund first) {
+    if (first.state() == Refund.State.WANTED) {
+      keepAndAct(payment, cause);
+    } else {
+      keep(payment, cause);
+    }
   }
 
   /** The most that the next refund may be, and whether it goes through the provider. */
@@ -279,9 +332,10 @@ public record PaymentRules(ForcedState state) {
     Refund owed = failed.get();
     List<Refund> refunds = new ArrayList<>(payment.get().refunds());
     refunds.replaceAll(refund -> refund.equals(owed) ? owed.in(Refund.State.BY_HAND) : refund);
+    long atMillis = Objects.requireNonNullElse(mark.atMillis(), owed.atMillis());
     keep(
         limitingDebts(payment.get().with(refunds)),
-        Objects.requireNonNullElse(mark.atMillis(), owed.atMillis()));
+        new MoneyJournal.Cause(atMillis, List.of(), null, mark.method()));
     return ForcedResult.DONE;
   }
 
@@ -296,18 +350,14 @@ public record PaymentRules(ForcedState state) {
     return state.find(Payment.key(orderId), Payment.class);
   }
 
-  private void keepAndAct(Payment payment, long atMillis) {
-    keep(payment, atMillis);
-    Action.want(payment.task(), atMillis, state);
+  private void keepAndAct(Payment payment, MoneyJournal.Cause cause) {
+    keep(payment, cause);
+    Action.want(payment.task(), cause.atMillis(), state);
   }
 
-  private void keep(Payment payment, long atMillis) {
-    keep(payment, atMillis, List.of());
-  }
-
-  private void keep(Payment payment, long atMillis, List<RefundedLine> lines) {
-    MoneyJournal.follow(payment, atMillis, lines, state);
-    new PaymentIssueRules(state).follow(find(payment.orderId()), payment, atMillis);
+  private void keep(Payment payment, MoneyJournal.Cause cause) {
+    MoneyJournal.follow(payment, cause, state);
+    new PaymentIssueRules(state).follow(find(payment.orderId()), payment, cause.atMillis());
     state.keep(Payment.key(payment.orderId()), payment);
   }
 }

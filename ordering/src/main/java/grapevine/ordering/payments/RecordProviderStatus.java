@@ -1,5 +1,7 @@
 package grapevine.ordering.payments;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
@@ -12,17 +14,33 @@ import java.util.List;
  * @param statement null if the provider has said nothing
  * @param refused the ids of refunds that the provider will not make
  * @param isOverdue whether an unpaid order ends without the word of the provider
+ * @param seen as in {@link MoneyJournal.Cause}; not written if it is null
  */
 public record RecordProviderStatus(
     String orderId,
     ProviderStatus statement,
     List<String> refused,
     boolean isOverdue,
-    long atMillis)
+    long atMillis,
+    @JsonInclude(JsonInclude.Include.NON_NULL) List<Long> seen)
     implements ForcedOperation {
+  public RecordProviderStatus(
+      String orderId,
+      ProviderStatus statement,
+      List<String> refused,
+      boolean isOverdue,
+      long atMillis) {
+    this(orderId, statement, refused, isOverdue, atMillis, null);
+  }
+
   public RecordProviderStatus {
     DerivedIds.requireOrderId(orderId);
     refused = List.copyOf(refused);
+  }
+
+  @Override
+  public int level() {
+    return seen == null ? ForcedOperation.super.level() : FeatureLevel.TENTH;
   }
 
   @Override

@@ -9,7 +9,8 @@ import com.fasterxml.jackson.annotation.JsonInclude;
  * @param id unique in its payment
  * @param reason null if the refund was made at the provider
  * @param failedPence the amount that failed, of which {@link FailedRefunds} may leave less to be
- *     repaid. Null, and then not written, unless the refund has failed, and below level 9
+ *     repaid. Null, and then not written, unless the refund has failed or {@link #isRepaid}, and
+ *     below level 9
  */
 public record Refund(
     String id,
@@ -78,7 +79,12 @@ public record Refund(
     return failedPence == null ? 0 : failedPence - countedPence();
   }
 
-  /** Whether it has failed and was then repaid by hand. Always false below level 9. */
+  /** The same refund when the restaurant returns this part of the online payment itself. */
+  public Refund inPlaceOfProvider() {
+    return withFailureNoted().in(State.BY_HAND);
+  }
+
+  /** Whether it was paid by hand in place of the provider. Always false below level 9. */
   @JsonIgnore
   boolean isRepaid() {
     return state == State.BY_HAND && failedPence != null;

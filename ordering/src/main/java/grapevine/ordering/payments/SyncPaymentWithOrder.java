@@ -1,11 +1,13 @@
 package grapevine.ordering.payments;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
+import java.util.List;
 
 /**
  * Forced update: creates the payment record of an online order, or updates it to match the order's
@@ -15,6 +17,7 @@ import grapevine.ordering.ForcedState;
  *     payment record. So a member that lags behind changes nothing
  * @param orderState as {@link Payment#decidedFor}
  * @param duePence what the order is worth online; null while it is neither ready nor lost
+ * @param account null, and then not written, unless money is taken already, and below level 10
  */
 public record SyncPaymentWithOrder(
     String restaurantId,
@@ -22,8 +25,32 @@ public record SyncPaymentWithOrder(
     Long before,
     long orderState,
     Long duePence,
-    long atMillis)
+    long atMillis,
+    @JsonInclude(JsonInclude.Include.NON_NULL) AccountState account)
     implements ForcedOperation {
+  /**
+   * What the order's account adds to its price.
+   *
+   * @param version the length of the {@link MoneyJournal}
+   * @param seen as in {@link MoneyJournal.Cause}
+   * @param surplusPence what the online payment has kept beyond the dishes that are not refunded
+   */
+  public record AccountState(int version, List<Long> seen, long surplusPence) {
+    public AccountState {
+      seen = List.copyOf(seen);
+    }
+  }
+
+  public SyncPaymentWithOrder(
+      String restaurantId,
+      CheckoutParameters checkout,
+      Long before,
+      long orderState,
+      Long duePence,
+      long atMillis) {
+    this(restaurantId, checkout, before, orderState, duePence, atMillis, null);
+  }
+
   public SyncPaymentWithOrder {
     Bounds.present("checkout", checkout);
     DerivedIds.requireOrderId(checkout.orderId());
@@ -31,6 +58,9 @@ public record SyncPaymentWithOrder(
 
   @Override
   public int level() {
+    if (account != null) {
+      return FeatureLevel.TENTH;
+    }
     if (checkout.localMethods() != null) {
       return FeatureLevel.NINTH;
     }

@@ -10,9 +10,11 @@ import grapevine.protocol.CallId;
 import grapevine.protocol.Dot;
 import grapevine.protocol.ExecutedOperations.Execution;
 import grapevine.protocol.LogRecord;
+import grapevine.protocol.MemberId;
 import grapevine.protocol.Payload;
 import grapevine.protocol.Token;
 import grapevine.protocol.Update;
+import grapevine.protocol.VectorTimestamp;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -49,6 +51,13 @@ public record OperationRow(
         record.update().requestHash(),
         body,
         record.dot());
+  }
+
+  /** The lowest timestamp that covers the record of a row. */
+  public static VectorTimestamp upTo(Dot dot) {
+    return dot.origin().equals(MemberId.FORCED)
+        ? VectorTimestamp.ZERO.withForced(dot.n())
+        : VectorTimestamp.of(dot);
   }
 
   /** Empty if this release cannot read the row as this type. Then the operation has no effect. */

@@ -2,14 +2,20 @@ package grapevine.ordering.takings;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.ordering.BusinessDay;
-import grapevine.ordering.orders.Order;
+import grapevine.ordering.Rfc3339;
+import grapevine.ordering.books.Credit;
+import grapevine.ordering.books.Entry;
+import grapevine.ordering.books.EntryKind;
+import grapevine.ordering.books.SaleParts;
+import grapevine.ordering.orders.OrderAccount;
 import grapevine.ordering.orders.OrderPayment;
 import grapevine.ordering.orders.QuotedLine;
+import grapevine.ordering.orders.RefundOrder;
 import grapevine.ordering.payments.Refund;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
+import java.util.Objects;
+import java.util.Optional;
 
 /**
  * The paper for one refund: what was given back, with its tax. The amounts are positive, except
@@ -18,10 +24,10 @@ import java.util.Set;
  * A note is never withdrawn: if its refund is cancelled, a note with negative amounts reverses it.
  *
  * @param number the order's number and the count of the note
- * @param reverses the number of the note that this one reverses; else null
+ * @param reverses the number of the note that this one reverses, in full or in part; else null
  * @param at RFC 3339
  * @param day the {@link BusinessDay} on which the refund counts
- * @param reason null if the refund was made at the provider or is cancelled, and without a refund
+ * @param reason null if the refund was made at the provider, and without a refund
  * @param lines empty for a refund by amount
  * @param overpaidPence the part that returns money which was never due, and so has no tax
  */
@@ -59,51 +65,65 @@ public record CreditNote(
 
   /** The order's notes, the oldest first. */
   static List<CreditNote> of(OrderLedger ledger, Receipt receipt) {
-    List<OrderLedger.EnteredCredit> credits = ledger.credits();
-    Set<Integer> reversed = new HashSet<>();
-    credits.forEach(entered -> reversed.add(entered.reverses()));
+    List<Entry> entries = ledger.booked().stream().filter(it -> it.credit() != null).toList();
     List<CreditNote> notes = new ArrayList<>();
-    for (OrderLedger.EnteredCredit entered : credits) {
-      OrderPayment.Refunded refund =
+    for (Entry entry : entries) {
+      Credit credit = entry.credit();
+      boolean isReversed =
+          entries.stream()
+              .map(Entry::credit)
+              .anyMatch(
+                  it ->
+                      Objects.equals(it.reverses(), credit.number())
+                          && it.pence() == -credit.pence());
+      String refundId = entry.kind() == EntryKind.REFUND ? entry.cause().refundId() : null;
+      Optional<OrderPayment.Refunded> refund =
           receipt.refunds().stream()
               .filter(
-                  it -> it.id().equals(entered.refundId()) && !reversed.contains(entered.number()))
-              .findFirst()
-              .orElse(null);
-      notes.add(of(entered, refund, ledger.found().order(), receipt));
+                  it -> refundId != null && !isReversed && RefundOrder.isPartOf(it.id(), refundId))
+              .findFirst();
+      LedgerAmounts amounts = new LedgerAmounts.Sum().sell(credit.sales()).amounts();
+      long atMillis = ledger.millisOf(entry);
+      notes.add(
+          new CreditNote(
+              numberOf(receipt.number(), credit.number()),
+              receipt.orderId(),
+              refundId,
+              refund
+                  .map(OrderPayment.Refunded::state)
+                  .orElse(refundId == null ? null : Refund.State.CANCELLED),
+              credit.reverses() == null ? null : numberOf(receipt.number(), credit.reverses()),
+              Rfc3339.ofMillis(atMillis),
+              BusinessDay.at(atMillis, ledger.zone()).date().toString(),
+              reasonOf(ledger.order(), refundId),
+              receipt.seller(),
+              lines(credit, ledger.order()),
+              credit.pence(),
+              amounts.taxPence(),
+              amounts.rates(),
+              amounts.unratedPence(),
+              amounts.tipPence(),
+              credit.pence() - amounts.grossPence()));
     }
     return notes;
   }
 
-  /**
-   * @param refund null if the note has none, or is reversed
-   */
-  private static CreditNote of(
-      OrderLedger.EnteredCredit entered,
-      OrderPayment.Refunded refund,
-      Order order,
-      Receipt receipt) {
-    Refund.State withoutRefund = entered.refundId() == null ? null : Refund.State.CANCELLED;
-    SaleBalance.Credit credit = entered.credit();
-    LedgerAmounts amounts = credit.amounts();
-    return new CreditNote(
-        numberOf(receipt.number(), entered.number()),
-        order.id(),
-        entered.refundId(),
-        refund == null ? withoutRefund : refund.state(),
-        entered.reverses() == null ? null : numberOf(receipt.number(), entered.reverses()),
-        entered.entry().at(),
-        entered.entry().day(),
-        refund == null ? null : refund.reason(),
-        receipt.seller(),
-        credit.lines().stream()
-            .map(it -> Line.of(it.line(), order.lines().get(it.line()), it.quantity()))
-            .toList(),
-        credit.pence(),
-        amounts.taxPence(),
-        amounts.rates(),
-        amounts.unratedPence(),
-        amounts.tipPence(),
-        credit.pence() - amounts.grossPence());
+  private static String reasonOf(OrderAccount order, String refundId) {
+    return order.paying().refunds().stream()
+        .filter(it -> it.id().equals(refundId))
+        .findFirst()
+        .map(Refund::reason)
+        .orElse(null);
+  }
+
+  private static List<Line> lines(Credit credit, OrderAccount order) {
+    List<Line> lines = new ArrayList<>();
+    for (Credit.Line line : credit.lines()) {
+      if (line.line() != SaleParts.DELIVERY_FEE) {
+        int place = order.placeOfLine(line.line());
+        lines.add(Line.of(place, order.contents().lines().get(place), line.quantity()));
+      }
+    }
+    return lines;
   }
 }

@@ -3,6 +3,7 @@ package grapevine.ordering.takings;
 import grapevine.ordering.BusinessDay;
 import grapevine.ordering.IndexKeys;
 import grapevine.ordering.OperationKind;
+import grapevine.ordering.orders.OrderAccount;
 import grapevine.ordering.orders.OrderReader;
 import grapevine.ordering.payments.MoneyJournal;
 import grapevine.ordering.state.CommittedState;
@@ -35,7 +36,11 @@ record DayReader(
   /** The day's takings, without adjustments. */
   Takings takings() throws CommittedState.Outdated {
     Takings.Sum sum = new Takings.Sum();
-    read(order -> sum.add(order, day), entry -> sum.add(entry, day.zone()));
+    long from = day.startMillis();
+    long end = day.endMillis();
+    read(
+        order -> sum.add(order, millis -> from <= millis && millis < end),
+        entry -> sum.add(entry, day.zone()));
     each(
         RowIndex.SUBJECT,
         MoveTillCash.KIND.register(restaurantId),
@@ -52,16 +57,15 @@ record DayReader(
   /** The day's entries, without adjustments, in no particular sequence. */
   List<LedgerEntry> entries() throws CommittedState.Outdated {
     List<LedgerEntry> entries = new ArrayList<>();
-    read(order -> {}, entries::add);
+    String name = day.date().toString();
+    read(
+        order -> order.entries().stream().filter(it -> it.day().equals(name)).forEach(entries::add),
+        entries::add);
     return entries;
   }
 
-  private void read(Consumer<OrderLedger> onOrder, Consumer<LedgerEntry> onEntry)
+  private void read(Consumer<OrderLedger> onOrder, Consumer<LedgerEntry> onHandIn)
       throws CommittedState.Outdated {
-    String name = day.date().toString();
-    Consumer<OrderLedger> visitor =
-        onOrder.andThen(
-            order -> order.entries().stream().filter(it -> it.day().equals(name)).forEach(onEntry));
     long from = day.startMillis();
     long until = day.endMillis() - 1;
     each(
@@ -70,9 +74,11 @@ record DayReader(
         OperationKind.ORDER,
         from,
         until,
-        row -> ledger(orders.of(row, Optional.empty())).ifPresent(visitor));
+        row -> ledger(orders.account(row)).ifPresent(onOrder));
     for (String orderId : changedOrders()) {
-      ledger(orders.find(orderId)).filter(order -> !order.day().equals(day)).ifPresent(visitor);
+      ledger(orders.account(orderId))
+          .filter(order -> order.filedMillis() < from || order.filedMillis() > until)
+          .ifPresent(onOrder);
     }
     each(
         RowIndex.SUBJECT,
@@ -83,7 +89,7 @@ record DayReader(
         row ->
             row.as(HandInCash.class)
                 .filter(cash -> cash.restaurantId().equals(restaurantId))
-                .ifPresent(cash -> onEntry.accept(cash.entry(row.callId(), day.zone()))));
+                .ifPresent(cash -> onHandIn.accept(cash.entry(row.callId(), day.zone()))));
   }
 
   private Set<String> changedOrders() throws CommittedState.Outdated {
@@ -100,16 +106,12 @@ record DayReader(
     return ids;
   }
 
-  private Optional<OrderLedger> ledger(Optional<OrderReader.Found> found)
-      throws CommittedState.Outdated {
+  private Optional<OrderLedger> ledger(Optional<OrderAccount> account) {
     // Two restaurants can have the same fingerprint.
-    boolean counts =
-        found.isPresent()
-            && found.get().order().restaurantId().equals(restaurantId)
-            && !found.get().order().isUnknownToStaff();
-    return counts
-        ? Optional.of(OrderLedger.read(found.get(), committed, day.zone()))
-        : Optional.empty();
+    return account
+        .filter(it -> it.placed().restaurantId().equals(restaurantId))
+        .filter(it -> !it.paying().isHidden() || it.paying().wasChargedAtOnce())
+        .map(it -> new OrderLedger(it, day.zone()));
   }
 
   /** Visits the rows between two times, both included, the newest first. */

@@ -8,6 +8,8 @@ import grapevine.ordering.IndexedFields;
 import grapevine.ordering.Operation;
 import grapevine.ordering.OperationKind;
 import grapevine.ordering.OperationType;
+import grapevine.ordering.books.EntryKind;
+import grapevine.ordering.books.ReportedPaymentMethod;
 import grapevine.protocol.CallId;
 import java.time.ZoneId;
 import java.util.Optional;
@@ -40,8 +42,7 @@ public record HandInCash(String restaurantId, String driverId, long pence, Strin
             .pay(ReportedPaymentMethod.CASH, null, pence)
             .amounts();
     String id = "cash-" + Hash128.of(callId).hex();
-    return LedgerEntry.ofRestaurant(
-        id, LedgerEntry.Kind.CASH_HANDED_IN, atMillis, zone, null, moved);
+    return LedgerEntry.ofRestaurant(id, EntryKind.CASH_HANDED_IN, atMillis, zone, null, moved);
   }
 
   /** Under the restaurant and the time. */

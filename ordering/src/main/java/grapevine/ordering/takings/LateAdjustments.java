@@ -1,6 +1,7 @@
 package grapevine.ordering.takings;
 
 import grapevine.ordering.BusinessDay;
+import grapevine.ordering.books.EntryKind;
 import grapevine.ordering.state.CommittedState;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -106,7 +107,7 @@ final class LateAdjustments {
       BusinessDay day, String adjustedDay, long atMillis, LedgerAmounts amounts) {
     String id = "adjustment-" + nameOf(day) + "-" + adjustedDay;
     return LedgerEntry.ofRestaurant(
-        id, LedgerEntry.Kind.ADJUSTMENT, atMillis, day.zone(), adjustedDay, amounts);
+        id, EntryKind.ADJUSTMENT, atMillis, day.zone(), adjustedDay, amounts);
   }
 
   private static String nameOf(BusinessDay day) {

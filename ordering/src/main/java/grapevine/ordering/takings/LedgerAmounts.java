@@ -2,6 +2,11 @@ package grapevine.ordering.takings;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.ordering.TaxRate;
+import grapevine.ordering.books.Entry;
+import grapevine.ordering.books.EntryKind;
+import grapevine.ordering.books.ReportedPaymentMethod;
+import grapevine.ordering.books.Sale;
+import grapevine.ordering.books.Transfer;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -49,8 +54,19 @@ public record LedgerAmounts(
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record Paid(ReportedPaymentMethod way, String driverId, long pence) {}
 
-  static LedgerAmounts paid(ReportedPaymentMethod way, String driverId, long pence) {
-    return new Sum().pay(way, driverId, pence).amounts();
+  static LedgerAmounts of(Entry entry) {
+    Sum sum = new Sum();
+    if (entry.kind() == EntryKind.CASH_ROUNDING) {
+      entry.sales().forEach(sale -> sum.round(sale.grossPence()));
+    } else {
+      sum.sell(entry.sales());
+    }
+    for (Transfer transfer : entry.transfers()) {
+      if (transfer.method() != ReportedPaymentMethod.UNPAID) {
+        sum.pay(transfer.method(), transfer.driverId(), transfer.pence());
+      }
+    }
+    return sum.amounts();
   }
 
   public LedgerAmounts plus(LedgerAmounts other) {
@@ -128,6 +144,17 @@ public record LedgerAmounts(
     Sum round(long pence) {
       roundingPence += pence;
       return sellUntaxed(pence, 0);
+    }
+
+    Sum sell(List<Sale> sales) {
+      for (Sale sale : sales) {
+        if (sale.rate() != null) {
+          sell(sale.rate(), sale.grossPence(), sale.taxPence());
+        } else {
+          sellUntaxed(sale.tip() ? 0 : sale.grossPence(), sale.tip() ? sale.grossPence() : 0);
+        }
+      }
+      return this;
     }
 
     Sum sell(TaxRate rate, long grossPence, long taxPence) {

@@ -1,14 +1,12 @@
 package grapevine.ordering.takings;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.annotation.JsonView;
-import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.BusinessDay;
 import grapevine.ordering.Query;
 import grapevine.ordering.accounts.Viewer;
-import grapevine.ordering.payments.MoneyJournal;
+import grapevine.ordering.orders.Refundable;
 import java.util.List;
 
 /** The queries about ledger entries and credit notes. They need feature level 7. */
@@ -101,19 +99,4 @@ public sealed interface LedgerQuery<A extends Answer> extends Query<A> {
   }
 
   record FoundCreditNotes(List<CreditNote> items, Refundable refundable) implements Answer {}
-
-  /**
-   * What can still be refunded of an order.
-   *
-   * @param overpaidPence the part that is owed because of a correction. A refund pays this first
-   * @param journalItems the length of the order's {@link MoneyJournal}
-   * @param deliveryPence what is left of the delivery fee; null if nothing is
-   */
-  record Refundable(
-      long pence,
-      long overpaidPence,
-      List<RefundableLine> lines,
-      int journalItems,
-      @JsonView(FeatureLevel.Eighth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
-          Long deliveryPence) {}
 }

@@ -5,6 +5,8 @@ import com.fasterxml.jackson.annotation.JsonView;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.BusinessDay;
 import grapevine.ordering.Rfc3339;
+import grapevine.ordering.books.EntryKind;
+import grapevine.ordering.books.ReportedPaymentMethod;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -79,7 +81,7 @@ public record LedgerReport(
     }
   }
 
-  public record KindTotal(LedgerEntry.Kind kind, int entries, long grossPence, long paidPence) {
+  public record KindTotal(EntryKind kind, int entries, long grossPence, long paidPence) {
     private KindTotal plus(KindTotal other) {
       return new KindTotal(
           kind,
@@ -117,26 +119,28 @@ public record LedgerReport(
     private final LedgerAmounts.Sum unadjusted = new LedgerAmounts.Sum();
     private final Map<String, Deliveries> deliveries = new TreeMap<>();
     private final Map<String, String> names = new TreeMap<>();
-    private final Map<LedgerEntry.Kind, KindTotal> kinds = new EnumMap<>(LedgerEntry.Kind.class);
+    private final Map<EntryKind, KindTotal> kinds = new EnumMap<>(EntryKind.class);
     private final Map<String, Day> days = new TreeMap<>();
     private final Map<Integer, Hour> hours = new TreeMap<>();
     private TillLog till = TillLog.EMPTY;
 
     Sum add(LedgerEntry entry, ZoneId zone) {
-      LedgerEntry.Kind kind = entry.kind();
-      long grossPence = entry.amounts().grossPence();
-      totals.add(entry.amounts(), 1);
-      if (kind != LedgerEntry.Kind.ADJUSTMENT) {
-        entry
-            .amounts()
+      return add(entry.kind(), entry.atMillis(), entry.amounts(), zone);
+    }
+
+    Sum add(EntryKind kind, long atMillis, LedgerAmounts amounts, ZoneId zone) {
+      long grossPence = amounts.grossPence();
+      totals.add(amounts, 1);
+      if (kind != EntryKind.ADJUSTMENT) {
+        amounts
             .payments()
             .forEach(paid -> unadjusted.pay(paid.way(), paid.driverId(), paid.pence()));
       }
-      KindTotal one = new KindTotal(kind, 1, grossPence, entry.amounts().paidPence());
+      KindTotal one = new KindTotal(kind, 1, grossPence, amounts.paidPence());
       kinds.merge(kind, one, KindTotal::plus);
-      int sales = kind == LedgerEntry.Kind.SALE ? 1 : 0;
-      if (kind != LedgerEntry.Kind.ADJUSTMENT && (grossPence != 0 || sales > 0)) {
-        int hour = Instant.ofEpochMilli(entry.atMillis()).atZone(zone).getHour();
+      int sales = kind == EntryKind.SALE ? 1 : 0;
+      if (kind != EntryKind.ADJUSTMENT && (grossPence != 0 || sales > 0)) {
+        int hour = Instant.ofEpochMilli(atMillis).atZone(zone).getHour();
         hours.merge(hour, new Hour(hour, sales, grossPence), Hour::plus);
       }
       return this;
@@ -167,6 +171,11 @@ public record LedgerReport(
 
     void add(TillLog more) {
       till = till.plus(more);
+    }
+
+    Sum atLevel(int level) {
+      till = till.atLevel(level);
+      return this;
     }
 
     void name(String accountId, String name) {

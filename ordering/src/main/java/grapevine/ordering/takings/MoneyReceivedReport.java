@@ -2,13 +2,15 @@ package grapevine.ordering.takings;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.ordering.FulfilmentType;
+import grapevine.ordering.books.Balance;
+import grapevine.ordering.books.ReportedPaymentMethod;
 import grapevine.ordering.orders.Order;
-import grapevine.ordering.orders.OrderPayment;
+import grapevine.ordering.orders.OrderAccount;
+import grapevine.ordering.payments.Refund;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 
 /**
  * The money received for a set of orders, whatever their status. The report can be reconciled with
@@ -20,7 +22,7 @@ import java.util.function.Predicate;
  * @param leftPence what came in, less those two
  * @param underWayPence refunds that the provider has yet to make
  * @param owedPence refunds that have failed
- * @param overpaidPence as in {@link Order#overpaidPence}
+ * @param overpaidPence as in {@link Balance}
  * @param unpaidPence as in {@link Order#unpaidPence}
  * @param drivers those who have collected money, in the order of their ids
  */
@@ -73,9 +75,19 @@ public record MoneyReceivedReport(
 
   public static MoneyReceivedReport of(Order order) {
     Sum sum = new Sum();
-    sum.addPayments(order);
-    sum.addRefunds(order, any -> true);
+    sum.addPayments(paid(order), order.balance().overpaidPence(), order.unpaidPence());
+    order.refunds().forEach(refund -> sum.addRefund(refund.state(), refund.pence()));
     return sum.money();
+  }
+
+  /** What has come in for an order, before any refund. None is 0. */
+  static Map<ReportedPaymentMethod, Long> paid(Order order) {
+    Map<ReportedPaymentMethod, Long> paid = new EnumMap<>(ReportedPaymentMethod.class);
+    order.paidAtDoor().forEach(part -> paid.merge(part.way(), part.pence(), Long::sum));
+    if (order.payment() != null && order.payment().takenPence() > 0) {
+      paid.put(ReportedPaymentMethod.ONLINE, order.payment().takenPence());
+    }
+    return paid;
   }
 
   /** What came in by this way. */
@@ -110,19 +122,12 @@ public record MoneyReceivedReport(
     private long overpaidPence;
     private long unpaidPence;
 
-    void addRefunds(Order order, Predicate<OrderPayment.Refunded> counts) {
-      if (order.payment() != null) {
-        order.payment().refunds().stream().filter(counts).forEach(this::count);
-      }
-    }
-
-    void addPayments(Order order) {
-      Map<ReportedPaymentMethod, Long> paid = ReportedPaymentMethod.paidFor(order);
-      paid.forEach((way, pence) -> count(new MethodTotal(way, 1, pence)));
-      overpaidPence += order.overpaidPence();
-      unpaidPence += order.unpaidPence();
+    void addPayments(OrderAccount order, Balance balance) {
+      Map<ReportedPaymentMethod, Long> paid = new EnumMap<>(ReportedPaymentMethod.class);
+      order.account().payments().forEach(it -> paid.merge(it.method(), it.pence(), Long::sum));
+      addPayments(paid, balance.overpaidPence(), order.unpaidPence(balance));
       // A later correction of the order takes nothing out of the driver's pocket.
-      if (order.service() == FulfilmentType.DELIVERY && order.collectedPence() > 0) {
+      if (order.service() == FulfilmentType.DELIVERY && balance.collectedPence() > 0) {
         count(
             new Driver(
                 order.courier(),
@@ -132,6 +137,12 @@ public record MoneyReceivedReport(
                 paid.getOrDefault(ReportedPaymentMethod.CARD_AT_DOOR, 0L),
                 paid.getOrDefault(ReportedPaymentMethod.AT_DOOR, 0L)));
       }
+    }
+
+    private void addPayments(Map<ReportedPaymentMethod, Long> paid, long overpaid, long unpaid) {
+      paid.forEach((way, pence) -> count(new MethodTotal(way, 1, pence)));
+      overpaidPence += overpaid;
+      unpaidPence += unpaid;
     }
 
     void add(MoneyReceivedReport other) {
@@ -145,12 +156,12 @@ public record MoneyReceivedReport(
       other.drivers.forEach(this::count);
     }
 
-    private void count(OrderPayment.Refunded refund) {
-      switch (refund.state()) {
-        case DONE -> toCardsPence += refund.pence();
-        case BY_HAND -> byHandPence += refund.pence();
-        case WANTED, PENDING -> underWayPence += refund.pence();
-        case FAILED -> owedPence += refund.pence();
+    void addRefund(Refund.State state, long pence) {
+      switch (state) {
+        case DONE -> toCardsPence += pence;
+        case BY_HAND -> byHandPence += pence;
+        case WANTED, PENDING -> underWayPence += pence;
+        case FAILED -> owedPence += pence;
         case STOPPED, CANCELLED -> {}
       }
     }

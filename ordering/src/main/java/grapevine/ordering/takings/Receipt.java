@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonView;
 import grapevine.common.region.Translator;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.TaxRate;
+import grapevine.ordering.books.ReportedPaymentMethod;
 import grapevine.ordering.offers.AppliedOffer;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderNumber;
@@ -112,13 +113,13 @@ public record Receipt(
     Optional<String> noInvoice = whyNoInvoice(order, seller, lines, breakdown, translator);
     List<String> notes = new ArrayList<>();
     noReceipt.or(() -> noInvoice).ifPresent(notes::add);
-    if (order.overpaidPence() > 0) {
+    if (order.balance().overpaidPence() > 0) {
       notes.add(
           translator.text(
               "The order was corrected after it was paid. The difference is not refunded yet."));
     }
-    if (order.collectedPence() > 0
-        && order.collectedPence() != order.totalPence()
+    if (order.balance().collectedPence() > 0
+        && order.balance().collectedPence() != order.totalPence()
         && order.payment() != null
         && order.payment().cashStepPence() != null) {
       notes.add(
@@ -185,11 +186,9 @@ public record Receipt(
   }
 
   private static List<OrderPayment.Refunded> refunds(Order order) {
-    return order.payment() == null
-        ? List.of()
-        : order.payment().refunds().stream()
-            .filter(refund -> refund.state() != Refund.State.STOPPED)
-            .toList();
+    return order.refunds().stream()
+        .filter(refund -> refund.state() != Refund.State.STOPPED)
+        .toList();
   }
 
   private static String suppliedAt(Order order) {
@@ -202,7 +201,7 @@ public record Receipt(
 
   private static List<Paid> paid(Order order) {
     List<Paid> paid = new ArrayList<>();
-    ReportedPaymentMethod.paidFor(order).forEach((way, pence) -> paid.add(new Paid(way, pence)));
+    MoneyReceivedReport.paid(order).forEach((way, pence) -> paid.add(new Paid(way, pence)));
     if (order.unpaidPence() > 0) {
       paid.add(new Paid(ReportedPaymentMethod.UNPAID, order.unpaidPence()));
     }
@@ -302,8 +301,7 @@ public record Receipt(
       notes.add(translator.text("A tip is outside the scope of {{tax}}.", tax(translator)));
     }
     // Refunds that only make up for a correction leave the total, and so the VAT, as it is shown.
-    MoneyReceivedReport money = MoneyReceivedReport.of(order);
-    long keptPence = money.leftPence() - money.underWayPence() - money.owedPence();
+    long keptPence = order.balance().refundablePence();
     if (order.isSold() && !refunds(order).isEmpty() && keptPence < order.totalPence()) {
       notes.add(
           translator.text(

@@ -38,10 +38,10 @@ public record ReceiptReader(
     if (refusal.isPresent()) {
       return refusal.get();
     }
-    OrderLedger ledger = OrderLedger.read(part.orElseThrow().found(), committed, zone());
+    OrderLedger ledger = new OrderLedger(part.orElseThrow().found().account(), zone());
     return new LedgerQuery.FoundCreditNotes(
         CreditNote.of(ledger, of(part.orElseThrow(), Translator.english(region))),
-        ledger.refundable());
+        ledger.order().refundable());
   }
 
   private static Optional<Answer> refusal(Optional<OrderQueryHandler.OrderWithRoles> part) {
@@ -74,7 +74,7 @@ public record ReceiptReader(
   /** For a caller who has checked who may see the receipt. */
   public List<CreditNote> creditNotes(OrderReader.Found found, Receipt receipt)
       throws CommittedState.Outdated {
-    return CreditNote.of(OrderLedger.read(found, committed, zone()), receipt);
+    return CreditNote.of(new OrderLedger(found.account(), zone()), receipt);
   }
 
   /** An order without VAT has kept no address, so it gets today's. */

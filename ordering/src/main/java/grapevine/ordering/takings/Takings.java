@@ -3,13 +3,15 @@ package grapevine.ordering.takings;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonView;
 import grapevine.common.release.FeatureLevel;
-import grapevine.ordering.BusinessDay;
 import grapevine.ordering.FulfilmentType;
+import grapevine.ordering.books.Balance;
+import grapevine.ordering.books.Entry;
 import grapevine.ordering.orders.Channel;
-import grapevine.ordering.orders.Order;
-import grapevine.ordering.orders.OrderReader;
+import grapevine.ordering.orders.OrderAccount;
+import grapevine.ordering.orders.OrderContents;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.orders.QuotedLine;
+import grapevine.ordering.payments.Refund;
 import grapevine.ordering.vouchers.VoucherCodeNormalizer;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -18,6 +20,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.LongPredicate;
 
 /**
  * A restaurant's sales over a period. The sales figures include only completed orders, except for
@@ -210,13 +213,29 @@ public record Takings(
     private int open;
     private int lost;
 
-    /** Adds what an order of this day or an earlier one contributes to the day. */
-    void add(OrderLedger order, BusinessDay day) {
-      money.addRefunds(order.found().order(), refund -> order.countsOn(day, refund));
-      if (order.day().equals(day)) {
-        money.addPayments(order.found().order());
-        count(order.found());
-        add(TillLog.of(order.found()));
+    /**
+     * Adds what an order of any day contributes to one day.
+     *
+     * @param isToday whether a time is on that day
+     */
+    void add(OrderLedger order, LongPredicate isToday) {
+      for (Entry entry : order.booked()) {
+        LedgerAmounts amounts = LedgerAmounts.of(entry);
+        long atMillis = order.millisOf(entry);
+        if (isToday.test(atMillis) && OrderLedger.isListed(entry, amounts)) {
+          ledger.add(entry.kind(), atMillis, amounts, order.zone());
+        }
+      }
+      for (Refund refund : order.order().paying().refunds()) {
+        if (isToday.test(order.millisOf(refund))) {
+          money.addRefund(refund.state(), refund.pence());
+        }
+      }
+      if (isToday.test(order.filedMillis())) {
+        Balance balance = order.order().balance();
+        money.addPayments(order.order(), balance);
+        count(order.order());
+        add(TillLog.of(order, balance));
       }
     }
 
@@ -251,23 +270,23 @@ public record Takings(
           pence == null || serviceFeePence == null ? null : Long.valueOf(serviceFeePence + pence);
     }
 
-    private void count(OrderReader.Found found) {
-      OrderStatus status = found.exactStatus();
+    private void count(OrderAccount account) {
+      OrderStatus status = account.status();
       if (status != OrderStatus.COMPLETED) {
         lost += status.isFinal() ? 1 : 0;
         open += status.isFinal() ? 0 : 1;
         return;
       }
-      Order order = found.order();
+      OrderContents order = account.contents();
       tipPence += order.tipPence();
       deliveryFeePence += order.deliveryFeePence();
       addServiceFees(order.serviceFeePence());
       discountPence += order.discountPence();
-      countOffers(order, found.placed().voucher());
-      count(order.service(), 1, order.totalPence());
-      count(new ChannelTotal(order.channel(), 1, order.totalPence()));
-      if (order.service() == FulfilmentType.DELIVERY && order.courier() != null) {
-        ledger.add(new LedgerReport.Deliveries(order.courier(), null, 1, order.tipPence()));
+      countOffers(order, account.placed().voucher());
+      count(account.service(), 1, order.totalPence());
+      count(new ChannelTotal(account.placed().channel(), 1, order.totalPence()));
+      if (account.service() == FulfilmentType.DELIVERY && account.courier() != null) {
+        ledger.add(new LedgerReport.Deliveries(account.courier(), null, 1, order.tipPence()));
       }
       order.lines().stream().filter(line -> line.quantity() > 0).forEach(this::count);
     }
@@ -282,7 +301,7 @@ public record Takings(
     }
 
     /** An order below level 7 lists no offers, and has its whole discount from its voucher. */
-    private void countOffers(Order order, String voucher) {
+    private void countOffers(OrderContents order, String voucher) {
       order.offers().forEach(it -> count(new OfferCost(it.id(), it.name(), 1, it.discountPence())));
       if (order.offers().isEmpty() && order.discountPence() > 0) {
         VoucherCodeNormalizer.parse(voucher)

@@ -36,7 +36,7 @@ public record TakingsReader(
     for (int i = get.days() - 1; i >= 0; i--) {
       BusinessDay day = first.plus(i);
       Takings own = ofDay(get.restaurantId(), day, get.atMillis());
-      LedgerReport.Sum ledger = new LedgerReport.Sum().add(own.ledger());
+      LedgerReport.Sum ledger = new LedgerReport.Sum().add(own.ledger()).atLevel(committed.level());
       late.entries(day, own.ledger().totals()).forEach(entry -> ledger.add(entry, day.zone()));
       sum.add(own.with(own.dishes(), own.money(), ledger.asDay(day, late.cashUp(day)).report()));
     }

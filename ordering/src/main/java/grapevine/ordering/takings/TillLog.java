@@ -1,17 +1,21 @@
 package grapevine.ordering.takings;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Rfc3339;
+import grapevine.ordering.books.Balance;
+import grapevine.ordering.books.ReportedPaymentMethod;
 import grapevine.ordering.orders.Amendment;
 import grapevine.ordering.orders.CorrectPayments;
-import grapevine.ordering.orders.Order;
+import grapevine.ordering.orders.OrderAccount;
 import grapevine.ordering.orders.OrderEvent;
+import grapevine.ordering.orders.OrderFold;
 import grapevine.ordering.orders.OrderNumber;
-import grapevine.ordering.orders.OrderReader;
 import grapevine.ordering.orders.PaymentPart;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.ObjLongConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -32,11 +36,16 @@ public record TillLog(long movedPence, List<Item> items, int omitted) {
     CASH_MOVED,
     VOID,
     /** An amendment that was unknown at the hand-over or the cancellation. */
-    CROSSED_AMENDMENT
+    CROSSED_AMENDMENT,
+    /** This and the next two name an order that needs a look, and need feature level 10. */
+    METHOD_NOT_STATED,
+    UNPAID,
+    OVERPAID
   }
 
   /**
-   * @param pence the cash that was moved, the sum that was given back, or the added dishes' price
+   * @param pence the cash that was moved, the sum that was given back, the added dishes' price, or
+   *     the amount that needs a look
    * @param accountName null if the account is not known
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -65,35 +74,70 @@ public record TillLog(long movedPence, List<Item> items, int omitted) {
     return new TillLog(moved.pence(), List.of(item), 0);
   }
 
-  static TillLog of(OrderReader.Found found) {
-    Order order = found.order();
+  static TillLog of(OrderLedger ledger, Balance balance) {
+    OrderAccount order = ledger.order();
     List<Item> items = new ArrayList<>();
-    OrderEvent.ofType(CorrectPayments.class, found.progress().operations())
+    OrderEvent.ofType(CorrectPayments.class, order.operations())
         .filter(correction -> correction.voidedBy() != null)
         .limit(1)
         .forEach(
             it ->
                 items.add(
-                    new Item(
+                    item(
                         Kind.VOID,
-                        Rfc3339.ofMillis(it.atMillis()),
+                        it.atMillis(),
                         PaymentPart.sum(it.before()),
                         it.reason(),
                         it.voidedBy(),
-                        null,
-                        order.id(),
-                        OrderNumber.of(order.id()))));
-    order.amendments().stream()
-        .filter(it -> it.crossed() != null)
-        .forEach(it -> items.add(of(it, order)));
+                        order)));
+    for (Amendment amendment : order.contents().amendments()) {
+      if (OrderFold.isCrossed(amendment, order.operations(), order.status())) {
+        long pence =
+            amendment.lines().stream()
+                .mapToLong(i -> order.contents().lines().get(i).linePence())
+                .sum();
+        items.add(
+            item(
+                Kind.CROSSED_AMENDMENT,
+                Rfc3339.toMillis(amendment.at()),
+                pence,
+                null,
+                null,
+                order));
+      }
+    }
+    ObjLongConsumer<Kind> name =
+        (kind, pence) -> {
+          if (pence > 0) {
+            items.add(item(kind, ledger.filedMillis(), pence, null, null, order));
+          }
+        };
+    name.accept(Kind.METHOD_NOT_STATED, order.account().leftOf(ReportedPaymentMethod.AT_DOOR));
+    name.accept(Kind.UNPAID, order.unpaidPence(balance));
+    name.accept(Kind.OVERPAID, balance.overpaidPence());
     return new TillLog(0, items, 0);
   }
 
-  private static Item of(Amendment crossed, Order order) {
-    long pence = crossed.lines().stream().mapToLong(i -> order.lines().get(i).linePence()).sum();
-    String number = OrderNumber.of(order.id());
+  private static Item item(
+      Kind kind,
+      long atMillis,
+      long pence,
+      @Nullable String reason,
+      @Nullable String by,
+      OrderAccount order) {
+    String id = order.placed().orderId();
     return new Item(
-        Kind.CROSSED_AMENDMENT, crossed.at(), pence, null, null, null, order.id(), number);
+        kind, Rfc3339.ofMillis(atMillis), pence, reason, by, null, id, OrderNumber.of(id));
+  }
+
+  /** The same without the kinds that processes below feature level 10 would refuse. */
+  TillLog atLevel(int level) {
+    return level >= FeatureLevel.TENTH
+        ? this
+        : new TillLog(
+            movedPence,
+            items.stream().filter(it -> it.kind.compareTo(Kind.METHOD_NOT_STATED) < 0).toList(),
+            omitted);
   }
 
   TillLog plus(TillLog other) {

@@ -200,6 +200,8 @@ class MailComposerTest {
             null,
             null);
     ObjectNode json = Json.mapper().valueToTree(order);
+    // The balance then follows from the payment.
+    json.remove("balance");
     json.set("payment", Json.mapper().valueToTree(payment));
     return read(json.toString(), Order.class);
   }

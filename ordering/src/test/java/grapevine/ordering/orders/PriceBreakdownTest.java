@@ -63,7 +63,7 @@ class PriceBreakdownTest {
         assertThat(order.breakdown())
             .as("seed %d keeps its rates", seed)
             .isEqualTo(PriceBreakdownCalculator.calculate("GBP", order, rates));
-        order = random.nextInt(4) == 0 ? order.withoutAdultsOnly() : shortened(order, random);
+        order = shortened(order, random);
       }
     }
   }
@@ -108,10 +108,13 @@ class PriceBreakdownTest {
 
       for (int round = 0; round < 4; round++) {
         assertAddsUp(order, seed);
-        assertThat(OrderFieldVisibility.COURIER.show(order).withoutAdultsOnly().totalPence())
+        assertThat(
+                OrderContents.of(OrderFieldVisibility.COURIER.show(order))
+                    .withoutAdultsOnly()
+                    .totalPence())
             .as("seed %d at the door", seed)
-            .isEqualTo(order.withoutAdultsOnly().totalPence());
-        Order next = random.nextInt(4) == 0 ? order.withoutAdultsOnly() : shortened(order, random);
+            .isEqualTo(OrderContents.of(order).withoutAdultsOnly().totalPence());
+        Order next = shortened(order, random);
         assertThat(AppliedOffer.totalPence(next.offers())).isEqualTo(next.discountPence());
         assertThat(next.totalPence()).as("seed %d", seed).isBetween(0L, order.totalPence());
         order = next;
@@ -290,7 +293,27 @@ class PriceBreakdownTest {
     return (2 * dividend + divisor) / (2 * divisor);
   }
 
+  /** After a failed ID check, or with fewer of one dish. */
   private static Order shortened(Order order, Random random) {
+    OrderContents before = OrderContents.of(order);
+    OrderContents after =
+        random.nextInt(4) == 0 ? before.withoutAdultsOnly() : withFewer(before, random);
+    Order next =
+        order(
+            new Amounts(
+                after.lines(),
+                after.discountPence(),
+                after.deliveryFeePence(),
+                after.serviceFeePence(),
+                after.tipPence()),
+            null,
+            new OrderBillingTerms(
+                null, null, null, null, after.compactBreakdown(), null, null, null, null, null));
+    assertThat(OrderContents.of(next)).isEqualTo(after);
+    return next;
+  }
+
+  private static OrderContents withFewer(OrderContents order, Random random) {
     int line = random.nextInt(order.lines().size());
     return order.withLeft(Map.of(line, random.nextInt(order.lines().get(line).quantity() + 1)));
   }

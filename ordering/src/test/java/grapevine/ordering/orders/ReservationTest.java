@@ -258,9 +258,9 @@ class ReservationTest {
 
   @Test
   void a_discount_is_at_most_the_dishes_that_are_left() throws Exception {
-    Order order = read(first());
+    OrderContents order = OrderContents.of(read(first()));
     for (int left = 0; left <= 2; left++) {
-      Order shorter = order.withLeft(Map.of(0, left));
+      OrderContents shorter = order.withLeft(Map.of(0, left));
       assertThat(shorter.discountPence()).isEqualTo(Math.min(100, 60 * left));
       assertThat(shorter.totalPence())
           .isEqualTo(

@@ -119,12 +119,13 @@ record PushMessage(String title, String body, String path, String tag, String ap
               which,
               translator.text(
                   "After refunds, you have paid {{amount}}.",
-                  amount(order.netPaidPence(), translator)));
+                  amount(order.balance().netPaidPence(), translator)));
       case REFUND_FAILED ->
           sentences(
               which,
               translator.text(
-                  "The restaurant owes you {{amount}}.", amount(order.owedPence(), translator)));
+                  "The restaurant owes you {{amount}}.",
+                  amount(order.balance().owedPence(), translator)));
       case NEW_ORDER ->
           sentences(forKitchen(order, nowMillis, translator), translator.text("Tap to open it."));
       case OFFER -> translator.text("From {{restaurant}}. Tap to see it.", names);

@@ -16,6 +16,8 @@ import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.orders.OrderTransition;
 import grapevine.ordering.orders.RefundOrder;
+import grapevine.ordering.orders.Refundable;
+import grapevine.ordering.orders.RefundableLine;
 import grapevine.ordering.orders.RemoveOrderItems;
 import grapevine.ordering.payments.InMemoryPaymentProvider;
 import grapevine.ordering.payments.MarkRefundRepaid;
@@ -23,7 +25,6 @@ import grapevine.ordering.payments.ProviderStatus;
 import grapevine.ordering.payments.Refund;
 import grapevine.ordering.payments.RefundedLine;
 import grapevine.ordering.takings.LedgerQuery;
-import grapevine.ordering.takings.RefundableLine;
 import grapevine.simulator.check.CoverageMark;
 import grapevine.simulator.client.SequentialClient.Request;
 import grapevine.simulator.history.ObservedPurchase;
@@ -80,7 +81,7 @@ final class RefundingOwner {
         repay(purchase, refund.id(), refund.pence());
       }
     }
-    if (order.refundablePence() > 0 && random.chance(0.5)) {
+    if (order.balance().refundablePence() > 0 && random.chance(0.5)) {
       refund(purchase, order);
       if (random.chance(0.3)) {
         refund(purchase, order);
@@ -113,12 +114,12 @@ final class RefundingOwner {
     }
     long pence =
         random.chance(0.2)
-            ? seen.nextRefundPence()
-            : Math.min(seen.nextRefundPence(), random.between(1, 4) * 50L);
+            ? seen.balance().refundablePence()
+            : Math.min(seen.balance().refundablePence(), random.between(1, 4) * 50L);
     refund(purchase, seen, pence, null);
   }
 
-  private void refundLine(ObservedPurchase purchase, Order seen, LedgerQuery.Refundable left) {
+  private void refundLine(ObservedPurchase purchase, Order seen, Refundable left) {
     if (left.overpaidPence() > 0 || left.lines().isEmpty()) {
       return;
     }
@@ -149,7 +150,7 @@ final class RefundingOwner {
                     seen.restaurantId(),
                     id,
                     pence,
-                    seen.collectedPence(),
+                    seen.balance().collectedPence(),
                     ActorRole.RESTAURANT,
                     "Cold",
                     workload.nowMillis(),

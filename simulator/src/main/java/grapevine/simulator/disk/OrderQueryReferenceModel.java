@@ -11,14 +11,17 @@ import grapevine.ordering.orders.ActorRole;
 import grapevine.ordering.orders.AdjustReservation;
 import grapevine.ordering.orders.AssignDriver;
 import grapevine.ordering.orders.Order;
+import grapevine.ordering.orders.OrderAccount;
 import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.OrderEvent;
 import grapevine.ordering.orders.OrderPage;
+import grapevine.ordering.orders.OrderProgress;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.orders.PaymentState;
 import grapevine.ordering.orders.PlaceOrder;
 import grapevine.ordering.orders.RemoveOrderItems;
+import grapevine.ordering.payments.MoneyJournal;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Dot;
 import grapevine.protocol.MemberId;
@@ -187,11 +190,15 @@ final class OrderQueryReferenceModel {
         new TreeMap<>(
             Comparator.comparingLong(ExecutedCallRow::lamport)
                 .thenComparing(ExecutedCallRow::callId));
-    TreeMap<Integer, Integer> left = new TreeMap<>();
+    List<OrderProgress.Event> posted = new ArrayList<>();
     for (Fact given : commandsOfOrder.getOrDefault(placed.orderId(), new TreeSet<>(BY_TIME))) {
       isSettled &= isSettled(given, safety);
+      OrderEvent event = (OrderEvent) given.operation.orElseThrow();
+      posted.add(
+          new OrderProgress.Event(
+              given.row.callId(), given.row.lamport(), given.row.dot(), event.atMillis(), event));
       if (given.operation.orElseThrow() instanceof RemoveOrderItems shorten) {
-        shorten.lines().forEach(line -> left.merge(line.line(), line.quantity(), Math::min));
+
         events.add(shorten.event());
       } else if (given.operation.get() instanceof AdjustReservation adjust) {
         status = status.join(OrderStatus.CANCELLED_BY_RESTAURANT);
@@ -205,9 +212,10 @@ final class OrderQueryReferenceModel {
         events.add(command.event());
       }
     }
-    Order order =
-        Order.of(placed, PaymentState.NOT_ONLINE, status, isSettled, safety.durability, events)
-            .withLeft(left);
+    // LedgerChecker checks the account itself.
+    OrderAccount account =
+        new OrderAccount(placed, PaymentState.NOT_ONLINE, status, posted, MoneyJournal.EMPTY, null);
+    Order order = Order.of(account, isSettled, safety.durability, events);
     String driver = handOvers.isEmpty() ? null : handOvers.lastEntry().getValue().driver();
     order = driver == null ? order : order.withCourier(driver, null, true);
     // Only the customer sends queries here. Claims are left out.

@@ -1,6 +1,7 @@
 package grapevine.simulator.history;
 
 import grapevine.ordering.TaxRate;
+import grapevine.ordering.books.EntryKind;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.OrderPayment;
@@ -14,7 +15,6 @@ import grapevine.ordering.payments.Refund;
 import grapevine.ordering.takings.CashUp;
 import grapevine.ordering.takings.LedgerAmounts;
 import grapevine.ordering.takings.LedgerEntry;
-import grapevine.ordering.takings.LedgerEntry.Kind;
 import grapevine.ordering.takings.LedgerReport;
 import grapevine.simulator.check.InvariantViolated;
 import java.util.ArrayList;
@@ -135,7 +135,7 @@ public final class LedgerChecker {
       List<PaymentIssue> issues) {
     Predicate<LedgerEntry> isOwn = entry -> order.id().equals(entry.orderId());
     Map<String, Long> left = post(entries, isOwn);
-    Map<String, Long> paid = post(entries, isOwn.and(entry -> entry.kind() == Kind.PAYMENT));
+    Map<String, Long> paid = post(entries, isOwn.and(entry -> entry.kind() == EntryKind.PAYMENT));
     String what = order + " with " + left;
 
     long takenPence = money.pages().stream().mapToLong(ProviderStatus::takenPence).sum();
@@ -159,8 +159,8 @@ public final class LedgerChecker {
           what,
           "was paid as in " + stated + ", not " + paid);
     }
-    long keptPence = of(left, PAID) - order.owedPence();
-    checkKept(keptPence, order.owedPence(), issues, what);
+    long keptPence = of(left, PAID) - order.balance().owedPence();
+    checkKept(keptPence, order.balance().owedPence(), issues, what);
 
     if (status.isLost()) {
       checkSoldAtMost(0, left, what);
@@ -188,7 +188,7 @@ public final class LedgerChecker {
         what,
         "was paid as one of " + sale.possiblePayments(order));
     long pricePence = sale.pricePence(order);
-    long roundedPence = of(post(own, entry -> entry.kind() == Kind.CASH_ROUNDING), GROSS);
+    long roundedPence = of(post(own, entry -> entry.kind() == EntryKind.CASH_ROUNDING), GROSS);
     require(
         of(left, GROSS + sale.rate()) == pricePence && of(left, GROSS) == pricePence + roundedPence,
         WRONG_SALE,
@@ -197,7 +197,8 @@ public final class LedgerChecker {
     require(Math.abs(roundedPence) < sale.cashStep(), WRONG_MONEY, what, "has rounded too much");
     checkTax(left, sale.rate(), what);
     require(
-        own.stream().noneMatch(it -> it.kind() == Kind.SALE && sale.isBookedLate(it.atMillis())),
+        own.stream()
+            .noneMatch(it -> it.kind() == EntryKind.SALE && sale.isBookedLate(it.atMillis())),
         WRONG_SALE,
         own,
         "was handed over before that");
@@ -279,7 +280,7 @@ public final class LedgerChecker {
   private void checkHandIns(List<LedgerEntry> entries) {
     List<Long> inTill = new ArrayList<>();
     for (LedgerEntry entry : entries) {
-      if (entry.kind() == Kind.CASH_HANDED_IN) {
+      if (entry.kind() == EntryKind.CASH_HANDED_IN) {
         require(post(Stream.of(entry.amounts())).isEmpty(), UNBALANCED, entry, "makes money");
         entry.amounts().payments().stream()
             .filter(paid -> paid.driverId() == null)

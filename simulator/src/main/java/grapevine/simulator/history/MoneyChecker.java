@@ -107,7 +107,7 @@ public record MoneyChecker(ObservedPurchase purchase, List<ProviderStatus> pages
     if (status != OrderStatus.COMPLETED) {
       require(keptPence <= 0, WITHOUT_FOOD, keptPence + "p are kept for " + order);
       require(
-          keptPence + topUpPence() - byHandPence(order, false) <= order.overpaidPence()
+          keptPence + topUpPence() - byHandPence(order, false) <= order.balance().overpaidPence()
               || !order.wasEverCompleted(),
           WITHOUT_FOOD,
           "nobody is told to give back what was paid on top of " + order);
@@ -231,7 +231,7 @@ public record MoneyChecker(ObservedPurchase purchase, List<ProviderStatus> pages
 
   /** What the customer is without of the online payment, and nobody is told to give back. */
   private long keptPence(Order order) {
-    return takenPence() - refundedPence() - byHandPence(order, true) - order.owedPence();
+    return takenPence() - refundedPence() - byHandPence(order, true) - order.balance().owedPence();
   }
 
   /** The refunds by hand that repay failed ones, or else those that return money from the door. */

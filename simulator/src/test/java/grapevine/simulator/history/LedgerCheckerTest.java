@@ -2,6 +2,8 @@ package grapevine.simulator.history;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import grapevine.ordering.books.EntryKind;
+import grapevine.ordering.books.ReportedPaymentMethod;
 import grapevine.ordering.orders.OrderPayment;
 import grapevine.ordering.payments.PaymentIssue;
 import grapevine.ordering.payments.PaymentMethod;
@@ -10,7 +12,6 @@ import grapevine.ordering.takings.CashUp;
 import grapevine.ordering.takings.LedgerAmounts;
 import grapevine.ordering.takings.LedgerEntry;
 import grapevine.ordering.takings.LedgerReport;
-import grapevine.ordering.takings.ReportedPaymentMethod;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -129,7 +130,7 @@ class LedgerCheckerTest {
   private static LedgerEntry entry(LedgerAmounts amounts) {
     return new LedgerEntry(
         "order-0",
-        LedgerEntry.Kind.SALE,
+        EntryKind.SALE,
         DAY + "T18:00:00Z",
         DAY,
         "order",

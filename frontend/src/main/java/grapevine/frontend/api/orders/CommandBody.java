@@ -1,6 +1,5 @@
 package grapevine.frontend.api.orders;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.frontend.api.JsonBody;
 import grapevine.frontend.api.JsonBody.NoFields;
 import grapevine.frontend.http.ApiRequest;
@@ -8,11 +7,10 @@ import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.Rfc3339;
+import grapevine.ordering.orders.HandOverRequest;
 import grapevine.ordering.orders.OrderCommandKind;
-import grapevine.ordering.orders.PaymentPart;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
-import java.util.List;
 import java.util.Map;
 
 /**
@@ -34,13 +32,6 @@ public record CommandBody(Object body, String reason, Long readyAtMillis) {
   }
 
   record ReadyAt(String readyAt) {}
-
-  /** Without payments, it has the hash that an empty body had in earlier releases. */
-  record Paid(@JsonInclude(JsonInclude.Include.NON_NULL) List<PaymentPart> payments) {
-    Paid {
-      payments = payments == null ? null : PaymentPart.recorded(payments);
-    }
-  }
 
   static CommandBody of(ApiRequest request, OrderCommandKind kind) {
     return switch (kind) {
@@ -64,15 +55,19 @@ public record CommandBody(Object body, String reason, Long readyAtMillis) {
         yield new CommandBody(sent, null, parsed(sent.readyAt()));
       }
       case DELIVER, COLLECT ->
-          new CommandBody(JsonBody.readOr(request, Paid.class, new Paid(null)), null, null);
+          new CommandBody(
+              JsonBody.readOr(
+                  request, HandOverRequest.class, new HandOverRequest(null, null, null)),
+              null,
+              null);
       case EXPIRE, DECLINE, PREPARE, READY, PICK_UP ->
           new CommandBody(JsonBody.readOr(request, NoFields.class, new NoFields()), null, null);
     };
   }
 
-  /** What the customer has paid at the hand-over; null if the body does not say. */
-  List<PaymentPart> payments() {
-    return body instanceof Paid paid ? paid.payments : null;
+  /** Null unless the command hands the order over. */
+  HandOverRequest handOver() {
+    return body instanceof HandOverRequest request ? request : null;
   }
 
   void requireReason() {

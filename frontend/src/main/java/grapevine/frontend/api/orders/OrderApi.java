@@ -14,11 +14,14 @@ import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.RequestRefused;
 import grapevine.frontend.http.Router;
 import grapevine.ordering.Query;
+import grapevine.ordering.orders.CommandRefusal;
 import grapevine.ordering.orders.KitchenFilter;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderResponse;
 import grapevine.ordering.watch.WatchTarget;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -68,10 +71,19 @@ public final class OrderApi {
     return Reply.json(200, OrderResponse.of(seen.answer().order(), seen.durability()));
   }
 
-  /** Refuses a change that the order's state does not allow. */
-  public static RequestRefused illegalMove(Order order, String detail) {
-    return Problem.of(ProblemCode.ILLEGAL_MOVE, detail)
-        .with("orderStatus", order.status())
+  public static RequestRefused refused(ApiCallContext call, Order order, CommandRefusal refusal) {
+    Map<String, String> values = new TreeMap<>(refusal.values());
+    if (refusal.amountPence() != null) {
+      values.put("amount", call.translator().money(refusal.amountPence()));
+    }
+    Problem problem =
+        Problem.of(ProblemCode.valueOf(refusal.code().name()), refusal.detail(), values);
+    if (refusal.pointer() != null) {
+      return problem.with("pointer", refusal.pointer()).refused();
+    }
+    return (refusal.leftPence() == null
+            ? problem.with("orderStatus", order.status())
+            : problem.with("leftPence", refusal.leftPence()))
         .refused();
   }
 

@@ -21,6 +21,7 @@ import grapevine.ordering.accounts.Role;
 import grapevine.ordering.orders.ActorRole;
 import grapevine.ordering.orders.CommandAuthorization;
 import grapevine.ordering.orders.CorrectSale;
+import grapevine.ordering.orders.HandOverRequest;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.OrderCommandKind;
@@ -32,8 +33,6 @@ import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.orders.OrderTiming;
 import grapevine.ordering.orders.OrderTransition;
 import grapevine.ordering.orders.OrderTransition.Verdict;
-import grapevine.ordering.orders.PaymentPart;
-import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.payments.RecordEarlySale;
 import grapevine.protocol.FrontEndEffect.Acknowledged;
 import java.util.ArrayList;
@@ -98,6 +97,12 @@ record OrderCommandApi(ClusterEndpointWrapper calls) {
       return make(call, command, found, ActorRole.OPERATOR);
     }
     CommandAuthorization ruling = ruling(call, command.kind, found);
+    boolean isLate =
+        ruling.verdict() == Verdict.ALREADY_DONE || ruling.verdict() == Verdict.ILLEGAL_MOVE;
+    if (isLate && command.body.handOver() != null && command.body.handOver().bringsMoneyTo(order)) {
+      // It was legal on its screen, so it counts like a concurrent command.
+      return make(call, command, found, ruling.by());
+    }
     return switch (ruling.verdict()) {
       case LEGAL ->
           isDelayKnown(command, order)
@@ -162,31 +167,11 @@ record OrderCommandApi(ClusterEndpointWrapper calls) {
     if (by == ActorRole.OPERATOR) {
       command.body.requireReason();
     }
-    boolean completes =
-        command.kind == OrderCommandKind.DELIVER || command.kind == OrderCommandKind.COLLECT;
-    boolean endsDelivery =
-        (command.kind == OrderCommandKind.DELIVER || command.kind == OrderCommandKind.FAIL)
-            && call.level() >= FeatureLevel.SIXTH;
-    boolean isPaidOnline = completes && found.order().isPaidOnline();
-    boolean collects =
-        completes
-            && !isPaidOnline
-            && !found.order().wasPaidAtOnce()
-            && call.level() >= FeatureLevel.SEVENTH;
+    HandOverRequest handOver = command.body.handOver();
     OrderCommand facts =
-        new OrderCommand(
-            command.orderId,
-            call.level() >= FeatureLevel.SIXTH ? null : found.customerId(),
-            by,
-            command.kind,
-            command.body.reason(),
-            now,
-            command.body.readyAtMillis(),
-            dueAt(command.kind, found.order(), now),
-            endsDelivery ? found.order().courier() : null,
-            isPaidOnline ? true : null,
-            collects ? Long.valueOf(found.order().toCollectPence()) : null,
-            closing(command, found.order(), by, call.level()));
+        handOver == null
+            ? move(command, found, by, call.level(), now)
+            : handOver.command(found, command.kind, by, call.level(), now);
     boolean isCorrection = command.kind == OrderCommandKind.CANCEL && isCorrection(call, found);
     return send(
             call,
@@ -196,39 +181,46 @@ record OrderCommandApi(ClusterEndpointWrapper calls) {
             isCorrection ? found.order() : null)
         .thenCompose(
             durability -> {
+              if (facts.target().isFinal()) {
+                // Only a replica manager has the account, which the end of an order changes.
+                CompletableFuture<?> done =
+                    handOver == null
+                        ? ReservationRelease.of(call, command.orderId)
+                        : recordIfEarly(call, found.order(), now);
+                return done.thenCompose(any -> OrderApi.changed(call));
+              }
               Order shown =
                   OrderFieldVisibility.of(call.viewer(), found.actors())
                       .show(OrderFold.after(found, facts));
-              Reply reply = Reply.json(200, OrderResponse.changed(shown, durability));
-              if (completes) {
-                return recordIfEarly(call, found.order(), now).thenApply(done -> reply);
-              }
-              return facts.target().isLost()
-                  ? ReservationRelease.of(call, command.orderId).thenApply(done -> reply)
-                  : CompletableFuture.completedFuture(reply);
+              return CompletableFuture.completedFuture(
+                  Reply.json(200, OrderResponse.changed(shown, durability)));
             });
   }
 
-  /** Null if the command has nothing of it, as below feature level 9. */
-  private static OrderCommand.Closing closing(
-      Command command, Order order, ActorRole by, int level) {
+  /** Any command but a hand-over. */
+  private static OrderCommand move(
+      Command command, OrderQuery.FoundOrder found, ActorRole by, int level, long now) {
+    Order order = found.order();
     OrderStatus target =
         OrderTransition.of(command.kind, by).map(OrderTransition::to).orElse(OrderStatus.LOWEST);
-    List<PaymentPart> payments = command.body.payments();
-    PaymentMethod method = order.payment() == null ? null : order.payment().method();
-    List<PaymentPart> assumed = List.of(new PaymentPart(method, order.toCollectPence()));
-    boolean topsUp =
-        target == OrderStatus.COMPLETED && order.wasPaidAtOnce() && order.toCollectPence() > 0;
-    if (payments == null && topsUp) {
-      payments = assumed;
-    } else if (level < FeatureLevel.NINTH && assumed.equals(payments)) {
-      // The pages always say what was paid, and must work until an upgrade is finished.
-      payments = null;
-    }
     boolean closes = target.isFinal() || target == OrderStatus.OUT_FOR_DELIVERY;
-    return payments != null || (closes && !order.amendments().isEmpty())
-        ? new OrderCommand.Closing(order.amendmentIds(), payments)
-        : null;
+    return new OrderCommand(
+        command.orderId,
+        level >= FeatureLevel.SIXTH ? null : found.customerId(),
+        by,
+        command.kind,
+        command.body.reason(),
+        now,
+        command.body.readyAtMillis(),
+        dueAt(command.kind, order, now),
+        command.kind == OrderCommandKind.FAIL && level >= FeatureLevel.SIXTH
+            ? order.courier()
+            : null,
+        null,
+        null,
+        closes && !order.amendments().isEmpty()
+            ? new OrderCommand.Closing(order.amendmentIds(), null)
+            : null);
   }
 
   /** Never fails. Without a majority, the sale stays in the books of the day that it was for. */

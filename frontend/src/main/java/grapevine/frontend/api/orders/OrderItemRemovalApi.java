@@ -12,10 +12,8 @@ import grapevine.frontend.http.RequestRefused;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.orders.ActorRole;
 import grapevine.ordering.orders.Order;
-import grapevine.ordering.orders.OrderFieldVisibility;
-import grapevine.ordering.orders.OrderFold;
+import grapevine.ordering.orders.OrderContents;
 import grapevine.ordering.orders.OrderQuery;
-import grapevine.ordering.orders.OrderResponse;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.orders.RemoveOrderItems;
 import java.util.EnumSet;
@@ -32,7 +30,7 @@ import java.util.stream.Collectors;
  */
 final class OrderItemRemovalApi {
   private static final Set<OrderStatus> FROM =
-      EnumSet.of(OrderStatus.ACCEPTED, OrderStatus.PREPARING);
+      EnumSet.of(OrderStatus.ACCEPTED, OrderStatus.PREPARING, OrderStatus.READY);
   private static final Set<OrderStatus> AT_HAND_OVER =
       EnumSet.of(OrderStatus.READY, OrderStatus.OUT_FOR_DELIVERY);
 
@@ -76,7 +74,7 @@ final class OrderItemRemovalApi {
       throw OrderCommandApi.refusal(ProblemCode.NOT_ALLOWED, order);
     }
     requireLines(body, order);
-    Order after = order.withLeft(body.left());
+    OrderContents after = OrderContents.of(order).withLeft(body.left());
     if (after.lines().equals(order.lines())) {
       return CompletableFuture.completedFuture(OrderApi.unchanged(seen));
     }
@@ -100,9 +98,7 @@ final class OrderItemRemovalApi {
             null,
             order.amendmentIds());
     return OrderCommandApi.send(call, "shorten", body, facts, isCorrection ? order : null)
-        .thenApply(
-            durability ->
-                Reply.json(200, OrderResponse.changed(OrderFold.after(found, facts), durability)));
+        .thenCompose(durability -> OrderApi.changed(call));
   }
 
   static CompletableFuture<Reply> failIdCheck(ApiCallContext call) {
@@ -132,7 +128,7 @@ final class OrderItemRemovalApi {
           ? OrderCommandApi.tooEarly(order, OrderStatus.READY)
           : OrderCommandApi.refusal(ProblemCode.ILLEGAL_MOVE, order);
     }
-    if (order.withoutAdultsOnly().subtotalPence() == 0) {
+    if (OrderContents.of(order).withoutAdultsOnly().subtotalPence() == 0) {
       throw Problem.of(
               ProblemCode.ILLEGAL_MOVE,
               "Everything in this order is for adults only. Cancel the order, or report that it could not be delivered.")
@@ -140,10 +136,8 @@ final class OrderItemRemovalApi {
           .refused();
     }
     RemoveOrderItems facts = RemoveOrderItems.failedIdCheck(order.id(), by, call.nowMillis());
-    Order shown =
-        OrderFieldVisibility.of(call.viewer(), found.actors()).show(OrderFold.after(found, facts));
     return OrderCommandApi.send(call, "fail-id-check", body, facts, null)
-        .thenApply(durability -> Reply.json(200, OrderResponse.changed(shown, durability)));
+        .thenCompose(durability -> OrderApi.changed(call));
   }
 
   private static void requireLines(Body body, Order order) {

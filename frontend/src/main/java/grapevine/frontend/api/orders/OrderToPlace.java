@@ -195,7 +195,7 @@ record OrderToPlace(
       return;
     }
     Order order = Order.placed(toOperation(prepared), 1);
-    if (!order.isPaid() || order.overpaidPence() > 0) {
+    if (!order.isPaid() || order.balance().overpaidPence() > 0) {
       throw ProblemCode.FIELD_INVALID.refusedAt(
           "/payments",
           "The payments must add up to {{amount}}.",

@@ -10,7 +10,8 @@ import java.util.concurrent.CompletableFuture;
 /**
  * Releases what an order had reserved, such as limited stock, as soon as the order ends and before
  * the response is sent. A customer who cancels can therefore order the same dishes again
- * immediately. If releasing the reservation fails here, the replica managers release it later.
+ * immediately. An order with a new time gets its new slot in the same way. If that fails here, the
+ * replica managers do it later.
  */
 final class ReservationRelease {
   /** An order settles within milliseconds, but a replica manager may hear of it a second later. */
@@ -18,7 +19,7 @@ final class ReservationRelease {
 
   private ReservationRelease() {}
 
-  /** Never fails, because the order has ended either way. */
+  /** Never fails, because the order has changed either way. */
   static CompletableFuture<Void> of(ApiCallContext call, String orderId) {
     if (call.level() < FeatureLevel.SIXTH) {
       return CompletableFuture.completedFuture(null);

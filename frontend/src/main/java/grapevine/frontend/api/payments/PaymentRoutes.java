@@ -19,8 +19,7 @@ public final class PaymentRoutes {
     new PaymentMethodsApi(calls, operators).addTo(router);
     CardHoldCheckDeduplicator holds = new CardHoldCheckDeduplicator();
     new AwaitingPaymentApi(calls, holds).addTo(router);
-    new RefundApi(calls).addTo(router);
-    new PaymentCorrectionApi(calls).addTo(router);
+    new CorrectionApi(calls).addTo(router);
     new StripeEventApi(calls, events, key.secretBox(), key.clusterId(), holds).addTo(router);
   }
 }

@@ -111,15 +111,15 @@ class DutchPaymentsTest {
     assertNoIssues();
     done(dutch.send(id, "refunds", "{'reason':'Cold'}"));
     payments.run();
-    done(dutch.send(id, "refunds", "{'reason':'Flat'}"));
+
     assertThat(refunds(id)).containsExactly((long) PIZZA);
     assertThat(dutch.ledger().path("ways")).isEmpty();
     assertThat(dutch.ledger().at("/totals/grossPence").asInt(-1)).isZero();
   }
 
-  /** Seed 9443424. The till does not ask for the restaurant's own refund back. */
+  /** Seed 9443424. The refund has counted towards the removal, so it does not count again. */
   @Test
-  void a_refund_that_stood_for_a_removed_dish_reduces_the_sale_once_another_dish_is_added() {
+  void a_dish_that_is_added_after_a_refund_and_a_removal_is_due_in_full() {
     ObjectNode basket =
         dutch.shop.basket(dutch.pizza).put("service", "COLLECTION").put("postcode", "1012 AB");
     ((ObjectNode) basket.at("/lines/0")).put("quantity", 2);
@@ -131,17 +131,17 @@ class DutchPaymentsTest {
     dutch.shop.work(id, "accept", "prepare", "ready");
     payments.run();
     done(dutch.send(id, "refunds", "{'pence':200,'reason':'Cold'}"));
-    // From a cook who has not seen that the order is ready.
+
     List<RemainingQuantity> left = List.of(new RemainingQuantity(0, 1));
     frontEnd.cluster().make(new RemoveOrderItems(id, left, null, frontEnd.nowMillis()));
     payments.run();
 
-    assertThat(done(dutch.addBeer(id)).path("toCollectPence").asInt()).isEqualTo(BEER - 200);
-    done(dutch.send(id, "collect", "{'payments':[{'method':'CASH','pence':248}]}"));
+    assertThat(done(dutch.addBeer(id)).path("toCollectPence").asInt()).isEqualTo(BEER);
+    done(dutch.send(id, "collect", "{'payments':[{'method':'CASH','pence':448}]}"));
 
     assertThat(refunds(id)).containsExactly(200L, PIZZA - 200L);
-    assertThat(parts(dutch.ledger().path("ways"))).contains("ONLINE 1182", "CASH 248");
-    assertThat(dutch.ledger().at("/totals/grossPence").asInt()).isEqualTo(PIZZA + BEER - 200);
+    assertThat(parts(dutch.ledger().path("ways"))).contains("ONLINE 1182", "CASH 448");
+    assertThat(dutch.ledger().at("/totals/grossPence").asInt()).isEqualTo(PIZZA + BEER);
     assertNoIssues();
   }
 

@@ -1,6 +1,7 @@
-package grapevine.ordering.takings;
+package grapevine.ordering.orders;
 
 import grapevine.ordering.Money;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * What can still be refunded of one order line.
@@ -8,6 +9,7 @@ import grapevine.ordering.Money;
  * @param line the line's place in the order, from 0
  * @param pence for the whole quantity, less its share of the discount and of refunds by amount
  */
+@NullMarked
 public record RefundableLine(int line, int quantity, long pence) {
   public long priceOf(int refunded) {
     return Money.share(pence, refunded, quantity);

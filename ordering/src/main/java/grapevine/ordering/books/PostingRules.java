@@ -1,0 +1,405 @@
+package grapevine.ordering.books;
+
+import static grapevine.ordering.books.ReportedPaymentMethod.CASH;
+import static grapevine.ordering.books.ReportedPaymentMethod.ONLINE;
+
+import grapevine.ordering.Money;
+import grapevine.ordering.books.Entry.Cause;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Turns the events of one order into postings, by the rules in "What each event posts" of
+ * docs/protocol.md. Each event sees only the account as the earlier ones have left it. A method
+ * that returns entries changes nothing, so that a forced update can store them before they are
+ * posted. Not thread-safe.
+ */
+public final class PostingRules {
+  /**
+   * What an order contains.
+   *
+   * @param portions by line. The delivery fee has one portion
+   */
+  public record Goods(SaleParts prices, Map<Integer, Integer> portions) {
+    private int portionsOf(int line) {
+      return portions.getOrDefault(line, 0);
+    }
+  }
+
+  /**
+   * What is known about an order's money apart from its postings.
+   *
+   * @param heldPence what is held on a card, and not taken yet
+   * @param isOnlineReturned whether all that is taken online goes back, and so pays for nothing
+   */
+  public record Terms(CashRounding cash, long heldPence, boolean isOnlineReturned) {}
+
+  /** What is left of a refund's effect, and the number of its credit note. */
+  private record Refunded(
+      int note, long pence, List<Credit.Line> lines, SaleParts offSale, SaleParts credited) {
+    Refunded plus(Refunded more) {
+      return new Refunded(
+          more.note,
+          pence + more.pence,
+          more.lines,
+          offSale.plus(more.offSale),
+          credited.plus(more.credited));
+    }
+  }
+
+  private final Account account = new Account();
+  private final Terms terms;
+  private final Map<Integer, Integer> refundedPortions = new TreeMap<>();
+  private final Map<String, Refunded> refunds = new HashMap<>();
+  private final Goods placed;
+  private Goods goods;
+
+  /** The receipt, before any credit note. */
+  private SaleParts invoiced;
+
+  /** What would be sold without the cancellation; null unless the order is cancelled. */
+  private @Nullable SaleParts cancelled;
+
+  /** What a cancellation has taken off the receipt, because nobody had paid for it. */
+  private SaleParts withdrawn = SaleParts.NONE;
+
+  /** Opens the account with the sale. */
+  public PostingRules(Cause cause, Goods placed, Terms terms) {
+    this.terms = terms;
+    this.placed = placed;
+    goods = placed;
+    invoiced = placed.prices;
+    account.add(selling(cause, EntryKind.SALE, placed.prices));
+  }
+
+  public Account account() {
+    return account;
+  }
+
+  /** The sale less what counts towards it. It is negative if the customer has paid too much. */
+  public long openPence() {
+    return account.sold().totalPence() - Math.max(0, paidPence());
+  }
+
+  /** What was paid at the door and not refunded, before cash is rounded. */
+  public long paidAtDoorPence() {
+    return account.leftAtDoorPence() - account.roundingPence();
+  }
+
+  /** What people can refund. A hold cannot be refunded. */
+  public long refundablePence() {
+    return Math.max(
+        0, account.leftAtDoorPence() + (isOnlineRefundable() ? account.leftOf(ONLINE) : 0));
+  }
+
+  /** The payments, the oldest first, with what a refund can return of each. */
+  public List<Balance.Way> refundableWays() {
+    List<Balance.Way> ways = new ArrayList<>();
+    for (Transfer payment : account.payments()) {
+      long pence = Math.min(account.leftOf(payment.payment()), refundablePence());
+      Balance.Way way = new Balance.Way(payment.payment(), pence);
+      if (pence > 0 && !ways.contains(way) && (way.way() != ONLINE || isOnlineRefundable())) {
+        ways.add(way);
+      }
+    }
+    return ways;
+  }
+
+  public int refundablePortions(int line) {
+    return goods.portionsOf(line) - refundedPortions.getOrDefault(line, 0);
+  }
+
+  /** What is left of the price of a line. */
+  public long soldPence(int line) {
+    return account.sold().ofLine(line).totalPence();
+  }
+
+  /** The price of the portions that were refunded by their line, and are still in the order. */
+  public long refundedPortionsPence() {
+    return goods.prices.totalPence() - unrefunded().totalPence();
+  }
+
+  /** Posts the difference to what the order contained before. */
+  public void change(Cause cause, EntryKind kind, Goods next) {
+    SaleParts before = unrefunded();
+    refundedPortions.replaceAll(
+        (line, count) -> Math.max(0, count - (goods.portionsOf(line) - next.portionsOf(line))));
+    if (kind != EntryKind.CORRECTION) {
+      invoiced = invoiced.plus(next.prices.minus(goods.prices));
+    }
+    goods = next;
+    SaleParts change = unrefunded().minus(before);
+    // Beyond what is due, a removal lowers the sale only if the rest of the order is worth less.
+    long duePence = Math.max(0, standing().totalPence() - paidPence());
+    long pence = standing().totalPence() + Math.max(change.totalPence(), -duePence);
+    SaleParts sold = standing().plus(change.positive()).within(unrefunded(), pence);
+    account.add(selling(cause, kind, restate(sold)));
+    creditMovedRefunds(cause, kind);
+  }
+
+  public boolean isCancelled() {
+    return cancelled != null;
+  }
+
+  public void cancel(Cause cause) {
+    withdrawn = unpaid();
+    cancelled = account.sold();
+    account.add(selling(cause, EntryKind.CANCELLATION, cancelled.negated()));
+  }
+
+  /** Reverses the cancellation. */
+  public void reopen(Cause cause) {
+    account.add(selling(cause, EntryKind.CANCELLATION, standing()));
+    cancelled = null;
+    withdrawn = SaleParts.NONE;
+  }
+
+  /** Posts a cancellation that had no effect, with its reversal. Somebody may have listed it. */
+  public void cancelInVain(Cause cause) {
+    EntryKind kind = EntryKind.CANCELLATION;
+    List<Sale> off = standing().postings(standing().negated());
+    account.add(new Entry(cause, kind, off, List.of(), null));
+    account.add(new Entry(cause.and("reversed"), kind, negated(off), List.of(), null));
+  }
+
+  /**
+   * @param roundingPence what the transfers exceed their price by, because cash is rounded
+   */
+  public static List<Entry> payment(Cause cause, List<Transfer> transfers, long roundingPence) {
+    return List.of(
+        Entry.moving(cause, EntryKind.PAYMENT, transfers), Entry.rounding(cause, roundingPence));
+  }
+
+  /**
+   * Reverses the payments at the door with their rounding, and makes these instead.
+   *
+   * @param pricePence what the payments are for
+   */
+  public List<Entry> correction(Cause cause, List<Transfer> payments, long pricePence) {
+    List<Transfer> transfers = new ArrayList<>();
+    account.paymentsAtDoor().forEach(wrong -> transfers.add(wrong.reversed()));
+    transfers.addAll(payments);
+    long rounding = hasCash(payments) ? terms.cash.between(Transfer.sum(payments), pricePence) : 0;
+    return payment(cause, transfers, rounding - account.paymentRoundingPence());
+  }
+
+  /**
+   * @param lines empty for a refund by amount
+   * @param isAutomatic true if it only returns a surplus, and so leaves the sale alone
+   */
+  public List<Entry> refund(
+      Cause cause, List<Transfer> transfers, List<Credit.Line> lines, boolean isAutomatic) {
+    long pence = -Transfer.sum(transfers);
+    boolean returnsOnline = transfers.stream().anyMatch(it -> it.payment() == ONLINE);
+    long uncounted = returnsOnline && terms.isOnlineReturned ? account.leftOf(ONLINE) : 0;
+    long overpaid = Math.max(0, paidPence() + uncounted - account.sold().totalPence());
+
+    List<Credit.Line> taken = new ArrayList<>();
+    SaleParts named = SaleParts.NONE;
+    for (Credit.Line asked : lines) {
+      int left = refundablePortions(asked.line());
+      int quantity = Math.min(asked.quantity(), left);
+      if (quantity > 0) {
+        SaleParts line = account.sold().ofLine(asked.line());
+        named = named.plus(line.share(Money.share(line.totalPence(), quantity, left)));
+        taken.add(new Credit.Line(asked.line(), quantity));
+      }
+    }
+
+    long price = taken.isEmpty() ? overpaid : named.totalPence();
+    long exact = exactly(pence, hasCash(transfers) ? price : 0, paidPence() + uncounted);
+    named = named.share(exact);
+    long byAmount = isAutomatic ? 0 : exact - named.totalPence() - overpaid;
+    SaleParts offSale = named.plus(account.sold().minus(named).minus(unpaid()).share(byAmount));
+    Credit credit =
+        credit(pence, taken, offSale.plus(repaying(exact - offSale.totalPence())), null);
+    List<Sale> sales = account.sold().postings(offSale.negated());
+    return List.of(
+        new Entry(cause, EntryKind.REFUND, sales, transfers, credit),
+        Entry.rounding(cause, exact - pence));
+  }
+
+  /**
+   * Posts what the provider or a person has done with a refund since. Its amount can have changed.
+   *
+   * @param before the newest transfer of the refund
+   */
+  public void follow(Cause cause, Transfer before, Transfer now, boolean isAutomatic) {
+    List<Transfer> transfers = List.of(before.reversed(), now);
+    long lessPence = Transfer.sum(transfers);
+    if (lessPence < 0) {
+      post(refund(cause, transfers, List.of(), isAutomatic));
+    } else if (lessPence > 0) {
+      reverse(cause, transfers, lessPence);
+    } else {
+      boolean isOwed = now.method() == ReportedPaymentMethod.UNPAID;
+      EntryKind kind = isOwed ? EntryKind.REFUND_FAILED : EntryKind.REFUND_REPAID;
+      account.add(Entry.moving(cause, kind, transfers));
+    }
+  }
+
+  /**
+   * @param pence negative if a bank has taken money back
+   */
+  public void dispute(Cause cause, long pence) {
+    EntryKind kind = pence < 0 ? EntryKind.DISPUTE : EntryKind.DISPUTE_WON;
+    account.add(Entry.moving(cause, kind, List.of(Transfer.payment(ONLINE, null, pence))));
+  }
+
+  /** Posts entries that these rules have made for the account as it is now. */
+  public void post(List<Entry> entries) {
+    for (Entry entry : entries) {
+      account.add(entry);
+      Credit credit = entry.credit();
+      if (credit != null) {
+        credit
+            .lines()
+            .forEach(it -> refundedPortions.merge(it.line(), it.quantity(), Integer::sum));
+        SaleParts offSale = SaleParts.of(entry.sales()).negated();
+        refunds.merge(
+            Objects.requireNonNull(entry.cause().refundId()),
+            new Refunded(
+                credit.number(),
+                credit.pence(),
+                credit.lines(),
+                offSale,
+                SaleParts.of(credit.sales())),
+            Refunded::plus);
+      }
+    }
+  }
+
+  /** What remains of the refund counts as one by amount. */
+  private void reverse(Cause cause, List<Transfer> transfers, long pence) {
+    Refunded refund = Objects.requireNonNull(refunds.get(cause.refundId()));
+    // A later refund that found nothing left to reduce takes over a part of this one.
+    long offSalePence = Math.min(pence, refund.offSale.totalPence()) + Math.min(0, paidPence());
+    SaleParts back = refund.offSale.share(offSalePence);
+    SaleParts repaid = refund.credited.minus(refund.offSale.byRate());
+    SaleParts credited =
+        back.byRate()
+            .plus(pence == refund.pence ? repaid : repaid.share(pence - back.totalPence()));
+    refunds.put(
+        cause.refundId(),
+        new Refunded(
+            refund.note,
+            refund.pence - pence,
+            List.of(),
+            refund.offSale.minus(back),
+            refund.credited.minus(credited)));
+    refund.lines.forEach(
+        it ->
+            refundedPortions.computeIfPresent(
+                it.line(), (line, count) -> Math.max(0, count - it.quantity())));
+
+    SaleParts sold = standing().plus(back);
+    Credit credit = credit(-pence, refund.lines, credited.negated(), refund.note);
+    List<Sale> sales =
+        account.sold().postings(restate(sold.within(unrefunded(), sold.totalPence())));
+    account.add(new Entry(cause, EntryKind.REFUND_CANCELLED, sales, transfers, credit));
+    creditMovedRefunds(cause, EntryKind.REFUND_CANCELLED);
+  }
+
+  /**
+   * What a refund is worth before cash is rounded.
+   *
+   * @param cashPricePence what the refund is meant to be, if it is in cash; else 0
+   * @param paidPence what all that is left of the payments is worth
+   */
+  private long exactly(long pence, long cashPricePence, long paidPence) {
+    long roundingPence = account.roundingPence();
+    if (roundingPence != 0 && pence >= paidPence + Math.min(0, roundingPence)) {
+      return Math.max(paidPence, pence - roundingPence);
+    }
+    return cashPricePence > 0 ? pence - terms.cash.between(pence, cashPricePence) : pence;
+  }
+
+  /** The part of the receipt that is no longer sold, and has no credit note yet. */
+  private SaleParts uncredited() {
+    return invoiced.minus(withdrawn).minus(account.sold()).byRate().minus(account.credited());
+  }
+
+  /** What a credit note for this much takes off the receipt. It also moves earlier refunds. */
+  private SaleParts repaying(long pence) {
+    SaleParts uncredited = uncredited();
+    SaleParts moved = uncredited.minus(uncredited.positive());
+    return moved.plus(uncredited.share(pence - moved.totalPence()));
+  }
+
+  /** If earlier refunds cover a removal, no refund follows whose credit note could say so. */
+  private void creditMovedRefunds(Cause cause, EntryKind kind) {
+    if (account.creditNotes() > 0 && openPence() >= 0 && !isCancelled()) {
+      Credit credit = credit(0, List.of(), repaying(0), null);
+      if (!credit.sales().isEmpty()) {
+        account.add(new Entry(cause, kind, List.of(), List.of(), credit));
+      }
+    }
+  }
+
+  private Credit credit(
+      long pence, List<Credit.Line> lines, SaleParts credited, @Nullable Integer reverses) {
+    SaleParts receipt = invoiced.minus(withdrawn).byRate().minus(account.credited());
+    List<Sale> sales = negated(receipt.postings(credited.byRate().negated()));
+    return new Credit(account.creditNotes() + 1, pence, lines, sales, reverses);
+  }
+
+  /** What is ordered, and was not refunded by its line. The sale is never more than that. */
+  private SaleParts unrefunded() {
+    SaleParts left = goods.prices;
+    for (Map.Entry<Integer, Integer> refunded : refundedPortions.entrySet()) {
+      SaleParts line = goods.prices.ofLine(refunded.getKey());
+      int portions = goods.portionsOf(refunded.getKey());
+      left = left.minus(line.share(Money.share(line.totalPence(), refunded.getValue(), portions)));
+    }
+    return left;
+  }
+
+  /** The added dishes, as far as they are still due. */
+  private SaleParts unpaid() {
+    return account
+        .sold()
+        .only(part -> part.line() != null && !placed.portions.containsKey(part.line()))
+        .share(openPence());
+  }
+
+  private long paidPence() {
+    return paidAtDoorPence()
+        + (terms.isOnlineReturned ? 0 : account.leftOf(ONLINE) + terms.heldPence);
+  }
+
+  private boolean isOnlineRefundable() {
+    return !terms.isOnlineReturned && terms.heldPence == 0;
+  }
+
+  private SaleParts standing() {
+    return cancelled == null ? account.sold() : cancelled;
+  }
+
+  /** Returns the change to post, which is none while the order is cancelled. */
+  private SaleParts restate(SaleParts sold) {
+    if (cancelled == null) {
+      return sold.minus(account.sold());
+    }
+    cancelled = sold;
+    return SaleParts.NONE;
+  }
+
+  private Entry selling(Cause cause, EntryKind kind, SaleParts change) {
+    return new Entry(cause, kind, account.sold().postings(change), List.of(), null);
+  }
+
+  private static boolean hasCash(List<Transfer> transfers) {
+    return transfers.stream().anyMatch(it -> it.involves(CASH));
+  }
+
+  private static List<Sale> negated(List<Sale> sales) {
+    return sales.stream()
+        .map(it -> new Sale(it.line(), it.rate(), it.tip(), -it.grossPence(), -it.taxPence()))
+        .toList();
+  }
+}

@@ -1,0 +1,47 @@
+package grapevine.ordering.books;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A posting that says which money has moved.
+ *
+ * @param payment the payment that this makes, reverses or returns. An order has one for each method
+ * @param method how the money has moved. Only a refund can use another method than its payment's
+ * @param driverId the driver who holds the money; null if the restaurant or the provider does
+ * @param pence negative for money that has gone out
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record Transfer(
+    ReportedPaymentMethod payment,
+    ReportedPaymentMethod method,
+    @Nullable String driverId,
+    long pence) {
+
+  public static Transfer payment(ReportedPaymentMethod by, @Nullable String driverId, long pence) {
+    return new Transfer(by, by, driverId, pence);
+  }
+
+  /** The refund of a positive amount. */
+  public static Transfer returning(
+      ReportedPaymentMethod payment, ReportedPaymentMethod method, long pence) {
+    return new Transfer(payment, method, null, -pence);
+  }
+
+  public static long sum(List<Transfer> transfers) {
+    long pence = 0;
+    for (Transfer transfer : transfers) {
+      pence += transfer.pence;
+    }
+    return pence;
+  }
+
+  public Transfer reversed() {
+    return new Transfer(payment, method, driverId, -pence);
+  }
+
+  boolean involves(ReportedPaymentMethod way) {
+    return payment == way || method == way;
+  }
+}

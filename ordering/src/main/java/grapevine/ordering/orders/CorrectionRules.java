@@ -1,0 +1,289 @@
+package grapevine.ordering.orders;
+
+import grapevine.common.release.FeatureLevel;
+import grapevine.ordering.BusinessDay;
+import grapevine.ordering.Operation;
+import grapevine.ordering.Rfc3339;
+import grapevine.ordering.accounts.Role;
+import grapevine.ordering.books.Balance;
+import grapevine.ordering.books.CashRounding;
+import grapevine.ordering.books.RefundAllocation;
+import grapevine.ordering.books.ReportedPaymentMethod;
+import grapevine.ordering.orders.OrderQuery.PreparedCorrection;
+import grapevine.ordering.payments.PaymentRules;
+import grapevine.ordering.payments.RefundedLine;
+import java.time.ZoneId;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides refunds, voids and corrections of payments. The decision is a pure function of the order
+ * and the command. From feature level 10 on, a replica manager makes it and adds the postings.
+ * Below that level, a front end makes it from the order that it has read.
+ *
+ * @param level the cluster's feature level
+ */
+@NullMarked
+public record CorrectionRules(
+    Order order, OrderQuery.PrepareCorrection command, ZoneId zone, int level) {
+  private static final int CORRECTIONS_MAX = 20;
+
+  /** The decision with its postings. */
+  static PreparedCorrection decide(
+      OrderReader.Found found, OrderQuery.PrepareCorrection command, ZoneId zone) {
+    OrderAccount account = found.account();
+    PreparedCorrection decided =
+        new CorrectionRules(found.order(), command, zone, FeatureLevel.TENTH)
+            .decide(account.refundable());
+    Operation update = decided.update();
+    if (update instanceof CorrectPayments correction) {
+      update = account.withPostings(correction);
+    } else if (update instanceof RefundOrder refund && !decided.transfers().isEmpty()) {
+      update = account.withPostings(refund, decided.transfers());
+    }
+    return new PreparedCorrection(update, decided.transfers(), decided.refusal());
+  }
+
+  /**
+   * The decision without postings.
+   *
+   * @param left can be null, unless the command refunds lines
+   */
+  public PreparedCorrection decide(@Nullable Refundable left) {
+    Correction request = command.request();
+    Optional<PreparedCorrection> repeated = repeated(request);
+    if (repeated.isPresent()) {
+      return repeated.get();
+    }
+    if (request.shown() != null && !request.shown().matches(order)) {
+      return refused(
+          CommandRefusal.of(
+              CommandRefusal.Code.ORDER_CHANGED,
+              "The order has changed since you saw it, so nothing was done. Check it, and try again."));
+    }
+    if (request instanceof Correction.Refunding refund) {
+      return refund(refund, left);
+    }
+    return request instanceof Correction.OfPayments right
+        ? correct(right.payments())
+        : voidSale((Correction.Voiding) request);
+  }
+
+  /** A retry must get its first answer, although nothing may be left by now. */
+  private Optional<PreparedCorrection> repeated(Correction request) {
+    if (request instanceof Correction.Refunding refund) {
+      // The cluster knows this update's call id, and checks only that the request is the same.
+      return order.refunds().stream()
+          .filter(made -> made.id().equals(command.id()))
+          .findFirst()
+          .map(made -> new PreparedCorrection(update(refund, made.pence(), null), List.of(), null));
+    }
+    boolean isDone =
+        request instanceof Correction.OfPayments right
+            ? sorted(order.paidAtDoor()).equals(sorted(right.payments()))
+            : order.wasPaidAtOnce() && !order.isSold() && order.balance().collectedPence() == 0;
+    return isDone ? Optional.of(new PreparedCorrection(null, List.of(), null)) : Optional.empty();
+  }
+
+  private PreparedCorrection refund(Correction.Refunding request, @Nullable Refundable left) {
+    Balance balance = order.balance();
+    List<RefundedLine> lines = request.parts();
+    if (lines != null && (lines.isEmpty() || request.pence() != null)) {
+      return refused(
+          CommandRefusal.invalid(
+              "/lines", "Give either pence, or at least one line or the delivery fee."));
+    }
+    if (balance.refundablePence() == 0 || order.refunds().size() >= PaymentRules.REFUNDS_MAX) {
+      return refused(whyNothingIsLeft());
+    }
+    boolean isReleased = level < FeatureLevel.TENTH;
+    RefundAllocation allocation =
+        new RefundAllocation(
+            isReleased ? ReleasedOrders.returnable(balance) : balance.ways(),
+            request.method() == null ? null : PaymentPart.wayOf(request.method()),
+            lines == null ? CashRounding.to(null) : order.cashRounding());
+    long mostPence = Math.min(balance.refundablePence(), allocation.availablePence());
+    long pence = Objects.requireNonNullElse(request.pence(), mostPence);
+    long latePence = Math.min(pence, balance.overpaidPence());
+    RefundOrder.ByLine byLine = null;
+    if (lines != null) {
+      Optional<CommandRefusal> refusal = whyNot(lines, Objects.requireNonNull(left));
+      if (refusal.isPresent()) {
+        return refused(refusal.get());
+      }
+      pence = priceOf(lines.stream(), left);
+      latePence = priceOf(lines.stream().filter(it -> it.line() >= order.placedLineCount()), left);
+      byLine = new RefundOrder.ByLine(lines, left.journalItems());
+    }
+    latePence = isReleased ? 0 : latePence;
+    allocation.fromNewest(latePence).fromOldest(pence - latePence);
+    if (mostPence == 0) {
+      return refused(
+          CommandRefusal.invalid("/method", "Only an online payment can go back through Stripe."));
+    }
+    if (!allocation.isComplete() || allocation.pence() > mostPence) {
+      return refused(tooLarge(mostPence));
+    }
+    return allocation.pence() == 0
+        ? refused(
+            CommandRefusal.invalid("/lines", "The customer has paid nothing for these dishes."))
+        : new PreparedCorrection(
+            update(request, allocation.pence(), byLine), allocation.transfers(), null);
+  }
+
+  /** The refusal of a refund beyond this amount. */
+  public static CommandRefusal tooLarge(long leftPence) {
+    CommandRefusal refusal =
+        leftPence == 0
+            ? noRefund(
+                    "Nothing more can be refunded: the order is fully refunded, or it already has {{max}} refunds.")
+                .with(Map.of("max", PaymentRules.REFUNDS_MAX))
+            : noRefund("At most {{amount}} can be refunded. Nothing was refunded.");
+    return refusal.withAmount(leftPence).leaving(leftPence);
+  }
+
+  private CommandRefusal whyNothingIsLeft() {
+    if (!order.refunds().isEmpty()) {
+      return tooLarge(0);
+    }
+    return noRefund(
+            order.isPaidOnline()
+                ? "The money is only held on the card, and is charged when the food is ready. Remove dishes or cancel the order, or refund it after the charge."
+                : "The customer has paid nothing for this order that could be refunded.")
+        .leaving(0);
+  }
+
+  private static Optional<CommandRefusal> whyNot(List<RefundedLine> lines, Refundable left) {
+    if (left.overpaidPence() > 0) {
+      return Optional.of(
+          noRefund(
+                  "The customer is owed {{amount}} for a correction. That amount has to be refunded before any dish.")
+              .withAmount(left.overpaidPence())
+              .leaving(left.pence()));
+    }
+    if (lines.stream().map(RefundedLine::line).distinct().count() < lines.size()) {
+      return Optional.of(CommandRefusal.invalid("/lines", "Each line may appear only once."));
+    }
+    for (RefundedLine asked : lines) {
+      int quantity = left.of(asked.line()).quantity();
+      if (asked.quantity() > quantity) {
+        CommandRefusal refusal =
+            asked.equals(RefundedLine.DELIVERY_FEE)
+                ? noRefund("Nothing of the delivery fee is left to refund.")
+                : noRefund("Line {{line}} has {{left}} left to refund. The first line is line 0.")
+                    .with(Map.of("line", asked.line(), "left", quantity));
+        return Optional.of(refusal.leaving(left.pence()));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static long priceOf(Stream<RefundedLine> lines, Refundable left) {
+    return lines.mapToLong(asked -> left.of(asked.line()).priceOf(asked.quantity())).sum();
+  }
+
+  private RefundOrder update(
+      Correction.Refunding request, long pence, RefundOrder.@Nullable ByLine byLine) {
+    return new RefundOrder(
+        order.id(),
+        order.restaurantId(),
+        command.id(),
+        pence,
+        order.balance().collectedPence(),
+        command.order().viewer().is(Role.OPERATOR) ? ActorRole.OPERATOR : ActorRole.RESTAURANT,
+        request.reason(),
+        command.atMillis(),
+        byLine);
+  }
+
+  private PreparedCorrection correct(List<PaymentPart> payments) {
+    Balance balance = order.balance();
+    long morePence = PaymentPart.sum(payments) - balance.collectedPence();
+    long pricePence =
+        Math.max(balance.payablePence(), balance.collectedPence() + balance.duePence());
+    if (!order.isSold()) {
+      return refused(
+          CommandRefusal.illegal("Payments can be corrected only for a sale that stands."));
+    }
+    if (corrections() >= CORRECTIONS_MAX) {
+      return refused(
+          CommandRefusal.illegal("The payments of this order have been corrected too often."));
+    }
+    long onlinePence =
+        balance.ways().stream()
+            .filter(it -> it.way() == ReportedPaymentMethod.ONLINE)
+            .mapToLong(Balance.Way::pence)
+            .sum();
+    if (-morePence > balance.refundablePence() - onlinePence) {
+      return refused(CommandRefusal.illegal("More than that has been refunded already."));
+    }
+    if (PaymentPart.sum(payments) > pricePence + order.cashRounding().stepPence() / 2) {
+      return refused(
+          CommandRefusal.invalid("/payments", "The payments add up to more than the order costs."));
+    }
+    return replacing(payments, null);
+  }
+
+  private PreparedCorrection voidSale(Correction.Voiding request) {
+    if (order.atCounter() == null || !(order.wasPaidAtOnce() || order.isCompleted())) {
+      return refused(
+          CommandRefusal.illegal("Only a sale at the counter can be voided. Cancel the order."));
+    }
+    return order.refunds().isEmpty()
+        ? replacing(List.of(), request.reason())
+        : refused(
+            CommandRefusal.illegal("This sale has a refund, so the owner has to refund the rest."));
+  }
+
+  /**
+   * @param reason null unless the sale is voided
+   */
+  private PreparedCorrection replacing(List<PaymentPart> payments, @Nullable String reason) {
+    CorrectPayments correction =
+        new CorrectPayments(
+            order.id(),
+            order.restaurantId(),
+            BusinessDay.at(soldAtMillis(), zone).date().toString(),
+            corrections() + 1,
+            order.paidAtDoor(),
+            payments,
+            order.isCompleted() || reason != null,
+            reason == null ? null : command.order().viewer().accountId(),
+            reason,
+            command.atMillis());
+    return new PreparedCorrection(correction, List.of(), null);
+  }
+
+  /** An order that is handed over ahead of its day counts on the day of the hand-over. */
+  private long soldAtMillis() {
+    return order.events().stream()
+        .filter(event -> event.status().equals(OrderStatus.COMPLETED.publicName()))
+        .mapToLong(event -> Rfc3339.toMillis(event.at()))
+        .reduce(order.dueAtMillis(), Math::min);
+  }
+
+  private int corrections() {
+    return (int)
+        order.events().stream().filter(it -> it.status().equals(CorrectPayments.EVENT)).count();
+  }
+
+  private static List<PaymentPart> sorted(List<PaymentPart> payments) {
+    return payments.stream()
+        .sorted(Comparator.comparing(PaymentPart::way).thenComparingLong(PaymentPart::pence))
+        .toList();
+  }
+
+  private static CommandRefusal noRefund(String detail) {
+    return CommandRefusal.of(CommandRefusal.Code.REFUND_TOO_LARGE, detail);
+  }
+
+  private static PreparedCorrection refused(CommandRefusal refusal) {
+    return new PreparedCorrection(null, List.of(), refusal);
+  }
+}

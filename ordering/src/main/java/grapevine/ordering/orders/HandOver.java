@@ -1,0 +1,58 @@
+package grapevine.ordering.orders;
+
+import grapevine.ordering.Bounds;
+import grapevine.ordering.books.CashRounding;
+import grapevine.ordering.payments.PaymentMethod;
+import java.util.Comparator;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The money that changed hands with the food. Needs feature level 10.
+ *
+ * @param stated false if nobody has said how the customer paid, so that it is what was shown
+ * @param tipPence the part of the payments that is a tip
+ * @param roundingPence what the payments exceed their price by, because cash is rounded
+ */
+@NullMarked
+public record HandOver(
+    List<PaymentPart> payments, boolean stated, long tipPence, long roundingPence) {
+  /** Of concurrent hand-overs, the last in this sequence counts. */
+  static final Comparator<HandOver> RANK =
+      Comparator.comparingLong((HandOver it) -> PaymentPart.sum(it.payments))
+          .thenComparing(HandOver::stated)
+          .thenComparing(HandOver::fingerprint);
+
+  public HandOver {
+    payments = Bounds.list("payments", payments, Bounds.LINES);
+  }
+
+  /**
+   * @param duePence what was due before the tip
+   * @param method the order's. If nothing is paid, cash has rounded what was due to nothing
+   */
+  static HandOver of(
+      List<PaymentPart> payments,
+      boolean stated,
+      long tipPence,
+      long duePence,
+      @Nullable PaymentMethod method,
+      CashRounding cash) {
+    boolean hasCash =
+        payments.isEmpty()
+            ? method == PaymentMethod.CASH
+            : PaymentPart.sum(payments, PaymentMethod.CASH) > 0;
+    long roundingPence = hasCash ? cash.between(PaymentPart.sum(payments), duePence + tipPence) : 0;
+    return new HandOver(payments, stated, tipPence, roundingPence);
+  }
+
+  /** Equal for two tablets that have recorded the same money. */
+  String fingerprint() {
+    long hash = tipPence;
+    for (PaymentPart part : payments) {
+      hash = (31 * hash + part.pence()) * 31 + part.way().name().hashCode();
+    }
+    return Long.toHexString(hash);
+  }
+}

@@ -1,0 +1,98 @@
+package grapevine.ordering.orders;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.common.release.FeatureLevel;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.payments.PaymentMethod;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The body of a request to hand an order over, and the pure function that records it. Without
+ * fields, it has the hash that an empty body had in earlier releases.
+ *
+ * @param payments null if nobody has said how the customer paid
+ * @param tipPence the part of the payments that is a tip; null for none
+ * @param shown null if the client has not said what it showed
+ */
+@NullMarked
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record HandOverRequest(
+    @Nullable List<PaymentPart> payments, @Nullable Long tipPence, @Nullable Shown shown) {
+  public HandOverRequest {
+    payments = payments == null ? null : PaymentPart.recorded(payments);
+    tipPence = tipPence == null || tipPence == 0 ? null : tipPence;
+    if (tipPence != null) {
+      Bounds.number("tipPence", tipPence, 1, Bounds.SCALED_PENCE);
+      if (payments != null && tipPence > PaymentPart.sum(payments)) {
+        throw new IllegalArgumentException("tipPence must be a part of the payments");
+      }
+    }
+  }
+
+  /**
+   * Whether money has changed hands that this order does not have. Such a hand-over is recorded
+   * even if the order has ended since the screen showed it.
+   */
+  public boolean bringsMoneyTo(Order order) {
+    if (shown == null) {
+      return false;
+    }
+    return payments == null
+        ? !order.wasEverCompleted()
+            && (tipPence != null || Objects.requireNonNullElse(shown.toCollectPence(), 0L) > 0)
+        : !order.paidAtDoor().containsAll(payments)
+            || (!payments.isEmpty() && !order.wasEverCompleted());
+  }
+
+  /**
+   * The update that completes the order. It is never refused, because the food has left.
+   *
+   * @param kind COLLECT or DELIVER
+   * @param level the cluster's. A tip makes an update that needs level 10 in any case
+   */
+  public OrderCommand command(
+      OrderQuery.FoundOrder found, OrderCommandKind kind, ActorRole by, int level, long atMillis) {
+    Order order = found.order();
+    Shown screen = Objects.requireNonNullElse(shown, Shown.UNKNOWN);
+    long tip = Objects.requireNonNullElse(tipPence, 0L);
+    long shownPence = Objects.requireNonNullElse(screen.toCollectPence(), order.toCollectPence());
+    List<PaymentPart> paid =
+        payments == null ? PaymentPart.assumed(order.paymentMethod(), shownPence + tip) : payments;
+    // What was due on a screen that is out of date is known only as it was shown.
+    long duePence =
+        shownPence == order.toCollectPence() && !order.isCompleted()
+            ? order.balance().duePence()
+            : shownPence;
+    HandOver taken =
+        HandOver.of(
+            paid, payments != null, tip, duePence, order.paymentMethod(), order.cashRounding());
+    List<String> amendments = order.amendmentIds();
+    int known =
+        Math.min(
+            amendments.size(), Objects.requireNonNullElse(screen.amendments(), amendments.size()));
+    boolean isPaidOnline =
+        shownPence == 0 && paid.isEmpty() && order.paymentMethod() == PaymentMethod.ONLINE;
+    OrderCommand command =
+        new OrderCommand(
+            order.id(),
+            level >= FeatureLevel.SIXTH ? null : found.customerId(),
+            by,
+            kind,
+            null,
+            atMillis,
+            null,
+            null,
+            kind == OrderCommandKind.DELIVER && level >= FeatureLevel.SIXTH
+                ? order.courier()
+                : null,
+            isPaidOnline ? true : null,
+            null,
+            new OrderCommand.Closing(amendments.subList(0, known), null, taken));
+    return level >= FeatureLevel.TENTH || tip > 0
+        ? command
+        : ReleasedOrders.command(command, order, shownPence, level);
+  }
+}

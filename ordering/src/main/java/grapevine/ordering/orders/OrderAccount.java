@@ -1,0 +1,440 @@
+package grapevine.ordering.orders;
+
+import grapevine.ordering.FulfilmentType;
+import grapevine.ordering.books.Account;
+import grapevine.ordering.books.Balance;
+import grapevine.ordering.books.Credit;
+import grapevine.ordering.books.Entry;
+import grapevine.ordering.books.Entry.Cause;
+import grapevine.ordering.books.EntryKind;
+import grapevine.ordering.books.PostingRules;
+import grapevine.ordering.books.ReportedPaymentMethod;
+import grapevine.ordering.books.Transfer;
+import grapevine.ordering.payments.MoneyJournal;
+import grapevine.ordering.payments.PaymentMethod;
+import grapevine.ordering.payments.RefundedLine;
+import grapevine.ordering.payments.SyncPaymentWithOrder;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The {@link Account} of an order: a pure function of the order's rows and its {@link
+ * MoneyJournal}. This class passes each event to {@link PostingRules}, and {@link OrderBalance}
+ * adds up the result. It does not change once it is made.
+ */
+@NullMarked
+public final class OrderAccount {
+  private final PlaceOrder placed;
+  private final PaymentState paying;
+  private final OrderStatus status;
+  private final List<OrderProgress.Event> events;
+  private final List<OrderEvent> operations;
+  private final MoneyJournal journal;
+  private final @Nullable String courier;
+  private final LineNumbers numbers = new LineNumbers();
+  private final PostingRules rules;
+  private final ReleasedOrders released;
+
+  private final List<OrderEvent> changes = new ArrayList<>();
+  private OrderContents contents;
+  private OrderStatus reached;
+  private Cause cancellation = Cause.undated("4");
+
+  private final Set<String> handOvers = new HashSet<>();
+  private @Nullable HandOver handOver;
+  private @Nullable String driverId;
+  private boolean isHandOverFinal;
+  private boolean arePaymentsStated;
+
+  /** What was paid at the door beyond what was due then. */
+  private long excessPence;
+
+  /** The newest transfer of each refund. */
+  private final Map<String, Transfer> refunds = new HashMap<>();
+
+  private long disputedPence;
+
+  /**
+   * @param courier who has the delivery; null if nobody has
+   */
+  public OrderAccount(
+      PlaceOrder placed,
+      PaymentState paying,
+      OrderStatus status,
+      List<OrderProgress.Event> events,
+      MoneyJournal journal,
+      @Nullable String courier) {
+    this.placed = placed;
+    this.paying = paying;
+    this.status = status;
+    this.events = events;
+    this.journal = journal;
+    this.courier = courier;
+    operations = events.stream().map(OrderProgress.Event::operation).toList();
+    released = new ReleasedOrders(placed, operations);
+    contents = OrderContents.of(placed);
+    reached = placed.firstStatus();
+    PostingRules.Terms terms =
+        new PostingRules.Terms(
+            placed.cashRounding(), paying.heldPence(), !paying.isOnlineCounted());
+    rules = new PostingRules(Cause.undated("0"), numbers.goodsOf(contents), terms);
+    postFirstPayments();
+    PostingSequence sequence = new PostingSequence(events, journal);
+    for (int i = 0; i < journal.items().size(); i++) {
+      sequence.before(i).forEach(event -> post(event, null));
+      post(i, sequence.of(i));
+    }
+    sequence.before(journal.items().size()).forEach(event -> post(event, null));
+  }
+
+  /** Right after the order was placed. */
+  static OrderAccount of(PlaceOrder placed) {
+    return new OrderAccount(
+        placed, PaymentState.of(placed), placed.firstStatus(), List.of(), MoneyJournal.EMPTY, null);
+  }
+
+  public PlaceOrder placed() {
+    return placed;
+  }
+
+  public PaymentState paying() {
+    return paying;
+  }
+
+  public OrderStatus status() {
+    return status;
+  }
+
+  public MoneyJournal journal() {
+    return journal;
+  }
+
+  public @Nullable String courier() {
+    return courier;
+  }
+
+  /** The oldest first. */
+  public List<OrderEvent> operations() {
+    return operations;
+  }
+
+  public OrderContents contents() {
+    return contents;
+  }
+
+  public Account account() {
+    return rules.account();
+  }
+
+  /** Whether the order is in the books: it was handed over, or money was taken for it. */
+  public boolean isBooked() {
+    return wasCompleted() || placed.wasPaidAtOnce() || paying.takenPence() > 0;
+  }
+
+  /** Whether the food was handed over, also if the order was cancelled since. */
+  boolean wasCompleted() {
+    return placed.firstStatus() == OrderStatus.COMPLETED
+        || operations.stream().anyMatch(it -> it.target() == OrderStatus.COMPLETED);
+  }
+
+  public Balance balance() {
+    return new OrderBalance(this, rules).balance();
+  }
+
+  public Refundable refundable() {
+    return new OrderBalance(this, rules).refundable();
+  }
+
+  /** What the provider has to know of this account. */
+  SyncPaymentWithOrder.AccountState forProvider() {
+    return new SyncPaymentWithOrder.AccountState(
+        journal.items().size(), seen(), new OrderBalance(this, rules).onlineSurplusPence());
+  }
+
+  /** The place in the order of a line that a posting names. */
+  public int placeOfLine(int number) {
+    return numbers.placeOf(number, contents);
+  }
+
+  int numberOfLine(int place) {
+    return numbers.numberOf(place, contents);
+  }
+
+  /** The payments at the door or the counter that stand. */
+  public List<PaymentPart> paidAtDoor() {
+    return account().paymentsAtDoor().stream().map(PaymentPart::of).toList();
+  }
+
+  /** False if the payments at the door are only those that the order showed as due. */
+  boolean arePaymentsStated() {
+    return arePaymentsStated;
+  }
+
+  /** How the customer means to pay; null if nobody has said. */
+  public @Nullable PaymentMethod method() {
+    PaymentMethod first = placed.billing() == null ? null : placed.billing().method();
+    return AmendOrder.last(AmendOrder.in(operations), AmendOrder::paymentMethod)
+        .orElse(paying.atDoor() == null ? first : paying.atDoor().method());
+  }
+
+  public FulfilmentType service() {
+    return Fulfilment.of(placed, AmendOrder.in(operations)).service();
+  }
+
+  /** As {@link Order#unpaidPence}. */
+  public long unpaidPence(Balance balance) {
+    if (status != OrderStatus.COMPLETED || balance.duePence() == 0) {
+      return 0;
+    }
+    return isPaidInCash() ? balance.dueInCashPence() : balance.duePence();
+  }
+
+  /** Whether any of it is, or is going to be, paid in cash. */
+  boolean isPaidInCash() {
+    return arePaymentsStated
+        ? PaymentPart.sum(paidAtDoor(), PaymentMethod.CASH) > 0
+        : method() == PaymentMethod.CASH;
+  }
+
+  /** The tip that was given at the hand-over. */
+  long tipAtDoorPence() {
+    return handOver == null ? 0 : handOver.tipPence();
+  }
+
+  /** As {@link Balance#payablePence}. */
+  long payablePence() {
+    long openPence = rules.openPence();
+    long duePence =
+        handOver != null || reached == OrderStatus.COMPLETED ? Math.max(0, openPence) : 0;
+    return Math.max(
+        0, collectedExactlyPence() + duePence - Math.min(excessPence, Math.max(0, -openPence)));
+  }
+
+  @Nullable Transfer transferOf(String refundId) {
+    return refunds.get(refundId);
+  }
+
+  /** The refund with the postings that it adds to this account. */
+  RefundOrder withPostings(RefundOrder refund, List<Transfer> transfers) {
+    Cause cause = new Cause(idOf(journal.items().size()), refund.atMillis(), refund.refundId());
+    return refund.with(postings(rules.refund(cause, transfers, linesOf(refund.lines()), false)));
+  }
+
+  /** The correction with the postings that it adds to this account. */
+  CorrectPayments withPostings(CorrectPayments correction) {
+    Cause cause = Cause.undated("3-" + idOf(journal.items().size()));
+    return correction.with(postings(entriesOf(correction, cause)));
+  }
+
+  private Postings postings(List<Entry> entries) {
+    return new Postings(
+        journal.items().size(), seen(), entries.stream().filter(Entry::hasPostings).toList());
+  }
+
+  private List<Long> seen() {
+    return events.stream().map(event -> MoneyJournal.fingerprint(event.callId())).toList();
+  }
+
+  private void postFirstPayments() {
+    if (paying.takenPence() > 0) {
+      Transfer online = Transfer.payment(ReportedPaymentMethod.ONLINE, null, paying.takenPence());
+      rules.post(PostingRules.payment(Cause.undated("2"), List.of(online), 0));
+    }
+    if (placed.wasPaidAtOnce()) {
+      arePaymentsStated = placed.counter().payments() != null;
+      rules.post(
+          rules.correction(
+              Cause.undated("3"), transfers(placed.paidAtOnce()), placed.totalPence()));
+    }
+    if (paying.isHidden()
+        && status.isLost()
+        && operations.stream().noneMatch(it -> it.target() == status)) {
+      // It has ended unpaid, which is no event.
+      rules.cancel(cancellation);
+    }
+  }
+
+  /**
+   * @param dated null if the event has no item in the journal
+   */
+  private void post(OrderProgress.Event event, @Nullable Cause dated) {
+    OrderEvent operation = event.operation();
+    if (operation instanceof CorrectPayments correction) {
+      correct(correction);
+    } else if (operation instanceof AmendOrder) {
+      change(operation, EntryKind.AMENDMENT, causeOf("1", event, null));
+    } else if (operation instanceof RemoveOrderItems removal && removal.byOperator() == null) {
+      change(operation, EntryKind.SHORTENING, causeOf("1", event, null));
+    } else if (operation instanceof RemoveOrderItems && wasCompleted()) {
+      change(operation, EntryKind.CORRECTION, causeOf("4", event, dated));
+    }
+    follow(event, operation instanceof CorrectPayments ? null : dated);
+    if (operation instanceof OrderCommand command && command.target() == OrderStatus.COMPLETED) {
+      handOver(command);
+    }
+  }
+
+  private void change(OrderEvent event, EntryKind kind, Cause cause) {
+    changes.add(event);
+    contents = OrderContents.of(placed, changes).plusTip(tipAtDoorPence());
+    rules.change(cause, kind, numbers.goodsOf(contents));
+  }
+
+  /** Cancels the sale, or reverses that, as the order's status changes. */
+  private void follow(OrderProgress.Event event, @Nullable Cause dated) {
+    OrderStatus target = event.operation().target();
+    boolean wins = target.compareTo(reached) > 0;
+    if (!target.isLost()) {
+      if (wins && rules.isCancelled() && !paying.isHidden()) {
+        rules.reopen(cancellation.and("reversed"));
+      }
+    } else if (target != status
+        && target.compareTo(OrderStatus.READY) < 0
+        && !paying.wasChargedAtOnce()) {
+      // A hold is captured once its order is ready, so this has never ended a sale in the books.
+      return;
+    } else if (wins && !rules.isCancelled()) {
+      cancellation = causeOf("4", event, dated);
+      rules.cancel(cancellation);
+    } else if (dated == null) {
+      rules.cancelInVain(causeOf("4", event, null));
+    }
+    reached = reached.join(target);
+  }
+
+  /** Food is handed over once, so of several hand-overs all but one are reversed. */
+  private void handOver(OrderCommand command) {
+    HandOver next =
+        command.handOver() != null
+            ? command.handOver()
+            : released.handOver(command, method(), rules.openPence());
+    if (next == null || !handOvers.add(next.fingerprint())) {
+      return;
+    }
+    Cause cause =
+        Cause.undated(
+            command.handOver() == null ? released.idOfHandOver() : "3-" + next.fingerprint());
+    long overpaidBefore = Math.max(0, -rules.openPence());
+    driverId = driverId == null ? released.driverOf(command, courier) : driverId;
+    rules.post(PostingRules.payment(cause, transfers(next.payments()), next.roundingPence()));
+    boolean wins =
+        handOver == null || (!isHandOverFinal && HandOver.RANK.compare(next, handOver) > 0);
+    HandOver lost = wins ? handOver : next;
+    if (lost != null) {
+      List<Transfer> back = transfers(lost.payments()).stream().map(Transfer::reversed).toList();
+      rules.post(
+          PostingRules.payment(
+              Cause.undated("3-" + lost.fingerprint()).and("reversed"),
+              back,
+              -lost.roundingPence()));
+    }
+    if (wins) {
+      long tipBefore = tipAtDoorPence();
+      handOver = next;
+      arePaymentsStated |= next.stated() || (placed.wasPaidAtOnce() && !next.payments().isEmpty());
+      if (next.tipPence() != tipBefore) {
+        contents = contents.plusTip(next.tipPence() - tipBefore);
+        rules.change(cause.and("tip"), EntryKind.TIP, numbers.goodsOf(contents));
+      }
+    }
+    excessPence = Math.max(0, excessPence + Math.max(0, -rules.openPence()) - overpaidBefore);
+  }
+
+  private void correct(CorrectPayments correction) {
+    Postings recorded = correction.postings();
+    if (recorded == null && !released.counts(correction)) {
+      return;
+    }
+    long payablePence = payablePence();
+    rules.post(
+        recorded == null
+            ? entriesOf(correction, Cause.undated(released.idOfCorrection()))
+            : recorded.entries());
+    excessPence = Math.max(0, collectedExactlyPence() - payablePence);
+    arePaymentsStated = true;
+    isHandOverFinal |= handOver != null;
+  }
+
+  private List<Entry> entriesOf(CorrectPayments correction, Cause cause) {
+    return rules.correction(cause, transfers(correction.payments()), payablePence());
+  }
+
+  private void post(int index, OrderProgress.@Nullable Event event) {
+    MoneyJournal.Item item = journal.items().get(index);
+    Cause cause = new Cause(idOf(index), item.atMillis(), item.isRefund() ? item.id() : null);
+    if (event != null
+        && event.operation() instanceof RefundOrder refund
+        && refund.postings() != null) {
+      rules.post(refund.postings().entries());
+      List<Transfer> parts = refund.postings().transfers();
+      IntStream.range(0, parts.size()).forEach(i -> refunds.put(refund.idOfPart(i), parts.get(i)));
+    } else if (item.isRefund()) {
+      postRefund(cause, item);
+    } else if (item.kind() == MoneyJournal.Kind.DISPUTED) {
+      rules.dispute(cause, disputedPence - item.pence());
+      disputedPence = item.pence();
+    } else if (event != null) {
+      post(event, cause);
+    }
+  }
+
+  /** What the provider has reported, a repayment, or a person's refund without postings. */
+  private void postRefund(Cause cause, MoneyJournal.Item item) {
+    ReportedPaymentMethod method =
+        switch (item.kind()) {
+          case REFUND_FAILED -> ReportedPaymentMethod.UNPAID;
+          case REFUND_BY_HAND -> PaymentPart.wayOf(item.method());
+          default -> ReportedPaymentMethod.ONLINE;
+        };
+    Transfer now = Transfer.returning(ReportedPaymentMethod.ONLINE, method, item.pence());
+    Transfer before = refunds.get(item.id());
+    if (before == null) {
+      List<Transfer> transfers =
+          ReleasedOrders.isByHand(item)
+              ? ReleasedOrders.refundByHand(account(), item.pence())
+              : List.of(now);
+      rules.post(rules.refund(cause, transfers, linesOf(item.lines()), item.isAutomaticRefund()));
+      refunds.put(item.id(), transfers.get(0));
+    } else if (before.method() == ReportedPaymentMethod.ONLINE
+        || before.method() == ReportedPaymentMethod.UNPAID) {
+      rules.follow(cause, before, now, item.isAutomaticRefund());
+      refunds.put(item.id(), now);
+    }
+  }
+
+  /** The payments at the door before cash is rounded. */
+  long collectedExactlyPence() {
+    return Transfer.sum(account().paymentsAtDoor()) - account().paymentRoundingPence();
+  }
+
+  /** Cash comes first, because a refund returns the oldest payment first. */
+  private List<Transfer> transfers(List<PaymentPart> payments) {
+    return payments.stream()
+        .sorted(Comparator.comparing(PaymentPart::way))
+        .map(part -> Transfer.payment(part.way(), driverId, part.pence()))
+        .toList();
+  }
+
+  private List<Credit.Line> linesOf(List<RefundedLine> lines) {
+    return lines.stream()
+        .map(it -> new Credit.Line(numberOfLine(it.line()), it.quantity()))
+        .toList();
+  }
+
+  private static Cause causeOf(String prefix, OrderProgress.Event event, @Nullable Cause dated) {
+    return dated == null ? Cause.undated(prefix + PostingSequence.idOf(event)) : dated;
+  }
+
+  private static String idOf(int item) {
+    return String.format(Locale.ROOT, "5%04d", item);
+  }
+}

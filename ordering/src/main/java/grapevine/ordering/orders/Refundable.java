@@ -1,0 +1,39 @@
+package grapevine.ordering.orders;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonView;
+import grapevine.common.release.FeatureLevel;
+import grapevine.ordering.payments.RefundedLine;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What can still be refunded of an order.
+ *
+ * @param overpaidPence the part that is owed because of a correction. A refund pays this first
+ * @param journalItems the length of the order's {@link MoneyJournal}
+ * @param deliveryPence what is left of the delivery fee; null if nothing is
+ */
+@NullMarked
+public record Refundable(
+    long pence,
+    long overpaidPence,
+    List<RefundableLine> lines,
+    int journalItems,
+    @JsonView(FeatureLevel.Eighth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
+        @Nullable Long deliveryPence) {
+
+  /**
+   * @param line as in {@link RefundedLine}
+   */
+  RefundableLine of(int line) {
+    if (line == RefundedLine.DELIVERY_FEE.line() && deliveryPence != null) {
+      return new RefundableLine(line, 1, deliveryPence);
+    }
+    return lines.stream()
+        .filter(it -> it.line() == line)
+        .findFirst()
+        .orElse(new RefundableLine(line, 0, 0));
+  }
+}

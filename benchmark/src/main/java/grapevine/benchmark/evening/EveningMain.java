@@ -117,6 +117,9 @@ public final class EveningMain implements Callable<Integer> {
       }
       return 0;
     }
+    if (options.isOnlyTakings) {
+      return measureTakings(country);
+    }
     Map<String, Run> runs = new LinkedHashMap<>();
     if (options.before != null) {
       runs.put("before", measure(country, options.before, null, options.hasOnlyPayments));
@@ -137,6 +140,24 @@ public final class EveningMain implements Callable<Integer> {
     }
     runs.remove("before");
     return runs.values().stream().allMatch(run -> run.check().right()) ? 0 : CHECK_FAILED;
+  }
+
+  private int measureTakings(SyntheticCountry country) throws IOException {
+    Map<String, TakingsRun.Result> runs = new LinkedHashMap<>();
+    for (Path clone : options.before == null ? List.of(Cluster.PROJECT) : List.of(options.before, Cluster.PROJECT)) {
+      boolean isNow = clone.equals(Cluster.PROJECT);
+      try (Cluster cluster = Cluster.of(clone, isNow ? options.data : null, options.machines, options.machinePrefix)) {
+        cluster.prepare(country);
+        cluster.start(options.port, 1);
+        runs.put(isNow ? "now" : "before", TakingsRun.measure(country, cluster));
+      }
+    }
+    if (options.isJson) {
+      System.out.println(Json.text(runs));
+    } else {
+      runs.forEach((name, run) -> System.out.println(name + ": " + run));
+    }
+    return 0;
   }
 
   private Report report() {

@@ -134,6 +134,11 @@ final class EveningOptions {
   boolean hasRetention;
 
   @Option(
+      names = "--takings",
+      description = "Only time the first reading of the first restaurant's takings for all of --history. Use it with --restaurants 1.")
+  boolean isOnlyTakings;
+
+  @Option(
       names = "--open",
       paramLabel = "N",
       description =

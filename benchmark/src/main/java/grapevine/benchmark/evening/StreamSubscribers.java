@@ -65,17 +65,15 @@ final class StreamSubscribers {
 
   /** Signs the session as a front end would, because thousands of log-ins would take minutes. */
   UserDevice of(Account account) {
-    return clients.computeIfAbsent(
-        account,
-        first -> {
-          long now = System.currentTimeMillis();
-          String id = SyntheticCountry.hash(account.id() + now).hex();
-          long end = now + SessionSigner.LIFETIME_MILLIS;
-          Session session =
-              new Session(
-                  id, account.id(), account.name(), account.role(), account.id(), now, end, null);
-          return client("Authorization: Bearer " + sessions.sign(session));
-        });
+    return clients.computeIfAbsent(account, first -> client("Authorization: " + bearer(account, sessions)));
+  }
+
+  /** A new session of the account. */
+  static String bearer(Account account, SessionSigner sessions) {
+    long now = System.currentTimeMillis();
+    String id = SyntheticCountry.hash(account.id() + now).hex();
+    long end = now + SessionSigner.LIFETIME_MILLIS;
+    return "Bearer " + sessions.sign(new Session(id, account.id(), account.name(), account.role(), account.id(), now, end, null));
   }
 
   UserDevice operator() {

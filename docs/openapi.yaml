@@ -8931,11 +8931,11 @@ components:
         till:
           type: object
           additionalProperties: false
-          description: Cash that was paid in or out, voided sales, and amendments that crossed the end of their order. Absent if there are none
+          description: Cash that was paid in or out, voided sales, amendments that crossed the end of their order, and orders whose money needs a look. Absent if there are none
           required: [movedPence, items, omitted]
           properties:
             movedPence: {type: integer, description: 'Cash paid in, less cash paid out'}
-            omitted: {type: integer, description: How many older items there are}
+            omitted: {type: integer, description: 'How many more items there are. The list leaves out the oldest orders that need a look first, and then the oldest other items'}
             items:
               type: array
               maxItems: 1000

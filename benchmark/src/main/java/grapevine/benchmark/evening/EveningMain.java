@@ -144,9 +144,13 @@ public final class EveningMain implements Callable<Integer> {
 
   private int measureTakings(SyntheticCountry country) throws IOException {
     Map<String, TakingsRun.Result> runs = new LinkedHashMap<>();
-    for (Path clone : options.before == null ? List.of(Cluster.PROJECT) : List.of(options.before, Cluster.PROJECT)) {
+    for (Path clone :
+        options.before == null
+            ? List.of(Cluster.PROJECT)
+            : List.of(options.before, Cluster.PROJECT)) {
       boolean isNow = clone.equals(Cluster.PROJECT);
-      try (Cluster cluster = Cluster.of(clone, isNow ? options.data : null, options.machines, options.machinePrefix)) {
+      try (Cluster cluster =
+          Cluster.of(clone, isNow ? options.data : null, options.machines, options.machinePrefix)) {
         cluster.prepare(country);
         cluster.start(options.port, 1);
         runs.put(isNow ? "now" : "before", TakingsRun.measure(country, cluster));

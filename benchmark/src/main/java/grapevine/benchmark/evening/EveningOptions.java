@@ -135,7 +135,8 @@ final class EveningOptions {
 
   @Option(
       names = "--takings",
-      description = "Only time the first reading of the first restaurant's takings for all of --history. Use it with --restaurants 1.")
+      description =
+          "Only time the first reading of the first restaurant's takings for all of --history. Use it with --restaurants 1.")
   boolean isOnlyTakings;
 
   @Option(

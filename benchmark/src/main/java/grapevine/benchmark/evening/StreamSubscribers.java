@@ -65,7 +65,8 @@ final class StreamSubscribers {
 
   /** Signs the session as a front end would, because thousands of log-ins would take minutes. */
   UserDevice of(Account account) {
-    return clients.computeIfAbsent(account, first -> client("Authorization: " + bearer(account, sessions)));
+    return clients.computeIfAbsent(
+        account, first -> client("Authorization: " + bearer(account, sessions)));
   }
 
   /** A new session of the account. */
@@ -73,7 +74,10 @@ final class StreamSubscribers {
     long now = System.currentTimeMillis();
     String id = SyntheticCountry.hash(account.id() + now).hex();
     long end = now + SessionSigner.LIFETIME_MILLIS;
-    return "Bearer " + sessions.sign(new Session(id, account.id(), account.name(), account.role(), account.id(), now, end, null));
+    return "Bearer "
+        + sessions.sign(
+            new Session(
+                id, account.id(), account.name(), account.role(), account.id(), now, end, null));
   }
 
   UserDevice operator() {

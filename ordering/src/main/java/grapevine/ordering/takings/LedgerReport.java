@@ -122,7 +122,7 @@ public record LedgerReport(
     private final Map<EntryKind, KindTotal> kinds = new EnumMap<>(EntryKind.class);
     private final Map<String, Day> days = new TreeMap<>();
     private final Map<Integer, Hour> hours = new TreeMap<>();
-    private TillLog till = TillLog.EMPTY;
+    private final List<TillLog> tills = new ArrayList<>();
 
     Sum add(LedgerEntry entry, ZoneId zone) {
       return add(entry.kind(), entry.atMillis(), entry.amounts(), zone);
@@ -154,7 +154,9 @@ public record LedgerReport(
         unadjusted.pay(ReportedPaymentMethod.AT_DOOR, driver.id, driver.notStatedPence);
       }
       other.deliveries.forEach(this::add);
-      add(other.till == null ? TillLog.EMPTY : other.till);
+      if (other.till != null) {
+        add(other.till);
+      }
       other.kinds.forEach(total -> kinds.merge(total.kind, total, KindTotal::plus));
       other.days.forEach(day -> days.put(day.day, day));
       other.hours.forEach(hour -> hours.merge(hour.hour, hour, Hour::plus));
@@ -170,11 +172,11 @@ public record LedgerReport(
     }
 
     void add(TillLog more) {
-      till = till.plus(more);
+      tills.add(more);
     }
 
     Sum atLevel(int level) {
-      till = till.atLevel(level);
+      tills.replaceAll(till -> till.atLevel(level));
       return this;
     }
 
@@ -184,6 +186,7 @@ public record LedgerReport(
 
     /** Lists all that was added so far as the totals of one day. */
     Sum asDay(BusinessDay day, Optional<CashUp> cashUp) {
+      TillLog till = TillLog.sum(tills);
       if (!kinds.isEmpty() || !till.items().isEmpty() || cashUp.isPresent()) {
         LedgerAmounts amounts = totals.amounts();
         String name = day.date().toString();
@@ -214,6 +217,7 @@ public record LedgerReport(
     }
 
     LedgerReport report() {
+      TillLog till = TillLog.sum(tills);
       LedgerAmounts amounts = totals.amounts();
       Map<String, Driver> drivers = new TreeMap<>();
       // Readers of an adjustment need the name of its driver, who may owe nothing.

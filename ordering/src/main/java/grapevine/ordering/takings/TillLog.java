@@ -16,7 +16,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.ObjLongConsumer;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -25,12 +24,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param movedPence the cash that was paid in, less what was paid out
  * @param items the newest first
- * @param omitted how many older items there are
+ * @param omitted how many more items there are
  */
 @NullMarked
 public record TillLog(long movedPence, List<Item> items, int omitted) {
-  static final TillLog EMPTY = new TillLog(0, List.of(), 0);
+
   private static final int ITEMS_MAX = 1_000;
+  private static final Comparator<Item> NEWEST_FIRST = Comparator.comparing(Item::at).reversed();
 
   public enum Kind {
     CASH_MOVED,
@@ -40,7 +40,11 @@ public record TillLog(long movedPence, List<Item> items, int omitted) {
     /** This and the next two name an order that needs a look, and need feature level 10. */
     METHOD_NOT_STATED,
     UNPAID,
-    OVERPAID
+    OVERPAID;
+
+    boolean needsLook() {
+      return compareTo(METHOD_NOT_STATED) >= 0;
+    }
   }
 
   /**
@@ -132,24 +136,23 @@ public record TillLog(long movedPence, List<Item> items, int omitted) {
 
   /** The same without the kinds that processes below feature level 10 would refuse. */
   TillLog atLevel(int level) {
-    return level >= FeatureLevel.TENTH
+    List<Item> known = items.stream().filter(it -> !it.kind.needsLook()).toList();
+    return level >= FeatureLevel.TENTH || known.size() == items.size()
         ? this
-        : new TillLog(
-            movedPence,
-            items.stream().filter(it -> it.kind.compareTo(Kind.METHOD_NOT_STATED) < 0).toList(),
-            omitted);
+        : new TillLog(movedPence, known, 0);
   }
 
-  TillLog plus(TillLog other) {
-    if (other.items.isEmpty()) {
-      return this;
-    }
-    List<Item> newest =
-        Stream.concat(items.stream(), other.items.stream())
-            .sorted(Comparator.comparing(Item::at).reversed())
+  /** Every order of a shop may need a look, so these never push out a void or a cash movement. */
+  static TillLog sum(List<TillLog> logs) {
+    List<Item> kept =
+        logs.stream()
+            .flatMap(log -> log.items.stream())
+            .sorted(
+                Comparator.comparing((Item it) -> it.kind.needsLook()).thenComparing(NEWEST_FIRST))
             .limit(ITEMS_MAX)
+            .sorted(NEWEST_FIRST)
             .toList();
-    int all = items.size() + omitted + other.items.size() + other.omitted;
-    return new TillLog(movedPence + other.movedPence, newest, all - newest.size());
+    int all = logs.stream().mapToInt(log -> log.items.size() + log.omitted).sum();
+    return new TillLog(logs.stream().mapToLong(TillLog::movedPence).sum(), kept, all - kept.size());
   }
 }

@@ -44,6 +44,9 @@ public record TakingsApi(ClusterEndpointWrapper calls) {
 
   private static final int DISHES_SHOWN = 20;
 
+  /** A replica manager that has cached nothing reads about this many within a query's deadline. */
+  private static final int ORDERS_PER_QUERY = 2_000;
+
   public void addTo(Router router) {
     router
         .bind(
@@ -200,12 +203,13 @@ public record TakingsApi(ClusterEndpointWrapper calls) {
 
   CompletableFuture<Takings> read(ApiCallContext call, String restaurantId, Days days) {
     Takings.Sum sum = new Takings.Sum();
-    return add(call, restaurantId, days, sum).thenApply(done -> sum.takings());
+    return add(call, restaurantId, days, 1, sum).thenApply(done -> sum.takings());
   }
 
+  /** Adds the newest {@code step} days, and chooses the next step by how busy they were. */
   private CompletableFuture<Void> add(
-      ApiCallContext call, String restaurantId, Days days, Takings.Sum sum) {
-    int now = Math.min(days.count(), GetTakings.DAYS_MAX);
+      ApiCallContext call, String restaurantId, Days days, int step, Takings.Sum sum) {
+    int now = Math.min(days.count(), step);
     if (now <= 0) {
       return CompletableFuture.completedFuture(null);
     }
@@ -219,8 +223,12 @@ public record TakingsApi(ClusterEndpointWrapper calls) {
     return call.ask(query)
         .thenCompose(
             seen -> {
-              sum.add(seen.answer().takings());
-              return add(call, restaurantId, new Days(days.from, days.to.plus(-now)), sum);
+              Takings part = seen.answer().takings();
+              sum.add(part);
+              int fitting = now * ORDERS_PER_QUERY / Math.max(1, part.orders() + part.lost());
+              // A quiet day says little about the days before it.
+              int next = Math.max(1, Math.min(fitting, Math.min(3 * now, GetTakings.DAYS_MAX)));
+              return add(call, restaurantId, new Days(days.from, days.to.plus(-now)), next, sum);
             });
   }
 }

@@ -336,7 +336,7 @@ moves_three_hosts() {
   done
   on 13 said '3 machines hold the orders'
   has_old_shop "$name"
-  on 13 until_true "the feature level did not rise" has_level 8
+  on 13 until_true "the feature level did not rise" has_level 10
 }
 
 has_level() { call GET /v1/cluster | jq -e ".level == $1"; }

@@ -122,7 +122,7 @@ goes_forward() {
   on 3 typed 'grapevine serve'
   has_level 8
   on 2 typed 'grapevine serve --finish-upgrade'
-  on 1 until_true "the feature level did not rise" has_level 9
+  on 1 until_true "the feature level did not rise" has_level 10
   on 3 refused 'grapevine serve --go-back' 'restore --kit kit.txt --list'
   [ ! -e "$place/host3/var/lib/grapevine/before-upgrade.db" ]
   on 1 has_marked_backups 2

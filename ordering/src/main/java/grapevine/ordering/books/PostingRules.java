@@ -298,9 +298,10 @@ public final class PostingRules {
                 it.line(), (line, count) -> Math.max(0, count - it.quantity())));
 
     SaleParts sold = standing().plus(back);
+    // While these portions were refunded, the reversal of another refund could not restore them.
+    long soldPence = Math.max(sold.totalPence(), refund.lines.isEmpty() ? 0 : paidPence() + pence);
     Credit credit = credit(-pence, refund.lines, credited.negated(), refund.note);
-    List<Sale> sales =
-        account.sold().postings(restate(sold.within(unrefunded(), sold.totalPence())));
+    List<Sale> sales = account.sold().postings(restate(sold.within(unrefunded(), soldPence)));
     account.add(new Entry(cause, EntryKind.REFUND_CANCELLED, sales, transfers, credit));
     creditMovedRefunds(cause, EntryKind.REFUND_CANCELLED);
   }

@@ -175,6 +175,22 @@ class PaymentRulesTest {
         .containsExactly("auto-1 2000 STOPPED", "re_1 200 DONE", "auto-2 1800 WANTED");
   }
 
+  /** The order was cancelled and has reopened, so the customer pays all of it at the door. */
+  @ParameterizedTest
+  @ValueSource(ints = {FeatureLevel.NINTH, FeatureLevel.TENTH})
+  void from_level_ten_a_stopped_automatic_refund_is_replaced_although_the_order_has_reopened(
+      int level) {
+    new RaiseFeatureLevel(level).decide(state);
+    take();
+    follow(0L);
+    follow(1500L);
+
+    tell(Stage.TAKEN, IN_DASHBOARD);
+
+    String rest = level == FeatureLevel.TENTH ? "auto-2 1800 WANTED" : "auto-2 300 WANTED";
+    assertThat(refunds()).containsExactly("auto-1 2000 STOPPED", "re_1 200 DONE", rest);
+  }
+
   @ParameterizedTest
   @ValueSource(ints = {FeatureLevel.SEVENTH, FeatureLevel.EIGHTH})
   void from_level_eight_a_stopped_refund_that_is_made_after_all_is_not_owed_again(int level) {

@@ -268,6 +268,9 @@ final class OperationKinds {
     boolean isDelay = some.chance(0.2);
     OrderCommandKind kind = isDelay ? OrderCommandKind.DELAY : move.command();
     boolean saysWhen = isDelay || kind == OrderCommandKind.ACCEPT;
+    boolean handsOver = move.to() == OrderStatus.COMPLETED && !isDelay;
+    OrderCommand.Closing closing =
+        handsOver && some.chance(0.5) ? PaymentKinds.handOver(some) : null;
     return new OrderCommand(
         some.order(),
         some.pick(Universe.CUSTOMERS),
@@ -279,8 +282,8 @@ final class OperationKinds {
         kind == OrderCommandKind.ACCEPT && some.chance(0.3) ? some.millis() : null,
         kind == OrderCommandKind.DELIVER || kind == OrderCommandKind.FAIL ? account(some) : null,
         null,
-        move.to() == OrderStatus.COMPLETED && !isDelay ? Long.valueOf(some.below(900)) : null,
-        null);
+        handsOver && closing == null ? Long.valueOf(some.below(900)) : null,
+        closing);
   }
 
   private static Operation registerName(Universe some) {

@@ -7,17 +7,26 @@ import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.IndexKeys;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Query;
+import grapevine.ordering.books.Credit;
+import grapevine.ordering.books.Entry;
+import grapevine.ordering.books.EntryKind;
+import grapevine.ordering.books.ReportedPaymentMethod;
+import grapevine.ordering.books.Sale;
+import grapevine.ordering.books.Transfer;
 import grapevine.ordering.orders.ActorRole;
 import grapevine.ordering.orders.AmendOrder;
 import grapevine.ordering.orders.CorrectPayments;
 import grapevine.ordering.orders.CorrectSale;
 import grapevine.ordering.orders.DeliverTo;
+import grapevine.ordering.orders.Fulfilment;
+import grapevine.ordering.orders.HandOver;
 import grapevine.ordering.orders.OrderBillingTerms;
 import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.OrderCommandKind;
 import grapevine.ordering.orders.PayAtDoor;
 import grapevine.ordering.orders.PaymentPart;
 import grapevine.ordering.orders.PlaceOrder;
+import grapevine.ordering.orders.Postings;
 import grapevine.ordering.orders.QuotedLine;
 import grapevine.ordering.orders.RefundOrder;
 import grapevine.ordering.orders.RemoveOrderItems;
@@ -28,6 +37,7 @@ import grapevine.ordering.outbox.LeaseAction;
 import grapevine.ordering.outbox.OutboxTrigger;
 import grapevine.ordering.payments.CheckoutParameters;
 import grapevine.ordering.payments.MarkRefundRepaid;
+import grapevine.ordering.payments.MoneyJournal;
 import grapevine.ordering.payments.PaymentIssue;
 import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.payments.ProviderStatus;
@@ -43,6 +53,7 @@ import grapevine.ordering.payments.ResolvePaymentIssue;
 import grapevine.ordering.payments.StartReconciliation;
 import grapevine.ordering.payments.SyncPaymentWithOrder;
 import grapevine.ordering.registry.OutboxTriggers;
+import grapevine.ordering.restaurants.DriverPolicy;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.WorkListEntry;
 import grapevine.ordering.state.WorkListRange;
@@ -67,6 +78,8 @@ final class PaymentKinds {
   private static final List<String> REFUNDS = List.of("f0", "f1");
   private static final List<PaymentMethod> AT_DOOR =
       List.of(PaymentMethod.CASH, PaymentMethod.CARD_AT_DOOR);
+  private static final List<ReportedPaymentMethod> WAYS =
+      List.of(ReportedPaymentMethod.ONLINE, ReportedPaymentMethod.CASH);
   private static final long PENCE = 900;
   private static final PaymentIssue SECOND =
       new PaymentIssue(PaymentIssue.Kind.SECOND_PAYMENT, "pi_2", PENCE, "HELD");
@@ -86,7 +99,8 @@ final class PaymentKinds {
             new MarkRefundRepaid(
                 order(some),
                 some.pick(REFUNDS),
-                some.chance(0.5) ? Long.valueOf(some.millis()) : null));
+                some.chance(0.5) ? Long.valueOf(some.millis()) : null,
+                some.chance(0.3) ? some.pick(AT_DOOR) : null));
     all.put(
         RecordEarlySale.class,
         (some, call) -> new RecordEarlySale(order(some), RESTAURANT, some.millis()));
@@ -113,21 +127,7 @@ final class PaymentKinds {
     all.put(
         PayAtDoor.class,
         (some, call) -> new PayAtDoor(order(some), some.pick(AT_DOOR), some.millis()));
-    all.put(
-        RefundOrder.class,
-        (some, call) ->
-            new RefundOrder(
-                order(some),
-                RESTAURANT,
-                Hash128.of(call).base32(),
-                100L + some.below(2),
-                some.chance(0.5) ? PENCE : 0,
-                ActorRole.RESTAURANT,
-                some.text(),
-                some.millis(),
-                some.chance(0.7)
-                    ? null
-                    : new RefundOrder.ByLine(List.of(new RefundedLine(0, 1)), some.below(2))));
+    all.put(RefundOrder.class, (some, call) -> refund(some, Hash128.of(call).base32()));
     all.put(CorrectSale.class, (some, call) -> correction(some, call));
     all.put(
         HandInCash.class,
@@ -172,22 +172,83 @@ final class PaymentKinds {
         some.chance(0.3) ? Long.valueOf(some.millis() + TimeUnit.HOURS.toMillis(2)) : null,
         some.chance(0.3) ? some.pick(AT_DOOR) : null,
         null,
-        some.millis());
+        some.millis(),
+        some.chance(0.3) ? fulfilment(some) : null,
+        some.chance(0.2) ? Long.valueOf(Universe.NOW) : null);
+  }
+
+  private static Fulfilment fulfilment(Universe some) {
+    FulfilmentType service = some.pick(List.of(FulfilmentType.values()));
+    long feePence = service == FulfilmentType.DELIVERY ? 200L + some.below(2) : 0;
+    return new Fulfilment(service, feePence, 0, null, null, null, null, DriverPolicy.PUBLIC);
+  }
+
+  /** The closing of a hand-over at feature level 10. */
+  static OrderCommand.Closing handOver(Universe some) {
+    List<PaymentPart> payments =
+        List.of(new PaymentPart(some.pick(AT_DOOR), PENCE + some.below(2)));
+    return new OrderCommand.Closing(
+        List.of(), null, new HandOver(payments, some.chance(0.5), 100L * some.below(2), 0));
+  }
+
+  private static Operation refund(Universe some, String id) {
+    long pence = 100L + some.below(2);
+    long atMillis = some.millis();
+    int version = some.below(2);
+    ReportedPaymentMethod payment = some.pick(WAYS);
+    Transfer back =
+        Transfer.returning(payment, some.chance(0.7) ? payment : ReportedPaymentMethod.CASH, pence);
+    Entry entry =
+        new Entry(
+            new Entry.Cause("5000" + version, atMillis, id),
+            EntryKind.REFUND,
+            List.of(new Sale(0, null, false, -pence, 0)),
+            List.of(back),
+            new Credit(version + 1, pence, List.of(), List.of(), null));
+    return new RefundOrder(
+        order(some),
+        RESTAURANT,
+        id,
+        pence,
+        some.chance(0.5) ? PENCE : 0,
+        ActorRole.RESTAURANT,
+        some.text(),
+        atMillis,
+        some.chance(0.7) ? null : new RefundOrder.ByLine(List.of(new RefundedLine(0, 1)), version),
+        some.chance(0.5) ? null : new Postings(version, seen(some), List.of(entry)));
+  }
+
+  /** Some of the updates that a forced update can have seen. */
+  private static List<Long> seen(Universe some) {
+    return Universe.CALLS.stream()
+        .filter(call -> some.chance(0.5))
+        .map(MoneyJournal::fingerprint)
+        .toList();
   }
 
   private static Operation correctedPayments(Universe some) {
     boolean voids = some.chance(0.3);
+    List<PaymentPart> payments =
+        voids ? List.of() : List.of(new PaymentPart(some.pick(AT_DOOR), PENCE));
+    int version = some.below(2);
+    List<Transfer> transfers = new ArrayList<>();
+    transfers.add(Transfer.payment(ReportedPaymentMethod.CASH, null, -PENCE));
+    payments.forEach(part -> transfers.add(Transfer.payment(part.way(), null, part.pence())));
+    Entry entry =
+        new Entry(
+            Entry.Cause.undated("3-5000" + version), EntryKind.PAYMENT, List.of(), transfers, null);
     return new CorrectPayments(
         order(some),
         RESTAURANT,
         day(some),
         1 + some.below(2),
         List.of(new PaymentPart(PaymentMethod.CASH, PENCE)),
-        voids ? List.of() : List.of(new PaymentPart(some.pick(AT_DOOR), PENCE)),
+        payments,
         voids || some.chance(0.7),
         voids ? "a0" : null,
         voids ? some.text() : null,
-        some.millis());
+        some.millis(),
+        some.chance(0.5) ? null : new Postings(version, seen(some), List.of(entry)));
   }
 
   private static Operation correction(Universe some, CallId call) {
@@ -310,7 +371,16 @@ final class PaymentKinds {
     Long before = some.chance(0.5) ? null : Long.valueOf(0);
     Long due = some.chance(0.5) ? null : Long.valueOf(PENCE * some.below(2));
     return new SyncPaymentWithOrder(
-        RESTAURANT, checkout(order(some)), before, some.below(3), due, some.millis());
+        RESTAURANT,
+        checkout(order(some)),
+        before,
+        some.below(3),
+        due,
+        some.millis(),
+        some.chance(0.5)
+            ? null
+            : new SyncPaymentWithOrder.AccountState(
+                some.below(2), seen(some), 100L * some.below(2)));
   }
 
   private static RecordProviderStatus note(Universe some) {
@@ -319,7 +389,13 @@ final class PaymentKinds {
             some.pick(List.of(ProviderStatus.Stage.values())),
             some.pick(REFUNDS),
             some.pick(List.of(Refund.State.DONE, Refund.State.FAILED)));
-    return new RecordProviderStatus(order(some), said, List.of(), some.chance(0.2), some.millis());
+    return new RecordProviderStatus(
+        order(some),
+        said,
+        List.of(),
+        some.chance(0.2),
+        some.millis(),
+        some.chance(0.5) ? null : seen(some));
   }
 
   private static ProviderStatus statement(

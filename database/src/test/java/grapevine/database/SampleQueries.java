@@ -20,9 +20,12 @@ import grapevine.ordering.office.OfficeQuery;
 import grapevine.ordering.office.StuckReason;
 import grapevine.ordering.orders.AmendmentRequest;
 import grapevine.ordering.orders.BasketLine;
+import grapevine.ordering.orders.Correction;
 import grapevine.ordering.orders.KitchenFilter;
 import grapevine.ordering.orders.OrderQuery;
+import grapevine.ordering.orders.PaymentPart;
 import grapevine.ordering.orders.QuoteRequest;
+import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.places.PlaceQuery;
 import grapevine.ordering.restaurants.RestaurantQuery;
 import grapevine.ordering.restaurants.RestaurantSort;
@@ -128,6 +131,14 @@ final class SampleQueries {
             more,
             Universe.NOW,
             null));
+    for (Correction request :
+        List.of(
+            new Correction.Refunding(null, "Cold", null, null, null, null),
+            new Correction.OfPayments(List.of(new PaymentPart(PaymentMethod.CASH, 100)), null))) {
+      all.add(
+          new OrderQuery.PrepareCorrection(
+              new OrderQuery.GetOrder(order, OPERATOR), "f", request, Universe.NOW));
+    }
     all.add(new MessageQuery.GetMessage(Universe.messageId(call)));
     all.add(new MessageQuery.GetNotice("n" + Universe.messageId(call).substring(1)));
     for (String customer : Universe.CUSTOMERS) {

@@ -17,7 +17,12 @@ import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.UniqueName;
 import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.audit.AuditedOperation;
+import grapevine.ordering.books.Credit;
+import grapevine.ordering.books.Entry;
+import grapevine.ordering.books.EntryKind;
 import grapevine.ordering.books.ReportedPaymentMethod;
+import grapevine.ordering.books.Sale;
+import grapevine.ordering.books.Transfer;
 import grapevine.ordering.cluster.ErasureProgress;
 import grapevine.ordering.cluster.RaiseFeatureLevel;
 import grapevine.ordering.cluster.RetireProcess;
@@ -74,7 +79,10 @@ import grapevine.ordering.orders.AmendOrder;
 import grapevine.ordering.orders.BasketLine;
 import grapevine.ordering.orders.CorrectPayments;
 import grapevine.ordering.orders.CorrectSale;
+import grapevine.ordering.orders.Correction;
 import grapevine.ordering.orders.DeliverTo;
+import grapevine.ordering.orders.Fulfilment;
+import grapevine.ordering.orders.HandOver;
 import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.OrderCommandKind;
 import grapevine.ordering.orders.OrderQuery;
@@ -82,10 +90,12 @@ import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.orders.PayAtDoor;
 import grapevine.ordering.orders.PaymentPart;
 import grapevine.ordering.orders.PlaceOrder;
+import grapevine.ordering.orders.Postings;
 import grapevine.ordering.orders.QuoteRequest;
 import grapevine.ordering.orders.QuotedLine;
 import grapevine.ordering.orders.RefundOrder;
 import grapevine.ordering.orders.RemoveOrderItems;
+import grapevine.ordering.orders.Shown;
 import grapevine.ordering.orders.StartNotifications;
 import grapevine.ordering.outbox.Action;
 import grapevine.ordering.outbox.AttemptResult;
@@ -112,6 +122,7 @@ import grapevine.ordering.payments.StartReconciliation;
 import grapevine.ordering.payments.SyncPaymentWithOrder;
 import grapevine.ordering.places.OpenDataMode;
 import grapevine.ordering.places.Postcode;
+import grapevine.ordering.restaurants.DriverPolicy;
 import grapevine.ordering.restaurants.RestaurantQuery;
 import grapevine.ordering.restaurants.RestaurantSort;
 import grapevine.ordering.restaurants.SetCatalogue;
@@ -437,6 +448,127 @@ class VocabularyJsonTest {
   }
 
   @Test
+  void postings_are_written_in_a_fixed_order() {
+    Sale cola = new Sale(1, TaxRate.ofPercent(21), false, -300, -52);
+    Entry entry =
+        new Entry(
+            new Entry.Cause("50002", 5L, "f"),
+            EntryKind.REFUND,
+            List.of(cola),
+            List.of(
+                Transfer.returning(ReportedPaymentMethod.ONLINE, ReportedPaymentMethod.CASH, 300)),
+            new Credit(1, 300, List.of(new Credit.Line(1, 1)), List.of(), null));
+    Postings postings = new Postings(2, List.of(7L), List.of(entry));
+    assertNeedsLevelTen(
+        new RefundOrder(PAID, "r", "f", 300, 0, ActorRole.RESTAURANT, "Cold", 5, null, postings),
+        """
+        {"op":"refund-order","orderId":"PAID","restaurantId":"r","refundId":"f","pence":300,"atDoorPence":0,\
+        "by":"RESTAURANT","reason":"Cold","atMillis":5,"postings":{"version":2,"seen":[7],"entries":[\
+        {"cause":{"id":"50002","atMillis":5,"refundId":"f"},"kind":"REFUND",\
+        "sales":[{"line":1,"rate":21,"tip":false,"grossPence":-300,"taxPence":-52}],\
+        "transfers":[{"payment":"ONLINE","method":"CASH","pence":-300}],\
+        "credit":{"number":1,"pence":300,"lines":[{"line":1,"quantity":1}],"sales":[]}}]}}\
+        """);
+    Postings none = new Postings(0, List.of(), List.of());
+    assertNeedsLevelTen(
+        new CorrectPayments(PAID, "r", "d", 1, List.of(), List.of(), true, null, null, 5, none),
+        """
+        {"op":"correct-payments","orderId":"PAID","restaurantId":"r","day":"d","number":1,"before":[],\
+        "payments":[],"afterHandOver":true,"atMillis":5,"postings":{"version":0,"seen":[],"entries":[]}}\
+        """);
+  }
+
+  @Test
+  void what_else_level_ten_records_about_money_is_written_in_a_fixed_order() {
+    HandOver taken = new HandOver(List.of(new PaymentPart(PaymentMethod.CASH, 400)), true, 100, 2);
+    OrderCommand.Closing closing = new OrderCommand.Closing(List.of("a"), null, taken);
+    assertNeedsLevelTen(
+        new OrderCommand(
+            PAID,
+            null,
+            ActorRole.RESTAURANT,
+            OrderCommandKind.COLLECT,
+            null,
+            5,
+            null,
+            null,
+            null,
+            null,
+            null,
+            closing),
+        """
+        {"op":"order-command","orderId":"PAID","customerId":null,"by":"RESTAURANT","kind":"COLLECT",\
+        "reason":null,"atMillis":5,"closing":{"amendments":["a"],"handOver":{"payments":[\
+        {"method":"CASH","pence":400}],"stated":true,"tipPence":100,"roundingPence":2}}}\
+        """);
+    assertNeedsLevelTen(
+        new MarkRefundRepaid(PAID, "f", 5L, PaymentMethod.CASH),
+        """
+        {"op":"mark-repaid","orderId":"PAID","refundId":"f","atMillis":5,"method":"CASH"}\
+        """);
+    assertNeedsLevelTen(
+        new RecordProviderStatus(PAID, null, List.of(), false, 5, List.of(7L)),
+        """
+        {"op":"note-statement","orderId":"PAID","statement":null,"refused":[],"isOverdue":false,"atMillis":5,\
+        "seen":[7]}\
+        """);
+    assertNeedsLevelTen(
+        new SyncPaymentWithOrder(
+            "r",
+            new CheckoutParameters(PAID, "acct_1", 900, "R", "https://r/", 9, 7),
+            0L,
+            2,
+            800L,
+            5,
+            new SyncPaymentWithOrder.AccountState(1, List.of(7L), 300)),
+        """
+        {"op":"follow-order","restaurantId":"r","checkout":{"orderId":"PAID","account":"acct_1","pence":900,\
+        "title":"R","returnUrl":"https://r/","payByMillis":9,"dueAtMillis":7},"before":0,"orderState":2,\
+        "duePence":800,"atMillis":5,"account":{"version":1,"seen":[7],"surplusPence":300}}\
+        """);
+    Fulfilment delivery =
+        new Fulfilment(
+            FulfilmentType.DELIVERY,
+            250,
+            0,
+            TaxRate.ofPercent(21),
+            null,
+            null,
+            "DH1",
+            DriverPolicy.OWN);
+    assertNeedsLevelTen(
+        new AmendOrder(
+            PAID, "r", "a", 1, List.of(), null, null, null, null, null, null, null, 5, delivery,
+            9L),
+        """
+        {"op":"amend-order","orderId":"PAID","restaurantId":"r","id":"a","number":1,"lines":[],\
+        "atMillis":5,"fulfilment":{"service":"DELIVERY","deliveryFeePence":250,"serviceFeePence":0,\
+        "deliveryRate":21,"district":"DH1","drivers":"OWN"},"quarter":9}\
+        """);
+  }
+
+  @Test
+  void a_correction_is_prepared_with_the_kind_of_its_request() {
+    OrderQuery.GetOrder order = new OrderQuery.GetOrder(PAID, "c");
+    Shown shown = new Shown(900L, null, 900L, 1);
+    for (Correction request :
+        List.of(
+            new Correction.Refunding(
+                null, "Cold", List.of(new RefundedLine(0, 1)), true, PaymentMethod.CASH, shown),
+            new Correction.OfPayments(List.of(new PaymentPart(PaymentMethod.CASH, 900)), shown),
+            new Correction.Voiding("Wrong", null))) {
+      Query<?> query = new OrderQuery.PrepareCorrection(order, "f", request, 5);
+
+      assertThat(Json.read(Json.bytes(query), Query.class)).isEqualTo(query);
+    }
+  }
+
+  private static void assertNeedsLevelTen(Operation operation, String json) {
+    assertReadsBack(operation, Operation.class, json.replace("PAID", PAID));
+    assertThat(operation.level()).isEqualTo(FeatureLevel.TENTH);
+  }
+
+  @Test
   void the_operations_of_the_ledger_read_back() {
     RefundOrder.ByLine lines = new RefundOrder.ByLine(List.of(new RefundedLine(1, 2)), 3);
     assertReadsBack(
@@ -529,6 +661,7 @@ class VocabularyJsonTest {
             new ForcedResult.Superseded(),
             new ForcedResult.StepsRejected(List.of(0, 2)),
             new ForcedResult.RefundTooLarge(5),
+            new ForcedResult.AccountChanged(),
             new ForcedResult.PasswordChanged(),
             new ForcedResult.AccountGone());
     for (ForcedResult result : results) {

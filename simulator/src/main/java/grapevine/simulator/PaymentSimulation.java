@@ -1,6 +1,7 @@
 package grapevine.simulator;
 
 import grapevine.common.region.Region;
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.BusinessDay;
 import grapevine.protocol.MemberId;
 import grapevine.simulator.check.OrderIndexChecker;
@@ -12,12 +13,14 @@ import grapevine.simulator.history.HistoryChecker;
 import grapevine.simulator.world.FaultInjector;
 import grapevine.simulator.world.FaultKind;
 import grapevine.simulator.world.SeededRandom;
+import grapevine.simulator.world.SimulatedRollingUpgrade;
 import grapevine.simulator.world.TraceListener;
 import grapevine.simulator.world.VirtualTimeScheduler;
 import grapevine.simulator.world.WallClock;
 import grapevine.simulator.world.World;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
@@ -47,7 +50,7 @@ final class PaymentSimulation {
   static Simulation.Result run(long seed, Function<MemberId, Disk> newDisk, TraceListener trace) {
     SeededRandom random = new SeededRandom(seed).fork("payments");
     EnumSet<FaultKind> kinds = FaultInjector.draw(random.fork("fault kinds"));
-    // Payments need the newest feature level, and most upgrades end only after the load.
+    // Payments need a high feature level, and most upgrades end only after the load.
     kinds.remove(FaultKind.OTHER_RELEASE);
     int speed = random.fork("clock").pick(List.of(20, 50, 100));
     WallClock clock = new WallClock(speed);
@@ -66,6 +69,7 @@ final class PaymentSimulation {
               reasons::requireEvent,
               random.fork("people"),
               faults.isOneDiskEnough());
+      waitSometimes(cluster.releases(), random.fork("waiting day"));
       world.startAll();
       payments.begin();
       // The first payments are under way when the first fault strikes.
@@ -79,6 +83,14 @@ final class PaymentSimulation {
       CoverageCounter marks = new CoverageCounter();
       payments.marks().forEach(marks::add);
       return cluster.result(seed, new HistoryChecker(), marks);
+    }
+  }
+
+  /** One run in five stays at level 9, and one in five leaves it while orders are under way. */
+  private static void waitSometimes(SimulatedRollingUpgrade releases, SeededRandom random) {
+    if (random.chance(0.4)) {
+      long seconds = random.chance(0.5) ? random.between(2, 7) : TimeUnit.DAYS.toSeconds(1);
+      releases.stayAt(FeatureLevel.NINTH, seconds * VirtualTimeScheduler.SECOND);
     }
   }
 

@@ -1,24 +1,23 @@
 package grapevine.simulator.client;
 
 import grapevine.common.Hash128;
-import grapevine.common.region.Region;
-import grapevine.ordering.BusinessDay;
 import grapevine.ordering.DerivedIds;
-import grapevine.ordering.ForcedResult;
 import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Rfc3339;
-import grapevine.ordering.orders.ActorRole;
-import grapevine.ordering.orders.CorrectPayments;
+import grapevine.ordering.orders.BasketLine;
+import grapevine.ordering.orders.Correction;
 import grapevine.ordering.orders.Counter;
+import grapevine.ordering.orders.HandOverRequest;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderBillingTerms;
 import grapevine.ordering.orders.OrderCommand;
-import grapevine.ordering.orders.OrderCommandKind;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderTiming;
+import grapevine.ordering.orders.OrderTransition;
 import grapevine.ordering.orders.PaymentPart;
 import grapevine.ordering.orders.QuoteRequest;
+import grapevine.ordering.orders.RemoveOrderItems;
 import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.payments.RecordEarlySale;
 import grapevine.ordering.takings.LedgerEntry;
@@ -27,6 +26,7 @@ import grapevine.simulator.check.InvariantViolated;
 import grapevine.simulator.client.SequentialClient.Request;
 import grapevine.simulator.history.LedgerChecker;
 import grapevine.simulator.history.ObservedAmendments;
+import grapevine.simulator.history.ObservedCorrection;
 import grapevine.simulator.history.ObservedSale;
 import grapevine.simulator.world.SeededRandom;
 import grapevine.simulator.world.VirtualTimeScheduler;
@@ -43,15 +43,16 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sells at the counter and at tables in a {@link PaymentWorkload}, from feature level 9 on. Sales
- * are paid in parts and in rounded cash, get more dishes, and are handed over ahead of their day,
- * corrected and voided. Replica managers price them, and {@link LedgerChecker} checks the books
- * against what the staff have done.
+ * are paid in parts and in rounded cash, get and lose dishes, and are handed over ahead of their
+ * day, refunded, corrected and voided. Replica managers price them, and {@link LedgerChecker}
+ * checks the books against what the staff have done.
  */
 @NullMarked
 final class CounterStaff {
   static final int DAYS_AHEAD = 3;
   private static final int SALES_MAX = 3;
   private static final int CASH_STEP = 5;
+  private static final int PIE_LINE = 1;
   private static final long PAUSE_MICROS = 200 * VirtualTimeScheduler.MILLI;
 
   private final PaymentWorkload workload;
@@ -94,6 +95,7 @@ final class CounterStaff {
               ObservedAmendments.checkCrossed(order, knownAtHandOver.get(id));
             }
             ledger.checkCounterSale(entries, order, sale);
+            workload.inspectCreditNotes(id);
             workload.reachedIf(order.table() != null, CoverageMark.SOLD_AT_A_TABLE);
           } else if (promised.contains(id)) {
             throw new InvariantViolated("paid-without-food", "the sale " + id + " is lost");
@@ -109,12 +111,15 @@ final class CounterStaff {
     boolean isAtTable = random.chance(0.4);
     Long wanted =
         !isAtTable && random.chance(0.4) ? now + TimeUnit.DAYS.toMillis(DAYS_AHEAD) : null;
+    int teas = random.between(1, 4);
     QuoteRequest basket =
         new QuoteRequest(
             PaymentWorkload.RESTAURANT,
             FulfilmentType.COLLECTION,
             null,
-            PieShop.portions(PieShop.TEA, random.between(1, 4)),
+            List.of(
+                new BasketLine(PieShop.TEA, teas, List.of()),
+                new BasketLine(PieShop.PIE, 1, List.of())),
             null,
             0);
     Counter place = new Counter(isAtTable ? "7" : null);
@@ -124,13 +129,14 @@ final class CounterStaff {
             id, till.name, basket, now, false, true, null, place.channel().inPerson()),
         answer -> {
           if (answer instanceof OrderQuery.PreparedOrder prepared && !workload.isOver) {
-            long pence = basket.lines().get(0).quantity() * PieShop.TEA_PENCE;
+            long pence = teas * PieShop.TEA_PENCE + PieShop.PIE_PENCE;
+            workload.placing(id);
             sales.put(
                 id,
                 new ObservedSale(
                     isAtTable ? PieShop.AT_TABLE : PieShop.TO_TAKE_AWAY,
                     CASH_STEP,
-                    pence,
+                    prepared.quote().lines(),
                     PieShop.TEA_PENCE));
             List<PaymentPart> payments = split(random, pence, CASH_STEP);
             Counter counter = new Counter(place.table(), payments, null, till.name);
@@ -180,37 +186,63 @@ final class CounterStaff {
         new Request(hash, at -> order),
         () -> {
           promised.add(id);
-          look(staff, id, seen -> serve(staff, seen));
+          look(staff, id, seen -> serve(staff, seen, random.between(0, 3)));
         },
         () -> {});
   }
 
-  private void serve(SequentialClient staff, Order placed) {
-    for (int teas = random.between(0, 2); teas > 0; teas--) {
-      PieShop.addTea(workload, staff, placed, sale(placed.id()).amendments(), PAUSE_MICROS);
+  /** Nobody waits for a change, so it can cross the next step. */
+  private void serve(SequentialClient staff, Order seen, int steps) {
+    if (steps == 0) {
+      handOver(staff, seen);
+      return;
     }
-    look(staff, placed.id(), seen -> handOver(staff, seen));
+    if (random.chance(0.45)) {
+      PieShop.addTea(workload, staff, seen, sale(seen.id()).amendments(), PAUSE_MICROS);
+    }
+    if (random.chance(0.25)) {
+      removePie(workload.beside(staff), seen);
+    }
+    if (random.chance(0.25)) {
+      refund(new Corrections(workload, staff, seen));
+    }
+    look(staff, seen.id(), next -> serve(staff, next, steps - 1));
+  }
+
+  private void removePie(SequentialClient hand, Order seen) {
+    String id = seen.id();
+    List<RemoveOrderItems.RemainingQuantity> none =
+        List.of(new RemoveOrderItems.RemainingQuantity(PIE_LINE, 0));
+    Operation removal =
+        new RemoveOrderItems(id, none, null, workload.nowMillis(), null, null, seen.amendmentIds());
+    sale(id).removed(PIE_LINE, false);
+    workload.later(
+        PAUSE_MICROS,
+        () ->
+            hand.update(
+                request("no pie " + id + seen.events().size(), removal),
+                isDone -> sale(id).removed(PIE_LINE, isDone)));
+  }
+
+  private void refund(Corrections corrections) {
+    corrections.readNotes(
+        left -> {
+          for (int screens = random.chance(0.3) ? 2 : 1; screens > 0; screens--) {
+            corrections.refund(left, 0.6, sale(corrections.seen().id()).refunds());
+          }
+        });
   }
 
   private void handOver(SequentialClient staff, Order seen) {
     String id = seen.id();
     long now = workload.nowMillis();
-    List<PaymentPart> topUp = split(random, seen.toCollectPence(), 1);
+    long tipPence = workload.someTip(random);
+    List<PaymentPart> topUp = split(random, seen.toCollectPence() + tipPence, 1);
     List<PaymentPart> all = Stream.concat(seen.paidAtDoor().stream(), topUp.stream()).toList();
-    OrderCommand collect =
-        new OrderCommand(
-            id,
-            null,
-            ActorRole.RESTAURANT,
-            OrderCommandKind.COLLECT,
-            null,
-            now,
-            null,
-            null,
-            null,
-            null,
-            null,
-            new OrderCommand.Closing(seen.amendmentIds(), topUp.isEmpty() ? null : topUp));
+    HandOverRequest taken =
+        new HandOverRequest(topUp.isEmpty() ? null : topUp, tipPence, Corrections.shown(seen));
+    OrderCommand collect = workload.handOver(taken, seen, OrderTransition.CUSTOMER_COLLECTS);
+    sale(id).tipped(tipPence);
     sale(id).mayBePaid(all);
     staff.update(
         request("collect " + id, collect),
@@ -240,40 +272,35 @@ final class CounterStaff {
   }
 
   private void correct(SequentialClient staff, Order seen, int number) {
-    if (random.chance(0.3)) {
+    Corrections corrections = new Corrections(workload, staff, seen);
+    ObservedSale sale = sale(seen.id());
+    if (random.chance(0.25)) {
+      corrections.readNotes(left -> {});
       return;
     }
+    if (random.chance(0.35)) {
+      refund(corrections);
+    }
     boolean voids = random.chance(0.3);
-    List<PaymentPart> all = voids ? List.of() : split(random, seen.totalPence(), CASH_STEP);
-    long now = workload.nowMillis();
-    CorrectPayments correction =
-        new CorrectPayments(
-            seen.id(),
-            seen.restaurantId(),
-            BusinessDay.at(Math.min(now, seen.dueAtMillis()), Region.byDefault().zone())
-                .date()
-                .toString(),
-            number,
-            seen.paidAtDoor(),
-            all,
-            true,
-            voids ? till.name : null,
-            voids ? "A wrong tap" : null,
-            now);
-    ObservedSale sale = sale(seen.id());
+    List<PaymentPart> all =
+        voids ? List.of() : split(random, seen.balance().payablePence(), CASH_STEP);
+    ObservedCorrection observed =
+        new ObservedCorrection(
+            voids
+                ? new Correction.Voiding("A wrong tap", corrections.shownSometimes())
+                : new Correction.OfPayments(all, corrections.shownSometimes()));
     sale.mayBePaid(all);
-    staff.force(
-        request("correct " + seen.id() + number, correction),
-        result -> {
-          if (result.orElse(null) instanceof ForcedResult.Done) {
+    corrections.make(
+        DerivedIds.callId(till.name, "correct " + seen.id() + number),
+        observed,
+        () -> {
+          if (observed.isGranted()) {
             sale.isPaid(all);
-            workload.reached(voids ? CoverageMark.SALE_VOIDED : CoverageMark.PAYMENTS_CORRECTED);
-            if (!voids) {
-              look(staff, seen.id(), corrected -> correct(staff, corrected, number + 1));
-            }
-          } else if (result.isPresent()) {
+          } else if (!observed.mayCount()) {
             sale.refused();
-            workload.reached(CoverageMark.CORRECTION_TOO_LATE);
+          }
+          if (observed.isGranted() ? !voids : !observed.mayCount() && random.chance(0.5)) {
+            look(staff, seen.id(), next -> correct(staff, next, number + 1));
           }
         });
   }

@@ -207,7 +207,6 @@ final class PayingCustomer {
 
   /** The front end has allowed it on what the customer saw last, which may be old by now. */
   private void cancel() {
-    workload.move(
-        workload.beside(client), purchase, OrderTransition.CUSTOMER_CANCELS, null, () -> {});
+    workload.move(workload.beside(client), purchase, OrderTransition.CUSTOMER_CANCELS, () -> {});
   }
 }

@@ -2,17 +2,14 @@ package grapevine.simulator.client;
 
 import grapevine.common.Hash128;
 import grapevine.ordering.DerivedIds;
-import grapevine.ordering.ForcedResult;
 import grapevine.ordering.Query;
-import grapevine.ordering.orders.ActorRole;
+import grapevine.ordering.orders.Correction;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderQuery;
-import grapevine.ordering.orders.RefundOrder;
 import grapevine.ordering.payments.ProviderStatus;
 import grapevine.ordering.payments.ProviderStatus.Refunded;
-import grapevine.simulator.check.CoverageMark;
-import grapevine.simulator.client.SequentialClient.Request;
 import grapevine.simulator.history.MoneyChecker;
+import grapevine.simulator.history.ObservedCorrection;
 import grapevine.simulator.history.ObservedPurchase;
 import grapevine.simulator.world.VirtualTimeScheduler;
 import java.util.Optional;
@@ -55,28 +52,17 @@ record PaymentRetriesAfterRestore(PaymentWorkload workload) {
 
   private void ask(ObservedPurchase purchase, Order order, Refunded lost) {
     Hash128 hash = DerivedIds.callId(order.id(), "again " + lost.id());
-    String id = DerivedIds.orderId(hash);
-    purchase.askedAgain(id, lost.id());
-    workload
-        .client("owner " + id)
-        .force(
-            new Request(
-                hash,
-                at ->
-                    new RefundOrder(
-                        order.id(),
-                        order.restaurantId(),
-                        id,
-                        lost.pence(),
-                        0,
-                        ActorRole.RESTAURANT,
-                        "Again",
-                        workload.nowMillis())),
-            result -> {
-              if (result.isEmpty()) {
+    purchase.askedAgain(hash.hex(), lost.id());
+    ObservedCorrection observed =
+        new ObservedCorrection(
+            new Correction.Refunding(lost.pence(), "Again", null, null, null, null));
+    new Corrections(workload, workload.client("owner " + hash.hex()), order)
+        .make(
+            hash,
+            observed,
+            () -> {
+              if (!observed.hasAnswer()) {
                 workload.later(PAUSE_MICROS, () -> ask(purchase, order, lost));
-              } else if (result.get() instanceof ForcedResult.Done) {
-                workload.reached(CoverageMark.REFUND_GRANTED);
               }
             });
   }

@@ -4,6 +4,8 @@ import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.IndexKeys;
 import grapevine.ordering.orders.Amendment;
+import grapevine.ordering.orders.HandOverRequest;
+import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.OrderPayment;
 import grapevine.ordering.orders.OrderQuery;
@@ -24,6 +26,7 @@ import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.WorkListEntry;
 import grapevine.ordering.state.WorkListRange;
 import grapevine.ordering.takings.LedgerEntry;
+import grapevine.ordering.takings.LedgerQuery;
 import grapevine.simulator.check.CoverageMark;
 import grapevine.simulator.check.InvariantViolated;
 import grapevine.simulator.check.PaymentProviderCall;
@@ -61,6 +64,7 @@ public final class PaymentWorkload extends Workload {
   private static final long WEATHER_MICROS = 400 * VirtualTimeScheduler.MILLI;
   private static final long WEBHOOK_MICROS = 40 * VirtualTimeScheduler.MILLI;
   private static final long MINUTE_MILLIS = 60_000;
+  private static final long TIP_PENCE = 50;
 
   private final WallClock clock;
   private final SimulatedPaymentProvider provider;
@@ -75,6 +79,7 @@ public final class PaymentWorkload extends Workload {
   private final Bookkeeper bookkeeper;
   private final CounterStaff counter = new CounterStaff(this);
   private int clients;
+  private int level = FeatureLevel.FIRST;
   private boolean isClosed;
 
   /**
@@ -196,6 +201,8 @@ public final class PaymentWorkload extends Workload {
       }
       if (finalAnswer(new OrderQuery.GetOrder(purchase.orderId(), purchase.customerId()))
           instanceof OrderQuery.FoundOrder found) {
+        purchase.findPaidByHand(found.order());
+        inspectCreditNotes(purchase.orderId());
         checker(purchase).checkAtRest(found.order(), found.exactStatus());
         purchase.amendments().checkCounted(found.order());
         finished.put(purchase, found);
@@ -257,6 +264,36 @@ public final class PaymentWorkload extends Workload {
     return world.isKnownToAll(FeatureLevel.NINTH);
   }
 
+  /** The highest feature level that a front end can have heard of. */
+  int level() {
+    if (level < FeatureLevel.KNOWN) {
+      level = world.readAll(CommittedState::level).reduce(level, Math::max);
+    }
+    return level;
+  }
+
+  /** Must be called before an order is placed. */
+  void placing(String orderId) {
+    if (level() >= FeatureLevel.TENTH) {
+      ledger.recordsPostings(orderId);
+    } else {
+      reached(CoverageMark.PLACED_ON_THE_WAITING_DAY);
+    }
+  }
+
+  LedgerChecker ledger() {
+    return ledger;
+  }
+
+  void inspectCreditNotes(String orderId) {
+    ledger.checkCreditNotesAtRest(
+        orderId,
+        finalAnswer(new LedgerQuery.GetCreditNotes(orderId, OPERATOR))
+                instanceof LedgerQuery.FoundCreditNotes found
+            ? found.items()
+            : List.of());
+  }
+
   boolean isClosed() {
     return isClosed;
   }
@@ -292,21 +329,11 @@ public final class PaymentWorkload extends Workload {
         });
   }
 
-  /**
-   * @param handed null unless the move completes the order
-   */
-  void move(
-      SequentialClient who,
-      ObservedPurchase purchase,
-      OrderTransition move,
-      ObservedPurchase.HandedOver handed,
-      Runnable then) {
+  /** Not for a {@link #handOver}. */
+  void move(SequentialClient who, ObservedPurchase purchase, OrderTransition move, Runnable then) {
     if (move == OrderTransition.KITCHEN_IS_DONE) {
       cooked.add(purchase);
     }
-    boolean isPaidOnline = handed != null && handed.isPaidOnline();
-    Long collectedPence =
-        handed == null || isPaidOnline ? null : Long.valueOf(handed.collectedPence());
     who.update(
         new Request(
             DerivedIds.callId(who.name, move + " " + purchase.orderId()),
@@ -317,14 +344,21 @@ public final class PaymentWorkload extends Workload {
                     move.actor(),
                     move.command(),
                     null,
-                    nowMillis(),
-                    null,
-                    null,
-                    null,
-                    isPaidOnline ? true : null,
-                    collectedPence,
-                    handed == null ? null : handed.closing())),
+                    nowMillis())),
         isDone -> then.run());
+  }
+
+  /** The update that a front end makes of the request, when it has read this order. */
+  OrderCommand handOver(HandOverRequest request, Order read, OrderTransition move) {
+    reachedIf(request.tipPence() != null, CoverageMark.TIPPED_AT_THE_DOOR);
+    OrderQuery.FoundOrder found =
+        new OrderQuery.FoundOrder(read, OrderStatus.READY, null, List.of(move.actor()));
+    return request.command(found, move.command(), move.actor(), level(), nowMillis());
+  }
+
+  /** Mostly 0. */
+  long someTip(SeededRandom dice) {
+    return level() >= FeatureLevel.TENTH && dice.chance(0.15) ? TIP_PENCE : 0;
   }
 
   void letExpire(String orderId) {
@@ -386,6 +420,7 @@ public final class PaymentWorkload extends Workload {
     PayingCustomer customer =
         new PayingCustomer("payer " + customers.size(), this, subscriber.isRegistered());
     customers.put(customer.purchase().orderId(), customer);
+    placing(customer.purchase().orderId());
     inboxes.open(customer.client(), customer::place);
     world.after(random.around(ORDER_MICROS), this::letCustomerIn);
   }

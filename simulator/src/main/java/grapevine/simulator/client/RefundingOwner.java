@@ -1,8 +1,8 @@
 package grapevine.simulator.client;
 
 import grapevine.common.Hash128;
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.DerivedIds;
-import grapevine.ordering.ForcedResult;
 import grapevine.ordering.Operation;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.Viewer;
@@ -15,16 +15,12 @@ import grapevine.ordering.orders.OrderPayment;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.orders.OrderTransition;
-import grapevine.ordering.orders.RefundOrder;
-import grapevine.ordering.orders.Refundable;
-import grapevine.ordering.orders.RefundableLine;
 import grapevine.ordering.orders.RemoveOrderItems;
 import grapevine.ordering.payments.InMemoryPaymentProvider;
 import grapevine.ordering.payments.MarkRefundRepaid;
+import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.payments.ProviderStatus;
 import grapevine.ordering.payments.Refund;
-import grapevine.ordering.payments.RefundedLine;
-import grapevine.ordering.takings.LedgerQuery;
 import grapevine.simulator.check.CoverageMark;
 import grapevine.simulator.client.SequentialClient.Request;
 import grapevine.simulator.history.ObservedPurchase;
@@ -34,7 +30,7 @@ import java.util.List;
 
 /**
  * The restaurant owner in a {@link PaymentWorkload}, who is also the cluster's operator. The owner
- * issues refunds by amount and by line, sometimes from two screens concurrently or in the payment
+ * issues {@link Corrections refunds}, sometimes from two screens concurrently or in the payment
  * provider's dashboard. The owner also repays failed refunds and corrects orders.
  */
 final class RefundingOwner {
@@ -44,7 +40,6 @@ final class RefundingOwner {
   private final PaymentWorkload workload;
   private final SequentialClient owner;
   private final SeededRandom random;
-  private int refunds;
 
   RefundingOwner(String name, PaymentWorkload workload) {
     this.workload = workload;
@@ -81,112 +76,40 @@ final class RefundingOwner {
         repay(purchase, refund.id(), refund.pence());
       }
     }
+    Corrections corrections = new Corrections(workload, owner, order);
     if (order.balance().refundablePence() > 0 && random.chance(0.5)) {
-      refund(purchase, order);
-      if (random.chance(0.3)) {
-        refund(purchase, order);
-      }
+      corrections.readNotes(
+          left -> {
+            for (int screens = random.chance(0.3) ? 2 : 1; screens > 0; screens--) {
+              corrections.refund(left, 0.3, purchase.refunds());
+            }
+          });
+    } else if (!order.refunds().isEmpty()) {
+      corrections.readNotes(left -> {});
     }
     if (isCompleted && random.chance(0.15)) {
       correct(purchase);
     } else if (!found.exactStatus().isLost() && random.chance(0.05)) {
-      workload.move(
-          workload.beside(owner), purchase, OrderTransition.OPERATOR_CANCELS, null, () -> {});
+      workload.move(workload.beside(owner), purchase, OrderTransition.OPERATOR_CANCELS, () -> {});
     }
     if (random.chance(0.05)) {
       workload.later(LOOK_MICROS, () -> refundInDashboard(purchase));
     }
   }
 
-  private void refund(ObservedPurchase purchase, Order seen) {
-    if (random.chance(0.25)) {
-      workload
-          .beside(owner)
-          .check(
-              new LedgerQuery.GetCreditNotes(seen.id(), OPERATOR),
-              answer -> {
-                if (answer instanceof LedgerQuery.FoundCreditNotes found) {
-                  refundLine(purchase, seen, found.refundable());
-                }
-              },
-              () -> {});
-      return;
-    }
-    long pence =
-        random.chance(0.2)
-            ? seen.balance().refundablePence()
-            : Math.min(seen.balance().refundablePence(), random.between(1, 4) * 50L);
-    refund(purchase, seen, pence, null);
-  }
-
-  private void refundLine(ObservedPurchase purchase, Order seen, Refundable left) {
-    if (left.overpaidPence() > 0 || left.lines().isEmpty()) {
-      return;
-    }
-    if (left.deliveryPence() != null && random.chance(0.5)) {
-      List<RefundedLine> fee = List.of(RefundedLine.DELIVERY_FEE);
-      refund(
-          purchase, seen, left.deliveryPence(), new RefundOrder.ByLine(fee, left.journalItems()));
-      return;
-    }
-    RefundableLine line = random.pick(left.lines());
-    List<RefundedLine> one = List.of(new RefundedLine(line.line(), 1));
-    refund(purchase, seen, line.priceOf(1), new RefundOrder.ByLine(one, left.journalItems()));
-  }
-
-  /**
-   * @param byLine null for a refund by amount
-   */
-  private void refund(
-      ObservedPurchase purchase, Order seen, long pence, RefundOrder.ByLine byLine) {
-    Hash128 hash = DerivedIds.callId(owner.name, "refund " + refunds++);
-    String id = DerivedIds.orderId(hash);
-    Request request =
-        new Request(
-            hash,
-            at ->
-                new RefundOrder(
-                    seen.id(),
-                    seen.restaurantId(),
-                    id,
-                    pence,
-                    seen.balance().collectedPence(),
-                    ActorRole.RESTAURANT,
-                    "Cold",
-                    workload.nowMillis(),
-                    byLine));
-    purchase.askedForRefund(id, pence);
-    // A double click sends the same key twice.
-    for (int clicks = random.chance(0.2) ? 2 : 1; clicks > 0; clicks--) {
-      workload
-          .beside(owner)
-          .force(
-              request, result -> result.ifPresent(known -> answered(purchase, id, byLine, known)));
-    }
-  }
-
-  private void answered(
-      ObservedPurchase purchase, String id, RefundOrder.ByLine byLine, ForcedResult result) {
-    boolean isGranted = result instanceof ForcedResult.Done;
-    purchase.refundAnswered(id, isGranted);
-    workload.reachedIf(isGranted, CoverageMark.REFUND_GRANTED);
-    if (isGranted && byLine != null) {
-      boolean isFee = byLine.lines().contains(RefundedLine.DELIVERY_FEE);
-      workload.reached(isFee ? CoverageMark.FEE_REFUNDED : CoverageMark.REFUNDED_BY_LINE);
-    }
-    workload.reachedIf(
-        result instanceof ForcedResult.RefundTooLarge, CoverageMark.REFUND_TOO_LARGE);
-  }
-
   private void repay(ObservedPurchase purchase, String refundId, long pence) {
     purchase.repaid(refundId, pence);
     Hash128 hash = DerivedIds.callId(owner.name, "repay " + purchase.orderId() + refundId);
+    PaymentMethod method =
+        workload.level() >= FeatureLevel.TENTH && random.chance(0.5) ? PaymentMethod.CASH : null;
     workload
         .beside(owner)
         .force(
             new Request(
                 hash,
-                at -> new MarkRefundRepaid(purchase.orderId(), refundId, workload.nowMillis())),
+                at ->
+                    new MarkRefundRepaid(
+                        purchase.orderId(), refundId, workload.nowMillis(), method)),
             result -> {});
   }
 

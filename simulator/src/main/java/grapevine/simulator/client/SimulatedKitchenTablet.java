@@ -6,15 +6,15 @@ import grapevine.ordering.accounts.AccountPermissions;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.StaffRole;
 import grapevine.ordering.accounts.Viewer;
-import grapevine.ordering.orders.ActorRole;
+import grapevine.ordering.orders.HandOverRequest;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderCommand;
-import grapevine.ordering.orders.OrderCommandKind;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.orders.OrderTransition;
 import grapevine.ordering.orders.PaymentPart;
 import grapevine.ordering.orders.RemoveOrderItems;
+import grapevine.simulator.check.CoverageMark;
 import grapevine.simulator.client.SequentialClient.Request;
 import grapevine.simulator.history.ObservedPurchase;
 import grapevine.simulator.world.SeededRandom;
@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
@@ -113,19 +114,58 @@ final class SimulatedKitchenTablet {
 
   private void move(Order seen, OrderTransition move) {
     ObservedPurchase purchase = workload.purchase(seen.id());
-    ObservedPurchase.HandedOver handed =
-        move.to() == OrderStatus.COMPLETED ? purchase.handOver(seen, closing(seen)) : null;
     busy.add(seen.id());
-    send(hand -> workload.move(hand, purchase, move, handed, () -> busy.remove(seen.id())));
+    Runnable then = () -> busy.remove(seen.id());
+    if (move.to() == OrderStatus.COMPLETED) {
+      handOver(purchase.handOver(take(seen)), move, then);
+    } else {
+      send(hand -> workload.move(hand, purchase, move, then));
+    }
   }
 
-  /** Null below feature level 9. */
-  private OrderCommand.Closing closing(Order seen) {
-    if (!workload.isAtNinthLevel()) {
-      return null;
+  private ObservedPurchase.HandedOver take(Order seen) {
+    long tipPence = workload.someTip(random);
+    List<PaymentPart> payments = CounterStaff.split(random, seen.toCollectPence() + tipPence, 1);
+    return new ObservedPurchase.HandedOver(
+        seen,
+        new HandOverRequest(
+            payments.isEmpty() || random.chance(0.3) ? null : payments,
+            tipPence,
+            random.chance(0.7) ? Corrections.shown(seen) : null));
+  }
+
+  /** If the request says what the screen showed, the front end may read the order much later. */
+  private void handOver(ObservedPurchase.HandedOver handed, OrderTransition move, Runnable then) {
+    Order screen = handed.screen();
+    BiConsumer<SequentialClient, Order> record =
+        (hand, read) -> {
+          OrderCommand command = workload.handOver(handed.request(), read, move);
+          hand.update(
+              new Request(DerivedIds.callId(hand.name, move + " " + read.id()), at -> command),
+              isDone -> then.run());
+        };
+    if (handed.request().shown() == null || random.chance(0.6)) {
+      send(hand -> record.accept(hand, screen));
+      return;
     }
-    List<PaymentPart> payments = CounterStaff.split(random, seen.toCollectPence(), 1);
-    return new OrderCommand.Closing(seen.amendmentIds(), payments.isEmpty() ? null : payments);
+    SequentialClient hand = workload.beside(tablet);
+    workload.later(
+        LATE_MICROS,
+        () ->
+            hand.ask(
+                new OrderQuery.GetOrder(screen.id(), COOK),
+                answer -> {
+                  Order read =
+                      answer.orElse(null) instanceof OrderQuery.FoundOrder found
+                              && (found.order().status().equals(screen.status())
+                                  || handed.request().bringsMoneyTo(found.order()))
+                          ? found.order()
+                          : screen;
+                  workload.reachedIf(
+                      read.toCollectPence() != screen.toCollectPence(),
+                      CoverageMark.HANDED_OVER_FROM_A_STALE_SCREEN);
+                  record.accept(hand, read);
+                }));
   }
 
   /** Takes pies off the order, or the tea that was added last. */
@@ -158,14 +198,8 @@ final class SimulatedKitchenTablet {
     if (!workload.isOver || workload.isClosed() || seen.wasEverCompleted() || !seen.isSold()) {
       return;
     }
-    OrderCommand collect =
-        new OrderCommand(
-            seen.id(),
-            null,
-            ActorRole.RESTAURANT,
-            OrderCommandKind.COLLECT,
-            null,
-            workload.nowMillis());
+    HandOverRequest unpaid = new HandOverRequest(List.of(), null, null);
+    OrderCommand collect = workload.handOver(unpaid, seen, OrderTransition.CUSTOMER_COLLECTS);
     Request request = new Request(DerivedIds.callId(tablet.name, seen.id()), at -> collect);
     workload.beside(tablet).update(request, isDone -> {});
   }

@@ -1,18 +1,24 @@
 package grapevine.simulator.history;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import grapevine.common.Json;
 import grapevine.ordering.TaxRate;
 import grapevine.ordering.books.EntryKind;
+import grapevine.ordering.books.Transfer;
+import grapevine.ordering.orders.CorrectPayments;
 import grapevine.ordering.orders.Order;
-import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.OrderPayment;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.orders.PaymentPart;
 import grapevine.ordering.orders.PriceBreakdown;
+import grapevine.ordering.orders.RefundOrder;
 import grapevine.ordering.payments.PaymentIssue;
 import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.payments.ProviderStatus;
 import grapevine.ordering.payments.Refund;
 import grapevine.ordering.takings.CashUp;
+import grapevine.ordering.takings.CreditNote;
 import grapevine.ordering.takings.LedgerAmounts;
 import grapevine.ordering.takings.LedgerEntry;
 import grapevine.ordering.takings.LedgerReport;
@@ -39,9 +45,12 @@ public final class LedgerChecker {
   private static final String WRONG_MONEY = "wrong-money";
   private static final String DAY_CHANGED = "cashed-up-day-changed";
   private static final String PENNY_LOST = "penny-lost";
+  private static final String NOTE_CHANGED = "credit-note-changed";
+  private static final String RETURNED_TWICE = "returned-twice";
 
   private static final String GROSS = "gross";
   private static final String TAX = "tax";
+  private static final String TIP = "tip";
   private static final String PAID = "paid";
   private static final String ONLINE = "ONLINE";
 
@@ -53,6 +62,13 @@ public final class LedgerChecker {
   private final Map<String, Long> moved = new TreeMap<>();
   private final Set<Long> handIns = new TreeSet<>();
   private final Set<Long> promisedHandIns = new TreeSet<>();
+  // The credit notes as they were first seen, by order and number. Only from level 10 on.
+  private final Map<String, Map<String, JsonNode>> notes = new TreeMap<>();
+
+  /** The order is placed at feature level 10, so all its corrections are checked. */
+  public void recordsPostings(String orderId) {
+    notes.put(orderId, new TreeMap<>());
+  }
 
   public void askedToCashUp(CashUp cashUp) {
     cashUps.put(cashUp.countedCashPence(), cashUp);
@@ -92,6 +108,23 @@ public final class LedgerChecker {
       long first = moved.computeIfAbsent(entry.id(), unknown -> pence);
       require(first == pence, EDITED, entry, "had moved " + first + "p");
     }
+  }
+
+  /** Holds at all times: of a credit note, only the state of its refund changes. */
+  public void checkCreditNotes(String orderId, List<CreditNote> shown) {
+    Map<String, JsonNode> seen = notes.get(orderId);
+    for (CreditNote note : seen == null ? List.<CreditNote>of() : shown) {
+      JsonNode now = Json.read(Json.bytes(note), ObjectNode.class).without("state");
+      JsonNode first = seen.computeIfAbsent(note.number(), unknown -> now);
+      require(first.equals(now), NOTE_CHANGED, now, "was " + first);
+    }
+  }
+
+  /** No credit note has gone, and no two have the same number. */
+  public void checkCreditNotesAtRest(String orderId, List<CreditNote> all) {
+    checkCreditNotes(orderId, all);
+    Map<String, JsonNode> seen = notes.get(orderId);
+    require(seen == null || seen.size() == all.size(), NOTE_CHANGED, all, "were " + seen);
   }
 
   /** The cluster is at rest, and these are all entries and all days. */
@@ -152,13 +185,14 @@ public final class LedgerChecker {
         "was paid " + takenPence + "p online and " + atDoorPence + "p at the door, not " + paid);
 
     if (wasCompleted) {
-      OrderCommand.Closing stated = money.purchase().handedOver().orElseThrow().closing();
+      List<PaymentPart> stated = money.purchase().handedOver().orElseThrow().request().payments();
       require(
-          stated == null || stated.payments() == null || isPaidAs(paid, stated.payments()),
+          stated == null || isPaidAs(paid, stated),
           WRONG_MONEY,
           what,
           "was paid as in " + stated + ", not " + paid);
     }
+    checkReturnedOnce(order, money.purchase().refunds().keySet(), paid, what);
     long keptPence = of(left, PAID) - order.balance().owedPence();
     checkKept(keptPence, order.balance().owedPence(), issues, what);
 
@@ -167,9 +201,9 @@ public final class LedgerChecker {
       return;
     }
     checkSale(left, order, what);
-    // An amendment that crossed the hand-over was never paid for, so no refund takes it back.
-    if (keptPence <= 0 && money.unseenPence(order) == 0) {
-      checkAllRefunded(left, order.totalPence(), atDoorPence, order.payment(), what);
+    if (keptPence <= 0) {
+      long unseenPence = money.unseenPence(order);
+      checkAllRefunded(left, order.totalPence(), unseenPence, atDoorPence, order.payment(), what);
     }
   }
 
@@ -181,20 +215,40 @@ public final class LedgerChecker {
   public void checkCounterSale(List<LedgerEntry> entries, Order order, ObservedSale sale) {
     List<LedgerEntry> own = entries.stream().filter(it -> order.id().equals(it.orderId())).toList();
     Map<String, Long> left = post(own, entry -> true);
+    Map<String, Long> paid = post(own, entry -> entry.kind() == EntryKind.PAYMENT);
     String what = order + " with " + left;
     require(
-        sale.possiblePayments(order).stream().anyMatch(parts -> isPaidAs(left, parts)),
+        sale.possiblePayments(order).stream().anyMatch(parts -> isPaidAs(paid, parts)),
         WRONG_MONEY,
         what,
         "was paid as one of " + sale.possiblePayments(order));
-    long pricePence = sale.pricePence(order);
+    List<ObservedCorrection> refunds = checkRefunds(order, sale, left, paid, what);
+    checkReturnedOnce(order, sale.refunds().keySet(), paid, what);
+
+    // Each payment and each refund is rounded by itself.
     long roundedPence = of(post(own, entry -> entry.kind() == EntryKind.CASH_ROUNDING), GROSS);
+    long slackPence = (long) refunds.size() * sale.cashStep();
     require(
-        of(left, GROSS + sale.rate()) == pricePence && of(left, GROSS) == pricePence + roundedPence,
+        Math.abs(roundedPence) < sale.cashStep() + slackPence,
+        WRONG_MONEY,
+        what,
+        "has rounded too much");
+    long soldPence = of(left, GROSS + sale.rate());
+    long leastPence =
+        sale.pricePence(order, List.of()) - (of(paid, PAID) - of(left, PAID)) - slackPence;
+    long mostPence = sale.pricePence(order, refunds);
+    require(
+        Math.max(0, leastPence) <= soldPence && soldPence <= mostPence,
         WRONG_SALE,
         what,
-        "has sold " + pricePence + "p at " + sale.rate());
-    require(Math.abs(roundedPence) < sale.cashStep(), WRONG_MONEY, what, "has rounded too much");
+        "has sold " + leastPence + "p to " + mostPence + "p at " + sale.rate());
+    require(
+        0 <= of(left, TIP)
+            && of(left, TIP) <= sale.tipPence()
+            && of(left, GROSS) == soldPence + of(left, TIP) + roundedPence,
+        WRONG_SALE,
+        what,
+        "has sold something without its rate");
     checkTax(left, sale.rate(), what);
     require(
         own.stream()
@@ -202,6 +256,76 @@ public final class LedgerChecker {
         WRONG_SALE,
         own,
         "was handed over before that");
+  }
+
+  /** The till and the terminal have paid out what staff were told to. Returns those refunds. */
+  private List<ObservedCorrection> checkRefunds(
+      Order order, ObservedSale sale, Map<String, Long> left, Map<String, Long> paid, String what) {
+    List<ObservedCorrection> made = new ArrayList<>();
+    Map<String, Long> kept = new TreeMap<>(paid);
+    sale.refunds()
+        .forEach(
+            (id, asked) -> {
+              List<Transfer> parts =
+                  order.refunds().stream()
+                      .filter(it -> RefundOrder.isPartOf(it.id(), id))
+                      .map(it -> Transfer.returning(it.payment(), it.method(), it.pence()))
+                      .toList();
+              boolean isRight =
+                  notes.containsKey(order.id())
+                      ? asked.allows(parts)
+                      : asked.allowsInAll(-Transfer.sum(parts));
+              require(parts.isEmpty() ? !asked.isGranted() : isRight, WRONG_MONEY, what, id);
+              if (!parts.isEmpty()) {
+                made.add(asked);
+                kept.merge(PAID, Transfer.sum(parts), Long::sum);
+              }
+              if (notes.containsKey(order.id())) {
+                parts.forEach(it -> kept.merge(it.method().name(), it.pence(), Long::sum));
+              }
+            });
+    Stream<String> accounts =
+        notes.containsKey(order.id()) ? Stream.of(PAID, "CASH", "CARD_AT_DOOR") : Stream.of(PAID);
+    require(
+        accounts.allMatch(it -> of(left, it) == of(kept, it)),
+        WRONG_MONEY,
+        what,
+        "has kept " + kept);
+    return made;
+  }
+
+  /**
+   * @param asked the ids of the refunds that staff have asked for
+   */
+  private void checkReturnedOnce(
+      Order order, Set<String> asked, Map<String, Long> paid, String what) {
+    if (notes.containsKey(order.id())) {
+      checkReturnedOnce(
+          order.refunds().stream()
+              .filter(it -> it.state() != Refund.State.STOPPED)
+              .filter(it -> asked.stream().anyMatch(id -> RefundOrder.isPartOf(it.id(), id)))
+              .toList(),
+          order.events().stream().anyMatch(it -> it.status().equals(CorrectPayments.EVENT)),
+          paid,
+          what);
+    }
+  }
+
+  /**
+   * From level 10 on, staff return no payment beyond its amount. A correction can replace the
+   * payment that a refund has returned, so after one only the sums can be compared.
+   */
+  static void checkReturnedOnce(
+      List<OrderPayment.Refunded> refunds,
+      boolean isCorrected,
+      Map<String, Long> paid,
+      String what) {
+    Map<String, Long> left = new TreeMap<>(paid);
+    for (OrderPayment.Refunded refund : refunds) {
+      String payment = isCorrected ? PAID : refund.payment().name();
+      long leftPence = left.merge(payment, -refund.pence(), Long::sum);
+      require(leftPence >= 0, RETURNED_TWICE, what, "has returned more than " + paid);
+    }
   }
 
   private static boolean isPaidAs(Map<String, Long> accounts, List<PaymentPart> parts) {
@@ -226,10 +350,13 @@ public final class LedgerChecker {
    * An order that was paid in full and has all its money back is no longer sold. The exception is a
    * switch to paying at the door that the cook did not see: what is left of the card's money then
    * goes back by itself, and the customer owes that much for the food.
+   *
+   * @param unseenPence the dishes that crossed the hand-over. Nobody paid for them, so they stay
    */
   static void checkAllRefunded(
       Map<String, Long> left,
       long totalPence,
+      long unseenPence,
       long atDoorPence,
       OrderPayment payment,
       String what) {
@@ -238,9 +365,10 @@ public final class LedgerChecker {
             .filter(refund -> refund.automatic() && refund.state() != Refund.State.STOPPED)
             .mapToLong(OrderPayment.Refunded::pence)
             .sum();
-    if (payment.takenPence() + atDoorPence - automaticPence >= totalPence) {
-      boolean isUnpaidSwitch = payment.method() != PaymentMethod.ONLINE && atDoorPence < totalPence;
-      checkSoldAtMost(isUnpaidSwitch ? automaticPence : 0, left, what);
+    long seenPence = totalPence - unseenPence;
+    if (payment.takenPence() + atDoorPence - automaticPence >= seenPence) {
+      boolean isUnpaidSwitch = payment.method() != PaymentMethod.ONLINE && atDoorPence < seenPence;
+      checkSoldAtMost(unseenPence + (isUnpaidSwitch ? automaticPence : 0), left, what);
     }
   }
 
@@ -267,7 +395,12 @@ public final class LedgerChecker {
       checkTax(left, whole.rate(), what);
       restPence -= grossPence;
     }
-    require(restPence == 0, WRONG_SALE, what, "has sold something without its rate");
+    long tipPence = of(left, TIP);
+    require(
+        restPence == tipPence && 0 <= tipPence && tipPence <= order.tipPence(),
+        WRONG_SALE,
+        what,
+        "has sold something without its rate");
   }
 
   private static void checkTax(Map<String, Long> left, TaxRate rate, String what) {
@@ -326,6 +459,7 @@ public final class LedgerChecker {
     for (LedgerAmounts amounts : all.toList()) {
       accounts.merge(GROSS, amounts.grossPence(), Long::sum);
       accounts.merge(TAX, amounts.taxPence(), Long::sum);
+      accounts.merge(TIP, amounts.tipPence(), Long::sum);
       accounts.merge(PAID, paidPence(amounts), Long::sum);
       for (LedgerAmounts.Rate rate : amounts.rates()) {
         accounts.merge(GROSS + rate.rate(), rate.grossPence(), Long::sum);

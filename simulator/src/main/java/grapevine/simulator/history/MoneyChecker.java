@@ -42,13 +42,9 @@ public record MoneyChecker(ObservedPurchase purchase, List<ProviderStatus> pages
         made()
             .filter(each -> !isAutomatic(each) && !isByDashboard(each) && !repeatsCancelled(each))
             .toList()) {
-      ObservedPurchase.AskedRefund asked = purchase.refunds().get(made.id());
+      ObservedCorrection asked = purchase.refunds().get(made.id());
       require(
-          asked != null
-              && asked.pence() == made.pence()
-              && !Boolean.FALSE.equals(asked.isGranted()),
-          DOUBLED,
-          "nobody was granted " + made);
+          asked != null && asked.allowsOnline(made.pence()), DOUBLED, "nobody was granted " + made);
     }
   }
 
@@ -114,16 +110,16 @@ public record MoneyChecker(ObservedPurchase purchase, List<ProviderStatus> pages
       return;
     }
     ObservedPurchase.HandedOver handed = purchase.handedOver().orElseThrow();
-    ObservedAmendments.checkCrossed(
-        order, handed.closing() == null ? List.of() : handed.closing().amendments());
-    require(keptPence <= order.totalPence(), WITHOUT_FOOD, keptPence + "p are kept for " + order);
+    ObservedAmendments.checkCrossed(order, handed.screen().amendmentIds());
+    long pricePence = order.totalPence() - handed.tipPence();
+    require(keptPence <= pricePence, WITHOUT_FOOD, keptPence + "p are kept for " + order);
     require(
         keptPence + handed.collectedPence() <= handed.pricePence() + unseenPence(order),
         PAID_TWICE,
         keptPence + "p online, and " + handed);
     require(
         wasEverCheaper(order)
-            || takenPence() - automaticPence() >= Math.min(takenPence(), order.totalPence()),
+            || takenPence() - automaticPence() >= Math.min(takenPence(), pricePence),
         DOUBLED,
         "more than the surplus of " + order + " was refunded");
     require(
@@ -140,7 +136,7 @@ public record MoneyChecker(ObservedPurchase purchase, List<ProviderStatus> pages
     long onlinePence = takenPence() - automaticPence() + coveredPence(order);
     return purchase
         .handedOver()
-        .filter(handed -> handed.isPaidOnline() || !order.amendments().isEmpty())
+        .filter(handed -> handed.screen().isPaidOnline() || !order.amendments().isEmpty())
         .map(handed -> Math.max(0, order.totalPence() - onlinePence - handed.collectedPence()))
         .orElse(0L);
   }
@@ -149,7 +145,7 @@ public record MoneyChecker(ObservedPurchase purchase, List<ProviderStatus> pages
   long unseenPence(Order order) {
     ObservedPurchase.HandedOver handed = purchase.handedOver().orElseThrow();
     return order.amendments().stream()
-        .filter(it -> handed.closing() == null || !handed.closing().amendments().contains(it.id()))
+        .filter(it -> !handed.screen().amendmentIds().contains(it.id()))
         .flatMap(it -> it.lines().stream())
         .mapToLong(line -> order.lines().get(line).linePence())
         .sum();
@@ -173,13 +169,13 @@ public record MoneyChecker(ObservedPurchase purchase, List<ProviderStatus> pages
         .sum();
   }
 
-  private void checkGranted(String id, ObservedPurchase.AskedRefund asked, Order order) {
-    if (!Boolean.TRUE.equals(asked.isGranted()) || made().anyMatch(made -> made.id().equals(id))) {
+  private void checkGranted(String id, ObservedCorrection asked, Order order) {
+    if (!asked.isGranted() || made().anyMatch(made -> made.id().equals(id))) {
       return;
     }
     Refund.State shown = shown(id, order);
     boolean isAtTheDoor =
-        purchase.handedOver().filter(handed -> !handed.isPaidOnline()).isPresent();
+        purchase.handedOver().filter(handed -> handed.collectedPence() > 0).isPresent();
     require(
         shown == Refund.State.FAILED
             || shown == Refund.State.STOPPED

@@ -1,7 +1,8 @@
 package grapevine.simulator.history;
 
+import grapevine.ordering.books.ReportedPaymentMethod;
+import grapevine.ordering.orders.HandOverRequest;
 import grapevine.ordering.orders.Order;
-import grapevine.ordering.orders.OrderCommand;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
@@ -16,7 +17,7 @@ public final class ObservedPurchase {
   private final String customerId;
   private final NavigableSet<Long> prices = new TreeSet<>();
   // By refund id.
-  private final Map<String, AskedRefund> refunds = new TreeMap<>();
+  private final Map<String, ObservedCorrection> refunds = new TreeMap<>();
   private final Map<String, String> repeated = new TreeMap<>();
   private final Map<String, Long> repaid = new TreeMap<>();
   private final ObservedAmendments amendments = new ObservedAmendments();
@@ -26,17 +27,21 @@ public final class ObservedPurchase {
   /**
    * The food has left the kitchen.
    *
-   * @param pricePence the price that the cook saw
-   * @param collectedPence what the cook has collected at the door
-   * @param closing the amendments that the cook saw, and how the customer paid; null below level 9
+   * @param screen the order as the cook saw it. The cook has taken what it showed as due
    */
-  public record HandedOver(
-      long pricePence, long collectedPence, boolean isPaidOnline, OrderCommand.Closing closing) {}
+  public record HandedOver(Order screen, HandOverRequest request) {
+    long tipPence() {
+      return request.tipPence() == null ? 0 : request.tipPence();
+    }
 
-  /**
-   * @param isGranted null while the owner has no answer
-   */
-  record AskedRefund(long pence, Boolean isGranted) {}
+    long pricePence() {
+      return screen.totalPence() + tipPence();
+    }
+
+    long collectedPence() {
+      return screen.toCollectPence() + tipPence();
+    }
+  }
 
   public ObservedPurchase(String orderId, String customerId) {
     this.orderId = orderId;
@@ -65,20 +70,16 @@ public final class ObservedPurchase {
   }
 
   /** Food is handed over once, however often cooks say so. Returns that one time. */
-  public HandedOver handOver(Order seen, OrderCommand.Closing closing) {
+  public HandedOver handOver(HandedOver now) {
     if (handedOver == null) {
-      handedOver =
-          new HandedOver(seen.totalPence(), seen.toCollectPence(), seen.isPaidOnline(), closing);
+      handedOver = now;
     }
     return handedOver;
   }
 
-  public void askedForRefund(String id, long pence) {
-    refunds.putIfAbsent(id, new AskedRefund(pence, null));
-  }
-
-  public void refundAnswered(String id, boolean isGranted) {
-    refunds.put(id, new AskedRefund(refunds.get(id).pence, isGranted));
+  /** By the id of the refund. */
+  public Map<String, ObservedCorrection> refunds() {
+    return refunds;
   }
 
   /** The owner asks again for a refund that a restore has lost. */
@@ -95,12 +96,16 @@ public final class ObservedPurchase {
     repaid.putIfAbsent(refundId, pence);
   }
 
-  NavigableSet<Long> prices() {
-    return prices;
+  /** What the owner has chosen to give back of the online payment counts like a repayment. */
+  public void findPaidByHand(Order order) {
+    order.refunds().stream()
+        .filter(it -> it.payment() == ReportedPaymentMethod.ONLINE)
+        .filter(it -> refunds.containsKey(it.id()) && refunds.get(it.id()).isByHand())
+        .forEach(it -> repaid(it.id(), it.pence()));
   }
 
-  Map<String, AskedRefund> refunds() {
-    return refunds;
+  NavigableSet<Long> prices() {
+    return prices;
   }
 
   boolean isRepaid(String refundId) {

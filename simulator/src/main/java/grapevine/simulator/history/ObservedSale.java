@@ -3,8 +3,11 @@ package grapevine.simulator.history;
 import grapevine.ordering.TaxRate;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.PaymentPart;
+import grapevine.ordering.orders.QuotedLine;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
 
 /** What staff have done with one sale at the counter, and the responses that they got. */
@@ -12,27 +15,36 @@ import org.jspecify.annotations.NullMarked;
 public final class ObservedSale {
   private final TaxRate rate;
   private final int cashStep;
-  private final long firstPence;
+  private final List<QuotedLine> placed;
   private final long addedPence;
   private final ObservedAmendments amendments = new ObservedAmendments();
+  private final Map<String, ObservedCorrection> refunds = new TreeMap<>();
 
   // Several, while the outcome of a change is unknown.
   private final List<List<PaymentPart>> payments = new ArrayList<>();
+  // By line: whether its removal can no longer be lost.
+  private final Map<Integer, Boolean> removals = new TreeMap<>();
+  private long tipPence;
   private long handedOverMillis = Long.MAX_VALUE;
 
   /**
    * @param rate that of all its dishes
    * @param addedPence what each amendment costs
    */
-  public ObservedSale(TaxRate rate, int cashStep, long firstPence, long addedPence) {
+  public ObservedSale(TaxRate rate, int cashStep, List<QuotedLine> placed, long addedPence) {
     this.rate = rate;
     this.cashStep = cashStep;
-    this.firstPence = firstPence;
+    this.placed = placed;
     this.addedPence = addedPence;
   }
 
   public ObservedAmendments amendments() {
     return amendments;
+  }
+
+  /** By the id of the refund. */
+  public Map<String, ObservedCorrection> refunds() {
+    return refunds;
   }
 
   /** Staff have said that these are all payments, and have no answer yet. */
@@ -45,9 +57,17 @@ public final class ObservedSale {
     payments.add(all);
   }
 
-  /** The cluster has refused the change that was last asked for. */
+  /** The change that was last asked for has had no effect. */
   public void refused() {
     payments.remove(payments.size() - 1);
+  }
+
+  public void removed(int line, boolean isPromised) {
+    removals.merge(line, isPromised, Boolean::logicalOr);
+  }
+
+  public void tipped(long pence) {
+    tipPence = pence;
   }
 
   /** The cluster has recorded a hand-over ahead of the order's day. */
@@ -60,8 +80,27 @@ public final class ObservedSale {
     return payments.stream().filter(parts -> parts.isEmpty() != order.isSold()).toList();
   }
 
-  long pricePence(Order order) {
-    return order.isSold() ? firstPence + order.amendments().size() * addedPence : 0;
+  /**
+   * What the dishes cost that were not removed.
+   *
+   * @param less the refunds whose portions are left out too
+   */
+  long pricePence(Order order, List<ObservedCorrection> less) {
+    long pence = order.amendments().size() * addedPence;
+    for (int i = 0; i < placed.size(); i++) {
+      int line = i;
+      boolean isRemoved =
+          removals.containsKey(line)
+              && (removals.get(line) || order.lines().get(line).quantity() == 0);
+      int quantity = placed.get(line).quantity();
+      int left = quantity - less.stream().mapToInt(it -> it.portionsOf(line)).sum();
+      pence += isRemoved ? 0 : placed.get(line).linePence() * left / quantity;
+    }
+    return order.isSold() ? pence : 0;
+  }
+
+  long tipPence() {
+    return tipPence;
   }
 
   boolean isBookedLate(long atMillis) {

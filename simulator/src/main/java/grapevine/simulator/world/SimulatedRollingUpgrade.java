@@ -41,6 +41,8 @@ public final class SimulatedRollingUpgrade implements Probe {
   private final TreeMap<MemberId, Integer> executed = new TreeMap<>();
   private final TreeMap<String, Running> running = new TreeMap<>();
   private World world;
+  // The level that a cluster without mixed releases agrees on.
+  private int wanted = FeatureLevel.KNOWN;
 
   /** The state that a process has built up since it started. */
   private record Running(int epoch, ClusterFeatureLevel level, FeatureLevelUpgradePolicy rise) {}
@@ -73,6 +75,20 @@ public final class SimulatedRollingUpgrade implements Probe {
   }
 
   /**
+   * Keeps the cluster at a lower level for this long, as on an upgrade's waiting day. Only for a
+   * run without mixed releases, and before any machine starts.
+   */
+  public void stayAt(int level, long micros) {
+    wanted = level;
+    world.after(
+        micros,
+        () -> {
+          wanted = FeatureLevel.KNOWN;
+          raise(RAISES);
+        });
+  }
+
+  /**
    * Without an upgrade, the cluster agrees on the newest level at once. The command is sent several
    * times, because faults may lose it.
    */
@@ -81,7 +97,7 @@ public final class SimulatedRollingUpgrade implements Probe {
       world.after(LOOK_MICROS / 2, () -> raise(left - 1));
       world.replicaNames().stream()
           .filter(this::isThere)
-          .forEach(name -> raise(world.replica(name), FeatureLevel.KNOWN));
+          .forEach(name -> raise(world.replica(name), wanted));
     }
   }
 

@@ -9,6 +9,7 @@ import grapevine.ordering.payments.PaymentIssue;
 import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.payments.Refund;
 import grapevine.ordering.takings.CashUp;
+import grapevine.ordering.takings.CreditNote;
 import grapevine.ordering.takings.LedgerAmounts;
 import grapevine.ordering.takings.LedgerEntry;
 import grapevine.ordering.takings.LedgerReport;
@@ -98,7 +99,60 @@ class LedgerCheckerTest {
         .hasMessageContaining("is still sold");
   }
 
+  @Test
+  void only_the_dish_that_crossed_the_hand_over_stays_sold_after_a_full_refund() {
+    checkAllRefunded(PaymentMethod.ONLINE, 0, 133, 133);
+
+    assertThatThrownBy(() -> checkAllRefunded(PaymentMethod.ONLINE, 0, 134, 133))
+        .hasMessageContaining("is still sold");
+  }
+
+  @Test
+  void a_credit_note_changes_only_its_state_and_does_not_disappear() {
+    checker.recordsPostings("order");
+    checker.checkCreditNotes("order", List.of(note(Refund.State.WANTED, 50)));
+    checker.checkCreditNotes("order", List.of(note(Refund.State.DONE, 50)));
+
+    assertThatThrownBy(
+            () -> checker.checkCreditNotes("order", List.of(note(Refund.State.DONE, 51))))
+        .hasMessageContaining("credit-note-changed");
+    assertThatThrownBy(() -> checker.checkCreditNotesAtRest("order", List.of()))
+        .hasMessageContaining("credit-note-changed");
+  }
+
+  @Test
+  void no_payment_is_returned_beyond_its_amount() {
+    OrderPayment.Refunded cash =
+        new OrderPayment.Refunded(
+            "a",
+            300,
+            Refund.State.BY_HAND,
+            "Cold",
+            DAY,
+            false,
+            ReportedPaymentMethod.CASH,
+            ReportedPaymentMethod.CASH);
+    Map<String, Long> paid = Map.of("CASH", 500L, "CARD_AT_DOOR", 500L, "paid", 1000L);
+    LedgerChecker.checkReturnedOnce(List.of(cash), false, paid, "order");
+    LedgerChecker.checkReturnedOnce(List.of(cash, cash), true, paid, "order");
+
+    assertThatThrownBy(
+            () -> LedgerChecker.checkReturnedOnce(List.of(cash, cash), false, paid, "order"))
+        .hasMessageContaining("returned-twice");
+  }
+
+  private static CreditNote note(Refund.State state, long taxPence) {
+    return new CreditNote(
+        "1-C1", "order", "a", state, null, DAY, DAY, "Cold", null, List.of(), 300, taxPence,
+        List.of(), 0, 0, 0);
+  }
+
   private static void checkAllRefunded(PaymentMethod method, long atDoorPence, long soldPence) {
+    checkAllRefunded(method, atDoorPence, soldPence, 0);
+  }
+
+  private static void checkAllRefunded(
+      PaymentMethod method, long atDoorPence, long soldPence, long unseenPence) {
     List<OrderPayment.Refunded> refunds =
         List.of(
             new OrderPayment.Refunded("cold", 450, Refund.State.DONE, "Cold", DAY, false),
@@ -119,7 +173,8 @@ class LedgerCheckerTest {
             null,
             null,
             null);
-    LedgerChecker.checkAllRefunded(Map.of("gross", soldPence), 420, atDoorPence, payment, "order");
+    LedgerChecker.checkAllRefunded(
+        Map.of("gross", soldPence), 420 + unseenPence, unseenPence, atDoorPence, payment, "order");
   }
 
   private static LedgerAmounts sale(long pence, long paidPence) {

@@ -1,8 +1,11 @@
 package grapevine.simulator.history;
 
+import static grapevine.ordering.books.ReportedPaymentMethod.ONLINE;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import grapevine.ordering.books.Transfer;
+import grapevine.ordering.orders.Correction;
 import grapevine.ordering.payments.PaymentIssue;
 import grapevine.ordering.payments.ProviderStatus;
 import grapevine.ordering.payments.ProviderStatus.Refunded;
@@ -14,10 +17,13 @@ import org.junit.jupiter.api.Test;
 /** The checks that hold at all times. Mutants show that those at rest find their bugs. */
 class MoneyCheckerTest {
   private final ObservedPurchase purchase = new ObservedPurchase("order", "ann");
+  private final ObservedCorrection first =
+      new ObservedCorrection(new Correction.Refunding(100L, "Cold", null, null, null, null));
 
   MoneyCheckerTest() {
     purchase.offered(800);
-    purchase.askedForRefund("first", 100);
+    purchase.refunds().put("first", first);
+    first.sent(List.of(Transfer.returning(ONLINE, ONLINE, 100)));
   }
 
   @Test
@@ -44,7 +50,7 @@ class MoneyCheckerTest {
 
   @Test
   void a_refund_that_was_refused_or_never_asked_for_is_not_made() {
-    purchase.refundAnswered("first", false);
+    first.answered(false);
 
     assertThatThrownBy(checker(taken(800, refund("first", 100)))::check)
         .hasMessageContaining("nobody was granted");

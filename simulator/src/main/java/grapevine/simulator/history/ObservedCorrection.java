@@ -1,0 +1,102 @@
+package grapevine.simulator.history;
+
+import grapevine.ordering.books.ReportedPaymentMethod;
+import grapevine.ordering.books.Transfer;
+import grapevine.ordering.orders.Correction;
+import grapevine.ordering.payments.PaymentMethod;
+import grapevine.ordering.payments.RefundedLine;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * One request for a refund, a void or a correction of payments, and the responses that it got. A
+ * double click or a lost race makes several forced updates of it, of which at most one may count.
+ */
+@NullMarked
+public final class ObservedCorrection {
+  private final Correction request;
+  private final List<List<Transfer>> sent = new ArrayList<>();
+  private int unanswered;
+  private boolean hasAnswer;
+  private boolean isGranted;
+
+  public ObservedCorrection(Correction request) {
+    this.request = request;
+  }
+
+  public Correction request() {
+    return request;
+  }
+
+  /**
+   * @param transfers how the update says that the money goes back
+   */
+  public void sent(List<Transfer> transfers) {
+    sent.add(transfers);
+    unanswered++;
+  }
+
+  public void answered(boolean isDone) {
+    unanswered--;
+    hasAnswer = true;
+    isGranted |= isDone;
+  }
+
+  /** The rules have made no update of it. */
+  public void declined() {
+    hasAnswer = true;
+  }
+
+  public boolean hasAnswer() {
+    return hasAnswer && unanswered == 0;
+  }
+
+  public boolean isGranted() {
+    return isGranted;
+  }
+
+  /** False if none of its updates can have had an effect. */
+  public boolean mayCount() {
+    return isGranted || unanswered > 0;
+  }
+
+  /** Whether the provider may refund this amount for it: all of it, or its online part. */
+  boolean allowsOnline(long pence) {
+    return mayCount()
+        && !isByHand()
+        && sent.stream().anyMatch(transfers -> onlinePence(transfers) == pence);
+  }
+
+  /** Whether it may have moved exactly this money. */
+  boolean allows(List<Transfer> transfers) {
+    return mayCount() && sent.contains(transfers);
+  }
+
+  boolean allowsInAll(long pence) {
+    return mayCount() && sent.stream().anyMatch(transfers -> -Transfer.sum(transfers) == pence);
+  }
+
+  /** Whether staff have chosen to give the money back themselves. */
+  boolean isByHand() {
+    return request instanceof Correction.Refunding refund
+        && refund.method() != null
+        && refund.method() != PaymentMethod.ONLINE;
+  }
+
+  int portionsOf(int line) {
+    List<RefundedLine> lines = request instanceof Correction.Refunding it ? it.lines() : null;
+    return Objects.requireNonNullElse(lines, List.<RefundedLine>of()).stream()
+        .filter(it -> it.line() == line)
+        .mapToInt(RefundedLine::quantity)
+        .sum();
+  }
+
+  /** Below level 10, only the forced decision says whether a refund goes through the provider. */
+  private static long onlinePence(List<Transfer> transfers) {
+    List<Transfer> online =
+        transfers.stream().filter(it -> it.method() == ReportedPaymentMethod.ONLINE).toList();
+    return -Transfer.sum(online.isEmpty() ? transfers : online);
+  }
+}

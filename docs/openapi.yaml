@@ -9075,7 +9075,7 @@ components:
         state: {enum: [WANTED, PENDING, DONE, FAILED, BY_HAND, CANCELLED]}
         reverses: {type: string, description: The number of the credit note that this one reverses}
         at: {$ref: '#/components/schemas/Time'}
-        day: {type: string, format: date, description: The business day on which the refund counts}
+        day: {type: string, format: date, description: "The business day on which it was issued. The refund counts on that day, or on its order's if that is later"}
         reason: {type: string}
         seller:
           type: object

@@ -96,6 +96,12 @@ class SimulationTest {
     assertThat(new SeedCheck.Erasures().apply(405)).isNull();
   }
 
+  /** Here a sale for a later day gets a refund, and is then handed over early. */
+  @Test
+  void a_credit_note_keeps_its_date_when_its_sale_moves() {
+    assertThat(new SeedCheck.Payments().apply(162)).isNull();
+  }
+
   @ParameterizedTest
   @ValueSource(longs = {7, 20, 111})
   @Tag("slow")

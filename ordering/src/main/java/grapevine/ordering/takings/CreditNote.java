@@ -26,7 +26,7 @@ import java.util.Optional;
  * @param number the order's number and the count of the note
  * @param reverses the number of the note that this one reverses, in full or in part; else null
  * @param at RFC 3339
- * @param day the {@link BusinessDay} on which the refund counts
+ * @param day the {@link BusinessDay} on which it was issued
  * @param reason null if the refund was made at the provider, and without a refund
  * @param lines empty for a refund by amount
  * @param overpaidPence the part that returns money which was never due, and so has no tax
@@ -83,7 +83,7 @@ public record CreditNote(
                   it -> refundId != null && !isReversed && RefundOrder.isPartOf(it.id(), refundId))
               .findFirst();
       LedgerAmounts amounts = new LedgerAmounts.Sum().sell(credit.sales()).amounts();
-      long atMillis = ledger.millisOf(entry);
+      long atMillis = issuedMillis(ledger, entry);
       notes.add(
           new CreditNote(
               numberOf(receipt.number(), credit.number()),
@@ -106,6 +106,14 @@ public record CreditNote(
               credit.pence() - amounts.grossPence()));
     }
     return notes;
+  }
+
+  /** The ledger dates nothing before its sale, but an early hand-over can still move the sale. */
+  private static long issuedMillis(OrderLedger ledger, Entry entry) {
+    Long atMillis = entry.cause().atMillis();
+    return atMillis == null
+        ? ledger.millisOf(entry)
+        : Math.max(atMillis, ledger.order().placed().placedAtMillis());
   }
 
   private static String reasonOf(OrderAccount order, String refundId) {

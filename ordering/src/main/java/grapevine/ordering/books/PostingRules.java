@@ -130,7 +130,10 @@ public final class PostingRules {
     refundedPortions.replaceAll(
         (line, count) -> Math.max(0, count - (goods.portionsOf(line) - next.portionsOf(line))));
     if (kind != EntryKind.CORRECTION) {
-      invoiced = invoiced.plus(next.prices.minus(goods.prices));
+      SaleParts more = next.prices.minus(goods.prices);
+      invoiced = invoiced.plus(more);
+      // A late change of the added dishes also changes what the cancellation has withdrawn.
+      withdrawn = isCancelled() ? withdrawn.plus(added(more)).positive() : withdrawn;
     }
     goods = next;
     SaleParts change = unrefunded().minus(before);
@@ -362,10 +365,11 @@ public final class PostingRules {
 
   /** The added dishes, as far as they are still due. */
   private SaleParts unpaid() {
-    return account
-        .sold()
-        .only(part -> part.line() != null && !placed.portions.containsKey(part.line()))
-        .share(openPence());
+    return added(account.sold()).share(openPence());
+  }
+
+  private SaleParts added(SaleParts parts) {
+    return parts.only(part -> part.line() != null && !placed.portions.containsKey(part.line()));
   }
 
   private long paidPence() {

@@ -9,22 +9,31 @@ import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 
-/** A pie of 400 and a mint of 20 are paid online, and the provider cancels their refunds. */
+/** A pie of 400 and a mint of 20 are paid online. Then the order or its refunds are cancelled. */
 @NullMarked
-class CancelledRefundsTest {
+class CancellationsTest {
   private final PostingRules rules =
       new PostingRules(
-          Cause.undated("0"),
-          new PostingRules.Goods(
-              SaleParts.of(
-                  List.of(new Sale(0, null, false, 400, 0), new Sale(1, null, false, 20, 0))),
-              Map.of(0, 1, 1, 1)),
-          new PostingRules.Terms(CashRounding.to(null), 0, false));
+          Cause.undated("0"), goods(0), new PostingRules.Terms(CashRounding.to(null), 0, false));
+
+  CancellationsTest() {
+    rules.post(
+        PostingRules.payment(Cause.undated("2"), List.of(Transfer.payment(ONLINE, null, 420)), 0));
+  }
+
+  @Test
+  void an_unpaid_dish_that_is_removed_after_the_cancellation_leaves_the_receipt_once() {
+    rules.change(Cause.undated("added"), EntryKind.AMENDMENT, goods(1));
+    rules.cancel(Cause.undated("cancelled"));
+    rules.change(Cause.undated("removed"), EntryKind.SHORTENING, goods(0));
+
+    refund("all", 420, List.of());
+
+    assertThat(rules.account().credited().totalPence()).isEqualTo(420);
+  }
 
   @Test
   void all_is_sold_again_when_a_refund_by_amount_is_cancelled_before_a_later_one_by_line() {
-    rules.post(
-        PostingRules.payment(Cause.undated("2"), List.of(Transfer.payment(ONLINE, null, 420)), 0));
     refund("by amount", 105, List.of());
     refund("by line", 300, List.of(new Credit.Line(0, 1)));
 
@@ -34,6 +43,16 @@ class CancelledRefundsTest {
     assertThat(rules.account().sold().totalPence()).isEqualTo(420);
     assertThat(rules.openPence()).isZero();
     assertThat(rules.account().credited().totalPence()).isZero();
+  }
+
+  private static PostingRules.Goods goods(int teas) {
+    List<Sale> sales =
+        List.of(
+            new Sale(0, null, false, 400, 0),
+            new Sale(1, null, false, 20, 0),
+            new Sale(2, null, false, 133L * teas, 0));
+    return new PostingRules.Goods(
+        SaleParts.of(sales), teas == 0 ? Map.of(0, 1, 1, 1) : Map.of(0, 1, 1, 1, 2, teas));
   }
 
   private void refund(String id, long pence, List<Credit.Line> lines) {

@@ -128,7 +128,10 @@ record Corrections(PaymentWorkload workload, SequentialClient staff, Order seen)
                 if (result != null) {
                   observed.answered(result instanceof ForcedResult.Done);
                   count(observed.request(), prepared, result);
-                  staff.shareToken(told);
+                  // Nobody waits for a refund, so its client may be in the middle of another call.
+                  if (!(observed.request() instanceof Correction.Refunding)) {
+                    staff.shareToken(told);
+                  }
                 }
                 if (result instanceof ForcedResult.AccountChanged
                     && tries < TRIES_MAX

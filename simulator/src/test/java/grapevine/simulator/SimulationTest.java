@@ -96,10 +96,11 @@ class SimulationTest {
     assertThat(new SeedCheck.Erasures().apply(405)).isNull();
   }
 
-  /** Here a sale for a later day gets a refund, and is then handed over early. */
-  @Test
-  void a_credit_note_keeps_its_date_when_its_sale_moves() {
-    assertThat(new SeedCheck.Payments().apply(162)).isNull();
+  /** Here a sale for a later day is handed over early, after a refund or a note that totals 0. */
+  @ParameterizedTest
+  @ValueSource(longs = {162, 279})
+  void a_credit_note_keeps_its_date_when_its_sale_moves(long seed) {
+    assertThat(new SeedCheck.Payments().apply(seed)).isNull();
   }
 
   @ParameterizedTest

@@ -160,6 +160,18 @@ public final class OrderAccount {
         journal.items().size(), seen(), new OrderBalance(this, rules).onlineSurplusPence());
   }
 
+  /** The time of an event, also if its entry counts at its order's time. Null if it has none. */
+  public @Nullable Long happenedMillis(Cause cause) {
+    if (cause.atMillis() != null) {
+      return cause.atMillis();
+    }
+    return events.stream()
+        .filter(event -> cause.id().endsWith(PostingSequence.idOf(event)))
+        .map(event -> event.operation().atMillis())
+        .findFirst()
+        .orElse(null);
+  }
+
   /** The place in the order of a line that a posting names. */
   public int placeOfLine(int number) {
     return numbers.placeOf(number, contents);

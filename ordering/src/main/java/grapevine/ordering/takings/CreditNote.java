@@ -110,7 +110,7 @@ public record CreditNote(
 
   /** The ledger dates nothing before its sale, but an early hand-over can still move the sale. */
   private static long issuedMillis(OrderLedger ledger, Entry entry) {
-    Long atMillis = entry.cause().atMillis();
+    Long atMillis = ledger.order().happenedMillis(entry.cause());
     return atMillis == null
         ? ledger.millisOf(entry)
         : Math.max(atMillis, ledger.order().placed().placedAtMillis());

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.Keys;
 
 /** Staff put their mistakes right on a tablet. */
 @NullMarked
@@ -140,6 +141,84 @@ class CorrectionsPageTest {
     tap(Workers.press(order, "open"));
 
     browser.find(Workers.pressOpened(order, "correct-payment"));
+  }
+
+  @Test
+  void a_refund_says_how_the_money_goes_back_and_asks_again_if_another_came_first() {
+    String order = shop.order("COLLECTION", "Reine");
+    shop.work(order, "accept", "prepare", "ready");
+    shop.command(
+        order,
+        "collect",
+        "{'payments':[{'method':'CASH','pence':200},{'method':'CARD_AT_DOOR','pence':745}]}");
+    Workers.open(browser, "Orders", "History");
+    tap(Workers.press(order, "start-refund"));
+    browser.type("[data-refund=amount]", "5");
+    browser.awaitText("[data-refund=quote]", "€2.00 in cash + €3.00 by card");
+    look("refund");
+
+    shop.command(order, "refunds", "{'pence':100,'reason':'Late'}");
+    browser.type("[data-refund=reason]", "Cold", Keys.ENTER);
+    browser.awaitText(".refunding", "This order has just changed");
+    browser.awaitText("[data-refund=quote]", "€1.00 in cash + €4.00 by card");
+    look("refund-changed");
+    tap("[data-refund=method] option[value=CASH]");
+    browser.awaitText("[data-refund=quote]", "gets back €5.00 in cash.");
+    tap("[data-do=send-refund]");
+
+    browser.awaitText("[data-refund=to-do]", "Give the customer €5.00 in cash.");
+    look("refunded");
+    assertThat(seen(order).at("/balance/refundedPence").asLong()).isEqualTo(600);
+    assertThat(seen(order).at("/payment/refunds").findValuesAsText("method")).containsOnly("CASH");
+  }
+
+  @Test
+  void a_payment_is_not_corrected_on_an_order_that_has_changed_under_the_question() {
+    String sale = shop.sell("Kebab", "CARD_AT_DOOR");
+    tap(Workers.press(sale, "open"), Workers.pressOpened(sale, "correct-payment"));
+    browser.find("#paid-cash");
+    shop.addTo(sale, "Frites");
+
+    tap("#paid-cash");
+
+    browser.awaitText("[data-opened]", "This order has just changed");
+    browser.awaitText("[data-opened]", "Still to pay: €3.00");
+    assertThat(seen(sale).path("payments").findValuesAsText("method"))
+        .containsExactly("CARD_AT_DOOR");
+  }
+
+  @Test
+  void a_ready_collection_loses_a_dish_becomes_a_delivery_and_gets_the_fee_of_another_district() {
+    shop.at(
+        "PUT",
+        "/terms",
+        "{'minimumOrderPence':1500,'bands':[{'minimumAmountPence':1500,'feePence':250}],"
+            + "'districts':[{'outcodes':['69008'],'feePence':400,'minimumOrderPence':1500}]}");
+    String order = shop.order("COLLECTION", "Frites", "Reine", "Margherita");
+    shop.work(order, "accept", "prepare", "ready");
+    browser.find(Workers.card(order) + "[data-status=READY]");
+    tap(Workers.press(order, "open"), Workers.pressOpened(order, "shorten"));
+    browser.type("[data-left='0']", "0", Keys.ENTER);
+    browser.awaitText("[data-opened]", "Removed, do not pack: Frites");
+
+    tap(Workers.pressOpened(order, "change-details"), "#amend-service option[value=DELIVERY]");
+    browser.type("#amend-line1", "9 rue Vendôme");
+    browser.type("#amend-postcode", "69003", Keys.TAB);
+    browser.awaitText("#amend-fee", "The delivery fee of €2.50 will be added.");
+    tap("#amend-details");
+    browser.awaitText("#opened", "Delivery");
+
+    tap(Workers.pressOpened(order, "change-details"));
+    browser.type("#amend-postcode", "69008", Keys.ENTER);
+    browser.awaitText("#amend-fee", "fee of €4.00 instead of €2.50");
+    look("new-fee");
+    tap("#amend-new-fee", "#amend-details");
+    browser.awaitText("[data-opened]", "New delivery fee: €4.00");
+
+    tap(Workers.pressOpened(order, "change-details"), "#amend-service option[value=COLLECTION]");
+    tap("#amend-details");
+    browser.awaitText("[data-opened]", "Now for collection");
+    assertThat(seen(order).path("deliveryFeePence").asLong()).isZero();
   }
 
   private static JsonNode seen(String order) {

@@ -81,6 +81,34 @@ final class LyonShop {
     Stream.of(commands).forEach(command -> Workers.move(home, order, command, owner));
   }
 
+  /** Sends a command with a body, as another tablet would. */
+  void command(String order, String name, String json) {
+    send("POST", "/v1/orders/" + order + "/" + name, json);
+  }
+
+  void addTo(String order, String name) {
+    command(order, "amend", "{'lines':[{'itemId':'" + dish(name) + "','quantity':1}]}");
+  }
+
+  /** Takes a collection by telephone, without a payment method, and returns its id. */
+  String orderByTelephone(String name) {
+    String order =
+        "{'restaurantId':'%s','service':'COLLECTION','lines':[{'itemId':'%s','quantity':1}],"
+            + "'deliverTo':{'name':'Paul'}}";
+    return send("POST", "/v1/telephone-orders", order.formatted(id, dish(name)))
+        .path("id")
+        .asText();
+  }
+
+  /** Sells a dish at the counter, which the kitchen still has to cook, and returns its id. */
+  String sell(String name, String method) {
+    String order =
+        "{'restaurantId':'%s','paymentMethod':'%s','lines':[{'itemId':'%s','quantity':1}]}";
+    return send("POST", "/v1/counter-orders", order.formatted(id, method, dish(name)))
+        .path("id")
+        .asText();
+  }
+
   JsonNode at(String method, String path, String json) {
     return send(method, "/v1/restaurants/" + id + path, json);
   }

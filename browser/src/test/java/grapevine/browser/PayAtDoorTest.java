@@ -68,8 +68,8 @@ class PayAtDoorTest {
     List.of("accept", "prepare", "ready", "hand-over", "pick-up", "deliver")
         .forEach(step -> Workers.move(home, order, step, owner));
     worker.click(Workers.pressOpened(order, "refund"));
-    worker.awaitText(".refunding", "the restaurant must refund the customer directly");
     worker.click(Workers.pressOpened(order, "refund-all"));
+    worker.awaitText(".refunding", "the restaurant must refund the customer directly");
     worker.type("[data-refund=reason]", "Burnt", Keys.ENTER);
     worker.awaitText(".refunds", "Refund of " + sum + ": refunded directly by the restaurant");
     assertThat(worker.isShown("[data-do=refund]")).as("nothing is left").isFalse();

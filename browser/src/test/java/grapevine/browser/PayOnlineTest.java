@@ -296,7 +296,8 @@ class PayOnlineTest {
     look(customer, "owed");
     worker.awaitText(".money-trouble", "owes the customer \u00a30.60");
     worker.click(Workers.pressOpened(order, "repaid"));
-    worker.click("dialog[aria-labelledby=question] .main");
+    look(worker, "repaid");
+    worker.click("#repaid-other");
     customer.awaitText(".refunds", "refunded directly by the restaurant");
     assertThat(customer.isShown("#owed")).isFalse();
   }

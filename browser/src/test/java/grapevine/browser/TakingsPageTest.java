@@ -113,6 +113,7 @@ class TakingsPageTest {
     String price = PayOnlineTest.pounds(Workers.dish(home).path("pricePence").asLong());
     browser.click(Workers.press(order, "start-refund"));
     browser.click("[data-refund-line='0'] option[value='1']");
+    browser.awaitText("[data-refund=quote]", price);
     assertThat("£" + browser.property("[data-refund=amount]", "value")).isEqualTo(price);
     Workers.look(browser, "a refund by item");
     browser.picture("refund-items");

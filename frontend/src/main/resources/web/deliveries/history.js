@@ -2,7 +2,6 @@
 
 import {lastStep} from '../orders/cards.js';
 import {cashOwedTo, mayBeLess, owedPence} from '../payments/cash-owed.js';
-import {collected} from '../payments/due.js';
 import {get, withQuery} from '../shared/api.js';
 import {button, complaint, fill, h} from '../shared/dom.js';
 import {clock, money, statusText, TIME_ZONE_NAME} from '../shared/format.js';
@@ -56,7 +55,7 @@ function toHandIn(restaurantName, debts) {
 const brief = order => ({
   id: order.id, number: order.number, restaurantId: order.restaurantId, restaurantName: order.restaurantName, status: order.status,
   at: Date.parse(lastStep(order)?.at ?? order.placedAt), tipPence: order.status === 'COMPLETED' ? order.tipPence : 0,
-  payments: order.payment?.door?.recorded ?? [{method: order.payment?.method, pence: collected(order)}],
+  payments: order.payment?.door?.recorded ?? [{method: order.payment?.method, pence: order.balance?.collectedPence ?? 0}],
 });
 
 /** [date, deliveries] for each day, the newest first. */

@@ -6,7 +6,7 @@ import {changesOf} from '../orders/amendments.js';
 import {cards, commander, completion, contact, deliverTo, linesOf, liveLine, stepOf, withReason} from '../orders/cards.js';
 import {ID_FAILED, afterFailedIdCheck, idCheck} from '../orders/id-check.js';
 import {profileOf} from '../orders/shop-reads.js';
-import {collectMark} from '../payments/due.js';
+import {collectMark, moneyTrouble} from '../payments/due.js';
 import {mapLink} from '../places/map.js';
 import {account} from '../shared/api.js';
 import {button, complaint, fill, h, notice} from '../shared/dom.js';
@@ -117,7 +117,9 @@ function tellOfLoss(said, before, now) {
 
 function tell(said, answer) {
   if (answer?.status === 'COMPLETED') {
-    fill(said, notice('good', h('p', {}, t('Delivered. Thank you, {{name}}.', {name: account()?.name}))));
+    fill(said, notice('good', h('p', {}, t('Delivered. Thank you, {{name}}.', {name: account()?.name}))), moneyTrouble(answer));
+  } else if (answer?.events && isOver(answer.status) && moneyTrouble(answer)) {
+    fill(said, moneyTrouble(answer));
   } else if (answer && !answer.events) {
     fill(said, notice('info', h('p', {}, t('You have been unassigned from this delivery.'))));
   }
@@ -197,7 +199,7 @@ function ownCard(first) {
   const element = h('li', {class: 'panel ticket job', 'data-order': first.id}, h('h3', {}, first.number, state), open, wrong, from, way, due, actions,
     h('div', {class: 'row'}, h('details', {}, summary, lines),
       h('a', {href: address('order', first.id)}, t('Messages'), h('span', {class: 'unseen'}, ' ', t('about the order {{number}}', {number: first.number})))));
-  const doing = (command, body) => press(first.id, command, body);
+  const doing = (command, body, seen) => press(first.id, command, body, 0, seen);
   let now = first;
   let shown = '';
   // After a command that was not sent yet, the card goes on as if it was.
@@ -252,7 +254,7 @@ function pickUpFrom(order) {
 function steps(order, doing) {
   if (order.status === 'OUT_FOR_DELIVERY') {
     const failed = withReason(`fail-${order.id}`, t('Could not deliver'), t('What went wrong?'), reason => doing('fail', {reason}));
-    const done = completion(order, doing);
+    const done = completion(order, doing, true);
     return [h('p', {class: 'actions'}, done.buttons, failed.open), done.form, failed.form];
   }
   return ['ACCEPTED', 'PREPARING', 'READY'].includes(order.status) && h('p', {class: 'actions'},

@@ -72,5 +72,5 @@ export const orderName = order => tParts('Order {{number}} at {{restaurant}}', {
 
 export const orderFacts = order => [
   h('h3', {}, orderName(order)),
-  facts({...order.deliverTo, ...order.payment, ...order}, LABELS, ['number', 'restaurantName', 'deliverTo', 'payment', 'door', 'chargedAtOnce', 'breakdown', ...TECHNICAL]),
+  facts({...order.deliverTo, ...order.payment, ...order}, LABELS, ['number', 'restaurantName', 'deliverTo', 'payment', 'door', 'chargedAtOnce', 'balance', 'breakdown', ...TECHNICAL]),
 ];

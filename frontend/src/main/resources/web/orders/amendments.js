@@ -2,7 +2,7 @@
 // Says what staff have changed in an order, for the board, tickets, drivers and the customer.
 
 import {whereAndHow} from '../payments/methods.js';
-import {addressLines, clock} from '../shared/format.js';
+import {addressLines, clock, money} from '../shared/format.js';
 import {t} from '../shared/i18n.js';
 import {withChoices} from './cards.js';
 
@@ -20,7 +20,9 @@ export function changesOf(order, amendments = order.amendments ?? []) {
   const details = to && [to.name, ...order.service === 'DELIVERY' ? addressLines(to, order.postcode) : [], to.phone].filter(Boolean).join(', ');
   return [
     ...added.map(line => t('Added: {{quantity}} × {{dish}}', {quantity: line.quantity, dish: withChoices(line)})),
+    has('SERVICE') && (order.service === 'DELIVERY' ? t('Now for delivery') : t('Now for collection')),
     has('ADDRESS') && details && t('New details: {{details}}', {details}),
+    has('FEE') && order.service === 'DELIVERY' && t('New delivery fee: {{amount}}', {amount: money(order.deliveryFeePence)}),
     has('TIME') && wantedAt && t('New time: {{time}}', {time: clock(wantedAt)}),
     has('PAYMENT_METHOD') && t('Payment is now {{how}}', {how: whereAndHow(order.service, order.payment?.method)}),
   ].filter(Boolean).map(String);

@@ -1,9 +1,10 @@
 // Order cards for kitchens and couriers. Cards are updated in place, so that text being typed into one is not lost.
 
 import {toCollect} from '../payments/due.js';
-import {askAtHandOver} from '../payments/in-person.js';
+import {askAtHandOver, askTip, handOverOf} from '../payments/hand-over.js';
+import {hasAccounts} from '../payments/shown.js';
 import {mapLink} from '../places/map.js';
-import {account, newKey, post} from '../shared/api.js';
+import {account, get, newKey, post} from '../shared/api.js';
 import {call, lineFacts} from '../shared/dish-facts.js';
 import {button, collapsible, confirmed, field, fill, h, notice, setText, submitted, unlessBusy} from '../shared/dom.js';
 import {addressLines, capital, clock, dishName, ERASED, partLabel, typed, when} from '../shared/format.js';
@@ -86,18 +87,19 @@ export function cards(make, listOf, leaving = () => {}) {
 /**
  * Sends commands for one order. A second click without an answer repeats the same command.
  *
- * @param {(order: any, command: string) => void} [done]
+ * @param {(order: any, command: string) => void} [done] also gets the order as it is now, if the command was refused because that has changed
  * @return (command, body) => whether it was done; if body is a function, its result is kept for the second click
  */
 export function commander(id, said, done = undefined) {
   const open = new Map();
+  const path = `/v1/orders/${encodeURIComponent(id)}`;
   return async (command, body = {}) => {
     const isMade = typeof body === 'function';
     const which = isMade ? command : command + JSON.stringify(body);
     open.has(which) || open.set(which, {key: newKey(), body: isMade ? body() : body});
     const sent = open.get(which);
     try {
-      const now = await post(`/v1/orders/${encodeURIComponent(id)}/${command}`, sent.body, {key: sent.key});
+      const now = await post(`${path}/${command}`, sent.body, {key: sent.key});
       open.delete(which);
       fill(said);
       done?.(now, command);
@@ -105,6 +107,9 @@ export function commander(id, said, done = undefined) {
     } catch (problem) {
       if (!problem.isOpen) {
         open.delete(which);
+      }
+      if (problem.code === 'ORDER_CHANGED') {
+        await get(path).then(now => done?.(now, command), () => {});
       }
       // The usual words for these codes are about a customer's basket.
       const why = ['NOT_ORDERABLE', 'SOLD_OUT'].includes(problem.code) ? problem.document.detail : problem.message;
@@ -252,23 +257,30 @@ const allergensLine = line => h('p', {class: line.knownAllergens || line.allerge
 
 const LAST_STEPS = {DELIVERY: ['deliver', t('Delivered'), t('ID checked, delivered')], COLLECTION: ['collect', t('Collected'), t('ID checked, collected')]};
 
-/** The last step, at the door or the counter: {buttons, form}. The form is for a customer without proof of age. */
-export function completion(order, command) {
+/**
+ * The last step, at the door or the counter: {buttons, form}. The form is for a customer without proof of age.
+ *
+ * @param command (name, body, seen) sends it, and asks again if the order is no longer as it was seen
+ * @param hasRoom whether there is room for a rare button, which a card on the board lacks
+ */
+export function completion(order, command, hasRoom = false) {
   const [name, plain, withId] = LAST_STEPS[order.service];
   const noId = order.checkId && idCheckForm(order, command);
-  const ask = async () => {
-    const payments = await askAtHandOver(order);
-    return payments && command(name, {payments});
+  const after = question => async () => {
+    const handOver = await question(order);
+    return handOver && command(name, handOver.body, handOver.seen);
   };
+  const isDue = toCollect(order) > 0;
   // Cash is counted at the end of the day, and a top-up has no method yet.
-  const isAsked = toCollect(order) > 0 && (order.payment?.method === 'CASH' || order.payments?.length > 0);
-  const done = button(noId ? withId : order.table ? t('Served') : plain, isAsked ? ask : () => command(name), {class: 'main', 'data-do': name});
-  const other = toCollect(order) > 0 && !isAsked && button(t('Record how it was paid'), ask, {class: 'quiet', 'data-do': 'paid-how'});
+  const isAsked = isDue && (order.payment?.method !== 'CARD_AT_DOOR' || order.payments?.length > 0);
+  const done = button(noId ? withId : order.table ? t('Served') : plain, after(isAsked ? askAtHandOver : handOverOf), {class: 'main', 'data-do': name});
+  const other = isDue ? !isAsked && button(t('Record how it was paid'), after(askAtHandOver), {class: 'quiet', 'data-do': 'paid-how'})
+    : hasRoom && hasAccounts() && button(t('Hand over with a tip'), after(askTip), {class: 'quiet', 'data-do': 'tip'});
   return {buttons: [done, other, noId?.open], form: noId?.form};
 }
 
-/** Changes whenever an order's buttons have to be made anew. */
-export const stepOf = order => JSON.stringify([order.status, order.checkId, toCollect(order), order.payment?.method]);
+/** Changes whenever an order's buttons have to be made anew. They send what they were made for, so that is all here. */
+export const stepOf = order => JSON.stringify([order.status, order.service, order.checkId, order.payment?.method, order.balance?.duePence, handOverOf(order), hasAccounts()]);
 
 // A stream also waits when a busy server has refused it, so the words name no cause.
 const STATES = {connecting: t('Connecting…'), live: t('Live'), partial: t('A server is out of reach'), waiting: t('Updates paused. Reconnecting…')};

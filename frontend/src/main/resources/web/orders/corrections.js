@@ -1,6 +1,6 @@
 // The forms that remove items from an order, and that let an operator correct a completed order.
 
-import {isPaidOnline, refundedPence} from '../payments/due.js';
+import {isPaidOnline} from '../payments/due.js';
 import {put} from '../shared/api.js';
 import {button, checkbox, collapsible, field, fill, h, submitted, trying, unlessBusy} from '../shared/dom.js';
 import {dishName, money} from '../shared/format.js';
@@ -58,7 +58,7 @@ function soldOutOffer({restaurantId, lines}) {
 
 const refundAdvice = order => [
   isPaidOnline(order) ? t('The overpayment is refunded to the card automatically.') : t('No automatic refund is made: the restaurant must refund the overpayment itself.'),
-  refundedPence(order) > 0 && t('{{amount}} has already been refunded and will not be refunded again.', {amount: money(refundedPence(order))}),
+  order.balance?.refundedPence > 0 && t('{{amount}} has already been refunded and will not be refunded again.', {amount: money(order.balance.refundedPence)}),
 ].filter(Boolean).join(' ');
 
 /** What an operator can do with a completed order. */

@@ -23,8 +23,9 @@ export function idCheck(order) {
     h('ul', {}, items));
 }
 
-/** The order as far as it is known while the failed check waits to be sent. */
-export const afterFailedIdCheck = order => order.checkId ? {...order, checkId: undefined, toCollectPence: order.checkId.restToCollectPence} : order;
+/** The order as far as it is known while the failed check waits to be sent. Its new total is not. */
+export const afterFailedIdCheck = ({checkId, ...order}) => !checkId ? order
+  : {...order, totalPence: undefined, toCollectPence: checkId.restToCollectPence, balance: order.balance && {...order.balance, duePence: checkId.restToCollectPence}};
 
 /**
  * A button for a customer without proof of age, and the form that asks before anything is removed.

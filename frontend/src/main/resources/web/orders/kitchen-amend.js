@@ -2,6 +2,7 @@
 // The forms with which staff add dishes to an order, or change its details.
 
 import {methodLabel} from '../payments/methods.js';
+import {hasAccounts} from '../payments/shown.js';
 import {LINE2, placeFields} from '../places/address.js';
 import {get} from '../shared/api.js';
 import {answerOf, button, collapsible, complaint, field, fill, h, select, submitted, unlessBusy} from '../shared/dom.js';
@@ -11,6 +12,8 @@ import {dateOf} from '../shared/opening.js';
 import {linePence, linesOf} from './basket.js';
 import {commander} from './cards.js';
 import {instantOf} from './kitchen-caller.js';
+import {feeOffer} from './kitchen-fee.js';
+import {knownProfile} from './shop-reads.js';
 import {dishGrid} from './staff-dishes.js';
 
 /** @typedef {Api<'Order'>} Order */
@@ -50,39 +53,74 @@ async function chooseDishes(order, restaurant, menu, changed) {
 }
 
 /**
+ * The service and the recipient of an order. Returns {fields, fee, first, offer(profile), changes()}.
+ *
+ * @param {Order} order
+ */
+function destination(order) {
+  const wasDelivery = order.service === 'DELIVERY';
+  // The pages put a word where a collection has no address.
+  const was = {name: '', phone: '', line1: '', line2: '', ...order.deliverTo, ...(!wasDelivery && {line1: '', line2: ''})};
+  /** @type {(label: string, key: keyof typeof was, more?: object) => ReturnType<typeof field>} */
+  const text = (label, key, more) => field(label, {id: `amend-${key}`, value: was[key] ?? '', maxlength: 100, autocomplete: 'off', ...more});
+  const recipient = {name: text(t('Name'), 'name'), phone: text(t('Phone'), 'phone', {type: 'tel'}), line1: text(t('Address'), 'line1', {required: true}), line2: text(LINE2, 'line2')};
+  /** @type {any} */
+  const place = placeFields(order.postcode ?? '', {id: 'amend-postcode', maxlength: 100});
+  const service = select(t('Order type'), [['COLLECTION', t('Collection')], ['DELIVERY', t('Delivery')]], order.service, null, {id: 'amend-service'});
+  service.hidden = !hasAccounts() || Boolean(order.atCounter) || order.status === 'OUT_FOR_DELIVERY';
+  const fee = feeOffer(order);
+  const isDelivery = () => service.input.value === 'DELIVERY';
+  const isMoved = () => isDelivery() && (!wasDelivery || place.value() !== order.postcode);
+  const arrange = () => {
+    // Disabled, because required fields would block the form even while hidden.
+    [recipient.line1, recipient.line2, ...place.fields].forEach(each => (each.hidden = each.input.disabled = !isDelivery()));
+    recipient.name.input.required = isDelivery();
+    fee.show(hasAccounts() && isMoved() && order.status !== 'OUT_FOR_DELIVERY' ? place.value() : '');
+  };
+  [service, ...place.fields].forEach(each => each.input.addEventListener('change', arrange));
+  arrange();
+  const typed = () => Object.fromEntries(Object.entries(recipient).filter(([, each]) => !each.hidden).map(([key, {input}]) => [key, input.value.trim()]).filter(([, value]) => value));
+  const isRetyped = () => Object.values(recipient).some(({hidden, input}, index) => !hidden && input.value.trim() !== oldValues[index]);
+  const oldValues = Object.values(recipient).map(({input}) => input.value.trim());
+  return {
+    fields: [service, Object.values(recipient), place.fields],
+    fee,
+    first: recipient.name.input,
+    /** @param {Partial<Api<'Profile'>>} profile */
+    offer({delivery, collection, outcodes = []}) {
+      service.hidden ||= (wasDelivery ? collection : delivery) === false;
+      place.offer(outcodes);
+    },
+    changes: () => ({
+      ...(isDelivery() !== wasDelivery && {service: service.input.value}), ...((isRetyped() || isMoved()) && {deliverTo: typed()}),
+      ...(isMoved() && {postcode: place.value()}), ...(fee.isWanted() && {newFee: true}),
+    }),
+  };
+}
+
+/**
  * Sends only what differs, so that it overwrites nothing that somebody else has just changed.
  *
  * @param {Order} order
  * @param {Command} command
  */
 export function detailsForm(order, command) {
-  const isDelivery = order.service === 'DELIVERY';
-  const was = {name: '', phone: '', line1: '', line2: '', ...order.deliverTo};
-  /** @type {(label: string, key: keyof typeof was, more?: object) => ReturnType<typeof field>} */
-  const text = (label, key, more) => field(label, {id: `amend-${key}`, value: was[key] ?? '', maxlength: 100, autocomplete: 'off', ...more});
-  const recipient = {name: text(t('Name'), 'name'), phone: text(t('Phone'), 'phone', {type: 'tel'}),
-    ...(isDelivery && {line1: text(t('Address'), 'line1', {required: true}), line2: text(LINE2, 'line2')})};
-  /** @type {any} */
-  const place = isDelivery ? placeFields(order.postcode ?? '', {id: 'amend-postcode', maxlength: 100}) : null;
+  const to = destination(order);
   const time = field(t('Time ({{place}})', {place: TIME_ZONE_NAME}), {id: 'amend-time', type: 'time', value: order.wantedAt ? clock(order.wantedAt) : ''});
   const ways = ['CASH', 'CARD_AT_DOOR'].map(way => [way, methodLabel(way, order.service)]);
   const oldWay = ways.find(([way]) => way === order.payment?.method)?.[0] ?? '';
   const method = select(t('Payment method'), oldWay ? ways : [['', t('Cash or card?')], ...ways], oldWay, null, {id: 'amend-method'});
-  const recipientNow = () => Object.values(recipient).map(({input}) => input.value.trim()).join('\n');
-  const [oldRecipient, oldTime] = [recipientNow(), time.input.value];
-  const changes = () => {
-    const isMoved = place !== null && place.value() !== order.postcode;
-    const typed = Object.entries(recipient).map(([key, {input}]) => [key, input.value.trim()]).filter(([, value]) => value);
-    return {
-      ...((recipientNow() !== oldRecipient || isMoved) && {deliverTo: Object.fromEntries(typed)}), ...(isMoved && {postcode: place.value()}),
-      ...(time.input.value && time.input.value !== oldTime && {wantedAt: instantOf(dateOf(Date.parse(order.wantedAt ?? order.placedAt)), time.input.value)}),
-      ...(method.input.value !== oldWay && {paymentMethod: method.input.value}),
-    };
-  };
-  const save = async () => (Object.keys(changes()).length === 0 || await command('amend', changes())) && turn(false);
+  const oldTime = time.input.value;
+  const changes = () => ({
+    ...to.changes(),
+    ...(time.input.value && time.input.value !== oldTime && {wantedAt: instantOf(dateOf(Date.parse(order.wantedAt ?? order.placedAt)), time.input.value)}),
+    ...(method.input.value !== oldWay && {paymentMethod: method.input.value}),
+  });
+  const save = async () => await to.fee.ready() && (Object.keys(changes()).length === 0 || await command('amend', changes())) && turn(false);
   const form = h('form', {class: 'reason', hidden: true, onsubmit: submitted(() => unlessBusy(form, save))},
-    h('div', {class: 'pair'}, Object.values(recipient), place?.fields, order.status !== 'OUT_FOR_DELIVERY' && time, order.payments?.length === 0 && method),
+    h('div', {class: 'pair'}, to.fields, order.status !== 'OUT_FOR_DELIVERY' && time, order.payments?.length === 0 && method), to.fee.element,
     h('p', {class: 'actions'}, h('button', {type: 'submit', class: 'main', id: 'amend-details'}, t('Save')), button(t('Back'), () => turn(false), {class: 'quiet'})));
-  const {open, turn} = collapsible(t('Change details'), 'change-details', form, recipient.name.input);
+  const {open, turn} = collapsible(t('Change details'), 'change-details', form, to.first);
+  open.addEventListener('click', () => order.atCounter || knownProfile(order.restaurantId).then(to.offer));
   return {open, form};
 }

@@ -38,7 +38,7 @@ function steps(order, command, isOpened) {
   const way = !isOpened && order.courier === account()?.id && (isOut || order.status === 'READY') && deliverTo(order);
   if (isOut) {
     const failed = withReason(`fail-${isOpened ? 'opened-' : ''}${order.id}`, t('Could not deliver'), t('What went wrong?'), reason => command('fail', {reason}));
-    const done = completion(order, command);
+    const done = completion(order, command, isOpened);
     return [way, (isOurs || isOpened) && h('p', {class: 'actions'}, isOurs && [done.buttons, failed.open], isOpened && hand), isOurs && [done.form, failed.form]];
   }
   const takeOut = async () => await command('hand-over') && command('pick-up');

@@ -1,7 +1,7 @@
-// Lists orders that expired, were cancelled by someone else, turned out to be unpaid or were lost with a server. They stay on the
-// kitchen board until someone dismisses them.
+// Lists orders that expired, were cancelled by someone else, turned out to be unpaid or overpaid, or were lost with a server. They
+// stay on the kitchen board until someone dismisses them.
 
-import {isCrossed, isShort} from '../payments/due.js';
+import {isCrossed, isShort, overpaid} from '../payments/due.js';
 import {get, onCommand, wasRestored} from '../shared/api.js';
 import {button, fill, h} from '../shared/dom.js';
 import {dishName, money, when} from '../shared/format.js';
@@ -29,8 +29,18 @@ let board = {path: '', known: new Map(), lost: new Map()};
 
 const markSeen = ids => write('seen', [...read('seen', []), ...ids].slice(-REMEMBERED_MAX));
 
-// What this page did itself is no news. The stream can have told of it before the answer.
-onCommand(order => LOST.includes(order.status) && (markSeen([order.id]), board.show?.()));
+/** Whether somebody has to look at the money of an order that was handed over. */
+const isAmiss = order => order.unpaidPence > 0 || isCrossed(order) || (order.status === 'COMPLETED' && overpaid(order) > 0);
+
+// What this page did itself is no news. The stream can have told of it before the answer. But a hand-over can find its order ended.
+onCommand((order, command) => {
+  if (!['collect', 'deliver'].includes(command)) {
+    LOST.includes(order.status) && (markSeen([order.id]), board.show?.());
+  } else if (isAmiss(order) || overpaid(order) > 0) {
+    write('seen', read('seen', []).filter(id => id !== order.id));
+    board.keep?.([order]);
+  }
+});
 
 /**
  * The list of lost orders; see(orders) takes all open ones, and asks what has become of those that have left.
@@ -62,13 +72,14 @@ export function lostOrders(path, leaving, ended) {
     [...lost.keys()].slice(0, -REMEMBERED_MAX).forEach(id => lost.delete(id));
     show();
   };
+  board.keep = keep;
   const ask = async id => {
     asked.add(id);
     try {
       const order = await get(`/v1/orders/${encodeURIComponent(id)}`, {signal: leaving});
       open.has(id) || known.delete(id);
       ended(order);
-      (LOST.includes(order.status) || order.unpaidPence > 0 || isCrossed(order)) && keep([order]);
+      (LOST.includes(order.status) || isAmiss(order)) && keep([order]);
     } catch (problem) {
       // Otherwise it asks again at the next change, and the banner reports connection problems.
       if (problem.code === 'ORDER_UNKNOWN' && wasRestored()) {
@@ -94,7 +105,7 @@ export function lostOrders(path, leaving, ended) {
   };
 }
 
-const isNews = order => (order.unpaidPence > 0 || isCrossed(order) || (LOST.includes(order.status) && lastStep(order)?.by !== 'restaurant'))
+const isNews = order => (isAmiss(order) || (LOST.includes(order.status) && lastStep(order)?.by !== 'restaurant'))
   && Date.now() - Date.parse(lastStep(order)?.at) < SHOWN_MILLIS;
 
 function why(order) {
@@ -103,13 +114,11 @@ function why(order) {
     return t('lost when the server failed. Call the customer: {{details}}',
       {details: [order.deliverTo?.name, order.deliverTo?.phone, ...order.lines.map(line => `${line.quantity} × ${dishName(line)}`)].filter(Boolean).join(', ')});
   }
-  if (isCrossed(order)) {
-    return t('changed just as it was handed over or cancelled. Check what the customer got and paid.');
-  }
-  if (order.unpaidPence > 0) {
-    return isShort(order) ? t('NOT PAID: {{amount}}', {amount: money(order.unpaidPence)}) : t('handed over as paid, but {{amount}} was released or refunded.', {amount: money(order.unpaidPence)});
-  }
+  const unpaid = order.unpaidPence > 0 && (isShort(order) ? t('NOT PAID: {{amount}}', {amount: money(order.unpaidPence)})
+    : t('handed over as paid, but {{amount}} was released or refunded.', {amount: money(order.unpaidPence)}));
   const {by, reason} = lastStep(order) ?? {};
   const what = OUTCOMES[`${order.status} ${by}`] ?? OUTCOMES[order.status];
-  return reason ? labelled(what, reasonText(reason)) : `${what}.`;
+  const outcome = isCrossed(order) ? t('changed just as it was handed over or cancelled. Check what the customer got and paid.')
+    : !unpaid && what && (reason ? labelled(what, reasonText(reason)) : `${what}.`);
+  return [outcome, unpaid, overpaid(order) > 0 && t('OVERPAID: {{amount}}', {amount: money(overpaid(order))})].filter(Boolean).join(' ');
 }

@@ -4,6 +4,7 @@ import {paymentCorrections} from '../payments/kitchen-correct.js';
 import {workerTalk} from '../messages/talk.js';
 import {markHeard} from '../messages/unread.js';
 import {dueMark, moneyTrouble} from '../payments/due.js';
+import {askAgain, isOutdated} from '../payments/hand-over.js';
 import {receiptLink, refundList, refundPanel} from '../payments/refunds.js';
 import {call} from '../shared/dish-facts.js';
 import {answerOf, button, complaint, fill, h, notice, parts, select} from '../shared/dom.js';
@@ -40,11 +41,17 @@ export function openOrder(first, minutes, isOffBoard = false) {
   const leaving = new AbortController();
   const said = h('div', {'aria-live': 'assertive'});
   const state = h('p', {class: 'stands', role: 'status'});
+  const title = h('h2', {id: 'opened'});
   const facts = h('div');
   const actions = h('div');
   // The stream can be faster than the answer, and have brought a later step.
   const showAnswer = answer => answer.events.length >= now.events.length && show(answer);
-  const command = commander(first.id, said, showAnswer);
+  const atOnce = commander(first.id, said, showAnswer);
+  // The order can change while staff are asked how it was paid.
+  const command = async (name, body, seen) => {
+    const answer = seen && isOutdated({body, seen}, now) ? await askAgain({body, seen}, now) : {body};
+    return answer !== null && (answer.seen && answer.seen !== seen ? command(name, answer.body, answer.seen) : atOnce(name, answer.body));
+  };
   const due = h('div', {'aria-live': 'polite'});
   const refunds = mayRefund(first.restaurantId) ? refundPanel(first.id, showAnswer) : null;
   const role = roleIn(first);
@@ -65,11 +72,12 @@ export function openOrder(first, minutes, isOffBoard = false) {
   const changes = button(t('Print the changes'), () => (printChanges(now), show(now)), {class: 'quiet', 'data-do': 'print-changes'});
   const show = order => {
     now = order;
+    fill(title, `${order.number} · ${serviceOf(order)}`, order.byTelephone && [' · ', t('By telephone')]);
     changes.hidden = unprinted(order).length === 0;
     fill(state, order.status === 'PLACED' ? t('Waiting to be accepted') : statusOf(order), order.wantedAt && [', ', t('for {{time}}', {time: when(order.wantedAt)})],
       dueAt(order) && [', ', t('to be ready by {{time}}', {time: when(dueAt(order))})],
       courierOf(order) && `. ${courierOf(order)}`);
-    const newer = JSON.stringify([order.amendments, order.lines, order.note, order.doorNote, order.deliverTo, order.erased]);
+    const newer = JSON.stringify([order.amendments, order.lines, order.note, order.doorNote, order.deliverTo, order.totalPence, order.erased]);
     if (details !== newer) {
       details = newer;
       fill(facts, content(order));
@@ -77,7 +85,7 @@ export function openOrder(first, minutes, isOffBoard = false) {
     fill(due, h('p', {}, dueMark(order), ' ', outdatedMark(order), ' ', receiptLink(order)), moneyTrouble(order), !refunds && refundList(order));
     refunds?.show(order);
     delivery?.show(order);
-    const which = stepOf(order) + JSON.stringify([order.lines.map(line => line.quantity), order.amendments, order.payments, order.payment?.refunds]);
+    const which = stepOf(order) + JSON.stringify([order.lines.map(line => line.quantity), order.amendments, order.payments, order.payment?.refunds, order.balance]);
     if (status !== which) {
       status = which;
       fill(actions, role === 'operator' ? stopping(order, command) : [commands(order, command, () => now, minutes), amending(order)], paymentCorrections(order, command));
@@ -96,8 +104,7 @@ export function openOrder(first, minutes, isOffBoard = false) {
     show(now);
   };
   const dialog = h('dialog', {class: 'opened', 'aria-labelledby': 'opened', 'data-opened': first.id},
-    h('div', {class: 'row'}, h('h2', {id: 'opened'}, `${first.number} · ${serviceOf(first)}`, first.byTelephone && [' · ', t('By telephone')]),
-      button(t('Back to orders'), () => dialog.close(), {class: 'quiet', 'data-do': 'close'})),
+    h('div', {class: 'row'}, title, button(t('Back to orders'), () => dialog.close(), {class: 'quiet', 'data-do': 'close'})),
     state, due, actions, delivery, said, facts, refunds,
     h('p', {class: 'actions'}, button(t('Print kitchen ticket'), () => print(false), {class: 'quiet', 'data-do': 'print'}),
       button(t('Print bag ticket'), () => print(true), {class: 'quiet', 'data-do': 'print-bag'}), changes),
@@ -142,11 +149,11 @@ function commands(order, command, latest, minutes) {
   const cancel = cancelForm(order, command);
   const later = button(t('Add 10 minutes'), () => command('delay', () => ({readyAt: laterThan(latest().readyAt)})), {class: 'quiet', 'data-do': 'delay'});
   const short = shortening(order, command);
-  const done = order.service === 'COLLECTION' ? completion(order, command) : null;
+  const done = order.service === 'COLLECTION' ? completion(order, command, true) : null;
   switch (order.status) {
     case 'ACCEPTED': return [answered(null, [startCooking(order, command), later, short.open], cancel), short.form];
     case 'PREPARING': return [answered(null, [press(t('Ready'), 'ready'), later, short.open], cancel), short.form];
-    case 'READY': return [answered(null, done?.buttons, cancel), done?.form];
+    case 'READY': return [answered(null, [done?.buttons, short.open], cancel), done?.form, short.form];
     default: return null;
   }
 }

@@ -12,7 +12,7 @@ const UNDO_MILLIS = 4_000;
 const MOVES = {accept: 'ACCEPTED', prepare: 'PREPARING', ready: 'READY', 'pick-up': 'OUT_FOR_DELIVERY', collect: 'COMPLETED', deliver: 'COMPLETED'};
 const STEPS = ['PLACED', ...new Set(Object.values(MOVES))];
 
-/** @typedef {(name: string, body?: object | (() => object)) => Promise<boolean>} Command */
+/** @typedef {(name: string, body?: object | (() => object), seen?: import('../payments/hand-over.js').Seen) => Promise<boolean>} Command */
 
 /**
  * While a move waits, the card offers the next one, so that nobody has to wait for it.
@@ -41,11 +41,11 @@ export function undoable(id, atOnce, said, leaving, changed) {
     return STEPS.includes(order.status) && STEPS.indexOf(status) > STEPS.indexOf(order.status) ? {...order, status} : order;
   };
   /** @type {Command} */
-  const command = async (name, body = {}) => {
+  const command = async (name, body = {}, seen = undefined) => {
     if (!(name in MOVES)) {
       return atOnce(name, body);
     }
-    press(id, name, typeof body === 'function' ? body() : body, UNDO_MILLIS);
+    press(id, name, typeof body === 'function' ? body() : body, UNDO_MILLIS, seen);
     return true;
   };
   return {element, command, expected};

@@ -3,9 +3,10 @@
 // response or a reload repeats the same order.
 
 import {paymentsText} from '../payments/in-person.js';
-import {newKey, post} from '../shared/api.js';
-import {button, h, notice, trying} from '../shared/dom.js';
-import {money, timeSpan} from '../shared/format.js';
+import {shownOf} from '../payments/shown.js';
+import {get, newKey, post} from '../shared/api.js';
+import {button, confirmed, h, notice, trying} from '../shared/dom.js';
+import {dishName, money, timeSpan} from '../shared/format.js';
 import {t, tParts} from '../shared/i18n.js';
 import {address} from '../shared/router.js';
 import {forget, read, write} from '../shared/store.js';
@@ -105,14 +106,29 @@ const placed = (made, changePence, basket) => notice('good',
  * @param {object} basket
  */
 function undoSale(made, basket) {
-  const key = newKey();
+  const path = `/v1/orders/${encodeURIComponent(made.id)}`;
+  let key = newKey();
   const said = h('span', {role: 'alert'});
-  const undo = button(t('Undo'), () => trying(said, async () => {
-    await post(`/v1/orders/${encodeURIComponent(made.id)}/void`, {reason: t('Undone at once')}, {key});
-    undo.closest('.notice').before(notice('warn', h('p', {id: 'undone'},
-      t('Order {{number}} is voided. If you have taken {{payments}}, give it back.', {number: made.number, payments: paymentsText(made.payments ?? [])}))));
+  /** @type {(order: Api<'Order'>) => Promise<void>} */
+  const voidAs = async order => {
+    const values = {number: order.number, payments: paymentsText(order.payments ?? [])};
+    if (order !== made && !await confirmed(t('Order {{number}} has changed', values),
+      `${order.lines.filter(line => line.quantity > 0).map(line => `${line.quantity} × ${dishName(line)}`).join(', ')}. ${t('Taken: {{payments}}.', values)}`, t('Void sale'), t('Back'))) {
+      return;
+    }
+    try {
+      await post(`${path}/void`, {reason: t('Undone at once'), shown: shownOf(order)}, {key});
+    } catch (problem) {
+      if (/** @type {{code: string}} */ (problem).code !== 'ORDER_CHANGED') {
+        throw problem;
+      }
+      key = newKey();
+      return voidAs(await get(path));
+    }
+    said.closest('.notice').before(notice('warn', h('p', {id: 'undone'}, t('Order {{number}} is voided. If you have taken {{payments}}, give it back.', values))));
     keep(basket);
-  }), {id: 'undo-sale'});
+  };
+  const undo = button(t('Undo'), () => trying(said, () => voidAs(made)), {id: 'undo-sale'});
   setTimeout(() => undo.remove(), UNDO_MILLIS);
   return [undo, said];
 }

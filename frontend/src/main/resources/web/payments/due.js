@@ -3,7 +3,6 @@
 import {h, notice} from '../shared/dom.js';
 import {isOver, money} from '../shared/format.js';
 import {t} from '../shared/i18n.js';
-import {inCash} from './in-person.js';
 
 const HOW = {CASH: t('cash'), CARD_AT_DOOR: t('card')};
 
@@ -22,25 +21,8 @@ export const isToppedUp = order => Boolean(order.amendments) && order.payment?.o
 export const isNoLongerPaid = order => order.payment?.method === 'ONLINE' && Boolean(order.payment.openedAt) && toCollect(order) > 0 && !isOver(order.status)
   && !isToppedUp(order);
 
-/** What was collected at the door. An operator's correction does not change it. */
-export const collected = order => order.payment?.collectedPence ?? (order.status === 'COMPLETED' ? toCollect(order) : 0);
-
-/** What people have refunded of the payments that count, or tried to. Automatic refunds are taken off onlinePence already. */
-export function refundedPence({payment}) {
-  const sum = isWanted => (payment?.refunds ?? []).filter(({automatic, state}) => !automatic && isWanted(state)).reduce((all, {pence}) => all + pence, 0);
-  return sum(state => state === 'BY_HAND') + Math.min(payment?.onlinePence ?? 0, sum(state => state !== 'BY_HAND' && state !== 'STOPPED'));
-}
-
-/** What was collected at the door beyond the corrected total, and is not given back yet. */
-export function overpaid(order) {
-  const {onlinePence = 0, cashStepPence: step, door} = order.payment ?? {};
-  const isSold = order.status === 'COMPLETED' || (isPaidAtCounter(order) && !isOver(order.status));
-  const restPence = (isSold ? order.totalPence : 0) - onlinePence;
-  const byCard = (door?.recorded ?? []).filter(({method}) => method === 'CARD_AT_DOOR').reduce((sum, {pence}) => sum + pence, 0);
-  const exact = Math.max(0, Math.min(restPence, byCard));
-  const duePence = exact + inCash(Math.max(0, restPence) - exact, step);
-  return Math.max(0, collected(order) - duePence - Math.max(0, refundedPence(order) + Math.min(0, restPence)));
-}
+/** What staff have to give back. A front end of the previous release sends no balance. */
+export const overpaid = order => order.balance?.overpaidPence ?? 0;
 
 /** PAID, or the sum with its way if one is stated. Empty if nothing will be handed over. */
 export function dueText(order) {
@@ -104,7 +86,7 @@ export function moneyTrouble(order) {
       : t('Unpaid order: it was handed over as paid, but {{amount}} was released or refunded.', {amount: money(order.unpaidPence)})),
     overpaid(order) > 0 && (order.status === 'CANCELLED'
       ? t('The order was cancelled after it was paid. Refund the customer {{amount}}. The owner then records the refund.', {amount: money(overpaid(order))})
-      : t('The order was corrected after it was paid. Refund the customer {{amount}}, and record the refund.', {amount: money(overpaid(order))})),
+      : t('The customer has paid more than the total. Refund the customer {{amount}}, and record the refund.', {amount: money(overpaid(order))})),
     order.owedPence > 0 && t('A refund has failed. The restaurant owes the customer {{amount}}.', {amount: money(order.owedPence)}),
     order.payment?.dispute && t('The customer has disputed the payment. Status in Stripe: {{status}}.', {status: order.payment.dispute.replaceAll('_', ' ')}),
   ].filter(Boolean);

@@ -6,6 +6,7 @@ import {button, collapsible, h} from '../shared/dom.js';
 import {t} from '../shared/i18n.js';
 import {may} from '../shared/rights.js';
 import {askPayments, paymentsText} from './in-person.js';
+import {shownOf} from './shown.js';
 
 /** @typedef {(name: string, body: object) => Promise<boolean>} Command */
 
@@ -26,13 +27,15 @@ export function mayVoid(order) {
  */
 export function paymentCorrections(order, command) {
   const inPerson = paidInPerson(order);
-  const stands = order.status !== 'CANCELLED' && (inPerson.length > 0 || Boolean(order.unpaidPence));
+  const shown = shownOf(order);
+  const payablePence = order.balance?.payablePence ?? 0;
+  const stands = order.status !== 'CANCELLED' && payablePence > 0 && (inPerson.length > 0 || Boolean(order.unpaidPence));
   const correct = async () => {
     const payments = await askPayments({title: t('How did the customer pay?'), text: t('Recorded so far: {{payments}}.', {payments: paymentsText(inPerson)}),
-      duePence: order.totalPence - (order.payment?.onlinePence ?? 0), step: order.payment?.door?.cashStepPence});
-    return payments && command('payments', {payments});
+      duePence: payablePence, step: order.payment?.door?.cashStepPence});
+    return payments && command('payments', {payments, shown});
   };
-  const reasons = REASONS.map(reason => button(reason, () => command('void', {reason}), {'data-void': ''}));
+  const reasons = REASONS.map(reason => button(reason, () => command('void', {reason, shown}), {'data-void': ''}));
   const form = h('div', {class: 'reason', hidden: true}, h('p', {}, t('Why is this sale voided? Once that is done, give back {{payments}}.', {payments: paymentsText(inPerson)})),
     h('p', {class: 'actions'}, reasons, button(t('Back'), () => turn(false), {class: 'quiet'})));
   const isVoidable = mayVoid(order);

@@ -24,7 +24,7 @@ export function paymentStatus(order) {
       : t('{{amount}} of this order is unpaid because the online payment was released or refunded.', {amount: money(order.unpaidPence)}))),
     refundList(order),
     order.owedPence > 0 && notice('bad', h('p', {id: 'owed'}, t('The restaurant owes you {{amount}}. Contact them to arrange a refund another way.', {amount: money(order.owedPence)}))),
-    overpaid(order) > 0 && notice('warn', h('p', {id: 'overpaid'}, t('The order was corrected after you paid. The restaurant owes you {{amount}}.', {amount: money(overpaid(order))}))),
+    overpaid(order) > 0 && notice('warn', h('p', {id: 'overpaid'}, t('You have paid more than the total. The restaurant owes you {{amount}}.', {amount: money(overpaid(order))}))),
     receiptLink(order) && h('p', {}, receiptLink(order)),
   ];
 }

@@ -93,9 +93,9 @@ export function onLoss(listener) {
 export const wasRestored = () => Date.now() - read('restored', 0) < 2 * 86_400_000;
 
 const commandListeners = new Set();
-const COMMAND = /^\/v1\/orders\/([^/]+)\/[a-z-]+$/;
+const COMMAND = /^\/v1\/orders\/([^/]+)\/([a-z-]+)$/;
 
-/** Calls the listener with the answer to each command of this tab for an order, such as accept or claim. */
+/** Calls the listener with the answer and the name of each command of this tab for an order, such as accept or claim. */
 export function onCommand(listener) {
   commandListeners.add(listener);
 }
@@ -339,10 +339,11 @@ export const remove = async (path, options = {}) =>
 export async function post(path, body, options = {}) {
   const sent = {key: newKey(), ...options};
   const {json} = await call('POST', path, body, sent);
-  if (json.id && COMMAND.exec(path)?.[1] === encodeURIComponent(json.id)) {
+  const [, orderId, command] = COMMAND.exec(path) ?? [];
+  if (json.id && orderId === encodeURIComponent(json.id)) {
     // A side that does not hear of the kitchen's answer would let the order expire. If this fails, the sides merge later.
     sidesFor(path).slice(1).forEach(side => call('POST', path, body, {key: sent.key, side, patience: 0}).catch(() => {}));
-    commandListeners.forEach(listener => listener(json));
+    commandListeners.forEach(listener => listener(json, command));
   }
   return json;
 }

@@ -157,6 +157,22 @@ export async function confirmed(title, text, yes, no, {noFirst = false} = {}) {
   return await answerOf(dialog) === 'yes';
 }
 
+/**
+ * Asks a question in a dialog. Returns what was chosen, or null if the dialog was left.
+ *
+ * @param content (choose) => what stands below the title; choose(answer) closes the dialog
+ * @return {Promise<any>}
+ */
+export async function choiceOf(id, title, content) {
+  let chosen = null;
+  const dialog = h('dialog', {'aria-labelledby': id}, h('h2', {id}, title), content(answer => {
+    chosen = answer;
+    dialog.close();
+  }));
+  await answerOf(dialog);
+  return chosen;
+}
+
 /** Hands a file to the browser's downloads. */
 export function saveAs(file, name) {
   const url = URL.createObjectURL(file);

@@ -23,6 +23,9 @@ let visit = new AbortController();
 /** Whether an upgrade is under way that has not reached this feature level yet. */
 export const isBelowLevel = needed => level < needed;
 
+/** Whether the cluster is known to have reached this feature level. A page that was loaded offline does not know. */
+export const isAtLevel = needed => Number.isFinite(level) && level >= needed;
+
 /** The base URL for the next call. */
 export function base() {
   return current;

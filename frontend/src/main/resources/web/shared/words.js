@@ -12,6 +12,7 @@ const WORDS = {
   RESTAURANT_UNKNOWN: t('We could not find this restaurant. Search again with your postcode.'),
   ORDER_UNKNOWN: t('We could not find this order. If you placed it in another browser, log in with the same account in both. Orders whose data has been erased are no longer shown.'),
   PRICE_CHANGED: t('The price has changed, so your order was not placed. Check the new price, and order again if you agree.'),
+  ORDER_CHANGED: t('This order has just changed, so nothing was done. Check it as it is now, and try again if that is still right.'),
   SOLD_OUT: t('There are not enough portions left, so your order was not placed. Update your basket and try again.'),
   VOUCHER_USED_UP: t('Your order was not placed. Check the offer code.'),
   NOT_ORDERABLE: t('There is a problem with your basket, so your order was not placed.'),

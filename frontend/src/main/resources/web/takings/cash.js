@@ -11,6 +11,7 @@ import {address} from '../shared/router.js';
 import {paidBy} from './methods.js';
 import {shortDay} from './periods.js';
 import {tableRow} from './tables.js';
+import {ordersAmiss} from './till.js';
 
 const PENCE_MAX = scaled(10_000_000);
 
@@ -120,6 +121,7 @@ export function cashUpPanel({ledger, open, money: received}, day) {
     (open > 0 || received?.overpaidPence > 0) && h('p', {class: 'hint', id: 'paid-ahead'},
       t('Cash for an order at the counter or at a table counts as soon as it is paid, even if the order is still open. If the order is cancelled, it counts until you record the refund.')),
     noMethodHint(ledger) && h('p', {class: 'hint'}, noMethodHint(ledger)),
+    ordersAmiss(ledger).length > 0 && h('div', {id: 'orders-amiss'}, notice('warn', ordersAmiss(ledger).map(text => h('p', {}, text)))),
     isCounted && h('p', {class: `difference ${countedCashPence === expectedPence ? 'good' : 'bad'}`}, differenceText(countedCashPence - expectedPence)),
     cashedUpAt ? h('p', {class: 'hint'}, t('The totals of this day are final. Later changes count as adjustments on the next open day.'))
       : cashUpForm(expectedPence, day));
@@ -135,7 +137,8 @@ function cashUpForm(expectedPence, {path, day, read, changed}) {
     const {takings, entries} = await read();
     const owedPence = owedByDrivers(driversOf(takings, entries));
     const question = [t('The till should have {{amount}}.', {amount: money(takings.ledger.cashInTillPence)}), differs(takings.ledger.cashInTillPence) || t('You have not entered a count.'),
-      noMethodHint(takings.ledger), owedPence > 0 && t('Drivers still owe {{amount}}.', {amount: money(owedPence)}), takings.open > 0 && t('{{count}} orders are still open.', {count: takings.open}),
+      noMethodHint(takings.ledger), ...ordersAmiss(takings.ledger).map(text => `${text}.`),
+      owedPence > 0 && t('Drivers still owe {{amount}}.', {amount: money(owedPence)}), takings.open > 0 && t('{{count}} orders are still open.', {count: takings.open}),
       t('Cashing up makes the totals of this day final, and cannot be undone. Later changes count on the next open day.')].filter(Boolean).join(' ');
     if (await confirmed(t('Cash up {{day}}?', {day: shortDay(day)}), question, t('Cash up'), t('Not yet'), {noFirst: true})) {
       await post(`${path}/cash-ups`, body, {key});

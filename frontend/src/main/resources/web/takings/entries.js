@@ -23,6 +23,7 @@ const KINDS = {
   REFUND: [t('Refund'), t('Refunds')],
   REFUND_CANCELLED: [t('Refund cancelled'), t('Cancelled refunds')],
   PAYMENT: [t('Payment')],
+  TIP: [t('Tip'), t('Tips')],
   REFUND_FAILED: [t('Refund failed')],
   REFUND_REPAID: [t('Failed refund repaid'), t('Refund repaid')],
   DISPUTE: [t('Dispute')],

@@ -119,7 +119,7 @@ function headline({orders, open, totalPence, money: received, ledger}, period, d
 const warnings = ({underWayPence, owedPence, overpaidPence, unpaidPence}) => h('div', {id: 'refunds'},
   underWayPence > 0 && notice('info', h('p', {}, t('Refunds of {{amount}} are pending.', {amount: money(underWayPence)}))),
   owedPence > 0 && notice('bad', h('p', {}, t('You owe customers {{amount}}, because refunds have failed.', {amount: money(owedPence)}))),
-  overpaidPence > 0 && notice('warn', h('p', {}, t('Refund {{amount}}: customers overpaid in person for orders that were corrected later or cancelled.', {amount: money(overpaidPence)}))),
+  overpaidPence > 0 && notice('warn', h('p', {}, t('Refund {{amount}}: customers have paid too much in person.', {amount: money(overpaidPence)}))),
   unpaidPence > 0 && notice('warn', h('p', {}, labelled(METHOD_LABELS.UNPAID, `${money(unpaidPence)}.`))));
 
 const TOTAL = {class: 'total'};

@@ -1,5 +1,5 @@
 // @ts-check
-// Cash that goes into or out of the till without a sale, and the owner's list of such cash and of voids.
+// Cash that goes into or out of the till without a sale, and the owner's list of such cash, of voids and of orders whose money is amiss.
 
 import {saving} from '../restaurants/kitchen-form.js';
 import {amountInput, penceOf, withSymbol} from '../shared/amounts.js';
@@ -31,13 +31,25 @@ export const moveCash = (restaurantId, said) => button(t('Cash in or out'), asyn
 /** @param {number} pence */
 const moved = pence => pence < 0 ? t('{{amount}} paid out of the till', {amount: money(-pence)}) : t('{{amount}} paid into the till', {amount: money(pence)});
 
-/** @param {NonNullable<Api<'LedgerReport'>['till']>['items'][number]} item */
-const what = ({kind, pence, orderNumber: number}) => kind === 'CASH_MOVED' ? moved(pence)
-  : kind === 'VOID' ? t('Sale {{number}} of {{amount}} voided', {number, amount: money(pence)})
-    : t('Order {{number}} was changed just as it was handed over or cancelled', {number});
+/** @typedef {NonNullable<Api<'LedgerReport'>['till']>['items'][number]} Item */
+
+/** @type {Record<Exclude<Item['kind'], 'CASH_MOVED'>, (values: object) => string>} */
+const OF_ORDER = {
+  VOID: values => t('Sale {{number}} of {{amount}} voided', values),
+  CROSSED_AMENDMENT: values => t('Order {{number}} was changed just as it was handed over or cancelled', values),
+  METHOD_NOT_STATED: values => t('Order {{number}}: nobody has said how {{amount}} was paid', values),
+  UNPAID: values => t('Order {{number}}: {{amount}} is unpaid', values),
+  OVERPAID: values => t('Order {{number}}: the customer has paid {{amount}} too much', values),
+};
+
+/** @param {Item} item */
+const what = ({kind, pence, orderNumber: number}) => kind === 'CASH_MOVED' ? moved(pence) : OF_ORDER[kind]({number, amount: money(Math.abs(pence))});
+
+/** @type {(ledger: Api<'LedgerReport'>) => string[]} The orders that should be put right before the day is cashed up. */
+export const ordersAmiss = ({till}) => (till?.items ?? []).filter(({kind}) => ['METHOD_NOT_STATED', 'UNPAID', 'OVERPAID'].includes(kind)).map(what);
 
 /** @param {Api<'LedgerReport'>} ledger */
-export const tillPanel = ({till}) => till && h('section', {class: 'panel', id: 'till-log'}, h('h2', {}, t('Voids and cash in or out')),
+export const tillPanel = ({till}) => till && h('section', {class: 'panel', id: 'till-log'}, h('h2', {}, t('Voids, cash in or out, and orders to check')),
   h('ul', {class: 'plain'}, till.items.map(item => h('li', {}, h('strong', {}, what(item)),
     h('p', {class: 'soft small typed'}, [when(item.at), item.accountName, item.reason].filter(Boolean).join(' · '))))),
   till.omitted > 0 && h('p', {class: 'soft'}, t('And {{number}} more.', {number: till.omitted})));

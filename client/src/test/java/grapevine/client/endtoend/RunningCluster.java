@@ -106,6 +106,7 @@ public final class RunningCluster implements AutoCloseable, BeforeAllCallback, A
   private volatile boolean isFirstCutOff;
   private boolean showsDemo = true;
   private Region region;
+  private int level = FeatureLevel.KNOWN;
   private boolean checksStreams = true;
   private List<AddressRange> proxies = List.of();
 
@@ -240,6 +241,12 @@ public final class RunningCluster implements AutoCloseable, BeforeAllCallback, A
     return this;
   }
 
+  /** Stays at this feature level, as on the waiting day of an upgrade. */
+  public RunningCluster atLevel(int highest) {
+    level = highest;
+    return this;
+  }
+
   public StripeStandIn stripe() {
     return stripe;
   }
@@ -297,11 +304,11 @@ public final class RunningCluster implements AutoCloseable, BeforeAllCallback, A
 
   /**
    * Waits until every front end sees that all replica managers are active and equal, and that the
-   * members have agreed on the newest feature level. Before that, a new cluster refuses some calls.
+   * members have agreed on their feature level. Before that, a new cluster refuses some calls.
    * Afterwards every user sees all earlier writes, with or without a token.
    */
   public void awaitConvergence() {
-    awaitAtAllFrontEnds(RunningCluster::isReady);
+    awaitAtAllFrontEnds(view -> isConverged(view) && view.path("level").asInt() == level);
   }
 
   private void awaitAtAllFrontEnds(Predicate<JsonNode> holds) {
@@ -548,7 +555,7 @@ public final class RunningCluster implements AutoCloseable, BeforeAllCallback, A
         new ReplicaConfiguration.Membership(
             Optional.empty(), join, ReplicaConfiguration.Membership.FAN_OUT),
         providers.apply(name),
-        FeatureLevel.KNOWN,
+        level,
         chaos,
         new CatalogueFlags(
             showsDemo ? Optional.empty() : Optional.of(false),

@@ -1,0 +1,168 @@
+package grapevine.browser;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import grapevine.client.endtoend.RunningCluster;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.Keys;
+
+/** What the board asks about money when food is handed over. A Reine to collect costs 9.45. */
+@NullMarked
+class HandOverPageTest {
+  private static final String STOP_THE_CLOCK = "const at = Date.now(); Date.now = () => at";
+  private static final String END_THE_UNDO = "const at = Date.now() + 5000; Date.now = () => at";
+
+  @TempDir static Path folder;
+
+  @RegisterExtension
+  private static final RunningCluster cluster =
+      new RunningCluster(() -> folder, 1, 1).in(LyonShop.FRANCE);
+
+  private static LyonShop shop;
+  @AutoClose private final Browser browser = Browser.open(Browser.TABLET);
+
+  @BeforeAll
+  static void openTheShop() {
+    shop = new LyonShop(cluster.frontEnd(1), "RESTAURANT");
+  }
+
+  @BeforeEach
+  void openTheBoard() {
+    Workers.clearBoard(shop.home, shop.id, shop.owner);
+    browser.readIn("en");
+    Workers.logIn(browser, shop.home + "/kitchen", "Karim");
+    tap("#restaurants a", "#alarm .answers .quiet");
+    browser.awaitText("#live", "Live");
+  }
+
+  @Test
+  void a_paid_order_that_grows_during_the_undo_is_asked_about_and_can_stay() {
+    String sale = shop.sell("Kebab", "CASH");
+    shop.work(sale, "prepare", "ready");
+    browser.run(STOP_THE_CLOCK);
+    tap(Workers.press(sale, "collect"));
+    shop.addTo(sale, "Frites");
+    browser.awaitText(Workers.card(sale), "Added: 1 × Frites");
+    browser.run(END_THE_UNDO);
+
+    browser.awaitText("dialog", "was €0.00, and is now €3.00");
+    tap("#changed-not-yet");
+
+    browser.find(Workers.press(sale, "collect"));
+    assertThat(seen(sale).path("status").asText()).isEqualTo("READY");
+  }
+
+  @Test
+  void cash_that_was_taken_offline_is_kept_and_the_rest_is_asked_for() {
+    String order = ready();
+    browser.offline(true);
+    tap(Workers.press(order, "collect"), "#paid-cash");
+    shop.addTo(order, "Frites");
+    browser.offline(false);
+    browser.run(END_THE_UNDO);
+
+    browser.awaitText("dialog", "Taken: €9.45 in cash.");
+    assertThat(browser.isShown("#changed-not-yet")).isFalse();
+    look("changed");
+    tap("#changed-as-it-is", "#paid-card");
+
+    browser.awaitGone(Workers.card(order));
+    assertThat(seen(order).path("payments").findValuesAsText("pence"))
+        .containsExactly("945", "300");
+  }
+
+  @Test
+  void an_order_that_left_as_it_was_is_named_on_the_board_and_at_the_cash_up() {
+    String order = ready();
+    tap(Workers.press(order, "open"), Workers.pressOpened(order, "collect"));
+    browser.find("#paid-cash");
+    shop.addTo(order, "Frites");
+    browser.awaitText("[data-opened]", "Added: 1 × Frites");
+
+    tap("#paid-cash", "#changed-as-it-was");
+
+    browser.awaitText("[data-lost='" + order + "']", "NOT PAID: €3.00");
+    tap(Workers.pressOpened(order, "close"));
+    look("unpaid");
+    Workers.open(browser, "Money");
+    browser.awaitText("#orders-amiss", seen(order).path("number").asText() + ": €3.00 is unpaid");
+    browser.run("document.querySelector('#orders-amiss').scrollIntoView()");
+    look("cash-up");
+  }
+
+  @Test
+  void more_than_is_due_is_a_tip_or_change_or_owed() {
+    JsonNode tipped = payTwelveInCash("tip");
+    assertThat(tipped.path("tipPence").asLong()).isEqualTo(255);
+    assertThat(tipped.at("/balance/collectedPence").asLong()).isEqualTo(1200);
+    assertThat(payTwelveInCash("change").at("/balance/collectedPence").asLong()).isEqualTo(945);
+    assertThat(payTwelveInCash("owed").at("/balance/overpaidPence").asLong()).isEqualTo(255);
+    browser.awaitText("#lost", "OVERPAID: €2.55");
+  }
+
+  @Test
+  void a_paid_order_takes_a_tip() {
+    String sale = shop.sell("Kebab", "CASH");
+    shop.work(sale, "prepare", "ready");
+    tap(Workers.press(sale, "open"), Workers.pressOpened(sale, "tip"));
+    look("tip");
+    browser.type("#card-taken", "1", Keys.ENTER);
+
+    browser.awaitGone(Workers.card(sale));
+    assertThat(seen(sale).path("tipPence").asLong()).isEqualTo(100);
+    assertThat(seen(sale).at("/balance/overpaidPence").asLong()).isZero();
+  }
+
+  @Test
+  void an_order_without_a_method_is_asked_for_one() {
+    String order = shop.orderByTelephone("Reine");
+    shop.work(order, "prepare", "ready");
+    tap(Workers.press(order, "collect"));
+    look("how-paid");
+    tap("#paid-card");
+
+    browser.awaitGone(Workers.card(order));
+    assertThat(seen(order).at("/payments/0/method").asText()).isEqualTo("CARD_AT_DOOR");
+  }
+
+  private JsonNode payTwelveInCash(String answer) {
+    String order = ready();
+    tap(Workers.press(order, "open"), Workers.pressOpened(order, "collect"), "#paid-other");
+    browser.type("#cash-taken", "12", Keys.ENTER);
+    browser.awaitText("#difference", "€2.55 more than is due");
+    browser.picture("hand-over-excess");
+    tap("#difference-" + answer);
+    browser.awaitGone(Workers.card(order));
+    tap(Workers.pressOpened(order, "close"));
+    return seen(order);
+  }
+
+  private String ready() {
+    String order = shop.order("COLLECTION", "Reine");
+    shop.work(order, "accept", "prepare", "ready");
+    browser.find(Workers.press(order, "collect"));
+    return order;
+  }
+
+  private void look(String view) {
+    browser.picture("hand-over-" + view);
+    Workers.look(browser, view);
+  }
+
+  private static JsonNode seen(String order) {
+    return Workers.seen(shop.home, order, shop.owner);
+  }
+
+  private void tap(String... targets) {
+    Stream.of(targets).forEach(browser::click);
+  }
+}

@@ -1,0 +1,307 @@
+// @ts-check
+// The form with which owners and operators refund an order. The server says what a refund comes to, and by which methods it goes back.
+
+import {amountInput, penceOf, withSymbol, written} from '../shared/amounts.js';
+import {ask, get, newKey, post} from '../shared/api.js';
+import {button, collapsible, field, fill, h, notice, select, setText, submitted, unlessBusy} from '../shared/dom.js';
+import {dishName, money, typed} from '../shared/format.js';
+import {t} from '../shared/i18n.js';
+import {paymentsText} from './in-person.js';
+import {hasAccounts, shownOf} from './shown.js';
+
+/**
+ * @typedef {Api<'Order'>} Order
+ * @typedef {Api<'RefundQuote'>} Quote
+ * @typedef {{line: number | null, quantity: number, pence: number, dish: {name: string, choices: string[]}}} Item The delivery fee has no line.
+ * @typedef {{message: string, code: string, isOpen: boolean, retryable: boolean}} Problem
+ * @typedef {{key: string, body: object, quote: Quote | null, isOpen: boolean}} Request
+ */
+
+const REASON_CHARS_MAX = 500;
+const TYPING_MILLIS = 250;
+const QUOTE_PATIENCE_MILLIS = 2_000;
+
+/** @type {Record<string, (values: object) => string>} */
+const TO_DO = {
+  CASH: values => t('Give the customer {{amount}} in cash.', values),
+  CARD_AT_DOOR: values => t('Refund {{amount}} on the card terminal.', values),
+  AT_DOOR: values => t('Give the customer {{amount}} back, the way that they paid.', values),
+  ONLINE: values => t('Stripe sends {{amount}} back to the customer.', values),
+};
+
+/** @param {Quote} quote */
+const partsOf = quote => quote.ways.map(({way, pence}) => ({method: way, pence: Math.abs(pence)}));
+
+/** @param {Quote} quote */
+const isByHand = quote => quote.ways.some(({way}) => way !== 'ONLINE');
+
+/** @param {Quote} quote */
+const toDo = quote => notice(isByHand(quote) ? 'warn' : 'good',
+  partsOf(quote).map(({method, pence}) => h('p', {class: 'stands', 'data-refund': 'to-do'}, TO_DO[method]({amount: money(pence)}))));
+
+/** @param {Quote} quote */
+const outlook = quote => [h('strong', {}, t('The customer gets back {{payments}}.', {payments: paymentsText(partsOf(quote))})), ' ',
+  isByHand(quote) ? t('Grapevine only records what goes back in person: the restaurant must refund the customer directly.') : t('This cannot be undone.')];
+
+/** @param {() => void} changed */
+function itemChoice(changed) {
+  const element = h('fieldset', {hidden: true});
+  /** @type {{line: number | null, input: HTMLSelectElement}[]} */
+  let rows = [];
+  let offered = '[]';
+  const picked = () => rows.map(({line, input}) => ({line, quantity: Number(input.value)})).filter(each => each.quantity > 0);
+  return {
+    element,
+    clear: () => rows.forEach(({input}) => (input.value = '0')),
+    /** The fields of a request; null if nothing is chosen. */
+    chosen: () => picked().length === 0 ? null
+      : {lines: picked().filter(({line}) => line !== null), ...(picked().some(({line}) => line === null) && {deliveryFee: true})},
+    /** @param {Item[]} items */
+    offer(items) {
+      if (offered === JSON.stringify(items)) {
+        return;
+      }
+      offered = JSON.stringify(items);
+      const hadChoice = picked().length > 0;
+      const choices = items.map(({line, quantity, pence, dish}) => {
+        const counts = Array.from({length: quantity + 1}, (_, count) => [String(count), count]);
+        const amount = money(pence);
+        const choice = select([dishName(dish), dish.choices.length > 0 && ` (${dish.choices.map(typed).join(', ')})`,
+          h('span', {class: 'soft'}, ' · ', quantity > 1 ? t('{{amount}} for {{quantity}}', {amount, quantity}) : amount)], counts, '0', changed, {'data-refund-line': line ?? 'delivery'});
+        choice.classList.add('refund-line');
+        return choice;
+      });
+      rows = items.map(({line}, index) => ({line, input: choices[index].input}));
+      fill(element, h('legend', {}, t('Items to refund (optional)')), choices).hidden = items.length === 0;
+      hadChoice && changed();
+    },
+  };
+}
+
+/** How the money goes back. It has offer(balance) and chosen(), which is undefined for the way that it came. */
+function methodChoice(/** @type {() => void} */ changed) {
+  const element = select(t('Give it back'), [['', t('The way that it was paid')], ['CASH', t('In cash')], ['CARD_AT_DOOR', t('On the card terminal')]], '', changed, {'data-refund': 'method'});
+  const online = h('option', {value: 'ONLINE'}, t('Through Stripe'));
+  return {
+    element,
+    chosen: () => (!element.hidden && element.input.value) || undefined,
+    /** @param {Api<'Balance'>} [balance] */
+    offer(balance) {
+      element.hidden = !hasAccounts();
+      balance?.ways.some(({way, pence}) => way === 'ONLINE' && pence > 0) ? online.parentElement || element.input.append(online) : online.remove();
+    },
+  };
+}
+
+/**
+ * Returns an element with ask(what) and newest(), the promise of the last quote. That is null if there is none.
+ *
+ * @param {string} path of the order
+ * @param {(quote: Quote) => void} arrived
+ */
+function quoting(path, arrived) {
+  const element = h('p', {'data-refund': 'quote', role: 'status'});
+  /** @type {Promise<Quote | null>} */
+  let newest = Promise.resolve(null);
+  let turn = 0;
+  /** @type {(what: object, mine: number) => Promise<Quote | null>} */
+  const load = async (what, mine) => {
+    try {
+      // A quote has the refusals of a refund, so it needs a reason too.
+      const quote = await ask(`${path}/refunds/quotes`, {...what, reason: '-'}, {patience: QUOTE_PATIENCE_MILLIS});
+      mine === turn && (fill(element, outlook(quote)), arrived(quote));
+      return quote;
+    } catch (problem) {
+      mine === turn && fill(element, /** @type {Problem} */ (problem).message);
+      return null;
+    }
+  };
+  return {
+    element,
+    newest: () => newest,
+    /** @type {(what: object | null, afterMillis?: number) => void} */
+    ask(what, afterMillis = 0) {
+      const mine = ++turn;
+      fill(element);
+      newest = new Promise(done => setTimeout(() => done(what && mine === turn ? load(what, mine) : null), afterMillis));
+    },
+  };
+}
+
+export class RefundForm {
+  #path;
+  #said;
+  #changed;
+  #loadItems;
+  /** @type {Api<'Balance'> | undefined} */
+  #balance;
+  /** @type {Api<'Shown'> | undefined} The order as it is now. */
+  #live;
+  /** @type {Api<'Shown'> | undefined} The order as it was when the amount was chosen. */
+  #shown;
+  /** @type {Request | null} A refund whose answer is missing. Until that arrives, the form can only send the same again. */
+  #sent = null;
+  #amount = field(withSymbol(t('Refund amount')), {'data-refund': 'amount', ...amountInput(undefined, {minPence: 1})});
+  #why = field(t('Reason (shown to the customer)'), {'data-refund': 'reason', required: true, maxlength: REASON_CHARS_MAX});
+  #items = itemChoice(() => this.#choose(0));
+  #method = methodChoice(() => this.#requote());
+  #difference = this.#shortcut('refund-difference', 'overpaidPence');
+  #all = this.#shortcut('refund-all', 'refundablePence');
+  #back = button(t('Back'), () => this.#turn(false), {class: 'quiet'});
+  #quote;
+  #form;
+  #turn;
+
+  /**
+   * @param {string} path of the order
+   * @param {HTMLElement} said
+   * @param {(order: Order) => void} changed
+   * @param {() => void} loadItems asks what can be refunded now, and passes it to offer(items)
+   */
+  constructor(path, said, changed, loadItems) {
+    this.#path = path;
+    this.#said = said;
+    this.#changed = changed;
+    this.#loadItems = loadItems;
+    this.#quote = quoting(path, ({pence}) => this.#items.chosen() && this.#setAmount(pence));
+    const press = h('button', {type: 'submit', class: 'main', 'data-do': 'send-refund'}, t('Refund_verb'));
+    this.#form = h('form', {class: 'reason', hidden: true, onsubmit: submitted(() => unlessBusy(press, () => this.#submit()))},
+      this.#items.element, this.#amount, h('p', {class: 'actions'}, this.#difference, this.#all), this.#method.element, this.#why, this.#quote.element,
+      h('p', {class: 'actions'}, press, this.#back));
+    const {open, turn} = collapsible(t('Refund…'), 'refund', this.#form, this.#amount.input);
+    this.#turn = turn;
+    open.addEventListener('click', () => {
+      this.#method.offer(this.#balance);
+      loadItems();
+    });
+    this.#amount.input.addEventListener('input', () => {
+      this.#items.clear();
+      this.#requote(TYPING_MILLIS);
+    });
+    [this.#amount, this.#why].forEach(each => each.input.addEventListener('input', () => each.say('')));
+    this.element = h('div', {}, h('p', {class: 'actions'}, open), this.#form);
+    this.start = () => open.click();
+  }
+
+  isOpen() {
+    return !this.#form.hidden;
+  }
+
+  /** @param {Item[]} items */
+  offer(items) {
+    this.#sent === null && this.#items.offer(items);
+  }
+
+  /** @param {Order} order */
+  show(order) {
+    const isNews = JSON.stringify(order.balance) !== JSON.stringify(this.#balance);
+    const {refundablePence = 0, overpaidPence = 0} = order.balance ?? {};
+    this.#balance = order.balance;
+    this.#live = shownOf(order);
+    if (!this.#amount.input.value && !this.#items.chosen()) {
+      this.#shown = this.#live;
+    }
+    this.element.hidden = refundablePence === 0 && this.#sent === null;
+    this.#difference.hidden = overpaidPence === 0 || overpaidPence === refundablePence;
+    setText(this.#difference, t('Overpayment: {{amount}}', {amount: money(overpaidPence)}));
+    setText(this.#all, t('Full remaining amount: {{amount}}', {amount: money(refundablePence)}));
+    this.#method.offer(order.balance);
+    isNews && this.#sent === null && this.#requote();
+  }
+
+  /**
+   * @param {string} name
+   * @param {'overpaidPence' | 'refundablePence'} sum
+   */
+  #shortcut(name, sum) {
+    return button('', () => {
+      this.#items.clear();
+      this.#choose(this.#balance?.[sum] ?? 0);
+      this.#why.input.focus();
+    }, {class: 'quiet', 'data-do': name});
+  }
+
+  /** @param {number} pence 0 if the chosen items decide */
+  #choose(pence) {
+    this.#shown = this.#live;
+    this.#setAmount(pence);
+    this.#requote();
+  }
+
+  /** @param {number} pence */
+  #setAmount(pence) {
+    this.#amount.input.value = pence > 0 ? written(pence) : '';
+    this.#amount.input.dispatchEvent(new Event('change'));
+    this.#amount.say('');
+  }
+
+  #isTooMuch() {
+    return (penceOf(this.#amount) ?? 0) > (this.#balance?.refundablePence ?? 0);
+  }
+
+  /** What is to be refunded, and how; null if that is not clear yet. */
+  #what() {
+    const pence = penceOf(this.#amount);
+    const what = this.#items.chosen() ?? (pence && !this.#isTooMuch() ? {pence} : null);
+    return what && {...what, method: this.#method.chosen()};
+  }
+
+  #requote(afterMillis = 0) {
+    this.#amount.input.required = !this.#items.chosen();
+    this.#quote.ask(this.#what(), afterMillis);
+  }
+
+  async #submit() {
+    if (this.#sent) {
+      return this.#send(this.#sent);
+    }
+    const reason = this.#why.input.value.trim();
+    this.#amount.say(this.#isTooMuch() ? t('At most {{amount}} can be refunded.', {amount: money(this.#balance?.refundablePence ?? 0)}) : '');
+    this.#why.say(reason ? '' : t('Enter a reason.'));
+    const wrong = this.#form.querySelector('[aria-invalid]');
+    const what = this.#what();
+    if (wrong || !what) {
+      return (wrong ?? this.#amount.input).focus();
+    }
+    const body = {...what, reason, shown: this.#shown};
+    return this.#send({key: newKey(), body, quote: await this.#quote.newest(), isOpen: false});
+  }
+
+  /** @param {Request | null} request */
+  #keep(request) {
+    this.#sent = request;
+    [this.#items.element, this.#amount.input, this.#method.element.input, this.#why.input, this.#difference, this.#all, this.#back]
+      .forEach(each => (each.disabled = request !== null));
+  }
+
+  /** @param {Request} request */
+  async #send(request) {
+    this.#keep(request);
+    try {
+      const order = await post(`${this.#path}/refunds`, request.body, {key: request.key, waiting: (/** @type {Problem} */ problem) => (request.isOpen ||= problem.isOpen)});
+      this.#keep(null);
+      this.#why.input.value = this.#method.element.input.value = '';
+      this.#items.clear();
+      this.#choose(0);
+      this.#turn(false);
+      this.#changed(order);
+      fill(this.#said, request.quote && toDo(request.quote)).scrollIntoView({block: 'nearest'});
+    } catch (thrown) {
+      const problem = /** @type {Problem} */ (thrown);
+      // A temporary refusal says nothing about earlier tries.
+      request.isOpen = problem.isOpen || (request.isOpen && problem.retryable);
+      this.#keep(request.isOpen ? request : null);
+      request.isOpen || await this.#catchUp();
+      fill(this.#said, notice('bad', h('p', {}, request.isOpen ? t('We could not confirm this refund. Try again: it will not be refunded twice.') : problem.message)))
+        .scrollIntoView({block: 'nearest'});
+    }
+  }
+
+  /** After a refusal: another refund or a correction may have come first. */
+  async #catchUp() {
+    await get(this.#path, {patience: QUOTE_PATIENCE_MILLIS}).then(this.#changed, () => {});
+    this.#shown = this.#live;
+    this.#requote();
+    this.#loadItems();
+  }
+}

@@ -95,6 +95,7 @@ class CourierPageTest {
       Workers.look(browser, "deliveries");
       browser.click(Workers.press(order, "pick-up"));
       browser.click(Workers.press(order, "deliver"));
+      browser.click("#paid-cash");
       browser.awaitText("#said", "Delivered");
       await()
           .atMost(SEEN_MAX)
@@ -116,6 +117,7 @@ class CourierPageTest {
       browser.click(Workers.press(order, "pick-up"));
       browser.awaitText(Workers.card(order), "Picked up: not sent yet");
       browser.click(Workers.press(order, "deliver"));
+      browser.click("#paid-cash");
       browser.awaitText(Workers.card(order), "Picked up, Delivered: not sent yet");
       assertThat(browser.isShown(Workers.press(order, "deliver"))).isFalse();
       browser.offline(false);
@@ -168,6 +170,7 @@ class CourierPageTest {
       browser.awaitText(Workers.card(order), "Do not hand over");
       browser.picture("no-id");
       browser.click(Workers.press(order, "deliver"));
+      browser.click("#paid-cash");
       browser.awaitText("#said", "Delivered");
       assertThat(Workers.seen(home, order, customer).path("toCollectPence").asLong())
           .isEqualTo(rest);
@@ -190,7 +193,7 @@ class CourierPageTest {
               tap.held = [];
             }
             const answer = await real(url, options);
-            if (/\\/v1\\/orders\\/[^/]+$/.test(url)) {
+            if (/\\/v1\\/orders\\/[^/]+$/.test(url) && tap.held) {
               const order = await answer.json();
               answer.json = async () => order;
               tap.pass(tap.held.join(''));
@@ -203,6 +206,7 @@ class CourierPageTest {
       String order = claimReadyOrder(browser);
       browser.click(Workers.press(order, "pick-up"));
       browser.click(Workers.press(order, "deliver"));
+      browser.click("#paid-cash");
       browser.awaitText("#said", "Delivered");
       browser.awaitTrue("/event: gone\\ndata: .*claimed/.test(tap.passed)");
       browser.run("release(); return new Promise(handled => setTimeout(handled));");

@@ -151,6 +151,7 @@ class FirstDayTest {
         .doesNotContain("Extra gravy");
     driver.picture("owners-driver");
     driver.click(Workers.press(order, "deliver"));
+    driver.click("#paid-cash");
     driver.awaitText("#said", "Delivered");
     assertThat(driver.text("main")).doesNotContain("Ada King", "1 North Road", "4711");
     driver.click("header a[href='#/finished']");

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.client.endtoend.RunningCluster;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AutoClose;
@@ -28,6 +30,9 @@ class HandOverPageTest {
       new RunningCluster(() -> folder, 1, 1).in(LyonShop.FRANCE);
 
   private static LyonShop shop;
+  /** The board's notices about earlier tests' orders would cover the buttons. */
+  private static final List<String> earlier = new ArrayList<>();
+
   @AutoClose private final Browser browser = Browser.open(Browser.TABLET);
 
   @BeforeAll
@@ -40,6 +45,7 @@ class HandOverPageTest {
     Workers.clearBoard(shop.home, shop.id, shop.owner);
     browser.readIn("en");
     Workers.logIn(browser, shop.home + "/kitchen", "Karim");
+    browser.run("localStorage.setItem('grapevine.seen', JSON.stringify(arguments[0]))", earlier);
     tap("#restaurants a", "#alarm .answers .quiet");
     browser.awaitText("#live", "Live");
   }
@@ -48,6 +54,7 @@ class HandOverPageTest {
   void a_paid_order_that_grows_during_the_undo_is_asked_about_and_can_stay() {
     String sale = shop.sell("Kebab", "CASH");
     shop.work(sale, "prepare", "ready");
+    browser.find(Workers.press(sale, "collect"));
     browser.run(STOP_THE_CLOCK);
     tap(Workers.press(sale, "collect"));
     shop.addTo(sale, "Frites");
@@ -148,6 +155,7 @@ class HandOverPageTest {
 
   private String ready() {
     String order = shop.order("COLLECTION", "Reine");
+    earlier.add(order);
     shop.work(order, "accept", "prepare", "ready");
     browser.find(Workers.press(order, "collect"));
     return order;

@@ -142,6 +142,7 @@ class StaffPageTest {
     Workers.look(browser, "an order that the owner takes out");
     browser.picture("kitchen-takes-out");
     browser.click(Workers.press(order, "deliver"));
+    browser.click("#paid-cash");
     browser.awaitGone(card);
 
     browser.visit(home + "/kitchen");
@@ -176,6 +177,7 @@ class StaffPageTest {
     Workers.look(browser, "a driver's deliveries");
     browser.click(Workers.press(order, "pick-up"));
     browser.click(Workers.press(order, "deliver"));
+    browser.click("#paid-cash");
     browser.awaitText("#said", "Delivered");
     assertThat(everything()).doesNotContain("Ada King", "1 North Road", "Gate 4711");
     browser.click("header a[href='#/finished']");

@@ -18,6 +18,8 @@ import {hasAccounts, shownOf} from './shown.js';
 
 /** A driver's phone may be back in a pocket. The hand-over is then recorded as it was, and the kitchen is told of the difference. */
 const UNANSWERED_MILLIS = 60_000;
+/** A question's text takes the focus, so that a key that was meant for something else answers nothing. */
+const FOCUSED = {tabindex: -1, autofocus: true};
 
 /** @param {Order} order */
 const stepOf = order => order.payment?.door?.cashStepPence;
@@ -82,7 +84,7 @@ async function explained(order, paid) {
     ['change', cashLeftPence >= 0 ? t('I gave {{amount}} back', values) : t('I did not take it'), onlyDue],
     ['owed', t('I took it, and we owe it to the customer'), paid]];
   return choiceOf('difference', excessPence < 0 ? t('That is {{amount}} less than is due', values) : t('That is {{amount}} more than is due', values),
-    (/** @type {(paid: Paid | null) => void} */ choose) => [h('p', {}, t('Taken: {{payments}}.', {payments: paymentsText(payments)})),
+    (/** @type {(paid: Paid | null) => void} */ choose) => [h('p', FOCUSED, t('Taken: {{payments}}.', {payments: paymentsText(payments)})),
       h('p', {class: 'answers-below'}, answers.map(([id, label, answer]) => answer && button(label, () => choose(answer), {id: `difference-${id}`})),
         button(t('Back'), () => choose(null), {class: 'quiet'}))]);
 }
@@ -114,8 +116,7 @@ export async function askAgain(handOver, now) {
     timer = setTimeout(() => choose('as-it-was'), UNANSWERED_MILLIS);
     /** @type {(id: string, label: string, kind?: string) => HTMLElement} */
     const offer = (id, label, kind) => button(label, () => choose(id), {id: `changed-${id}`, class: kind});
-    // The text takes the focus, so that a key that was meant for something else answers nothing.
-    return [h('div', {tabindex: -1, autofocus: true},
+    return [h('div', FOCUSED,
       changedLines(seen, now).map(({line, more}) => ({quantity: Math.abs(more), dish: dishName(line), more})).map(values =>
         h('p', {class: 'stands'}, values.more > 0 ? t('Added: {{quantity}} × {{dish}}', values) : t('Removed: {{quantity}} × {{dish}}', values))),
       h('p', {}, t('The amount to pay was {{before}}, and is now {{amount}}.', {before: money(seen.toCollectPence), amount: money(now.toCollectPence)})),

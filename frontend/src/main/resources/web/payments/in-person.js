@@ -38,8 +38,8 @@ function splitForm(duePence, step, take) {
     h('p', {}, h('button', {type: 'submit', id: 'both-paid'}, t('Both parts are paid'))));
 }
 
-/** @type {(step: number, take: Take) => HTMLElement} */
-function amountsForm(step, take) {
+/** @type {(step: number, take: Take, duePence?: number) => HTMLElement} */
+function amountsForm(step, take, duePence = 0) {
   const cash = cashField(t('Taken in cash'), 'cash-taken', step);
   const card = field(withSymbol(t('Taken by card')), {id: 'card-taken', ...amountInput(undefined)});
   cash.input.required = card.input.required = false;
@@ -47,7 +47,8 @@ function amountsForm(step, take) {
     const payments = both(penceTyped(cash), penceTyped(card));
     payments.length > 0 ? take(payments) : cash.input.focus();
   };
-  return h('form', {onsubmit: submitted(submit)}, h('div', {class: 'pair'}, cash, card),
+  return h('form', {onsubmit: submitted(submit)}, duePence > 0 && h('p', {class: 'stands'}, t('To pay: {{amount}}', {amount: money(duePence)})),
+    h('div', {class: 'pair'}, cash, card),
     h('p', {}, h('button', {type: 'submit', class: 'main', id: 'amounts-taken'}, t('Record'))));
 }
 
@@ -71,7 +72,7 @@ export const askPayments = ({title, text, duePence, step = 1, isSplit = false, o
   const whole = h('p', {class: 'actions'},
     button(t('{{amount}} in cash', {amount: money(inCash(duePence, step))}), () => take(both(inCash(duePence, step), 0)), {class: 'main', id: 'paid-cash'}),
     button(t('{{amount}} by card', {amount: money(duePence)}), () => take(both(0, duePence)), {id: 'paid-card'}),
-    leadTo(t('Cash and card'), 'paid-both', split), other && leadTo(other, 'paid-other', amountsForm(step, take)));
+    leadTo(t('Cash and card'), 'paid-both', split), other && leadTo(other, 'paid-other', amountsForm(step, take, duePence)));
   return [h('p', {}, text), isSplit ? split : whole, back(take)];
 });
 

@@ -30,6 +30,7 @@ class HandOverPageTest {
       new RunningCluster(() -> folder, 1, 1).in(LyonShop.FRANCE);
 
   private static LyonShop shop;
+
   /** The board's notices about earlier tests' orders would cover the buttons. */
   private static final List<String> earlier = new ArrayList<>();
 

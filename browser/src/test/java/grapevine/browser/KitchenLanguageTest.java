@@ -98,6 +98,8 @@ class KitchenLanguageTest {
     browser.find("[data-lost='" + cancelled + "']");
     check("new");
     browser.click("#ring");
+    // With those of the earlier runs, the notices would cover the ready order's buttons.
+    browser.run("document.querySelectorAll('[data-lost] button').forEach(each => each.click())");
 
     browser.click(Workers.press(first, "open"));
     browser.click(Workers.pressOpened(first, "reject-" + first));

@@ -41,11 +41,10 @@ public record OrderResponse(
   public record IdCheck(boolean restLeft, long restToCollectPence) {
     static IdCheck of(Order order) {
       OrderContents rest = OrderContents.of(order).withoutAdultsOnly();
-      long duePence =
-          Math.max(0, order.balance().duePence() - order.totalPence() + rest.totalPence());
-      return new IdCheck(
-          rest.subtotalPence() > 0,
-          order.isCompleted() ? order.toCollectPence() : order.inItsMethod(duePence));
+      long allPence =
+          order.isCompleted() ? order.balance().payablePence() : order.balance().duePence();
+      long restPence = Math.max(0, allPence - order.totalPence() + rest.totalPence());
+      return new IdCheck(rest.subtotalPence() > 0, order.inItsMethod(restPence));
     }
   }
 

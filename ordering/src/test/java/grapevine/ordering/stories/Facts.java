@@ -74,7 +74,20 @@ record Facts(
   }
 
   long overpaidPence() {
-    return Math.max(0, money.keptPence() - pricePence());
+    return Math.max(0, money.keptPence() - pricePence() - onlineExcessPence());
+  }
+
+  /** What goes back through Stripe by itself, as soon as the order is ready. */
+  long onlineExcessPence() {
+    long tipLeft =
+        stage == Stage.CANCELLED ? 0 : Math.max(0, food.tipPence() - food.goodwillPence());
+    long keptPence = Math.min(money.keptOnlinePence() + tipLeft, money.keptPence());
+    return Math.max(0, keptPence - pricePence());
+  }
+
+  /** Where cash is rounded, people name amounts that they can pay in coins. */
+  long namedPence() {
+    return money.rounded(Way.CASH, Step.REFUND_PENCE);
   }
 
   boolean isOpen() {
@@ -86,7 +99,6 @@ record Facts(
   }
 
   Verdict verdict(Step step) {
-    long kept = money.keptPence();
     return switch (step) {
       case ADD -> allowedIf(isOpen());
       case REMOVE_COLA, REMOVE_SOUP, REMOVE_ADDED ->
@@ -102,9 +114,9 @@ record Facts(
       case HAND_OVER_SHORT -> possibleIf(isOpen() && duePence() > Step.SHORTFALL_PENCE);
       case CANCEL -> possibleIf(stage != Stage.CANCELLED);
       case REFUND_COLA, REFUND_ADDED -> verdictOnRefunding(dishOf(step));
-      case REFUND_AMOUNT, REFUND_OTHER_WAY -> allowedIf(kept >= Step.REFUND_PENCE);
+      case REFUND_AMOUNT, REFUND_OTHER_WAY -> allowedIf(money.refundablePence() >= namedPence());
       case REFUND_OVERPAID -> possibleIf(overpaidPence() > 0);
-      case REFUND_ALL -> allowedIf(kept > 0);
+      case REFUND_ALL -> allowedIf(money.refundablePence() > 0);
       case CORRECT_PAYMENTS -> verdictOnCorrecting();
       case VOID -> verdictOnVoiding();
       case STRIPE_REFUND_FAILS -> possibleIf(!money.stripeRefunds().isEmpty());
@@ -168,7 +180,8 @@ record Facts(
     return switch (step) {
       case HAND_OVER -> method == null ? Way.NOT_STATED : method;
       case HAND_OVER_BY_CARD, HAND_OVER_SHORT -> Way.CARD;
-      case REFUND_OTHER_WAY -> otherThan(money.payments().stream().limit(1).toList());
+      case REFUND_OTHER_WAY ->
+          otherThan(money.payments().stream().filter(p -> p.pence() > 0).limit(1).toList());
       case CORRECT_PAYMENTS -> otherThan(money.inPerson());
       case REPAY_BY_TRANSFER -> Way.TRANSFER;
       default -> Way.CASH;
@@ -192,14 +205,13 @@ record Facts(
       case HAND_OVER, HAND_OVER_FOR_CASH, HAND_OVER_BY_CARD, HAND_OVER_WITH_TIP, HAND_OVER_SHORT ->
           ready().handOver(step, seen);
       case CANCEL -> at(Stage.CANCELLED);
-      case REFUND_COLA -> with(food.refund(dish, linePence), money.refund(0, linePence, null));
-      case REFUND_ADDED -> with(food.refund(dish, linePence), money.refund(linePence, 0, null));
-      case REFUND_AMOUNT -> refund(Step.REFUND_PENCE, null);
-      case REFUND_OTHER_WAY -> refund(Step.REFUND_PENCE, wayOf(step));
-      case REFUND_OVERPAID -> refund(overpaidPence(), null);
-      case REFUND_ALL -> refund(money.keptPence(), null);
-      case CORRECT_PAYMENTS ->
-          new Facts(start, stage, food, money.correctTo(wayOf(step), isDelivery()), null, 0);
+      case REFUND_COLA -> with(food.refund(dish, linePence), money.refundPrice(0, linePence));
+      case REFUND_ADDED -> with(food.refund(dish, linePence), money.refundPrice(linePence, 0));
+      case REFUND_AMOUNT -> refund(namedPence(), null);
+      case REFUND_OTHER_WAY -> refund(namedPence(), wayOf(step));
+      case REFUND_OVERPAID -> with(food, money.refundPrice(overpaidPence(), 0));
+      case REFUND_ALL -> refundAll();
+      case CORRECT_PAYMENTS -> correctTo(wayOf(step));
       case VOID -> with(food, money.reverseInPerson()).at(Stage.CANCELLED);
       case STRIPE_REFUND_FAILS -> with(food, money.failStripeRefund());
       case REPAY_BY_TRANSFER, REPAY_IN_CASH -> with(food, money.repay(wayOf(step)));
@@ -226,13 +238,29 @@ record Facts(
   }
 
   private Facts refund(long pence, @Nullable Way chosen) {
-    long overpaid = Math.min(pence, overpaidPence());
-    return with(food.refund(pence - overpaid), money.refund(overpaid, pence - overpaid, chosen));
+    long overpaid = Math.min(pence, Math.max(0, money.keptPence() - pricePence()));
+    return with(
+        food.refund(pence - overpaid), money.refundAmount(overpaid, pence - overpaid, chosen));
+  }
+
+  private Facts refundAll() {
+    long soldPence = Math.min(money.keptPence(), pricePence());
+    return with(
+        food.refund(soldPence), money.refundPrice(money.keptPence() - soldPence, soldPence));
+  }
+
+  /** Cash that is too little anyway settles just what it is worth. */
+  private Facts correctTo(Way way) {
+    long pence = money.inPerson().stream().mapToLong(Payment::pence).sum();
+    boolean isShort = stage == Stage.HANDED_OVER && duePence() > 0;
+    Money right =
+        money.reverseInPerson().pay(way, isShort ? money.rounded(way, pence) : pence, isDelivery());
+    return new Facts(start, stage, food, right, null, 0);
   }
 
   private Facts refundOnlineExcess() {
-    long excess = money.keptOnlinePence() - pricePence();
-    return excess > 0 ? with(food, money.refund(excess, 0, Way.ONLINE)) : this;
+    long excess = stage == Stage.COOKING ? 0 : onlineExcessPence();
+    return excess > 0 ? with(food, money.refundAmount(excess, 0, Way.ONLINE)) : this;
   }
 
   private Verdict verdictOnRefunding(Dish dish) {

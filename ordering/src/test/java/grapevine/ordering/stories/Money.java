@@ -10,13 +10,15 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where the money is. {@code places} holds what really moved, so its cash is rounded. {@code
- * payments}, the oldest first, hold what that money settled, before rounding.
+ * Where the money is. {@code places} and {@code payments}, the oldest first, hold what really
+ * moved, so their cash is rounded. {@code refundedPence} is what all refunds were for, before
+ * rounding.
  */
 @NullMarked
 record Money(
     long coinPence,
     List<Payment> payments,
+    long refundedPence,
     Map<Place, Long> places,
     List<Long> stripeRefunds,
     List<Long> failedRefunds) {
@@ -48,7 +50,7 @@ record Money(
   /** {@code movedPence} arrived at {@code place}, and settled {@code pence}. */
   record Payment(Way way, Place place, long pence, long movedPence, long returnedPence) {
     long leftPence() {
-      return pence - returnedPence;
+      return movedPence - returnedPence;
     }
 
     Payment plus(long more, long moved, long returned) {
@@ -57,7 +59,7 @@ record Money(
   }
 
   static Money none(long coinPence) {
-    return new Money(coinPence, List.of(), Map.of(), List.of(), List.of());
+    return new Money(coinPence, List.of(), 0, Map.of(), List.of(), List.of());
   }
 
   long at(Place place) {
@@ -65,12 +67,17 @@ record Money(
   }
 
   /** What the customer has paid and not got back. A failed refund counts as got back. */
-  long keptPence() {
+  long refundablePence() {
     return payments.stream().mapToLong(Payment::leftPence).sum();
   }
 
+  /** The same before rounding. */
+  long keptPence() {
+    return payments.stream().mapToLong(Payment::pence).sum() - refundedPence;
+  }
+
   long keptOnlinePence() {
-    return keptPence() - inPerson().stream().mapToLong(Payment::leftPence).sum();
+    return payments.stream().filter(p -> p.way() == Way.ONLINE).mapToLong(Payment::leftPence).sum();
   }
 
   long owedPence() {
@@ -79,15 +86,15 @@ record Money(
 
   /** What the restaurant has gained by rounding cash. */
   long roundingPence() {
-    return places.values().stream().mapToLong(pence -> pence).sum() - owedPence() - keptPence();
+    return refundablePence() - keptPence();
   }
 
   boolean hasRefund() {
-    return payments.stream().anyMatch(payment -> payment.returnedPence() > 0);
+    return refundedPence > 0;
   }
 
   List<Payment> inPerson() {
-    return payments.stream().filter(payment -> payment.way() != Way.ONLINE).toList();
+    return payments.stream().filter(p -> p.way() != Way.ONLINE && p.pence() > 0).toList();
   }
 
   long rounded(Way way, long pence) {
@@ -103,90 +110,100 @@ record Money(
     if (all.stream().noneMatch(payment -> payment.way() == way)) {
       all.add(new Payment(way, place, 0, 0, 0));
     }
+    // A payment that was reversed is new again.
+    all.sort(Comparator.comparing(p -> p.way() == way && p.pence() == 0));
     all.replaceAll(p -> p.way() == way ? p.plus(pence, rounded(way, pence), 0) : p);
-    return with(all).move(place, rounded(way, pence));
+    return with(all, 0).move(place, rounded(way, pence));
   }
 
-  /**
-   * Returns {@code newestPence} from the newest payments and {@code oldestPence} from the oldest.
-   * The money goes back the way that it came, unless {@code chosen} names another.
-   */
-  Money refund(long newestPence, long oldestPence, @Nullable Way chosen) {
-    List<Payment> all = new ArrayList<>(payments);
-    takeFrom(all, newestPence, true, chosen);
-    takeFrom(all, oldestPence, false, chosen);
-    if (chosen != null) {
-      return with(all).giveBack(chosen, newestPence + oldestPence);
-    }
-    Money result = with(all);
-    for (int i = 0; i < all.size(); i++) {
-      result =
-          result.giveBack(all.get(i).way(), payments.get(i).leftPence() - all.get(i).leftPence());
-    }
-    return result;
+  /** Returns a price the way that it came. The last refund returns exactly what is left. */
+  Money refundPrice(long newestPence, long oldestPence) {
+    long pence = newestPence + oldestPence;
+    boolean isLast = pence == keptPence();
+    long outPence = isLast ? refundablePence() : pence;
+    long firstPence = oldestPence == 0 ? outPence : Math.min(newestPence, outPence);
+    return payOut(firstPence, true, null, !isLast)
+        .payOut(outPence - firstPence, false, null, !isLast)
+        .asOneRefundSince(this, pence);
+  }
+
+  /** Returns an amount as it is named, and the way that it came unless another is chosen. */
+  Money refundAmount(long newestPence, long oldestPence, @Nullable Way chosen) {
+    return payOut(newestPence, true, chosen, false)
+        .payOut(oldestPence, false, chosen, false)
+        .asOneRefundSince(this, newestPence + oldestPence);
   }
 
   /** The payments in person never happened. Refunds did, so their money stays where it went. */
   Money reverseInPerson() {
-    Money result = with(payments.stream().filter(p -> p.way() == Way.ONLINE).toList());
+    List<Payment> all = new ArrayList<>(payments);
+    all.replaceAll(p -> p.way() == Way.ONLINE ? p : p.plus(-p.pence(), -p.movedPence(), 0));
+    all.removeIf(p -> p.pence() + p.returnedPence() == 0);
+    Money result = with(all, 0);
     for (Payment payment : inPerson()) {
       result = result.move(payment.place(), -payment.movedPence());
     }
     return result;
   }
 
-  Money correctTo(Way way, boolean byDriver) {
-    long pence = inPerson().stream().mapToLong(Payment::pence).sum();
-    long returned = inPerson().stream().mapToLong(Payment::returnedPence).sum();
-    Money paid = reverseInPerson().pay(way, pence, byDriver);
-    return paid.with(
-        paid.payments.stream().map(p -> p.way() == way ? p.plus(0, 0, returned) : p).toList());
-  }
-
   Money failStripeRefund() {
     int last = stripeRefunds.size() - 1;
     long pence = stripeRefunds.get(last);
-    List<Long> failed = Food.with(failedRefunds, pence);
-    return new Money(coinPence, payments, places, stripeRefunds.subList(0, last), failed)
+    return withRefunds(stripeRefunds.subList(0, last), Food.with(failedRefunds, pence))
         .move(Place.STRIPE, pence);
   }
 
   Money repay(Way way) {
     int last = failedRefunds.size() - 1;
-    return new Money(coinPence, payments, places, stripeRefunds, failedRefunds.subList(0, last))
-        .giveBack(way, failedRefunds.get(last));
+    return withRefunds(stripeRefunds, failedRefunds.subList(0, last))
+        .move(way.place, -failedRefunds.get(last));
   }
 
-  private static void takeFrom(
-      List<Payment> all, long pence, boolean newestFirst, @Nullable Way chosen) {
-    List<Payment> inTurn = new ArrayList<>(all);
+  private Money payOut(long pence, boolean newestFirst, @Nullable Way chosen, boolean inCoins) {
+    List<Payment> inTurn = new ArrayList<>(payments);
     if (newestFirst) {
       Collections.reverse(inTurn);
     }
     inTurn.sort(Comparator.comparing(payment -> payment.way() != chosen));
+    List<Payment> all = new ArrayList<>(payments);
+    Money result = this;
     long rest = pence;
     for (Payment payment : inTurn) {
-      long part = Math.min(rest, payment.leftPence());
+      Way way = chosen == null ? payment.way() : chosen;
+      long wanted = inCoins ? rounded(way, rest) : rest;
+      // After a correction, refunds of the wrong payment count against the right one.
+      long left =
+          payment.way() == Way.ONLINE
+              ? payment.leftPence()
+              : Math.min(payment.leftPence(), refundablePence() - keptOnlinePence());
+      long part = Math.min(wanted, Math.max(0, left));
       all.set(all.indexOf(payment), payment.plus(0, 0, part));
-      rest -= part;
+      result = result.move(way.place, -part);
+      rest = part == wanted ? 0 : rest - part;
     }
+    return result.with(all, 0);
   }
 
-  private Money giveBack(Way way, long pence) {
-    List<Long> refunds =
-        way == Way.ONLINE && pence > 0 ? Food.with(stripeRefunds, pence) : stripeRefunds;
-    return new Money(coinPence, payments, places, refunds, failedRefunds)
-        .move(way.place, -rounded(way, pence));
+  /** What has gone back through Stripe since then is one refund there. */
+  private Money asOneRefundSince(Money before, long refundPence) {
+    long pence = before.at(Place.STRIPE) - at(Place.STRIPE);
+    List<Long> refunds = pence > 0 ? Food.with(stripeRefunds, pence) : stripeRefunds;
+    return with(payments, refundPence).withRefunds(refunds, failedRefunds);
   }
 
   private Money move(Place place, long pence) {
     Map<Place, Long> moved = new EnumMap<>(Place.class);
     moved.putAll(places);
     moved.merge(place, pence, Long::sum);
-    return new Money(coinPence, payments, moved, stripeRefunds, failedRefunds);
+    return new Money(coinPence, payments, refundedPence, moved, stripeRefunds, failedRefunds);
   }
 
-  private Money with(List<Payment> all) {
-    return new Money(coinPence, all, places, stripeRefunds, failedRefunds);
+  private Money with(List<Payment> all, long moreRefundedPence) {
+    return new Money(
+        coinPence, all, refundedPence + moreRefundedPence, places, stripeRefunds, failedRefunds);
+  }
+
+  private Money withRefunds(List<Long> atStripe, List<Long> failed) {
+    return new Money(coinPence, payments, refundedPence, places, atStripe, failed);
   }
 }

@@ -42,7 +42,6 @@ enum Step {
   static final long TIP_PENCE = 100;
   static final long SHORTFALL_PENCE = 100;
 
-  /** Not a multiple of the smallest coin, so that it is rounded. */
   static final long REFUND_PENCE = 203;
 
   boolean isHandOver() {

@@ -1,0 +1,54 @@
+package grapevine.ordering.stories;
+
+import static grapevine.ordering.stories.Step.ADD;
+import static grapevine.ordering.stories.Step.CANCEL;
+import static grapevine.ordering.stories.Step.CORRECT_PAYMENTS;
+import static grapevine.ordering.stories.Step.HAND_OVER_BY_CARD;
+import static grapevine.ordering.stories.Step.HAND_OVER_WITH_TIP;
+import static grapevine.ordering.stories.Step.REFUND_ADDED;
+import static grapevine.ordering.stories.Step.REFUND_AMOUNT;
+import static grapevine.ordering.stories.Step.REFUND_OTHER_WAY;
+import static grapevine.ordering.stories.Step.REMOVE_COLA;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Compares the books with the model in {@link Facts}, after every step of every short story. {@code
+ * -Dgrapevine.stories.steps=5} makes the slow test try longer ones.
+ */
+@NullMarked
+class MoneyStoriesTest {
+  private static final Start BY_IDEAL =
+      new Start(Start.Channel.WEBSITE, false, Start.Paying.IDEAL, 1, Dish.JUICE);
+
+  @Test
+  void every_story_of_two_steps_and_every_first_pair_agrees_with_the_facts() {
+    requireAgreement(2);
+  }
+
+  @Test
+  @Tag("slow")
+  void longer_stories_and_later_pairs_agree_too() {
+    requireAgreement(Integer.getInteger("grapevine.stories.steps", 3));
+  }
+
+  private static Story agreed(Start start, Step... steps) {
+    Story story = Story.of(start);
+    for (Step step : steps) {
+      story = story.then(step);
+      assertThat(story.differences()).as(story.text()).isEmpty();
+    }
+    return story;
+  }
+
+  /** A pair of concurrent steps counts as two. */
+  private static void requireAgreement(int steps) {
+    StorySearch search = new StorySearch();
+    Start.ALL.forEach(start -> search.tryAll(start, steps));
+    System.out.println("Up to " + steps + " steps: " + search);
+    assertThat(search.wrongStories()).isEmpty();
+  }
+}

@@ -140,7 +140,9 @@ public final class PostingRules {
     // Beyond what is due, a removal lowers the sale only if the rest of the order is worth less.
     long duePence = Math.max(0, standing().totalPence() - paidPence());
     long pence = standing().totalPence() + Math.max(change.totalPence(), -duePence);
-    SaleParts sold = standing().plus(change.positive()).within(unrefunded(), pence);
+    // An added dish can move a fee between the rates, which must leave the dishes' prices alone.
+    SaleParts wanted = standing().plus(change.totalPence() > 0 ? change : change.positive());
+    SaleParts sold = wanted.positive().within(unrefunded(), pence);
     account.add(selling(cause, kind, restate(sold)));
     creditMovedRefunds(cause, kind);
   }

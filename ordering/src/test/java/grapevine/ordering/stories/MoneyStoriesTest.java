@@ -35,6 +35,18 @@ class MoneyStoriesTest {
     requireAgreement(Integer.getInteger("grapevine.stories.steps", 3));
   }
 
+  @Test
+  void an_added_dish_keeps_its_price_and_gets_no_credit_note_when_it_moves_the_fee_between_rates() {
+    Story story =
+        agreed(
+            new Start(Start.Channel.WEBSITE, true, Start.Paying.IDEAL, 1, Dish.ROAST),
+            REFUND_AMOUNT,
+            ADD);
+
+    assertThat(story.books().refundable().lines().get(3).pence()).isEqualTo(Dish.ROAST.pence);
+    assertThat(story.books().notes()).hasSize(1);
+  }
+
   private static Story agreed(Start start, Step... steps) {
     Story story = Story.of(start);
     for (Step step : steps) {

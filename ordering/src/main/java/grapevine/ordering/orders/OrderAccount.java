@@ -222,6 +222,16 @@ public final class OrderAccount {
     return handOver == null ? 0 : handOver.tipPence();
   }
 
+  /**
+   * The part of the price that the online payment never pays for: the tip, as far as the money from
+   * the door is not refunded.
+   */
+  long tipKeptAtDoorPence() {
+    return paying.takenPence() == 0
+        ? tipAtDoorPence()
+        : Math.min(tipAtDoorPence(), Math.max(0, rules.paidAtDoorPence()));
+  }
+
   /** As {@link Balance#payablePence}. */
   long payablePence() {
     long openPence = rules.openPence();

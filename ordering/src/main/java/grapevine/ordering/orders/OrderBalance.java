@@ -66,7 +66,7 @@ record OrderBalance(OrderAccount order, PostingRules rules) {
    */
   long onlineSurplusPence() {
     long refundedPence = rules.refundedPortionsPence();
-    long worthPence = order.contents().totalPence() - order.tipAtDoorPence() - refundedPence;
+    long worthPence = order.contents().totalPence() - order.tipKeptAtDoorPence() - refundedPence;
     return refundedPence == 0
         ? 0
         : Math.max(0, rules.account().leftOf(ReportedPaymentMethod.ONLINE) - worthPence);

@@ -47,6 +47,11 @@ class MoneyStoriesTest {
     assertThat(story.books().notes()).hasSize(1);
   }
 
+  @Test
+  void a_tip_that_was_refunded_at_the_door_does_not_go_back_online_too() {
+    agreed(BY_IDEAL, HAND_OVER_WITH_TIP, REFUND_OTHER_WAY, REMOVE_COLA);
+  }
+
   private static Story agreed(Start start, Step... steps) {
     Story story = Story.of(start);
     for (Step step : steps) {

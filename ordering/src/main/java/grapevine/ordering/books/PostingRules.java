@@ -100,11 +100,16 @@ public final class PostingRules {
   /** The payments, the oldest first, with what a refund can return of each. */
   public List<Balance.Way> refundableWays() {
     List<Balance.Way> ways = new ArrayList<>();
+    // After a correction, the refunds of the wrong payments count against the right ones.
+    long atDoorPence = account.leftAtDoorPence();
     for (Transfer payment : account.payments()) {
-      long pence = Math.min(account.leftOf(payment.payment()), refundablePence());
-      Balance.Way way = new Balance.Way(payment.payment(), pence);
-      if (pence > 0 && !ways.contains(way) && (way.way() != ONLINE || isOnlineRefundable())) {
-        ways.add(way);
+      ReportedPaymentMethod way = payment.payment();
+      long pence = Math.min(account.leftOf(way), way == ONLINE ? refundablePence() : atDoorPence);
+      pence = Math.min(pence, refundablePence());
+      boolean isListed = ways.stream().anyMatch(it -> it.way() == way);
+      if (pence > 0 && !isListed && (way != ONLINE || isOnlineRefundable())) {
+        ways.add(new Balance.Way(way, pence));
+        atDoorPence -= way == ONLINE ? 0 : pence;
       }
     }
     return ways;

@@ -52,6 +52,12 @@ class MoneyStoriesTest {
     agreed(BY_IDEAL, HAND_OVER_WITH_TIP, REFUND_OTHER_WAY, REMOVE_COLA);
   }
 
+  @Test
+  void a_payment_at_the_door_is_not_returned_again_after_its_method_is_corrected() {
+    agreed(
+        BY_IDEAL, ADD, HAND_OVER_BY_CARD, REFUND_ADDED, CORRECT_PAYMENTS, REFUND_OTHER_WAY, CANCEL);
+  }
+
   private static Story agreed(Start start, Step... steps) {
     Story story = Story.of(start);
     for (Step step : steps) {

@@ -15,8 +15,10 @@ import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.orders.PayAtDoor;
 import grapevine.ordering.orders.PlaceOrder;
 import grapevine.ordering.orders.QuotedLine;
+import grapevine.ordering.orders.RefundOrder;
 import grapevine.ordering.orders.RemoveOrderItems;
 import grapevine.ordering.payments.Payment;
+import grapevine.ordering.payments.RefundedLine;
 import grapevine.ordering.places.DeliveryOfferMapCell;
 import grapevine.ordering.restaurants.DriverPolicy;
 import grapevine.ordering.state.ListCursor;
@@ -116,7 +118,24 @@ public record OrderReferenceModel(Row placed, List<Row> events, Claim claim, Boo
     // What an amendment adds may be left to be paid at the door.
     return events.stream().anyMatch(event -> event.operation instanceof AmendOrder)
         ? decision.duePence() > Math.min(pricePence(), facts().totalPence())
-        : decision.duePence() != pricePence();
+        : decision.duePence() > pricePence()
+            || decision.duePence() < pricePence() - refundedByLinePence();
+  }
+
+  /** From level 10 on, what is refunded by its line may no longer be due online. */
+  private long refundedByLinePence() {
+    long pence = 0;
+    for (Row event : events) {
+      if (event.operation instanceof RefundOrder refund && refund.byLine() != null) {
+        for (RefundedLine line : refund.byLine().lines()) {
+          pence +=
+              line.equals(RefundedLine.DELIVERY_FEE)
+                  ? facts().deliveryFeePence()
+                  : line.quantity() * facts().lines().get(line.line()).unitPricePence();
+        }
+      }
+    }
+    return pence;
   }
 
   /** Online orders have no discount here, and each amendment adds one line. */

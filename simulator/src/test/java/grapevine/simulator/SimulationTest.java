@@ -104,6 +104,12 @@ class SimulationTest {
   }
 
   @ParameterizedTest
+  @ValueSource(longs = {9470043, 9470178})
+  void a_credit_note_outlasts_a_later_cancellation_or_switch_to_the_door(long seed) {
+    assertThat(new SeedCheck.Payments().apply(seed)).isNull();
+  }
+
+  @ParameterizedTest
   @ValueSource(longs = {7, 20, 111})
   @Tag("slow")
   void a_seed_run_twice_gives_the_same_trace(long seed) {

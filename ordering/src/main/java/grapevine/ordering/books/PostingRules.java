@@ -35,22 +35,11 @@ public final class PostingRules {
    * What is known about an order's money apart from its postings.
    *
    * @param heldPence what is held on a card, and not taken yet
-   * @param isOnlineReturned whether all that is taken online goes back, and so pays for nothing
    */
-  public record Terms(CashRounding cash, long heldPence, boolean isOnlineReturned) {}
+  public record Terms(CashRounding cash, long heldPence) {}
 
-  /** What is left of a refund's effect, and the number of its credit note. */
-  private record Refunded(
-      int note, long pence, List<Credit.Line> lines, SaleParts offSale, SaleParts credited) {
-    Refunded plus(Refunded more) {
-      return new Refunded(
-          more.note,
-          pence + more.pence,
-          more.lines,
-          offSale.plus(more.offSale),
-          credited.plus(more.credited));
-    }
-  }
+  /** A refund's effect on the sale, and its credit note. */
+  private record Refunded(Credit credit, SaleParts offSale) {}
 
   private final Account account = new Account();
   private final Terms terms;
@@ -67,6 +56,8 @@ public final class PostingRules {
 
   /** What a cancellation has taken off the receipt, because nobody had paid for it. */
   private SaleParts withdrawn = SaleParts.NONE;
+
+  private boolean isOnlineReturned;
 
   /** Opens the account with the sale. */
   public PostingRules(Cause cause, Goods placed, Terms terms) {
@@ -152,6 +143,11 @@ public final class PostingRules {
     creditMovedRefunds(cause, kind);
   }
 
+  /** From now on, all that is taken online goes back, and so pays for nothing. */
+  public void returnOnlinePayment() {
+    isOnlineReturned = true;
+  }
+
   public boolean isCancelled() {
     return cancelled != null;
   }
@@ -206,7 +202,7 @@ public final class PostingRules {
       Cause cause, List<Transfer> transfers, List<Credit.Line> lines, boolean isAutomatic) {
     long pence = -Transfer.sum(transfers);
     boolean returnsOnline = transfers.stream().anyMatch(it -> it.payment() == ONLINE);
-    long uncounted = returnsOnline && terms.isOnlineReturned ? account.leftOf(ONLINE) : 0;
+    long uncounted = returnsOnline && isOnlineReturned ? account.leftOf(ONLINE) : 0;
     long overpaid = Math.max(0, paidPence() + uncounted - account.sold().totalPence());
 
     List<Credit.Line> taken = new ArrayList<>();
@@ -224,7 +220,9 @@ public final class PostingRules {
     long price = taken.isEmpty() ? overpaid : named.totalPence();
     long exact = exactly(pence, hasCash(transfers) ? price : 0, paidPence() + uncounted);
     named = named.share(exact);
-    long byAmount = isAutomatic ? 0 : exact - named.totalPence() - overpaid;
+    // Stripe can report more than is left of the payments, but only what was paid for comes off.
+    long byAmount =
+        isAutomatic ? 0 : Math.min(exact, paidPence() + uncounted) - named.totalPence() - overpaid;
     SaleParts offSale = named.plus(account.sold().minus(named).minus(unpaid()).share(byAmount));
     Credit credit =
         credit(pence, taken, offSale.plus(repaying(exact - offSale.totalPence())), null);
@@ -235,22 +233,27 @@ public final class PostingRules {
   }
 
   /**
-   * Posts what the provider or a person has done with a refund since. Its amount can have changed.
+   * Posts what the provider or a person has done with a refund since. If its amount has changed, it
+   * is reversed and made again.
    *
    * @param before the newest transfer of the refund
    */
   public void follow(Cause cause, Transfer before, Transfer now, boolean isAutomatic) {
     List<Transfer> transfers = List.of(before.reversed(), now);
-    long lessPence = Transfer.sum(transfers);
-    if (lessPence < 0) {
-      post(refund(cause, transfers, List.of(), isAutomatic));
-    } else if (lessPence > 0) {
-      reverse(cause, transfers, lessPence);
-    } else {
+    if (Transfer.sum(transfers) == 0) {
       boolean isOwed = now.method() == ReportedPaymentMethod.UNPAID;
       EntryKind kind = isOwed ? EntryKind.REFUND_FAILED : EntryKind.REFUND_REPAID;
       account.add(Entry.moving(cause, kind, transfers));
+      return;
     }
+    Cause last = before.pence() != 0 && now.pence() != 0 ? cause.and("again") : cause;
+    if (before.pence() != 0) {
+      reverse(cause, before.reversed());
+    }
+    if (now.pence() != 0) {
+      post(refund(last, List.of(now), List.of(), isAutomatic));
+    }
+    creditMovedRefunds(last, EntryKind.REFUND_CANCELLED);
   }
 
   /**
@@ -270,50 +273,33 @@ public final class PostingRules {
         credit
             .lines()
             .forEach(it -> refundedPortions.merge(it.line(), it.quantity(), Integer::sum));
-        SaleParts offSale = SaleParts.of(entry.sales()).negated();
-        refunds.merge(
+        refunds.put(
             Objects.requireNonNull(entry.cause().refundId()),
-            new Refunded(
-                credit.number(),
-                credit.pence(),
-                credit.lines(),
-                offSale,
-                SaleParts.of(credit.sales())),
-            Refunded::plus);
+            new Refunded(credit, SaleParts.of(entry.sales()).negated()));
       }
     }
   }
 
-  /** What remains of the refund counts as one by amount. */
-  private void reverse(Cause cause, List<Transfer> transfers, long pence) {
+  private void reverse(Cause cause, Transfer transfer) {
     Refunded refund = Objects.requireNonNull(refunds.get(cause.refundId()));
+    long pence = transfer.pence();
+    List<Credit.Line> lines = refund.credit.lines();
     // A later refund that found nothing left to reduce takes over a part of this one.
     long offSalePence = Math.min(pence, refund.offSale.totalPence()) + Math.min(0, paidPence());
     SaleParts back = refund.offSale.share(offSalePence);
-    SaleParts repaid = refund.credited.minus(refund.offSale.byRate());
-    SaleParts credited =
-        back.byRate()
-            .plus(pence == refund.pence ? repaid : repaid.share(pence - back.totalPence()));
-    refunds.put(
-        cause.refundId(),
-        new Refunded(
-            refund.note,
-            refund.pence - pence,
-            List.of(),
-            refund.offSale.minus(back),
-            refund.credited.minus(credited)));
-    refund.lines.forEach(
+    SaleParts repaid = SaleParts.of(refund.credit.sales()).minus(refund.offSale.byRate());
+    lines.forEach(
         it ->
             refundedPortions.computeIfPresent(
                 it.line(), (line, count) -> Math.max(0, count - it.quantity())));
 
     SaleParts sold = standing().plus(back);
     // While these portions were refunded, the reversal of another refund could not restore them.
-    long soldPence = Math.max(sold.totalPence(), refund.lines.isEmpty() ? 0 : paidPence() + pence);
-    Credit credit = credit(-pence, refund.lines, credited.negated(), refund.note);
+    long soldPence = Math.max(sold.totalPence(), lines.isEmpty() ? 0 : paidPence() + pence);
+    Credit credit =
+        credit(-pence, lines, back.byRate().plus(repaid).negated(), refund.credit.number());
     List<Sale> sales = account.sold().postings(restate(sold.within(unrefunded(), soldPence)));
-    account.add(new Entry(cause, EntryKind.REFUND_CANCELLED, sales, transfers, credit));
-    creditMovedRefunds(cause, EntryKind.REFUND_CANCELLED);
+    account.add(new Entry(cause, EntryKind.REFUND_CANCELLED, sales, List.of(transfer), credit));
   }
 
   /**
@@ -380,12 +366,11 @@ public final class PostingRules {
   }
 
   private long paidPence() {
-    return paidAtDoorPence()
-        + (terms.isOnlineReturned ? 0 : account.leftOf(ONLINE) + terms.heldPence);
+    return paidAtDoorPence() + (isOnlineReturned ? 0 : account.leftOf(ONLINE) + terms.heldPence);
   }
 
   private boolean isOnlineRefundable() {
-    return !terms.isOnlineReturned && terms.heldPence == 0;
+    return !isOnlineReturned && terms.heldPence == 0;
   }
 
   private SaleParts standing() {

@@ -83,12 +83,16 @@ public final class OrderAccount {
     released = new ReleasedOrders(placed, operations);
     contents = OrderContents.of(placed);
     reached = placed.firstStatus();
-    PostingRules.Terms terms =
-        new PostingRules.Terms(
-            placed.cashRounding(), paying.heldPence(), !paying.isOnlineCounted());
+    PostingRules.Terms terms = new PostingRules.Terms(placed.cashRounding(), paying.heldPence());
     rules = new PostingRules(Cause.undated("0"), numbers.goodsOf(contents), terms);
-    postFirstPayments();
     PostingSequence sequence = new PostingSequence(events, journal);
+    postFirstPayments();
+    if (paying.isOnline() && !paying.wasPaidInTime()) {
+      rules.returnOnlinePayment();
+    }
+    if (hasExpiredFirst(sequence)) {
+      rules.cancel(cancellation);
+    }
     for (int i = 0; i < journal.items().size(); i++) {
       sequence.before(i).forEach(event -> post(event, null));
       post(i, sequence.of(i));
@@ -277,12 +281,17 @@ public final class OrderAccount {
           rules.correction(
               Cause.undated("3"), transfers(placed.paidAtOnce()), placed.totalPence()));
     }
-    if (paying.isHidden()
-        && status.isLost()
-        && operations.stream().noneMatch(it -> it.target() == status)) {
-      // It has ended unpaid, which is no event.
-      rules.cancel(cancellation);
+  }
+
+  /** An order that ends unpaid has no event for that. A switch to the door can reopen it. */
+  private boolean hasExpiredFirst(PostingSequence sequence) {
+    if (paying.isHidden()) {
+      return status.isLost() && operations.stream().noneMatch(it -> it.target() == status);
     }
+    return paying.hasExpired()
+        && !journal.items().isEmpty()
+        && journal.items().get(0).seen() != null
+        && sequence.before(0).isEmpty();
   }
 
   /**
@@ -292,6 +301,8 @@ public final class OrderAccount {
     OrderEvent operation = event.operation();
     if (operation instanceof CorrectPayments correction) {
       correct(correction);
+    } else if (operation instanceof PayAtDoor) {
+      rules.returnOnlinePayment();
     } else if (operation instanceof AmendOrder) {
       change(operation, EntryKind.AMENDMENT, causeOf("1", event, null));
     } else if (operation instanceof RemoveOrderItems removal && removal.byOperator() == null) {

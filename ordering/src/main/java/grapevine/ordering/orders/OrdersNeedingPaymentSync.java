@@ -44,11 +44,8 @@ public final class OrdersNeedingPaymentSync implements OutboxTrigger {
         found.order().amendments().isEmpty()
             ? totalPence
             : found.paying().onlinePart(totalPence, placed.totalPence());
-    // Only money that is taken can go back.
-    boolean mayRefund =
-        state.level() >= FeatureLevel.TENTH
-            && paymentRecord != null
-            && paymentRecord.takePence() > 0;
+    // A charge can be recorded while this update is on its way, and is then refunded by it.
+    boolean mayRefund = state.level() >= FeatureLevel.TENTH && paymentRecord != null;
     SyncPaymentWithOrder follow =
         new SyncPaymentWithOrder(
             placed.restaurantId(),

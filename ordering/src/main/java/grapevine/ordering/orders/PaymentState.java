@@ -84,6 +84,16 @@ public record PaymentState(
     return isOnline && openedAtMillis() == null;
   }
 
+  /** Whether the online payment has opened the order. */
+  boolean wasPaidInTime() {
+    return book != null && book.heldAtMillis() != null;
+  }
+
+  /** Whether the time to pay online has run out, also if the order is now paid at the door. */
+  boolean hasExpired() {
+    return !wasPaidInTime() && book != null && book.endedAtMillis() != null;
+  }
+
   /** Whether the online payment pays for the order. Otherwise all of it goes back. */
   boolean isOnlineCounted() {
     return atDoor == null && !isHidden();
@@ -120,9 +130,7 @@ public record PaymentState(
     if (!isHidden()) {
       return OrderStatus.PLACED;
     }
-    return book != null && book.endedAtMillis() != null
-        ? OrderStatus.EXPIRED
-        : OrderStatus.AWAITING_PAYMENT;
+    return hasExpired() ? OrderStatus.EXPIRED : OrderStatus.AWAITING_PAYMENT;
   }
 
   /** What the payment record adds to the order's history. */

@@ -224,7 +224,9 @@ public record PaymentPerformer(PaymentProvider provider) implements ActionPerfor
       ProviderStatus readable = said == null ? null : said.atLevel(level);
       List<Long> seen = null;
       VectorTimestamp after = VectorTimestamp.ZERO;
-      if (level >= FeatureLevel.TENTH && said != null && !said.refunds().isEmpty()) {
+      if (level >= FeatureLevel.TENTH
+          && said != null
+          && said.stage() == ProviderStatus.Stage.TAKEN) {
         long key = IndexKeys.ofOrder(DerivedIds.callIdOf(book.orderId()).orElseThrow());
         List<OperationRow> events =
             states.newest(state -> state.ofSubject(key, OperationKind.ORDER_EVENT));

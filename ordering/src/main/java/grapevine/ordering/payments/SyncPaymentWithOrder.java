@@ -17,7 +17,7 @@ import java.util.List;
  *     payment record. So a member that lags behind changes nothing
  * @param orderState as {@link Payment#decidedFor}
  * @param duePence what the order is worth online; null while it is neither ready nor lost
- * @param account null, and then not written, unless money is taken already, and below level 10
+ * @param account null, and then not written, while there is no payment record, and below level 10
  */
 public record SyncPaymentWithOrder(
     String restaurantId,

@@ -24,7 +24,7 @@ import java.util.Optional;
  * A note is never withdrawn: if its refund is cancelled, a note with negative amounts reverses it.
  *
  * @param number the order's number and the count of the note
- * @param reverses the number of the note that this one reverses, in full or in part; else null
+ * @param reverses the number of the note that this one reverses; else null
  * @param at RFC 3339
  * @param day the {@link BusinessDay} on which it was issued
  * @param reason null if the refund was made at the provider, and without a refund
@@ -70,12 +70,7 @@ public record CreditNote(
     for (Entry entry : entries) {
       Credit credit = entry.credit();
       boolean isReversed =
-          entries.stream()
-              .map(Entry::credit)
-              .anyMatch(
-                  it ->
-                      Objects.equals(it.reverses(), credit.number())
-                          && it.pence() == -credit.pence());
+          entries.stream().anyMatch(it -> Objects.equals(it.credit().reverses(), credit.number()));
       String refundId = entry.kind() == EntryKind.REFUND ? entry.cause().refundId() : null;
       Optional<OrderPayment.Refunded> refund =
           receipt.refunds().stream()

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import grapevine.ordering.books.Entry.Cause;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 
@@ -14,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class CancellationsTest {
   private final PostingRules rules =
       new PostingRules(
-          Cause.undated("0"), goods(0), new PostingRules.Terms(CashRounding.to(null), 0, false));
+          Cause.undated("0"), goods(0), new PostingRules.Terms(CashRounding.to(null), 0));
 
   CancellationsTest() {
     rules.post(
@@ -43,6 +44,29 @@ class CancellationsTest {
     assertThat(rules.account().sold().totalPence()).isEqualTo(420);
     assertThat(rules.openPence()).isZero();
     assertThat(rules.account().credited().totalPence()).isZero();
+  }
+
+  @Test
+  void a_refund_whose_amount_changes_is_reversed_in_full_and_gets_a_new_note() {
+    refund("cold", 300, List.of());
+
+    rules.follow(new Cause("less", 2L, "cold"), back(300), back(120), false);
+
+    assertThat(rules.account().entries())
+        .map(Entry::credit)
+        .filteredOn(Objects::nonNull)
+        .extracting(Credit::pence)
+        .containsExactly(300L, -300L, 120L);
+    assertThat(rules.account().sold().totalPence()).isEqualTo(300);
+  }
+
+  @Test
+  void a_refund_beyond_the_payment_does_not_lower_what_is_unpaid() {
+    rules.post(rules.refund(new Cause("auto", 1L, "auto"), List.of(back(420)), List.of(), true));
+
+    refund("at the dashboard", 30, List.of());
+
+    assertThat(rules.openPence()).isEqualTo(420);
   }
 
   private static PostingRules.Goods goods(int teas) {

@@ -116,10 +116,24 @@ public record OrderReferenceModel(Row placed, List<Row> events, Claim claim, Boo
       return decision == null || decision.duePence() != 0;
     }
     // What an amendment adds may be left to be paid at the door.
+    long mostPence = pricePence() + refundableTipPence();
     return events.stream().anyMatch(event -> event.operation instanceof AmendOrder)
-        ? decision.duePence() > Math.min(pricePence(), facts().totalPence())
-        : decision.duePence() > pricePence()
+        ? decision.duePence() > Math.min(mostPence, facts().totalPence())
+        : decision.duePence() > mostPence
             || decision.duePence() < pricePence() - refundedByLinePence();
+  }
+
+  /** A tip at the door can be due online once its money has gone back. */
+  private long refundableTipPence() {
+    long pence = 0;
+    for (Row event : events) {
+      if (event.operation instanceof OrderCommand command
+          && command.closing() != null
+          && command.closing().handOver() != null) {
+        pence = Math.max(pence, command.closing().handOver().tipPence());
+      }
+    }
+    return events.stream().anyMatch(event -> event.operation instanceof RefundOrder) ? pence : 0;
   }
 
   /** From level 10 on, what is refunded by its line may no longer be due online. */

@@ -118,6 +118,21 @@ class HandOverPageTest {
   }
 
   @Test
+  void a_tip_above_the_total_comes_with_a_warning() {
+    String order = ready();
+    tap(Workers.press(order, "open"), Workers.pressOpened(order, "collect"), "#paid-other");
+    browser.type("#cash-taken", "100", Keys.ENTER);
+
+    browser.awaitText("[aria-labelledby=difference]", "more than the order’s total of €9.45");
+    assertThat(browser.isShown("#difference-tip")).isFalse();
+    look("large-tip");
+    tap("#difference-large-tip");
+
+    browser.awaitGone(Workers.card(order));
+    assertThat(seen(order).path("tipPence").asLong()).isEqualTo(9055);
+  }
+
+  @Test
   void a_paid_order_takes_a_tip() {
     String sale = shop.sell("Kebab", "CASH");
     shop.work(sale, "prepare", "ready");

@@ -1,7 +1,7 @@
 // @ts-check
 // The questions about money when food is handed over: how it was paid, what an excess is, and what to do if the order has changed meanwhile.
 
-import {button, choiceOf, h} from '../shared/dom.js';
+import {button, choiceOf, h, notice} from '../shared/dom.js';
 import {dishName, isOver, money} from '../shared/format.js';
 import {t} from '../shared/i18n.js';
 import {askAmounts, askPayments, both, inCash, paymentsText} from './in-person.js';
@@ -34,6 +34,9 @@ function excessOf(order, {payments = [], tipPence = 0}) {
   return cashPence - (cashPence > 0 && leftPence > 0 ? inCash(leftPence, stepOf(order)) : leftPence);
 }
 
+/** @type {(order: Order, tipPence: number) => boolean} Such a tip is probably a typing mistake. */
+const isLargeTip = (order, tipPence) => tipPence > order.totalPence;
+
 /** @type {(order: Order, paid?: Paid) => HandOver} The total is not known while a failed ID check waits to be sent. */
 export function handOverOf(order, paid = {}) {
   const {number, toCollectPence, totalPence, lines} = order;
@@ -65,7 +68,9 @@ export async function askAtHandOver(order, before = {}) {
 /** @type {(order: Order) => Promise<HandOver | null>} For an order of which nothing is due. */
 export async function askTip(order) {
   const payments = await askAmounts(t('Tip'), t('Order {{number}} is paid. Enter only the tip.', {number: order.number}), stepOf(order));
-  return payments && handOverOf(order, {payments, tipPence: excessOf(order, {payments})});
+  const tipPence = payments ? excessOf(order, {payments}) : 0;
+  const paid = payments && (isLargeTip(order, tipPence) ? await explained(order, {payments}) : {payments, tipPence});
+  return paid && handOverOf(order, paid.payments?.length ? paid : {});
 }
 
 /** @type {(order: Order, paid: Paid) => Promise<Paid | null>} Asks about any difference from what is due. */
@@ -78,15 +83,20 @@ async function explained(order, paid) {
   const values = {amount: money(Math.abs(excessPence))};
   const cashLeftPence = sumOf(payments, 'CASH') - excessPence;
   const onlyDue = {...paid, payments: both(cashLeftPence, sumOf(payments, 'CARD_AT_DOOR') + Math.min(0, cashLeftPence))};
+  const tipped = {...paid, tipPence: tipPence + excessPence};
+  const isDoubtful = hasAccounts() && excessPence > 0 && isLargeTip(order, tipped.tipPence);
+  const tip = {amount: money(tipped.tipPence), total: money(order.totalPence)};
   /** @type {[string, string, Paid | false][]} */
   const answers = excessPence < 0 ? [['short', t('Record {{amount}} as unpaid', values), paid]] : [
-    ['tip', t('It is a tip'), hasAccounts() && {...paid, tipPence: tipPence + excessPence}],
+    ['tip', t('It is a tip'), hasAccounts() && !isDoubtful && tipped],
     ['change', cashLeftPence >= 0 ? t('I gave {{amount}} back', values) : t('I did not take it'), onlyDue],
     ['owed', t('I took it, and we owe it to the customer'), paid]];
   return choiceOf('difference', excessPence < 0 ? t('That is {{amount}} less than is due', values) : t('That is {{amount}} more than is due', values),
     (/** @type {(paid: Paid | null) => void} */ choose) => [h('p', FOCUSED, t('Taken: {{payments}}.', {payments: paymentsText(payments)})),
+      isDoubtful && notice('bad', h('p', {}, t('A tip of {{amount}} is more than the order’s total of {{total}}. Check what you typed: a tip cannot be corrected later.', tip))),
       h('p', {class: 'answers-below'}, answers.map(([id, label, answer]) => answer && button(label, () => choose(answer), {id: `difference-${id}`})),
-        button(t('Back'), () => choose(null), {class: 'quiet'}))]);
+        button(t('Back'), () => choose(null), {class: isDoubtful ? 'main' : 'quiet'}),
+        isDoubtful && button(t('It really is a tip of {{amount}}', tip), () => choose(tipped), {class: 'quiet', id: 'difference-large-tip'}))]);
 }
 
 /** @type {(handOver: HandOver) => Payments} */

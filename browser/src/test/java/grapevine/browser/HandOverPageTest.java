@@ -141,6 +141,7 @@ class HandOverPageTest {
     browser.type("#card-taken", "1", Keys.ENTER);
 
     browser.awaitGone(Workers.card(sale));
+    browser.awaitText("[data-opened]", "€8.50, including a tip of €1.00");
     assertThat(seen(sale).path("tipPence").asLong()).isEqualTo(100);
     assertThat(seen(sale).at("/balance/overpaidPence").asLong()).isZero();
   }

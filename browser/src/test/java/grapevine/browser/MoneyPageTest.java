@@ -67,7 +67,20 @@ class MoneyPageTest {
     tickOff("OWED");
 
     awaitOrder(order, owner, "/payment/refunds/0/state", "BY_HAND");
+    topUpAndSeeBothPayments(paidAndCooked(owner), owner);
     assertThat(browser.complaints()).isEmpty();
+  }
+
+  private void topUpAndSeeBothPayments(String order, String[] owner) {
+    String online =
+        PayOnlineTest.pounds(Workers.seen(home, order, owner).path("totalPence").asLong());
+    String more =
+        "{\"lines\":[{\"itemId\":%s,\"quantity\":1}]}".formatted(Workers.dish(home).path("id"));
+    Customer.post(home + "/v1/orders/" + order + "/amend", more, owner);
+    Workers.move(home, order, "collect", owner);
+    Workers.open(browser, "Orders", "History");
+    browser.click(Workers.press(order, "open"));
+    browser.awaitText("[data-opened] .due", "Paid " + online + " online + £");
   }
 
   private void tickOff(String kind) {

@@ -123,7 +123,8 @@ function content(order) {
     linesOf(order),
     order.erased ? h('p', {class: 'soft'}, ERASED) : to && h('p', {}, order.service === 'DELIVERY' ? parts(to.name, ...addressLines(to, order.postcode)) : parts(to.name), to.phone && [' · ', call(to.phone)]),
     doorNoteOf(order),
-    h('p', {class: 'soft small'}, `${money(order.totalPence)} · `, tParts('Placed {{time}}', {time: h('time', {datetime: order.placedAt}, when(order.placedAt))})),
+    h('p', {class: 'soft small'}, money(order.totalPence), order.tipPence > 0 && [', ', t('including a tip of {{amount}}', {amount: money(order.tipPence)})],
+      ' · ', tParts('Placed {{time}}', {time: h('time', {datetime: order.placedAt}, when(order.placedAt))})),
   ];
 }
 

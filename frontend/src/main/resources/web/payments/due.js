@@ -49,7 +49,8 @@ export function dueText(order) {
   if (isNoLongerPaid(order)) {
     return t('NO LONGER PAID: {{amount}} to pay', {amount});
   }
-  return [order.status === 'COMPLETED' ? t('Paid {{amount}}', {amount}) : t('To pay: {{amount}}', {amount}), how].filter(Boolean).join(', ');
+  const paid = order.payment?.onlinePence > 0 ? t('Paid {{online}} online + {{amount}}', {online: money(order.payment.onlinePence), amount}) : t('Paid {{amount}}', {amount});
+  return [order.status === 'COMPLETED' ? paid : t('To pay: {{amount}}', {amount}), how].filter(Boolean).join(', ');
 }
 
 const COLLECT = {CASH: amount => t('Collect {{amount}} in cash', {amount}), CARD_AT_DOOR: amount => t('Collect {{amount}} by card', {amount})};

@@ -118,6 +118,9 @@ class CorrectionsPageTest {
     Workers.open(browser, "Orders", "History");
     look("history");
     tap(Workers.press(sale, "open"));
+    tap(Workers.pressOpened(sale, "correct-payment"), "#paid-other");
+    browser.type("#card-taken", "2", Keys.ENTER);
+    browser.awaitText("[data-opened]", "NOT PAID: €1.00");
     tap(Workers.pressOpened(sale, "correct-payment"), "#paid-cash");
     browser.awaitText("[data-opened]", "Paid €3.00, cash");
     assertThat(seen(sale).at("/payments/0/method").asText()).isEqualTo("CASH");

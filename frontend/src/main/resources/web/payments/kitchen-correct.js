@@ -32,7 +32,7 @@ export function paymentCorrections(order, command) {
   const stands = order.status !== 'CANCELLED' && payablePence > 0 && (inPerson.length > 0 || Boolean(order.unpaidPence));
   const correct = async () => {
     const payments = await askPayments({title: t('How did the customer pay?'), text: t('Recorded so far: {{payments}}.', {payments: paymentsText(inPerson)}),
-      duePence: payablePence, step: order.payment?.door?.cashStepPence});
+      duePence: payablePence, step: order.payment?.door?.cashStepPence, other: t('Other amount')});
     return payments && command('payments', {payments, shown});
   };
   const reasons = REASONS.map(reason => button(reason, () => command('void', {reason, shown}), {'data-void': ''}));

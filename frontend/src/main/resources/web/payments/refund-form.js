@@ -141,7 +141,8 @@ export class RefundForm {
   #shown;
   /** @type {Request | null} A refund whose answer is missing. Until that arrives, the form can only send the same again. */
   #sent = null;
-  #amount = field(withSymbol(t('Refund amount')), {'data-refund': 'amount', ...amountInput(undefined, {minPence: 1})});
+  #amount = field(withSymbol(t('Refund amount')), {'data-refund': 'amount', ...amountInput(undefined, {minPence: 1})},
+    t('A refund by amount first returns any overpayment, and the rest is taken off dishes, fees and tip in proportion.'));
   #why = field(t('Reason (shown to the customer)'), {'data-refund': 'reason', required: true, maxlength: REASON_CHARS_MAX});
   #items = itemChoice(() => this.#choose(0));
   #method = methodChoice(() => this.#requote());

@@ -132,7 +132,8 @@ function vatPanel(totals) {
   const isAllRated = totals.unratedPence === 0 && totals.tipPence === 0;
   const rated = tableRow(isAllRated ? t('Total') : t('Total with a rate'), [netPence, totals.taxPence, netPence + totals.taxPence], TOTAL);
   return panel(capital(t('{{tax}} by rate', {tax})),
-    vatTable({...totals, unratedPence, roundingPence}, (isAllRated || totals.rates.length > 1) && rated, !isAllRated && tableRow(t('Total'), ['', '', totals.grossPence], TOTAL)),
+    vatTable({...totals, unratedPence, roundingPence, tipLabel: t('Tips after refunds, outside {{tax}}', {tax})},
+      (isAllRated || totals.rates.length > 1) && rated, !isAllRated && tableRow(t('Total'), ['', '', totals.grossPence], TOTAL)),
     unratedPence !== 0 && h('p', {class: 'hint'}, t('Some sales had no {{tax}} rate when they were ordered, so no {{tax}} is counted for them.', {tax})));
 }
 
@@ -144,7 +145,7 @@ const ledgerPanel = ({totals, kinds, ways}, entries) => panel(t('Sales and payme
     .filter(([, pence]) => pence !== 0).map(([label, pence]) => tableRow(label, [pence])),
     tableRow(t('Net takings'), [totals.grossPence], TOTAL)),
   group('ways', t('Payments, less refunds'), ways.map(each => tableRow(METHOD_LABELS[each.way], [each.pence])),
-    totals.outstandingPence !== 0 && tableRow(totals.outstandingPence > 0 ? t('Unpaid or disputed') : t('Owed to customers'), [totals.outstandingPence]))));
+    totals.outstandingPence !== 0 && tableRow(t('Unpaid or disputed, less what is owed to customers'), [totals.outstandingPence]))));
 
 const receivedPanel = ({ways, toCardsPence, byHandPence, leftPence}) => panel(t('Payments'), h('table', {}, h('tbody', {id: 'ways'},
   ways.map(each => tableRow(METHOD_LABELS[each.way], [each.totalPence])),

@@ -15,9 +15,10 @@ export const tableHead = (first, ...others) =>
   h('thead', {}, h('tr', {}, h('th', {}, first), others.map(title => h('th', {class: 'figure'}, title))));
 
 /** Gross, net and VAT for each rate. A tip is outside VAT, which differs from having no stated rate. */
-export const vatTable = ({rates, unratedPence, tipPence, roundingPence = 0}, ratedTotal = null, total = null) => h('table', {id: 'vat'},
+export const vatTable = ({rates, unratedPence, tipPence, roundingPence = 0, tipLabel = t('Tips, outside {{tax}}', {tax: taxName()})},
+  ratedTotal = null, total = null) => h('table', {id: 'vat'},
   tableHead(capital(t('{{tax}} rate', {tax: taxName()})), t('Net'), capital(taxName()), t('Gross')),
   h('tbody', {}, rates.map(each => tableRow(percent(each.rate), [each.netPence, each.taxPence, each.grossPence])), ratedTotal,
-    [[t('Not stated'), unratedPence], [t('Cash rounding'), roundingPence], [t('Tips, outside {{tax}}', {tax: taxName()}), tipPence]]
+    [[t('Not stated'), unratedPence], [t('Cash rounding'), roundingPence], [tipLabel, tipPence]]
       .map(([label, pence]) => pence !== 0 && tableRow(label, ['', '', pence])),
     total));

@@ -170,6 +170,7 @@ class CorrectionsPageTest {
     tap("[data-do=send-refund]");
 
     browser.awaitText("[data-refund=to-do]", "Give the customer €5.00 in cash.");
+    browser.find(".refunds li:nth-child(3) .credit-note-link");
     look("refunded");
     assertThat(seen(order).at("/balance/refundedPence").asLong()).isEqualTo(600);
     assertThat(seen(order).at("/payment/refunds").findValuesAsText("method")).containsOnly("CASH");

@@ -51,6 +51,9 @@ export const creditNoteLink = ({orderId, refundId, number}) =>
 
 export const creditNotesOf = (orderId, options) => get(`/v1/orders/${encodeURIComponent(orderId)}/credit-notes`, options);
 
+/** A refund that returns several payments is listed in parts, with the ids X, X-2 and X-3. They share the note for X. */
+const isNoteFor = (note, refundId) => [refundId, refundId.replace(/-\d$/, '')].includes(note.refundId);
+
 export const isRefundable = order => order.balance?.refundablePence > 0;
 
 /** Asks whether and how a failed refund was repaid. Returns the body of the request, or null. */
@@ -92,7 +95,7 @@ export function refundPanel(orderId, changed) {
     const notes = await creditNotesOf(orderId, {patience: NOTES_PATIENCE_MILLIS}).catch(() => null);
     if (turn === loads) {
       list.querySelectorAll('[data-refund-id]').forEach(place =>
-        fill(place, notes?.items.filter(note => note.refundId === place.dataset.refundId).map(creditNoteLink)));
+        fill(place, notes?.items.filter(note => isNoteFor(note, place.dataset.refundId)).map(creditNoteLink)));
       // While the customer has overpaid, a refund repays that first, so it cannot be for items.
       const fee = notes?.refundableDeliveryPence ? [{line: null, quantity: 1, pence: notes.refundableDeliveryPence, dish: {name: t('Delivery_fee'), choices: []}}] : [];
       form.offer(notes?.overpaidPence === 0 ? [...notes.refundableLines.map(each => ({...each, dish: now.lines[each.line]})), ...fee] : []);

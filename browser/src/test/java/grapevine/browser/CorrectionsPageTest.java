@@ -209,12 +209,14 @@ class CorrectionsPageTest {
     browser.type("#amend-line1", "9 rue Vendôme");
     browser.type("#amend-postcode", "69003", Keys.TAB);
     browser.awaitText("#amend-fee", "The delivery fee of €2.50 will be added.");
+    browser.awaitText("#amend-method", "Card at the door");
     tap("#amend-details");
     browser.awaitText("#opened", "Delivery");
 
     tap(Workers.pressOpened(order, "change-details"));
     browser.type("#amend-postcode", "69008", Keys.ENTER);
     browser.awaitText("#amend-fee", "fee of €4.00 instead of €2.50");
+    browser.awaitText("#amend-fee", "Not saved yet");
     look("new-fee");
     tap("#amend-new-fee", "#amend-details");
     browser.awaitText("[data-opened]", "New delivery fee: €4.00");

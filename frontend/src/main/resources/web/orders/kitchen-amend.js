@@ -53,7 +53,7 @@ async function chooseDishes(order, restaurant, menu, changed) {
 }
 
 /**
- * The service and the recipient of an order. Returns {fields, fee, first, offer(profile), changes()}.
+ * The service and the recipient of an order. Returns {fields, service, fee, first, offer(profile), changes()}.
  *
  * @param {Order} order
  */
@@ -84,6 +84,7 @@ function destination(order) {
   const oldValues = Object.values(recipient).map(({input}) => input.value.trim());
   return {
     fields: [service, Object.values(recipient), place.fields],
+    service: service.input,
     fee,
     first: recipient.name.input,
     /** @param {Partial<Api<'Profile'>>} profile */
@@ -110,6 +111,8 @@ export function detailsForm(order, command) {
   const ways = ['CASH', 'CARD_AT_DOOR'].map(way => [way, methodLabel(way, order.service)]);
   const oldWay = ways.find(([way]) => way === order.payment?.method)?.[0] ?? '';
   const method = select(t('Payment method'), oldWay ? ways : [['', t('Cash or card?')], ...ways], oldWay, null, {id: 'amend-method'});
+  const card = method.input.querySelector('[value=CARD_AT_DOOR]');
+  to.service.addEventListener('change', () => fill(card, methodLabel('CARD_AT_DOOR', to.service.value)));
   const oldTime = time.input.value;
   const changes = () => ({
     ...to.changes(),

@@ -2,7 +2,7 @@
 // Tells staff what delivery costs at the address that they have just typed for an order.
 
 import {ask, get} from '../shared/api.js';
-import {checkbox, fill, h} from '../shared/dom.js';
+import {checkbox, fill, h, notice} from '../shared/dom.js';
 import {money} from '../shared/format.js';
 import {t} from '../shared/i18n.js';
 
@@ -59,7 +59,10 @@ export function feeOffer(order) {
       const before = element.querySelector('input');
       await loading;
       const box = element.querySelector('input');
-      box !== before && box?.focus();
+      if (box && box !== before) {
+        element.append(notice('warn', h('p', {}, t('Not saved yet: the new address may have a different delivery fee. Choose whether to charge it, and tap "Save" again.'))));
+        box.focus();
+      }
       return box === before;
     },
   };

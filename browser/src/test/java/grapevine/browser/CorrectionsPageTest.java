@@ -118,6 +118,9 @@ class CorrectionsPageTest {
     Workers.open(browser, "Orders", "History");
     look("history");
     tap(Workers.press(sale, "open"));
+    tap(Workers.pressOpened(sale, "correct-payment"), "#paid-other");
+    browser.type("#card-taken", "2", Keys.ENTER);
+    browser.awaitText("[data-opened]", "NOT PAID: €1.00");
     tap(Workers.pressOpened(sale, "correct-payment"), "#paid-cash");
     browser.awaitText("[data-opened]", "Paid €3.00, cash");
     assertThat(seen(sale).at("/payments/0/method").asText()).isEqualTo("CASH");
@@ -167,6 +170,7 @@ class CorrectionsPageTest {
     tap("[data-do=send-refund]");
 
     browser.awaitText("[data-refund=to-do]", "Give the customer €5.00 in cash.");
+    browser.find(".refunds li:nth-child(3) .credit-note-link");
     look("refunded");
     assertThat(seen(order).at("/balance/refundedPence").asLong()).isEqualTo(600);
     assertThat(seen(order).at("/payment/refunds").findValuesAsText("method")).containsOnly("CASH");
@@ -205,12 +209,14 @@ class CorrectionsPageTest {
     browser.type("#amend-line1", "9 rue Vendôme");
     browser.type("#amend-postcode", "69003", Keys.TAB);
     browser.awaitText("#amend-fee", "The delivery fee of €2.50 will be added.");
+    browser.awaitText("#amend-method", "Card at the door");
     tap("#amend-details");
     browser.awaitText("#opened", "Delivery");
 
     tap(Workers.pressOpened(order, "change-details"));
     browser.type("#amend-postcode", "69008", Keys.ENTER);
     browser.awaitText("#amend-fee", "fee of €4.00 instead of €2.50");
+    browser.awaitText("#amend-fee", "Not saved yet");
     look("new-fee");
     tap("#amend-new-fee", "#amend-details");
     browser.awaitText("[data-opened]", "New delivery fee: €4.00");

@@ -136,7 +136,7 @@ public enum CoverageMark {
   REFUND_SPANNED_PAYMENTS(15),
   REFUNDED_ANOTHER_WAY(45),
   TIPPED_AT_THE_DOOR(40),
-  HANDED_OVER_FROM_A_STALE_SCREEN(8),
+  STALE_HAND_OVER(8),
   // From here on, only runs with erasures reach them.
   ERASURE_RUN(500),
   ERASURE_COMPLETE(600),

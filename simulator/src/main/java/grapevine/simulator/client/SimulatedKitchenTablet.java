@@ -163,7 +163,7 @@ final class SimulatedKitchenTablet {
                           : screen;
                   workload.reachedIf(
                       read.toCollectPence() != screen.toCollectPence(),
-                      CoverageMark.HANDED_OVER_FROM_A_STALE_SCREEN);
+                      CoverageMark.STALE_HAND_OVER);
                   record.accept(hand, read);
                 }));
   }

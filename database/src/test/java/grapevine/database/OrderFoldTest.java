@@ -18,8 +18,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A front end's answer to a command that does not end the order is the order that a replica manager
- * shows afterwards.
+ * A front end's answer to a command that moves no money is the order that a replica manager shows
+ * afterwards.
  */
 class OrderFoldTest {
   private static final String ORDER = Samples.orderId("a");
@@ -41,6 +41,7 @@ class OrderFoldTest {
     step(command(ActorRole.RESTAURANT, OrderCommandKind.READY, 30, null));
     step(command(ActorRole.RESTAURANT, OrderCommandKind.DELAY, 41, 70 * MINUTE_MILLIS));
     step(command(ActorRole.COURIER, OrderCommandKind.PICK_UP, 50, null));
+    step(command(ActorRole.COURIER, OrderCommandKind.FAIL, 60, null));
   }
 
   private void step(OrderCommand event) {

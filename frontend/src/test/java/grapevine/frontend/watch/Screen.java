@@ -67,6 +67,9 @@ final class Screen implements EventSink {
         apply(events.get(events.size() - 1), Json.read(line.substring(6), JsonNode.class));
       }
     }
+    if (!isSlow) {
+      stream.written();
+    }
   }
 
   private void apply(String event, JsonNode data) {

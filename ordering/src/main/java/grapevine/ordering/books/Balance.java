@@ -26,6 +26,8 @@ public record Balance(
     long owedPence,
     List<Way> ways) {
 
+  public static final Balance ZERO = new Balance(0, 0, 0, 0, 0, 0, 0, 0, 0, List.of());
+
   /** An amount that belongs to one method. */
   public record Way(ReportedPaymentMethod way, long pence) {}
 

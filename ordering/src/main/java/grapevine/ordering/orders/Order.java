@@ -234,6 +234,12 @@ public record Order(
     return amendments.stream().map(Amendment::id).toList();
   }
 
+  Order withBalance(Balance sums) {
+    Copy copy = new Copy();
+    copy.balance = sums;
+    return copy.order();
+  }
+
   Order withCrossed(Predicate<Amendment> isCrossed) {
     Copy copy = new Copy();
     copy.amendments =

@@ -1,6 +1,7 @@
 package grapevine.ordering.orders;
 
 import grapevine.ordering.Rfc3339;
+import grapevine.ordering.books.Balance;
 import java.util.List;
 import java.util.Set;
 
@@ -19,10 +20,20 @@ public final class OrderFold {
 
   private OrderFold() {}
 
-  /** The order after one more command, which must not end it: that changes its account. */
+  /** Whether the command's effect on the order's money is known without the account. */
+  public static boolean canAdd(Order order, OrderCommand event) {
+    boolean hasMoney =
+        order.balance().collectedPence() > 0
+            || (order.payment() != null && order.payment().online() != null);
+    return !event.target().isFinal()
+        || (event.target().isLost() && !hasMoney && !order.isCompleted());
+  }
+
+  /** The order after one more command, for which {@link #canAdd} holds. */
   public static Order after(OrderQuery.FoundOrder found, OrderCommand event) {
     OrderStatus status = found.exactStatus().join(event.target());
-    return after(found.order(), status, found.order().timing(), List.of(event));
+    Order order = event.target().isLost() ? found.order().withBalance(Balance.ZERO) : found.order();
+    return after(order, status, order.timing(), List.of(event));
   }
 
   /**

@@ -180,21 +180,31 @@ record OrderCommandApi(ClusterEndpointWrapper calls) {
             facts,
             isCorrection ? found.order() : null)
         .thenCompose(
-            durability -> {
-              if (facts.target().isFinal()) {
-                // Only a replica manager has the account, which the end of an order changes.
-                CompletableFuture<?> done =
-                    handOver == null
-                        ? ReservationRelease.of(call, command.orderId)
-                        : recordIfEarly(call, found.order(), now);
-                return done.thenCompose(any -> OrderApi.changed(call));
-              }
-              Order shown =
-                  OrderFieldVisibility.of(call.viewer(), found.actors())
-                      .show(OrderFold.after(found, facts));
-              return CompletableFuture.completedFuture(
-                  Reply.json(200, OrderResponse.changed(shown, durability)));
-            });
+            durability ->
+                follow(call, found.order(), facts)
+                    .thenCompose(
+                        done ->
+                            OrderFold.canAdd(found.order(), facts)
+                                ? CompletableFuture.completedFuture(
+                                    folded(call, found, facts, durability))
+                                : OrderApi.changed(call)));
+  }
+
+  /** What has to follow the end of an order. */
+  private static CompletableFuture<?> follow(ApiCallContext call, Order order, OrderCommand facts) {
+    if (facts.target() == OrderStatus.COMPLETED) {
+      return recordIfEarly(call, order, facts.atMillis());
+    }
+    return facts.target().isLost()
+        ? ReservationRelease.of(call, order.id())
+        : CompletableFuture.completedFuture(null);
+  }
+
+  private static Reply folded(
+      ApiCallContext call, OrderQuery.FoundOrder found, OrderCommand facts, int durability) {
+    Order shown =
+        OrderFieldVisibility.of(call.viewer(), found.actors()).show(OrderFold.after(found, facts));
+    return Reply.json(200, OrderResponse.changed(shown, durability));
   }
 
   /** Any command but a hand-over. */

@@ -49,10 +49,8 @@ class NothingIsLeftTest {
 
     List<String> differing = new ArrayList<>(people.rows());
     differing.removeAll(others.rows());
-    // The hashes of these refusals are salted with the client's key, which is the same only here.
-    assertThat(differing)
-        .hasSize(4)
-        .allMatch(row -> row.matches(".*(refund-too-large|link-gone).*"));
+    // The hash of this refusal is salted with the client's key, which is the same only here.
+    assertThat(differing).singleElement().asString().contains("link-gone");
   }
 
   @Test

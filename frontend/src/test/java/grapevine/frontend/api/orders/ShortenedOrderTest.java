@@ -78,8 +78,15 @@ class ShortenedOrderTest {
     assertThat(command(owner, "shorten", "{\"lines\":[]}").refusal())
         .isEqualTo("400 FIELD_INVALID");
     assertThat(command(customer, "shorten", ONE_LEFT).refusal()).isEqualTo("403 NOT_ALLOWED");
-    frontEnd.cluster().move(id, OrderStatus.READY);
+    frontEnd.cluster().move(id, OrderStatus.COMPLETED);
     assertThat(command(owner, "shorten", ONE_LEFT).refusal()).isEqualTo("409 ILLEGAL_MOVE");
+  }
+
+  @Test
+  void a_ready_order_can_lose_a_dish() {
+    frontEnd.cluster().move(id, OrderStatus.READY);
+
+    assertThat(command(owner, "shorten", ONE_LEFT).text("status")).isEqualTo("READY");
   }
 
   @Test

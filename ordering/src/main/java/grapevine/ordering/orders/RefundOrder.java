@@ -121,8 +121,7 @@ public record RefundOrder(
       if (!MoneyJournal.hasVersion(postings.version(), orderId, state)) {
         return new ForcedResult.AccountChanged();
       }
-      new PaymentRules(state).refund(orderId, restaurantId, parts(), postings.seen());
-      return ForcedResult.DONE;
+      return new PaymentRules(state).refund(orderId, restaurantId, parts(), postings.seen());
     }
     if (byLine != null && !MoneyJournal.hasVersion(byLine.journalItems, orderId, state)) {
       return ForcedResult.SUPERSEDED;

@@ -261,12 +261,18 @@ public record PaymentRules(ForcedState state) {
    * @param parts one for each payment that it returns
    * @param seen as in {@link MoneyJournal.Cause}
    */
-  public void refund(String orderId, String restaurantId, List<Refund> parts, List<Long> seen) {
+  public ForcedResult refund(
+      String orderId, String restaurantId, List<Refund> parts, List<Long> seen) {
     Payment payment = find(orderId).orElse(Payment.of(orderId, restaurantId, null));
+    if (payment.checkout() == null && parts.get(0).state() == Refund.State.WANTED) {
+      // A restore can lose the payment that the refund was checked against.
+      return new ForcedResult.AccountChanged();
+    }
     for (Refund part : parts) {
       payment = payment.plus(part);
     }
     keepRefund(payment, new MoneyJournal.Cause(parts.get(0).atMillis(), seen), parts.get(0));
+    return ForcedResult.DONE;
   }
 
   /**

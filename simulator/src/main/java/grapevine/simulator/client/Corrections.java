@@ -158,8 +158,11 @@ record Corrections(PaymentWorkload workload, SequentialClient staff, Order seen)
             decide(
                 new CorrectionRules(found.order(), command, Region.byDefault().zone(), level),
                 then);
+          } else if (answer.orElse(null) instanceof PreparedCorrection prepared) {
+            then.accept(prepared);
           } else {
-            then.accept(answer.orElse(null) instanceof PreparedCorrection it ? it : null);
+            // After a restore, an order can be unpaid again, and so unknown to staff.
+            then.accept(answer.isEmpty() ? null : new PreparedCorrection(null, List.of(), null));
           }
         });
   }

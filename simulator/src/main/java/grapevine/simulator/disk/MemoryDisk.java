@@ -1,6 +1,7 @@
 package grapevine.simulator.disk;
 
 import grapevine.common.Json;
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Answer;
 import grapevine.ordering.ForcedState;
 import grapevine.ordering.Query;
@@ -181,8 +182,9 @@ public final class MemoryDisk extends JournalInMemory {
       Answer answer =
           orders.answer(
               query, new OrderQueryReferenceModel.Safety(timestamps.settled(), durability));
+      byte[] json = Json.bytes(answer, FeatureLevel.viewOf(rows.stateAt(timestamps).level()));
       return new QueryResult(
-          Payload.of(Json.bytes(answer)), timestamps.value(), timestamps.lamport(), durability);
+          Payload.of(json), timestamps.value(), timestamps.lamport(), durability);
     }
 
     @Override

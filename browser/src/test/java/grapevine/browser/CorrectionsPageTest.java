@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.client.endtoend.RunningCluster;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AutoClose;
@@ -36,11 +37,7 @@ class CorrectionsPageTest {
 
   @BeforeEach
   void openTheBoard() {
-    Workers.clearBoard(shop.home, shop.id, shop.owner);
-    browser.readIn("en");
-    Workers.logIn(browser, shop.home + "/kitchen", "Karim");
-    tap("#restaurants a", "#alarm .answers .quiet");
-    browser.awaitText("#live", "Live");
+    shop.openBoard(browser, "en", List.of());
   }
 
   @Test

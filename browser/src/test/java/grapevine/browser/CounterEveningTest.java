@@ -52,15 +52,11 @@ class CounterEveningTest {
 
   @BeforeEach
   void openTheBoard() {
-    Workers.clearBoard(shop.home, shop.id, shop.owner);
-    browser.readIn("fr");
     browser.clockOf(LyonShop.FRANCE.timeZone());
     // A headless browser may lose its wake lock or its sound, and the warnings would move cards.
     browser.beforePages(
         "Object.defineProperty(navigator, 'wakeLock', {value: {request: async () => ({released: false, release() {}})}})");
-    Workers.logIn(browser, shop.home + "/kitchen", "Karim");
-    tap("#restaurants a", "#alarm .answers .quiet");
-    browser.awaitText("#live", "En direct");
+    shop.openBoard(browser, "fr", List.of());
   }
 
   @Test

@@ -43,12 +43,7 @@ class HandOverPageTest {
 
   @BeforeEach
   void openTheBoard() {
-    Workers.clearBoard(shop.home, shop.id, shop.owner);
-    browser.readIn("en");
-    Workers.logIn(browser, shop.home + "/kitchen", "Karim");
-    browser.run("localStorage.setItem('grapevine.seen', JSON.stringify(arguments[0]))", earlier);
-    tap("#restaurants a", "#alarm .answers .quiet");
-    browser.awaitText("#live", "Live");
+    shop.openBoard(browser, "en", earlier);
   }
 
   @Test

@@ -63,6 +63,21 @@ final class LyonShop {
         "{'name':'Emporter','reward':{'type':'PERCENT','percent':10},'conditions':{'service':'COLLECTION'}}");
   }
 
+  /**
+   * Clears the board, and opens it as the owner, in English or French.
+   *
+   * @param seen orders whose notices are not to be shown, because they would cover the buttons
+   */
+  void openBoard(Browser browser, String language, List<String> seen) {
+    Workers.clearBoard(home, id, owner);
+    browser.readIn(language);
+    Workers.logIn(browser, home + "/kitchen", "Karim");
+    browser.run("localStorage.setItem('grapevine.seen', JSON.stringify(arguments[0]))", seen);
+    browser.click("#restaurants a");
+    browser.click("#alarm .answers .quiet");
+    browser.awaitText("#live", language.equals("fr") ? "En direct" : "Live");
+  }
+
   String dish(String name) {
     return dishes.getOrDefault(name, name);
   }

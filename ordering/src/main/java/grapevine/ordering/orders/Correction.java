@@ -24,6 +24,11 @@ public sealed interface Correction {
     return FeatureLevel.NINTH;
   }
 
+  /** Whether it refunds dishes or the delivery fee, whose prices come from the account. */
+  default boolean namesLines() {
+    return this instanceof Refunding refund && refund.parts() != null;
+  }
+
   /**
    * @param pence null for all that is left, or for the price of the lines
    * @param lines null for a refund by amount

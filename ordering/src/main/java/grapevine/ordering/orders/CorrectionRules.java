@@ -2,6 +2,7 @@ package grapevine.ordering.orders;
 
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.BusinessDay;
+import grapevine.ordering.ForcedResult;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.accounts.Role;
@@ -33,6 +34,21 @@ import org.jspecify.annotations.Nullable;
 public record CorrectionRules(
     Order order, OrderQuery.PrepareCorrection command, ZoneId zone, int level) {
   private static final int CORRECTIONS_MAX = 20;
+
+  /** Each try fails only because another update of the same account has succeeded. */
+  private static final int TRIES_MAX = 10;
+
+  /**
+   * Whether a command is decided again after this result. Whoever has chosen dishes must see which
+   * of them are left, so such a refund is refused instead.
+   *
+   * @param retries how often it has been decided again
+   */
+  public static boolean isRetried(Correction request, @Nullable ForcedResult result, int retries) {
+    return result instanceof ForcedResult.AccountChanged
+        && retries < TRIES_MAX
+        && !request.namesLines();
+  }
 
   /** The decision with its postings. */
   static PreparedCorrection decide(

@@ -34,7 +34,6 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 record Corrections(PaymentWorkload workload, SequentialClient staff, Order seen) {
-  private static final int TRIES_MAX = 3;
 
   static Shown shown(Order order) {
     return new Shown(
@@ -133,9 +132,7 @@ record Corrections(PaymentWorkload workload, SequentialClient staff, Order seen)
                     staff.shareToken(told);
                   }
                 }
-                if (result instanceof ForcedResult.AccountChanged
-                    && tries < TRIES_MAX
-                    && !isByLine(observed.request())) {
+                if (CorrectionRules.isRetried(observed.request(), result, tries)) {
                   make(hash, observed, tries + 1, then, told);
                 } else {
                   then.run();
@@ -168,7 +165,7 @@ record Corrections(PaymentWorkload workload, SequentialClient staff, Order seen)
   }
 
   private void decide(CorrectionRules rules, Consumer<@Nullable PreparedCorrection> then) {
-    if (!isByLine(rules.command().request())) {
+    if (!rules.command().request().namesLines()) {
       then.accept(rules.decide(null));
       return;
     }
@@ -179,10 +176,6 @@ record Corrections(PaymentWorkload workload, SequentialClient staff, Order seen)
                 answer.orElse(null) instanceof LedgerQuery.FoundCreditNotes found
                     ? rules.decide(found.refundable())
                     : null));
-  }
-
-  private static boolean isByLine(Correction request) {
-    return request instanceof Correction.Refunding refund && refund.parts() != null;
   }
 
   private void count(@Nullable CommandRefusal refusal) {

@@ -42,9 +42,6 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 record CorrectionApi(ClusterEndpointWrapper calls) {
-  /** Each try fails only because another update of the same account has succeeded. */
-  private static final int TRIES_MAX = 10;
-
   void addTo(Router router) {
     router
         .bind("refundOrder", calls.write(call -> answer(call, Correction.Refunding.class)))
@@ -87,10 +84,7 @@ record CorrectionApi(ClusterEndpointWrapper calls) {
                         .thenApply(ApiCallContext.ForcedOutcome::result))
         .thenCompose(
             result -> {
-              // Whoever has chosen dishes must see which of them are left.
-              if (result instanceof ForcedResult.AccountChanged
-                  && tries < TRIES_MAX
-                  && !isByLine(request)) {
+              if (CorrectionRules.isRetried(request, result, tries)) {
                 return make(call, order, request, tries + 1);
               }
               requireDone(call, order, request, result);
@@ -155,14 +149,10 @@ record CorrectionApi(ClusterEndpointWrapper calls) {
 
   private static CompletableFuture<Optional<Refundable>> refundable(
       ApiCallContext call, Order order, Correction request) {
-    return isByLine(request)
+    return request.namesLines()
         ? call.ask(new LedgerQuery.GetCreditNotes(order.id(), call.viewer()))
             .thenApply(seen -> Optional.of(seen.answer().refundable()))
         : CompletableFuture.completedFuture(Optional.empty());
-  }
-
-  private static boolean isByLine(Correction request) {
-    return request instanceof Correction.Refunding refund && refund.parts() != null;
   }
 
   /** It has no effect if somebody else was faster. The answer shows how things stand. */

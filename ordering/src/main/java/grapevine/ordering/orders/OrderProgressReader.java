@@ -29,10 +29,16 @@ public record OrderProgressReader(CommittedState committed) {
 
   /** An order's state, from memory if the order is live. Empty if there is no such order. */
   public Optional<OrderProgress> find(CallId order) throws CommittedState.Outdated {
+    return find(order, progress -> factsOf(order));
+  }
+
+  /**
+   * @param facts as in {@link #fold}
+   */
+  Optional<OrderProgress> find(CallId order, Function<OrderProgress, List<CallId>> facts)
+      throws CommittedState.Outdated {
     Optional<OrderProgress> live = live(order);
-    return live.isPresent()
-        ? live
-        : fold(order, committed.orderAndEvents(order), progress -> factsOf(order));
+    return live.isPresent() ? live : fold(order, committed.orderAndEvents(order), facts);
   }
 
   /** Empty if the order is not in memory. Reads no row. */

@@ -79,7 +79,7 @@ public record OrderReader(CommittedState committed, Durability safety) {
 
   /** Finds an order of this customer. Empty if it belongs to another customer. */
   public Optional<Found> find(String orderId, String customerId) throws CommittedState.Outdated {
-    return find(orderId).filter(found -> customerId.equals(found.customerId()));
+    return found(progress(orderId), Optional.of(customerId));
   }
 
   /** Finds an order of any customer. */
@@ -115,14 +115,9 @@ public record OrderReader(CommittedState committed, Durability safety) {
 
   private Optional<OrderProgress> progress(String orderId) throws CommittedState.Outdated {
     Optional<CallId> id = DerivedIds.callIdOf(orderId);
-    if (id.isEmpty()) {
-      return Optional.empty();
-    }
-    OrderProgressReader reader = new OrderProgressReader(committed);
-    Optional<OrderProgress> live = reader.live(id.get());
-    return live.isPresent()
-        ? live
-        : reader.fold(id.get(), committed.orderAndEvents(id.get()), OrderProgress::shownFacts);
+    return id.isEmpty()
+        ? Optional.empty()
+        : new OrderProgressReader(committed).find(id.get(), OrderProgress::shownFacts);
   }
 
   private static Optional<OrderProgress> progress(OperationRow row, CommittedState committed)
@@ -154,9 +149,7 @@ public record OrderReader(CommittedState committed, Durability safety) {
       throws CommittedState.Outdated {
     // Two customers can have the same fingerprint.
     Optional<OrderAccount> account =
-        account(read)
-            .filter(
-                it -> customerId.isEmpty() || customerId.get().equals(it.placed().customerId()));
+        account(read.filter(it -> isOf(it.placed().facts(), customerId)));
     if (account.isEmpty()) {
       return Optional.empty();
     }
@@ -164,5 +157,9 @@ public record OrderReader(CommittedState committed, Durability safety) {
     boolean isSettled = progress.dots().stream().allMatch(safety::isSettled);
     Order order = progress.order(account.get(), isSettled, safety.durability());
     return Optional.of(new Found(order, progress, account.get(), progress.version()));
+  }
+
+  private static boolean isOf(PlaceOrder placed, Optional<String> customerId) {
+    return placed != null && (customerId.isEmpty() || customerId.get().equals(placed.customerId()));
   }
 }

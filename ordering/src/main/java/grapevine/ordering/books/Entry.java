@@ -23,16 +23,26 @@ public record Entry(
    * @param id unique within the order. Programs know ledger entries by it, so it must never change
    * @param atMillis null if the entry counts at the time of its order
    * @param refundId null unless the entry is about a refund
+   * @param happenedMillis the time of an event whose entry counts at the time of its order; else
+   *     null
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
-  public record Cause(String id, @Nullable Long atMillis, @Nullable String refundId) {
+  public record Cause(
+      String id,
+      @Nullable Long atMillis,
+      @Nullable String refundId,
+      @Nullable Long happenedMillis) {
+    public Cause(String id, @Nullable Long atMillis, @Nullable String refundId) {
+      this(id, atMillis, refundId, null);
+    }
+
     public static Cause undated(String id) {
       return new Cause(id, null, null);
     }
 
     /** For a further entry of the same event. */
     public Cause and(String suffix) {
-      return new Cause(id + "-" + suffix, atMillis, refundId);
+      return new Cause(id + "-" + suffix, atMillis, refundId, happenedMillis);
     }
   }
 

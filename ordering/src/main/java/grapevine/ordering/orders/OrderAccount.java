@@ -43,6 +43,7 @@ public final class OrderAccount {
   private final LineNumbers numbers = new LineNumbers();
   private final PostingRules rules;
   private final ReleasedOrders released;
+  private final Balance balance;
 
   private final List<OrderEvent> changes = new ArrayList<>();
   private OrderContents contents;
@@ -85,19 +86,12 @@ public final class OrderAccount {
     reached = placed.firstStatus();
     PostingRules.Terms terms = new PostingRules.Terms(placed.cashRounding(), paying.heldPence());
     rules = new PostingRules(Cause.undated("0"), numbers.goodsOf(contents), terms);
-    PostingSequence sequence = new PostingSequence(events, journal);
     postFirstPayments();
     if (paying.isOnline() && !paying.wasPaidInTime()) {
       rules.returnOnlinePayment();
     }
-    if (hasExpiredFirst(sequence)) {
-      rules.cancel(cancellation);
-    }
-    for (int i = 0; i < journal.items().size(); i++) {
-      sequence.before(i).forEach(event -> post(event, null));
-      post(i, sequence.of(i));
-    }
-    sequence.before(journal.items().size()).forEach(event -> post(event, null));
+    new PostingSequence(events, journal).steps(paying, status).forEach(this::post);
+    balance = new OrderBalance(this, rules).balance();
   }
 
   /** Right after the order was placed. */
@@ -151,7 +145,7 @@ public final class OrderAccount {
   }
 
   public Balance balance() {
-    return new OrderBalance(this, rules).balance();
+    return balance;
   }
 
   public Refundable refundable() {
@@ -162,18 +156,6 @@ public final class OrderAccount {
   SyncPaymentWithOrder.AccountState forProvider() {
     return new SyncPaymentWithOrder.AccountState(
         journal.items().size(), seen(), new OrderBalance(this, rules).onlineSurplusPence());
-  }
-
-  /** The time of an event, also if its entry counts at its order's time. Null if it has none. */
-  public @Nullable Long happenedMillis(Cause cause) {
-    if (cause.atMillis() != null) {
-      return cause.atMillis();
-    }
-    return events.stream()
-        .filter(event -> cause.id().endsWith(PostingSequence.idOf(event)))
-        .map(event -> event.operation().atMillis())
-        .findFirst()
-        .orElse(null);
   }
 
   /** The place in the order of a line that a posting names. */
@@ -207,7 +189,7 @@ public final class OrderAccount {
   }
 
   /** As {@link Order#unpaidPence}. */
-  public long unpaidPence(Balance balance) {
+  public long unpaidPence() {
     if (status != OrderStatus.COMPLETED || balance.duePence() == 0) {
       return 0;
     }
@@ -283,15 +265,14 @@ public final class OrderAccount {
     }
   }
 
-  /** An order that ends unpaid has no event for that. A switch to the door can reopen it. */
-  private boolean hasExpiredFirst(PostingSequence sequence) {
-    if (paying.isHidden()) {
-      return status.isLost() && operations.stream().noneMatch(it -> it.target() == status);
+  private void post(PostingSequence.Step step) {
+    if (step instanceof PostingSequence.Causal causal) {
+      post(causal.event(), null);
+    } else if (step instanceof PostingSequence.Journalled journalled) {
+      post(journalled.item(), journalled.cause());
+    } else {
+      rules.cancel(cancellation);
     }
-    return paying.hasExpired()
-        && !journal.items().isEmpty()
-        && journal.items().get(0).seen() != null
-        && sequence.before(0).isEmpty();
   }
 
   /**
@@ -464,7 +445,9 @@ public final class OrderAccount {
   }
 
   private static Cause causeOf(String prefix, OrderProgress.Event event, @Nullable Cause dated) {
-    return dated == null ? Cause.undated(prefix + PostingSequence.idOf(event)) : dated;
+    return dated == null
+        ? new Cause(prefix + PostingSequence.idOf(event), null, null, event.operation().atMillis())
+        : dated;
   }
 
   private static String idOf(int item) {

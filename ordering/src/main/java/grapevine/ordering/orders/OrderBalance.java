@@ -41,7 +41,7 @@ record OrderBalance(OrderAccount order, PostingRules rules) {
   }
 
   Refundable refundable() {
-    Balance balance = balance();
+    Balance balance = order.balance();
     List<RefundableLine> lines = new ArrayList<>();
     for (int place = 0; place < order.contents().lines().size(); place++) {
       int line = order.numberOfLine(place);

@@ -78,7 +78,9 @@ public record OrderProgress(
   private static final Comparator<Event> BY_TIME =
       Comparator.comparingLong((Event event) -> event.operation.atMillis())
           .thenComparing(Event::callId);
-  private static final Comparator<Event> BY_LAMPORT =
+
+  /** Clocks can be wrong, but an event has a higher Lamport timestamp than those it has seen. */
+  static final Comparator<Event> BY_LAMPORT =
       Comparator.comparingLong(Event::lamport).thenComparing(Event::callId);
 
   /**

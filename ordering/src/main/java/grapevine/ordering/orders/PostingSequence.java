@@ -3,7 +3,6 @@ package grapevine.ordering.orders;
 import grapevine.common.Hash128;
 import grapevine.ordering.payments.MoneyJournal;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,16 +16,26 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 final class PostingSequence {
-  /** Clocks can be wrong, but an event has a higher Lamport timestamp than those it has seen. */
-  private static final Comparator<OrderProgress.Event> CAUSE_FIRST =
-      Comparator.comparingLong(OrderProgress.Event::lamport)
-          .thenComparing(OrderProgress.Event::callId);
+  sealed interface Step {}
 
+  /** The time to pay online has run out. No event or item records that. */
+  record Expiry() implements Step {}
+
+  /** An event that has no item in the journal. */
+  record Causal(OrderProgress.Event event) implements Step {}
+
+  /**
+   * @param cause the event whose forced update has added the item; null for a provider's report
+   */
+  record Journalled(int item, OrderProgress.@Nullable Event cause) implements Step {}
+
+  private final List<OrderProgress.Event> events;
   private final List<MoneyJournal.Item> items;
   private final Map<Integer, OrderProgress.Event> ofItems = new HashMap<>();
   private final Map<Integer, List<OrderProgress.Event>> beforeItems = new HashMap<>();
 
   PostingSequence(List<OrderProgress.Event> events, MoneyJournal journal) {
+    this.events = events;
     items = journal.items();
     List<OrderProgress.Event> others = new ArrayList<>();
     for (OrderProgress.Event event : events) {
@@ -37,26 +46,42 @@ final class PostingSequence {
         ofItems.put(item, event);
       }
     }
-    others.sort(CAUSE_FIRST);
+    others.sort(OrderProgress.BY_LAMPORT);
     for (OrderProgress.Event event : others) {
       beforeItems.computeIfAbsent(placeOf(event), any -> new ArrayList<>()).add(event);
     }
   }
 
-  /**
-   * @param item the length of the journal for the events after its last item
-   */
-  List<OrderProgress.Event> before(int item) {
-    return beforeItems.getOrDefault(item, List.of());
-  }
-
-  /** The event whose forced update has added the item. Null for what the provider has reported. */
-  OrderProgress.@Nullable Event of(int item) {
-    return ofItems.get(item);
+  /** All that is posted after the sale and its first payments. */
+  List<Step> steps(PaymentState paying, OrderStatus status) {
+    List<Step> steps = new ArrayList<>();
+    if (beginsWithExpiry(paying, status)) {
+      steps.add(new Expiry());
+    }
+    for (int item = 0; item <= items.size(); item++) {
+      beforeItems.getOrDefault(item, List.of()).forEach(event -> steps.add(new Causal(event)));
+      if (item < items.size()) {
+        steps.add(new Journalled(item, ofItems.get(item)));
+      }
+    }
+    return steps;
   }
 
   static String idOf(OrderProgress.Event event) {
     return Hash128.of(event.callId()).hex();
+  }
+
+  /**
+   * A switch to the door reopens an expired order, so only an item before it can show the expiry.
+   */
+  private boolean beginsWithExpiry(PaymentState paying, OrderStatus status) {
+    if (paying.isHidden()) {
+      return status.isLost() && events.stream().noneMatch(it -> it.operation().target() == status);
+    }
+    return paying.hasExpired()
+        && !items.isEmpty()
+        && items.get(0).seen() != null
+        && !beforeItems.containsKey(0);
   }
 
   /** -1 if the event has no item. */
@@ -78,7 +103,7 @@ final class PostingSequence {
       if (seen != null && seen.contains(MoneyJournal.fingerprint(event.callId()))) {
         break;
       }
-      if (seen != null || (cause != null && CAUSE_FIRST.compare(cause, event) < 0)) {
+      if (seen != null || (cause != null && OrderProgress.BY_LAMPORT.compare(cause, event) < 0)) {
         earliest = latest + 1;
       }
     }

@@ -105,7 +105,8 @@ public record CreditNote(
 
   /** The ledger dates nothing before its sale, but an early hand-over can still move the sale. */
   private static long issuedMillis(OrderLedger ledger, Entry entry) {
-    Long atMillis = ledger.order().happenedMillis(entry.cause());
+    Entry.Cause cause = entry.cause();
+    Long atMillis = cause.atMillis() == null ? cause.happenedMillis() : cause.atMillis();
     return atMillis == null
         ? ledger.millisOf(entry)
         : Math.max(atMillis, ledger.order().placed().placedAtMillis());

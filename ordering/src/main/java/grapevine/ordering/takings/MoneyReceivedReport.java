@@ -122,10 +122,11 @@ public record MoneyReceivedReport(
     private long overpaidPence;
     private long unpaidPence;
 
-    void addPayments(OrderAccount order, Balance balance) {
+    void addPayments(OrderAccount order) {
+      Balance balance = order.balance();
       Map<ReportedPaymentMethod, Long> paid = new EnumMap<>(ReportedPaymentMethod.class);
       order.account().payments().forEach(it -> paid.merge(it.method(), it.pence(), Long::sum));
-      addPayments(paid, balance.overpaidPence(), order.unpaidPence(balance));
+      addPayments(paid, balance.overpaidPence(), order.unpaidPence());
       // A later correction of the order takes nothing out of the driver's pocket.
       if (order.service() == FulfilmentType.DELIVERY && balance.collectedPence() > 0) {
         count(

@@ -11,7 +11,9 @@ import grapevine.ordering.orders.RefundOrder;
 import grapevine.ordering.payments.Refund;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 
 /**
@@ -27,16 +29,19 @@ public record OrderLedger(OrderAccount order, ZoneId zone) {
   public List<LedgerEntry> entries() {
     String orderId = order.placed().orderId();
     String number = OrderNumber.of(orderId);
+    Map<Entry.Cause, List<String>> notes = new HashMap<>();
+    for (Entry entry : booked()) {
+      if (entry.credit() != null) {
+        notes
+            .computeIfAbsent(entry.cause(), cause -> new ArrayList<>())
+            .add(CreditNote.numberOf(number, entry.credit().number()));
+      }
+    }
     List<LedgerEntry> entries = new ArrayList<>();
     for (Entry entry : booked()) {
       LedgerAmounts amounts = LedgerAmounts.of(entry);
       if (isListed(entry, amounts)) {
         long atMillis = millisOf(entry);
-        List<String> notes =
-            booked().stream()
-                .filter(it -> it.credit() != null && it.cause().equals(entry.cause()))
-                .map(it -> CreditNote.numberOf(number, it.credit().number()))
-                .toList();
         entries.add(
             new LedgerEntry(
                 orderId + "-" + entry.cause().id(),
@@ -46,7 +51,7 @@ public record OrderLedger(OrderAccount order, ZoneId zone) {
                 orderId,
                 number,
                 entry.cause().refundId(),
-                notes,
+                notes.getOrDefault(entry.cause(), List.of()),
                 null,
                 amounts));
       }

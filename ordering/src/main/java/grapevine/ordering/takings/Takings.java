@@ -4,7 +4,6 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonView;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.FulfilmentType;
-import grapevine.ordering.books.Balance;
 import grapevine.ordering.books.Entry;
 import grapevine.ordering.orders.Channel;
 import grapevine.ordering.orders.OrderAccount;
@@ -232,10 +231,9 @@ public record Takings(
         }
       }
       if (isToday.test(order.filedMillis())) {
-        Balance balance = order.order().balance();
-        money.addPayments(order.order(), balance);
+        money.addPayments(order.order());
         count(order.order());
-        add(TillLog.of(order, balance));
+        add(TillLog.of(order));
       }
     }
 

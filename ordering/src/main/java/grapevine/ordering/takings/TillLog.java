@@ -3,7 +3,6 @@ package grapevine.ordering.takings;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Rfc3339;
-import grapevine.ordering.books.Balance;
 import grapevine.ordering.books.ReportedPaymentMethod;
 import grapevine.ordering.orders.Amendment;
 import grapevine.ordering.orders.CorrectPayments;
@@ -78,7 +77,7 @@ public record TillLog(long movedPence, List<Item> items, int omitted) {
     return new TillLog(moved.pence(), List.of(item), 0);
   }
 
-  static TillLog of(OrderLedger ledger, Balance balance) {
+  static TillLog of(OrderLedger ledger) {
     OrderAccount order = ledger.order();
     List<Item> items = new ArrayList<>();
     OrderEvent.ofType(CorrectPayments.class, order.operations())
@@ -117,8 +116,8 @@ public record TillLog(long movedPence, List<Item> items, int omitted) {
           }
         };
     name.accept(Kind.METHOD_NOT_STATED, order.account().leftOf(ReportedPaymentMethod.AT_DOOR));
-    name.accept(Kind.UNPAID, order.unpaidPence(balance));
-    name.accept(Kind.OVERPAID, balance.overpaidPence());
+    name.accept(Kind.UNPAID, order.unpaidPence());
+    name.accept(Kind.OVERPAID, order.balance().overpaidPence());
     return new TillLog(0, items, 0);
   }
 

@@ -2640,6 +2640,95 @@ paths:
         '507': {$ref: '#/components/responses/DiskFull'}
         default: {$ref: '#/components/responses/AnyRequest'}
 
+  /v1/device-orders:
+    parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    post:
+      operationId: recordDeviceOrder
+      tags: [kitchen]
+      summary: Record an order that staff have taken on a device, perhaps without a connection (owner, managers, cooks, operators)
+      x-roles: [its-owner, its-manager, its-cook, OPERATOR]
+      description: >-
+        With `charged`, the order is recorded at those prices, whatever the menu says now, and even if its day is cashed up. It then needs no
+        majority. The takings list any difference from the menu in `ledger.till`. Without `charged`, the order is checked like any counter or
+        telephone order. Both forms are the same order if they have the same key and the same lines. The order's id depends only on the restaurant
+        and the key, so any of the staff can repeat the request, and the device can compute the id. Needs feature level 9. Differences and
+        `sequence` are kept from level 10 on.
+      security: [{session: []}]
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/DeviceOrderRequest'}
+            example: {counter: {restaurantId: vine, lines: [{itemId: chana, quantity: 2}], paymentMethod: CASH}}
+      responses:
+        '200':
+          description: The order was already placed with this idempotency key. The body is the order's current state. If several tries
+            run at the same time, all of them may get this answer.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'},
+            Idempotent-Replayed: {$ref: '#/components/headers/Replayed'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Order'}}}
+        '201':
+          description: The order.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'},
+            Location: {$ref: '#/components/headers/Location'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Order'}}}
+        '400': {$ref: '#/components/responses/BadWrite'}
+        '401': {$ref: '#/components/responses/NoAccount'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoSuchRestaurant'}
+        '409': {$ref: '#/components/responses/OrderRefused'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
+        '422': {$ref: '#/components/responses/NotOrderable'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+
+  '/v1/orders/{orderId}/reenter':
+    parameters: [{$ref: '#/components/parameters/OrderId'}, {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    post:
+      operationId: reenterOrder
+      tags: [kitchen]
+      summary: Enter an expired order again as a telephone order (owner, managers, cooks, operators)
+      x-roles: [its-owner, its-manager, its-cook, OPERATOR]
+      description: >-
+        The new order has the dishes, prices, address and notes of the expired one, and is paid in person. An expired order is entered again only
+        once, whatever the key. The body is optional. Needs feature level 9.
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      requestBody:
+        content: {application/json: {schema: {$ref: '#/components/schemas/NoFields'}}}
+      responses:
+        '200':
+          description: The order was entered again before. The body is the current state of that telephone order.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'},
+            Idempotent-Replayed: {$ref: '#/components/headers/Replayed'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Order'}}}
+        '201':
+          description: The order.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'},
+            Location: {$ref: '#/components/headers/Location'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Order'}}}
+        '400': {$ref: '#/components/responses/BadWrite'}
+        '401': {$ref: '#/components/responses/NoAccount'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoSuchOrder'}
+        '409': {$ref: '#/components/responses/PastThat'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+
   /v1/counter-orders/quotes:
     parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     post:
@@ -7317,6 +7406,8 @@ components:
             cover: {$ref: '#/components/schemas/Picture'}
         paymentMethods: {$ref: '#/components/schemas/PaymentMethods',
           description: 'Absent in lists, and if the restaurant has not set its payment methods'}
+        pausedItself: {type: boolean,
+          description: 'True if it takes no orders for now only because its kitchen does not answer. Otherwise absent, as in lists and below feature level 10'}
         feeByDistance: {type: boolean,
           description: 'Whether delivery can cost more for a longer distance or in another postcode district. If so, deliveryFeePence is the lowest fee.
             Absent in lists, and below feature level 6'}
@@ -8253,6 +8344,44 @@ components:
         deliverTo: {anyOf: [{$ref: '#/components/schemas/DeliverTo'}, {type: 'null'}]}
         note: {anyOf: [{$ref: '#/components/schemas/Note'}, {type: 'null'}]}
         expectedTotalPence: {$ref: '#/components/schemas/SmallPence', description: 'If set, the order is refused when its total is different'}
+    DeviceOrderRequest:
+      type: object
+      additionalProperties: false
+      description: Has either `counter` or `telephone`.
+      properties:
+        counter: {anyOf: [{$ref: '#/components/schemas/CounterOrderRequest'}, {type: 'null'}]}
+        telephone: {anyOf: [{$ref: '#/components/schemas/OrderRequest'}, {type: 'null'}]}
+        at: {type: [string, 'null'], format: date-time,
+          description: 'When staff took the order. If it is absent, in the future or over 31 days ago, the order counts as taken now'}
+        charged:
+          type: [object, 'null']
+          additionalProperties: false
+          required: [lines, discountPence, deliveryFeePence, serviceFeePence, cashStepPence]
+          properties:
+            lines:
+              type: array
+              maxItems: 50
+              description: One for each line of the order. Name and choices are kept only if the menu no longer has them
+              items:
+                type: object
+                additionalProperties: false
+                required: [name, unitPricePence]
+                properties:
+                  name: {type: string, maxLength: 500}
+                  choices: {type: [array, 'null'], maxItems: 30, items: {type: string, maxLength: 1000}, description: Their labels}
+                  unitPricePence: {$ref: '#/components/schemas/Pence'}
+            discountPence: {$ref: '#/components/schemas/Pence'}
+            deliveryFeePence: {$ref: '#/components/schemas/Pence'}
+            serviceFeePence: {$ref: '#/components/schemas/Pence'}
+            cashStepPence: {type: integer, minimum: 1, description: The device has rounded cash to a multiple of this}
+        sequence:
+          type: [object, 'null']
+          additionalProperties: false
+          required: [device, number]
+          description: A device numbers its paid sales from 1 on each business day. The takings list the gaps. Ignored without `charged`
+          properties:
+            device: {$ref: '#/components/schemas/Id'}
+            number: {type: integer, minimum: 1}
     Regular:
       type: object
       additionalProperties: false
@@ -8945,8 +9074,11 @@ components:
                 additionalProperties: false
                 required: [kind, at, pence]
                 properties:
-                  kind: {enum: [CASH_MOVED, VOID, CROSSED_AMENDMENT, METHOD_NOT_STATED, UNPAID, OVERPAID],
-                    description: 'The last three need feature level 10, and name an order of the period that is in that state now'}
+                  kind: {enum: [CASH_MOVED, VOID, CROSSED_AMENDMENT, METHOD_NOT_STATED, UNPAID, OVERPAID, OTHER_PRICE, OFF_MENU, MISSING_SALES],
+                    description: 'From METHOD_NOT_STATED on, they need feature level 10, and name an order of the period that is in that state now.
+                      OTHER_PRICE has what a device charged beyond the menu, and OFF_MENU the price of its lines that the menu lacks.
+                      MISSING_SALES names the sale after a gap in the numbers of a device'}
+                  count: {type: integer, description: How many sales are missing}
                   at: {$ref: '#/components/schemas/Time'}
                   pence: {type: integer, description: "The cash that was moved, the sum that was given back, or the added dishes' price"}
                   reason: {type: string}

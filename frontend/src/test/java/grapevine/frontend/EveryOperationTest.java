@@ -378,6 +378,11 @@ class EveryOperationTest {
     post(sale + "/amend", "{" + lines + "}", owner);
     post(sale + "/payments", "{\"payments\":[{\"method\":\"CASH\",\"pence\":100}]}", owner);
     post(sale + "/void", "{\"reason\":\"A wrong tap\"}", owner);
+    post("/v1/device-orders", "{\"counter\":" + inCash + "}", owner);
+    String missed = "{\"restaurantId\":\"vine\",\"service\":\"COLLECTION\"," + lines + "}";
+    String expired = post("/v1/orders", missed).text("id");
+    frontEnd.cluster().expire(expired, null);
+    post("/v1/orders/" + expired + "/reenter", "{}", owner);
     post(RESTAURANT + "/till-movements", "{\"pence\":-100,\"reason\":\"Milk\"}", owner);
   }
 

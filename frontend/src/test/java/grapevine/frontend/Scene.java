@@ -224,6 +224,11 @@ final class Scene {
       orderId = sellAtCounter();
       names.put("orderId", orderId);
     }
+    if (!isRefused && path.endsWith("/reenter")) {
+      orderId = place(false);
+      frontEnd.cluster().expire(orderId, null);
+      names.put("orderId", orderId);
+    }
     if (path.contains("{orderId}") && orderId == null) {
       orderId = place(path.endsWith("/" + OrderCommandKind.COLLECT.word()) && !isRefused);
       names.put("orderId", orderId);

@@ -26,6 +26,14 @@ public final class DerivedIds {
     return Hash128.ofText("grapevine/call/1", customerId, idempotencyKey);
   }
 
+  /**
+   * The call id of an order that staff take on a device. It does not depend on who sends it, and
+   * the device computes it too, in {@code order-id.js}.
+   */
+  public static Hash128 deviceCallId(String restaurantId, String idempotencyKey) {
+    return Hash128.ofText("grapevine/device-call/1", restaurantId, idempotencyKey);
+  }
+
   /** The hash of a write that is not an order, made from the path and the body as received. */
   public static Hash128 requestHash(String path, byte[] body) {
     return Hash128.of("grapevine/request/1", path.getBytes(StandardCharsets.UTF_8), body);

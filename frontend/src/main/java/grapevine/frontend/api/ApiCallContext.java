@@ -174,6 +174,10 @@ public final class ApiCallContext {
     return DerivedIds.callId(customer.namespace(), key.orElseThrow().text());
   }
 
+  public String idempotencyKey() {
+    return key.orElseThrow().text();
+  }
+
   /** The call id of another update that the same request makes. */
   public Hash128 callIdOfStep(String name) {
     return DerivedIds.callId(customer.namespace(), key.orElseThrow().step(name).text());

@@ -21,6 +21,7 @@ import grapevine.ordering.restaurants.Vat;
  * @param cashStepPence a payment in cash is rounded to a multiple of this. Null if it is not
  *     rounded, and below feature level 8
  * @param localMethods as in {@link CheckoutParameters}
+ * @param deviceSale null if there is nothing to say, and below feature level 10
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record OrderBillingTerms(
@@ -33,7 +34,33 @@ public record OrderBillingTerms(
     String language,
     Counter counter,
     Integer cashStepPence,
-    Boolean localMethods) {
+    Boolean localMethods,
+    DeviceSale deviceSale) {
+  /** The terms of an order that no device has taken by itself. */
+  public OrderBillingTerms(
+      PaymentMethod method,
+      String account,
+      String returnUrl,
+      Vat vat,
+      PriceBreakdown breakdown,
+      OfferClaims claims,
+      String language,
+      Counter counter,
+      Integer cashStepPence,
+      Boolean localMethods) {
+    this(
+        method,
+        account,
+        returnUrl,
+        vat,
+        breakdown,
+        claims,
+        language,
+        counter,
+        cashStepPence,
+        localMethods,
+        null);
+  }
 
   /** The terms of an order below feature level 7. */
   public OrderBillingTerms(PaymentMethod method, String account, String returnUrl, Vat vat) {

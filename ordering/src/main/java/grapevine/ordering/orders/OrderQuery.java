@@ -142,6 +142,15 @@ public sealed interface OrderQuery<A extends Answer> extends Query<A> {
 
     /** The order at the price of its fallback, as a causal update. */
     public PreparedOrder withoutMajority() {
+      return causal(fallback);
+    }
+
+    /** The order at these prices, as a causal update. Its stock and time slot are counted later. */
+    public PreparedOrder at(Quote prices) {
+      return causal(new Fallback(prices, null, mustBeForced ? true : null));
+    }
+
+    private PreparedOrder causal(Fallback fallback) {
       return new PreparedOrder(
           existing,
           existingRequestHash,

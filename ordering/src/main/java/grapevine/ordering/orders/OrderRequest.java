@@ -5,10 +5,13 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import grapevine.common.Hash128;
 import grapevine.common.Json;
+import grapevine.common.region.Region;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.payments.PaymentMethod;
+import grapevine.ordering.places.Postcode;
 import java.util.List;
+import java.util.Locale;
 
 /**
  * The body of {@code POST /v1/orders}. If {@code expectedTotalPence} is null, the customer accepts
@@ -125,6 +128,33 @@ public record OrderRequest(
         doorNote,
         paymentMethod,
         isConfirmed);
+  }
+
+  /**
+   * The same order with the total that a device has charged. Nobody has checked its postcode, so
+   * one that cannot be read is kept as it was typed, in capitals.
+   */
+  public OrderRequest asCharged(long totalPence, Region region) {
+    String place =
+        postcode == null || postcode.isBlank()
+            ? null
+            : Postcode.parse(postcode, region)
+                .map(Postcode::text)
+                .orElse(postcode.strip().toUpperCase(Locale.ROOT));
+    return new OrderRequest(
+        restaurantId,
+        service,
+        place,
+        lines,
+        voucher,
+        tipPence,
+        deliverTo,
+        note,
+        totalPence,
+        wantedAt,
+        doorNote,
+        paymentMethod,
+        ageConfirmed);
   }
 
   /** {@code deliverTo} as it is sent: only a delivery needs an address. */

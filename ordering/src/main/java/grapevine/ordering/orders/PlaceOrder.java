@@ -110,6 +110,11 @@ public record PlaceOrder(
     return billing == null ? null : billing.counter();
   }
 
+  /** As in {@link OrderBillingTerms}. */
+  public DeviceSale deviceSale() {
+    return billing == null ? null : billing.deviceSale();
+  }
+
   /** Whether the customer has paid at the counter while the order was placed. */
   public boolean wasPaidAtOnce() {
     return counter() != null && billing.method() != null;
@@ -202,6 +207,9 @@ public record PlaceOrder(
 
   @Override
   public int level() {
+    if (deviceSale() != null) {
+      return FeatureLevel.TENTH;
+    }
     int ofLines = lines.stream().mapToInt(QuotedLine::level).max().orElse(FeatureLevel.FIRST);
     if (ofLines > FeatureLevel.EIGHTH || (billing != null && billing.needsNinthLevel())) {
       return FeatureLevel.NINTH;

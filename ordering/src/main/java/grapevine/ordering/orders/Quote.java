@@ -50,6 +50,33 @@ public record Quote(
     }
   }
 
+  /** The prices of an order that was not changed since it was placed. */
+  public static Quote of(Order order, ArrivalEstimate arrival) {
+    return new Quote(
+            order.lines(),
+            order.subtotalPence(),
+            order.discountPence(),
+            order.deliveryFeePence(),
+            order.serviceFeePence(),
+            order.tipPence(),
+            order.totalPence(),
+            true,
+            List.of(),
+            arrival,
+            null,
+            null,
+            null,
+            null)
+        .with(order.breakdown().compact(), List.of());
+  }
+
+  /** Its arrival. If the restaurant would not cook for the wanted time, staff have promised it. */
+  public ArrivalEstimate arrivalOr(Long wantedAtMillis, long nowMillis) {
+    return arrival != null
+        ? arrival
+        : new OrderTiming(0, 0, wantedAtMillis).arrival(OrderStatus.PLACED, nowMillis, null);
+  }
+
   public Quote payableBy(List<PaymentMethod> methods) {
     return with(
         issues, methods.isEmpty() ? null : List.copyOf(methods), breakdown, vat, offerHints);

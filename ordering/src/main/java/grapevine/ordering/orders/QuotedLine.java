@@ -157,9 +157,33 @@ public record QuotedLine(
         after.add(new Part(part.itemId, part.name, part.choice, part.choices, 0, true, true));
       }
     }
-    if (after.equals(parts) || unit == 0) {
-      return withLeft(0);
+    return after.equals(parts) || unit == 0 ? withLeft(0) : with(unit, chosen, null, after);
+  }
+
+  /**
+   * The line at another price.
+   *
+   * @param sharesPence begins with the new shares of its parts
+   */
+  QuotedLine pricedAt(long unit, long[] sharesPence) {
+    List<Part> shared = new ArrayList<>();
+    for (Part part : parts) {
+      long share = sharesPence[shared.size()];
+      shared.add(
+          new Part(
+              part.itemId,
+              part.name,
+              part.choice,
+              part.choices,
+              share,
+              part.adultsOnly,
+              part.removed));
     }
+    return with(unit, choices, adultsOnly, shared);
+  }
+
+  private QuotedLine with(
+      long unit, List<String> chosen, Boolean isForAdults, List<Part> newParts) {
     return new QuotedLine(
         itemId,
         name,
@@ -174,8 +198,8 @@ public record QuotedLine(
         heading,
         variant,
         knownAllergens,
-        null,
-        after,
+        isForAdults,
+        newParts,
         halves);
   }
 

@@ -41,6 +41,7 @@ record DayReader(
     read(
         order -> sum.add(order, millis -> from <= millis && millis < end),
         entry -> sum.add(entry, day.zone()));
+    sum.addMissingSales();
     each(
         RowIndex.SUBJECT,
         MoveTillCash.KIND.register(restaurantId),

@@ -203,6 +203,7 @@ public record Takings(
     private final Map<String, OfferCost> offers = new TreeMap<>();
     private final MoneyReceivedReport.Sum money = new MoneyReceivedReport.Sum();
     private final LedgerReport.Sum ledger = new LedgerReport.Sum();
+    private final MissingSales missing = new MissingSales();
     private boolean isMoneyKnown = true;
     private boolean isLedgerKnown = true;
     private long tipPence;
@@ -234,7 +235,13 @@ public record Takings(
         money.addPayments(order.order());
         count(order.order());
         add(TillLog.of(order));
+        missing.add(order.order().placed());
       }
+    }
+
+    /** Call it once, after all orders of a day. */
+    void addMissingSales() {
+      add(missing.log());
     }
 
     void add(TillLog till) {

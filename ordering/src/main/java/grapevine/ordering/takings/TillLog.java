@@ -6,6 +6,7 @@ import grapevine.ordering.Rfc3339;
 import grapevine.ordering.books.ReportedPaymentMethod;
 import grapevine.ordering.orders.Amendment;
 import grapevine.ordering.orders.CorrectPayments;
+import grapevine.ordering.orders.DeviceSale;
 import grapevine.ordering.orders.OrderAccount;
 import grapevine.ordering.orders.OrderEvent;
 import grapevine.ordering.orders.OrderFold;
@@ -36,10 +37,16 @@ public record TillLog(long movedPence, List<Item> items, int omitted) {
     VOID,
     /** An amendment that was unknown at the hand-over or the cancellation. */
     CROSSED_AMENDMENT,
-    /** This and the next two name an order that needs a look, and need feature level 10. */
+    /** This and all below name an order that needs a look, and need feature level 10. */
     METHOD_NOT_STATED,
     UNPAID,
-    OVERPAID;
+    OVERPAID,
+    /** A device has charged more or less than the menu's prices. */
+    OTHER_PRICE,
+    /** A device has sold dishes or choices that are no longer on the menu. */
+    OFF_MENU,
+    /** Sales that the same device made just before this order have not arrived. */
+    MISSING_SALES;
 
     boolean needsLook() {
       return compareTo(METHOD_NOT_STATED) >= 0;
@@ -50,6 +57,7 @@ public record TillLog(long movedPence, List<Item> items, int omitted) {
    * @param pence the cash that was moved, the sum that was given back, the added dishes' price, or
    *     the amount that needs a look
    * @param accountName null if the account is not known
+   * @param count null, except for missing sales
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record Item(
@@ -60,9 +68,23 @@ public record TillLog(long movedPence, List<Item> items, int omitted) {
       @Nullable String accountId,
       @Nullable String accountName,
       @Nullable String orderId,
-      @Nullable String orderNumber) {
+      @Nullable String orderNumber,
+      @Nullable Integer count) {
+    static Item missing(int count, String nextOrderId, long atMillis) {
+      return new Item(
+          Kind.MISSING_SALES,
+          Rfc3339.ofMillis(atMillis),
+          0,
+          null,
+          null,
+          null,
+          nextOrderId,
+          OrderNumber.of(nextOrderId),
+          count);
+    }
+
     Item by(@Nullable String name) {
-      return new Item(kind, at, pence, reason, accountId, name, orderId, orderNumber);
+      return new Item(kind, at, pence, reason, accountId, name, orderId, orderNumber, count);
     }
   }
 
@@ -73,7 +95,8 @@ public record TillLog(long movedPence, List<Item> items, int omitted) {
   static TillLog of(MoveTillCash moved) {
     String at = Rfc3339.ofMillis(moved.atMillis());
     Item item =
-        new Item(Kind.CASH_MOVED, at, moved.pence(), moved.reason(), moved.by(), null, null, null);
+        new Item(
+            Kind.CASH_MOVED, at, moved.pence(), moved.reason(), moved.by(), null, null, null, null);
     return new TillLog(moved.pence(), List.of(item), 0);
   }
 
@@ -111,13 +134,19 @@ public record TillLog(long movedPence, List<Item> items, int omitted) {
     }
     ObjLongConsumer<Kind> name =
         (kind, pence) -> {
-          if (pence > 0) {
+          if (pence != 0) {
             items.add(item(kind, ledger.filedMillis(), pence, null, null, order));
           }
         };
-    name.accept(Kind.METHOD_NOT_STATED, order.account().leftOf(ReportedPaymentMethod.AT_DOOR));
+    name.accept(
+        Kind.METHOD_NOT_STATED, Math.max(0, order.account().leftOf(ReportedPaymentMethod.AT_DOOR)));
     name.accept(Kind.UNPAID, order.unpaidPence());
     name.accept(Kind.OVERPAID, order.balance().overpaidPence());
+    DeviceSale sale = order.placed().deviceSale();
+    if (sale != null) {
+      name.accept(Kind.OTHER_PRICE, sale.overMenuPence());
+      name.accept(Kind.OFF_MENU, sale.offMenuPence());
+    }
     return new TillLog(0, items, 0);
   }
 
@@ -130,7 +159,7 @@ public record TillLog(long movedPence, List<Item> items, int omitted) {
       OrderAccount order) {
     String id = order.placed().orderId();
     return new Item(
-        kind, Rfc3339.ofMillis(atMillis), pence, reason, by, null, id, OrderNumber.of(id));
+        kind, Rfc3339.ofMillis(atMillis), pence, reason, by, null, id, OrderNumber.of(id), null);
   }
 
   /** The same without the kinds that processes below feature level 10 would refuse. */

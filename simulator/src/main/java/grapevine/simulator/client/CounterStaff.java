@@ -1,14 +1,17 @@
 package grapevine.simulator.client;
 
 import grapevine.common.Hash128;
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.orders.BasketLine;
+import grapevine.ordering.orders.ChargedPrices;
 import grapevine.ordering.orders.Correction;
 import grapevine.ordering.orders.Counter;
 import grapevine.ordering.orders.HandOverRequest;
+import grapevine.ordering.orders.LateSalePricing;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderBillingTerms;
 import grapevine.ordering.orders.OrderCommand;
@@ -16,6 +19,7 @@ import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderTiming;
 import grapevine.ordering.orders.OrderTransition;
 import grapevine.ordering.orders.PaymentPart;
+import grapevine.ordering.orders.Quote;
 import grapevine.ordering.orders.QuoteRequest;
 import grapevine.ordering.orders.RemoveOrderItems;
 import grapevine.ordering.payments.PaymentMethod;
@@ -50,6 +54,8 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 final class CounterStaff {
   static final int DAYS_AHEAD = 3;
+  private static final long OLD_PRICE_MORE_PENCE = 30;
+  private static final long OFFLINE_MILLIS = TimeUnit.MINUTES.toMillis(5);
   private static final int SALES_MAX = 3;
   private static final int CASH_STEP = 5;
   private static final int PIE_LINE = 1;
@@ -129,21 +135,40 @@ final class CounterStaff {
             id, till.name, basket, now, false, true, null, place.channel().inPerson()),
         answer -> {
           if (answer instanceof OrderQuery.PreparedOrder prepared && !workload.isOver) {
-            long pence = teas * PieShop.TEA_PENCE + PieShop.PIE_PENCE;
+            LateSalePricing late = random.chance(0.3) ? late(basket, prepared.quote()) : null;
+            Quote quote = late == null ? prepared.quote() : late.quote(now);
             workload.placing(id);
             sales.put(
                 id,
                 new ObservedSale(
                     isAtTable ? PieShop.AT_TABLE : PieShop.TO_TAKE_AWAY,
                     CASH_STEP,
-                    prepared.quote().lines(),
+                    quote.lines(),
                     PieShop.TEA_PENCE));
-            List<PaymentPart> payments = split(random, pence, CASH_STEP);
+            long piePence = PieShop.PIE_PENCE + (late == null ? 0 : OLD_PRICE_MORE_PENCE);
+            List<PaymentPart> payments =
+                split(random, teas * PieShop.TEA_PENCE + piePence, CASH_STEP);
             Counter counter = new Counter(place.table(), payments, null, till.name);
-            sell(staff, key, prepared, counter, payments, wanted);
+            sell(
+                staff,
+                key,
+                late == null ? prepared : prepared.at(quote),
+                counter,
+                payments,
+                wanted,
+                late);
           }
         },
         () -> {});
+  }
+
+  /** A sale from a tablet that was offline, and had an older price for the pie. */
+  private static LateSalePricing late(QuoteRequest basket, Quote menu) {
+    List<ChargedPrices.Line> lines =
+        List.of(
+            new ChargedPrices.Line("Tea", List.of(), PieShop.TEA_PENCE),
+            new ChargedPrices.Line("Pie", List.of(), PieShop.PIE_PENCE + OLD_PRICE_MORE_PENCE));
+    return new LateSalePricing(basket, new ChargedPrices(lines, 0, 0, 0, CASH_STEP), menu);
   }
 
   private void sell(
@@ -152,10 +177,11 @@ final class CounterStaff {
       OrderQuery.PreparedOrder prepared,
       Counter counter,
       List<PaymentPart> payments,
-      @Nullable Long wantedAtMillis) {
+      @Nullable Long wantedAtMillis,
+      @Nullable LateSalePricing late) {
     Hash128 hash = DerivedIds.callId(till.name, key);
     String id = DerivedIds.orderId(hash);
-    long now = workload.nowMillis();
+    long now = workload.nowMillis() - (late == null ? 0 : OFFLINE_MILLIS);
     OrderBillingTerms billing =
         new OrderBillingTerms(
             PaymentPart.mainMethod(payments),
@@ -167,7 +193,8 @@ final class CounterStaff {
             null,
             counter,
             CASH_STEP,
-            null);
+            null,
+            late == null || workload.level() < FeatureLevel.TENTH ? null : late.sale(null));
     OrderTiming timing =
         OrderTiming.placed(
             prepared.quote().arrival(),

@@ -12,7 +12,9 @@ import grapevine.ordering.Query;
 import grapevine.ordering.offers.AppliedOffer;
 import grapevine.ordering.offers.OfferClaims;
 import grapevine.ordering.orders.Channel;
+import grapevine.ordering.orders.ChargedPrices;
 import grapevine.ordering.orders.Counter;
+import grapevine.ordering.orders.DeviceSale;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderBillingTerms;
 import grapevine.ordering.orders.OrderPrivacySettings;
@@ -29,7 +31,6 @@ import grapevine.ordering.places.Postcode;
 import grapevine.ordering.restaurants.DriverPolicy;
 import grapevine.ordering.restaurants.PaymentTerms;
 import grapevine.ordering.restaurants.Vat;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
@@ -43,6 +44,7 @@ import java.util.Objects;
  * @param origin where the customer returns to after paying online; null for other orders
  * @param language as in {@link PlaceOrder#language}. It is not in the request's hash, so a retry
  *     may have another
+ * @param recorded null unless a device has charged the order's prices
  */
 record OrderToPlace(
     String customerId,
@@ -58,7 +60,10 @@ record OrderToPlace(
     Region region,
     int level,
     String origin,
-    String language) {
+    String language,
+    Recorded recorded) {
+  /** As in {@link ChargedPrices}. */
+  record Recorded(DeviceSale sale, int cashStepPence) {}
 
   static OrderToPlace of(
       ApiCallContext call, OrderRequest request, CallerIds callers, long atMillis) {
@@ -77,7 +82,8 @@ record OrderToPlace(
         call.region(),
         call.level(),
         request.paymentMethod() == PaymentMethod.ONLINE ? call.returnOrigin() : null,
-        call.languageTag());
+        call.languageTag(),
+        null);
   }
 
   /**
@@ -91,16 +97,16 @@ record OrderToPlace(
       OrderRequest request,
       Counter counter,
       CallerIds callers,
+      Hash128 callId,
+      Hash128 requestHash,
       long atMillis) {
     return new OrderToPlace(
-        callers
-            .of(request.deliverTo(), call.region())
-            .orElseGet(() -> callers.ofStranger(call.callId())),
+        callers.of(request.deliverTo(), call.region()).orElseGet(() -> callers.ofStranger(callId)),
         false,
         request,
         request.toQuoteRequest().spelledFor(call.region()),
-        call.callId(),
-        call.requestHash(counter == null ? request : List.of(request, counter)),
+        callId,
+        requestHash,
         atMillis,
         counter == null ? Channel.TELEPHONE : counter.channel(),
         counter == null || call.level() < FeatureLevel.NINTH
@@ -110,11 +116,54 @@ record OrderToPlace(
         call.region(),
         call.level(),
         null,
-        call.tagOf(Language.of(call.region())));
+        call.tagOf(Language.of(call.region())),
+        null);
+  }
+
+  /**
+   * A device may first send an order to be checked, and later as it was charged. Both are the same
+   * order, so only the dishes are in the hash.
+   */
+  static OrderToPlace ofDevice(
+      ApiCallContext call, DeviceOrderRequest request, Hash128 callId, CallerIds callers) {
+    OrderRequest order = request.order();
+    ChargedPrices charged = request.charged();
+    return ofStaff(
+        call,
+        charged == null
+            ? order
+            : order.asCharged(charged.totalPence(order.toQuoteRequest()), call.region()),
+        request.counter() == null ? null : request.counter().counter(),
+        callers,
+        callId,
+        call.requestHash(order.lines()),
+        request.atMillis(call.nowMillis()));
+  }
+
+  OrderToPlace recording(DeviceSale sale, int cashStepPence) {
+    return new OrderToPlace(
+        customerId,
+        isLoggedIn,
+        request,
+        basket,
+        callId,
+        requestHash,
+        atMillis,
+        channel,
+        counter,
+        caller,
+        region,
+        level,
+        origin,
+        language,
+        new Recorded(sale, cashStepPence));
   }
 
   /** An order that is to be paid online can be switched to cash, and from level 9 on any can. */
   private Integer cashStep(OrderQuery.PreparedOrder prepared) {
+    if (recorded != null) {
+      return recorded.cashStepPence == 1 ? null : recorded.cashStepPence;
+    }
     PaymentMethod method = request.paymentMethod();
     boolean mayBeCash =
         method == PaymentMethod.CASH
@@ -262,7 +311,10 @@ record OrderToPlace(
             language,
             counter,
             cashStep,
-            null);
+            null,
+            recorded == null || recorded.sale.saysNothing() || level < FeatureLevel.TENTH
+                ? null
+                : recorded.sale);
   }
 
   private OfferClaims claims(OrderQuery.PreparedOrder prepared) {

@@ -46,6 +46,14 @@ final class OrderValidation {
     }
   }
 
+  /** For a telephone order. */
+  static void requireCaller(OrderRequest order) {
+    if (order.deliverTo() == null) {
+      throw ProblemCode.FIELD_INVALID.refusedAt(
+          "/deliverTo", "deliverTo is required: the caller's name.");
+    }
+  }
+
   static void requireRecipient(
       ApiCallContext call, FulfilmentType service, DeliverTo to, Postcode postcode) {
     if (service == FulfilmentType.DELIVERY) {

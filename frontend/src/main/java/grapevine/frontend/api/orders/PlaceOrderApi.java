@@ -1,5 +1,6 @@
 package grapevine.frontend.api.orders;
 
+import grapevine.common.Hash128;
 import grapevine.common.region.Translator;
 import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.ApiCallContext;
@@ -25,6 +26,7 @@ import grapevine.ordering.orders.Quote;
 import grapevine.ordering.orders.QuoteIssue;
 import grapevine.ordering.orders.QuoteIssue.Code;
 import grapevine.ordering.payments.PaymentMethod;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -58,14 +60,19 @@ public record PlaceOrderApi(
         : call.whenOn(level).thenCompose(ready -> place(call, request));
   }
 
-  /** Leaves out the cache, which holds what customers may order. */
   CompletableFuture<Reply> placeForStaff(
       ApiCallContext call, OrderRequest request, Counter counter) {
+    Hash128 requestHash = call.requestHash(counter == null ? request : List.of(request, counter));
     OrderToPlace placement =
-        OrderToPlace.ofStaff(call, request, counter, callers, calls.nowMillis());
-    return openData
-        .ask(call, placement.toQuery(call, true))
-        .thenCompose(seen -> carryOut(call, placement, seen));
+        OrderToPlace.ofStaff(
+            call, request, counter, callers, call.callId(), requestHash, calls.nowMillis());
+    return prepare(call, placement).thenCompose(seen -> carryOut(call, placement, seen));
+  }
+
+  /** For staff. Leaves out the cache, which holds what customers may order. */
+  CompletableFuture<QueryResult<OrderQuery.PreparedOrder>> prepare(
+      ApiCallContext call, OrderToPlace placement) {
+    return openData.ask(call, placement.toQuery(call, true));
   }
 
   private CompletableFuture<Reply> place(ApiCallContext call, OrderRequest request) {
@@ -109,7 +116,7 @@ public record PlaceOrderApi(
     return carryOut(call, placement, seen);
   }
 
-  private CompletableFuture<Reply> carryOut(
+  CompletableFuture<Reply> carryOut(
       ApiCallContext call, OrderToPlace placement, QueryResult<OrderQuery.PreparedOrder> seen) {
     OrderQuery.PreparedOrder prepared = seen.answer();
     if (prepared.existing() != null) {
@@ -271,7 +278,7 @@ public record PlaceOrderApi(
             });
   }
 
-  private static CompletableFuture<Reply> update(
+  static CompletableFuture<Reply> update(
       ApiCallContext call, OrderToPlace placement, OrderQuery.PreparedOrder prepared) {
     PlaceOrder facts = placement.toOperation(prepared);
     call.learnLevel(facts.level());

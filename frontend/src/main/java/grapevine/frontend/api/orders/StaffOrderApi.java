@@ -5,7 +5,6 @@ import grapevine.frontend.api.ApiCallContext;
 import grapevine.frontend.api.CallerPermissions;
 import grapevine.frontend.api.ClusterEndpointWrapper;
 import grapevine.frontend.api.places.OpenDataQueries;
-import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
 import grapevine.ordering.accounts.Permission;
@@ -32,7 +31,9 @@ record StaffOrderApi(
         .bind("placeTelephoneOrder", calls.write(this::placeByTelephone))
         .bind("createTelephoneQuote", calls.endpoint(this::quoteByTelephone))
         .bind("placeCounterOrder", calls.write(this::placeAtCounter))
-        .bind("createCounterQuote", calls.endpoint(this::quoteAtCounter));
+        .bind("createCounterQuote", calls.endpoint(this::quoteAtCounter))
+        .bind("recordDeviceOrder", calls.write(new DeviceOrderApi(placing)::answer))
+        .bind("reenterOrder", calls.write(new ReenterOrderApi(placing)::answer));
   }
 
   /**
@@ -48,10 +49,7 @@ record StaffOrderApi(
   private CompletableFuture<Reply> placeByTelephone(ApiCallContext call) {
     OrderRequest request = call.body(OrderRequest.class);
     OrderValidation.require(call, request);
-    if (request.deliverTo() == null) {
-      throw ProblemCode.FIELD_INVALID.refusedAt(
-          "/deliverTo", "deliverTo is required: the caller's name.");
-    }
+    OrderValidation.requireCaller(request);
     return allowed(call, request.restaurantId(), FeatureLevel.SIXTH)
         .thenCompose(ready -> placing.placeForStaff(call, request, null));
   }
@@ -94,8 +92,7 @@ record StaffOrderApi(
             });
   }
 
-  private static CompletableFuture<Void> allowed(
-      ApiCallContext call, String restaurantId, int level) {
+  static CompletableFuture<Void> allowed(ApiCallContext call, String restaurantId, int level) {
     return CallerPermissions.require(call, Permission.COOK, restaurantId)
         .thenCompose(allowed -> call.whenOn(level));
   }

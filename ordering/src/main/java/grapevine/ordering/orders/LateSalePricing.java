@@ -1,0 +1,162 @@
+package grapevine.ordering.orders;
+
+import grapevine.ordering.Money;
+import grapevine.ordering.TaxRate;
+import grapevine.ordering.offers.AppliedOffer;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Prices an order as its device has charged it. Allergens and tax rates come from the menu, as far
+ * as it still has the dishes. The result depends only on the arguments, and is never a refusal.
+ */
+@NullMarked
+public final class LateSalePricing {
+  private final QuoteRequest basket;
+  private final ChargedPrices charged;
+  private final Quote menu;
+  private final AppliedRates menuRates;
+
+  private final List<QuotedLine> lines = new ArrayList<>();
+  private final Map<Integer, TaxRate> dishRates = new HashMap<>();
+  private final Map<Integer, List<TaxRate>> partRates = new HashMap<>();
+  private final List<AppliedRates.Option> optionRates = new ArrayList<>();
+  private long overMenuPence;
+  private long offMenuPence;
+
+  /**
+   * @param menu the basket's quote, with any issues
+   */
+  public LateSalePricing(QuoteRequest basket, ChargedPrices charged, Quote menu) {
+    this.basket = basket;
+    this.charged = charged;
+    this.menu = menu;
+    menuRates = AppliedRates.of(PriceBreakdown.expanded(menu.breakdown(), menu), menu.lines());
+    int quoted = 0;
+    for (int line = 0; line < basket.lines().size(); line++) {
+      String pointer = "/lines/" + line;
+      // A quote leaves out an unknown dish, and a choice that is wrong.
+      if (has(
+          it ->
+              it.code() == QuoteIssue.Code.ITEM_UNKNOWN
+                  && it.pointer().startsWith(pointer + "/"))) {
+        addOffMenu(line);
+        continue;
+      }
+      if (menuRates.dishes().containsKey(quoted)) {
+        dishRates.put(line, menuRates.dishes().get(quoted));
+      }
+      if (has(it -> it.pointer().startsWith(pointer + "/choices"))) {
+        addOffMenu(line);
+      } else {
+        addFromMenu(line, quoted);
+      }
+      quoted++;
+    }
+    overMenuPence += charged.deliveryFeePence() - menu.deliveryFeePence();
+    overMenuPence += charged.serviceFeePence() - menu.serviceFeePence();
+    // A device without a connection gives no discount, and says so.
+    overMenuPence -=
+        charged.discountPence() == 0 ? 0 : charged.discountPence() - menu.discountPence();
+  }
+
+  public DeviceSale sale(DeviceSale.@Nullable Sequence sequence) {
+    return new DeviceSale(sequence, overMenuPence, offMenuPence);
+  }
+
+  public Quote quote(long atMillis) {
+    Quote quote =
+        new Quote(
+            lines,
+            charged.subtotalPence(basket),
+            charged.discountPence(),
+            charged.deliveryFeePence(),
+            charged.serviceFeePence(),
+            basket.tipPence(),
+            charged.totalPence(basket),
+            true,
+            List.of(),
+            menu.arrivalOr(basket.wantedAtMillis(), atMillis),
+            null,
+            null,
+            null,
+            null);
+    AppliedRates rates =
+        new AppliedRates(
+            dishRates,
+            optionRates,
+            partRates,
+            menuRates.delivery(),
+            menuRates.service(),
+            true,
+            false);
+    String currency = PriceBreakdown.currencyOf(menu.breakdown());
+    return quote.with(
+        PriceBreakdownCalculator.calculate(currency, quote, rates, offers()).compact(), List.of());
+  }
+
+  /** A discount is named after the menu's offers only if they explain it. */
+  private List<AppliedOffer> offers() {
+    boolean isSame =
+        lines.equals(menu.lines())
+            && charged.deliveryFeePence() == menu.deliveryFeePence()
+            && charged.discountPence() == menu.discountPence();
+    return isSame ? Objects.requireNonNull(menu.breakdown()).offers() : List.of();
+  }
+
+  private boolean has(Predicate<QuoteIssue> issue) {
+    return menu.issues().stream().anyMatch(issue);
+  }
+
+  private void addOffMenu(int line) {
+    BasketLine asked = basket.lines().get(line);
+    ChargedPrices.Line sold = charged.lines().get(line);
+    long pence = Money.times(sold.unitPricePence(), asked.quantity());
+    lines.add(
+        new QuotedLine(
+            asked.itemId(),
+            sold.name(),
+            asked.quantity(),
+            sold.unitPricePence(),
+            pence,
+            sold.choices(),
+            null,
+            null,
+            asked.note(),
+            null,
+            null));
+    offMenuPence += pence;
+  }
+
+  /** The dish, its parts and its options with rates of their own share the price as on the menu. */
+  private void addFromMenu(int line, int quoted) {
+    QuotedLine listed = menu.lines().get(quoted);
+    long unitPence = charged.lines().get(line).unitPricePence();
+    List<AppliedRates.Option> options =
+        menuRates.options().stream().filter(it -> it.line() == quoted).toList();
+    long[] own =
+        LongStream.concat(
+                listed.parts().stream().mapToLong(QuotedLine.Part::sharePence),
+                options.stream().mapToLong(AppliedRates.Option::unitPence))
+            .toArray();
+    long[] shares =
+        Money.split(Money.share(unitPence, Money.sum(own), listed.unitPricePence()), own);
+    for (int i = 0; i < options.size(); i++) {
+      AppliedRates.Option option = options.get(i);
+      long pence = shares[listed.parts().size() + i];
+      optionRates.add(new AppliedRates.Option(line, option.name(), pence, option.rate()));
+    }
+    if (menuRates.parts().containsKey(quoted)) {
+      partRates.put(line, menuRates.parts().get(quoted));
+    }
+    lines.add(listed.pricedAt(unitPence, shares));
+    overMenuPence += lines.get(line).linePence() - listed.linePence();
+  }
+}

@@ -109,6 +109,16 @@ class SimulationTest {
     assertThat(new SeedCheck.Payments().apply(seed)).isNull();
   }
 
+  @Test
+  void a_credit_note_outlasts_a_hold_whose_charge_fails() {
+    assertThat(new SeedCheck.Payments().apply(9500529L)).isNull();
+  }
+
+  @Test
+  void nothing_stays_sold_when_failed_refunds_share_what_stripe_has_refunded_too_much() {
+    assertThat(new SeedCheck.Payments().apply(9501474L)).isNull();
+  }
+
   @ParameterizedTest
   @ValueSource(longs = {7, 20, 111})
   @Tag("slow")

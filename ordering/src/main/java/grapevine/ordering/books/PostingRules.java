@@ -31,18 +31,11 @@ public final class PostingRules {
     }
   }
 
-  /**
-   * What is known about an order's money apart from its postings.
-   *
-   * @param heldPence what is held on a card, and not taken yet
-   */
-  public record Terms(CashRounding cash, long heldPence) {}
-
   /** A refund's effect on the sale, and its credit note. */
   private record Refunded(Credit credit, SaleParts offSale) {}
 
   private final Account account = new Account();
-  private final Terms terms;
+  private final CashRounding cash;
   private final Map<Integer, Integer> refundedPortions = new TreeMap<>();
   private final Map<String, Refunded> refunds = new HashMap<>();
   private final Goods placed;
@@ -59,9 +52,13 @@ public final class PostingRules {
 
   private boolean isOnlineReturned;
 
+  /** What is held on a card, and not taken yet. */
+  private long heldPence;
+
   /** Opens the account with the sale. */
-  public PostingRules(Cause cause, Goods placed, Terms terms) {
-    this.terms = terms;
+  public PostingRules(Cause cause, Goods placed, CashRounding cash, long heldPence) {
+    this.cash = cash;
+    this.heldPence = heldPence;
     this.placed = placed;
     goods = placed;
     invoiced = placed.prices;
@@ -148,6 +145,10 @@ public final class PostingRules {
     isOnlineReturned = true;
   }
 
+  public void releaseHold() {
+    heldPence = 0;
+  }
+
   public boolean isCancelled() {
     return cancelled != null;
   }
@@ -190,7 +191,7 @@ public final class PostingRules {
     List<Transfer> transfers = new ArrayList<>();
     account.paymentsAtDoor().forEach(wrong -> transfers.add(wrong.reversed()));
     transfers.addAll(payments);
-    long rounding = hasCash(payments) ? terms.cash.between(Transfer.sum(payments), pricePence) : 0;
+    long rounding = hasCash(payments) ? cash.between(Transfer.sum(payments), pricePence) : 0;
     return payment(cause, transfers, rounding - account.paymentRoundingPence());
   }
 
@@ -251,7 +252,9 @@ public final class PostingRules {
       reverse(cause, before.reversed());
     }
     if (now.pence() != 0) {
-      post(refund(last, List.of(now), List.of(), isAutomatic));
+      // It grows only by taking over a part of another refund, which had lowered the sale.
+      boolean hasGrown = before.pence() != 0 && now.pence() < before.pence();
+      post(refund(last, List.of(now), List.of(), isAutomatic && !hasGrown));
     }
     creditMovedRefunds(last, EntryKind.REFUND_CANCELLED);
   }
@@ -313,7 +316,7 @@ public final class PostingRules {
     if (roundingPence != 0 && pence >= paidPence + Math.min(0, roundingPence)) {
       return Math.max(paidPence, pence - roundingPence);
     }
-    return cashPricePence > 0 ? pence - terms.cash.between(pence, cashPricePence) : pence;
+    return cashPricePence > 0 ? pence - cash.between(pence, cashPricePence) : pence;
   }
 
   /** The part of the receipt that is no longer sold, and has no credit note yet. */
@@ -366,11 +369,11 @@ public final class PostingRules {
   }
 
   private long paidPence() {
-    return paidAtDoorPence() + (isOnlineReturned ? 0 : account.leftOf(ONLINE) + terms.heldPence);
+    return paidAtDoorPence() + (isOnlineReturned ? 0 : account.leftOf(ONLINE) + heldPence);
   }
 
   private boolean isOnlineRefundable() {
-    return !isOnlineReturned && terms.heldPence == 0;
+    return !isOnlineReturned && heldPence == 0;
   }
 
   private SaleParts standing() {

@@ -45,6 +45,12 @@ public final class OrderAccount {
   private final ReleasedOrders released;
   private final Balance balance;
 
+  /**
+   * A charge can fail after its refund was decided. That refund's credit note counted on the hold,
+   * and must not change. It is -1 for any other order.
+   */
+  private final int lastItemWithHold;
+
   private final List<OrderEvent> changes = new ArrayList<>();
   private OrderContents contents;
   private OrderStatus reached;
@@ -84,8 +90,11 @@ public final class OrderAccount {
     released = new ReleasedOrders(placed, operations);
     contents = OrderContents.of(placed);
     reached = placed.firstStatus();
-    PostingRules.Terms terms = new PostingRules.Terms(placed.cashRounding(), paying.heldPence());
-    rules = new PostingRules(Cause.undated("0"), numbers.goodsOf(contents), terms);
+    lastItemWithHold = paying.lapsedPence() > 0 ? journal.lastAutomaticRefund() : -1;
+    long heldPence = lastItemWithHold < 0 ? paying.heldPence() : paying.lapsedPence();
+    rules =
+        new PostingRules(
+            Cause.undated("0"), numbers.goodsOf(contents), placed.cashRounding(), heldPence);
     postFirstPayments();
     if (paying.isOnline() && !paying.wasPaidInTime()) {
       rules.returnOnlinePayment();
@@ -398,6 +407,9 @@ public final class OrderAccount {
       disputedPence = item.pence();
     } else if (event != null) {
       post(event, cause);
+    }
+    if (index == lastItemWithHold) {
+      rules.releaseHold();
     }
   }
 

@@ -112,6 +112,12 @@ public record PaymentState(
     return book.decision() == null ? book.checkout().pence() : book.takePence();
   }
 
+  /** What was to be taken from a hold that has ended without a charge. */
+  long lapsedPence() {
+    boolean isGone = book != null && book.stage() == ProviderStatus.Stage.RELEASED;
+    return isGone && book.decision() != null ? book.decision().takePence() : 0;
+  }
+
   public List<Refund> refunds() {
     return book == null ? List.of() : book.refunds();
   }

@@ -112,7 +112,12 @@ public record MoneyChecker(ObservedPurchase purchase, List<ProviderStatus> pages
     ObservedPurchase.HandedOver handed = purchase.handedOver().orElseThrow();
     ObservedAmendments.checkCrossed(order, handed.screen().amendmentIds());
     long pricePence = order.totalPence() - handed.tipPence();
-    require(keptPence <= pricePence, WITHOUT_FOOD, keptPence + "p are kept for " + order);
+    // If the tip's money was used for a refund, the card pays for the tip instead.
+    long swappedPence = Math.min(handed.tipPence(), byHandPence(order, false));
+    require(
+        keptPence <= pricePence + swappedPence,
+        WITHOUT_FOOD,
+        keptPence + "p are kept for " + order);
     require(
         keptPence + handed.collectedPence() <= handed.pricePence() + unseenPence(order),
         PAID_TWICE,

@@ -202,7 +202,7 @@ public final class LedgerChecker {
     }
     checkSale(left, order, what);
     if (keptPence <= 0) {
-      long unseenPence = money.unseenPence(order);
+      long unseenPence = money.unseenPence(order) + money.reopenedPence(order);
       checkAllRefunded(left, order.totalPence(), unseenPence, atDoorPence, order.payment(), what);
     }
   }
@@ -351,7 +351,8 @@ public final class LedgerChecker {
    * switch to paying at the door that the cook did not see: what is left of the card's money then
    * goes back by itself, and the customer owes that much for the food.
    *
-   * @param unseenPence the dishes that crossed the hand-over. Nobody paid for them, so they stay
+   * @param unseenPence what stays because nobody has paid for it, such as a dish that crossed the
+   *     hand-over
    */
   static void checkAllRefunded(
       Map<String, Long> left,

@@ -259,11 +259,20 @@ public record MoneyChecker(ObservedPurchase purchase, List<ProviderStatus> pages
 
   /** Whether less than its final price was ever due online. */
   private boolean wasEverCheaper(Order order) {
-    List<String> lost = List.of("CANCELLED", "REJECTED", "EXPIRED");
     return purchase.hasChosenTheDoor()
         || purchase.prices().size() > 1
         || (order.wasShortened() && !order.amendments().isEmpty())
-        || order.events().stream().anyMatch(event -> lost.contains(event.status()));
+        || wasEverLost(order);
+  }
+
+  private static boolean wasEverLost(Order order) {
+    List<String> lost = List.of("CANCELLED", "REJECTED", "EXPIRED");
+    return order.events().stream().anyMatch(event -> lost.contains(event.status()));
+  }
+
+  /** What can have gone back for a cancellation that was overruled. The customer owes it. */
+  long reopenedPence(Order order) {
+    return wasEverLost(order) ? automaticPence() : 0;
   }
 
   private long takenPence() {

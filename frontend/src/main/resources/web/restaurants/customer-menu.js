@@ -21,7 +21,7 @@ import {read, write} from '../shared/store.js';
 import {showBasket} from './customer-basket.js';
 import {MenuFilters} from './customer-filters.js';
 import {Headings} from './customer-headings.js';
-import {dishesOf, isSoldOut, photoOf, shopMarkup, termsOf} from './customer-shop.js';
+import {dishesOf, isSoldOut, pausedText, photoOf, shopMarkup, termsOf} from './customer-shop.js';
 
 const PATIENCE_MILLIS = 1_000;
 
@@ -44,7 +44,8 @@ export async function menuView({argument: id, query, leaving}) {
     showAs(`/r/${shop.address}`);
   }
   if (isOpenLater) {
-    root.querySelector('#closed').textContent = `${openingOf(restaurant)}. ${t('You can order for later.')}`;
+    root.querySelector('#closed').textContent = restaurant.pausedItself ? `${pausedText(profile)} · ${t('You can order for later.')}`
+      : `${openingOf(restaurant)}. ${t('You can order for later.')}`;
   }
   const page = new ShopPage(root, {restaurant, profile, menu, shop, offers}, leaving);
   page.addCorners(query.get('postcode'));

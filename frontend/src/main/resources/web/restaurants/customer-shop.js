@@ -59,9 +59,13 @@ function head(restaurant, profile, {cover, logo}) {
       profile.description && h('p', {class: 'shop-words'}, profile.description)),
     h('ul', {class: 'plain', id: 'terms'}, termsOf(restaurant)),
     reach ? h('p', {id: 'reach'}, reach) : null,
-    !restaurant.openNow && h('p', {class: 'notice warn', id: 'closed'},
-      restaurant.opensAt ? `${openingOf(restaurant)}.` : t('Closed now. You cannot order here at the moment.')));
+    !restaurant.openNow && h('p', {class: 'notice warn', id: 'closed'}, restaurant.pausedItself ? pausedText(profile)
+      : restaurant.opensAt ? `${openingOf(restaurant)}.` : t('Closed now. You cannot order here at the moment.')));
 }
+
+/** The kitchen is there, but its screen is not. */
+export const pausedText = ({phone}) =>
+  phone ? t('We cannot take online orders at the moment. Please ring us: {{phone}}', {phone}) : t('We cannot take online orders at the moment.');
 
 /**
  * Time, fee and minimum, as items of a list.

@@ -117,7 +117,8 @@ class AnswerJsonTest {
                 KitchenJsonTest.PROFILE,
                 OpeningHours.always(),
                 PaymentTerms.NONE,
-                true),
+                true,
+                null),
             new RestaurantQuery.FoundMenu(menu()),
             new OrderQuery.Quoted(
                 QUOTE, new PaymentTerms(List.of(PaymentMethod.CASH), "acct_1", true, null), null),

@@ -28,7 +28,8 @@ public final class KitchenPresence {
   public record Sighting(String restaurantId, long seenAgoMillis, long arrivedAgoMillis) {}
 
   /**
-   * @param arrivedAtMillis when it last opened a stream, or looked after a time without looking
+   * @param arrivedAtMillis when it last opened a stream, or looked after a time without looking.
+   *     Only members of release 0.5.0 act on it
    */
   public record Times(long seenAtMillis, long arrivedAtMillis) {
     private static final Times NONE = new Times(NEVER, NEVER);

@@ -6,6 +6,7 @@ import grapevine.common.kitchen.KitchenPresence;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.IndexKeys;
 import grapevine.ordering.OperationKind;
+import grapevine.ordering.orders.Channel;
 import grapevine.ordering.orders.OrderReader;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.orders.OrderTiming;
@@ -22,6 +23,7 @@ import grapevine.ordering.state.RowIndex;
 import grapevine.protocol.Payload;
 import grapevine.protocol.Token;
 import grapevine.protocol.Update;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -72,41 +74,42 @@ record AutoPauseRules(CommittedState state, long sinceMillis, long nowMillis) {
   private @Nullable AutoPause reason(
       SetOutagePolicy chosen, SetAutoPause last, KitchenPresence.Times kitchen, boolean isLate)
       throws CommittedState.Outdated {
+    String id = chosen.restaurantId();
+    if (last.reason() == AutoPause.UNANSWERED) {
+      // A person ends this pause, unless an order was answered after all, as on another side.
+      return lastExpiries(id).contains(0L) ? null : AutoPause.UNANSWERED;
+    }
     if (last.reason() == AutoPause.NO_KITCHEN) {
-      return kitchen.isConnected(nowMillis) ? null : AutoPause.NO_KITCHEN;
+      if (!kitchen.isConnected(nowMillis)) {
+        return AutoPause.NO_KITCHEN;
+      }
+      return haveExpired(id, last.atMillis() - ABSENT_MILLIS) ? AutoPause.UNANSWERED : null;
     }
     // Whoever has turned the pause on, or has ended one, gets the full time to open the kitchen.
-    long resetAtMillis = Math.max(chosen.atMillis(), last.reason() == null ? last.atMillis() : 0);
+    long resetAtMillis = Math.max(chosen.atMillis(), last.atMillis());
     long absentSinceMillis = Math.max(kitchen.seenAtMillis(), Math.max(sinceMillis, resetAtMillis));
     if (nowMillis - absentSinceMillis >= ABSENT_MILLIS) {
       return AutoPause.NO_KITCHEN;
     }
-    if (last.reason() == AutoPause.UNANSWERED) {
-      boolean isBack =
-          kitchen.arrivedAtMillis() > last.atMillis() || !haveExpired(chosen.restaurantId(), 0);
-      return isBack ? null : AutoPause.UNANSWERED;
-    }
-    return isLate && haveExpired(chosen.restaurantId(), resetAtMillis)
-        ? AutoPause.UNANSWERED
-        : null;
+    return isLate && haveExpired(id, resetAtMillis) ? AutoPause.UNANSWERED : null;
   }
 
   /** Whether the last two orders that the kitchen had to answer have expired, after this time. */
   private boolean haveExpired(String restaurantId, long afterMillis)
       throws CommittedState.Outdated {
-    int expired = 0;
+    return lastExpiries(restaurantId).stream().filter(at -> at > afterMillis).count()
+        == EXPIRED_IN_A_ROW;
+  }
+
+  /** For each of those two orders, as far as they are among the last, its {@link #expiryMillis}. */
+  private List<Long> lastExpiries(String restaurantId) throws CommittedState.Outdated {
+    List<Long> expiries = new ArrayList<>();
     for (OperationRow row : lastOrders(restaurantId, ListCursor.endOf(nowMillis))) {
-      Optional<OrderReader.Found> found = ifAboutKitchen(row);
-      if (found.isPresent()) {
-        if (expiryMillis(found.get()) <= afterMillis) {
-          return false;
-        }
-        if (++expired == EXPIRED_IN_A_ROW) {
-          return true;
-        }
+      if (expiries.size() < EXPIRED_IN_A_ROW) {
+        ifAboutKitchen(row).map(AutoPauseRules::expiryMillis).ifPresent(expiries::add);
       }
     }
-    return false;
+    return expiries;
   }
 
   /** When the newest of its last orders that went unanswered has expired; 0 if none has. */
@@ -146,11 +149,12 @@ record AutoPauseRules(CommittedState state, long sinceMillis, long nowMillis) {
         : 0;
   }
 
-  /** An order that still waits, or that was never paid or was cancelled, says nothing. */
+  /** An order says nothing if it still waits, was never paid, was cancelled, or came from staff. */
   private static boolean tellsOfKitchen(OrderReader.Found found) {
     OrderStatus status = found.exactStatus();
     return status != OrderStatus.PLACED
         && status != OrderStatus.CANCELLED_BY_CUSTOMER
+        && found.placed().channel() == Channel.ONLINE
         && !found.order().isHidden();
   }
 

@@ -60,6 +60,11 @@ public record OrderTimeCheck(
   }
 
   private String closedNow(Translator translator) {
+    if (restaurant.hasPausedItself(nowMillis)) {
+      return translator.text(
+          "{{restaurant}} cannot take online orders at the moment, so please ring them",
+          Map.of("restaurant", restaurant.name()));
+    }
     Optional<Long> opens = restaurant.opensAfter(nowMillis);
     return opens.isEmpty()
         ? translator.text("{{restaurant}} is closed now", Map.of("restaurant", restaurant.name()))

@@ -259,6 +259,11 @@ public record Restaurant(
     return autoPause == null && isOpenAt(nowMillis);
   }
 
+  /** Whether it would take orders now, if its kitchen answered them. */
+  public boolean hasPausedItself(long nowMillis) {
+    return autoPause != null && isOpenAt(nowMillis);
+  }
+
   /** When it takes orders again. Empty if it takes them now, or will not for weeks. */
   public Optional<Long> opensAfter(long atMillis) {
     if (!isListed || isOpenAt(atMillis)) {

@@ -48,6 +48,7 @@ public sealed interface RestaurantQuery<A extends Answer> extends Query<A> {
    * @param hours null below feature level 6
    * @param payment the same
    * @param feeByDistance whether the fee depends on the address; null below feature level 6
+   * @param pausedItself true if only an {@link AutoPause} keeps it from taking orders; else null
    */
   record FoundRestaurant(
       RestaurantSummary restaurant,
@@ -58,7 +59,9 @@ public sealed interface RestaurantQuery<A extends Answer> extends Query<A> {
       @JsonView(FeatureLevel.Sixth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
           PaymentTerms payment,
       @JsonView(FeatureLevel.Sixth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
-          Boolean feeByDistance)
+          Boolean feeByDistance,
+      @JsonView(FeatureLevel.Tenth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
+          Boolean pausedItself)
       implements Answer {}
 
   /** Needs feature level 8. */

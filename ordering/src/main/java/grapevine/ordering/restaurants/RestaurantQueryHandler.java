@@ -187,7 +187,8 @@ public record RestaurantQueryHandler(
             run.get().restaurant().shownProfile(),
             run.get().restaurant().hours(),
             PaymentTerms.of(get.restaurantId(), facts),
-            run.get().restaurant().hasFeeByPlace());
+            run.get().restaurant().hasFeeByPlace(),
+            run.get().restaurant().hasPausedItself(get.atMillis()) ? true : null);
   }
 
   private Answer outagePolicy(RestaurantQuery.GetOutagePolicy get) throws CommittedState.Outdated {

@@ -94,7 +94,7 @@ class KitchenMonitorTest {
   }
 
   @Test
-  void two_expired_orders_in_a_row_pause_until_a_kitchen_connects_anew() throws Exception {
+  void two_expired_orders_in_a_row_pause_even_if_a_kitchen_connects_anew() throws Exception {
     pauseWithoutKitchen(true);
     isKitchenOn = true;
     expire(shop.place("first"));
@@ -103,7 +103,25 @@ class KitchenMonitorTest {
     runUntil(3_000);
     presence.arrived(SHOP, nowMillis());
     runUntil(4_000);
-    assertThat(happened).containsExactly("1205: UNANSWERED", "3005: resumed");
+    assertThat(happened).containsExactly("1205: UNANSWERED");
+  }
+
+  @Test
+  void a_kitchen_that_returns_after_two_expired_orders_has_to_resume_by_hand() throws Exception {
+    pauseWithoutKitchen(true);
+    String first = shop.place("first");
+    String second = shop.place("second");
+    expire(first);
+    expire(second);
+
+    isKitchenOn = true;
+    runUntil(3_000);
+
+    assertThat(happened)
+        .noneMatch(it -> it.contains("resumed"))
+        .last()
+        .asString()
+        .endsWith("UNANSWERED");
   }
 
   @Test

@@ -96,6 +96,7 @@ record RestaurantApi(ClusterEndpointWrapper calls, OpenDataQueries openData) {
       @JsonInclude(JsonInclude.Include.NON_NULL) Opening opening,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) List<PaymentMethod> paymentMethods,
       @JsonInclude(JsonInclude.Include.NON_NULL) Boolean feeByDistance,
+      @JsonInclude(JsonInclude.Include.NON_NULL) Boolean pausedItself,
       @JsonInclude(JsonInclude.Include.NON_NULL) Partition partition) {
     static Shown of(
         RestaurantQuery.FoundRestaurant found,
@@ -108,6 +109,7 @@ record RestaurantApi(ClusterEndpointWrapper calls, OpenDataQueries openData) {
           found.hours() == null ? null : Opening.of(found.hours(), nowMillis, zone),
           found.payment() == null ? List.of() : found.payment().usable(isPlayground),
           found.feeByDistance(),
+          found.pausedItself(),
           partition);
     }
   }

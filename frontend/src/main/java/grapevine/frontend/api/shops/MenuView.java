@@ -76,7 +76,7 @@ record MenuView(
             PageFormats.dotted(
                 until(content, translator),
                 content.profile().map(it -> area(it, translator)).orElse(""))),
-        restaurant.openNow() ? null : closed(restaurant.opensAt(), content.nowMillis(), translator),
+        restaurant.openNow() ? null : closed(content, translator),
         content.menu().demo(),
         unstated(content.menu(), translator),
         content.offers(),
@@ -153,12 +153,21 @@ record MenuView(
             Map.of("areas", PageFormats.areas(profile.outcodes(), translator.region())));
   }
 
-  private static String closed(String opensAt, long nowMillis, Translator translator) {
+  private static String closed(ShopContent content, Translator translator) {
+    if (content.found().pausedItself() != null) {
+      String phone = content.profile().map(RestaurantProfile::phone).orElse("");
+      return phone.isBlank()
+          ? translator.text("We cannot take online orders at the moment.")
+          : translator.text(
+              "We cannot take online orders at the moment. Please ring us: {{phone}}",
+              Map.of("phone", phone));
+    }
+    String opensAt = content.restaurant().opensAt();
     return opensAt == null
         ? translator.text("Closed now. You cannot order here at the moment.")
         : translator.text(
                 "Opens {{moment}}",
-                Map.of("moment", PageFormats.moment(opensAt, nowMillis, translator)))
+                Map.of("moment", PageFormats.moment(opensAt, content.nowMillis(), translator)))
             + ".";
   }
 

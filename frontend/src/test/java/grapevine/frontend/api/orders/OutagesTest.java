@@ -143,6 +143,9 @@ class OutagesTest {
     assertThat(shop.get("/outage-policy").path("paused").asText()).isEqualTo("NO_KITCHEN");
     assertThat(shop.get("").path("openNow").asBoolean(true)).isFalse();
     assertThat(shop.get("").has("opensAt")).isFalse();
+    assertThat(shop.get("").path("pausedItself").asBoolean()).isTrue();
+    assertThat(shop.order("ann", shop.basket(pie)).json().at("/issues/0/detail").asText())
+        .contains("please ring");
     assertThat(shop.order("ann", shop.basket(pie)).json().at("/issues/0/code").asText())
         .isEqualTo("CLOSED");
     assertThat(byTelephone("/v1/telephone-orders").status()).isEqualTo(201);

@@ -1,9 +1,10 @@
 // The entry script of the courier's page: login, available deliveries and delivery history.
 
-import {loginForm, whoIsIn} from './accounts/login.js';
+import {beforeLogOut, loginForm, whoIsIn} from './accounts/login.js';
 import {waitingView} from './deliveries/approval.js';
 import {historyView} from './deliveries/history.js';
 import {jobsView} from './deliveries/jobs.js';
+import {mayLogOut, unsentStrip} from './offline/unsent.js';
 import {talkView} from './orders/talk-view.js';
 import {account, onSession} from './shared/api.js';
 import {startBanner} from './shared/banner.js';
@@ -62,6 +63,8 @@ function markTab() {
 window.addEventListener('hashchange', markTab);
 markTab();
 startBanner(document.getElementById('banner'));
+document.getElementById('banner').after(unsentStrip());
+beforeLogOut(mayLogOut);
 start(main, {'': forCouriers(workView), finished: forCouriers(historyView), order: forCouriers(deliveryTalk)}, 'Grapevine');
 onSession((me, why) => why && go('#/'));
 onRights(() => place().name === '' && go(location.hash || '#/', {replace: true}));

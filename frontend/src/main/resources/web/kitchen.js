@@ -1,12 +1,16 @@
 // The entry script of the kitchen page: login, choosing a restaurant, and the views that the account has permission to use.
 
-import {loginForm, whoIsIn} from './accounts/login.js';
+import {beforeLogOut, loginForm, whoIsIn} from './accounts/login.js';
 import {offersView} from './offers/kitchen-offers.js';
 import {offerView} from './offers/offer-form.js';
 import {startProblemStrip} from './office/problem-strip.js';
-import {startAccepting} from './orders/kitchen-accept.js';
+import {getOrCopy} from './offline/copies.js';
+import {offlineNotice} from './offline/kitchen-notice.js';
+import {mayLogOut, unsentStrip} from './offline/unsent.js';
+import {settings, startAccepting} from './orders/kitchen-accept.js';
 import {startAlarm} from './orders/kitchen-alarm.js';
 import {inboxView} from './orders/kitchen-inbox.js';
+import {openOrder} from './orders/kitchen-order.js';
 import {watch} from './orders/kitchen-watch.js';
 import {staffOrderView} from './orders/staff-order.js';
 import {talkView} from './orders/talk-view.js';
@@ -27,7 +31,7 @@ import {reviewsView} from './restaurants/kitchen-reviews.js';
 import {staffView} from './restaurants/kitchen-staff.js';
 import {termsView} from './restaurants/kitchen-terms.js';
 import {vatView} from './restaurants/kitchen-vat.js';
-import {account, get, onSession} from './shared/api.js';
+import {account, onSession} from './shared/api.js';
 import {startBanner} from './shared/banner.js';
 import {speakToTheKitchen} from './shared/dish-facts.js';
 import {button, field, h, notice, submitted} from './shared/dom.js';
@@ -133,7 +137,7 @@ function none(me, again) {
 /** Null for a restaurant whose opening was interrupted: it has an owner, but no name yet. */
 async function known(id) {
   try {
-    return await get(`/v1/restaurants/${encodeURIComponent(id)}`);
+    return await getOrCopy(`/v1/restaurants/${encodeURIComponent(id)}`);
   } catch (problem) {
     if (problem.code === 'RESTAURANT_UNKNOWN') {
       return null;
@@ -221,6 +225,8 @@ links();
 startAlarm(document.getElementById('alarms'));
 startAccepting();
 startBanner(document.getElementById('banner'));
+document.getElementById('banner').after(unsentStrip(order => openOrder(order, settings().minutes), offlineNotice()));
+beforeLogOut(mayLogOut);
 // The board has its own notice of a pause, and no room for warnings.
 startProblemStrip(document.getElementById('banner'), ({severity, code}) => severity === 'SERIOUS' && code !== 'RESTAURANT_PAUSED');
 start(main, {

@@ -63,11 +63,21 @@ export function loginForm({role = null, canSignUp = true, done}) {
   return form;
 }
 
+let mayLogOut = async () => true;
+
+/** Lets a page ask before a logout. */
+export function beforeLogOut(question) {
+  mayLogOut = question;
+}
+
 /** Shows who is logged in, with buttons to log out and to change the password. */
 export function whoIsIn(done) {
   const me = account();
   return me && h('p', {class: 'who'}, tParts('Logged in as {{name}}', {name: h('strong', {}, me.name)}), ' ',
     button(t('Log out'), async () => {
+      if (!await mayLogOut()) {
+        return;
+      }
       try {
         await logOut();
       } catch {

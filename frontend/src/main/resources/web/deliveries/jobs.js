@@ -2,6 +2,8 @@
 
 import {whoIsIn} from '../accounts/login.js';
 import {courierPush} from '../contacts/push.js';
+import {onQueue, press, pressed, tapOf} from '../offline/queue.js';
+import {unsentCount} from '../offline/unsent.js';
 import {changesOf} from '../orders/amendments.js';
 import {cards, commander, completion, contact, deliverTo, linesOf, liveLine, stepOf, withReason} from '../orders/cards.js';
 import {ID_FAILED, afterFailedIdCheck, idCheck} from '../orders/id-check.js';
@@ -17,16 +19,15 @@ import {deliversForAll, drivesFor, recheckRights} from '../shared/rights.js';
 import {address, failure} from '../shared/router.js';
 import {follow} from '../shared/stream-lists.js';
 import {areaChoice, chosenArea, inWords, moreIn, nothingIn, watchOf} from './area.js';
-import {onPressed, press, pressed, send} from '../orders/offline-queue.js';
 
 export async function jobsView({leaving, again}) {
-  const live = liveLine();
+  const live = liveLine(unsentCount(undefined, leaving));
   const said = h('div', {id: 'said', 'aria-live': 'assertive'});
   const refused = h('div');
   const watch = (name, view) => leaving.addEventListener('abort', follow(name, view), {once: true});
   const own = list(t('Your deliveries'), 'mine', t('You have no deliveries at the moment.'), t('You have more deliveries. They will appear when you finish these.'));
   const mine = cards(order => ownCard(order), () => own.items);
-  onPressed((id, answer, problem) => {
+  onQueue((id, {answer, problem}) => {
     const card = mine.card(id);
     if (answer || problem) {
       // The card is gone if the delivery is over.
@@ -36,7 +37,6 @@ export async function jobsView({leaving, again}) {
       card?.show(card.order());
     }
   }, leaving);
-  send();
   watch('claimed', {
     list: (orders, hasMore) => {
       tellOfLoss(said, mine.all().map(card => card.order()), orders);
@@ -199,7 +199,7 @@ function ownCard(first) {
   const element = h('li', {class: 'panel ticket job', 'data-order': first.id}, h('h3', {}, first.number, state), open, wrong, from, way, due, actions,
     h('div', {class: 'row'}, h('details', {}, summary, lines),
       h('a', {href: address('order', first.id)}, t('Messages'), h('span', {class: 'unseen'}, ' ', t('about the order {{number}}', {number: first.number})))));
-  const doing = (command, body, seen) => press(first.id, command, body, 0, seen);
+  const doing = (command, body, seen) => press(first, {...tapOf(command, body ?? {}), seen}).catch(problem => fill(wrong, complaint(problem)));
   let now = first;
   let shown = '';
   // After a command that was not sent yet, the card goes on as if it was.

@@ -52,6 +52,13 @@ export async function learnFacts(restaurantId, quote) {
   document.querySelectorAll('[data-line]').forEach(row => row.update());
 }
 
+/** Shows the lines at the prices at which they were added, for a basket that gets no quote. */
+export function forgetFacts() {
+  known.clear();
+  faults = new Map();
+  document.querySelectorAll('[data-line]').forEach(row => row.update());
+}
+
 /** Gets the facts for a basket that has no price yet. Without an answer, the checkout gets them. */
 export async function askFacts(basket, signal) {
   const lines = linesOf(basket);

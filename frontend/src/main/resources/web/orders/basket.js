@@ -1,6 +1,6 @@
 // The basket, for one restaurant at a time. It survives a reload.
 
-import {get} from '../shared/api.js';
+import {get, newKey} from '../shared/api.js';
 import {confirmed, h} from '../shared/dom.js';
 import {dishName} from '../shared/format.js';
 import {t} from '../shared/i18n.js';
@@ -14,7 +14,7 @@ let lastMenu = null;
 let stored = 'basket';
 
 /**
- * {restaurantId, restaurantName, services, etaMinutes, demo, isAgain, before, lines}, or null. A line is {itemId, name, heading, choices,
+ * {id, restaurantId, restaurantName, services, etaMinutes, demo, isAgain, before, lines}, or null. A line is {itemId, name, heading, choices,
  * choiceNames, unitPence, collectionPence, quantity, note}.
  */
 export const basketNow = () => read(stored);
@@ -109,7 +109,7 @@ export function add(restaurant, line) {
     forget('missing');
   }
   const basket = before?.restaurantId === restaurant.id ? before
-    : {restaurantId: restaurant.id, restaurantName: restaurant.name, lines: []};
+    : {id: newKey(), restaurantId: restaurant.id, restaurantName: restaurant.name, lines: []};
   basket.services = restaurant.services;
   basket.etaMinutes = restaurant.etaMinutes;
   basket.demo = restaurant.demo;

@@ -8,6 +8,7 @@ import {account, get, newKey, post} from '../shared/api.js';
 import {call, lineFacts} from '../shared/dish-facts.js';
 import {button, collapsible, confirmed, field, fill, h, notice, setText, submitted, unlessBusy} from '../shared/dom.js';
 import {addressLines, capital, clock, dishName, ERASED, partLabel, typed, when} from '../shared/format.js';
+import {isOffline} from '../shared/frontends.js';
 import {region, t, tParts} from '../shared/i18n.js';
 import {cooksAt} from '../shared/rights.js';
 import {idCheckForm} from './id-check.js';
@@ -98,8 +99,10 @@ export function commander(id, said, done = undefined) {
     const which = isMade ? command : command + JSON.stringify(body);
     open.has(which) || open.set(which, {key: newKey(), body: isMade ? body() : body});
     const sent = open.get(which);
+    const unknown = isOffline() ? t('This needs a connection. Try again when it is back: it will not be done twice.')
+      : t('We could not confirm that this went through. Try again: it will not be done twice.');
     try {
-      const now = await post(`${path}/${command}`, sent.body, {key: sent.key});
+      const now = await post(`${path}/${command}`, sent.body, {key: sent.key, patience: isOffline() ? 0 : undefined});
       open.delete(which);
       fill(said);
       done?.(now, command);
@@ -113,7 +116,7 @@ export function commander(id, said, done = undefined) {
       }
       // The usual words for these codes are about a customer's basket.
       const why = ['NOT_ORDERABLE', 'SOLD_OUT'].includes(problem.code) ? problem.document.detail : problem.message;
-      fill(said, notice('bad', h('p', {}, problem.isOpen ? t('We could not confirm that this went through. Try again: it will not be done twice.') : why),
+      fill(said, notice('bad', h('p', {}, problem.isOpen ? unknown : why),
         problem.document?.issues?.map(issue => h('p', {}, capital(issue.detail)))));
       return false;
     }
@@ -285,11 +288,12 @@ export const stepOf = order => JSON.stringify([order.status, order.service, orde
 // A stream also waits when a busy server has refused it, so the words name no cause.
 const STATES = {connecting: t('Connecting…'), live: t('Live'), partial: t('A server is out of reach'), waiting: t('Updates paused. Reconnecting…')};
 
-/** A line that shows whether the stream is connected. It is empty in any other state. */
-export function liveLine() {
-  const line = h('p', {class: 'soft small', id: 'live', role: 'status'}, STATES.connecting);
+/** A line that shows whether the stream is connected, and then `unsent`. */
+export function liveLine(unsent = null) {
+  const words = h('span', {}, STATES.connecting);
+  const line = h('p', {class: 'soft small', id: 'live', role: 'status'}, words, unsent);
   line.say = state => {
-    setText(line, STATES[state] ?? '');
+    setText(words, STATES[state] ?? '');
     line.dataset.state = state;
   };
   return line;

@@ -1,6 +1,6 @@
 // Accepts several new orders with one tap, and accepts them automatically if auto-accept is on.
 
-import {newKey, post} from '../shared/api.js';
+import {press, tapOf} from '../offline/queue.js';
 import {button, checkbox, field, h, select, setText} from '../shared/dom.js';
 import {t} from '../shared/i18n.js';
 import {read, write} from '../shared/store.js';
@@ -53,13 +53,14 @@ export function acceptBar(tickets) {
   };
 }
 
-const sent = new Map();
+const sent = new Set();
 let orders = [];
 
 /** Accepts new orders by itself, in every view. Those that may speak of an allergy wait for a person. */
 export function startAccepting() {
   onOrders(now => {
-    orders = now?.orders ?? [];
+    // Without a connection, the orders may have expired long ago.
+    orders = ['live', 'partial'].includes(now?.state) ? now.orders ?? [] : [];
     acceptWaiting();
   });
 }
@@ -73,11 +74,10 @@ function acceptWaiting() {
   const isOnItsWay = order => sent.has(order.id);
   const busy = orders.filter(order => BUSY.includes(order.status)).length + waiting.filter(isOnItsWay).length;
   for (const order of waiting.filter(each => !isOnItsWay(each)).slice(0, Math.max(0, most - busy))) {
-    const key = newKey();
-    sent.set(order.id, key);
+    sent.add(order.id);
     // After a refusal the order stays on the board, for a person.
-    post(`/v1/orders/${encodeURIComponent(order.id)}/accept`, promised(order), {key}).catch(() => {});
+    press(order, tapOf('accept', promised(order))).catch(() => {});
   }
   const open = new Set(orders.map(order => order.id));
-  [...sent.keys()].filter(id => !open.has(id)).forEach(id => sent.delete(id));
+  [...sent].filter(id => !open.has(id)).forEach(id => sent.delete(id));
 }

@@ -1,8 +1,11 @@
 // The kitchen's order board: what is to be cooked, the oldest first, and beside it what is leaving. A card keeps its place until it is ready.
 
-import {send} from './offline-queue.js';
 import {kitchenPush} from '../contacts/push.js';
 import {listen} from '../messages/unread.js';
+import {getOrCopy} from '../offline/copies.js';
+import {isUnplaced} from '../offline/expected.js';
+import {laneOf} from '../offline/queue.js';
+import {unsentCount} from '../offline/unsent.js';
 import {isNoLongerPaid} from '../payments/due.js';
 import {hasNamedAreas} from '../places/address.js';
 import {get} from '../shared/api.js';
@@ -26,8 +29,8 @@ const MINUTE_MILLIS = 60_000;
 
 export async function inboxView({argument: id, leaving}) {
   const path = `/v1/restaurants/${encodeURIComponent(id)}`;
-  const restaurant = await get(path, {signal: leaving});
-  const live = liveLine();
+  const restaurant = await getOrCopy(path, {signal: leaving});
+  const live = liveLine(unsentCount(order => open(order), leaving));
   const refused = h('div');
   const cut = notice('warn', h('p', {id: 'more'}, t('There are more open orders than this board can show. The oldest will appear as you finish others.')));
   const unpaid = unpaidNotice();
@@ -77,11 +80,11 @@ export async function inboxView({argument: id, leaving}) {
     setText(toNew, t('{{count}} new', {count: waiting}));
     out.section.hidden = restaurant.services?.includes('DELIVERY') === false && out.list.childElementCount === 0;
     // Only a board that has its orders can say that there are none.
-    setOrRemove(cooking.list, 'data-none', now?.orders && t('No new orders. They will appear here automatically.'));
+    setOrRemove(cooking.list, 'data-none', now?.orders && now.state !== 'waiting' && t('No new orders. They will appear here automatically.'));
     if (now?.orders) {
       const all = [...now.later, ...now.orders];
       all.forEach(showOpened);
-      lost.see(all);
+      now.streamed && lost.see(now.streamed);
       unpaid.show(all);
     }
     markCut(tickets());
@@ -90,11 +93,10 @@ export async function inboxView({argument: id, leaving}) {
     board.all().forEach(each => each.tick());
     markCut(tickets());
   }, leaving);
-  const look = listen(() => board.all().map(each => each.order().id), (order, heard) => {
+  const look = listen(() => board.all().map(each => each.order().id).filter(order => !isUnplaced(laneOf(order))), (order, heard) => {
     board.card(order)?.said(heard);
     bar.count();
   }, leaving);
-  send();
   const isWorker = cooksAt(id);
   cooking.head.append(totals, toNew, ...isWorker ? [bar.acceptAll] : []);
   return [

@@ -2,8 +2,9 @@
 // stay on the kitchen board until someone dismisses them.
 
 import {isCrossed, isShort, overpaid} from '../payments/due.js';
-import {get, onCommand, wasRestored} from '../shared/api.js';
-import {button, fill, h} from '../shared/dom.js';
+import {get, onCommand, post, wasRestored} from '../shared/api.js';
+import {call} from '../shared/dish-facts.js';
+import {button, fill, h, trying} from '../shared/dom.js';
 import {dishName, money, when} from '../shared/format.js';
 import {labelled, t, tParts} from '../shared/i18n.js';
 import {reasonText} from '../shared/reasons.js';
@@ -62,7 +63,8 @@ export function lostOrders(path, leaving, ended) {
     };
     fill(element, left.length > 0 && h('section', {class: 'lost', 'aria-label': t('Missed, cancelled and unpaid orders')},
       h('ul', {class: 'plain'}, left.map(order => h('li', {'data-lost': order.id},
-        h('span', {}, tParts('{{number}}, placed {{time}}: {{outcome}}', {number: h('strong', {}, order.number), time: when(order.placedAt), outcome: why(order)})),
+        h('span', {}, tParts('{{number}}, placed {{time}}: {{outcome}}', {number: h('strong', {}, order.number), time: when(order.placedAt), outcome: why(order)}), callerOf(order)),
+        order.status === 'EXPIRED' && !order.erased && reentering(order, () => dismiss([order])),
         button(t('Dismiss'), () => dismiss([order]), {class: 'quiet tiny', 'aria-label': t('Dismiss {{number}}', {number: order.number})})))),
       left.length > 1 && button(t('Dismiss all'), () => dismiss(left), {class: 'quiet tiny', id: 'dismiss-all'})));
   };
@@ -103,6 +105,15 @@ export function lostOrders(path, leaving, ended) {
       }
     },
   };
+}
+
+/** The customer of an expired order may still want it. */
+const callerOf = ({status, deliverTo}) => status === 'EXPIRED' && deliverTo && [' ', h('bdi', {}, deliverTo.name), deliverTo.phone && [' · ', call(deliverTo.phone)]];
+
+function reentering(order, done) {
+  const said = h('div');
+  return [button(t('Enter as telephone order'), () => trying(said, () => post(`/v1/orders/${encodeURIComponent(order.id)}/reenter`, {}).then(done)),
+    {class: 'tiny', 'data-do': 'reenter'}), said];
 }
 
 const isNews = order => (isAmiss(order) || (LOST.includes(order.status) && lastStep(order)?.by !== 'restaurant'))

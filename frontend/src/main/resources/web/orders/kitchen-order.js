@@ -1,5 +1,8 @@
 // The order details dialog on the kitchen board: dishes with their allergens, address, messages and all actions.
 
+import {withTaps} from '../offline/board-orders.js';
+import {isUnplaced} from '../offline/expected.js';
+import {isStalled, laneOf, onQueue} from '../offline/queue.js';
 import {paymentCorrections} from '../payments/kitchen-correct.js';
 import {workerTalk} from '../messages/talk.js';
 import {markHeard} from '../messages/unread.js';
@@ -19,6 +22,7 @@ import {corrections, shortening} from './corrections.js';
 import {idCheck} from './id-check.js';
 import {deliverySteps} from './kitchen-delivery.js';
 import {outdatedMark, printChanges, printOrder, unprinted} from './kitchen-print.js';
+import {queued} from './kitchen-undo.js';
 
 const DELAY_MINUTES = 10;
 const MINUTE_MILLIS = 60_000;
@@ -46,18 +50,20 @@ export function openOrder(first, minutes, isOffBoard = false) {
   const actions = h('div');
   // The stream can be faster than the answer, and have brought a later step.
   const showAnswer = answer => answer.events.length >= now.events.length && show(answer);
+  const role = roleIn(first);
   const atOnce = commander(first.id, said, showAnswer);
+  const send = role === 'restaurant' ? queued(first, atOnce, said, showAnswer) : atOnce;
+  onQueue((id, {answer}) => id === first.id && (answer ? showAnswer(answer) : show(withTaps(now))), leaving.signal);
   // The order can change while staff are asked how it was paid.
   const command = async (name, body, seen) => {
-    const answer = seen && isOutdated({body, seen}, now) ? await askAgain({body, seen}, now) : {body};
-    return answer !== null && (answer.seen && answer.seen !== seen ? command(name, answer.body, answer.seen) : atOnce(name, answer.body));
+    const answer = seen && isOutdated({body, seen}, now) ? await askAgain({body, seen}, now) : {body, seen};
+    return answer !== null && (answer.seen && answer.seen !== seen ? command(name, answer.body, answer.seen) : send(name, answer.body, seen));
   };
   const due = h('div', {'aria-live': 'polite'});
   const refunds = mayRefund(first.restaurantId) ? refundPanel(first.id, showAnswer) : null;
-  const role = roleIn(first);
   const delivery = role === 'restaurant' ? deliverySteps(command, true) : null;
   const path = `/v1/orders/${encodeURIComponent(first.id)}`;
-  const talk = h('div', {}, !first.erased && !first.atCounter && [
+  const talk = h('div', {}, !first.erased && !first.atCounter && !isUnplaced(laneOf(first.id)) && [
     first.byTelephone && h('p', {class: 'soft small'}, t('Telephone customers cannot see messages. Ring them if something changes.')),
     workerTalk(path, leaving.signal, role, message => markHeard(first.id, message))]);
   let isFollowed = false;
@@ -76,13 +82,13 @@ export function openOrder(first, minutes, isOffBoard = false) {
     changes.hidden = unprinted(order).length === 0;
     fill(state, order.status === 'PLACED' ? t('Waiting to be accepted') : statusOf(order), order.wantedAt && [', ', t('for {{time}}', {time: when(order.wantedAt)})],
       dueAt(order) && [', ', t('to be ready by {{time}}', {time: when(dueAt(order))})],
-      courierOf(order) && `. ${courierOf(order)}`);
+      courierOf(order) && `. ${courierOf(order)}`, isStalled(order.id) && [' ', h('strong', {class: 'mark warn unsent'}, t('Not sent yet'))]);
     const newer = JSON.stringify([order.amendments, order.lines, order.note, order.doorNote, order.deliverTo, order.totalPence, order.erased]);
     if (details !== newer) {
       details = newer;
       fill(facts, content(order));
     }
-    fill(due, h('p', {}, dueMark(order), ' ', outdatedMark(order), ' ', receiptLink(order)), moneyTrouble(order), !refunds && refundList(order));
+    fill(due, h('p', {}, dueMark(order), ' ', outdatedMark(order), ' ', !isUnplaced(laneOf(order.id)) && receiptLink(order)), moneyTrouble(order), !refunds && refundList(order));
     refunds?.show(order);
     delivery?.show(order);
     const which = stepOf(order) + JSON.stringify([order.lines.map(line => line.quantity), order.amendments, order.payments, order.payment?.refunds, order.balance]);
@@ -91,7 +97,7 @@ export function openOrder(first, minutes, isOffBoard = false) {
       fill(actions, role === 'operator' ? stopping(order, command) : [commands(order, command, () => now, minutes), amending(order)], paymentCorrections(order, command));
     }
     order.erased && talk.remove();
-    if ((isOffBoard || isOver(order.status)) && !isFollowed && !leaving.signal.aborted) {
+    if ((isOffBoard || isOver(order.status)) && !isFollowed && !isUnplaced(laneOf(order.id)) && !leaving.signal.aborted) {
       // No board follows a past order, but it can still be refunded or erased.
       isFollowed = true;
       const stop = follow(`order:${first.id}`, {list: ([newest]) => newest && show(newest), refused: problem => fill(said, complaint(problem))});

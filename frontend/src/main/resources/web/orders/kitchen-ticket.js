@@ -1,17 +1,19 @@
 // An order's card on the kitchen board: what to cook, in large type, and the next action. Tapping the order number opens the details.
 
+import {isStalled, pressed} from '../offline/queue.js';
 import {dueMark} from '../payments/due.js';
 import {unlistedPostcode} from '../places/address.js';
+import {call} from '../shared/dish-facts.js';
 import {button, fill, h, setText} from '../shared/dom.js';
 import {clockLeft, dishName, dueTime, ERASED, statusText, typed, when} from '../shared/format.js';
-import {t} from '../shared/i18n.js';
+import {t, tParts} from '../shared/i18n.js';
 import {cooksAt} from '../shared/rights.js';
 import {changesOf} from './amendments.js';
 import {commander, completion, courierOf, dishesIn, dueAt, linesLeft, linesOf, serviceOf, startCooking, stepOf} from './cards.js';
 import {WARN_MILLIS} from './kitchen-alarm.js';
 import {deliverySteps} from './kitchen-delivery.js';
 import {outdatedMark} from './kitchen-print.js';
-import {undoable} from './kitchen-undo.js';
+import {queued, undoable} from './kitchen-undo.js';
 
 const MINUTE_MILLIS = 60_000;
 const ANSWER_MILLIS_MAX = 11 * MINUTE_MILLIS;
@@ -23,7 +25,7 @@ const UNCOOKED = ['PLACED', 'ACCEPTED'];
  */
 export function ticket(first, board) {
   const said = h('div', {'aria-live': 'assertive'});
-  const undo = undoable(first.id, commander(first.id, said), said, board.leaving, () => showNext());
+  const undo = undoable(first, queued(first, commander(first.id, said), said), said, board.leaving, () => showNext());
   const {command} = undo;
   const box = h('input', {type: 'checkbox', 'aria-label': t('Select {{number}}', {number: first.number}), onchange: () => board.chosen()});
   const time = h('span', {class: 'left'});
@@ -33,6 +35,7 @@ export function ticket(first, board) {
   const courier = h('span', {class: 'courier'});
   const phone = h('span');
   const marks = h('div', {class: 'marks'});
+  const unsent = h('div', {class: 'marks'});
   const due = h('p', {class: 'owing'});
   const isWorker = cooksAt(first.restaurantId);
   const delivery = isWorker ? deliverySteps(command, false) : null;
@@ -41,7 +44,7 @@ export function ticket(first, board) {
     h('div', {class: 'top'}, box,
       button(first.number, () => board.open(now), {class: 'number', 'data-do': 'open', 'aria-haspopup': 'dialog'}), time),
     // Notes come before the dishes, because the button covers the end of a card that is longer than the screen.
-    badges, marks, what, h('p', {class: 'reach'}, phone, courier), bottom);
+    badges, unsent, marks, what, h('p', {class: 'reach'}, phone, courier), bottom);
   let now = first;
   let talk = {unread: 0, mentionsAllergy: false};
   let shown = '';
@@ -80,6 +83,9 @@ export function ticket(first, board) {
     const order = undo.expected(now);
     // A card that is about to leave its place offers nothing, so that a double tap cannot hand it over.
     const isLeaving = order !== now && !['ACCEPTED', 'PREPARING'].includes(order.status);
+    const isUnanswered = now.status === 'PLACED' && isStalled(now.id);
+    fill(unsent, isUnanswered ? notAnswered(now) : isStalled(now.id) && h('strong', {class: 'mark warn unsent'}, t('Not sent yet')));
+    action.hidden = isUnanswered;
     delivery?.show(now);
     delivery?.toggleAttribute('hidden', isLeaving);
     if (shown !== stepOf(order) + isLeaving) {
@@ -122,7 +128,11 @@ export function markCut(tickets) {
   tickets.forEach((each, index) => each.element.classList.toggle('cut', areCut[index]));
 }
 
-const timeLeft = millis => millis < WARN_MILLIS ? t('{{time}} left', {time: clockLeft(millis)}) : t('{{minutes}} min left', {minutes: Math.floor(millis / MINUTE_MILLIS)});
+/** The customer still reads that the order waits, and it expires as usual. */
+const notAnswered = ({id, deliverTo}) => h('p', {class: 'notice bad unsent'}, h('strong', {}, pressed(id).includes('reject') ? t('Not rejected yet.') : t('Not accepted yet.')), ' ',
+  deliverTo?.phone ? tParts('The answer cannot be sent, so ring the customer: {{phone}}', {phone: call(deliverTo.phone)}) : t('The answer cannot be sent, and the customer has left no number.'));
+
+const timeLeft = millis => millis <= 0 ? t('Time is up') : millis < WARN_MILLIS ? t('{{time}} left', {time: clockLeft(millis)}) : t('{{minutes}} min left', {minutes: Math.floor(millis / MINUTE_MILLIS)});
 
 const serviceBadge = order => h('strong', order.service === 'DELIVERY' ? {class: 'service delivery', 'data-icon': 'bike'}
   : {class: 'service', 'data-icon': order.table ? 'home' : 'bag'}, serviceOf(order));

@@ -1,52 +1,80 @@
 // @ts-check
-// Holds a move on the board back for some seconds, so that a wrong tap can be undone. The move waits in the browser's storage, so a
-// reload does not lose it.
+// Sends a kitchen's commands through the queue. A move on the board is held back for some seconds, so that a wrong tap can be undone.
 
-import {isHeld, onPressed, press, pressed, unpress} from './offline-queue.js';
+import {AFTER, movedTo} from '../offline/expected.js';
+import {isStalled, isUndoable, onQueue, press, pressAndWait, pressed, tapOf, undo} from '../offline/queue.js';
+import {get} from '../shared/api.js';
 import {button, complaint, fill} from '../shared/dom.js';
 import {t} from '../shared/i18n.js';
 
 const UNDO_MILLIS = 4_000;
-
-/** @type {Record<string, Api<'Order'>['status']>} */
-const MOVES = {accept: 'ACCEPTED', prepare: 'PREPARING', ready: 'READY', 'pick-up': 'OUT_FOR_DELIVERY', collect: 'COMPLETED', deliver: 'COMPLETED'};
-const STEPS = ['PLACED', ...new Set(Object.values(MOVES))];
+const MOVES = ['accept', 'prepare', 'ready', 'pick-up', 'collect', 'deliver'];
 
 /** @typedef {(name: string, body?: object | (() => object), seen?: import('../payments/hand-over.js').Seen) => Promise<boolean>} Command */
+
+/** @param {object | (() => object)} body */
+const made = body => typeof body === 'function' ? body() : body;
+
+/**
+ * Queues the commands that work without a connection, and does not hold them back.
+ *
+ * @param {Api<'Order'>} order
+ * @param {Command} atOnce sends the others
+ * @param {HTMLElement} said
+ * @param {(order: Api<'Order'>) => void} [changed] gets the order, if a command was refused because that has changed
+ * @return {Command} true if the command is done or waits
+ */
+export const queued = (order, atOnce, said, changed) => async (name, body = {}, seen = undefined) => {
+  if (!(name in AFTER) && name !== 'hand-over') {
+    return atOnce(name, body);
+  }
+  try {
+    await pressAndWait(order, {...tapOf(name, made(body)), seen, isAnswered: true});
+    fill(said);
+    return true;
+  } catch (problem) {
+    if (/** @type {{code: string}} */ (problem).code === 'ORDER_CHANGED') {
+      await get(`/v1/orders/${encodeURIComponent(order.id)}`).then(changed, () => {});
+    }
+    fill(said, complaint(problem));
+    return false;
+  }
+};
 
 /**
  * While a move waits, the card offers the next one, so that nobody has to wait for it.
  *
- * @param {string} id the order's
- * @param {Command} atOnce sends the commands that are no moves
+ * @param {Api<'Order'>} first
+ * @param {Command} other sends the commands that are no moves
  * @param {HTMLElement} said
  * @param {AbortSignal} leaving
  * @param {() => void} changed
  */
-export function undoable(id, atOnce, said, leaving, changed) {
-  const element = button(t('Undo'), () => unpress(id), {class: 'undo', 'data-do': 'undo', hidden: !isHeld(id)});
+export function undoable(first, other, said, leaving, changed) {
+  const {id} = first;
+  const element = button(t('Undo'), () => undo(id), {class: 'undo', 'data-do': 'undo', hidden: !isUndoable(id)});
   /** @type {Api<'Order'>['status'] | undefined} The stream can be slower than the answer. */
   let answered;
-  onPressed((which, answer, problem) => {
+  onQueue((which, {answer, problem}) => {
     if (which === id) {
       answered = answer?.status ?? answered;
-      element.hidden = !isHeld(id);
-      fill(said, problem && complaint(problem));
+      element.hidden = !isUndoable(id);
+      (answer || problem) && fill(said, problem && complaint(problem));
       changed();
     }
   }, leaving);
-  /** @param {Api<'Order'>} order */
+  /** @type {(order: Api<'Order'>) => Api<'Order'>} Nobody must cook an order that is going to expire. */
   const expected = order => {
-    const status = MOVES[pressed(id).pop() ?? ''] ?? answered;
-    return STEPS.includes(order.status) && STEPS.indexOf(status) > STEPS.indexOf(order.status) ? {...order, status} : order;
+    const moves = order.status === 'PLACED' && isStalled(id) ? [] : pressed(id).filter(name => MOVES.includes(name));
+    return movedTo(order, AFTER[moves.pop() ?? ''] ?? answered);
   };
   /** @type {Command} */
   const command = async (name, body = {}, seen = undefined) => {
-    if (!(name in MOVES)) {
-      return atOnce(name, body);
+    if (!MOVES.includes(name)) {
+      return other(name, body);
     }
-    press(id, name, typeof body === 'function' ? body() : body, UNDO_MILLIS, seen);
-    return true;
+    fill(said);
+    return press(first, {...tapOf(name, made(body), UNDO_MILLIS), seen}).then(() => true, problem => (fill(said, complaint(problem)), false));
   };
   return {element, command, expected};
 }

@@ -3,7 +3,7 @@
 
 import {dishDialog} from '../dishes/dish-dialog.js';
 import {entryOf, lineOf, plainChoices, priceText, rulesOf, variantIn} from '../dishes/dish-terms.js';
-import {get} from '../shared/api.js';
+import {getOrCopy} from '../offline/copies.js';
 import {button, every, field, fill, h} from '../shared/dom.js';
 import {money} from '../shared/format.js';
 import {t} from '../shared/i18n.js';
@@ -17,7 +17,7 @@ import {oftenSold} from './staff-often-sold.js';
 const MINUTE_MILLIS = 60_000;
 
 /**
- * Returns an element with followService(), which draws the prices again if the service has changed, and menu().
+ * Returns an element with followService(), which draws the prices again if the service has changed, menu() and refresh().
  *
  * @param {Api<'Restaurant'>} restaurant
  * @param {Api<'Menu'>} firstMenu
@@ -34,7 +34,7 @@ export function dishGrid(restaurant, firstMenu, service, leaving, take) {
   const said = h('p', {role: 'status', id: 'added', class: 'small'});
   // The page stays open all evening, while other screens mark things as sold out.
   const refresh = async () => {
-    const newer = await get(`/v1/restaurants/${encodeURIComponent(restaurant.id)}/menu`, {signal: leaving, patience: 0}).catch(() => menu);
+    const newer = await getOrCopy(`/v1/restaurants/${encodeURIComponent(restaurant.id)}/menu`, {signal: leaving}).catch(() => menu);
     if (JSON.stringify(newer) !== JSON.stringify(menu)) {
       menu = newer;
       limitBy(menu);
@@ -90,5 +90,5 @@ export function dishGrid(restaurant, firstMenu, service, leaving, take) {
   search.input.addEventListener('input', show);
   show();
   const followService = () => shownService === service() || show();
-  return Object.assign(h('section', {class: 'panel dish-grid', 'aria-label': t('Menu')}, search, headings, list, said), {followService, menu: () => menu});
+  return Object.assign(h('section', {class: 'panel dish-grid', 'aria-label': t('Menu')}, search, headings, list, said), {followService, menu: () => menu, refresh});
 }

@@ -1,24 +1,23 @@
 // @ts-check
 // The view in which staff enter an order: at the counter, for a table, or for a caller.
 
+import {chosenOf, entryOf} from '../dishes/dish-terms.js';
+import {getOrCopy} from '../offline/copies.js';
+import {wasSold, whyNoRoom} from '../offline/device-orders.js';
+import {counterPaths} from '../offline/kitchen-notice.js';
 import {hasNamedAreas} from '../places/address.js';
-import {ask, get} from '../shared/api.js';
-import {button, checkbox, complaint, confirmed, fill, h, notice, submitted} from '../shared/dom.js';
-import {money, timeSpan} from '../shared/format.js';
+import {button, checkbox, confirmed, fill, h, notice, submitted, unlessBusy} from '../shared/dom.js';
 import {region, t} from '../shared/i18n.js';
-import {learnFacts, lineList} from './basket-lines.js';
+import {lineList} from './basket-lines.js';
 import {basketNow, keepBasketAs, limitBy, linesOf, onBasket} from './basket.js';
-import {named, sums} from './checkout.js';
 import {takeBoth, takeCard, takeCash} from './counter-payment.js';
 import {callerForm} from './kitchen-caller.js';
 import {profileOf} from './shop-reads.js';
 import {dishGrid} from './staff-dishes.js';
 import {needsNoKitchen} from './staff-often-sold.js';
+import {StaffPrice} from './staff-price.js';
 import {regularOf} from './staff-regular.js';
-import {forgetOrder, hasOutcome, isSending, refusal, sendOrder, takeOutcome, unanswered} from './staff-sending.js';
-
-/** @type {Record<string, string>} */
-const WAIVED = {BELOW_MINIMUM: t('This is below your minimum order for delivery.'), CLOSED: t('You are closed or paused for online orders at this time.')};
+import {forgetOrder, hasOutcome, refusal, sendOrder, takeOutcome} from './staff-sending.js';
 
 // Apart from the basket that the cook may have as a customer.
 keepBasketAs('caller-basket');
@@ -31,107 +30,85 @@ keepBasketAs('caller-basket');
  */
 export async function staffOrderView({name, argument: id, leaving, again}, moveCash) {
   const redraw = () => leaving.aborted || again();
-  const title = h('h1', {class: 'unseen'}, t('New order'));
-  if (isSending()) {
-    return [title, unanswered(redraw)];
+  // The customer waits for the number of the order that was just taken.
+  const isUrgent = hasOutcome();
+  const [restaurant, menu, {cashStepPence = 1, methods}] = await Promise.all(counterPaths(id).map(path => getOrCopy(path, {isUrgent})));
+  if (basketNow()?.id && await wasSold(basketNow().id)) {
+    forgetOrder();
   }
-  const path = `/v1/restaurants/${encodeURIComponent(id)}`;
-  // The customer needs the number of an order that is placed, even if the menu cannot be read now.
-  const found = await Promise.all([get(path), get(`${path}/menu`), get(`${path}/payments`)]).catch(problem => hasOutcome() ? null : Promise.reject(problem));
-  const told = takeOutcome();
+  const told = takeOutcome(leaving);
   window.scrollTo(0, 0);
-  if (!found) {
-    return [title, told, button(t('Next order'), redraw)];
-  }
-  const [restaurant, menu, {cashStepPence = 1}] = found;
   limitBy(menu);
   const customer = callerForm(restaurant.services, name === 'telephone' ? 'TELEPHONE' : 'COUNTER');
   const dishes = dishGrid(restaurant, menu, customer.service, leaving);
+  isUrgent && dishes.refresh();
   customer.onChange(dishes.followService);
+  customer.onChange(() => customer.offerMethods(methods));
+  customer.offerMethods(methods);
   customer.fieldOf('name').after(regularOf(restaurant, customer, dishes.menu, leaving));
   if (hasNamedAreas) {
     profileOf(restaurant).then((/** @type {{outcodes?: string[]}} */ {outcodes}) => customer.offerAreas(outcodes ?? []));
   }
-  return [title, h('div', {class: 'staff-order'}, dishes, orderForm(restaurant.id, cashStepPence, customer, told, leaving, redraw, moveCash))];
+  return [h('h1', {class: 'unseen'}, t('New order')),
+    h('div', {class: 'staff-order'}, dishes, orderForm({restaurant, cashStepPence, menu: dishes.menu}, customer, told, leaving, redraw, moveCash))];
 }
 
 /**
- * @param {string} restaurantId
- * @param {number} cashStep
+ * @param {{restaurant: Api<'Restaurant'>, cashStepPence: number, menu: () => Api<'Menu'>}} shop
  * @param {ReturnType<typeof callerForm>} customer
  * @param {HTMLElement | null} told what has become of the last order
  * @param {AbortSignal} leaving
  * @param {() => void} redraw
  * @param {TillButton} moveCash
  */
-function orderForm(restaurantId, cashStep, customer, told, leaving, redraw, moveCash) {
+function orderForm({restaurant, cashStepPence, menu}, customer, told, leaving, redraw, moveCash) {
+  const restaurantId = restaurant.id;
   const lines = h('section', {class: 'panel basket'});
-  const price = h('div', {id: 'price', 'aria-live': 'polite'});
   const said = h('div', {id: 'said'});
-  const total = h('strong', {id: 'to-pay'});
   const basket = () => basketNow()?.restaurantId === restaurantId ? basketNow() : {lines: []};
-  const path = () => customer.isInPerson() ? '/v1/counter-orders' : '/v1/telephone-orders';
-  const request = () => ({restaurantId, lines: linesOf(basket()), ...customer.priced()});
-  /** @type {Promise<number | null>} The total of the newest quote; null if the order cannot be placed. */
-  let quoted = Promise.resolve(null);
-  let turn = 0;
-  const askPrice = async () => {
-    const mine = ++turn;
-    total.textContent = '';
-    try {
-      const priced = basket().lines.length > 0 && await ask(`${path()}/quotes`, request(), {signal: leaving});
-      const totalPence = priced && priced.quote.orderable ? priced.quote.totalPence : null;
-      if (mine === turn) {
-        total.textContent = totalPence === null ? '' : money(totalPence);
-        priced && customer.offerMethods(priced.quote.paymentMethods ?? []);
-        fill(price, priced && shownPrice(restaurantId, priced, customer));
-      }
-      return totalPence;
-    } catch (problem) {
-      mine === turn && fill(price, complaint(problem));
-      return null;
-    }
-  };
-  const quote = () => (quoted = askPrice());
-  /** @type {(more: object, changePence?: number) => Promise<void>} */
-  const place = async (more, changePence = 0) => {
-    if (isSending()) {
-      redraw();
-      return;
-    }
-    const sending = sendOrder(path(), {...request(), ...customer.rest(), ...more}, changePence);
-    fill(said, notice('info', h('p', {}, t('Placing order…'))));
-    all.disabled = true;
-    const problem = await sending;
-    all.disabled = false;
-    if (!problem) {
-      redraw();
-      return;
-    }
-    fill(said, refusal(problem), customer.isInPerson() && notice('warn', h('p', {}, t('The payment is not recorded. Correct the order, or give the money back.'))));
+  const price = new StaffPrice(restaurantId, customer, () => basket().lines.map((/** @type {any} */ line) => withAgeLimit(line, menu())), leaving);
+  /** @param {import('./staff-sending.js').Refusal} problem */
+  const refuse = problem => {
+    fill(said, refusal(problem));
     const wrong = customer.fieldOf(problem.document?.pointer);
     wrong?.say(problem.message);
     (wrong?.input ?? (customer.isInPerson() ? cash : accept)).focus();
     (wrong ?? said).scrollIntoView({block: 'center'});
-    quote();
+  };
+  /** Returns what is about to be charged, and for what. Null if the order cannot be taken. */
+  const prepare = async () => {
+    const [noRoom, {prices, isQuoted = false, refusal: problem}] = await Promise.all([whyNoRoom(), price.settle()]);
+    fill(said, basket().lines.length === 0 && notice('info', h('p', {}, t('Add a dish first.'))));
+    if (noRoom || problem) {
+      refuse(problem ?? {message: noRoom ?? ''});
+    } else if (form.reportValidity() && !prices) {
+      price.element.scrollIntoView({block: 'center'});
+    }
+    const request = {restaurantId, lines: linesOf(basket()), ...customer.priced(), ...(!isQuoted && {voucher: undefined}), ...customer.rest()};
+    return !noRoom && prices && form.checkValidity() ? {isQuoted, entry: {restaurant, request, isInPerson: customer.isInPerson(), prices, cashStepPence}} : null;
+  };
+  /** @type {typeof sendOrder} */
+  const place = async (...order) => {
+    all.disabled = true;
+    const problem = await sendOrder(...order);
+    all.disabled = false;
+    problem ? (refuse(problem), price.update()) : redraw();
+    return problem;
   };
   const placeForCaller = async () => {
-    // Until a price is shown, the cook has told the caller none.
-    const totalPence = total.textContent ? await quoted : null;
-    await place(totalPence === null ? {} : {expectedTotalPence: totalPence});
+    const ready = await prepare();
+    ready && await place(ready.entry, ready.isQuoted, 0);
   };
   const handedOver = checkbox(t('Handed over now: nothing for the kitchen'), {id: 'handed-over'});
   /** @param {'CASH' | 'CARD_AT_DOOR' | null} paymentMethod null for both */
   const takePayment = async paymentMethod => {
-    const totalPence = await quoted ?? await quote();
-    if (totalPence === null) {
-      basket().lines.length === 0 && fill(price, notice('info', h('p', {}, t('Add a dish first.'))));
-      price.scrollIntoView({block: 'center'});
-    } else if (form.reportValidity()) {
-      const payments = paymentMethod ? undefined : await takeBoth(totalPence, cashStep);
-      const changePence = paymentMethod === 'CASH' ? await takeCash(totalPence, cashStep) : (paymentMethod ? await takeCard(totalPence) : payments) ? 0 : null;
+    const {entry} = await prepare() ?? {};
+    if (entry) {
+      const {totalPence} = entry.prices;
+      const payments = paymentMethod ? undefined : await takeBoth(totalPence, cashStepPence);
+      const changePence = paymentMethod === 'CASH' ? await takeCash(totalPence, cashStepPence) : (paymentMethod ? await takeCard(totalPence) : payments) ? 0 : null;
       const paid = {...(paymentMethod ? {paymentMethod} : {payments}), ...(handedOver.input.checked && {handedOver: true})};
-      changePence === null || await place({...paid, expectedTotalPence: totalPence}, changePence);
+      changePence === null || await place({...entry, request: {...entry.request, ...paid}}, false, changePence);
     }
   };
   const clear = async () => {
@@ -146,14 +123,14 @@ function orderForm(restaurantId, cashStep, customer, told, leaving, redraw, move
   const both = button(t('Cash and card'), () => takePayment(null), {class: 'quiet', id: 'pay-both'});
   const uncertified = region.unsupported?.includes('CERTIFIED_TILLS') && h('p', {class: 'hint', id: 'not-certified'},
     t('Grapevine is not a certified till. Where the law requires one, also record this sale in yours.'));
-  const all = h('fieldset', {class: 'bare'}, customer.channels, told, customer.element, lines, price, said, customer.extras,
+  const all = h('fieldset', {class: 'bare'}, customer.channels, told, customer.element, lines, price.element, said, customer.extras,
     h('p', {class: 'actions'}, both, button(t('Start again'), clear, {class: 'quiet'}), moveCash(restaurantId, said)),
-    h('div', {class: 'placing'}, uncertified, handedOver, h('p', {class: 'actions'}, accept, cash, card, total)));
-  const form = h('form', {onsubmit: submitted(() => customer.isInPerson() || placeForCaller())}, all);
+    h('div', {class: 'placing'}, uncertified, handedOver, h('p', {class: 'actions'}, accept, cash, card, price.total)));
+  const form = h('form', {onsubmit: submitted(() => customer.isInPerson() || unlessBusy(accept, placeForCaller))}, all);
   const arrange = () => {
     accept.hidden = customer.isInPerson();
     [cash, card, both, handedOver, uncertified].forEach(each => each && (each.hidden = !customer.isInPerson()));
-    quote();
+    price.update();
   };
   const show = () => {
     basket().lines.length > 0 && told?.remove();
@@ -167,23 +144,9 @@ function orderForm(restaurantId, cashStep, customer, told, leaving, redraw, move
   return form;
 }
 
-/**
- * @param {string} restaurantId
- * @param {{quote: Api<'Quote'>, waived: Api<'QuoteIssue'>[]}} priced
- * @param {ReturnType<typeof callerForm>} customer
- */
-function shownPrice(restaurantId, {quote, waived}, customer) {
-  learnFacts(restaurantId, quote);
-  const lacksPostcode = quote.issues.some(({code}) => code === 'POSTCODE_REQUIRED');
-  const {arrival} = quote;
-  return [
-    quote.issues.map(issue => issue.code === 'POSTCODE_REQUIRED'
-      ? h('p', {}, hasNamedAreas ? t('Choose the area to get the price.') : t('Enter the postcode to get the price.')) : notice('bad', h('p', {}, named(issue)))),
-    waived.map(issue => notice('warn', h('p', {}, WAIVED[issue.code] ?? issue.detail, ' ', t('You can still take the order.')))),
-    quote.ageConfirmationRequired && notice('info', h('p', {},
-      customer.isInPerson() ? t('Some items are for adults only. Check the customer’s age.') : t('Some items are for adults only. Tell the caller to have ID ready.'))),
-    !lacksPostcode && sums(quote, customer.service()),
-    quote.orderable && arrival && !customer.isInPerson() && h('p', {},
-      arrival.travelUnknown ? t('Expected to leave {{time}}.', {time: timeSpan(arrival)}) : t('Expected {{time}}.', {time: timeSpan(arrival)})),
-  ];
+/** @type {(line: {itemId: string, choices: string[]}, menu: Api<'Menu'>) => object} A meal deal can have a part for adults only. */
+function withAgeLimit(line, menu) {
+  const dish = entryOf(menu, line.itemId)?.dish;
+  const all = dish ? [dish, ...chosenOf(menu, dish, line.choices).map((/** @type {{part?: object}} */ {part}) => part)] : [];
+  return {...line, adultsOnly: all.some(each => each?.rules?.adultsOnly) || undefined};
 }

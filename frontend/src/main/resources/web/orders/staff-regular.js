@@ -4,6 +4,7 @@
 import {ask} from '../shared/api.js';
 import {button, complaint, fill, h, notice} from '../shared/dom.js';
 import {dishName, when} from '../shared/format.js';
+import {isOffline} from '../shared/frontends.js';
 import {t} from '../shared/i18n.js';
 import {add} from './basket.js';
 import {lineAgain} from './customer-orders.js';
@@ -27,7 +28,7 @@ export function regularOf(restaurant, form, menu, leaving) {
     const isCurrent = () => phone === form.phone.value.trim() && !leaving.aborted;
     try {
       /** @type {Api<'Regular'>} */
-      const {lastOrder, lastDelivery, basket} = phone.replace(/\D/g, '').length < DIGITS_MIN ? {}
+      const {lastOrder, lastDelivery, basket} = phone.replace(/\D/g, '').length < DIGITS_MIN || isOffline() ? {}
         : await ask('/v1/telephone-orders/callers', {restaurantId: restaurant.id, phone}, {signal: leaving});
       if (isCurrent()) {
         const to = lastDelivery?.deliverTo;

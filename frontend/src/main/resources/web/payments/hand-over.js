@@ -100,7 +100,7 @@ async function explained(order, paid) {
 }
 
 /** @type {(handOver: HandOver) => Payments} */
-const takenAt = ({body, seen}) => body.payments ?? both(0, seen.toCollectPence);
+export const takenAt = ({body, seen}) => body.payments ?? both(0, seen.toCollectPence);
 
 /** @type {(seen: Seen, now: Order) => {line: Api<'QuotedLine'>, more: number}[]} */
 const changedLines = ({quantities}, now) =>
@@ -140,14 +140,3 @@ export async function askAgain(handOver, now) {
   }
   return answer === 'not-yet' ? null : handOver;
 }
-
-/**
- * The order's card can be gone by the time that a queued hand-over is refused.
- *
- * @param {HandOver} handOver
- * @param {{message: string}} problem
- */
-export const tellOfRefusal = (handOver, problem) => takenAt(handOver).length > 0
-  && choiceOf('not-recorded', t('The payment for order {{number}} is not recorded', {number: handOver.seen.number}), (/** @type {() => void} */ close) => [
-    h('p', {}, problem.message), h('p', {class: 'stands'}, t('Taken: {{payments}}.', {payments: paymentsText(takenAt(handOver))})),
-    h('p', {class: 'actions'}, button(t('Dismiss'), () => close(), {class: 'main'}))]);

@@ -5,6 +5,7 @@ import {amountInput, penceOf, withSymbol, written} from '../shared/amounts.js';
 import {ask, get, newKey, post} from '../shared/api.js';
 import {button, collapsible, field, fill, h, notice, select, setText, submitted, unlessBusy} from '../shared/dom.js';
 import {dishName, money, typed} from '../shared/format.js';
+import {isOffline} from '../shared/frontends.js';
 import {t} from '../shared/i18n.js';
 import {paymentsText} from './in-person.js';
 import {hasAccounts, shownOf} from './shown.js';
@@ -173,7 +174,7 @@ export class RefundForm {
     this.#turn = turn;
     open.addEventListener('click', () => {
       this.#method.offer(this.#balance);
-      loadItems();
+      isOffline() ? fill(said, notice('warn', h('p', {id: 'refund-waits'}, t('Refunds have to wait until the connection is back. Note the order’s number.')))) : loadItems();
     });
     this.#amount.input.addEventListener('input', () => {
       this.#items.clear();

@@ -24,6 +24,10 @@ const LEFT = '';
 /** Stored data that belongs to one person. Logging out removes it. */
 const PERSONAL = ['details', 'note', 'doorNote', 'placing', 'basket', 'checkout', 'missing', 'postcode', 'doorWay', 'paymentMethod', 'unpaid', 'caller', 'caller-basket', 'caller-sent', 'erasure'];
 
+/** The database of offline/copies.js. It has customers' details, so any page deletes it when the session ends. */
+export const COPIES = 'grapevine-copies';
+export const dropCopies = () => window.indexedDB?.deleteDatabase(COPIES);
+
 /** A refusal, or a missing answer. The message is shown to the user. */
 export class Problem extends Error {
   constructor(code, message, {status = 0, retryable = true, document = {}} = {}) {
@@ -69,6 +73,7 @@ const loggedInId = () => read('session')?.account.id;
 let toldId = loggedInId();
 
 function sessionChanged(why = '') {
+  toldId && toldId !== loggedInId() && dropCopies();
   toldId = loggedInId();
   renewCookie();
   sessionListeners.forEach(listener => listener(account(), why));
@@ -178,6 +183,7 @@ async function attempt(call, signal) {
       body: call.body === undefined || isFile ? call.body : JSON.stringify(call.body),
       credentials: call.withCookie ? 'same-origin' : 'omit',
       cache: 'no-store',
+      keepalive: call.keepalive,
       signal: timeLimit(call.millis, signal, side?.signal ?? whileAlive()),
     });
     document = await (call.wantsFile && answer.ok ? answer.blob() : answer.json());
@@ -316,7 +322,7 @@ function renewCookie() {
  * @param body sent as JSON, or as it is if it is a file
  * @param options key (for a write), signal, patience (milliseconds), waiting(problem, tries): called before each retry,
  *   check(): throws a Problem if the call must not be sent again; wantsFile: whether the answer is a file;
- *   millis: how long one try may take; side: where to send it, as in routeOrders;
+ *   millis: how long one try may take; side: where to send it, as in routeOrders; keepalive: whether it outlasts the page;
  *   isPublic: whether every guest gets the same answer, so that it need not wait for the first identity
  */
 export async function call(method, path, body, options = {}) {
@@ -325,7 +331,7 @@ export async function call(method, path, body, options = {}) {
   const full = {...options, patience};
   await (options.isPublic || ensureGuest());
   renewCookie();
-  return persist({method, path, body, isPublic: options.isPublic, key: options.key, check: options.check, side: options.side, wantsFile: options.wantsFile, millis: options.millis ?? (isRead ? READ_MILLIS : WRITE_MILLIS)}, full);
+  return persist({method, path, body, isPublic: options.isPublic, key: options.key, check: options.check, side: options.side, wantsFile: options.wantsFile, keepalive: options.keepalive, millis: options.millis ?? (isRead ? READ_MILLIS : WRITE_MILLIS)}, full);
 }
 
 export const get = async (path, options) => (await call('GET', path, undefined, options)).json;

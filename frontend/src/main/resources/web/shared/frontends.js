@@ -16,14 +16,14 @@ let current = location.origin;
 const listeners = new Set();
 let connection = {state: 'fine', frontEnd: current};
 
-let level = Infinity;
+let level = read('level', Infinity);
 let isChecking = false;
 let visit = new AbortController();
 
 /** Whether an upgrade is under way that has not reached this feature level yet. */
 export const isBelowLevel = needed => level < needed;
 
-/** Whether the cluster is known to have reached this feature level. A page that was loaded offline does not know. */
+/** Whether the cluster is known to have reached this feature level. */
 export const isAtLevel = needed => Number.isFinite(level) && level >= needed;
 
 /** The base URL for the next call. */
@@ -75,10 +75,33 @@ export async function suspect(from) {
   }
 }
 
-/** Calls the listener with the state: fine, elsewhere (using another front end), none (no answer) or unable (only refusals). */
-export function onConnection(listener) {
+/**
+ * Calls the listener with the state: fine, elsewhere (using another front end), none (no answer) or unable (only refusals).
+ *
+ * @param {AbortSignal} [signal]
+ */
+export function onConnection(listener, signal = undefined) {
   listeners.add(listener);
+  signal?.addEventListener('abort', () => listeners.delete(listener), {once: true});
   listener(connection);
+}
+
+/** Whether no front end can serve this page at the moment. */
+export const isOffline = () => connection.state === 'none' || connection.state === 'unable';
+
+/** Whether the work ends in this time. Returns false as soon as there is no connection. */
+export function isSettledIn(work, millis) {
+  return new Promise(done => {
+    const end = isSettled => {
+      clearTimeout(timer);
+      listeners.delete(check);
+      done(isSettled);
+    };
+    const check = () => isOffline() && end(false);
+    const timer = setTimeout(() => end(false), millis);
+    work.then(() => end(true), () => end(true));
+    onConnection(check);
+  });
 }
 
 function say(state) {
@@ -137,6 +160,7 @@ async function refresh() {
       const missing = cluster.replicaManagers.some(each => each.status === 'OFFLINE') ? read('frontEnds', []) : [];
       write('frontEnds', [...new Set([...urls, ...missing])].slice(0, KNOWN_MAX));
       level = cluster.level ?? level;
+      Number.isFinite(level) && write('level', level);
       answered(from);
     }
   } catch {
@@ -167,7 +191,7 @@ function originOf(url) {
 }
 
 export function startLooking() {
-  // With one front end, a page that loads without it could do nothing.
+  // With one front end, only the kitchen's page can do anything without it, and that page asks for itself.
   refresh().then(() => otherFrontEnds().length > 0 && import('./worker.js').then(({keepThisPage}) => keepThisPage())).catch(() => {});
   setInterval(refresh, REFRESH_MILLIS);
   window.addEventListener('online', refresh);

@@ -1,12 +1,12 @@
 // The two levels of links on the kitchen's page and the office: a few places, and the tabs of the current place.
 
-import {get} from './api.js';
+import {getOrCopy} from '../offline/copies.js';
 import {fill, h} from './dom.js';
 
 const ICONS = {Orders: 'receipt', Menu: 'pot', Offers: 'offer', Money: 'money', Settings: 'settings', Today: 'home', Search: 'search', People: 'user', Kitchen: 'pot'};
 
 /** Without an answer, a page shows what a marketplace needs, so that nothing is out of reach. */
-export const runsOneRestaurant = () => get('/v1/settings').then(({business}) => business === 'ONE_RESTAURANT', () => false);
+export const runsOneRestaurant = () => getOrCopy('/v1/settings').then(({business}) => business === 'ONE_RESTAURANT', () => false);
 
 /**
  * A place leads to its first tab. A place with one tab shows no second level.

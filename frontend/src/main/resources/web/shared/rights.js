@@ -1,7 +1,8 @@
 // The logged-in account's current permissions, which can change during a session. Pages use them to hide actions that the API
 // would reject.
 
-import {account, get} from './api.js';
+import {getAndCopy, getOrCopy} from '../offline/copies.js';
+import {account} from './api.js';
 
 const NONE = {accountId: null, restaurants: [], jobs: new Map(), permissions: new Map(), deliversForAll: false};
 const listeners = new Set();
@@ -11,10 +12,10 @@ let answered = 0;
 
 const mine = () => known.accountId === account()?.id ? known : NONE;
 
-/** Asks what the account may do, and tells the listeners if that has changed. */
-export async function askRights() {
+/** Asks what the account may do, and tells the listeners if that has changed. Without a connection, the last answer holds. */
+export async function askRights(read = getOrCopy) {
   const turn = ++asked;
-  const me = await get('/v1/sessions');
+  const me = await read('/v1/sessions');
   if (turn < answered || !me.account) {
     return;
   }
@@ -36,7 +37,7 @@ export const knowRights = () => mine() === NONE ? askRights() : Promise.resolve(
  * For a stream that has opened or was refused. A front end ends a stream when its user's rights change, so no page has to poll.
  * If this gets no answer, the stream has failed too, and it is called again.
  */
-export const recheckRights = () => askRights().catch(() => {});
+export const recheckRights = () => askRights(getAndCopy).catch(() => {});
 
 export function onRights(listener) {
   listeners.add(listener);

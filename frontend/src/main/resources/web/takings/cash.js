@@ -1,5 +1,6 @@
 // The cash of the Money view: what each driver owes and has handed in, and cashing up a day.
 
+import {unsentWarning} from '../offline/unsent.js';
 import {mayBeLess, owedPence} from '../payments/cash-owed.js';
 import {saving} from '../restaurants/kitchen-form.js';
 import {amountInput, penceOf, scaled, withSymbol} from '../shared/amounts.js';
@@ -137,7 +138,7 @@ function cashUpForm(expectedPence, {path, day, read, changed}) {
     const {takings, entries} = await read();
     const owedPence = owedByDrivers(driversOf(takings, entries));
     const question = [t('The till should have {{amount}}.', {amount: money(takings.ledger.cashInTillPence)}), differs(takings.ledger.cashInTillPence) || t('You have not entered a count.'),
-      noMethodHint(takings.ledger), ...ordersAmiss(takings.ledger).map(text => `${text}.`),
+      await unsentWarning(), noMethodHint(takings.ledger), ...ordersAmiss(takings.ledger).map(text => `${text}.`),
       owedPence > 0 && t('Drivers still owe {{amount}}.', {amount: money(owedPence)}), takings.open > 0 && t('{{count}} orders are still open.', {count: takings.open}),
       t('Cashing up makes the totals of this day final, and cannot be undone. Later changes count on the next open day.')].filter(Boolean).join(' ');
     if (await confirmed(t('Cash up {{day}}?', {day: shortDay(day)}), question, t('Cash up'), t('Not yet'), {noFirst: true})) {

@@ -33,20 +33,24 @@ const moved = pence => pence < 0 ? t('{{amount}} paid out of the till', {amount:
 
 /** @typedef {NonNullable<Api<'LedgerReport'>['till']>['items'][number]} Item */
 
-/** @type {Record<Exclude<Item['kind'], 'CASH_MOVED'>, (values: object) => string>} */
+/** @type {Record<Exclude<Item['kind'], 'CASH_MOVED'>, (values: {number?: string, amount: string, pence: number, count?: number}) => string>} */
 const OF_ORDER = {
   VOID: values => t('Sale {{number}} of {{amount}} voided', values),
   CROSSED_AMENDMENT: values => t('Order {{number}} was changed just as it was handed over or cancelled', values),
   METHOD_NOT_STATED: values => t('Order {{number}}: nobody has said how {{amount}} was paid', values),
   UNPAID: values => t('Order {{number}}: {{amount}} is unpaid', values),
   OVERPAID: values => t('Order {{number}}: the customer has paid {{amount}} too much', values),
+  OTHER_PRICE: values => values.pence > 0 ? t('Order {{number}}: a device charged {{amount}} more than the menu says', values)
+    : t('Order {{number}}: a device charged {{amount}} less than the menu says', values),
+  OFF_MENU: values => t('Order {{number}}: a device sold items for {{amount}} that are no longer on the menu', values),
+  MISSING_SALES: values => t('{{count}} sales that the same device made just before order {{number}} have not arrived', values),
 };
 
 /** @param {Item} item */
-const what = ({kind, pence, orderNumber: number}) => kind === 'CASH_MOVED' ? moved(pence) : OF_ORDER[kind]({number, amount: money(Math.abs(pence))});
+const what = ({kind, pence, orderNumber: number, count}) => kind === 'CASH_MOVED' ? moved(pence) : OF_ORDER[kind]({number, amount: money(Math.abs(pence)), pence, count});
 
 /** @type {(ledger: Api<'LedgerReport'>) => string[]} The orders that should be put right before the day is cashed up. */
-export const ordersAmiss = ({till}) => (till?.items ?? []).filter(({kind}) => ['METHOD_NOT_STATED', 'UNPAID', 'OVERPAID'].includes(kind)).map(what);
+export const ordersAmiss = ({till}) => (till?.items ?? []).filter(({kind}) => ['METHOD_NOT_STATED', 'UNPAID', 'OVERPAID', 'MISSING_SALES'].includes(kind)).map(what);
 
 /** @param {Api<'LedgerReport'>} ledger */
 export const tillPanel = ({till}) => till && h('section', {class: 'panel', id: 'till-log'}, h('h2', {}, t('Voids, cash in or out, and orders to check')),

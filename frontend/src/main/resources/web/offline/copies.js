@@ -1,0 +1,51 @@
+// @ts-check
+// Keeps a copy of what the kitchen's page has read, so that it opens without a connection. Logging out deletes the copies.
+
+import {account, COPIES, dropCopies, get} from '../shared/api.js';
+import {isSettledIn} from '../shared/frontends.js';
+import {Database} from './database.js';
+
+/** A connection that drops packets never says so. */
+const PATIENCE_MILLIS = 1_000;
+
+const copies = new Database(COPIES, 'relaxed');
+const [navigation] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType('navigation'));
+/** After one late answer, which can be the page itself, further reads do not wait until the server has answered again. */
+let isSilent = navigation?.responseStart > PATIENCE_MILLIS;
+
+account() || dropCopies();
+
+/** @type {(name: string) => Promise<any>} Undefined without one. */
+export const copyOf = name => account() ? copies.get(`${account().id} ${name}`).catch(() => undefined) : Promise.resolve(undefined);
+
+/** @type {(name: string, value: unknown) => void} Without room for it, the page only needs its connection to open. */
+export const keepCopy = (name, value) => account() && copies.change([`${account().id} ${name}`], () => [value]).catch(() => {});
+
+/** @type {(path: string, options?: object) => Promise<any>} Reads from the server, and keeps a copy. */
+export async function getAndCopy(path, options) {
+  const reader = account()?.id;
+  const value = await get(path, options);
+  isSilent = false;
+  reader === account()?.id && keepCopy(path, value);
+  return value;
+}
+
+/**
+ * Reads from the server, or from the copy if there is no connection or the answer is late.
+ *
+ * @param {string} path
+ * @param {{signal?: AbortSignal, isUrgent?: boolean}} [options] if it is urgent, any copy will do
+ */
+export async function getOrCopy(path, {signal, isUrgent = false} = {}) {
+  const fresh = getAndCopy(path, {signal});
+  fresh.catch(() => {});
+  const copy = await copyOf(path);
+  if (copy === undefined) {
+    return fresh;
+  }
+  if (isUrgent || isSilent) {
+    return copy;
+  }
+  isSilent = !await isSettledIn(fresh, PATIENCE_MILLIS);
+  return isSilent ? copy : fresh.catch((/** @type {{retryable?: boolean}} */ problem) => problem.retryable ? copy : Promise.reject(problem));
+}

@@ -1,0 +1,31 @@
+// @ts-check
+// Tells a kitchen without a connection how old its orders are, and what it can do. While there is one, it keeps the page ready for that.
+
+import {onOrders} from '../orders/kitchen-watch.js';
+import {h, setText} from '../shared/dom.js';
+import {when} from '../shared/format.js';
+import {t} from '../shared/i18n.js';
+import {keepThisPage} from '../shared/worker.js';
+import {getAndCopy} from './copies.js';
+
+const REFRESH_MILLIS = 5 * 60_000;
+
+/** @param {string} id of the restaurant */
+export const counterPaths = id => ['', '/menu', '/payments'].map(part => `/v1/restaurants/${encodeURIComponent(id)}${part}`);
+
+export function offlineNotice() {
+  const element = h('p', {id: 'offline', hidden: true});
+  let prepared = {id: '', at: 0};
+  onOrders((/** @type {{id: string, state: string, at?: number} | null} */ now) => {
+    if (now?.state === 'live' && (prepared.id !== now.id || Math.abs(Date.now() - prepared.at) > REFRESH_MILLIS)) {
+      prepared = {id: now.id, at: Date.now()};
+      // If one of these fails, the older copy stays, and the next try is soon.
+      Promise.allSettled([keepThisPage(), ...counterPaths(now.id).map(path => getAndCopy(path, {patience: 0}))]);
+    }
+    const text = now?.state !== 'waiting' ? '' : [now.at && t('Online orders here are from {{time}}.', {time: when(new Date(now.at).toISOString())}),
+      t('You can go on selling and cooking. To see and accept new online orders, open this page on a phone with mobile data.')].filter(Boolean).join(' ');
+    setText(element, text);
+    element.hidden = !text;
+  });
+  return element;
+}

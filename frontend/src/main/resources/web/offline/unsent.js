@@ -1,0 +1,119 @@
+// @ts-check
+// Tells staff and drivers what this device has not sent yet, and what the server has refused of it.
+
+import {takenAt} from '../payments/hand-over.js';
+import {paymentsText} from '../payments/in-person.js';
+import {account, onSession} from '../shared/api.js';
+import {button, choiceOf, confirmed, fill, h, notice, setText} from '../shared/dom.js';
+import {dishName, money, statusText, when} from '../shared/format.js';
+import {t} from '../shared/i18n.js';
+import {withTaps} from './board-orders.js';
+import {AFTER} from './expected.js';
+import {PLACE, replaced, waitingIn} from './queue-rules.js';
+import {changeLane, isStalled, lanes, loaded, onQueue} from './queue.js';
+
+/**
+ * @typedef {import('./queue-rules.js').Lane} Lane
+ * @typedef {import('./queue-rules.js').Tap} Tap
+ * @typedef {(order: Api<'Order'>) => void} Open shows an order that was taken on this device
+ */
+
+const DRAW_MILLIS = 100;
+const LISTED_MAX = 200;
+
+/** The orders of which something should have been sent by now. */
+const stalled = () => lanes().filter(lane => isStalled(lane.id));
+
+/** Empty if all is sent. */
+const unsentText = () => stalled().length > 0 ? t('{{count}} orders not sent yet', {count: stalled().length}) : '';
+
+/** @type {(draw: () => void, signal?: AbortSignal) => void} Draws now and after changes, of which an upload brings hundreds. */
+export function onUnsent(draw, signal) {
+  let timer = 0;
+  onQueue(() => (timer ||= window.setTimeout(() => (timer = 0, draw()), DRAW_MILLIS)), signal);
+  draw();
+}
+
+/** A sentence for somebody who is about to log out or cash up. Empty if nothing waits. */
+export async function unsentWarning() {
+  await loaded;
+  return lanes().length > 0 ? t('This device has {{count}} orders with sales or steps that are not sent yet.', {count: lanes().length}) : '';
+}
+
+export async function mayLogOut() {
+  const warning = await unsentWarning();
+  return !warning || confirmed(t('Log out?'), `${warning} ${t('They stay on this device, and are sent after the next login. Logging in needs a connection.')}`,
+    t('Log out'), t('Stay logged in'), {noFirst: true});
+}
+
+/**
+ * A button that counts the unsent orders, and lists them. It is hidden while there are none.
+ *
+ * @param {Open} [open]
+ * @param {AbortSignal} [signal]
+ */
+export function unsentCount(open, signal) {
+  const element = button('', () => list(open), {class: 'unsent-count'});
+  onUnsent(() => {
+    setText(element, unsentText());
+    element.hidden = !unsentText();
+  }, signal);
+  return element;
+}
+
+/**
+ * @param {Open} [open]
+ * @param {HTMLElement} [beside] shares the line with the count
+ */
+export function unsentStrip(open, beside) {
+  const count = unsentCount(open);
+  const logIn = h('span', {}, ' ', t('Log in to send them.'));
+  const line = h('p', {id: 'unsent'}, count, logIn);
+  const refusals = h('div', {id: 'refused-taps'});
+  let shown = '';
+  const draw = () => {
+    line.hidden = !unsentText();
+    count.disabled = !account();
+    logIn.hidden = Boolean(account());
+    const refused = account() ? lanes().flatMap(lane => lane.taps.filter(tap => tap.refusal).map(tap => ({lane, tap}))) : [];
+    if (shown !== refused.map(({tap}) => tap.key).join()) {
+      shown = refused.map(({tap}) => tap.key).join();
+      fill(refusals, refused.map(({lane, tap}) => refusal(lane, tap)));
+    }
+  };
+  onUnsent(draw);
+  onSession(draw);
+  return h('div', {}, h('div', {class: 'banner warn strip', role: 'status'}, beside, line), refusals);
+}
+
+/** @param {Open} [open] */
+async function list(open) {
+  const all = stalled().sort((one, other) => other.taps[0].at - one.taps[0].at);
+  /** @type {Api<'Order'> | null} */
+  const chosen = await choiceOf('unsent-list', unsentText(), (/** @type {(order: Api<'Order'> | null) => void} */ choose) => [
+    h('p', {}, t('They are saved on this device, and are sent by themselves while this page is open.')),
+    h('p', {class: 'actions'}, button(t('Back'), () => choose(null), {class: 'main'})),
+    h('ul', {class: 'plain unsent'}, all.slice(0, LISTED_MAX).map(lane => {
+      const order = lane.order && withTaps(lane.order);
+      const status = order?.status ?? waitingIn(lane).map(tap => AFTER[tap.command]).filter(Boolean).pop();
+      return h('li', {'data-unsent': lane.id},
+        h('span', {}, h('strong', {}, lane.number), ' ', [when(new Date(lane.taps[0].at).toISOString()), order && money(order.totalPence), status && statusText(status)].filter(Boolean).join(' · ')),
+        order && open && button(t('Open_verb'), () => choose(order), {class: 'quiet', 'data-do': 'open'}));
+    })),
+    all.length > LISTED_MAX && h('p', {class: 'soft'}, t('And {{number}} more.', {number: all.length - LISTED_MAX}))]);
+  chosen && open?.(chosen);
+}
+
+/** @type {(lane: Lane, tap: Tap) => HTMLElement} */
+function refusal({id, number = '', order}, tap) {
+  const {command, body, seen, key} = tap;
+  const again = () => changeLane(id, lane => replaced(lane, key, [{...tap, refusal: undefined}]));
+  const dismiss = async () => await confirmed(t('Remove this notice?'), t('Nothing else records it, so write it down first.'), t('Remove'), t('Back'), {noFirst: true})
+    && changeLane(id, lane => command === PLACE ? undefined : replaced(lane, key, []));
+  const title = command === PLACE ? t('Order {{number}} is not recorded', {number})
+    : command === 'void' ? t('Order {{number}} is not voided', {number}) : t('The payment for order {{number}} is not recorded', {number});
+  return notice('bad', h('p', {}, h('strong', {}, title), '. ', tap.refusal),
+    seen && h('p', {}, t('Taken: {{payments}}.', {payments: paymentsText(takenAt({body, seen}))})),
+    command === PLACE && order && h('p', {}, [...order.lines.map(line => `${line.quantity} × ${dishName(line)}`), money(order.totalPence), order.deliverTo?.name, order.deliverTo?.phone].filter(Boolean).join(', ')),
+    h('p', {class: 'actions'}, button(t('Try again'), again), button(t('Dismiss'), dismiss, {class: 'quiet', 'data-do': 'dismiss'})));
+}

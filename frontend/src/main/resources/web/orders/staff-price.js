@@ -1,0 +1,155 @@
+// @ts-check
+// The price of the order that staff are entering. The page adds it up at once. The server's quote follows, with offers, fees and tax.
+
+import {hasNamedAreas} from '../places/address.js';
+import {amountInput, penceOf, withSymbol} from '../shared/amounts.js';
+import {ask} from '../shared/api.js';
+import {complaint, field, fill, h, notice} from '../shared/dom.js';
+import {money, timeSpan} from '../shared/format.js';
+import {isOffline, isSettledIn, onConnection} from '../shared/frontends.js';
+import {t} from '../shared/i18n.js';
+import {forgetFacts, learnFacts} from './basket-lines.js';
+import {linePence, linesOf} from './basket.js';
+import {named, sums} from './checkout.js';
+
+/**
+ * @typedef {import('../offline/device-orders.js').Prices} Prices
+ * @typedef {import('./staff-sending.js').Refusal} Refusal
+ * @typedef {ReturnType<typeof import('./kitchen-caller.js').callerForm>} Customer
+ * @typedef {{prices?: Prices, isQuoted?: boolean, refusal?: Refusal}} Price Without prices, the order cannot be taken.
+ */
+
+/** How long a payment waits for a quote, if the connection seems good. */
+const QUOTE_MILLIS = 4_000;
+
+/** @type {Record<string, string>} */
+const WAIVED = {BELOW_MINIMUM: t('This is below your minimum order for delivery.'), CLOSED: t('You are closed or paused for online orders at this time.')};
+
+/** @type {(lines: any[], service: string, deliveryFeePence?: number) => Prices} From the lines of a basket, without offers. */
+export function addUp(lines, service, deliveryFeePence = 0) {
+  const priced = lines.map(line => ({itemId: line.itemId, name: line.name, quantity: line.quantity, choices: line.choiceNames, note: line.note || undefined, adultsOnly: line.adultsOnly,
+    unitPricePence: linePence(line, service), linePence: line.quantity * linePence(line, service)}));
+  const subtotalPence = priced.reduce((sum, line) => sum + line.linePence, 0);
+  return {lines: priced, subtotalPence, discountPence: 0, deliveryFeePence, serviceFeePence: 0, tipPence: 0, totalPence: subtotalPence + deliveryFeePence};
+}
+
+export class StaffPrice {
+  total = h('strong', {id: 'to-pay'});
+  #sums = h('div', {id: 'price', 'aria-live': 'polite'});
+  /** Only the server knows the fee for an address. */
+  #fee = field(withSymbol(t('Delivery_fee')), {id: 'own-fee', ...amountInput(undefined)});
+  element = h('div', {}, this.#fee, this.#sums);
+  #restaurantId;
+  #customer;
+  #lines;
+  #asking = new AbortController();
+  /** @type {Promise<void>} */
+  #quoting = Promise.resolve();
+  /** @type {Price | null} Null while the server has said nothing of the present basket. */
+  #quoted = null;
+
+  /**
+   * @param {string} restaurantId
+   * @param {Customer} customer
+   * @param {() => any[]} lines of the basket
+   * @param {AbortSignal} leaving
+   */
+  constructor(restaurantId, customer, lines, leaving) {
+    this.#restaurantId = restaurantId;
+    this.#customer = customer;
+    this.#lines = lines;
+    this.#fee.input.addEventListener('input', () => this.#showOwn(true));
+    leaving.addEventListener('abort', () => this.#asking.abort());
+    let wasOffline = isOffline();
+    onConnection(() => {
+      // A quote that was given stays good.
+      if (wasOffline !== isOffline() && !this.#quoted) {
+        this.update();
+      }
+      wasOffline = isOffline();
+    }, leaving);
+  }
+
+  /** Call it after each change of the order. */
+  update() {
+    this.#asking.abort();
+    const {signal} = this.#asking = new AbortController();
+    this.#quoted = null;
+    this.#showOwn(isOffline());
+    this.#quoting = this.#lines().length > 0 && !isOffline() ? this.#ask(signal) : Promise.resolve();
+  }
+
+  /** @return {Promise<Price>} what to charge */
+  async settle() {
+    for (let asked; asked !== this.#quoting;) {
+      asked = this.#quoting;
+      await isSettledIn(asked, QUOTE_MILLIS);
+    }
+    if (this.#quoted) {
+      return this.#quoted;
+    }
+    this.#asking.abort();
+    return {prices: this.#showOwn(true)};
+  }
+
+  /** @type {(isFinal: boolean) => Prices | undefined} It is final if no quote is going to follow. */
+  #showOwn(isFinal) {
+    const service = this.#customer.service();
+    const needsFee = service === 'DELIVERY';
+    this.#fee.hidden = this.#fee.input.disabled = !(needsFee && isFinal);
+    const feePence = !needsFee ? 0 : isFinal ? penceOf(this.#fee) : null;
+    const prices = this.#lines().length > 0 && feePence !== null ? addUp(this.#lines(), service, feePence) : undefined;
+    isFinal && forgetFacts();
+    this.total.textContent = prices ? money(prices.totalPence) : '';
+    fill(this.#sums, isFinal && notice('warn', h('p', {id: 'offers-off'}, t('Without a connection, offers and codes are off.'))), prices?.lines.some(line => line.adultsOnly) && adultsNotice(this.#customer),
+      prices && sums(prices, service));
+    return prices;
+  }
+
+  /** @param {AbortSignal} signal */
+  async #ask(signal) {
+    const customer = this.#customer;
+    const request = {restaurantId: this.#restaurantId, lines: linesOf({lines: this.#lines()}), ...customer.priced()};
+    try {
+      /** @type {{quote: Api<'Quote'>, waived: Api<'QuoteIssue'>[]}} */
+      const {quote, waived} = await ask(customer.isInPerson() ? '/v1/counter-orders/quotes' : '/v1/telephone-orders/quotes', request, {signal});
+      if (!signal.aborted) {
+        this.#quoted = quote.orderable ? {prices: quote, isQuoted: true} : {};
+        this.total.textContent = quote.orderable ? money(quote.totalPence) : '';
+        learnFacts(this.#restaurantId, quote);
+        fill(this.#sums, shownQuote(quote, waived, customer));
+      }
+    } catch (thrown) {
+      const problem = /** @type {Refusal & {retryable?: boolean}} */ (thrown);
+      if (signal.aborted) {
+        return;
+      }
+      if (problem.retryable) {
+        this.#showOwn(true);
+      } else {
+        this.#quoted = {refusal: problem};
+        this.total.textContent = '';
+        fill(this.#sums, complaint(problem));
+      }
+    }
+  }
+}
+
+/** @param {Customer} customer */
+const adultsNotice = customer => notice('info', h('p', {},
+  customer.isInPerson() ? t('Some items are for adults only. Check the customer’s age.') : t('Some items are for adults only. Tell the caller to have ID ready.')));
+
+/** @type {(quote: Api<'Quote'>, waived: Api<'QuoteIssue'>[], customer: Customer) => unknown[]} */
+function shownQuote(quote, waived, customer) {
+  const lacksPostcode = quote.issues.some(({code}) => code === 'POSTCODE_REQUIRED');
+  const {arrival} = quote;
+  return [
+    quote.issues.map(issue => issue.code === 'POSTCODE_REQUIRED'
+      ? h('p', {}, hasNamedAreas ? t('Choose the area to get the price.') : t('Enter the postcode to get the price.')) : notice('bad', h('p', {}, named(issue)))),
+    waived.map(issue => notice('warn', h('p', {}, WAIVED[issue.code] ?? issue.detail, ' ', t('You can still take the order.')))),
+    quote.ageConfirmationRequired && adultsNotice(customer),
+    !lacksPostcode && sums(quote, customer.service()),
+    quote.orderable && arrival && !customer.isInPerson() && h('p', {},
+      arrival.travelUnknown ? t('Expected to leave {{time}}.', {time: timeSpan(arrival)}) : t('Expected {{time}}.', {time: timeSpan(arrival)})),
+  ];
+}

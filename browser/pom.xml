@@ -30,7 +30,7 @@
     <plugins>
       <!-- The excluded classes record times and pictures, and run only when -Dtest names them. -->
       <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId>
-        <configuration><runOrder>alphabetical</runOrder><excludes><exclude>**/FirstDishesTest.java</exclude><exclude>**/MovingPictureTest.java</exclude></excludes></configuration></plugin>
+        <configuration><runOrder>alphabetical</runOrder><excludes><exclude>**/CounterSpeedTest.java</exclude><exclude>**/FirstDishesTest.java</exclude><exclude>**/MovingPictureTest.java</exclude></excludes></configuration></plugin>
     </plugins>
   </build>
   <profiles>

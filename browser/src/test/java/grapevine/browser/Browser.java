@@ -20,7 +20,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.openqa.selenium.Dimension;
@@ -133,7 +135,7 @@ final class Browser implements AutoCloseable {
 
   private static final String AXE = readAxe();
 
-  private final Chromium pool;
+  private final BiConsumer<ChromeDriver, Set<String>> closing;
   private final ChromeDriver driver;
 
   private final Set<String> origins = new TreeSet<>();
@@ -141,8 +143,13 @@ final class Browser implements AutoCloseable {
   private String shiftedDate = "";
 
   private Browser(Chromium pool, Dimension size) {
-    this.pool = pool;
-    this.driver = pool.borrow();
+    this(pool.borrow(), pool::giveBack, size);
+  }
+
+  private Browser(
+      ChromeDriver driver, BiConsumer<ChromeDriver, Set<String>> closing, Dimension size) {
+    this.driver = driver;
+    this.closing = closing;
     this.size = size;
     resize(size);
     keepTimeWith(new TestClock());
@@ -156,6 +163,34 @@ final class Browser implements AutoCloseable {
   /** For a test that needs something that {@link Chromium#LIGHT} lacks. */
   static Browser openFull(Dimension size) {
     return new Browser(Chromium.FULL, size);
+  }
+
+  /** One whose storage outlives it in this folder, and which has only this connection. */
+  static Browser onTablet(Path profile, Broadband broadband) {
+    ChromeDriver driver =
+        Chromium.FULL.start(
+            "--user-data-dir=" + profile,
+            "--proxy-server=127.0.0.1:" + broadband.port(),
+            "--proxy-bypass-list=<-loopback>");
+    return new Browser(driver, (ended, origins) -> ended.quit(), TABLET);
+  }
+
+  /** Ends a browser from {@link #onTablet} as a flat battery would. */
+  void kill() {
+    Map<?, ?> chrome = (Map<?, ?>) driver.getCapabilities().getCapability("chrome");
+    List<ProcessHandle> processes =
+        ProcessHandle.current()
+            .descendants()
+            .filter(
+                it ->
+                    it.info()
+                        .commandLine()
+                        .orElse("")
+                        .contains("--user-data-dir=" + chrome.get("userDataDir")))
+            .flatMap(it -> Stream.concat(Stream.of(it), it.descendants()))
+            .toList();
+    assertThat(processes).isNotEmpty().allSatisfy(ProcessHandle::destroyForcibly);
+    driver.quit();
   }
 
   /** Sets the size of the page itself, without the window's borders. */
@@ -483,6 +518,6 @@ final class Browser implements AutoCloseable {
 
   @Override
   public void close() {
-    pool.giveBack(driver, origins);
+    closing.accept(driver, origins);
   }
 }

@@ -6,6 +6,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.logging.Level;
+import java.util.stream.Stream;
 import org.openqa.selenium.WindowType;
 import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.chrome.ChromeDriverService;
@@ -61,8 +62,9 @@ enum Chromium {
     IDLE.get(this).add(driver);
   }
 
-  private ChromeDriver start() {
-    ChromeOptions options = new ChromeOptions();
+  /** Starts one that is in no pool. */
+  ChromeDriver start(String... arguments) {
+    ChromeOptions options = new ChromeOptions().addArguments(arguments);
     File shell =
         new File(
             System.getenv()
@@ -79,8 +81,10 @@ enum Chromium {
     // The pages follow the browser's language, which would otherwise be this machine's.
     options.addArguments("--accept-lang=en-GB,en");
     // No other name resolves, so Chromium cannot call its maker's services.
+    if (Stream.of(arguments).noneMatch(it -> it.startsWith("--proxy-server"))) {
+      options.addArguments("--no-proxy-server");
+    }
     options.addArguments(
-        "--no-proxy-server",
         "--host-resolver-rules=MAP "
             + Browser.PLAIN_HOST
             + " 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1");

@@ -25,7 +25,7 @@ class KitchenDayTest {
       const real = window.fetch;
       window.fetch = async (url, options) => {
         const answer = await real(url, options);
-        if (!String(url).endsWith('/v1/telephone-orders')) return answer;
+        if (!String(url).endsWith('/v1/device-orders')) return answer;
         window.isSent = true;
         return new Promise(() => {});
       };""";
@@ -158,8 +158,9 @@ class KitchenDayTest {
     browser.click("#place");
     browser.awaitTrue("window.isSent === true");
     browser.driver().navigate().refresh();
-    browser.click("#repeat");
-    browser.awaitText("#placed", "19:30");
+    browser.awaitText(".basket", "None yet.");
+    browser.awaitTrue(
+        "performance.getEntriesByType('resource').some(it => it.name.endsWith('/v1/device-orders'))");
     assertThat(orders("later")).hasSize(1);
     assertThat(browser.complaints()).isEmpty();
   }

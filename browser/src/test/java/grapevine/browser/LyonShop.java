@@ -82,6 +82,13 @@ final class LyonShop {
     return dishes.getOrDefault(name, name);
   }
 
+  void setPrice(String pizza, int pence) {
+    at(
+        "PUT",
+        "/menu/items/" + dish(pizza),
+        "{'category':'Pizzas','name':'%s','pricePence':%d}".formatted(pizza, pence));
+  }
+
   /** Places an online order, to be paid in cash, and returns its id. */
   String order(String service, String... names) {
     List<String> lines =

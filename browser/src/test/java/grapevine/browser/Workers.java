@@ -56,9 +56,12 @@ final class Workers {
 
   /** Lets a new person join the restaurant by a link. */
   static void employ(String frontEnd, String name, String job) {
+    employ(frontEnd, Customer.RESTAURANT, name, job);
+  }
+
+  static void employ(String frontEnd, String restaurant, String name, String job) {
     String wanted =
-        "{\"purpose\":\"STAFF\",\"restaurantId\":\"%s\",\"job\":\"%s\"}"
-            .formatted(Customer.RESTAURANT, job);
+        "{\"purpose\":\"STAFF\",\"restaurantId\":\"%s\",\"job\":\"%s\"}".formatted(restaurant, job);
     String secret =
         done(() -> Customer.post(frontEnd + "/v1/links", wanted, OPERATOR)).path("secret").asText();
     String use =

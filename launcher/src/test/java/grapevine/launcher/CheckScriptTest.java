@@ -18,7 +18,8 @@ class CheckScriptTest {
   private static final String WEB = "frontend/src/main/resources/web/";
 
   /** These record pictures or times on request, and check nothing. */
-  private static final List<String> RECORDERS = List.of("FirstDishesTest", "MovingPictureTest");
+  private static final List<String> RECORDERS =
+      List.of("CounterSpeedTest", "FirstDishesTest", "MovingPictureTest");
 
   @Test
   void a_class_selects_its_module_and_all_that_depend_on_it() throws Exception {

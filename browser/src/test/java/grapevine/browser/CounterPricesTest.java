@@ -1,0 +1,116 @@
+package grapevine.browser;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import grapevine.client.endtoend.RunningCluster;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * The counter adds up as the server does, for seeded prices and baskets. With {@code
+ * -Dgrapevine.menu=FILE}, the dishes of that menu file are among them.
+ */
+@NullMarked
+class CounterPricesTest {
+  /** In these templates, # is a price for a dish, and ~ one for an extra. */
+  private static final String PIZZA =
+      """
+      {'category':'Pizza','name':'%s','options':[
+        {'name':'Size','variants':true,'choices':[{'id':'s','name':'Small','fullPrice':{'pricePence':#}},
+          {'id':'l','name':'Large','fullPrice':{'pricePence':#,'collectionPricePence':#}}]},
+        {'name':'Toppings','repeatable':true,'choices':[{'id':'cheese','name':'Cheese','pricePence':~,'pricesByVariant':{'Large':~}},
+          {'id':'ham','name':'Ham','pricePence':~,'rules':{'halfPrice':{'pricePence':~,'pricesByVariant':{'large':~}}}},
+          {'id':'olives','name':'Olives','pricePence':~,'rules':{'halfPrice':{'pricePence':~},'notWith':['Small']}}]}]}""";
+
+  private static final String HALF =
+      """
+      {'name':'%1$s half','half':'%2$s','choices':[{'id':'%1$s-1','name':'One','dish':{'itemId':'%3$s'}},
+        {'id':'%1$s-2','name':'Other','pricePence':~,'dish':{'itemId':'%4$s'}}]}""";
+  private static final String HALVES =
+      """
+      {'category':'Pizza','name':'Halves %s','pricePence':0,'options':[
+        {'name':'Size','variants':true,'choices':[{'id':'s','name':'Small'},{'id':'l','name':'Large'}]},%s,%s]}""";
+  private static final String DEAL =
+      """
+      {'category':'Deals','name':'Night in','pricePence':#,'rules':{'collectionPricePence':#},'options':[
+        {'name':'Pizzas','min':2,'max':2,'choices':[{'id':'one','name':'One','dish':{'itemId':'%s','variantId':'s'}},
+          {'id':'other','name':'Other','pricePence':~,'dish':{'itemId':'%s','variantId':'l'}},
+          {'id':'halves','name':'Halves','pricePence':~,'dish':{'itemId':'%s','variantId':'l'}}]}]}""";
+
+  @TempDir static Path folder;
+
+  @RegisterExtension
+  private static final RunningCluster cluster = new RunningCluster(() -> folder, 1, 1);
+
+  private final String home = cluster.frontEnd(1);
+  private final Random random = new Random(95);
+  @AutoClose private final Browser browser = Browser.open(Browser.TABLET);
+
+  @Test
+  void sizes_toppings_halves_deals_and_rounded_cash_cost_what_the_server_says() throws IOException {
+    Workers.owner(home, "Nina");
+    String[] nina = Workers.session(home, "Nina");
+    String shop = home + "/v1/restaurants/" + Customer.RESTAURANT;
+    String file = System.getProperty("grapevine.menu");
+    String menu = file == null ? "Name,Price\nWater,1.23\n" : Files.readString(Path.of(file));
+    Customer.post(shop + "/menu/import?replace=true", menu, nina);
+    Customer.send("PUT", shop + "/payments", "{\"methods\":[\"CASH\"],\"cashStepPence\":5}", nina);
+    String one = add(PIZZA.formatted("One"), nina);
+    String other = add(PIZZA.formatted("Other"), nina);
+    String halves = "";
+    for (String pricing : List.of("HIGHER", "AVERAGE")) {
+      halves =
+          add(
+              HALVES.formatted(
+                  pricing,
+                  HALF.formatted("left", pricing, one, other),
+                  HALF.formatted("right", pricing, one, other)),
+              nina);
+    }
+    add(DEAL.formatted(one, other, halves), nina);
+    Workers.logIn(browser, home + "/kitchen", "Nina");
+
+    String script =
+        Files.readString(Path.of("src/test/resources/offline/baskets.js")).replace("export ", "");
+    browser.driver().manage().timeouts().scriptTimeout(Duration.ofMinutes(5));
+    Map<?, ?> result =
+        (Map<?, ?>)
+            browser.run(
+                script + "return compareBaskets(...arguments);",
+                Customer.RESTAURANT,
+                Integer.getInteger("grapevine.baskets", 150));
+
+    System.out.println("Lines compared: " + result.get("compared"));
+    assertThat((List<?>) result.get("differences")).isEmpty();
+    assertThat(((Map<?, ?>) result.get("compared")).values())
+        .hasSize(5)
+        .allMatch(count -> (Long) count >= 10);
+  }
+
+  private String add(String template, String[] owner) {
+    String dish =
+        Pattern.compile("[#~]")
+            .matcher(template.replace('\'', '"'))
+            .replaceAll(
+                mark ->
+                    String.valueOf(
+                        mark.group().equals("#")
+                            ? 700 + random.nextInt(900)
+                            : random.nextInt(250)));
+    return Customer.post(
+            home + "/v1/restaurants/" + Customer.RESTAURANT + "/menu/items", dish, owner)
+        .path("id")
+        .asText();
+  }
+}

@@ -68,7 +68,7 @@ public final class Account {
     return paymentRoundingPence;
   }
 
-  long roundingPence() {
+  public long roundingPence() {
     return paymentRoundingPence + refundRoundingPence;
   }
 

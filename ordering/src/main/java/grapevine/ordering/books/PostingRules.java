@@ -219,7 +219,9 @@ public final class PostingRules {
     }
 
     long price = taken.isEmpty() ? overpaid : named.totalPence();
-    long exact = exactly(pence, hasCash(transfers) ? price : 0, paidPence() + uncounted);
+    // A line's last cents can be due in cash, and be rounded to nothing.
+    boolean isRounded = hasCash(transfers) || !taken.isEmpty();
+    long exact = exactly(pence, isRounded ? price : 0, paidPence() + uncounted);
     named = named.share(exact);
     // Stripe can report more than is left of the payments, but only what was paid for comes off.
     long byAmount =
@@ -308,7 +310,7 @@ public final class PostingRules {
   /**
    * What a refund is worth before cash is rounded.
    *
-   * @param cashPricePence what the refund is meant to be, if it is in cash; else 0
+   * @param cashPricePence what the refund is meant to be, if it can be rounded; else 0
    * @param paidPence what all that is left of the payments is worth
    */
   private long exactly(long pence, long cashPricePence, long paidPence) {

@@ -135,6 +135,9 @@ public record CorrectionRules(
       }
       pence = priceOf(lines.stream(), left);
       latePence = priceOf(lines.stream().filter(it -> it.line() >= order.placedLineCount()), left);
+      // The last refund returns exactly what is left, with any rounding of earlier cash.
+      boolean isLast = pence == left.soldPence() - balance.duePence();
+      pence += isLast ? Math.max(0, order.cashRounding().between(mostPence, pence)) : 0;
       byLine = new RefundOrder.ByLine(lines, left.journalItems());
     }
     latePence = isReleased ? 0 : latePence;

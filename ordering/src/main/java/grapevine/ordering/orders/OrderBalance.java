@@ -21,18 +21,13 @@ record OrderBalance(OrderAccount order, PostingRules rules) {
         order.status() == OrderStatus.AWAITING_PAYMENT ? 0 : Math.max(0, rules.openPence());
     List<Balance.Way> ways = rules.refundableWays();
     CashRounding cash = order.placed().cashRounding();
-    long overpaid = overpaidPence();
     List<Refund> refunds = order.paying().refunds();
     return new Balance(
         duePence,
         cash.inCoins(duePence),
         Transfer.sum(rules.account().paymentsAtDoor()),
         order.payablePence(),
-        overpaid <= 0
-            ? 0
-            : Math.min(
-                rules.refundablePence(),
-                new RefundAllocation(ways, null, cash).fromNewest(overpaid).pence()),
+        returning(overpaidPence(), ways),
         rules.refundablePence(),
         sum(refunds, Refund.State.DONE) + sum(refunds, Refund.State.BY_HAND),
         sum(refunds, Refund.State.WANTED) + sum(refunds, Refund.State.PENDING),
@@ -67,9 +62,24 @@ record OrderBalance(OrderAccount order, PostingRules rules) {
   long onlineSurplusPence() {
     long refundedPence = rules.refundedPortionsPence();
     long worthPence = order.contents().totalPence() - order.tipKeptAtDoorPence() - refundedPence;
+    // Cash that was rounded up and refunded as a part of a price leaves its rounding online.
+    worthPence -= worthPence > 0 ? Math.min(0, rules.paidAtDoorPence()) : 0;
     return refundedPence == 0
         ? 0
         : Math.max(0, rules.account().leftOf(ReportedPaymentMethod.ONLINE) - worthPence);
+  }
+
+  /** What goes back for an overpayment. The last refund returns exactly what is left. */
+  private long returning(long overpaidPence, List<Balance.Way> ways) {
+    if (overpaidPence <= 0) {
+      return 0;
+    }
+    long leftPence = rules.refundablePence();
+    CashRounding cash = order.placed().cashRounding();
+    return overpaidPence == leftPence - rules.account().roundingPence()
+        ? leftPence
+        : Math.min(
+            leftPence, new RefundAllocation(ways, null, cash).fromNewest(overpaidPence).pence());
   }
 
   /** Until the payment record has followed the order, a surplus online is about to go back. */

@@ -79,12 +79,12 @@ record Books(
     same(all, "refundable", balance.refundablePence(), money.refundablePence());
     // The docs leave open whether this is shown in whole coins.
     long slack = facts.overpaidPence() == 0 ? 0 : money.coinPence() - 1;
-    between(
-        all,
-        "overpaid",
-        balance.overpaidPence(),
-        facts.overpaidPence() - slack,
-        facts.overpaidPence() + slack);
+    long overpaid = facts.overpaidPence();
+    if (overpaid > 0 && overpaid == money.keptPence()) {
+      same(all, "overpaid", balance.overpaidPence(), money.refundablePence());
+    } else {
+      between(all, "overpaid", balance.overpaidPence(), overpaid - slack, overpaid + slack);
+    }
     checkRates(all, facts, soldPence);
     return all;
   }

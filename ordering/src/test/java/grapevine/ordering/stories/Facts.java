@@ -70,7 +70,7 @@ record Facts(
 
   /** What is still to pay. After the hand-over, it is called unpaid. */
   long duePence() {
-    return Math.max(0, pricePence() - money.keptPence() - holdPence);
+    return Math.max(0, pricePence() - Math.max(0, money.keptPence()) - holdPence);
   }
 
   long overpaidPence() {
@@ -239,8 +239,9 @@ record Facts(
 
   private Facts refund(long pence, @Nullable Way chosen) {
     long overpaid = Math.min(pence, Math.max(0, money.keptPence() - pricePence()));
-    return with(
-        food.refund(pence - overpaid), money.refundAmount(overpaid, pence - overpaid, chosen));
+    // No coin could return the odd cents of an overpayment.
+    long newest = Math.min(pence, money.inNewestPayment(overpaid));
+    return with(food.refund(pence - overpaid), money.refundAmount(newest, pence - newest, chosen));
   }
 
   private Facts refundAll() {
@@ -260,6 +261,11 @@ record Facts(
 
   private Facts refundOnlineExcess() {
     long excess = stage == Stage.COOKING ? 0 : onlineExcessPence();
+    if (excess > 0
+        && excess == money.keptPence()
+        && money.keptOnlinePence() == money.refundablePence()) {
+      return with(food, money.refundPrice(excess, 0));
+    }
     return excess > 0 ? with(food, money.refundAmount(excess, 0, Way.ONLINE)) : this;
   }
 

@@ -101,6 +101,13 @@ record Money(
     return way == Way.CASH ? (pence + coinPence / 2) / coinPence * coinPence : pence;
   }
 
+  /** The amount, rounded if the newest payment is cash that covers it. */
+  long inNewestPayment(long pence) {
+    List<Payment> left = payments.stream().filter(p -> p.leftPence() > 0).toList();
+    Payment newest = left.get(left.size() - 1);
+    return newest.leftPence() >= pence ? rounded(newest.way(), pence) : pence;
+  }
+
   Money pay(Way way, long pence, boolean byDriver) {
     if (pence == 0) {
       return this;

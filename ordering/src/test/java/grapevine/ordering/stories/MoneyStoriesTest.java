@@ -11,9 +11,12 @@ import static grapevine.ordering.stories.Step.REFUND_OTHER_WAY;
 import static grapevine.ordering.stories.Step.REMOVE_COLA;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Compares the books with the model in {@link Facts}, after every step of every short story. {@code
@@ -56,6 +59,22 @@ class MoneyStoriesTest {
   void a_payment_at_the_door_is_not_returned_again_after_its_method_is_corrected() {
     agreed(
         BY_IDEAL, ADD, HAND_OVER_BY_CARD, REFUND_ADDED, CORRECT_PAYMENTS, REFUND_OTHER_WAY, CANCEL);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "1, ADD HAND_OVER_SHORT REFUND_ALL CORRECT_PAYMENTS CORRECT_PAYMENTS",
+    "1, HAND_OVER_WITH_TIP REFUND_AMOUNT REFUND_COLA REFUND_COLA CANCEL",
+    "1, ADD HAND_OVER_SHORT REFUND_COLA REFUND_AMOUNT REFUND_ADDED",
+    "1, ADD REFUND_ALL HAND_OVER CORRECT_PAYMENTS REFUND_ADDED",
+    "1, REMOVE_SOUP REFUND_OVERPAID CORRECT_PAYMENTS CANCEL REFUND_OVERPAID",
+    "4, ADD REMOVE_SOUP REFUND_AMOUNT HAND_OVER_WITH_TIP REFUND_AMOUNT",
+    "10, ADD REMOVE_SOUP HAND_OVER_FOR_CASH REFUND_ADDED CANCEL",
+    "10, ADD REMOVE_SOUP HAND_OVER_FOR_CASH REFUND_ADDED REMOVE_COLA"
+  })
+  void the_rounding_of_cash_is_neither_left_due_nor_kept_back(int start, String steps) {
+    agreed(
+        Start.ALL.get(start), Stream.of(steps.split(" ")).map(Step::valueOf).toArray(Step[]::new));
   }
 
   private static Story agreed(Start start, Step... steps) {

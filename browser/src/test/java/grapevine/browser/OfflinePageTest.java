@@ -130,6 +130,26 @@ class OfflinePageTest {
   }
 
   @Test
+  void a_sale_that_an_older_front_end_cannot_take_blocks_nothing_and_the_cash_up_warns_of_it() {
+    String order = accepted();
+    browser.run(
+        """
+        const real = fetch;
+        window.fetch = async (url, init) => String(url).endsWith('/v1/device-orders') ? Response.json({code: 'NOT_FOUND'}, {status: 404}) : real(url, init);""");
+    sell();
+    Workers.open(browser, "Orders");
+    tap(Workers.press(order, "prepare"));
+    awaitStatus(order, "PREPARING");
+    browser.awaitText("#live", "1 order not sent yet");
+
+    Workers.open(browser, "Money");
+    tap("#cash-up-panel [type=submit]");
+
+    browser.awaitText(
+        "dialog", "This device has 1 order with a sale or a step that is not sent yet.");
+  }
+
+  @Test
   void a_customers_details_leave_the_device_when_the_order_is_done() {
     String order = accepted();
     await().pollInSameThread().until(() -> stored().contains("Elodie"));

@@ -119,6 +119,11 @@ class SimulationTest {
     assertThat(new SeedCheck.Payments().apply(9501474L)).isNull();
   }
 
+  @Test
+  void what_stripe_refunds_too_much_after_a_switch_to_the_door_does_not_lower_what_is_due() {
+    assertThat(new SeedCheck.Payments().apply(9513474L)).isNull();
+  }
+
   @ParameterizedTest
   @ValueSource(longs = {7, 20, 111})
   @Tag("slow")

@@ -203,7 +203,7 @@ public final class PostingRules {
       Cause cause, List<Transfer> transfers, List<Credit.Line> lines, boolean isAutomatic) {
     long pence = -Transfer.sum(transfers);
     boolean returnsOnline = transfers.stream().anyMatch(it -> it.payment() == ONLINE);
-    long uncounted = returnsOnline && isOnlineReturned ? account.leftOf(ONLINE) : 0;
+    long uncounted = returnsOnline && isOnlineReturned ? Math.max(0, account.leftOf(ONLINE)) : 0;
     long overpaid = Math.max(0, paidPence() + uncounted - account.sold().totalPence());
 
     List<Credit.Line> taken = new ArrayList<>();
@@ -371,7 +371,10 @@ public final class PostingRules {
   }
 
   private long paidPence() {
-    return paidAtDoorPence() + (isOnlineReturned ? 0 : account.leftOf(ONLINE) + heldPence);
+    long onlinePence = account.leftOf(ONLINE);
+    // What Stripe has refunded too much always counts.
+    return paidAtDoorPence()
+        + (isOnlineReturned ? Math.min(0, onlinePence) : onlinePence + heldPence);
   }
 
   private boolean isOnlineRefundable() {

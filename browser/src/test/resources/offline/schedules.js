@@ -10,14 +10,20 @@
  * @typedef {{id: string, tap: Tap, isUndone?: boolean, mayLeaveAt: number}} Stored what the page has shown as done
  */
 
-const {process, setImmediate} = /** @type {any} */ (globalThis);
 // The test puts the two files beside this one, and may have planted a bug in them.
-const [{TapQueue}, {hasTurn, isHeld, PLACE}] = await Promise.all(['./tap-queue.js', './queue-rules.js'].map(file => import(file)));
+// @ts-expect-error
+import {hasTurn, isHeld, PLACE} from './queue-rules.js';
+// @ts-expect-error
+import {TapQueue} from './tap-queue.js';
 
+const {process, setImmediate} = /** @type {any} */ (globalThis);
 const MOVES = ['accept', 'prepare', 'ready', 'collect'];
 const HOLD_MILLIS = 4_000;
 const FAULTS_MILLIS = 60_000;
 const CALM_MILLIS = 60_000;
+
+/** @type {<T>(value: T) => T} */
+const copyOf = value => value && JSON.parse(JSON.stringify(value));
 
 class Schedule {
   now = 0;
@@ -84,11 +90,11 @@ class Schedule {
     const stored = async work => {
       diskFreeAt = Math.max(diskFreeAt, this.now) + 1 + this.random(30);
       await this.after(diskFreeAt - this.now, tab);
-      return structuredClone(work());
+      return copyOf(work());
     };
     /** @type {(id: string, lane: Lane | undefined) => Lane | undefined} */
     const write = (id, lane) => {
-      lane ? this.disk.set(id, structuredClone(lane)) : this.disk.delete(id);
+      lane ? this.disk.set(id, copyOf(lane)) : this.disk.delete(id);
       // A tab in the background hears of it late.
       this.tabs.filter(other => other !== tab).forEach(other => this.after(this.random(6_000), other).then(() => other.queue.load()));
       return lane;
@@ -98,7 +104,7 @@ class Schedule {
       storage: {
         all: () => stored(() => [...this.disk.values()]),
         get: id => stored(() => this.disk.get(id)),
-        change: (id, change) => stored(() => write(id, change(structuredClone(this.disk.get(id))))),
+        change: (id, change) => stored(() => write(id, change(copyOf(this.disk.get(id))))),
       },
       send: (lane, tap) => this.send(lane.id, tap, tab),
       person: () => ({accountId: 'cook', cooksAt: () => true}),
@@ -217,6 +223,10 @@ class Schedule {
   }
 }
 
-for (let seed = 1; seed <= Number(process.argv[2]); seed++) {
-  (await new Schedule(Math.imul(seed, 2_654_435_761)).run()).forEach(promise => console.log(`seed ${seed}: ${promise}`));
+async function main() {
+  for (let seed = 1; seed <= Number(process.argv[2]); seed++) {
+    (await new Schedule(Math.imul(seed, 2_654_435_761)).run()).forEach(promise => console.log(`seed ${seed}: ${promise}`));
+  }
 }
+
+main();

@@ -36,7 +36,12 @@ class LintersTest {
 
   @Test
   void eslint_finds_nothing_in_the_pages() throws Exception {
-    run(PROJECT, eslint("frontend/src/main/resources/web", "common/src/main/resources/web"));
+    run(
+        PROJECT,
+        eslint(
+            "frontend/src/main/resources/web",
+            "common/src/main/resources/web",
+            "browser/src/test/resources/offline"));
   }
 
   @Test

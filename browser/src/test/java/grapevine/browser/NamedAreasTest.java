@@ -51,6 +51,30 @@ class NamedAreasTest {
   }
 
   @Test
+  void a_delivery_that_is_taken_offline_offers_the_areas_and_is_recorded_without_one() {
+    Workers.logIn(browser, home + "/kitchen", "Orla");
+    browser.visit(home + "/kitchen#/inbox/" + restaurant);
+    browser.click("#alarm .answers .quiet");
+    browser.awaitTrue(
+        "import('/assets/offline/copies.js').then(({copyOf}) => Promise.all(['menu', 'payments', 'profile'].map(part => copyOf('/v1/restaurants/%s/' + part)))).then(all => all.every(Boolean))"
+            .formatted(restaurant));
+    browser.offline(true);
+    browser.run("location.hash = '#/telephone/' + arguments[0]", restaurant);
+    browser.click("#caller-service option[value=DELIVERY]");
+    browser.find("#caller-postcode-area option[value=Rathmines]");
+    browser.click("[data-dish='" + dish + "']");
+    browser.type("#caller-name", "Niamh");
+    browser.type("#caller-line1", "The house behind the church");
+    browser.type("#own-fee", "2");
+    browser.click("#place");
+    String order = browser.find("#placed").getDomAttribute("data-order");
+
+    browser.offline(false);
+
+    assertThat(Workers.seen(home, order, owner).path("totalPence").asInt()).isEqualTo(1400);
+  }
+
+  @Test
   void a_customer_without_an_eircode_finds_the_shop_orders_and_keeps_the_address() {
     Workers.account(home, "Aoife", "CUSTOMER");
     browser.visit(home + "/#/account");

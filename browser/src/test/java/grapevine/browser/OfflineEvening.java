@@ -98,7 +98,7 @@ final class OfflineEvening implements AutoCloseable {
       case RELOAD -> {
         Workers.open(browser, "Orders");
         browser.driver().navigate().refresh();
-        browser.awaitText("#offline", "Online orders here are from");
+        browser.awaitText("#offline", "Last update of online orders");
         browser.picture("offline-reloaded");
       }
       case KILLED_BROWSER -> {

@@ -94,8 +94,14 @@ class OfflinePageTest {
         "Not accepted yet. The answer cannot be sent, so ring the customer: 06 12 34 56 78");
     assertThat(browser.isShown(Workers.press(order, "prepare"))).isFalse();
     look("not-accepted");
+    // A board that opens without a connection cannot ask what was lost before.
+    Workers.open(browser, "Orders", "New order");
+    browser.find(dish("Kebab"));
     cluster.setTimeOfDay(cluster.clock().instant().plus(Duration.ofMinutes(11)));
     awaitStatus(order, "EXPIRED");
+
+    Workers.open(browser, "Orders", "Live orders");
+    browser.find(".lanes");
 
     browser.offline(false);
     browser.awaitText("[data-lost='" + order + "']", "06 12 34 56 78");
@@ -172,6 +178,14 @@ class OfflinePageTest {
 
     browser.awaitText("#offers-off", "offers and codes are off");
     browser.awaitText("#to-pay", "€10.50");
+  }
+
+  @Test
+  void a_tick_for_handed_over_outlasts_the_next_dish() {
+    tap("#tabs a[href^='#/new/']", "#handed-over", dish("Margherita"));
+    browser.awaitText("#to-pay", "€8.50");
+
+    assertThat(browser.property("#handed-over", "checked")).isEqualTo("true");
   }
 
   @Test

@@ -21,8 +21,16 @@ export const movedTo = (order, status) => status && STEPS.includes(order.status)
  *
  * @type {(order: Order, taps: Tap[]) => Order}
  */
-export const expected = (order, taps) => order.status === 'PLACED' ? order : taps.reduce((before, {command, body, by}) =>
-  command === 'hand-over' ? {...before, courier: body.driver ?? by, courierName: body.driver, handedOver: true} : movedTo(before, AFTER[command]), order);
+export const expected = (order, taps) => order.status === 'PLACED' ? order : taps.reduce(after, order);
+
+/** @type {(order: Order, tap: Tap) => Order} */
+function after(order, {command, body, by}) {
+  if (command === 'hand-over') {
+    return {...order, courier: body.driver ?? by, courierName: body.driver, handedOver: true};
+  }
+  const moved = movedTo(order, AFTER[command]);
+  return command === 'void' ? {...moved, payments: [], paid: false, balance: order.balance && {...order.balance, refundablePence: 0}} : moved;
+}
 
 /** @type {(lane: import('./queue-rules.js').Lane | undefined) => boolean} Whether the server may not know the order at all. */
 export const isUnplaced = lane => lane?.taps.some(tap => tap.command === PLACE) ?? false;

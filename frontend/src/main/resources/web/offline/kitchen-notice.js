@@ -11,7 +11,7 @@ import {getAndCopy} from './copies.js';
 const REFRESH_MILLIS = 5 * 60_000;
 
 /** @param {string} id of the restaurant */
-export const counterPaths = id => ['', '/menu', '/payments'].map(part => `/v1/restaurants/${encodeURIComponent(id)}${part}`);
+export const counterPaths = id => ['', '/menu', '/payments', '/profile'].map(part => `/v1/restaurants/${encodeURIComponent(id)}${part}`);
 
 export function offlineNotice() {
   const element = h('p', {id: 'offline', hidden: true});
@@ -22,7 +22,7 @@ export function offlineNotice() {
       // If one of these fails, the older copy stays, and the next try is soon.
       Promise.allSettled([keepThisPage(), ...counterPaths(now.id).map(path => getAndCopy(path, {patience: 0}))]);
     }
-    const text = now?.state !== 'waiting' ? '' : [now.at && t('Online orders here are from {{time}}.', {time: when(new Date(now.at).toISOString())}),
+    const text = now?.state !== 'waiting' ? '' : [now.at && t('Last update of online orders: {{time}}.', {time: when(new Date(now.at).toISOString())}),
       t('You can go on selling and cooking. To see and accept new online orders, open this page on a phone with mobile data.')].filter(Boolean).join(' ');
     setText(element, text);
     element.hidden = !text;

@@ -95,9 +95,11 @@ async function list(open) {
     h('p', {class: 'actions'}, button(t('Back'), () => choose(null), {class: 'main'})),
     h('ul', {class: 'plain unsent'}, all.slice(0, LISTED_MAX).map(lane => {
       const order = lane.order && withTaps(lane.order);
-      const status = order?.status ?? waitingIn(lane).map(tap => AFTER[tap.command]).filter(Boolean).pop();
+      const commands = waitingIn(lane).map(tap => tap.command);
+      const status = order?.status ?? commands.map(command => AFTER[command]).filter(Boolean).pop();
+      const state = commands.includes('accept') ? t('Not accepted yet.') : status && statusText(status);
       return h('li', {'data-unsent': lane.id},
-        h('span', {}, h('strong', {}, lane.number), ' ', [when(new Date(lane.taps[0].at).toISOString()), order && money(order.totalPence), status && statusText(status)].filter(Boolean).join(' · ')),
+        h('span', {}, h('strong', {}, lane.number), ' ', [when(new Date(lane.taps[0].at).toISOString()), order && money(order.totalPence), state].filter(Boolean).join(' · ')),
         order && open && button(t('Open_verb'), () => choose(order), {class: 'quiet', 'data-do': 'open'}));
     })),
     all.length > LISTED_MAX && h('p', {class: 'soft'}, t('And {{number}} more.', {number: all.length - LISTED_MAX}))]);

@@ -10,6 +10,7 @@ import {isNoLongerPaid} from '../payments/due.js';
 import {hasNamedAreas} from '../places/address.js';
 import {get} from '../shared/api.js';
 import {button, every, fill, h, notice, setOrRemove, setText} from '../shared/dom.js';
+import {isOffline} from '../shared/frontends.js';
 import {t} from '../shared/i18n.js';
 import {cooksAt} from '../shared/rights.js';
 import {failure, go} from '../shared/router.js';
@@ -66,6 +67,8 @@ export async function inboxView({argument: id, leaving}) {
   const later = laterOrders(order => ticket(order, {open, promised, isSoldOut, areas, leaving, chosen: () => {}}));
   onOrders(now => {
     live.say(now?.state);
+    // Nothing can be accepted, and the count of unsent orders needs the room.
+    bar.element.hidden = now?.state === 'waiting' && isOffline();
     // Going to the same address asks for the orders again.
     fill(refused, now?.problem && failure(now.problem, () => go(location.hash)));
     board.show([...(now?.later ?? []).filter(isBegun), ...now?.orders ?? []]);
@@ -84,7 +87,7 @@ export async function inboxView({argument: id, leaving}) {
     if (now?.orders) {
       const all = [...now.later, ...now.orders];
       all.forEach(showOpened);
-      now.streamed && lost.see(now.streamed);
+      lost.see(now.streamed ?? all.filter(order => order.status === 'PLACED'));
       unpaid.show(all);
     }
     markCut(tickets());

@@ -6,6 +6,7 @@ import {get, onCommand, post, wasRestored} from '../shared/api.js';
 import {call} from '../shared/dish-facts.js';
 import {button, fill, h, trying} from '../shared/dom.js';
 import {dishName, money, when} from '../shared/format.js';
+import {isOffline, onConnection} from '../shared/frontends.js';
 import {labelled, t, tParts} from '../shared/i18n.js';
 import {reasonText} from '../shared/reasons.js';
 import {read, write} from '../shared/store.js';
@@ -44,7 +45,7 @@ onCommand((order, command) => {
 });
 
 /**
- * The list of lost orders; see(orders) takes all open ones, and asks what has become of those that have left.
+ * The list of lost orders; see(orders) takes all open ones that the server has listed, and asks what has become of those that have left.
  *
  * @param ended is called with each order that has left
  */
@@ -91,8 +92,13 @@ export function lostOrders(path, leaving, ended) {
     }
     asked.delete(id);
   };
-  // Those that were lost before the page was opened.
-  get(`${path}/orders?status=all&limit=${LIMIT}`, {signal: leaving}).then(({items}) => keep(items.filter(isNews).reverse()), () => {});
+  // Those that were lost before the page was opened, or while it had no connection.
+  const catchUp = () => get(`${path}/orders?status=all&limit=${LIMIT}`, {signal: leaving}).then(({items}) => keep(items.filter(isNews).reverse()), () => {});
+  let wasOffline = true;
+  onConnection(() => {
+    wasOffline && !isOffline() && catchUp();
+    wasOffline = isOffline();
+  }, leaving);
   return {
     element,
     see(orders) {

@@ -12,7 +12,6 @@ import {lineList} from './basket-lines.js';
 import {basketNow, keepBasketAs, limitBy, linesOf, onBasket} from './basket.js';
 import {takeBoth, takeCard, takeCash} from './counter-payment.js';
 import {callerForm} from './kitchen-caller.js';
-import {profileOf} from './shop-reads.js';
 import {dishGrid} from './staff-dishes.js';
 import {needsNoKitchen} from './staff-often-sold.js';
 import {StaffPrice} from './staff-price.js';
@@ -32,7 +31,8 @@ export async function staffOrderView({name, argument: id, leaving, again}, moveC
   const redraw = () => leaving.aborted || again();
   // The customer waits for the number of the order that was just taken.
   const isUrgent = hasOutcome();
-  const [restaurant, menu, {cashStepPence = 1, methods}] = await Promise.all(counterPaths(id).map(path => getOrCopy(path, {isUrgent})));
+  const [restaurantPath, menuPath, paymentsPath, profilePath] = counterPaths(id);
+  const [restaurant, menu, {cashStepPence = 1, methods}] = await Promise.all([restaurantPath, menuPath, paymentsPath].map(path => getOrCopy(path, {isUrgent})));
   if (basketNow()?.id && await wasSold(basketNow().id)) {
     forgetOrder();
   }
@@ -47,7 +47,7 @@ export async function staffOrderView({name, argument: id, leaving, again}, moveC
   customer.offerMethods(methods);
   customer.fieldOf('name').after(regularOf(restaurant, customer, dishes.menu, leaving));
   if (hasNamedAreas) {
-    profileOf(restaurant).then((/** @type {{outcodes?: string[]}} */ {outcodes}) => customer.offerAreas(outcodes ?? []));
+    getOrCopy(profilePath).then(({outcodes}) => customer.offerAreas(outcodes ?? []), () => {});
   }
   return [h('h1', {class: 'unseen'}, t('New order')),
     h('div', {class: 'staff-order'}, dishes, orderForm({restaurant, cashStepPence, menu: dishes.menu}, customer, told, leaving, redraw, moveCash))];
@@ -77,6 +77,8 @@ function orderForm({restaurant, cashStepPence, menu}, customer, told, leaving, r
   };
   /** Returns what is about to be charged, and for what. Null if the order cannot be taken. */
   const prepare = async () => {
+    // A browser takes a space for an answer, but the server would refuse the order, perhaps hours later.
+    form.querySelectorAll('input[required]').forEach((/** @type {HTMLInputElement} */ input) => input.value.trim() || (input.value = ''));
     const [noRoom, {prices, isQuoted = false, refusal: problem}] = await Promise.all([whyNoRoom(), price.settle()]);
     fill(said, basket().lines.length === 0 && notice('info', h('p', {}, t('Add a dish first.'))));
     if (noRoom || problem) {
@@ -99,7 +101,8 @@ function orderForm({restaurant, cashStepPence, menu}, customer, told, leaving, r
     const ready = await prepare();
     ready && await place(ready.entry, ready.isQuoted, 0);
   };
-  const handedOver = checkbox(t('Handed over now: nothing for the kitchen'), {id: 'handed-over'});
+  let isChosen = false;
+  const handedOver = checkbox(t('Handed over now: nothing for the kitchen'), {id: 'handed-over', onchange: () => (isChosen = true)});
   /** @param {'CASH' | 'CARD_AT_DOOR' | null} paymentMethod null for both */
   const takePayment = async paymentMethod => {
     const {entry} = await prepare() ?? {};
@@ -134,7 +137,7 @@ function orderForm({restaurant, cashStepPence, menu}, customer, told, leaving, r
   };
   const show = () => {
     basket().lines.length > 0 && told?.remove();
-    handedOver.input.checked = needsNoKitchen(restaurantId, basket().lines);
+    handedOver.input.checked = isChosen ? handedOver.input.checked : needsNoKitchen(restaurantId, basket().lines);
     fill(lines, h('h2', {tabindex: -1}, t('Dishes')), basket().lines.length > 0 ? lineList(basket(), () => {}, true) : h('p', {class: 'soft'}, t('None yet.')));
     arrange();
   };

@@ -173,8 +173,13 @@ export class RefundForm {
     const {open, turn} = collapsible(t('Refund…'), 'refund', this.#form, this.#amount.input);
     this.#turn = turn;
     open.addEventListener('click', () => {
-      this.#method.offer(this.#balance);
-      isOffline() ? fill(said, notice('warn', h('p', {id: 'refund-waits'}, t('Refunds have to wait until the connection is back. Note the order’s number.')))) : loadItems();
+      if (isOffline() && !this.#sent) {
+        turn(false);
+        fill(said, notice('warn', h('p', {id: 'refund-waits'}, t('Refunds have to wait until the connection is back. Note the order’s number.'))));
+      } else {
+        this.#method.offer(this.#balance);
+        loadItems();
+      }
     });
     this.#amount.input.addEventListener('input', () => {
       this.#items.clear();

@@ -6,6 +6,7 @@ import {amountInput, penceOf, withSymbol} from '../shared/amounts.js';
 import {post} from '../shared/api.js';
 import {answerOf, button, field, fill, h, notice, radio} from '../shared/dom.js';
 import {money, when} from '../shared/format.js';
+import {isOffline} from '../shared/frontends.js';
 import {t} from '../shared/i18n.js';
 
 /**
@@ -13,6 +14,10 @@ import {t} from '../shared/i18n.js';
  * @param {HTMLElement} said
  */
 export const moveCash = (restaurantId, said) => button(t('Cash in or out'), async () => {
+  if (isOffline()) {
+    fill(said, notice('warn', h('p', {}, t('This needs a connection. Write it down, and enter it later.')))).scrollIntoView({block: 'center'});
+    return;
+  }
   const out = radio(t('Paid out'), {name: 'direction', id: 'paid-out', checked: true});
   const amount = field(withSymbol(t('Amount')), {id: 'moved', ...amountInput(undefined, {minPence: 1})});
   const reason = field(t('Reason'), {id: 'moved-why', required: true, maxlength: 500});

@@ -132,12 +132,13 @@ public record OrderRequest(
 
   /**
    * The same order with the total that a device has charged. Nobody has checked its postcode, so
-   * one that cannot be read is kept as it was typed, in capitals.
+   * one that cannot be read is kept as it was typed, in capitals. A delivery without one gets a
+   * question mark, because every delivery must have one.
    */
   public OrderRequest asCharged(long totalPence, Region region) {
     String place =
         postcode == null || postcode.isBlank()
-            ? null
+            ? (service == FulfilmentType.DELIVERY ? "?" : null)
             : Postcode.parse(postcode, region)
                 .map(Postcode::text)
                 .orElse(postcode.strip().toUpperCase(Locale.ROOT));

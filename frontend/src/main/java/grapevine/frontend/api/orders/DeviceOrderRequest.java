@@ -1,7 +1,6 @@
 package grapevine.frontend.api.orders;
 
 import grapevine.ordering.Bounds;
-import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.orders.ChargedPrices;
 import grapevine.ordering.orders.DeviceSale;
@@ -35,9 +34,6 @@ record DeviceOrderRequest(
     if (charged != null) {
       OrderRequest order = orderOf(counter, telephone);
       charged.requireFor(order.toQuoteRequest());
-      if (order.service() == FulfilmentType.DELIVERY) {
-        Bounds.required("postcode", order.postcode(), Bounds.ID_CHARS);
-      }
       if (order.paymentMethod() == PaymentMethod.ONLINE) {
         throw new IllegalArgumentException("paymentMethod must be CASH or CARD_AT_DOOR");
       }

@@ -189,6 +189,8 @@ class DeviceOrderTest {
 
     assertThat(taken.path("postcode").asText()).isEqualTo("BEHIND THE CHURCH");
     assertThat(taken.path("toCollectPence").asInt()).isEqualTo(800);
+    call.remove("postcode");
+    assertThat(done(send("k2", order)).path("postcode").asText()).isEqualTo("?");
   }
 
   @Test

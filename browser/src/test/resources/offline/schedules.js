@@ -5,16 +5,13 @@
 /**
  * @typedef {import('../../../../../frontend/src/main/resources/web/offline/queue-rules.js').Lane} Lane
  * @typedef {import('../../../../../frontend/src/main/resources/web/offline/queue-rules.js').Tap} Tap
- * @typedef {import('../../../../../frontend/src/main/resources/web/offline/tap-queue.js').TapQueue} Queue
- * @typedef {{queue: Queue, isAlive: boolean}} Tab
+ * @typedef {{queue: TapQueue, isAlive: boolean}} Tab
  * @typedef {{id: string, tap: Tap, isUndone?: boolean, mayLeaveAt: number}} Stored what the page has shown as done
  */
 
-// The test puts the two files beside this one, and may have planted a bug in them.
-// @ts-expect-error
-import {hasTurn, isHeld, PLACE} from './queue-rules.js';
-// @ts-expect-error
-import {TapQueue} from './tap-queue.js';
+// TapQueueTest points these at its copies, in which it may have planted a bug.
+import {hasTurn, isHeld, PLACE} from '../../../../../frontend/src/main/resources/web/offline/queue-rules.js';
+import {TapQueue} from '../../../../../frontend/src/main/resources/web/offline/tap-queue.js';
 
 const {process, setImmediate} = /** @type {any} */ (globalThis);
 const MOVES = ['accept', 'prepare', 'ready', 'collect'];

@@ -74,6 +74,7 @@ class OfflinePageTest {
     tap(Workers.press(refused, "prepare"), Workers.press(other, "prepare"));
     shop.command(refused, "cancel", "{'reason':'Gone'}");
     browser.awaitText("#live", "2 orders not sent yet");
+    assertThat(browser.text("#live")).doesNotContain("Live");
     browser.awaitText(Workers.card(other), "Not sent yet");
     look("board");
 
@@ -122,6 +123,8 @@ class OfflinePageTest {
     String sale = sell();
     browser.awaitText("#placed-unsent", "not sent yet");
     look("sold");
+    Workers.open(browser, "Orders", "Live orders");
+    browser.awaitText(Workers.card(sale), "Contains gluten");
 
     browser.run("location.hash = '#/'");
     tap("//button[.='Log out']");

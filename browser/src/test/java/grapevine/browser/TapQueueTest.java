@@ -51,7 +51,8 @@ class TapQueueTest {
           folder.resolve(file), change.apply(Files.readString(SOURCES.resolve(file))));
     }
     Files.writeString(folder.resolve("package.json"), "{\"type\": \"module\"}");
-    Files.copy(Path.of("src/test/resources/offline", SCRIPT), folder.resolve(SCRIPT));
+    String script = Files.readString(Path.of("src/test/resources/offline", SCRIPT));
+    Files.writeString(folder.resolve(SCRIPT), script.replaceAll("'[^']*/web/offline/", "'./"));
     return new NodeProgram(folder, SCRIPT).run(String.valueOf(seeds));
   }
 }

@@ -10,7 +10,7 @@ import {follow} from '../shared/stream-lists.js';
 
 /** @param hasWorked whether this page has shown the courier's deliveries before */
 export function waitingView({leaving, again}, hasWorked) {
-  const live = liveLine();
+  const live = liveLine(leaving);
   const tell = state => {
     live.say(state);
     state === 'waiting' || recheckRights();

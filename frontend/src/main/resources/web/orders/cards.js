@@ -8,7 +8,7 @@ import {account, get, newKey, post} from '../shared/api.js';
 import {call, lineFacts} from '../shared/dish-facts.js';
 import {button, collapsible, confirmed, field, fill, h, notice, setText, submitted, unlessBusy} from '../shared/dom.js';
 import {addressLines, capital, clock, dishName, ERASED, partLabel, typed, when} from '../shared/format.js';
-import {isOffline} from '../shared/frontends.js';
+import {isOffline, onConnection} from '../shared/frontends.js';
 import {region, t, tParts} from '../shared/i18n.js';
 import {cooksAt} from '../shared/rights.js';
 import {idCheckForm} from './id-check.js';
@@ -256,7 +256,7 @@ function choiceLine({choices, variant, parts = []}, label, index) {
 }
 
 /** A line that names no allergen is `blank-facts`, which cards and tickets show only if the customer has mentioned an allergy. */
-const allergensLine = line => h('p', {class: line.knownAllergens || line.allergens?.length > 0 ? 'allergens' : 'allergens blank-facts'}, lineFacts(line));
+const allergensLine = line => h('p', {class: line.knownAllergens || (line.allergens ?? line.someAllergens)?.length > 0 ? 'allergens' : 'allergens blank-facts'}, lineFacts(line));
 
 const LAST_STEPS = {DELIVERY: ['deliver', t('Delivered'), t('ID checked, delivered')], COLLECTION: ['collect', t('Collected'), t('ID checked, collected')]};
 
@@ -289,12 +289,20 @@ export const stepOf = order => JSON.stringify([order.status, order.service, orde
 const STATES = {connecting: t('Connecting…'), live: t('Live'), partial: t('A server is out of reach'), waiting: t('Updates paused. Reconnecting…')};
 
 /** A line that shows whether the stream is connected, and then `unsent`. */
-export function liveLine(unsent = null) {
-  const words = h('span', {}, STATES.connecting);
+export function liveLine(leaving, unsent = null) {
+  const words = h('span');
   const line = h('p', {class: 'soft small', id: 'live', role: 'status'}, words, unsent);
+  let stream = 'connecting';
+  let isCut = false;
   line.say = state => {
-    setText(words, STATES[state] ?? '');
-    line.dataset.state = state;
+    stream = state;
+    // A call notices a dead connection sooner than a stream does.
+    line.dataset.state = isCut && state === 'live' ? 'waiting' : state;
+    setText(words, STATES[line.dataset.state] ?? '');
   };
+  onConnection(({state}) => {
+    isCut = state === 'none';
+    line.say(stream);
+  }, leaving);
   return line;
 }

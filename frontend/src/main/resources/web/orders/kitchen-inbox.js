@@ -31,7 +31,7 @@ const MINUTE_MILLIS = 60_000;
 export async function inboxView({argument: id, leaving}) {
   const path = `/v1/restaurants/${encodeURIComponent(id)}`;
   const restaurant = await getOrCopy(path, {signal: leaving});
-  const live = liveLine(unsentCount(order => open(order), leaving));
+  const live = liveLine(leaving, unsentCount(order => open(order), leaving));
   const refused = h('div');
   const cut = notice('warn', h('p', {id: 'more'}, t('There are more open orders than this board can show. The oldest will appear as you finish others.')));
   const unpaid = unpaidNotice();

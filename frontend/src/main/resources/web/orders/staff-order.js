@@ -66,7 +66,7 @@ function orderForm({restaurant, cashStepPence, menu}, customer, told, leaving, r
   const lines = h('section', {class: 'panel basket'});
   const said = h('div', {id: 'said'});
   const basket = () => basketNow()?.restaurantId === restaurantId ? basketNow() : {lines: []};
-  const price = new StaffPrice(restaurantId, customer, () => basket().lines.map((/** @type {any} */ line) => withAgeLimit(line, menu())), leaving);
+  const price = new StaffPrice(restaurantId, customer, () => basket().lines.map((/** @type {any} */ line) => withFacts(line, menu())), leaving);
   /** @param {import('./staff-sending.js').Refusal} problem */
   const refuse = problem => {
     fill(said, refusal(problem));
@@ -128,7 +128,7 @@ function orderForm({restaurant, cashStepPence, menu}, customer, told, leaving, r
     t('Grapevine is not a certified till. Where the law requires one, also record this sale in yours.'));
   const all = h('fieldset', {class: 'bare'}, customer.channels, told, customer.element, lines, price.element, said, customer.extras,
     h('p', {class: 'actions'}, both, button(t('Start again'), clear, {class: 'quiet'}), moveCash(restaurantId, said)),
-    h('div', {class: 'placing'}, uncertified, handedOver, h('p', {class: 'actions'}, accept, cash, card, price.total)));
+    h('div', {class: 'placing'}, uncertified, price.offersOff, handedOver, h('p', {class: 'actions'}, accept, cash, card, price.total)));
   const form = h('form', {onsubmit: submitted(() => customer.isInPerson() || unlessBusy(accept, placeForCaller))}, all);
   const arrange = () => {
     accept.hidden = customer.isInPerson();
@@ -147,9 +147,12 @@ function orderForm({restaurant, cashStepPence, menu}, customer, told, leaving, r
   return form;
 }
 
-/** @type {(line: {itemId: string, choices: string[]}, menu: Api<'Menu'>) => object} A meal deal can have a part for adults only. */
-function withAgeLimit(line, menu) {
+/** @type {(choices: any[]) => any[]} With the pizzas of halves, and the parts of meal deals with their own choices. */
+const withParts = choices => choices.flatMap(choice => [choice, choice.pizza, choice.part, ...withParts(choice.own ?? [])]).filter(Boolean);
+
+/** @type {(line: {itemId: string, choices: string[]}, menu: Api<'Menu'>) => object} Adds what the menu says of it, for want of a quote. */
+function withFacts(line, menu) {
   const dish = entryOf(menu, line.itemId)?.dish;
-  const all = dish ? [dish, ...chosenOf(menu, dish, line.choices).map((/** @type {{part?: object}} */ {part}) => part)] : [];
-  return {...line, adultsOnly: all.some(each => each?.rules?.adultsOnly) || undefined};
+  const all = dish ? [dish, ...withParts(chosenOf(menu, dish, line.choices))] : [];
+  return {...line, adultsOnly: all.some(each => each.rules?.adultsOnly) || undefined, someAllergens: [...new Set(all.flatMap(each => each.allergens ?? []))].sort()};
 }

@@ -28,13 +28,14 @@ const WAIVED = {BELOW_MINIMUM: t('This is below your minimum order for delivery.
 /** @type {(lines: any[], service: string, deliveryFeePence?: number) => Prices} From the lines of a basket, without offers. */
 export function addUp(lines, service, deliveryFeePence = 0) {
   const priced = lines.map(line => ({itemId: line.itemId, name: line.name, quantity: line.quantity, choices: line.choiceNames, note: line.note || undefined, adultsOnly: line.adultsOnly,
-    unitPricePence: linePence(line, service), linePence: line.quantity * linePence(line, service)}));
+    someAllergens: line.someAllergens, unitPricePence: linePence(line, service), linePence: line.quantity * linePence(line, service)}));
   const subtotalPence = priced.reduce((sum, line) => sum + line.linePence, 0);
   return {lines: priced, subtotalPence, discountPence: 0, deliveryFeePence, serviceFeePence: 0, tipPence: 0, totalPence: subtotalPence + deliveryFeePence};
 }
 
 export class StaffPrice {
   total = h('strong', {id: 'to-pay'});
+  offersOff = h('p', {class: 'hint', id: 'offers-off', hidden: true}, t('Without a connection, offers and codes are off.'));
   #sums = h('div', {id: 'price', 'aria-live': 'polite'});
   /** Only the server knows the fee for an address. */
   #fee = field(withSymbol(t('Delivery_fee')), {id: 'own-fee', ...amountInput(undefined)});
@@ -101,8 +102,8 @@ export class StaffPrice {
     const prices = this.#lines().length > 0 && feePence !== null ? addUp(this.#lines(), service, feePence) : undefined;
     isFinal && forgetFacts();
     this.total.textContent = prices ? money(prices.totalPence) : '';
-    fill(this.#sums, isFinal && notice('warn', h('p', {id: 'offers-off'}, t('Without a connection, offers and codes are off.'))), prices?.lines.some(line => line.adultsOnly) && adultsNotice(this.#customer),
-      prices && sums(prices, service));
+    this.offersOff.hidden = !isFinal;
+    fill(this.#sums, prices?.lines.some(line => line.adultsOnly) && adultsNotice(this.#customer), prices && sums(prices, service));
     return prices;
   }
 

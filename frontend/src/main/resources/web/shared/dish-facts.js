@@ -51,8 +51,14 @@ const dietText = diet => diet.filter(each => each !== 'vegetarian' || !diet.incl
 export const factsText = (diet, allergens) =>
   [diet && dietText(diet), allergens && (allergens.length ? t('Contains {{allergens}}', {allergens: allergenList(allergens)}) : NO_ALLERGENS)].filter(Boolean).join(' · ');
 
-/** The facts of a quote's or an order's line. An extra that states nothing does not hide the allergens that are known. */
-export function lineFacts({diet, allergens, knownAllergens: known}, phone) {
+/**
+ * The facts of a quote's or an order's line. An extra that states nothing does not hide the allergens that are known. A line that no
+ * server has seen has only `someAllergens`.
+ */
+export function lineFacts({diet, allergens, knownAllergens: known, someAllergens}, phone) {
+  if (someAllergens) {
+    return warned(factsText(null, someAllergens.length > 0 && someAllergens), t('Allergens not checked yet'));
+  }
   if (!known) {
     return facts(diet, allergens, askBy(phone));
   }

@@ -65,6 +65,7 @@ class OrderToPlaceTest {
         Region.byDefault(),
         FeatureLevel.KNOWN,
         null,
+        null,
         null);
   }
 

@@ -46,7 +46,7 @@ class CounterSpeedTest {
 
   private static final String PLAIN_DISHES =
       """
-      const [{getOrCopy}, {lineOf, plainChoices}] = await Promise.all([import('/assets/offline/copies.js'), import('/assets/dishes/dish-terms.js')]);
+      const [{getOrCopy}, {lineOf, plainChoices}] = await Promise.all([import('/assets/shared/copies.js'), import('/assets/dishes/dish-terms.js')]);
       const [restaurant, menu] = await Promise.all(['', '/menu'].map(part => getOrCopy(`/v1/restaurants/${arguments[0]}${part}`)));
       const dishes = menu.categories.flatMap(({items}) => items).filter(dish => dish.inStock && dish.pricePence > 0 && plainChoices(dish));
       """;

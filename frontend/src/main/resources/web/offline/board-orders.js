@@ -1,8 +1,8 @@
 // @ts-check
 // Joins the open orders that the server has sent with those that only this device knows, and keeps a copy for a start without a connection.
 
+import {copyOf, keepCopy} from '../shared/copies.js';
 import {isOver} from '../shared/format.js';
-import {copyOf, keepCopy} from './copies.js';
 import {expected} from './expected.js';
 import {isHeld, PLACE, waitingIn} from './queue-rules.js';
 import {isStalled, laneOf, lanes} from './queue.js';

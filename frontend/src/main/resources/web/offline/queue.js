@@ -4,11 +4,11 @@
 
 import {askAgain, isOutdated} from '../payments/hand-over.js';
 import {account, get, newKey, onSession, post, Problem, wait} from '../shared/api.js';
+import {Database} from '../shared/database.js';
 import {isOffline, isSettledIn, onConnection} from '../shared/frontends.js';
 import {t} from '../shared/i18n.js';
 import {cooksAt} from '../shared/rights.js';
 import {forget, onChange, read, write} from '../shared/store.js';
-import {Database} from './database.js';
 import {hasTurn, isHeld, isOverdue, PLACE, replaced, waitingIn} from './queue-rules.js';
 import {TapQueue} from './tap-queue.js';
 

@@ -2,13 +2,13 @@
 
 import {kitchenPush} from '../contacts/push.js';
 import {listen} from '../messages/unread.js';
-import {getOrCopy} from '../offline/copies.js';
 import {isUnplaced} from '../offline/expected.js';
 import {laneOf} from '../offline/queue.js';
 import {unsentCount} from '../offline/unsent.js';
 import {isNoLongerPaid} from '../payments/due.js';
 import {hasNamedAreas} from '../places/address.js';
 import {get} from '../shared/api.js';
+import {getOrCopy} from '../shared/copies.js';
 import {button, every, fill, h, notice, setOrRemove, setText} from '../shared/dom.js';
 import {isOffline} from '../shared/frontends.js';
 import {t} from '../shared/i18n.js';

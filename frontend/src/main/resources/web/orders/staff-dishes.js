@@ -3,7 +3,7 @@
 
 import {dishDialog} from '../dishes/dish-dialog.js';
 import {entryOf, lineOf, plainChoices, priceText, rulesOf, variantIn} from '../dishes/dish-terms.js';
-import {getOrCopy} from '../offline/copies.js';
+import {getOrCopy} from '../shared/copies.js';
 import {button, every, field, fill, h} from '../shared/dom.js';
 import {money} from '../shared/format.js';
 import {t} from '../shared/i18n.js';

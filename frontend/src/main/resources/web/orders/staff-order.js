@@ -2,16 +2,16 @@
 // The view in which staff enter an order: at the counter, for a table, or for a caller.
 
 import {chosenOf, entryOf} from '../dishes/dish-terms.js';
-import {getOrCopy} from '../offline/copies.js';
 import {wasSold, whyNoRoom} from '../offline/device-orders.js';
-import {counterPaths} from '../offline/kitchen-notice.js';
 import {hasNamedAreas} from '../places/address.js';
+import {getOrCopy} from '../shared/copies.js';
 import {button, checkbox, confirmed, fill, h, notice, submitted, unlessBusy} from '../shared/dom.js';
 import {region, t} from '../shared/i18n.js';
 import {lineList} from './basket-lines.js';
 import {basketNow, keepBasketAs, limitBy, linesOf, onBasket} from './basket.js';
 import {takeBoth, takeCard, takeCash} from './counter-payment.js';
 import {callerForm} from './kitchen-caller.js';
+import {counterPaths} from './kitchen-offline.js';
 import {dishGrid} from './staff-dishes.js';
 import {needsNoKitchen} from './staff-often-sold.js';
 import {StaffPrice} from './staff-price.js';

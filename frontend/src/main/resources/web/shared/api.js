@@ -24,7 +24,7 @@ const LEFT = '';
 /** Stored data that belongs to one person. Logging out removes it. */
 const PERSONAL = ['details', 'note', 'doorNote', 'placing', 'basket', 'checkout', 'missing', 'postcode', 'doorWay', 'paymentMethod', 'unpaid', 'caller', 'caller-basket', 'caller-sent', 'erasure'];
 
-/** The database of offline/copies.js. It has customers' details, so any page deletes it when the session ends. */
+/** The database of shared/copies.js. It has customers' details, so any page deletes it when the session ends. */
 export const COPIES = 'grapevine-copies';
 export const dropCopies = () => window.indexedDB?.deleteDatabase(COPIES);
 

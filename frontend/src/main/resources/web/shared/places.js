@@ -1,6 +1,6 @@
 // The two levels of links on the kitchen's page and the office: a few places, and the tabs of the current place.
 
-import {getOrCopy} from '../offline/copies.js';
+import {getOrCopy} from './copies.js';
 import {fill, h} from './dom.js';
 
 const ICONS = {Orders: 'receipt', Menu: 'pot', Offers: 'offer', Money: 'money', Settings: 'settings', Today: 'home', Search: 'search', People: 'user', Kitchen: 'pot'};

@@ -1,8 +1,8 @@
 // The logged-in account's current permissions, which can change during a session. Pages use them to hide actions that the API
 // would reject.
 
-import {getAndCopy, getOrCopy} from '../offline/copies.js';
 import {account} from './api.js';
+import {getAndCopy, getOrCopy} from './copies.js';
 
 const NONE = {accountId: null, restaurants: [], jobs: new Map(), permissions: new Map(), deliversForAll: false};
 const listeners = new Set();

@@ -65,15 +65,19 @@ class WebPagesTest {
           Map.entry("reviews", Set.of()),
           Map.entry("payments", Set.of()),
           Map.entry("dishes", Set.of()),
+          Map.entry("offline", Set.of("payments")),
           Map.entry(
-              "orders", Set.of("dishes", "places", "messages", "reviews", "payments", "contacts")),
+              "orders",
+              Set.of("dishes", "places", "messages", "reviews", "payments", "contacts", "offline")),
           Map.entry(
               "restaurants", Set.of("dishes", "photos", "places", "reviews", "orders", "payments")),
-          Map.entry("deliveries", Set.of("accounts", "places", "orders", "payments", "contacts")),
+          Map.entry(
+              "deliveries",
+              Set.of("accounts", "places", "orders", "payments", "contacts", "offline")),
           Map.entry("shops", Set.of("orders", "photos", "restaurants")),
           Map.entry("vouchers", Set.of("restaurants")),
           Map.entry("webhooks", Set.of("restaurants")),
-          Map.entry("takings", Set.of("orders", "payments", "restaurants")),
+          Map.entry("takings", Set.of("orders", "payments", "restaurants", "offline")),
           Map.entry("offers", Set.of("restaurants", "takings", "vouchers")),
           Map.entry("erasure", Set.of("orders", "payments")),
           Map.entry(

@@ -33,9 +33,13 @@ record ReenterOrderApi(PlaceOrderApi placing) {
     JsonBody.readOr(call.request(), NoFields.class, new NoFields());
     return call.ask(OrderApi.query(call))
         .thenCompose(
-            seen ->
-                StaffOrderApi.allowed(
-                    call, seen.answer().order().restaurantId(), FeatureLevel.NINTH))
+            seen -> {
+              Order order = seen.answer().order();
+              if (call.viewer().accountId() == null) {
+                throw OrderCommandApi.refusal(ProblemCode.NOT_ALLOWED, order);
+              }
+              return StaffOrderApi.allowed(call, order.restaurantId(), FeatureLevel.NINTH);
+            })
         .thenCompose(
             allowed -> call.ask(new OrderQuery.GetOrder(orderId, asOperator(call.viewer()))))
         .thenCompose(seen -> reenter(call, seen.answer()));

@@ -1,12 +1,12 @@
 // @ts-check
 // Tells a kitchen without a connection how old its orders are, and what it can do. While there is one, it keeps the page ready for that.
 
-import {onOrders} from '../orders/kitchen-watch.js';
+import {getAndCopy} from '../shared/copies.js';
 import {h, setText} from '../shared/dom.js';
 import {when} from '../shared/format.js';
 import {t} from '../shared/i18n.js';
 import {keepThisPage} from '../shared/worker.js';
-import {getAndCopy} from './copies.js';
+import {onOrders} from './kitchen-watch.js';
 
 const REFRESH_MILLIS = 5 * 60_000;
 

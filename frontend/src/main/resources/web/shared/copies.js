@@ -1,9 +1,9 @@
 // @ts-check
 // Keeps a copy of what the kitchen's page has read, so that it opens without a connection. Logging out deletes the copies.
 
-import {account, COPIES, dropCopies, get} from '../shared/api.js';
-import {isSettledIn} from '../shared/frontends.js';
+import {account, COPIES, dropCopies, get} from './api.js';
 import {Database} from './database.js';
+import {isSettledIn} from './frontends.js';
 
 /** A connection that drops packets never says so. */
 const PATIENCE_MILLIS = 1_000;

@@ -114,9 +114,10 @@ class SimulationTest {
     assertThat(new SeedCheck.Payments().apply(9500529L)).isNull();
   }
 
-  @Test
-  void nothing_stays_sold_when_failed_refunds_share_what_stripe_has_refunded_too_much() {
-    assertThat(new SeedCheck.Payments().apply(9501474L)).isNull();
+  @ParameterizedTest
+  @ValueSource(longs = {9501474, 9518445})
+  void nothing_stays_sold_when_an_automatic_refund_grows_beyond_the_surplus(long seed) {
+    assertThat(new SeedCheck.Payments().apply(seed)).isNull();
   }
 
   @Test

@@ -254,8 +254,9 @@ public final class PostingRules {
       reverse(cause, before.reversed());
     }
     if (now.pence() != 0) {
-      // It grows only by taking over a part of another refund, which had lowered the sale.
-      boolean hasGrown = before.pence() != 0 && now.pence() < before.pence();
+      // If it takes over a part of another refund, or is made although it was stopped, it can
+      // exceed the surplus.
+      boolean hasGrown = now.pence() < before.pence();
       post(refund(last, List.of(now), List.of(), isAutomatic && !hasGrown));
     }
     creditMovedRefunds(last, EntryKind.REFUND_CANCELLED);

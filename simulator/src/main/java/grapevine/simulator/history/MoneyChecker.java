@@ -124,11 +124,12 @@ public record MoneyChecker(ObservedPurchase purchase, List<ProviderStatus> pages
         keptPence + "p online, and " + handed);
     require(
         wasEverCheaper(order)
-            || takenPence() - automaticPence() >= Math.min(takenPence(), pricePence),
+            || takenPence() - automaticPence() + unrestoredPence()
+                >= Math.min(takenPence(), pricePence),
         DOUBLED,
         "more than the surplus of " + order + " was refunded");
     require(
-        unpaidPence(order) <= order.unpaidPence(),
+        unpaidPence(order) <= order.unpaidPence() + unrestoredPence(),
         UNPAID,
         unpaidPence(order) + "p are missing for " + order);
   }
@@ -263,6 +264,17 @@ public record MoneyChecker(ObservedPurchase purchase, List<ProviderStatus> pages
         || purchase.prices().size() > 1
         || (order.wasShortened() && !order.amendments().isEmpty())
         || wasEverLost(order);
+  }
+
+  /**
+   * A cancelled refund cannot restore its share of a dish that was refunded by its line meanwhile,
+   * so up to this much is a surplus too.
+   */
+  private long unrestoredPence() {
+    return made()
+        .filter(it -> it.state() == Refund.State.CANCELLED)
+        .mapToLong(Refunded::pence)
+        .sum();
   }
 
   private static boolean wasEverLost(Order order) {

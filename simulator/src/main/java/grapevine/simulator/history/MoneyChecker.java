@@ -284,7 +284,7 @@ public record MoneyChecker(ObservedPurchase purchase, List<ProviderStatus> pages
 
   /** What can have gone back for a cancellation that was overruled. The customer owes it. */
   long reopenedPence(Order order) {
-    return wasEverLost(order) ? automaticPence() : 0;
+    return wasEverLost(order) ? refundedPence() + byHandPence(order, false) : 0;
   }
 
   private long takenPence() {

@@ -1,8 +1,6 @@
 // The entry script of the kitchen page: login, choosing a restaurant, and the views that the account has permission to use.
 
 import {beforeLogOut, loginForm, whoIsIn} from './accounts/login.js';
-import {offersView} from './offers/kitchen-offers.js';
-import {offerView} from './offers/offer-form.js';
 import {startProblemStrip} from './office/problem-strip.js';
 import {mayLogOut, unsentStrip} from './offline/unsent.js';
 import {settings, startAccepting} from './orders/kitchen-accept.js';
@@ -12,24 +10,8 @@ import {offlineNotice} from './orders/kitchen-offline.js';
 import {openOrder} from './orders/kitchen-order.js';
 import {watch} from './orders/kitchen-watch.js';
 import {staffOrderView} from './orders/staff-order.js';
-import {talkView} from './orders/talk-view.js';
 import {withCases, withCasesNotice} from './payments/kitchen-cases.js';
-import {photosView} from './photos/kitchen-photos.js';
-import {arrangeView} from './restaurants/kitchen-arrange.js';
-import {categoryView} from './restaurants/kitchen-availability.js';
-import {datesView} from './restaurants/kitchen-dates.js';
-import {dishView} from './restaurants/kitchen-dish.js';
-import {driversChoice} from './restaurants/kitchen-drivers.js';
-import {groupsView, groupView} from './restaurants/kitchen-groups.js';
-import {hoursView, pauseView} from './restaurants/kitchen-hours.js';
-import {fileView} from './restaurants/kitchen-menu-file.js';
-import {menuView} from './restaurants/kitchen-menu.js';
-import {paymentsView} from './restaurants/kitchen-payments.js';
 import {openingForm, openView, profileView} from './restaurants/kitchen-profile.js';
-import {reviewsView} from './restaurants/kitchen-reviews.js';
-import {staffView} from './restaurants/kitchen-staff.js';
-import {termsView} from './restaurants/kitchen-terms.js';
-import {vatView} from './restaurants/kitchen-vat.js';
 import {account, onSession} from './shared/api.js';
 import {startBanner} from './shared/banner.js';
 import {getOrCopy} from './shared/copies.js';
@@ -41,15 +23,14 @@ import {runsOneRestaurant, showPlaces} from './shared/places.js';
 import {askRights, drivesFor, jobAt, kitchens, knowRights, may, onRights} from './shared/rights.js';
 import {address, go, place, start} from './shared/router.js';
 import {tax, TAX_TITLE} from './shared/tax-name.js';
-import {shopView} from './shops/kitchen-shop.js';
-import {historyView} from './takings/history.js';
-import {moneyView} from './takings/money.js';
 import {moveCash} from './takings/till.js';
-import {webhooksView} from './webhooks/webhooks.js';
 
 const main = document.getElementById('main');
 const PLACES = {Orders: t('Orders'), Menu: t('Menu'), Offers: t('Offers'), Money: t('Money'), Settings: t('Settings')};
 const JOBS = {MANAGER: t('Manager'), COOK: t('Cook'), DRIVER: t('Driver')};
+const PRELOAD_MILLIS = 3_000;
+const views = () => import('./kitchen-views.js');
+const later = name => async context => (await views())[name](context);
 /** The takings build on the orders, so the order form cannot import the till's button. */
 const newOrderView = context => staffOrderView(context, moveCash);
 
@@ -58,32 +39,32 @@ const VIEWS = new Map([
   ['inbox', {place: 'Orders', tab: t('Live orders'), needs: 'COOK', show: withCasesNotice(inboxView)}],
   ['new', {place: 'Orders', tab: t('New order'), needs: 'COOK', show: newOrderView}],
   ['telephone', {partOf: 'new', needs: 'COOK', show: newOrderView}],
-  ['ledger', {place: 'Orders', tab: t('History'), needs: 'COOK', show: historyView}],
-  ['reviews', {place: 'Orders', tab: t('Reviews'), needs: 'COOK', show: reviewsView}],
+  ['ledger', {place: 'Orders', tab: t('History'), needs: 'COOK', show: later('historyView')}],
+  ['reviews', {place: 'Orders', tab: t('Reviews'), needs: 'COOK', show: later('reviewsView')}],
 
-  ['menu', {place: 'Menu', tab: t('Dishes'), needs: 'COOK', show: menuView}],
-  ['dish', {partOf: 'menu', needs: 'MANAGE', show: dishView}],
-  ['arrange', {partOf: 'menu', needs: 'MANAGE', show: arrangeView}],
-  ['category', {partOf: 'menu', needs: 'MANAGE', show: categoryView}],
-  ['file', {partOf: 'menu', needs: 'MANAGE', show: fileView}],
-  ['photos', {partOf: 'menu', needs: 'MANAGE', show: photosView}],
-  ['groups', {place: 'Menu', tab: t('Option groups'), needs: 'COOK', show: groupsView}],
-  ['group', {partOf: 'groups', needs: 'MANAGE', show: groupView}],
+  ['menu', {place: 'Menu', tab: t('Dishes'), needs: 'COOK', show: later('menuView')}],
+  ['dish', {partOf: 'menu', needs: 'MANAGE', show: later('dishView')}],
+  ['arrange', {partOf: 'menu', needs: 'MANAGE', show: later('arrangeView')}],
+  ['category', {partOf: 'menu', needs: 'MANAGE', show: later('categoryView')}],
+  ['file', {partOf: 'menu', needs: 'MANAGE', show: later('fileView')}],
+  ['photos', {partOf: 'menu', needs: 'MANAGE', show: later('photosView')}],
+  ['groups', {place: 'Menu', tab: t('Option groups'), needs: 'COOK', show: later('groupsView')}],
+  ['group', {partOf: 'groups', needs: 'MANAGE', show: later('groupView')}],
 
-  ['offers', {place: 'Offers', tab: t('Offers'), needs: 'MANAGE', show: offersView}],
-  ['offer', {partOf: 'offers', needs: 'MANAGE', show: offerView}],
-  ['vouchers', {partOf: 'offers', needs: 'MANAGE', show: offersView}],
+  ['offers', {place: 'Offers', tab: t('Offers'), needs: 'MANAGE', show: later('offersView')}],
+  ['offer', {partOf: 'offers', needs: 'MANAGE', show: later('offerView')}],
+  ['vouchers', {partOf: 'offers', needs: 'MANAGE', show: later('offersView')}],
 
-  ['money', {place: 'Money', tab: t('Takings'), needs: 'MANAGE', show: moneyView}],
-  ['payments', {place: 'Money', tab: t('Payments'), needs: 'MANAGE', show: withCases(paymentsView)}],
-  ['vat', {place: 'Money', tab: TAX_TITLE, needs: 'MANAGE', show: vatView}],
+  ['money', {place: 'Money', tab: t('Takings'), needs: 'MANAGE', show: later('moneyView')}],
+  ['payments', {place: 'Money', tab: t('Payments'), needs: 'MANAGE', show: withCases(later('paymentsView'))}],
+  ['vat', {place: 'Money', tab: TAX_TITLE, needs: 'MANAGE', show: later('vatView')}],
 
   ['hours', {place: 'Settings', tab: t('Hours'), needs: 'COOK', show: allHours}],
-  ['terms', {place: 'Settings', tab: t('Delivery'), needs: 'MANAGE', show: context => termsView(context, driversChoice(context))}],
-  ['shop', {place: 'Settings', tab: t('Shop'), needs: 'MANAGE', show: shopView}],
+  ['terms', {place: 'Settings', tab: t('Delivery'), needs: 'MANAGE', show: async context => (await views()).termsView(context, (await views()).driversChoice(context))}],
+  ['shop', {place: 'Settings', tab: t('Shop'), needs: 'MANAGE', show: later('shopView')}],
   ['profile', {place: 'Settings', tab: t('Profile'), needs: 'MANAGE', show: profileView}],
-  ['staff', {place: 'Settings', tab: t('Staff'), needs: 'OWN', show: staffView}],
-  ['webhooks', {place: 'Settings', tab: t('Webhooks'), needs: 'OWN', show: webhooksView}],
+  ['staff', {place: 'Settings', tab: t('Staff'), needs: 'OWN', show: later('staffView')}],
+  ['webhooks', {place: 'Settings', tab: t('Webhooks'), needs: 'OWN', show: later('webhooksView')}],
 ]);
 
 /** What the last view of a restaurant was made for: {accountId, id, permissions, hasWorked}. */
@@ -206,6 +187,7 @@ function notPermitted({id, hasWorked}, {again}) {
 
 /** The week and the dates that differ from it. The owner of a new restaurant reads what comes next. */
 async function allHours(context) {
+  const {datesView, hoursView, pauseView} = await views();
   if (!may('MANAGE', context.argument)) {
     return pauseView(context);
   }
@@ -233,9 +215,11 @@ start(main, {
   '': startView,
   account: startView,
   open: loggedIn(openView),
-  order: loggedIn(talkView),
+  order: loggedIn(later('talkView')),
   ...Object.fromEntries([...VIEWS].map(([name, view]) => [name, permitted(view)])),
 }, 'Grapevine');
+// Hours later, this page's host may be dead, or serve another release.
+setTimeout(views, PRELOAD_MILLIS);
 onSession((me, why) => why && go('#/'));
 onRights(() => {
   // A change at another restaurant must not throw away what somebody is typing.

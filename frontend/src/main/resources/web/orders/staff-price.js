@@ -3,7 +3,7 @@
 
 import {hasNamedAreas} from '../places/address.js';
 import {amountInput, penceOf, withSymbol} from '../shared/amounts.js';
-import {ask} from '../shared/api.js';
+import {ask, wait} from '../shared/api.js';
 import {complaint, field, fill, h, notice} from '../shared/dom.js';
 import {money, timeSpan} from '../shared/format.js';
 import {isOffline, isSettledIn, onConnection} from '../shared/frontends.js';
@@ -21,6 +21,8 @@ import {named, sums} from './checkout.js';
 
 /** How long a payment waits for a quote, if the connection seems good. */
 const QUOTE_MILLIS = 4_000;
+/** A slow tablet draws its own total first. */
+const ASK_AFTER_MILLIS = 100;
 
 /** @type {Record<string, string>} */
 const WAIVED = {BELOW_MINIMUM: t('This is below your minimum order for delivery.'), CLOSED: t('You are closed or paused for online orders at this time.')};
@@ -112,6 +114,7 @@ export class StaffPrice {
     const customer = this.#customer;
     const request = {restaurantId: this.#restaurantId, lines: linesOf({lines: this.#lines()}), ...customer.priced()};
     try {
+      await wait(ASK_AFTER_MILLIS, signal);
       /** @type {{quote: Api<'Quote'>, waived: Api<'QuoteIssue'>[]}} */
       const {quote, waived} = await ask(customer.isInPerson() ? '/v1/counter-orders/quotes' : '/v1/telephone-orders/quotes', request, {signal});
       if (!signal.aborted) {

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
@@ -39,7 +40,7 @@ final class Broadband implements AutoCloseable {
   private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
   private final int frontEndPort;
   private volatile State state = State.UP;
-  private volatile int release;
+  private final AtomicInteger release = new AtomicInteger();
 
   Broadband(String frontEnd) throws IOException {
     frontEndPort = URI.create(frontEnd).getPort();
@@ -61,7 +62,7 @@ final class Broadband implements AutoCloseable {
 
   /** The pages and their files say from now on that they are of another release. */
   void announceRelease() {
-    release++;
+    release.incrementAndGet();
   }
 
   private void accept() {
@@ -89,7 +90,9 @@ final class Broadband implements AutoCloseable {
   }
 
   private String answer(String bytes) {
-    return state == State.UP ? RELEASE.matcher(bytes).replaceAll("%04d".formatted(release)) : "";
+    return state == State.UP
+        ? RELEASE.matcher(bytes).replaceAll("%04d".formatted(release.get()))
+        : "";
   }
 
   private void copy(Socket from, Socket to, UnaryOperator<String> filter) {

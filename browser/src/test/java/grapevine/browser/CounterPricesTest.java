@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
@@ -93,7 +94,7 @@ class CounterPricesTest {
 
     System.out.println("Lines compared: " + result.get("compared"));
     assertThat((List<?>) result.get("differences")).isEmpty();
-    assertThat(((Map<?, ?>) result.get("compared")).values())
+    assertThat(((Map<?, ?>) Objects.requireNonNull(result.get("compared"))).values())
         .hasSize(5)
         .allMatch(count -> (Long) count >= 10);
   }

@@ -212,7 +212,7 @@ final class OfflineEvening implements AutoCloseable {
     assertThat(ledger.path("cashInTillPence").asLong()).as("the till").isEqualTo(taken.get("CASH"));
     assertThat(ledger.at("/totals/grossPence").asLong())
         .as("the sales")
-        .isEqualTo(taken.get("CASH") + taken.get("CARD_AT_DOOR"));
+        .isEqualTo(taken.values().stream().mapToLong(pence -> pence).sum());
     assertThat(ledger.path("till").findValuesAsText("kind")).isSubsetOf("VOID", "OTHER_PRICE");
   }
 

@@ -219,12 +219,14 @@ public final class OrderAccount {
 
   /**
    * The part of the price that the online payment never pays for: the tip, as far as the money from
-   * the door is not refunded.
+   * the door is not refunded. It is negative if a refund has returned cash that was rounded up as a
+   * part of a price, because the online payment then keeps that rounding.
    */
   long tipKeptAtDoorPence() {
+    long leastPence = Math.min(0, -account().roundingPence());
     return paying.takenPence() == 0
         ? tipAtDoorPence()
-        : Math.min(tipAtDoorPence(), Math.max(0, rules.paidAtDoorPence()));
+        : Math.min(tipAtDoorPence(), Math.max(leastPence, rules.paidAtDoorPence()));
   }
 
   /** As {@link Balance#payablePence}. */

@@ -62,8 +62,6 @@ record OrderBalance(OrderAccount order, PostingRules rules) {
   long onlineSurplusPence() {
     long refundedPence = rules.refundedPortionsPence();
     long worthPence = order.contents().totalPence() - order.tipKeptAtDoorPence() - refundedPence;
-    // Cash that was rounded up and refunded as a part of a price leaves its rounding online.
-    worthPence -= worthPence > 0 ? Math.min(0, rules.paidAtDoorPence()) : 0;
     return refundedPence == 0
         ? 0
         : Math.max(0, rules.account().leftOf(ReportedPaymentMethod.ONLINE) - worthPence);

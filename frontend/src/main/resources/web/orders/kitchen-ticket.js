@@ -35,7 +35,7 @@ export function ticket(first, board) {
   const courier = h('span', {class: 'courier'});
   const phone = h('span');
   const marks = h('div', {class: 'marks'});
-  const unsent = h('div', {class: 'marks'});
+  const unsent = h('div');
   const due = h('p', {class: 'owing'});
   const isWorker = cooksAt(first.restaurantId);
   const delivery = isWorker ? deliverySteps(command, false) : null;

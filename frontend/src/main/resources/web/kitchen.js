@@ -218,8 +218,8 @@ start(main, {
   order: loggedIn(later('talkView')),
   ...Object.fromEntries([...VIEWS].map(([name, view]) => [name, permitted(view)])),
 }, 'Grapevine');
-// Hours later, this page's host may be dead, or serve another release.
-setTimeout(views, PRELOAD_MILLIS);
+// Hours later, this page's host may be dead, or serve another release. If this fails, the view that needs it says so.
+setTimeout(() => views().catch(() => {}), PRELOAD_MILLIS);
 onSession((me, why) => why && go('#/'));
 onRights(() => {
   // A change at another restaurant must not throw away what somebody is typing.

@@ -45,12 +45,6 @@ public final class OrderAccount {
   private final ReleasedOrders released;
   private final Balance balance;
 
-  /**
-   * A charge can fail after its refund was decided. That refund's credit note counted on the hold,
-   * and must not change. It is -1 for any other order.
-   */
-  private final int lastItemWithHold;
-
   private final List<OrderEvent> changes = new ArrayList<>();
   private OrderContents contents;
   private OrderStatus reached;
@@ -90,8 +84,9 @@ public final class OrderAccount {
     released = new ReleasedOrders(placed, operations);
     contents = OrderContents.of(placed);
     reached = placed.firstStatus();
-    lastItemWithHold = paying.lapsedPence() > 0 ? journal.lastAutomaticRefund() : -1;
-    long heldPence = lastItemWithHold < 0 ? paying.heldPence() : paying.lapsedPence();
+    List<PostingSequence.Step> steps = new PostingSequence(events, journal).steps(paying, status);
+    long heldPence =
+        steps.contains(new PostingSequence.Lapse()) ? paying.lapsedPence() : paying.heldPence();
     rules =
         new PostingRules(
             Cause.undated("0"), numbers.goodsOf(contents), placed.cashRounding(), heldPence);
@@ -99,7 +94,7 @@ public final class OrderAccount {
     if (paying.isOnline() && !paying.wasPaidInTime()) {
       rules.returnOnlinePayment();
     }
-    new PostingSequence(events, journal).steps(paying, status).forEach(this::post);
+    steps.forEach(this::post);
     balance = new OrderBalance(this, rules).balance();
   }
 
@@ -281,6 +276,8 @@ public final class OrderAccount {
       post(causal.event(), null);
     } else if (step instanceof PostingSequence.Journalled journalled) {
       post(journalled.item(), journalled.cause());
+    } else if (step instanceof PostingSequence.Lapse) {
+      rules.releaseHold();
     } else {
       rules.cancel(cancellation);
     }
@@ -409,9 +406,6 @@ public final class OrderAccount {
       disputedPence = item.pence();
     } else if (event != null) {
       post(event, cause);
-    }
-    if (index == lastItemWithHold) {
-      rules.releaseHold();
     }
   }
 

@@ -21,6 +21,12 @@ final class PostingSequence {
   /** The time to pay online has run out. No event or item records that. */
   record Expiry() implements Step {}
 
+  /**
+   * The charge of a hold has failed. A refund that was decided before has counted on the hold, and
+   * its credit note must not change, so this follows the last automatic refund.
+   */
+  record Lapse() implements Step {}
+
   /** An event that has no item in the journal. */
   record Causal(OrderProgress.Event event) implements Step {}
 
@@ -58,10 +64,14 @@ final class PostingSequence {
     if (beginsWithExpiry(paying, status)) {
       steps.add(new Expiry());
     }
+    int lastWithHold = paying.lapsedPence() > 0 ? lastAutomaticRefund() : -1;
     for (int item = 0; item <= items.size(); item++) {
       beforeItems.getOrDefault(item, List.of()).forEach(event -> steps.add(new Causal(event)));
       if (item < items.size()) {
         steps.add(new Journalled(item, ofItems.get(item)));
+      }
+      if (item == lastWithHold) {
+        steps.add(new Lapse());
       }
     }
     return steps;
@@ -82,6 +92,11 @@ final class PostingSequence {
         && !items.isEmpty()
         && items.get(0).seen() != null
         && !beforeItems.containsKey(0);
+  }
+
+  /** -1 if there is none. */
+  private int lastAutomaticRefund() {
+    return items.stream().map(MoneyJournal.Item::isAutomaticRefund).toList().lastIndexOf(true);
   }
 
   /** -1 if the event has no item. */

@@ -13,7 +13,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /**
@@ -174,14 +173,6 @@ public record MoneyJournal(List<Item> items) {
     return items.stream()
         .filter(item -> item.id.equals(refundId))
         .allMatch(item -> item.atMillis != null && item.kind == Kind.REFUND_BY_HAND);
-  }
-
-  /** The index of the last item of an automatic refund; -1 if there is none. */
-  public int lastAutomaticRefund() {
-    return IntStream.range(0, items.size())
-        .filter(index -> items.get(index).isAutomaticRefund())
-        .max()
-        .orElse(-1);
   }
 
   boolean hasFailed(String refundId) {

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 /** Divides one refund between the payments that it returns. Not thread-safe. */
 public final class RefundAllocation {
   private final List<Balance.Way> oldestFirst;
+  private final long leftPence;
   private final @Nullable ReportedPaymentMethod method;
   private final CashRounding cash;
   // The online payment comes first, because the provider knows a refund by the id of its first
@@ -31,18 +32,27 @@ public final class RefundAllocation {
       List<Balance.Way> oldestFirst, @Nullable ReportedPaymentMethod method, CashRounding cash) {
     this.oldestFirst =
         oldestFirst.stream().filter(it -> method != ONLINE || it.way() == ONLINE).toList();
+    leftPence = oldestFirst.stream().mapToLong(Balance.Way::pence).sum();
     this.method = method;
     this.cash = cash;
   }
 
-  public RefundAllocation fromOldest(long pence) {
-    return take(new ArrayList<>(oldestFirst), pence);
-  }
-
-  public RefundAllocation fromNewest(long pence) {
-    List<Balance.Way> ways = new ArrayList<>(oldestFirst);
-    Collections.reverse(ways);
-    return take(ways, pence);
+  /**
+   * Takes one amount from the newest payments, and another from the oldest. The last refund returns
+   * exactly what is left instead.
+   *
+   * @param roundingPence what the payments that are left exceed their price by
+   */
+  public RefundAllocation take(long fromNewest, long fromOldest, long roundingPence) {
+    if (fromNewest + fromOldest == leftPence - roundingPence) {
+      take(new ArrayList<>(oldestFirst), leftPence, CashRounding.to(null));
+    } else {
+      List<Balance.Way> newestFirst = new ArrayList<>(oldestFirst);
+      Collections.reverse(newestFirst);
+      take(newestFirst, fromNewest, cash);
+      take(new ArrayList<>(oldestFirst), fromOldest, cash);
+    }
+    return this;
   }
 
   public List<Transfer> transfers() {
@@ -66,23 +76,22 @@ public final class RefundAllocation {
     return missingPence == 0;
   }
 
-  private RefundAllocation take(List<Balance.Way> ways, long pence) {
+  private void take(List<Balance.Way> ways, long pence, CashRounding coins) {
     ways.sort(Comparator.comparing(it -> it.way() != method));
     long rest = pence;
     for (Balance.Way way : ways) {
       long left = way.pence() - returned.getOrDefault(way.way(), 0L);
-      long wanted = methodFor(way.way()) == CASH ? cash.inCoins(rest) : rest;
+      long wanted = methodFor(way.way()) == CASH ? coins.inCoins(rest) : rest;
       long taken = Math.min(left, wanted);
       if (taken > 0) {
         returned.merge(way.way(), taken, Long::sum);
       }
       // What a payment in cash has lost by rounding is not taken from another payment.
       boolean isDone =
-          taken == wanted || (way.way() == CASH && taken > 0 && cash.between(taken, rest) != 0);
+          taken == wanted || (way.way() == CASH && taken > 0 && coins.between(taken, rest) != 0);
       rest = isDone ? 0 : rest - taken;
     }
     missingPence += rest;
-    return this;
   }
 
   private ReportedPaymentMethod methodFor(ReportedPaymentMethod payment) {

@@ -56,7 +56,7 @@ public record CorrectionRules(
     OrderAccount account = found.account();
     PreparedCorrection decided =
         new CorrectionRules(found.order(), command, zone, FeatureLevel.TENTH)
-            .decide(account.refundable());
+            .decide(account.refundable(), account.account().roundingPence());
     Operation update = decided.update();
     if (update instanceof CorrectPayments correction) {
       update = account.withPostings(correction);
@@ -72,6 +72,13 @@ public record CorrectionRules(
    * @param left can be null, unless the command refunds lines
    */
   public PreparedCorrection decide(@Nullable Refundable left) {
+    return decide(left, 0);
+  }
+
+  /**
+   * @param roundingPence as in {@link RefundAllocation#take}. Only the account knows it
+   */
+  private PreparedCorrection decide(@Nullable Refundable left, long roundingPence) {
     Correction request = command.request();
     Optional<PreparedCorrection> repeated = repeated(request);
     if (repeated.isPresent()) {
@@ -84,7 +91,7 @@ public record CorrectionRules(
               "The order has changed since you saw it, so nothing was done. Check it, and try again."));
     }
     if (request instanceof Correction.Refunding refund) {
-      return refund(refund, left);
+      return refund(refund, left, roundingPence);
     }
     return request instanceof Correction.OfPayments right
         ? correct(right.payments())
@@ -107,7 +114,8 @@ public record CorrectionRules(
     return isDone ? Optional.of(new PreparedCorrection(null, List.of(), null)) : Optional.empty();
   }
 
-  private PreparedCorrection refund(Correction.Refunding request, @Nullable Refundable left) {
+  private PreparedCorrection refund(
+      Correction.Refunding request, @Nullable Refundable left, long roundingPence) {
     Balance balance = order.balance();
     List<RefundedLine> lines = request.parts();
     if (lines != null && (lines.isEmpty() || request.pence() != null)) {
@@ -135,13 +143,10 @@ public record CorrectionRules(
       }
       pence = priceOf(lines.stream(), left);
       latePence = priceOf(lines.stream().filter(it -> it.line() >= order.placedLineCount()), left);
-      // The last refund returns exactly what is left, with any rounding of earlier cash.
-      boolean isLast = pence == left.soldPence() - balance.duePence();
-      pence += isLast ? Math.max(0, order.cashRounding().between(mostPence, pence)) : 0;
       byLine = new RefundOrder.ByLine(lines, left.journalItems());
     }
     latePence = isReleased ? 0 : latePence;
-    allocation.fromNewest(latePence).fromOldest(pence - latePence);
+    allocation.take(latePence, pence - latePence, lines == null ? 0 : roundingPence);
     if (mostPence == 0) {
       return refused(
           CommandRefusal.invalid("/method", "Only an online payment can go back through Stripe."));

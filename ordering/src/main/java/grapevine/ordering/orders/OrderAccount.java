@@ -217,7 +217,7 @@ public final class OrderAccount {
    * the door is not refunded. It is negative if a refund has returned cash that was rounded up as a
    * part of a price, because the online payment then keeps that rounding.
    */
-  long tipKeptAtDoorPence() {
+  long keptAtDoorPence() {
     long leastPence = Math.min(0, -account().roundingPence());
     return paying.takenPence() == 0
         ? tipAtDoorPence()

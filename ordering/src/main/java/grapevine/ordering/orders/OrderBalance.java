@@ -61,23 +61,21 @@ record OrderBalance(OrderAccount order, PostingRules rules) {
    */
   long onlineSurplusPence() {
     long refundedPence = rules.refundedPortionsPence();
-    long worthPence = order.contents().totalPence() - order.tipKeptAtDoorPence() - refundedPence;
+    long worthPence = order.contents().totalPence() - order.keptAtDoorPence() - refundedPence;
     return refundedPence == 0
         ? 0
         : Math.max(0, rules.account().leftOf(ReportedPaymentMethod.ONLINE) - worthPence);
   }
 
-  /** What goes back for an overpayment. The last refund returns exactly what is left. */
+  /** What goes back for an overpayment. */
   private long returning(long overpaidPence, List<Balance.Way> ways) {
     if (overpaidPence <= 0) {
       return 0;
     }
-    long leftPence = rules.refundablePence();
-    CashRounding cash = order.placed().cashRounding();
-    return overpaidPence == leftPence - rules.account().roundingPence()
-        ? leftPence
-        : Math.min(
-            leftPence, new RefundAllocation(ways, null, cash).fromNewest(overpaidPence).pence());
+    RefundAllocation allocation =
+        new RefundAllocation(ways, null, order.placed().cashRounding())
+            .take(overpaidPence, 0, rules.account().roundingPence());
+    return Math.min(rules.refundablePence(), allocation.pence());
   }
 
   /** Until the payment record has followed the order, a surplus online is about to go back. */

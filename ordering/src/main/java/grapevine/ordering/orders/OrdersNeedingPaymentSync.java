@@ -39,7 +39,7 @@ public final class OrdersNeedingPaymentSync implements OutboxTrigger {
     }
     PlaceOrder placed = found.placed();
     Payment paymentRecord = found.paying().book();
-    long totalPence = found.order().totalPence() - found.account().tipKeptAtDoorPence();
+    long totalPence = found.order().totalPence() - found.account().keptAtDoorPence();
     long pence =
         found.order().amendments().isEmpty()
             ? totalPence

@@ -24,12 +24,6 @@ public record Refundable(
     @JsonView(FeatureLevel.Eighth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
         @Nullable Long deliveryPence) {
 
-  /** What is left of the prices of all lines and of the delivery. */
-  long soldPence() {
-    return lines.stream().mapToLong(RefundableLine::pence).sum()
-        + (deliveryPence == null ? 0 : deliveryPence);
-  }
-
   /**
    * @param line as in {@link RefundedLine}
    */

@@ -109,6 +109,12 @@ class SimulationTest {
     assertThat(new SeedCheck.Payments().apply(seed)).isNull();
   }
 
+  @ParameterizedTest
+  @ValueSource(longs = {9510030, 9516630})
+  void what_went_back_for_an_overruled_cancellation_stays_sold(long seed) {
+    assertThat(new SeedCheck.Payments().apply(seed)).isNull();
+  }
+
   @Test
   void a_credit_note_outlasts_a_hold_whose_charge_fails() {
     assertThat(new SeedCheck.Payments().apply(9500529L)).isNull();

@@ -202,7 +202,7 @@ public final class LedgerChecker {
     }
     checkSale(left, order, what);
     if (keptPence <= 0) {
-      long unseenPence = money.unseenPence(order) + money.reopenedPence(order);
+      long unseenPence = money.unseenPence(order) + MoneyChecker.reopenedPence(order);
       checkAllRefunded(left, order.totalPence(), unseenPence, atDoorPence, order.payment(), what);
     }
   }

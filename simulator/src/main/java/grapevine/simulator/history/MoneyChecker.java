@@ -1,5 +1,6 @@
 package grapevine.simulator.history;
 
+import grapevine.ordering.Rfc3339;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderPayment;
 import grapevine.ordering.orders.OrderStatus;
@@ -10,6 +11,7 @@ import grapevine.ordering.payments.ProviderStatus.Stage;
 import grapevine.ordering.payments.Refund;
 import grapevine.simulator.check.InvariantViolated;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /**
@@ -263,7 +265,7 @@ public record MoneyChecker(ObservedPurchase purchase, List<ProviderStatus> pages
     return purchase.hasChosenTheDoor()
         || purchase.prices().size() > 1
         || (order.wasShortened() && !order.amendments().isEmpty())
-        || wasEverLost(order);
+        || lostAtMillis(order).isPresent();
   }
 
   /**
@@ -277,14 +279,22 @@ public record MoneyChecker(ObservedPurchase purchase, List<ProviderStatus> pages
         .sum();
   }
 
-  private static boolean wasEverLost(Order order) {
+  private static OptionalLong lostAtMillis(Order order) {
     List<String> lost = List.of("CANCELLED", "REJECTED", "EXPIRED");
-    return order.events().stream().anyMatch(event -> lost.contains(event.status()));
+    return order.events().stream()
+        .filter(event -> lost.contains(event.status()))
+        .mapToLong(event -> Rfc3339.toMillis(event.at()))
+        .min();
   }
 
-  /** What can have gone back for a cancellation that was overruled. The customer owes it. */
-  long reopenedPence(Order order) {
-    return wasEverLost(order) ? refundedPence() + byHandPence(order, false) : 0;
+  /** What has gone back since a cancellation that was overruled. The customer can owe that. */
+  static long reopenedPence(Order order) {
+    long lostAtMillis = lostAtMillis(order).orElse(Long.MAX_VALUE);
+    return order.refunds().stream()
+        .filter(it -> it.state() != Refund.State.STOPPED)
+        .filter(it -> Rfc3339.toMillis(it.at()) >= lostAtMillis)
+        .mapToLong(OrderPayment.Refunded::pence)
+        .sum();
   }
 
   private long takenPence() {

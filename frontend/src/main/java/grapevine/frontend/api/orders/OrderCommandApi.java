@@ -130,7 +130,7 @@ record OrderCommandApi(ClusterEndpointWrapper calls) {
   }
 
   /** Replica managers do not name operators, because earlier releases could not read the answer. */
-  private static List<ActorRole> actors(ApiCallContext call, OrderQuery.FoundOrder found) {
+  static List<ActorRole> actors(ApiCallContext call, OrderQuery.FoundOrder found) {
     List<ActorRole> actors = new ArrayList<>(found.actors());
     if (call.viewer().is(Role.OPERATOR)) {
       actors.add(ActorRole.OPERATOR);

@@ -10,6 +10,7 @@ import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.Viewer;
+import grapevine.ordering.orders.ActorRole;
 import grapevine.ordering.orders.BasketLine;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderQuery;
@@ -34,18 +35,21 @@ record ReenterOrderApi(PlaceOrderApi placing) {
     return call.ask(OrderApi.query(call))
         .thenCompose(
             seen -> {
-              Order order = seen.answer().order();
-              if (call.viewer().accountId() == null) {
-                throw OrderCommandApi.refusal(ProblemCode.NOT_ALLOWED, order);
+              List<ActorRole> actors = OrderCommandApi.actors(call, seen.answer());
+              if (!actors.contains(ActorRole.RESTAURANT) && !actors.contains(ActorRole.OPERATOR)) {
+                throw OrderCommandApi.refusal(ProblemCode.NOT_ALLOWED, seen.answer().order());
               }
-              return StaffOrderApi.allowed(call, order.restaurantId(), FeatureLevel.NINTH);
+              return call.whenOn(FeatureLevel.NINTH);
             })
         .thenCompose(
             allowed -> call.ask(new OrderQuery.GetOrder(orderId, asOperator(call.viewer()))))
         .thenCompose(seen -> reenter(call, seen.answer()));
   }
 
-  /** A kitchen does not see every note for the door, but the new order's courier needs it. */
+  /**
+   * The order is read a second time, once the caller is known to be allowed. A kitchen does not see
+   * every note for the door, but the new order's courier needs it.
+   */
   private static Viewer asOperator(Viewer staff) {
     return new Viewer(staff.customerId(), staff.accountId(), Role.OPERATOR);
   }

@@ -36,35 +36,9 @@ public record OrderBillingTerms(
     Integer cashStepPence,
     Boolean localMethods,
     DeviceSale deviceSale) {
-  /** The terms of an order that no device has taken by itself. */
-  public OrderBillingTerms(
-      PaymentMethod method,
-      String account,
-      String returnUrl,
-      Vat vat,
-      PriceBreakdown breakdown,
-      OfferClaims claims,
-      String language,
-      Counter counter,
-      Integer cashStepPence,
-      Boolean localMethods) {
-    this(
-        method,
-        account,
-        returnUrl,
-        vat,
-        breakdown,
-        claims,
-        language,
-        counter,
-        cashStepPence,
-        localMethods,
-        null);
-  }
-
   /** The terms of an order below feature level 7. */
   public OrderBillingTerms(PaymentMethod method, String account, String returnUrl, Vat vat) {
-    this(method, account, returnUrl, vat, null, null, null, null, null, null);
+    this(method, account, returnUrl, vat, null, null, null, null, null, null, null);
   }
 
   boolean needsNinthLevel() {

@@ -56,7 +56,8 @@ class PriceBreakdownTest {
           order(
               amounts,
               null,
-              new OrderBillingTerms(null, null, null, null, stored, null, null, null, null, null));
+              new OrderBillingTerms(
+                  null, null, null, null, stored, null, null, null, null, null, null));
 
       for (int round = 0; round < 4; round++) {
         assertAddsUp(order, seed);
@@ -103,7 +104,8 @@ class PriceBreakdownTest {
           order(
               amounts,
               null,
-              new OrderBillingTerms(null, null, null, null, stored, null, null, null, null, null));
+              new OrderBillingTerms(
+                  null, null, null, null, stored, null, null, null, null, null, null));
       assertThat(order.breakdown()).as("seed %d equals its quote", seed).isEqualTo(quoted);
 
       for (int round = 0; round < 4; round++) {
@@ -308,7 +310,17 @@ class PriceBreakdownTest {
                 after.tipPence()),
             null,
             new OrderBillingTerms(
-                null, null, null, null, after.compactBreakdown(), null, null, null, null, null));
+                null,
+                null,
+                null,
+                null,
+                after.compactBreakdown(),
+                null,
+                null,
+                null,
+                null,
+                null,
+                null));
     assertThat(OrderContents.of(next)).isEqualTo(after);
     return next;
   }

@@ -191,7 +191,8 @@ final class StoryShop {
         null,
         start.isAtCounter() ? counter : null,
         start.coinPence() == 1 ? null : Math.toIntExact(start.coinPence()),
-        isOnline ? true : null);
+        isOnline ? true : null,
+        null);
   }
 
   private static @Nullable PaymentMethod methodOf(Start start) {

@@ -103,6 +103,7 @@ public record Basket(
             null,
             null,
             null,
+            null,
             null);
     Extras plain =
         new Extras(extras.discountPence, null, extras.note, extras.timing, extras.pickUp);
@@ -137,7 +138,8 @@ public record Basket(
             null,
             null,
             null,
-            hasLocalMethods ? true : null);
+            hasLocalMethods ? true : null,
+            null);
     // The couriers of other workloads must not take the delivery.
     OrderPrivacySettings privacy = new OrderPrivacySettings(false, null, DriverPolicy.OWN);
     Extras extras = new Extras(0, null, null, null, null, null, privacy, null);

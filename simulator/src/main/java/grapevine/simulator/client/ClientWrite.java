@@ -108,7 +108,17 @@ record ClientWrite(
   private OrderBillingTerms billing() {
     return channel.isInPerson()
         ? new OrderBillingTerms(
-            PaymentMethod.CASH, null, null, null, null, null, null, new Counter(null), 5, null)
+            PaymentMethod.CASH,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null,
+            new Counter(null),
+            5,
+            null,
+            null)
         : null;
   }
 }

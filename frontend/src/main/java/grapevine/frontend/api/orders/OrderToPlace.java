@@ -297,7 +297,8 @@ record OrderToPlace(
           language,
           null,
           cashStep,
-          hasLocalMethods ? true : null);
+          hasLocalMethods ? true : null,
+          null);
     }
     return method == null && vat == null && breakdown == null && language == null
         ? null

@@ -5,7 +5,7 @@
 /**
  * @typedef {import('../../../../../frontend/src/main/resources/web/offline/queue-rules.js').Lane} Lane
  * @typedef {import('../../../../../frontend/src/main/resources/web/offline/queue-rules.js').Tap} Tap
- * @typedef {{queue: TapQueue, isAlive: boolean}} Tab
+ * @typedef {{name: string, queue: TapQueue, isAlive: boolean}} Tab
  * @typedef {{id: string, tap: Tap, isUndone?: boolean, mayLeaveAt: number}} Stored what the page has shown as done
  */
 
@@ -81,7 +81,7 @@ class Schedule {
   /** @param {number} place */
   open(place) {
     const name = `tab ${++this.count}`;
-    const tab = /** @type {Tab} */ ({isAlive: true});
+    const tab = /** @type {Tab} */ ({name, isAlive: true});
     let diskFreeAt = 0;
     /** @type {<T>(work: () => T) => Promise<T>} Transactions end in the sequence in which they began. */
     const stored = async work => {
@@ -156,7 +156,8 @@ class Schedule {
 
   /** @type {(tab: Tab, place: number) => Promise<void>} */
   async close(tab, place) {
-    const held = [...tab.queue.lanes.values()].filter(lane => lane.taps.length === 1 && isHeld(lane.taps[0], this.now));
+    const held = [...tab.queue.lanes.values()].filter(lane => lane.taps.length === 1 && !lane.taps[0].refusal
+      && (isHeld(lane.taps[0], this.now) || (lane.taps[0].command !== PLACE && hasTurn(this.turn, tab.name, this.now))));
     // What another tab has undone meanwhile can leave too, because a closing tab cannot wait to read.
     this.shown.filter(each => held.some(lane => lane.taps[0].key === each.tap.key)).forEach(each => (each.isUndone = false));
     const idle = held.filter(lane => this.shown.filter(each => each.id === lane.id).length === 1);
@@ -164,7 +165,7 @@ class Schedule {
     tab.queue.sendHeld();
     tab.isAlive = false;
     await this.pass(0);
-    idle.every(lane => this.tried.has(lane.taps[0].key)) || this.broken.add('a held tap stays in a page that closes');
+    idle.every(lane => this.tried.has(lane.taps[0].key)) || this.broken.add('a move stays in a page that closes');
     this.open(place);
   }
 

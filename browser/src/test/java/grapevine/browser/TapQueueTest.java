@@ -35,10 +35,11 @@ class TapQueueTest {
           a tap is lost @ isOpen || retryable || @ ""
           refused money is forgotten @ movesMoney(tap) ? 'keep' : 'drop' @ 'drop'
           an order waits for another @ failure && !failure.status @ failure; this.#placing += failure ? places : 0
-          an undone tap is sent @ () => storage.get(lane.id) @ async () => lane
+          an undone tap is sent @ await storage.get(id) @ this.#lanes.get(id)
           a tap leaves while it can be undone @ !lacksOrder && !isHeld(tap, now) @ !lacksOrder
           the taps of an order change places @ [...released(lane, tap.at).taps, tap] @ [tap, ...lane.taps]
-          a held tap stays in a page that closes @ async () => released(lane, now) @ async () => lane
+          a move stays in a page that closes @ nextIn(released(lane, millis), @ nextIn(lane,
+          a move stays in a page that closes @ isSender && tap.command !== PLACE @ false
           """)
   void a_planted_bug_is_caught(String promise, String right, String wrong) throws Exception {
     assertThat(violations(40, code -> code.replace(right, wrong)))

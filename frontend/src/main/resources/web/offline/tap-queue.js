@@ -81,19 +81,29 @@ export class TapQueue {
     this.note(id, await this.#ports.storage.change(id, lane => lane && change(lane)));
   }
 
-  /** For a page that may never run again. It sends before it stores, because closing does not wait for the storage. */
+  /**
+   * For a page that may never run again. It ends the holds, and sends without waiting for the storage, a pause or an answer. If the
+   * page does run on, it sends the same taps in the usual way, and their keys make that a retry.
+   */
   sendHeld() {
-    const now = this.#ports.now();
-    for (const lane of [...this.#lanes.values()].filter(each => each.taps.some(tap => isHeld(tap, now)))) {
-      this.change(lane.id, stored => released(stored, now)).catch(() => {});
-      this.note(lane.id, released(lane, now));
-      this.#busy.has(lane.id) || this.#work(lane.id, async () => released(lane, now));
+    const {person, now, takeTurn, send} = this.#ports;
+    const [sender, millis, isSender] = [person(), now(), takeTurn()];
+    for (const lane of [...this.#lanes.values()]) {
+      const wasHeld = lane.taps.some(tap => isHeld(tap, millis));
+      if (wasHeld) {
+        this.change(lane.id, stored => released(stored, millis)).catch(() => {});
+      }
+      const tap = nextIn(released(lane, millis), sender, millis);
+      // There can be hundreds of sales, and nothing expires while they wait.
+      if (tap && (wasHeld || (isSender && tap.command !== PLACE))) {
+        send(lane, tap).catch(() => {});
+      }
     }
   }
 
   /** Call it often while there are lanes. */
   sendDue() {
-    const {person, now, takeTurn, storage} = this.#ports;
+    const {person, now, takeTurn} = this.#ports;
     if (this.#lanes.size === 0 || !takeTurn()) {
       return;
     }
@@ -101,17 +111,16 @@ export class TapQueue {
     for (const lane of [...this.#lanes.values()]) {
       const tap = !this.#busy.has(lane.id) && nextIn(lane, sender, millis);
       if (tap && (tap.command !== PLACE || this.#placing < ORDERS_AT_ONCE)) {
-        // Another tab may have undone the tap while this one was asleep.
-        this.#work(lane.id, () => storage.get(lane.id), tap.command === PLACE ? 1 : 0);
+        this.#work(lane.id, tap.command === PLACE ? 1 : 0);
       }
     }
   }
 
-  /** @type {(id: string, read: () => Promise<Lane | undefined>, places?: number) => Promise<void>} */
-  async #work(id, read, places = 0) {
+  /** @type {(id: string, places: number) => Promise<void>} */
+  async #work(id, places) {
     this.#busy.add(id);
     this.#placing += places;
-    const failure = await this.#sendNext(id, read).catch((/** @type {Problem} */ broken) => broken);
+    const failure = await this.#sendNext(id).catch((/** @type {Problem} */ broken) => broken);
     // Without a connection, the next order would fail too. A refusal says nothing about other orders.
     const keepsPlace = failure && !failure.status;
     this.#placing -= keepsPlace ? 0 : places;
@@ -125,10 +134,11 @@ export class TapQueue {
     this.sendDue();
   }
 
-  /** @type {(id: string, read: () => Promise<Lane | undefined>) => Promise<Problem | null>} Returns why it has to be tried again. */
-  async #sendNext(id, read) {
-    const {send, person, now, ended} = this.#ports;
-    const lane = await read();
+  /** @type {(id: string) => Promise<Problem | null>} Returns why it has to be tried again. */
+  async #sendNext(id) {
+    const {send, person, now, ended, storage} = this.#ports;
+    // Another tab may have undone the tap while this one was asleep.
+    const lane = await storage.get(id);
     this.note(id, lane);
     const sender = person();
     const tap = lane && nextIn(lane, sender, now());

@@ -311,9 +311,11 @@ final class Browser implements AutoCloseable {
         .intValue();
   }
 
-  /** Clicks with the mouse, as soon as a person could. */
-  void click(String css) {
-    waitFor(css + " takes a click").until(() -> tryClick(css));
+  /** Clicks each target with the mouse, as soon as a person could. */
+  void click(String... targets) {
+    for (String css : targets) {
+      waitFor(css + " takes a click").until(() -> tryClick(css));
+    }
   }
 
   private boolean tryClick(String css) {

@@ -2,11 +2,9 @@ package grapevine.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.client.endtoend.RunningCluster;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -44,13 +42,13 @@ class CorrectionsPageTest {
   void a_move_can_be_undone_and_one_that_waits_survives_a_reload() {
     String order = shop.order("COLLECTION", "Reine");
     browser.run(STOP_THE_CLOCK);
-    tap(Workers.press(order, "accept"), Workers.press(order, "prepare"));
+    browser.click(Workers.press(order, "accept"), Workers.press(order, "prepare"));
     browser.find(Workers.card(order) + "[data-status=ACCEPTED]");
     look("undo");
-    tap(Workers.press(order, "undo"));
-    assertThat(seen(order).path("status").asText()).isEqualTo("ACCEPTED");
+    browser.click(Workers.press(order, "undo"));
+    assertThat(shop.seen(order).path("status").asText()).isEqualTo("ACCEPTED");
 
-    tap(Workers.press(order, "prepare"));
+    browser.click(Workers.press(order, "prepare"));
     browser.run("location.reload()");
     browser.find(Workers.card(order) + "[data-status=PREPARING]");
   }
@@ -60,46 +58,50 @@ class CorrectionsPageTest {
     String order = shop.order("DELIVERY", "Reine", "Margherita");
     shop.work(order, "accept");
     browser.find(Workers.card(order) + "[data-status=ACCEPTED]");
-    tap(Workers.press(order, "open"), Workers.pressOpened(order, "add-dishes"), dish("Tiramisu"));
+    browser.click(
+        Workers.press(order, "open"),
+        Workers.pressOpened(order, "add-dishes"),
+        shop.tile("Tiramisu"));
     look("add-dishes");
-    tap("#amend-dishes");
+    browser.click("#amend-dishes");
     browser.awaitText("[data-opened]", "Added: 1 × Tiramisu");
-    tap(Workers.pressOpened(order, "change-details"), "#amend-details");
-    assertThat(seen(order).path("amendments")).as("nothing was retyped").hasSize(1);
-    tap(Workers.pressOpened(order, "change-details"));
+    browser.click(Workers.pressOpened(order, "change-details"), "#amend-details");
+    assertThat(shop.seen(order).path("amendments")).as("nothing was retyped").hasSize(1);
+    browser.click(Workers.pressOpened(order, "change-details"));
     browser.type("#amend-line1", "9 rue Vendôme");
     look("details");
-    tap("#amend-details");
+    browser.click("#amend-details");
     browser.awaitText("[data-opened]", "New details: Elodie Martin, 9 rue Vendôme");
-    tap(Workers.pressOpened(order, "close"));
+    browser.click(Workers.pressOpened(order, "close"));
     browser.awaitText(Workers.card(order), "Added: 1 × Tiramisu");
     look("amended");
 
     shop.work(order, "prepare", "ready", "hand-over", "pick-up");
-    tap(Workers.press(order, "deliver"), "#paid-both");
+    browser.click(Workers.press(order, "deliver"), "#paid-both");
     browser.type("#cash-part", "10");
     look("two-parts");
-    tap("#both-paid");
+    browser.click("#both-paid");
     browser.awaitGone(Workers.card(order));
-    assertThat(seen(order).path("payments").findValuesAsText("pence"))
+    assertThat(shop.seen(order).path("payments").findValuesAsText("pence"))
         .containsExactly("1000", "1600");
     assertThat(browser.complaints()).isEmpty();
   }
 
   @Test
   void the_owner_sees_a_voided_sale_and_the_cash_that_was_paid_out() {
-    tap("#tabs a[href^='#/new/']", dish("Kebab"), "#handed-over", "#pay-card", "dialog .main");
-    String wrong = placed();
+    browser.click(
+        "#tabs a[href^='#/new/']", shop.tile("Kebab"), "#handed-over", "#pay-card", "dialog .main");
+    String wrong = Workers.placed(browser);
     look("sold");
-    tap("#undo-sale");
+    browser.click("#undo-sale");
     browser.find("#undone");
-    assertThat(seen(wrong).path("status").asText()).isEqualTo("CANCELLED");
+    assertThat(shop.seen(wrong).path("status").asText()).isEqualTo("CANCELLED");
     browser.awaitText("#to-pay", "7");
 
-    tap("#move-cash");
+    browser.click("#move-cash");
     browser.type("#moved", "3");
     browser.type("#moved-why", "Lemons");
-    tap("#save-till");
+    browser.click("#save-till");
     browser.awaitGone("dialog");
     Workers.open(browser, "Money");
     browser.awaitText("#till-log", "Lemons");
@@ -110,24 +112,29 @@ class CorrectionsPageTest {
 
   @Test
   void a_finished_sale_gets_its_real_payment_and_is_then_voided() {
-    tap("#tabs a[href^='#/new/']", dish("Frites"), "#handed-over", "#pay-card", "dialog .main");
-    String sale = placed();
+    browser.click(
+        "#tabs a[href^='#/new/']",
+        shop.tile("Frites"),
+        "#handed-over",
+        "#pay-card",
+        "dialog .main");
+    String sale = Workers.placed(browser);
     Workers.open(browser, "Orders", "History");
     look("history");
-    tap(Workers.press(sale, "open"));
-    tap(Workers.pressOpened(sale, "correct-payment"), "#paid-other");
+    browser.click(Workers.press(sale, "open"));
+    browser.click(Workers.pressOpened(sale, "correct-payment"), "#paid-other");
     browser.type("#card-taken", "2", Keys.ENTER);
     browser.awaitText("[data-opened]", "NOT PAID: €1.00");
-    tap(Workers.pressOpened(sale, "correct-payment"), "#paid-cash");
+    browser.click(Workers.pressOpened(sale, "correct-payment"), "#paid-cash");
     browser.awaitText("[data-opened]", "Paid €3.00, cash");
-    assertThat(seen(sale).at("/payments/0/method").asText()).isEqualTo("CASH");
-    tap(Workers.pressOpened(sale, "close"));
+    assertThat(shop.seen(sale).at("/payments/0/method").asText()).isEqualTo("CASH");
+    browser.click(Workers.pressOpened(sale, "close"));
     browser.awaitText(Workers.card(sale), "Cash");
-    tap(Workers.press(sale, "start-void"));
+    browser.click(Workers.press(sale, "start-void"));
     look("void");
-    tap("[data-void]");
+    browser.click("[data-void]");
     browser.awaitText("[data-opened]", "Cancelled");
-    assertThat(seen(sale).path("payments")).isEmpty();
+    assertThat(shop.seen(sale).path("payments")).isEmpty();
   }
 
   @Test
@@ -138,7 +145,7 @@ class CorrectionsPageTest {
     browser.find(Workers.press(order, "open"));
     shop.work(order, "collect");
 
-    tap(Workers.press(order, "open"));
+    browser.click(Workers.press(order, "open"));
 
     browser.find(Workers.pressOpened(order, "correct-payment"));
   }
@@ -152,7 +159,7 @@ class CorrectionsPageTest {
         "collect",
         "{'payments':[{'method':'CASH','pence':200},{'method':'CARD_AT_DOOR','pence':745}]}");
     Workers.open(browser, "Orders", "History");
-    tap(Workers.press(order, "start-refund"));
+    browser.click(Workers.press(order, "start-refund"));
     browser.type("[data-refund=amount]", "5");
     browser.awaitText("[data-refund=quote]", "€2.00 in cash + €3.00 by card");
     look("refund");
@@ -162,29 +169,30 @@ class CorrectionsPageTest {
     browser.awaitText(".refunding", "This order has just changed");
     browser.awaitText("[data-refund=quote]", "€1.00 in cash + €4.00 by card");
     look("refund-changed");
-    tap("[data-refund=method] option[value=CASH]");
+    browser.click("[data-refund=method] option[value=CASH]");
     browser.awaitText("[data-refund=quote]", "gets back €5.00 in cash.");
-    tap("[data-do=send-refund]");
+    browser.click("[data-do=send-refund]");
 
     browser.awaitText("[data-refund=to-do]", "Give the customer €5.00 in cash.");
     browser.find(".refunds li:nth-child(3) .credit-note-link");
     look("refunded");
-    assertThat(seen(order).at("/balance/refundedPence").asLong()).isEqualTo(600);
-    assertThat(seen(order).at("/payment/refunds").findValuesAsText("method")).containsOnly("CASH");
+    assertThat(shop.seen(order).at("/balance/refundedPence").asLong()).isEqualTo(600);
+    assertThat(shop.seen(order).at("/payment/refunds").findValuesAsText("method"))
+        .containsOnly("CASH");
   }
 
   @Test
   void a_payment_is_not_corrected_on_an_order_that_has_changed_under_the_question() {
     String sale = shop.sell("Kebab", "CARD_AT_DOOR");
-    tap(Workers.press(sale, "open"), Workers.pressOpened(sale, "correct-payment"));
+    browser.click(Workers.press(sale, "open"), Workers.pressOpened(sale, "correct-payment"));
     browser.find("#paid-cash");
     shop.addTo(sale, "Frites");
 
-    tap("#paid-cash");
+    browser.click("#paid-cash");
 
     browser.awaitText("[data-opened]", "This order has just changed");
     browser.awaitText("[data-opened]", "Still to pay: €3.00");
-    assertThat(seen(sale).path("payments").findValuesAsText("method"))
+    assertThat(shop.seen(sale).path("payments").findValuesAsText("method"))
         .containsExactly("CARD_AT_DOOR");
   }
 
@@ -198,46 +206,32 @@ class CorrectionsPageTest {
     String order = shop.order("COLLECTION", "Frites", "Reine", "Margherita");
     shop.work(order, "accept", "prepare", "ready");
     browser.find(Workers.card(order) + "[data-status=READY]");
-    tap(Workers.press(order, "open"), Workers.pressOpened(order, "shorten"));
+    browser.click(Workers.press(order, "open"), Workers.pressOpened(order, "shorten"));
     browser.type("[data-left='0']", "0", Keys.ENTER);
     browser.awaitText("[data-opened]", "Removed, do not pack: Frites");
 
-    tap(Workers.pressOpened(order, "change-details"), "#amend-service option[value=DELIVERY]");
+    browser.click(
+        Workers.pressOpened(order, "change-details"), "#amend-service option[value=DELIVERY]");
     browser.type("#amend-line1", "9 rue Vendôme");
     browser.type("#amend-postcode", "69003", Keys.TAB);
     browser.awaitText("#amend-fee", "The delivery fee of €2.50 will be added.");
     browser.awaitText("#amend-method", "Card at the door");
-    tap("#amend-details");
+    browser.click("#amend-details");
     browser.awaitText("#opened", "Delivery");
 
-    tap(Workers.pressOpened(order, "change-details"));
+    browser.click(Workers.pressOpened(order, "change-details"));
     browser.type("#amend-postcode", "69008", Keys.ENTER);
     browser.awaitText("#amend-fee", "fee of €4.00 instead of €2.50");
     browser.awaitText("#amend-fee", "Not saved yet");
     look("new-fee");
-    tap("#amend-new-fee", "#amend-details");
+    browser.click("#amend-new-fee", "#amend-details");
     browser.awaitText("[data-opened]", "New delivery fee: €4.00");
 
-    tap(Workers.pressOpened(order, "change-details"), "#amend-service option[value=COLLECTION]");
-    tap("#amend-details");
+    browser.click(
+        Workers.pressOpened(order, "change-details"), "#amend-service option[value=COLLECTION]");
+    browser.click("#amend-details");
     browser.awaitText("[data-opened]", "Now for collection");
-    assertThat(seen(order).path("deliveryFeePence").asLong()).isZero();
-  }
-
-  private static JsonNode seen(String order) {
-    return Workers.seen(shop.home, order, shop.owner);
-  }
-
-  private static String dish(String name) {
-    return "[data-dish='" + shop.dish(name) + "']";
-  }
-
-  private String placed() {
-    return String.valueOf(browser.find("#placed").getDomAttribute("data-order"));
-  }
-
-  private void tap(String... targets) {
-    Stream.of(targets).forEach(browser::click);
+    assertThat(shop.seen(order).path("deliveryFeePence").asLong()).isZero();
   }
 
   private void look(String view) {

@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -65,40 +64,40 @@ class CounterEveningTest {
     List<String> entered = new ArrayList<>();
 
     // Four taps from the board to paid.
-    tap(newOrder(), dish("Kebab"), "#pay-cash", "[data-given='1000']");
+    browser.click(newOrder(), shop.tile("Kebab"), "#pay-cash", "[data-given='1000']");
     browser.awaitText("#change", "2,50");
     browser.awaitText("#not-certified", "caisse");
-    entered.add(placed());
+    entered.add(Workers.placed(browser));
     look("paid");
 
-    tap("#channel-TABLE");
+    browser.click("#channel-TABLE");
     browser.type("#caller-table", "4");
-    tap(dish("Reine"), dish("Tiramisu"));
+    browser.click(shop.tile("Reine"), shop.tile("Tiramisu"));
     browser.awaitText("#to-pay", "15,00");
     look("table");
-    tap("#pay-card", "dialog .main");
-    entered.add(placed());
+    browser.click("#pay-card", "dialog .main");
+    entered.add(Workers.placed(browser));
     assertThat(
             Workers.seen(shop.home, entered.get(1), shop.owner)
                 .path("vat")
                 .findValuesAsText("percent"))
         .containsExactly("10");
 
-    tap("#channel-TELEPHONE");
+    browser.click("#channel-TELEPHONE");
     browser.type("#caller-phone", "+33 6 12 34 56 78");
-    tap("#same-again");
+    browser.click("#same-again");
     assertThat(browser.property("#caller-service", "value")).isEqualTo("DELIVERY");
     assertThat(browser.property("#caller-name", "value")).isEqualTo("Elodie Martin");
     assertThat(browser.property("#caller-line1", "value")).isEqualTo("4 rue Duguesclin");
     browser.awaitText("#to-pay", "21,50");
     look("regular");
-    tap("#caller-paymentMethod option[value=CARD_AT_DOOR]", "#place");
-    String byTelephone = placed();
+    browser.click("#caller-paymentMethod option[value=CARD_AT_DOOR]", "#place");
+    String byTelephone = Workers.placed(browser);
 
     Workers.open(browser, "Commandes");
     browser.awaitText(Workers.card(entered.get(1)), "Table 4");
     for (String order : entered) {
-      tap(
+      browser.click(
           Workers.press(order, "prepare"),
           Workers.press(order, "ready"),
           Workers.press(order, "collect"));
@@ -114,7 +113,7 @@ class CounterEveningTest {
     browser.awaitText("#channels", "table 1 15,00");
     browser.awaitText("#channels", "Total avant remboursements 4 65,50");
     browser.type("#counted", "29");
-    tap("#hand-in button[type=submit], #hand-in .main");
+    browser.click("#hand-in button[type=submit], #hand-in .main");
     browser.awaitText("#cash-up-panel", "29,00");
     browser.awaitText("#cash-up-panel .difference", "La caisse est juste");
     look("money");
@@ -141,14 +140,14 @@ class CounterEveningTest {
     browser.awaitText("#to-new", "10");
     look("rush");
     assertThat(browser.run(WHOLE_CARDS)).isEqualTo(6L);
-    tap("h1");
+    browser.click("h1");
     browser.picture("counter-totals");
 
     // The gap stays for as long as the board's clock stands still.
     browser.run(
         "window.realNow = performance.now; const at = performance.now(); performance.now = () => at");
     List<Point> before = places(orders.subList(1, 6));
-    tap(
+    browser.click(
         Workers.press(orders.get(2), "accept"),
         Workers.press(orders.get(2), "prepare"),
         Workers.press(orders.get(0), "ready"));
@@ -170,7 +169,7 @@ class CounterEveningTest {
     browser.find(Workers.card(orders.get(5)) + ".cut");
     List<Point> before = places(orders);
 
-    tap("h1");
+    browser.click("h1");
     browser.awaitGone("#calling p");
     look("cut");
 
@@ -200,7 +199,7 @@ class CounterEveningTest {
   @Test
   void a_new_offer_gets_a_french_name() {
     Workers.open(browser, "Offres");
-    tap("[aria-labelledby=templates] a");
+    browser.click("[aria-labelledby=templates] a");
     browser.find("#offer-name");
 
     assertThat(browser.property("#offer-name", "value")).contains("%").doesNotContain("off");
@@ -225,7 +224,7 @@ class CounterEveningTest {
         .executeCdpCommand(
             "Browser.setDownloadBehavior",
             Map.of("behavior", "allow", "downloadPath", folder.toString()));
-    tap("#menu-template");
+    browser.click("#menu-template");
     Path template = folder.resolve("menu-template.csv");
     await("the template").until(() -> Files.exists(template));
 
@@ -279,18 +278,6 @@ class CounterEveningTest {
 
   private static String newOrder() {
     return "#tabs a[href^='#/new/']";
-  }
-
-  private static String dish(String name) {
-    return "[data-dish='" + shop.dish(name) + "']";
-  }
-
-  private String placed() {
-    return String.valueOf(browser.find("#placed").getDomAttribute("data-order"));
-  }
-
-  private void tap(String... targets) {
-    Stream.of(targets).forEach(browser::click);
   }
 
   private void look(String view) {

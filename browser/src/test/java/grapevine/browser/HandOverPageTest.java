@@ -7,7 +7,6 @@ import grapevine.client.endtoend.RunningCluster;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -52,23 +51,23 @@ class HandOverPageTest {
     shop.work(sale, "prepare", "ready");
     browser.find(Workers.press(sale, "collect"));
     browser.run(STOP_THE_CLOCK);
-    tap(Workers.press(sale, "collect"));
+    browser.click(Workers.press(sale, "collect"));
     shop.addTo(sale, "Frites");
     browser.awaitText(Workers.card(sale), "Added: 1 × Frites");
     browser.run(END_THE_UNDO);
 
     browser.awaitText("dialog", "was €0.00, and is now €3.00");
-    tap("#changed-not-yet");
+    browser.click("#changed-not-yet");
 
     browser.find(Workers.press(sale, "collect"));
-    assertThat(seen(sale).path("status").asText()).isEqualTo("READY");
+    assertThat(shop.seen(sale).path("status").asText()).isEqualTo("READY");
   }
 
   @Test
   void cash_that_was_taken_offline_is_kept_and_the_rest_is_asked_for() {
     String order = ready();
     browser.offline(true);
-    tap(Workers.press(order, "collect"), "#paid-cash");
+    browser.click(Workers.press(order, "collect"), "#paid-cash");
     shop.addTo(order, "Frites");
     browser.offline(false);
     browser.run(END_THE_UNDO);
@@ -76,28 +75,29 @@ class HandOverPageTest {
     browser.awaitText("dialog", "Taken: €9.45 in cash.");
     assertThat(browser.isShown("#changed-not-yet")).isFalse();
     look("changed");
-    tap("#changed-as-it-is", "#paid-card");
+    browser.click("#changed-as-it-is", "#paid-card");
 
     browser.awaitGone(Workers.card(order));
-    assertThat(seen(order).path("payments").findValuesAsText("pence"))
+    assertThat(shop.seen(order).path("payments").findValuesAsText("pence"))
         .containsExactly("945", "300");
   }
 
   @Test
   void an_order_that_left_as_it_was_is_named_on_the_board_and_at_the_cash_up() {
     String order = ready();
-    tap(Workers.press(order, "open"), Workers.pressOpened(order, "collect"));
+    browser.click(Workers.press(order, "open"), Workers.pressOpened(order, "collect"));
     browser.find("#paid-cash");
     shop.addTo(order, "Frites");
     browser.awaitText("[data-opened]", "Added: 1 × Frites");
 
-    tap("#paid-cash", "#changed-as-it-was");
+    browser.click("#paid-cash", "#changed-as-it-was");
 
     browser.awaitText("[data-lost='" + order + "']", "NOT PAID: €3.00");
-    tap(Workers.pressOpened(order, "close"));
+    browser.click(Workers.pressOpened(order, "close"));
     look("unpaid");
     Workers.open(browser, "Money");
-    browser.awaitText("#orders-amiss", seen(order).path("number").asText() + ": €3.00 is unpaid");
+    browser.awaitText(
+        "#orders-amiss", shop.seen(order).path("number").asText() + ": €3.00 is unpaid");
     browser.run("document.querySelector('#orders-amiss').scrollIntoView()");
     look("cash-up");
   }
@@ -115,54 +115,56 @@ class HandOverPageTest {
   @Test
   void a_tip_above_the_total_comes_with_a_warning() {
     String order = ready();
-    tap(Workers.press(order, "open"), Workers.pressOpened(order, "collect"), "#paid-other");
+    browser.click(
+        Workers.press(order, "open"), Workers.pressOpened(order, "collect"), "#paid-other");
     browser.type("#cash-taken", "100", Keys.ENTER);
 
     browser.awaitText("[aria-labelledby=difference]", "more than the order’s total of €9.45");
     assertThat(browser.isShown("#difference-tip")).isFalse();
     look("large-tip");
-    tap("#difference-large-tip");
+    browser.click("#difference-large-tip");
 
     browser.awaitGone(Workers.card(order));
-    assertThat(seen(order).path("tipPence").asLong()).isEqualTo(9055);
+    assertThat(shop.seen(order).path("tipPence").asLong()).isEqualTo(9055);
   }
 
   @Test
   void a_paid_order_takes_a_tip() {
     String sale = shop.sell("Kebab", "CASH");
     shop.work(sale, "prepare", "ready");
-    tap(Workers.press(sale, "open"), Workers.pressOpened(sale, "tip"));
+    browser.click(Workers.press(sale, "open"), Workers.pressOpened(sale, "tip"));
     look("tip");
     browser.type("#card-taken", "1", Keys.ENTER);
 
     browser.awaitGone(Workers.card(sale));
     browser.awaitText("[data-opened]", "€8.50, including a tip of €1.00");
-    assertThat(seen(sale).path("tipPence").asLong()).isEqualTo(100);
-    assertThat(seen(sale).at("/balance/overpaidPence").asLong()).isZero();
+    assertThat(shop.seen(sale).path("tipPence").asLong()).isEqualTo(100);
+    assertThat(shop.seen(sale).at("/balance/overpaidPence").asLong()).isZero();
   }
 
   @Test
   void an_order_without_a_method_is_asked_for_one() {
     String order = shop.orderByTelephone("Reine");
     shop.work(order, "prepare", "ready");
-    tap(Workers.press(order, "collect"));
+    browser.click(Workers.press(order, "collect"));
     look("how-paid");
-    tap("#paid-card");
+    browser.click("#paid-card");
 
     browser.awaitGone(Workers.card(order));
-    assertThat(seen(order).at("/payments/0/method").asText()).isEqualTo("CARD_AT_DOOR");
+    assertThat(shop.seen(order).at("/payments/0/method").asText()).isEqualTo("CARD_AT_DOOR");
   }
 
   private JsonNode payTwelveInCash(String answer) {
     String order = ready();
-    tap(Workers.press(order, "open"), Workers.pressOpened(order, "collect"), "#paid-other");
+    browser.click(
+        Workers.press(order, "open"), Workers.pressOpened(order, "collect"), "#paid-other");
     browser.type("#cash-taken", "12", Keys.ENTER);
     browser.awaitText("#difference", "€2.55 more than is due");
     browser.picture("hand-over-excess");
-    tap("#difference-" + answer);
+    browser.click("#difference-" + answer);
     browser.awaitGone(Workers.card(order));
-    tap(Workers.pressOpened(order, "close"));
-    return seen(order);
+    browser.click(Workers.pressOpened(order, "close"));
+    return shop.seen(order);
   }
 
   private String ready() {
@@ -176,13 +178,5 @@ class HandOverPageTest {
   private void look(String view) {
     browser.picture("hand-over-" + view);
     Workers.look(browser, view);
-  }
-
-  private static JsonNode seen(String order) {
-    return Workers.seen(shop.home, order, shop.owner);
-  }
-
-  private void tap(String... targets) {
-    Stream.of(targets).forEach(browser::click);
   }
 }

@@ -82,6 +82,15 @@ final class LyonShop {
     return dishes.getOrDefault(name, name);
   }
 
+  /** The selector of a dish's button at the counter. */
+  String tile(String name) {
+    return "[data-dish='" + dish(name) + "']";
+  }
+
+  JsonNode seen(String order) {
+    return Workers.seen(home, order, owner);
+  }
+
   void setPrice(String pizza, int pence) {
     at(
         "PUT",

@@ -153,30 +153,31 @@ final class OfflineEvening implements AutoCloseable {
       Collections.shuffle(coming, random);
     }
     Sale sale = coming.remove(0);
-    tap(
+    browser.click(
         "#tabs a[href^='#/new/']",
         sale == Sale.TELEPHONE ? "#channel-TELEPHONE" : "#channel-COUNTER");
     for (int count = 1 + random.nextInt(3); count > 0; count--) {
-      tap("[data-dish='" + shop.dish(DISHES.get(random.nextInt(DISHES.size()))) + "']");
+      browser.click("[data-dish='" + shop.dish(DISHES.get(random.nextInt(DISHES.size()))) + "']");
     }
     if (sale == Sale.TELEPHONE) {
-      tap("#caller-service option[value=COLLECTION]", "#caller-paymentMethod option[value=CASH]");
+      browser.click(
+          "#caller-service option[value=COLLECTION]", "#caller-paymentMethod option[value=CASH]");
       browser.type("#caller-name", "Paul");
-      tap("#place");
+      browser.click("#place");
     } else {
       if (Boolean.parseBoolean(browser.property("#handed-over", "checked"))
           == (sale == Sale.COOKED)) {
-        tap("#handed-over");
+        browser.click("#handed-over");
       }
-      tap(sale == Sale.CARD ? "#pay-card" : "#pay-cash", "dialog .main");
+      browser.click(sale == Sale.CARD ? "#pay-card" : "#pay-cash", "dialog .main");
     }
-    String id = String.valueOf(browser.find("#placed").getDomAttribute("data-order"));
+    String id = Workers.placed(browser);
     String told = browser.text("#placed");
     long pence = Long.parseLong(told.replaceAll(".*?€(\\d+)\\.(\\d\\d).*", "$1$2"));
     if (sale == Sale.VOIDED) {
-      tap("#undo-sale");
+      browser.click("#undo-sale");
       browser.find("#undone");
-      tap("//button[.='Start again']", "dialog .main");
+      browser.click("//button[.='Start again']", "dialog .main");
     } else if (sale == Sale.COOKED || sale == Sale.TELEPHONE) {
       cook(id, sale == Sale.TELEPHONE);
     }
@@ -188,10 +189,11 @@ final class OfflineEvening implements AutoCloseable {
 
   private void cook(String id, boolean isUnpaid) {
     Workers.open(browser, "Orders");
-    tap(Workers.press(id, "open"));
-    Stream.of("prepare", "ready", "collect").forEach(step -> tap(Workers.pressOpened(id, step)));
+    browser.click(Workers.press(id, "open"));
+    Stream.of("prepare", "ready", "collect")
+        .forEach(step -> browser.click(Workers.pressOpened(id, step)));
     if (isUnpaid) {
-      tap("#paid-cash");
+      browser.click("#paid-cash");
     }
     browser.awaitText("[data-opened]", "Completed");
     browser.press(Keys.ESCAPE);
@@ -251,10 +253,6 @@ final class OfflineEvening implements AutoCloseable {
   private void openCounter() {
     browser.visit(shop.home + "/kitchen#/new/" + shop.id);
     browser.find("[data-dish]");
-  }
-
-  private void tap(String... targets) {
-    Stream.of(targets).forEach(browser::click);
   }
 
   @Override

@@ -8,7 +8,6 @@ import grapevine.client.endtoend.RunningCluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -58,8 +57,24 @@ class OfflinePageTest {
   @Test
   void a_held_accept_is_sent_when_the_page_is_closed() {
     String order = shop.order("COLLECTION", "Reine");
-    tap(Workers.press(order, "accept"));
+    browser.click(Workers.press(order, "accept"));
     browser.find(Workers.press(order, "undo"));
+
+    browser.driver().get("about:blank");
+
+    awaitStatus(order, "ACCEPTED");
+  }
+
+  @Test
+  void an_accept_that_waits_for_a_slow_disk_is_sent_when_the_page_is_closed() {
+    String order = shop.order("COLLECTION", "Reine");
+    browser.run(
+        """
+        return import('/assets/offline/queue.js').then(({database}) => {
+          database.get = () => (window.isReading = true, new Promise(() => {}));
+        })""");
+    browser.click(Workers.press(order, "accept"));
+    browser.awaitTrue("window.isReading");
 
     browser.driver().get("about:blank");
 
@@ -71,7 +86,7 @@ class OfflinePageTest {
     String refused = accepted();
     String other = accepted();
     browser.offline(true);
-    tap(Workers.press(refused, "prepare"), Workers.press(other, "prepare"));
+    browser.click(Workers.press(refused, "prepare"), Workers.press(other, "prepare"));
     shop.command(refused, "cancel", "{'reason':'Gone'}");
     browser.awaitText("#live", "2 orders not sent yet");
     assertThat(browser.text("#live")).doesNotContain("Live");
@@ -89,7 +104,7 @@ class OfflinePageTest {
     String order = shop.order("COLLECTION", "Reine");
     browser.find(Workers.card(order));
     browser.offline(true);
-    tap(Workers.press(order, "accept"));
+    browser.click(Workers.press(order, "accept"));
     browser.awaitText(
         Workers.card(order),
         "Not accepted yet. The answer cannot be sent, so ring the customer: 06 12 34 56 78");
@@ -97,7 +112,7 @@ class OfflinePageTest {
     look("not-accepted");
     // A board that opens without a connection cannot ask what was lost before.
     Workers.open(browser, "Orders", "New order");
-    browser.find(dish("Kebab"));
+    browser.find(shop.tile("Kebab"));
     cluster.setTimeOfDay(cluster.clock().instant().plus(Duration.ofMinutes(11)));
     awaitStatus(order, "EXPIRED");
 
@@ -107,12 +122,12 @@ class OfflinePageTest {
     browser.offline(false);
     browser.awaitText("[data-lost='" + order + "']", "06 12 34 56 78");
     look("expired");
-    tap("[data-do=reenter]");
+    browser.click("[data-do=reenter]");
 
     browser.find(".ticket [data-do=prepare]");
     JsonNode again = shop.at("GET", "/orders", "").at("/items/0");
     assertThat(again.path("byTelephone").asBoolean()).isTrue();
-    assertThat(again.path("totalPence")).isEqualTo(seen(order).path("totalPence"));
+    assertThat(again.path("totalPence")).isEqualTo(shop.seen(order).path("totalPence"));
   }
 
   @Test
@@ -127,15 +142,15 @@ class OfflinePageTest {
     browser.awaitText(Workers.card(sale), "Contains gluten");
 
     browser.run("location.hash = '#/'");
-    tap("//button[.='Log out']");
+    browser.click("//button[.='Log out']");
     browser.awaitText("dialog", "1 order with a sale or a step that is not sent yet");
-    tap("//dialog//button[.='Log out']");
+    browser.click("//dialog//button[.='Log out']");
     browser.awaitText("#unsent", "Log in to send them.");
     await().pollInSameThread().untilAsserted(() -> assertThat(stored()).doesNotContain("Elodie"));
     browser.offline(false);
     Workers.logIn(browser, browser.url(), "Noor");
 
-    await().ignoreExceptions().until(() -> seen(sale).path("paid").asBoolean());
+    await().ignoreExceptions().until(() -> shop.seen(sale).path("paid").asBoolean());
   }
 
   @Test
@@ -147,12 +162,12 @@ class OfflinePageTest {
         window.fetch = async (url, init) => String(url).endsWith('/v1/device-orders') ? Response.json({code: 'NOT_FOUND'}, {status: 404}) : real(url, init);""");
     sell();
     Workers.open(browser, "Orders");
-    tap(Workers.press(order, "prepare"));
+    browser.click(Workers.press(order, "prepare"));
     awaitStatus(order, "PREPARING");
     browser.awaitText("#live", "1 order not sent yet");
 
     Workers.open(browser, "Money");
-    tap("#cash-up-panel [type=submit]");
+    browser.click("#cash-up-panel [type=submit]");
 
     browser.awaitText(
         "dialog", "This device has 1 order with a sale or a step that is not sent yet.");
@@ -169,23 +184,26 @@ class OfflinePageTest {
   }
 
   @Test
-  void offers_are_off_and_refunds_wait() {
+  void offers_are_off_and_refunds_and_other_views_wait() {
     String paid = shop.sell("Kebab", "CASH");
     browser.find(Workers.card(paid));
     browser.offline(true);
-    tap(Workers.press(paid, "open"), Workers.pressOpened(paid, "refund"));
+    browser.click(Workers.press(paid, "open"), Workers.pressOpened(paid, "refund"));
     browser.awaitText("#refund-waits", "until the connection is back");
 
     browser.run("location.hash = '#/telephone/' + arguments[0]", shop.id);
-    tap("#caller-service option[value=COLLECTION]", dish("Reine"));
+    browser.click("#caller-service option[value=COLLECTION]", shop.tile("Reine"));
 
     browser.awaitText("#offers-off", "offers and codes are off");
     browser.awaitText("#to-pay", "€10.50");
+
+    Workers.open(browser, "Money");
+    browser.awaitShown("This page needs a connection.");
   }
 
   @Test
   void a_tick_for_handed_over_outlasts_the_next_dish() {
-    tap("#tabs a[href^='#/new/']", "#handed-over", dish("Margherita"));
+    browser.click("#tabs a[href^='#/new/']", "#handed-over", shop.tile("Margherita"));
     browser.awaitText("#to-pay", "€8.50");
 
     assertThat(browser.property("#handed-over", "checked")).isEqualTo("true");
@@ -196,7 +214,7 @@ class OfflinePageTest {
     browser.offline(true);
     browser.run("IDBObjectStore.prototype.put = function () { this.transaction.abort(); }");
 
-    tap("#tabs a[href^='#/new/']", dish("Kebab"), "#pay-cash");
+    browser.click("#tabs a[href^='#/new/']", shop.tile("Kebab"), "#pay-cash");
 
     browser.awaitText("#said", "Take no money: free some storage");
     assertThat(browser.isShown("dialog")).isFalse();
@@ -208,13 +226,16 @@ class OfflinePageTest {
     String sale = sell();
     browser.run(
         """
-        return import('/assets/offline/queue.js').then(({added, laneOf}) => {
+        return import('/assets/offline/queue.js').then(async ({database, keyOfLane, laneOf}) => {
           const lane = laneOf(arguments[0]);
-          Array.from({length: 1999}, (_, id) => added({...lane, id: String(id), restaurantId: 'another', taps: [{...lane.taps[0], by: 'another'}]}));
+          const others = Array.from({length: 1999}, (_, id) => ({...lane, id: String(id), restaurantId: 'another', taps: [{...lane.taps[0], by: 'another'}]}));
+          await database.change(others.map(({id}) => keyOfLane(id)), () => others);
+          document.dispatchEvent(new Event('visibilitychange'));
         })""",
         sale);
+    browser.awaitText("#unsent", "2000 orders not sent yet");
 
-    tap(dish("Kebab"), "#pay-cash");
+    browser.click(shop.tile("Kebab"), "#pay-cash");
 
     browser.awaitText("#said", "holds 2000 unsent orders");
     assertThat(browser.isShown("dialog")).isFalse();
@@ -249,8 +270,8 @@ class OfflinePageTest {
   }
 
   private String sell() {
-    tap("#tabs a[href^='#/new/']", dish("Kebab"), "#pay-cash", "#cash-exact");
-    return String.valueOf(browser.find("#placed").getDomAttribute("data-order"));
+    browser.click("#tabs a[href^='#/new/']", shop.tile("Kebab"), "#pay-cash", "#cash-exact");
+    return Workers.placed(browser);
   }
 
   private static List<String> seenOrders() {
@@ -268,19 +289,8 @@ class OfflinePageTest {
   private static void awaitStatus(String order, String status) {
     await()
         .atMost(Duration.ofSeconds(20))
-        .untilAsserted(() -> assertThat(seen(order).path("status").asText()).isEqualTo(status));
-  }
-
-  private static JsonNode seen(String order) {
-    return Workers.seen(shop.home, order, shop.owner);
-  }
-
-  private static String dish(String name) {
-    return "[data-dish='" + shop.dish(name) + "']";
-  }
-
-  private void tap(String... targets) {
-    Stream.of(targets).forEach(browser::click);
+        .untilAsserted(
+            () -> assertThat(shop.seen(order).path("status").asText()).isEqualTo(status));
   }
 
   private void look(String view) {

@@ -2,11 +2,9 @@ package grapevine.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.client.endtoend.RunningCluster;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -45,25 +43,25 @@ class WaitingDayPageTest {
     String order = shop.order("COLLECTION", "Reine");
     shop.work(order, "accept", "prepare", "ready");
     browser.find(Workers.press(order, "collect"));
-    tap(Workers.press(order, "open"), Workers.pressOpened(order, "change-details"));
+    browser.click(Workers.press(order, "open"), Workers.pressOpened(order, "change-details"));
     assertThat(browser.isShown("#amend-service")).isFalse();
 
-    tap(Workers.pressOpened(order, "collect"), "#paid-other");
+    browser.click(Workers.pressOpened(order, "collect"), "#paid-other");
     browser.type("#cash-taken", "10", Keys.ENTER);
     browser.find("#difference-change");
     assertThat(browser.isShown("#difference-tip")).isFalse();
-    tap("#difference-change");
+    browser.click("#difference-change");
     browser.awaitText("[data-opened]", "Paid €9.45, cash");
 
-    tap(Workers.pressOpened(order, "correct-payment"), "#paid-card");
+    browser.click(Workers.pressOpened(order, "correct-payment"), "#paid-card");
     browser.awaitText("[data-opened]", "Paid €9.45, card");
 
-    tap(Workers.pressOpened(order, "refund"), "[data-refund-line='0'] option[value='1']");
+    browser.click(Workers.pressOpened(order, "refund"), "[data-refund-line='0'] option[value='1']");
     browser.awaitText("[data-refund=quote]", "€9.45 by card");
     assertThat(browser.isShown("[data-refund=method]")).isFalse();
     browser.type("[data-refund=reason]", "Cold", Keys.ENTER);
     browser.awaitText("[data-refund=to-do]", "Refund €9.45 on the card terminal.");
-    assertThat(seen(order).at("/balance/refundablePence").asLong(-1)).isZero();
+    assertThat(shop.seen(order).at("/balance/refundablePence").asLong(-1)).isZero();
     assertThat(browser.complaints()).isEmpty();
   }
 
@@ -71,21 +69,13 @@ class WaitingDayPageTest {
   void a_sale_takes_no_tip_and_is_voided() {
     String sale = shop.sell("Kebab", "CASH");
     shop.work(sale, "prepare", "ready");
-    tap(Workers.press(sale, "open"));
+    browser.click(Workers.press(sale, "open"));
     browser.find(Workers.pressOpened(sale, "collect"));
     assertThat(browser.isShown(Workers.pressOpened(sale, "tip"))).isFalse();
 
-    tap(Workers.pressOpened(sale, "void"), "[data-void]");
+    browser.click(Workers.pressOpened(sale, "void"), "[data-void]");
 
     browser.awaitText("[data-opened]", "Cancelled");
-    assertThat(seen(sale).path("payments")).isEmpty();
-  }
-
-  private static JsonNode seen(String order) {
-    return Workers.seen(shop.home, order, shop.owner);
-  }
-
-  private void tap(String... targets) {
-    Stream.of(targets).forEach(browser::click);
+    assertThat(shop.seen(sale).path("payments")).isEmpty();
   }
 }

@@ -239,6 +239,11 @@ final class Workers {
             () -> Customer.send("GET", frontEnd + "/v1/cluster", "").path("frontEnds").size() == 2);
   }
 
+  /** The id of the order that the counter has just taken. */
+  static String placed(Browser browser) {
+    return String.valueOf(browser.find("#placed").getDomAttribute("data-order"));
+  }
+
   static String card(String order) {
     return "[data-order='" + order + "']";
   }

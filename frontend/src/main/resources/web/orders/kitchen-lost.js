@@ -6,7 +6,7 @@ import {get, onCommand, post, wasRestored} from '../shared/api.js';
 import {call} from '../shared/dish-facts.js';
 import {button, fill, h, trying} from '../shared/dom.js';
 import {dishName, money, when} from '../shared/format.js';
-import {isOffline, onConnection} from '../shared/frontends.js';
+import {isOffline, onOfflineChange} from '../shared/frontends.js';
 import {labelled, t, tParts} from '../shared/i18n.js';
 import {reasonText} from '../shared/reasons.js';
 import {read, write} from '../shared/store.js';
@@ -93,12 +93,9 @@ export function lostOrders(path, leaving, ended) {
     asked.delete(id);
   };
   // Those that were lost before the page was opened, or while it had no connection.
-  const catchUp = () => get(`${path}/orders?status=all&limit=${LIMIT}`, {signal: leaving}).then(({items}) => keep(items.filter(isNews).reverse()), () => {});
-  let wasOffline = true;
-  onConnection(() => {
-    wasOffline && !isOffline() && catchUp();
-    wasOffline = isOffline();
-  }, leaving);
+  const catchUp = () => isOffline() || get(`${path}/orders?status=all&limit=${LIMIT}`, {signal: leaving}).then(({items}) => keep(items.filter(isNews).reverse()), () => {});
+  onOfflineChange(catchUp, leaving);
+  catchUp();
   return {
     element,
     see(orders) {

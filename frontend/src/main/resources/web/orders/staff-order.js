@@ -4,7 +4,7 @@
 import {chosenOf, entryOf} from '../dishes/dish-terms.js';
 import {wasSold, whyNoRoom} from '../offline/device-orders.js';
 import {hasNamedAreas} from '../places/address.js';
-import {getOrCopy} from '../shared/copies.js';
+import {copyOf, getOrCopy} from '../shared/copies.js';
 import {button, checkbox, confirmed, fill, h, notice, submitted, unlessBusy} from '../shared/dom.js';
 import {region, t} from '../shared/i18n.js';
 import {lineList} from './basket-lines.js';
@@ -32,7 +32,8 @@ export async function staffOrderView({name, argument: id, leaving, again}, moveC
   // The customer waits for the number of the order that was just taken.
   const isUrgent = hasOutcome();
   const [restaurantPath, menuPath, paymentsPath, profilePath] = counterPaths(id);
-  const [restaurant, menu, {cashStepPence = 1, methods}] = await Promise.all([restaurantPath, menuPath, paymentsPath].map(path => getOrCopy(path, {isUrgent})));
+  const [restaurant, menu, {cashStepPence = 1, methods}] = await Promise.all([getOrCopy(restaurantPath, {isUrgent}),
+    (isUrgent && await copyOf(menuPath)) || getOrCopy(menuPath), getOrCopy(paymentsPath, {isUrgent})]);
   if (basketNow()?.id && await wasSold(basketNow().id)) {
     forgetOrder();
   }
@@ -127,8 +128,8 @@ function orderForm({restaurant, cashStepPence, menu}, customer, told, leaving, r
   const uncertified = region.unsupported?.includes('CERTIFIED_TILLS') && h('p', {class: 'hint', id: 'not-certified'},
     t('Grapevine is not a certified till. Where the law requires one, also record this sale in yours.'));
   const all = h('fieldset', {class: 'bare'}, customer.channels, told, customer.element, lines, price.element, said, customer.extras,
-    h('p', {class: 'actions'}, both, button(t('Start again'), clear, {class: 'quiet'}), moveCash(restaurantId, said)),
-    h('div', {class: 'placing'}, uncertified, price.offersOff, handedOver, h('p', {class: 'actions'}, accept, cash, card, price.total)));
+    h('p', {class: 'actions'}, button(t('Start again'), clear, {class: 'quiet'}), moveCash(restaurantId, said)),
+    h('div', {class: 'placing'}, uncertified, price.offersOff, h('div', {class: 'beside'}, handedOver, both), h('p', {class: 'actions'}, accept, cash, card, price.total)));
   const form = h('form', {onsubmit: submitted(() => customer.isInPerson() || unlessBusy(accept, placeForCaller))}, all);
   const arrange = () => {
     accept.hidden = customer.isInPerson();

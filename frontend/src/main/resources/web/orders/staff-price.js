@@ -6,7 +6,7 @@ import {amountInput, penceOf, withSymbol} from '../shared/amounts.js';
 import {ask, wait} from '../shared/api.js';
 import {complaint, field, fill, h, notice} from '../shared/dom.js';
 import {money, timeSpan} from '../shared/format.js';
-import {isOffline, isSettledIn, onConnection} from '../shared/frontends.js';
+import {isOffline, isSettledIn, onOfflineChange} from '../shared/frontends.js';
 import {t} from '../shared/i18n.js';
 import {forgetFacts, learnFacts} from './basket-lines.js';
 import {linePence, linesOf} from './basket.js';
@@ -19,8 +19,8 @@ import {named, sums} from './checkout.js';
  * @typedef {{prices?: Prices, isQuoted?: boolean, refusal?: Refusal}} Price Without prices, the order cannot be taken.
  */
 
-/** How long a payment waits for a quote, if the connection seems good. */
-const QUOTE_MILLIS = 4_000;
+/** How long after the last change an order goes on without its quote. A caller's needs the fee, and a sale only the offers. */
+const QUOTE_MILLIS = {caller: 4_000, inPerson: 1_500};
 /** A slow tablet draws its own total first. */
 const ASK_AFTER_MILLIS = 100;
 
@@ -46,7 +46,7 @@ export class StaffPrice {
   #customer;
   #lines;
   #asking = new AbortController();
-  /** @type {Promise<void>} */
+  /** @type {Promise<unknown>} Ends with the quote, or when that is late. */
   #quoting = Promise.resolve();
   /** @type {Price | null} Null while the server has said nothing of the present basket. */
   #quoted = null;
@@ -63,14 +63,8 @@ export class StaffPrice {
     this.#lines = lines;
     this.#fee.input.addEventListener('input', () => this.#showOwn(true));
     leaving.addEventListener('abort', () => this.#asking.abort());
-    let wasOffline = isOffline();
-    onConnection(() => {
-      // A quote that was given stays good.
-      if (wasOffline !== isOffline() && !this.#quoted) {
-        this.update();
-      }
-      wasOffline = isOffline();
-    }, leaving);
+    // A quote that was given stays good.
+    onOfflineChange(() => this.#quoted || this.update(), leaving);
   }
 
   /** Call it after each change of the order. */
@@ -79,14 +73,15 @@ export class StaffPrice {
     const {signal} = this.#asking = new AbortController();
     this.#quoted = null;
     this.#showOwn(isOffline());
-    this.#quoting = this.#lines().length > 0 && !isOffline() ? this.#ask(signal) : Promise.resolve();
+    const millis = this.#customer.isInPerson() ? QUOTE_MILLIS.inPerson : QUOTE_MILLIS.caller;
+    this.#quoting = this.#lines().length > 0 && !isOffline() ? isSettledIn(this.#ask(signal), millis) : Promise.resolve();
   }
 
   /** @return {Promise<Price>} what to charge */
   async settle() {
     for (let asked; asked !== this.#quoting;) {
       asked = this.#quoting;
-      await isSettledIn(asked, QUOTE_MILLIS);
+      await asked;
     }
     if (this.#quoted) {
       return this.#quoted;
@@ -111,10 +106,13 @@ export class StaffPrice {
 
   /** @param {AbortSignal} signal */
   async #ask(signal) {
+    await wait(ASK_AFTER_MILLIS, signal);
+    if (signal.aborted) {
+      return;
+    }
     const customer = this.#customer;
     const request = {restaurantId: this.#restaurantId, lines: linesOf({lines: this.#lines()}), ...customer.priced()};
     try {
-      await wait(ASK_AFTER_MILLIS, signal);
       /** @type {{quote: Api<'Quote'>, waived: Api<'QuoteIssue'>[]}} */
       const {quote, waived} = await ask(customer.isInPerson() ? '/v1/counter-orders/quotes' : '/v1/telephone-orders/quotes', request, {signal});
       if (!signal.aborted) {

@@ -89,6 +89,17 @@ export function onConnection(listener, signal = undefined) {
 /** Whether no front end can serve this page at the moment. */
 export const isOffline = () => connection.state === 'none' || connection.state === 'unable';
 
+/** Calls the listener each time that isOffline() changes. */
+export function onOfflineChange(listener, signal) {
+  let wasOffline = isOffline();
+  onConnection(() => {
+    if (wasOffline !== isOffline()) {
+      wasOffline = isOffline();
+      listener();
+    }
+  }, signal);
+}
+
 /** Whether the work ends in this time. Returns false as soon as there is no connection. */
 export function isSettledIn(work, millis) {
   return new Promise(done => {

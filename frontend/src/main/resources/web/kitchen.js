@@ -12,16 +12,17 @@ import {watch} from './orders/kitchen-watch.js';
 import {staffOrderView} from './orders/staff-order.js';
 import {withCases, withCasesNotice} from './payments/kitchen-cases.js';
 import {openingForm, openView, profileView} from './restaurants/kitchen-profile.js';
-import {account, onSession} from './shared/api.js';
+import {account, onSession, Problem} from './shared/api.js';
 import {startBanner} from './shared/banner.js';
 import {getOrCopy} from './shared/copies.js';
 import {speakToTheKitchen} from './shared/dish-facts.js';
 import {button, field, h, notice, submitted} from './shared/dom.js';
+import {isOffline} from './shared/frontends.js';
 import {t, tParts} from './shared/i18n.js';
 import {openingOf} from './shared/opening.js';
 import {runsOneRestaurant, showPlaces} from './shared/places.js';
 import {askRights, drivesFor, jobAt, kitchens, knowRights, may, onRights} from './shared/rights.js';
-import {address, go, place, start} from './shared/router.js';
+import {address, go, loaded, place, start} from './shared/router.js';
 import {tax, TAX_TITLE} from './shared/tax-name.js';
 import {moveCash} from './takings/till.js';
 
@@ -29,7 +30,9 @@ const main = document.getElementById('main');
 const PLACES = {Orders: t('Orders'), Menu: t('Menu'), Offers: t('Offers'), Money: t('Money'), Settings: t('Settings')};
 const JOBS = {MANAGER: t('Manager'), COOK: t('Cook'), DRIVER: t('Driver')};
 const PRELOAD_MILLIS = 3_000;
-const views = () => import('./kitchen-views.js');
+/** Without a connection, these views would load in vain until their calls give up. */
+const views = async () => isOffline() ? Promise.reject(new Problem('NO_ANSWER', t('This page needs a connection. Live orders and New order work without one.')))
+  : loaded(import('./kitchen-views.js'));
 const later = name => async context => (await views())[name](context);
 /** The takings build on the orders, so the order form cannot import the till's button. */
 const newOrderView = context => staffOrderView(context, moveCash);
@@ -219,7 +222,7 @@ start(main, {
   ...Object.fromEntries([...VIEWS].map(([name, view]) => [name, permitted(view)])),
 }, 'Grapevine');
 // Hours later, this page's host may be dead, or serve another release. If this fails, the view that needs it says so.
-setTimeout(() => views().catch(() => {}), PRELOAD_MILLIS);
+setTimeout(() => import('./kitchen-views.js').catch(() => {}), PRELOAD_MILLIS);
 onSession((me, why) => why && go('#/'));
 onRights(() => {
   // A change at another restaurant must not throw away what somebody is typing.

@@ -74,7 +74,8 @@ export function ticket(first, board) {
     const left = until > ANSWER_MILLIS_MAX ? null : until;
     const ready = dueAt(now);
     const isLate = ready !== null && Date.parse(ready) + MINUTE_MILLIS < Date.now();
-    setText(time, left !== null ? timeLeft(left) : isLate ? t('Late: due {{time}}', {time: dueTime(ready)}) : ready ? t('Due {{time}}', {time: dueTime(ready)}) : '');
+    setText(time, left !== null ? timeLeft(left) : isLate ? t('Late: due {{time}}', {time: dueTime(ready)}) : ready ? t('Due {{time}}', {time: dueTime(ready)})
+      : now.arrival ? '' : t('Since {{time}}', {time: dueTime(now.placedAt)}));
     setText(courier, courierOf(now));
     element.classList.toggle('urgent', left !== null && left < WARN_MILLIS);
     element.classList.toggle('late', isLate);

@@ -75,7 +75,7 @@ export const pausedText = ({phone}) =>
 export function termsOf(restaurant, postcode = '') {
   const {openNow, etaMinutes, distanceMetres, deliveryFeePence: fee, minimumOrderPence: minimum} = restaurant;
   const isMeasured = postcode && distanceMetres !== null;
-  const time = !openNow ? [t('Closed'), t('for now')]
+  const time = !openNow ? [restaurant.pausedItself ? t('No online orders') : t('Closed'), t('for now')]
     : [t('{{minutes}} min', {minutes: etaMinutes.join('–')}), !delivers(restaurant) ? t('to prepare') : isMeasured ? t('to {{postcode}}', {postcode}) : t('plus travel')];
   const isExact = postcode || restaurant.feeByDistance === false;
   const terms = !delivers(restaurant) ? [time, [t('Collection only'), t('no delivery')]] : [

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -363,6 +364,19 @@ class WebPagesTest {
             .allSatisfy(imported -> assertThat(imported.getName(0).toString()).isIn(allowed));
       }
     }
+  }
+
+  /** The kitchen's page asks for these by name, which no linter can follow. */
+  @Test
+  void the_views_that_the_kitchen_loads_late_exist() throws IOException {
+    Map<String, String> texts = new TreeMap<>();
+    scripts().forEach(script -> texts.put(script.path().toString(), script.text()));
+    assertThat(Pattern.compile("later\\('(\\w+)'\\)").matcher(texts.get("kitchen.js")).results())
+        .isNotEmpty()
+        .allSatisfy(
+            name ->
+                assertThat(texts.get("kitchen-views.js"))
+                    .containsPattern("[{ ]" + name.group(1) + "[,}]"));
   }
 
   /** A script, with its path below {@code /assets/}. */

@@ -71,7 +71,11 @@ record MenuView(
         content.shop().colour(),
         Picture.of(content.shop().cover()),
         Picture.of(content.shop().logo()),
-        terms(restaurant, Boolean.FALSE.equals(content.found().feeByDistance()), translator),
+        terms(
+            restaurant,
+            content.found().pausedItself() != null,
+            Boolean.FALSE.equals(content.found().feeByDistance()),
+            translator),
         stated(
             PageFormats.dotted(
                 until(content, translator),
@@ -101,7 +105,7 @@ record MenuView(
 
   /** The server does not know the customer's postcode, so the distance may add time and cost. */
   private static List<Term> terms(
-      RestaurantSummary restaurant, boolean isFlat, Translator translator) {
+      RestaurantSummary restaurant, boolean isPaused, boolean isFlat, Translator translator) {
     boolean delivers =
         restaurant.services() == null || restaurant.services().contains(FulfilmentType.DELIVERY);
     String minutes = restaurant.etaMinutes().get(0) + "\u2013" + restaurant.etaMinutes().get(1);
@@ -110,7 +114,9 @@ record MenuView(
             ? new Term(
                 translator.text("{{minutes}} min", Map.of("minutes", minutes)),
                 delivers ? translator.text("plus travel") : translator.text("to prepare"))
-            : new Term(translator.text("Closed"), translator.text("for now"));
+            : new Term(
+                isPaused ? translator.text("No online orders") : translator.text("Closed"),
+                translator.text("for now"));
     if (!delivers) {
       return List.of(
           time, new Term(translator.text("Collection only"), translator.text("no delivery")));

@@ -45,7 +45,7 @@ public sealed interface Destination {
                 + String.join(
                     "|",
                     "s3(?:[.-][a-z0-9-]+){0,2}\\.(?:amazonaws|backblazeb2|wasabisys|ionoscloud)\\.com",
-                    "s3\\.[a-z0-9-]+\\.(?:scw\\.cloud|(?:io\\.|perf\\.)?cloud\\.ovh\\.net)",
+                    "s3\\.[a-z0-9-]+\\.(?:scw\\.cloud|(?:io\\.|perf\\.)?cloud\\.ovh\\.(?:net|us))",
                     "[a-z0-9-]+\\.(?:your-objectstorage|digitaloceanspaces|linodeobjects|vultrobjects)\\.com",
                     "[0-9a-f]{32}(?:\\.eu)?\\.r2\\.cloudflarestorage\\.com",
                     "sos-[a-z0-9-]+\\.exo\\.io",

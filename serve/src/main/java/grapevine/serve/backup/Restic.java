@@ -124,7 +124,8 @@ record Restic(Path home, EmergencyKit kit, Map<String, String> variables, boolea
       throw new BackupFailure(
           "The program restic is missing. Install it, for example with 'apt-get install restic'.");
     }
-    if (process.exitValue() == UNREADABLE_SOURCE) {
+    // Since 0.19, "forget" has the same code for a snapshot that it cannot delete.
+    if (process.exitValue() == UNREADABLE_SOURCE && arguments.contains("backup")) {
       throw ResticErrors.unreadableSource(read(errors));
     }
     if (process.exitValue() != 0) {

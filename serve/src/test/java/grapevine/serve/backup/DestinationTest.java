@@ -65,6 +65,7 @@ class DestinationTest {
     "shop.s3.eu-central-003.backblazeb2.com, s3.eu-central-003.backblazeb2.com/shop",
     "shop.s3.eu-central-1.wasabisys.com, s3.eu-central-1.wasabisys.com/shop",
     "shop.s3.gra.io.cloud.ovh.net, s3.gra.io.cloud.ovh.net/shop",
+    "shop.s3.us-east-va.io.cloud.ovh.us, s3.us-east-va.io.cloud.ovh.us/shop",
     "shop.s3.eu-central-3.ionoscloud.com, s3.eu-central-3.ionoscloud.com/shop",
     "Shop.FSN1.your-objectstorage.com:443, fsn1.your-objectstorage.com:443/shop",
     "shop.ams3.digitaloceanspaces.com, ams3.digitaloceanspaces.com/shop",

@@ -1,7 +1,9 @@
 package grapevine.serve.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @NullMarked
-class ResticPriorityTest {
+class ResticTest {
   /** Notes its niceness. It has no repository before "init". */
   private static final String FAKE =
       """
@@ -28,11 +30,7 @@ class ResticPriorityTest {
   @Test
   void the_check_of_a_destination_keeps_the_priority_of_the_shop_and_a_backup_gives_way()
       throws Exception {
-    Path program = Files.writeString(home.resolve("restic"), FAKE);
-    Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwx------"));
-    EmergencyKit kit = new EmergencyKit(Destination.parse("/backups"), null, null, null, "words");
-    Restic restic =
-        new Restic(home, kit).withVariables(Map.of("PATH", home + ":" + System.getenv("PATH")));
+    Restic restic = running(FAKE);
 
     new BackupRepository(restic).createIfMissing();
     restic.run(Restic.BRIEF, List.of("backup"));
@@ -41,6 +39,24 @@ class ResticPriorityTest {
         Files.readAllLines(home.resolve("priorities")).stream().map(Integer::valueOf).toList();
     int own = ownNiceness();
     assertThat(noted).containsExactly(own, own, own, Math.min(own + 10, 19));
+  }
+
+  @Test
+  void only_a_backup_blames_this_machines_disk_for_exit_code_3() throws Exception {
+    Restic restic = running("#!/bin/sh\necho 'unable to remove' >&2\nexit 3\n");
+
+    assertThatThrownBy(() -> restic.run(Restic.BRIEF, List.of("backup")))
+        .hasMessageContaining("this machine's disk");
+    assertThatThrownBy(() -> restic.run(Restic.BRIEF, List.of("forget")))
+        .hasMessageContaining("unable to remove")
+        .hasMessageNotContaining("this machine's disk");
+  }
+
+  private Restic running(String script) throws IOException {
+    Path program = Files.writeString(home.resolve("restic"), script);
+    Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwx------"));
+    EmergencyKit kit = new EmergencyKit(Destination.parse("/backups"), null, null, null, "words");
+    return new Restic(home, kit).withVariables(Map.of("PATH", home + ":" + System.getenv("PATH")));
   }
 
   private static int ownNiceness() throws Exception {

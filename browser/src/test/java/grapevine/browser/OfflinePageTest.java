@@ -221,6 +221,21 @@ class OfflinePageTest {
   }
 
   @Test
+  void with_full_storage_the_page_remembers_the_newer_value() {
+    Object remembered =
+        browser.run(
+            """
+            return import('/assets/shared/store.js').then(({read, write}) => {
+              write('note', 'older');
+              Storage.prototype.setItem = () => { throw new DOMException('Full', 'QuotaExceededError'); };
+              write('note', 'newer');
+              return read('note');
+            })""");
+
+    assertThat(remembered).isEqualTo("newer");
+  }
+
+  @Test
   void the_limit_refuses_a_sale_before_any_money_is_taken() {
     browser.offline(true);
     String sale = sell();

@@ -7,7 +7,8 @@ const fallback = new Map();
 export function read(name, otherwise = null) {
   let text = fallback.get(name);
   try {
-    text = localStorage.getItem(PREFIX + name) ?? text;
+    // After a failed write, the storage still has the older value.
+    text ??= localStorage.getItem(PREFIX + name);
   } catch {
     // Storage is not allowed: use the data of this page.
   }

@@ -66,6 +66,22 @@ class WaitingDayPageTest {
   }
 
   @Test
+  void a_page_does_not_retry_what_waits_for_the_upgrade() {
+    String order = shop.order("COLLECTION", "Reine");
+    shop.work(order, "accept", "prepare", "ready");
+
+    Object refusal =
+        browser.run(
+            """
+            let retries = 0;
+            return import('/assets/shared/api.js').then(({post}) => post(`/v1/orders/${arguments[0]}/collect`, {tipPence: 100}, {waiting: () => retries++}))
+              .catch(problem => `${retries} retries: ${problem.message}`);""",
+            order);
+
+    assertThat(refusal).asString().startsWith("0 retries").contains("usually takes a day");
+  }
+
+  @Test
   void a_sale_takes_no_tip_and_is_voided() {
     String sale = shop.sell("Kebab", "CASH");
     shop.work(sale, "prepare", "ready");

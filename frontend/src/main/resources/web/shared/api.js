@@ -243,8 +243,9 @@ export function mends(problem) {
   return false;
 }
 
+/** A full disk and an upgrade last for hours. */
 function mayAgain(problem) {
-  return problem.retryable && problem.status !== 507 && problem.code !== 'STOPPED' && problem.code !== 'TOO_MANY_ATTEMPTS';
+  return problem.retryable && problem.status !== 507 && !['STOPPED', 'TOO_MANY_ATTEMPTS', 'UPGRADE_UNDER_WAY'].includes(problem.code);
 }
 
 /** Ends early when the connection is back, or when nobody waits any more. */

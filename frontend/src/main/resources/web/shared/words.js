@@ -26,7 +26,7 @@ const WORDS = {
   NO_MAJORITY: t('This is not possible at the moment. Nothing was changed. Try again later.'),
   UPGRADE_UNDER_WAY: globalThis.location?.pathname.startsWith('/office')
     ? t('This is new, and waits until the upgrade is finished. That takes a day; to finish it now, run \'grapevine serve --finish-upgrade\' on the server.')
-    : t('This is not possible while the service is being updated. Try again later.'),
+    : t('This is new, and starts when the update is finished. That usually takes a day. Nothing was changed.'),
   OUTCOME_UNKNOWN: t('We could not confirm that this went through. Try again: it will not be done twice.'),
   INSUFFICIENT_STORAGE: t('New orders and changes are not possible at the moment. Nothing was changed. Try again later.'),
   INTERNAL_ERROR: t('Something went wrong on our side. Try again: it will not be done twice.'),

@@ -307,6 +307,12 @@ final class Machine implements AutoCloseable {
   /** The front end stops before its replica manager, so that open requests get their answers. */
   @Override
   public synchronized void close() {
+    // A signal leaves the exit code unset.
+    boolean isPlanned =
+        List.of(0, NEXT_KEY, AutomaticRestart.EXIT_CODE).contains(exitCode.getNow(0));
+    if (isPlanned && upgrade != null) {
+      upgrade.watch().hold().stop();
+    }
     for (AutoCloseable part = started.poll(); part != null; part = started.poll()) {
       try {
         part.close();

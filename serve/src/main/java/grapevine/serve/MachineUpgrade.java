@@ -11,6 +11,7 @@ import grapevine.ordering.state.CommittedStateSource;
 import grapevine.replica.RunningReplica;
 import grapevine.replica.endpoint.MachineEndpoint;
 import grapevine.serve.backup.MarkedBackup;
+import grapevine.serve.host.Programs;
 import grapevine.serve.problems.ProblemMonitor;
 import grapevine.serve.problems.UpgradeWatch;
 import grapevine.serve.upgrade.AutomaticRestart;
@@ -46,6 +47,7 @@ record MachineUpgrade(UpgradeWatch watch) {
                 host.settings().number(),
                 host.data(),
                 Path.of(System.getProperty("java.home")),
+                Programs::javaStarts,
                 System.getenv("GRAPEVINE_SERVICE") != null,
                 new MarkedBackup(host.data(), host.settings(), host.key(), api::drill)::make,
                 exit),

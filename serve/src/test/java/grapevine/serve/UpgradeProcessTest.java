@@ -7,6 +7,7 @@ import grapevine.common.machine.MachineSettings;
 import grapevine.common.release.FeatureLevel;
 import grapevine.serve.Commands.Running;
 import grapevine.serve.host.ShopDirectory;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
@@ -29,16 +30,21 @@ class UpgradeProcessTest {
       old.awaitOutput(READY);
       old.kill();
 
-      assertThat(
-              commands
-                  .serve("--data", "shop", "--level-max", "none")
-                  .awaitOutput("--finish-upgrade"))
-          .contains("can still be undone, until");
+      Running waiting = commands.serve("--data", "shop", "--level-max", "none");
+      assertThat(waiting.awaitOutput("--finish-upgrade")).contains("can still be undone, until");
       ShopDirectory directory = new ShopDirectory(folder.resolve("shop"));
       MachineSettings settings = directory.settings().orElseThrow();
       LocalApi api = new LocalApi(settings, directory.key());
       await().atMost(Commands.PATIENCE).until(() -> api.upgrade().level() > FeatureLevel.SEVENTH);
       assertThat(api.upgrade().level()).isEqualTo(FeatureLevel.EIGHTH);
+
+      Path count = folder.resolve("shop/upgrade-wait.json");
+      await().atMost(Commands.PATIENCE).until(() -> Files.exists(count));
+      assertThat(count).content().contains("crashed");
+      waiting.process().destroy();
+      waiting.process().onExit().join();
+      assertThat(count).content().as("after a planned stop").doesNotContain("crashed");
+      commands.serve("--data", "shop").awaitOutput("--finish-upgrade");
 
       assertThat(commands.serve("--data", "shop", "--finish-upgrade").awaitExit(0))
           .contains("feature level " + FeatureLevel.KNOWN);

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 @NullMarked
 class UpgradeWaitTest {
-  private final UpgradeWait wait = new UpgradeWait();
+  private final UpgradeWait wait = new UpgradeWait(UpgradeWait.Count.ZERO);
 
   @Test
   void the_wait_ends_after_a_day_without_trouble() {
@@ -37,10 +37,20 @@ class UpgradeWaitTest {
   }
 
   @Test
-  void the_restart_of_another_machine_begins_the_day_anew() {
+  void another_release_on_any_machine_begins_the_day_again() {
     pass(23 * 60, Health.WELL);
     pass(1, Health.CHANGING);
     assertThat(wait.left()).isEqualTo(UpgradeWait.LENGTH);
+  }
+
+  @Test
+  void doubt_only_pauses_the_day_and_makes_it_overdue_after_three_days() {
+    pass(60, Health.WELL);
+    pass(71 * 60 - 1, Health.UNCERTAIN);
+    assertThat(wait.left()).isEqualTo(Duration.ofHours(23));
+    assertThat(wait.isOverdue()).isFalse();
+    pass(1, Health.UNCERTAIN);
+    assertThat(wait.isOverdue()).isTrue();
   }
 
   private void pass(int minutes, Health health) {

@@ -15,6 +15,19 @@ public final class Programs {
     return Path.of(Objects.requireNonNullElse(System.getenv("GRAPEVINE_PROJECT"), "."));
   }
 
+  /** Tries the Java that the script {@code grapevine} would find. */
+  public static boolean javaStarts() {
+    try {
+      run(List.of("sh", "-c", "\"${JAVA_HOME:+$JAVA_HOME/bin/}java\" -version"));
+      return true;
+    } catch (IOException | ServeFailure e) {
+      return false;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
+  }
+
   /** Returns the output. If the program fails, its output is the failure's message. */
   public static String run(List<String> command) throws IOException, InterruptedException {
     Process process = new ProcessBuilder(command).redirectErrorStream(true).start();

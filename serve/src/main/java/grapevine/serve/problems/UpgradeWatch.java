@@ -4,7 +4,7 @@ import grapevine.common.machine.MachineSettings;
 import grapevine.common.region.Phrase;
 import grapevine.common.release.ProcessRelease;
 import grapevine.common.upkeep.RestartTurn;
-import grapevine.common.upkeep.UpgradeWait;
+import grapevine.common.upkeep.UpgradeWait.Health;
 import grapevine.protocol.Member;
 import grapevine.replica.member.MemberListResponse;
 import grapevine.serve.upgrade.AutomaticRestart;
@@ -12,15 +12,22 @@ import grapevine.serve.upgrade.LevelHold;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Tells the feature level's hold and the automatic restart how the shop is, and lists theirs. */
 public record UpgradeWatch(LevelHold hold, AutomaticRestart restart) {
   private static final Logger LOG = LoggerFactory.getLogger(UpgradeWatch.class);
+
+  /**
+   * @param why null if the shop is well
+   */
+  record Verdict(Health health, @Nullable Phrase why) {}
 
   /**
    * @param others all other machines
@@ -36,22 +43,36 @@ public record UpgradeWatch(LevelHold hold, AutomaticRestart restart) {
         problems.stream()
             .noneMatch(it -> me.equals(it.machine()) && isAny(it, Problem.Code.DISK_ALMOST_FULL));
     try {
-      hold.look(health(others.size(), reports, problems));
+      Verdict verdict = verdict(others.size(), reports, problems);
+      hold.look(verdict.health, verdict.why);
       restart.look(hasRoom, others.stream().map(other -> peer(other, reports)).toList());
     } catch (IOException e) {
       LOG.warn("cannot use the files of the upgrade: {}", e.toString());
     }
   }
 
-  static UpgradeWait.Health health(
-      int others, List<MachineReport> reports, List<Problem> problems) {
-    if (reports.stream()
-        .anyMatch(it -> !it.settled() || !it.release().equals(ProcessRelease.HERE))) {
-      return UpgradeWait.Health.CHANGING;
+  static Verdict verdict(int others, List<MachineReport> reports, List<Problem> problems) {
+    if (reports.stream().anyMatch(it -> !it.release().equals(ProcessRelease.HERE))) {
+      return new Verdict(Health.CHANGING, Phrase.of("A machine has run another release."));
     }
-    return reports.size() < others || problems.stream().anyMatch(UpgradeWatch::isTrouble)
-        ? UpgradeWait.Health.TROUBLED
-        : UpgradeWait.Health.WELL;
+    Phrase absent = Phrase.of("A machine has restarted, or has not answered.");
+    if (reports.size() < others) {
+      return new Verdict(Health.TROUBLED, absent);
+    }
+    // A mail server fails far more often than a release does.
+    Optional<Problem> worst =
+        problems.stream()
+            .filter(UpgradeWatch::isTrouble)
+            .min(Comparator.comparing(it -> isAny(it, Problem.Code.MAIL_FAILING)));
+    if (worst.isPresent()) {
+      Problem.Wording wording = worst.get().wording();
+      return new Verdict(
+          isAny(worst.get(), Problem.Code.MAIL_FAILING) ? Health.UNCERTAIN : Health.TROUBLED,
+          wording == null ? Phrase.of(worst.get().message()) : wording.message());
+    }
+    return reports.stream().allMatch(MachineReport::settled)
+        ? new Verdict(Health.WELL, null)
+        : new Verdict(Health.UNCERTAIN, absent);
   }
 
   /** Going back would not mend what the owner has left undone. */
@@ -103,6 +124,23 @@ public record UpgradeWatch(LevelHold hold, AutomaticRestart restart) {
                   values),
               "Restart it at a quiet time with 'grapevine serve'."));
     }
-    return found.stream().map(problem -> problem.asWarning().about(me)).toList();
+    hold.whyOverdue()
+        .ifPresent(
+            cause ->
+                found.add(
+                    Problem.Code.UPGRADE_OVERDUE.serious(
+                        Phrase.of("The upgrade has waited three days for a day without trouble.")
+                            .then(cause),
+                        "Mend that, or run 'grapevine serve --finish-upgrade' to start the new features now.")));
+    found.replaceAll(Problem::asWarning);
+    if (restart.isJavaMissing()) {
+      found.add(
+          Problem.Code.JAVA_MISSING.serious(
+              Phrase.of(
+                  "Java does not start on {{machine}} any more, so the shop would stay down there after a restart.",
+                  values),
+              "Install Java 17 or newer there, for example with 'apt-get install default-jre-headless'."));
+    }
+    return found.stream().map(problem -> problem.about(me)).toList();
   }
 }

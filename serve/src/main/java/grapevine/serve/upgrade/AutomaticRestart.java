@@ -12,6 +12,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -26,10 +27,12 @@ public final class AutomaticRestart {
   public static final int EXIT_CODE = 75;
 
   private static final Duration RETRY_PAUSE = Duration.ofHours(1);
+  private static final Duration JAVA_PAUSE = Duration.ofMinutes(2);
   private static final Logger LOG = LoggerFactory.getLogger(AutomaticRestart.class);
 
   /**
    * @param java the home of the Java that runs
+   * @param javaStarts whether the next start would find a Java that works
    * @param isService false if nothing would start the process again
    * @param backup makes the marked backup, and returns what to say about it
    * @param exit ends the process with {@link #EXIT_CODE}
@@ -38,6 +41,7 @@ public final class AutomaticRestart {
       int number,
       Path data,
       Path java,
+      BooleanSupplier javaStarts,
       boolean isService,
       Callable<String> backup,
       Runnable exit) {}
@@ -58,6 +62,8 @@ public final class AutomaticRestart {
   private boolean hasEnded;
   private volatile boolean isAnnounced;
   private volatile boolean isOverdue;
+  private volatile boolean isJavaMissing;
+  private long triedJavaNanos;
 
   /**
    * @param executor for the backup, which takes minutes
@@ -76,6 +82,7 @@ public final class AutomaticRestart {
     none = new Change(javaStamp(), false);
     seen = none;
     retryNanos = clock.nanos();
+    triedJavaNanos = retryNanos;
   }
 
   /**
@@ -89,8 +96,12 @@ public final class AutomaticRestart {
     }
     Duration waited = noteChange();
     isOverdue = waited.compareTo(RestartTurn.OVERDUE) >= 0;
+    if (isJavaUpdated() && clock.nanos() - triedJavaNanos >= JAVA_PAUSE.toNanos()) {
+      tryJava();
+    }
     boolean isWanted =
         !seen.equals(none)
+            && !isJavaMissing()
             && host.isService
             && hasRoom
             && clock.nanos() - retryNanos >= 0
@@ -100,7 +111,7 @@ public final class AutomaticRestart {
     if (!isAnnounced && backup != null && backup.isDone()) {
       backup = null; // It would be old by the next turn.
     }
-    if (isMyTurn && (!seen.isPackageNew || isBackedUp())) {
+    if (isMyTurn && (!seen.isPackageNew || isBackedUp()) && tryJava()) {
       restart();
     }
   }
@@ -112,6 +123,16 @@ public final class AutomaticRestart {
 
   public boolean isOverdue() {
     return isOverdue;
+  }
+
+  public boolean isJavaMissing() {
+    return isJavaMissing && isJavaUpdated();
+  }
+
+  private boolean tryJava() {
+    triedJavaNanos = clock.nanos();
+    isJavaMissing = !host.javaStarts.getAsBoolean();
+    return !isJavaMissing;
   }
 
   public boolean isJavaUpdated() {

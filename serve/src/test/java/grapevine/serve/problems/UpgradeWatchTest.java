@@ -3,6 +3,7 @@ package grapevine.serve.problems;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.Json;
+import grapevine.common.region.Phrase;
 import grapevine.common.release.ProcessRelease;
 import grapevine.common.upkeep.BackupState;
 import grapevine.common.upkeep.RestartTurn.Peer;
@@ -21,18 +22,27 @@ class UpgradeWatchTest {
 
   @Test
   void the_day_counts_only_while_all_machines_run_this_release() {
-    assertThat(UpgradeWatch.health(1, List.of(WELL), List.of())).isEqualTo(Health.WELL);
-    assertThat(UpgradeWatch.health(2, List.of(WELL), List.of())).isEqualTo(Health.TROUBLED);
-    for (MachineReport other : List.of(report("0.4.0", true), report(ProcessRelease.HERE, false))) {
-      assertThat(UpgradeWatch.health(1, List.of(other), List.of())).isEqualTo(Health.CHANGING);
-    }
+    assertThat(health(1, List.of(WELL), List.of())).isEqualTo(Health.WELL);
+    assertThat(health(2, List.of(WELL), List.of())).isEqualTo(Health.TROUBLED);
+    assertThat(health(1, List.of(report("0.4.0", true)), List.of())).isEqualTo(Health.CHANGING);
+  }
+
+  @Test
+  void a_restart_or_a_failing_mail_server_only_pauses_the_day() {
+    Problem mail = problem(Problem.Code.MAIL_FAILING);
+    assertThat(health(1, List.of(report(ProcessRelease.HERE, false)), List.of()))
+        .isEqualTo(Health.UNCERTAIN);
+    assertThat(UpgradeWatch.verdict(0, List.of(), List.of(mail)))
+        .isEqualTo(new UpgradeWatch.Verdict(Health.UNCERTAIN, Phrase.of("It is wrong.")));
+    assertThat(health(0, List.of(), List.of(mail, problem(Problem.Code.BACKUP_FAILED))))
+        .isEqualTo(Health.TROUBLED);
   }
 
   @Test
   void what_the_owner_has_left_undone_is_no_trouble() {
-    assertThat(UpgradeWatch.health(0, List.of(), List.of(problem(Problem.Code.NO_BACKUP))))
+    assertThat(health(0, List.of(), List.of(problem(Problem.Code.NO_BACKUP))))
         .isEqualTo(Health.WELL);
-    assertThat(UpgradeWatch.health(0, List.of(), List.of(problem(Problem.Code.BACKUP_FAILED))))
+    assertThat(health(0, List.of(), List.of(problem(Problem.Code.BACKUP_FAILED))))
         .isEqualTo(Health.TROUBLED);
   }
 
@@ -52,6 +62,10 @@ class UpgradeWatchTest {
     assertThat(old).doesNotContain("restarting");
     assertThat(UpgradeWatch.peer(M2, List.of(Json.read(old, MachineReport.class))))
         .isEqualTo(new Peer(2, true, false));
+  }
+
+  private static Health health(int others, List<MachineReport> reports, List<Problem> problems) {
+    return UpgradeWatch.verdict(others, reports, problems).health();
   }
 
   private static Problem problem(Problem.Code code) {

@@ -9,6 +9,7 @@ import grapevine.serve.upgrade.UpgradeFile.State;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,6 +47,20 @@ class AutomaticRestartTest {
     run(restart, HOUR);
     assertThat(happened).containsExactly("exit");
     assertThat(restart.isAnnounced()).as("until it has stopped").isTrue();
+  }
+
+  @Test
+  void the_service_runs_on_while_no_java_starts() throws Exception {
+    AutomaticRestart restart = start(true);
+    Files.delete(folder.resolve("lib/modules"));
+    run(restart, HOUR);
+    assertThat(happened).isEmpty();
+    assertThat(restart.isJavaMissing()).isTrue();
+
+    installJava();
+    Files.setLastModifiedTime(folder.resolve("lib/modules"), FileTime.from(time.instant()));
+    run(restart, HOUR);
+    assertThat(happened).containsExactly("exit");
   }
 
   @Test
@@ -98,7 +113,13 @@ class AutomaticRestartTest {
   private AutomaticRestart start(boolean isService) {
     return new AutomaticRestart(
         new AutomaticRestart.Host(
-            1, folder, folder, isService, this::backUp, () -> happened.add("exit")),
+            1,
+            folder,
+            folder,
+            () -> Files.exists(folder.resolve("lib/modules")),
+            isService,
+            this::backUp,
+            () -> happened.add("exit")),
         time,
         time.scheduler().executor("backup"),
         () -> new RestartTurn.Business(false, false, 2));

@@ -2,6 +2,7 @@ package grapevine.serve.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import grapevine.common.region.Phrase;
 import grapevine.common.release.ClusterFeatureLevel;
 import grapevine.common.release.FeatureLevel;
 import grapevine.common.time.VirtualTime;
@@ -19,6 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 @NullMarked
 class LevelHoldTest {
+  private static final Phrase CAUSE = Phrase.of("m1 cannot send email.");
+
   @TempDir Path data;
   private final VirtualTime time = new VirtualTime();
   private final ClusterFeatureLevel level =
@@ -63,10 +66,37 @@ class LevelHoldTest {
     assertThat(new UpgradeFile(data).state()).isEqualTo(UpgradeFile.State.STARTED);
   }
 
+  @Test
+  void a_planned_restart_goes_on_with_the_day_and_a_crash_begins_it_again() throws IOException {
+    run(Duration.ofHours(20), UpgradeWait.Health.WELL);
+    hold.stop();
+    hold = new LevelHold(data, level, time);
+    assertThat(hold.risesAt()).contains(time.instant().plus(Duration.ofHours(4)));
+
+    hold = new LevelHold(data, level, time);
+    assertThat(hold.risesAt()).contains(time.instant().plus(UpgradeWait.LENGTH));
+  }
+
+  @Test
+  void after_three_days_the_last_cause_is_named_also_after_a_restart() throws IOException {
+    run(Duration.ofHours(71), UpgradeWait.Health.UNCERTAIN);
+    assertThat(hold.whyOverdue()).isEmpty();
+    hold.stop();
+    hold = new LevelHold(data, level, time);
+    run(Duration.ofHours(1), UpgradeWait.Health.WELL);
+    assertThat(hold.whyOverdue()).contains(CAUSE);
+
+    hold = new LevelHold(data, level, time);
+    assertThat(hold.whyOverdue().orElseThrow().toString()).contains("crashed");
+
+    level.learn(FeatureLevel.KNOWN);
+    assertThat(hold.whyOverdue()).isEmpty();
+  }
+
   private void run(Duration length, UpgradeWait.Health health) throws IOException {
     for (long minute = 0; minute < length.toMinutes(); minute++) {
       time.advance(Duration.ofMinutes(1));
-      hold.look(health);
+      hold.look(health, health == UpgradeWait.Health.WELL ? null : CAUSE);
     }
   }
 }

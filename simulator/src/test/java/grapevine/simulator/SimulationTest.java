@@ -110,9 +110,14 @@ class SimulationTest {
   }
 
   @ParameterizedTest
-  @ValueSource(longs = {9510030, 9516630})
+  @ValueSource(longs = {9510030, 9516630, 9600819})
   void what_went_back_for_an_overruled_cancellation_stays_sold(long seed) {
     assertThat(new SeedCheck.Payments().apply(seed)).isNull();
+  }
+
+  @Test
+  void a_surplus_that_was_repaid_at_the_door_during_the_charge_is_not_refunded_again() {
+    assertThat(new SeedCheck.Payments().apply(9601653L)).isNull();
   }
 
   @Test

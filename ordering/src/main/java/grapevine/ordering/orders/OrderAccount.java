@@ -219,9 +219,9 @@ public final class OrderAccount {
    */
   long keptAtDoorPence() {
     long leastPence = Math.min(0, -account().roundingPence());
-    return paying.takenPence() == 0
-        ? tipAtDoorPence()
-        : Math.min(tipAtDoorPence(), Math.max(leastPence, rules.paidAtDoorPence()));
+    return paying.isDecided()
+        ? Math.min(tipAtDoorPence(), Math.max(leastPence, rules.paidAtDoorPence()))
+        : tipAtDoorPence();
   }
 
   /** As {@link Balance#payablePence}. */

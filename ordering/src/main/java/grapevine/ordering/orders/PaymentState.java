@@ -126,9 +126,14 @@ public record PaymentState(
     return book != null && book.wasChargedAtOnce();
   }
 
+  /** Whether it is fixed how much is charged, also if the charge is still under way. */
+  boolean isDecided() {
+    return book != null && book.decision() != null;
+  }
+
   /** Whether no automatic refund can follow from the order as it is now. */
   boolean isSettledFor(OrderStatus status) {
-    return !isOnline || (!isBehind(status) && book.decision() != null);
+    return !isOnline || (!isBehind(status) && isDecided());
   }
 
   /** The status to join with that of the order's events. */

@@ -28,6 +28,7 @@ public record MoneyChecker(ObservedPurchase purchase, List<ProviderStatus> pages
   private static final String LOST = "refund-lost";
   private static final String OVER_REFUND = "over-refund";
   private static final String UNPAID = "unpaid-not-shown";
+  private static final String BY_DASHBOARD = "re_";
 
   /** Holds at all times. */
   public void check() {
@@ -287,12 +288,16 @@ public record MoneyChecker(ObservedPurchase purchase, List<ProviderStatus> pages
         .min();
   }
 
-  /** What has gone back since a cancellation that was overruled. The customer can owe that. */
+  /**
+   * What was booked as going back since a cancellation that was overruled. The customer can owe
+   * that. The cluster can hear of a refund from the dashboard at any later time.
+   */
   static long reopenedPence(Order order) {
-    long lostAtMillis = lostAtMillis(order).orElse(Long.MAX_VALUE);
+    OptionalLong lost = lostAtMillis(order);
     return order.refunds().stream()
-        .filter(it -> it.state() != Refund.State.STOPPED)
-        .filter(it -> Rfc3339.toMillis(it.at()) >= lostAtMillis)
+        .filter(it -> lost.isPresent() && it.state() != Refund.State.STOPPED)
+        .filter(
+            it -> it.id().startsWith(BY_DASHBOARD) || Rfc3339.toMillis(it.at()) >= lost.getAsLong())
         .mapToLong(OrderPayment.Refunded::pence)
         .sum();
   }
@@ -331,7 +336,7 @@ public record MoneyChecker(ObservedPurchase purchase, List<ProviderStatus> pages
   }
 
   private static boolean isByDashboard(Refunded made) {
-    return made.id().startsWith("re_");
+    return made.id().startsWith(BY_DASHBOARD);
   }
 
   private void require(boolean isRight, String promise, String otherwise) {

@@ -190,6 +190,8 @@ class OfflinePageTest {
     browser.offline(true);
     browser.click(Workers.press(paid, "open"), Workers.pressOpened(paid, "refund"));
     browser.awaitText("#refund-waits", "until the connection is back");
+    browser.click(Workers.pressOpened(paid, "add-dishes"));
+    browser.awaitText("[data-opened]", "This needs a connection.");
 
     browser.run("location.hash = '#/telephone/' + arguments[0]", shop.id);
     browser.click("#caller-service option[value=COLLECTION]", shop.tile("Reine"));

@@ -5,8 +5,9 @@ import {methodLabel} from '../payments/methods.js';
 import {hasAccounts} from '../payments/shown.js';
 import {LINE2, placeFields} from '../places/address.js';
 import {get} from '../shared/api.js';
-import {answerOf, button, collapsible, complaint, field, fill, h, select, submitted, unlessBusy} from '../shared/dom.js';
+import {answerOf, button, collapsible, complaint, field, fill, h, notice, select, submitted, unlessBusy} from '../shared/dom.js';
 import {clock, money, TIME_ZONE_NAME} from '../shared/format.js';
+import {isOffline} from '../shared/frontends.js';
 import {t} from '../shared/i18n.js';
 import {dateOf} from '../shared/opening.js';
 import {linePence, linesOf} from './basket.js';
@@ -25,6 +26,11 @@ import {dishGrid} from './staff-dishes.js';
  * @param {(order: Order) => void} changed
  */
 export const addDishes = (order, said, changed) => button(t('Add dishes'), async () => {
+  if (isOffline()) {
+    fill(said, notice('warn', h('p', {}, t('This needs a connection. Write it down, and enter it later.'))));
+    return;
+  }
+  fill(said);
   const path = `/v1/restaurants/${encodeURIComponent(order.restaurantId)}`;
   await Promise.all([get(path), get(`${path}/menu`)]).then(([restaurant, menu]) => chooseDishes(order, restaurant, menu, changed), problem => fill(said, complaint(problem)));
 }, {class: 'quiet', 'data-do': 'add-dishes'});

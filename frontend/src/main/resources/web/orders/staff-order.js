@@ -82,6 +82,8 @@ function orderForm({restaurant, cashStepPence, menu}, customer, told, leaving, r
     form.querySelectorAll('input[required]').forEach((/** @type {HTMLInputElement} */ input) => input.value.trim() || (input.value = ''));
     const [noRoom, {prices, isQuoted = false, refusal: problem}] = await Promise.all([whyNoRoom(), price.settle()]);
     fill(said, basket().lines.length === 0 && notice('info', h('p', {}, t('Add a dish first.'))));
+    // The browser would leave a field that it complains of behind the buttons.
+    form.querySelector(':is(input, select):invalid')?.scrollIntoView({block: 'center'});
     if (noRoom || problem) {
       refuse(problem ?? {message: noRoom ?? ''});
     } else if (form.reportValidity() && !prices) {
@@ -129,7 +131,7 @@ function orderForm({restaurant, cashStepPence, menu}, customer, told, leaving, r
     t('Grapevine is not a certified till. Where the law requires one, also record this sale in yours.'));
   const all = h('fieldset', {class: 'bare'}, customer.channels, told, customer.element, lines, price.element, said, customer.extras,
     h('p', {class: 'actions'}, button(t('Start again'), clear, {class: 'quiet'}), moveCash(restaurantId, said)),
-    h('div', {class: 'placing'}, uncertified, price.offersOff, h('div', {class: 'beside'}, handedOver, both), h('p', {class: 'actions'}, accept, cash, card, price.total)));
+    h('div', {class: 'placing'}, uncertified, price.offersOff, price.fee, h('div', {class: 'beside'}, handedOver, both), h('p', {class: 'actions'}, accept, cash, card, price.total)));
   const form = h('form', {onsubmit: submitted(() => customer.isInPerson() || unlessBusy(accept, placeForCaller))}, all);
   const arrange = () => {
     accept.hidden = customer.isInPerson();

@@ -38,10 +38,9 @@ export function addUp(lines, service, deliveryFeePence = 0) {
 export class StaffPrice {
   total = h('strong', {id: 'to-pay'});
   offersOff = h('p', {class: 'hint', id: 'offers-off', hidden: true}, t('Without a connection, offers and codes are off.'));
-  #sums = h('div', {id: 'price', 'aria-live': 'polite'});
+  element = h('div', {id: 'price', 'aria-live': 'polite'});
   /** Only the server knows the fee for an address. */
-  #fee = field(withSymbol(t('Delivery_fee')), {id: 'own-fee', ...amountInput(undefined)});
-  element = h('div', {}, this.#fee, this.#sums);
+  fee = field(withSymbol(t('Delivery_fee')), {id: 'own-fee', ...amountInput(undefined)});
   #restaurantId;
   #customer;
   #lines;
@@ -61,7 +60,7 @@ export class StaffPrice {
     this.#restaurantId = restaurantId;
     this.#customer = customer;
     this.#lines = lines;
-    this.#fee.input.addEventListener('input', () => this.#showOwn(true));
+    this.fee.input.addEventListener('input', () => this.#showOwn(true));
     leaving.addEventListener('abort', () => this.#asking.abort());
     // A quote that was given stays good.
     onOfflineChange(() => this.#quoted || this.update(), leaving);
@@ -94,13 +93,13 @@ export class StaffPrice {
   #showOwn(isFinal) {
     const service = this.#customer.service();
     const needsFee = service === 'DELIVERY';
-    this.#fee.hidden = this.#fee.input.disabled = !(needsFee && isFinal);
-    const feePence = !needsFee ? 0 : isFinal ? penceOf(this.#fee) : null;
+    this.fee.hidden = this.fee.input.disabled = !(needsFee && isFinal);
+    const feePence = !needsFee ? 0 : isFinal ? penceOf(this.fee) : null;
     const prices = this.#lines().length > 0 && feePence !== null ? addUp(this.#lines(), service, feePence) : undefined;
     isFinal && forgetFacts();
     this.total.textContent = prices ? money(prices.totalPence) : '';
     this.offersOff.hidden = !isFinal;
-    fill(this.#sums, prices?.lines.some(line => line.adultsOnly) && adultsNotice(this.#customer), prices && sums(prices, service));
+    fill(this.element, prices?.lines.some(line => line.adultsOnly) && adultsNotice(this.#customer), prices && sums(prices, service));
     return prices;
   }
 
@@ -119,7 +118,7 @@ export class StaffPrice {
         this.#quoted = quote.orderable ? {prices: quote, isQuoted: true} : {};
         this.total.textContent = quote.orderable ? money(quote.totalPence) : '';
         learnFacts(this.#restaurantId, quote);
-        fill(this.#sums, shownQuote(quote, waived, customer));
+        fill(this.element, shownQuote(quote, waived, customer));
       }
     } catch (thrown) {
       const problem = /** @type {Refusal & {retryable?: boolean}} */ (thrown);
@@ -131,7 +130,7 @@ export class StaffPrice {
       } else {
         this.#quoted = {refusal: problem};
         this.total.textContent = '';
-        fill(this.#sums, complaint(problem));
+        fill(this.element, complaint(problem));
       }
     }
   }

@@ -34,7 +34,11 @@ self.addEventListener('fetch', event => {
 });
 // A page asks for this, because the worker does not see the first visit.
 self.addEventListener('message', event => event.waitUntil(keepFirst(event.data)));
-self.addEventListener('install', () => self.skipWaiting());
+self.addEventListener('install', event => {
+  // The last taps of a page that closes are lost if they have to wait for this worker, so they go around it where they can.
+  event.addRoutes?.({condition: {requestMethod: 'POST'}, source: 'network'});
+  self.skipWaiting();
+});
 // A worker can send only its own windows to another address.
 self.addEventListener('activate', event => event.waitUntil(clients.claim()));
 self.addEventListener('push', event => event.waitUntil(show(read(event.data))));

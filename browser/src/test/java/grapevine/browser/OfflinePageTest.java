@@ -8,6 +8,7 @@ import grapevine.client.endtoend.RunningCluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -55,10 +56,13 @@ class OfflinePageTest {
   }
 
   @Test
-  void a_held_accept_is_sent_when_the_page_is_closed() {
+  void a_held_accept_is_sent_when_the_page_is_closed_while_its_worker_sleeps() {
     String order = shop.order("COLLECTION", "Reine");
+    browser.awaitTrue("navigator.serviceWorker.controller !== null");
     browser.click(Workers.press(order, "accept"));
     browser.find(Workers.press(order, "undo"));
+    browser.driver().executeCdpCommand("ServiceWorker.enable", Map.of());
+    browser.driver().executeCdpCommand("ServiceWorker.stopAllWorkers", Map.of());
 
     browser.driver().get("about:blank");
 

@@ -96,12 +96,14 @@ public final class AutomaticRestart {
     }
     Duration waited = noteChange();
     isOverdue = waited.compareTo(RestartTurn.OVERDUE) >= 0;
-    if (isJavaUpdated() && clock.nanos() - triedJavaNanos >= JAVA_PAUSE.toNanos()) {
+    if (seen.equals(none)) {
+      isJavaMissing = false;
+    } else if (clock.nanos() - triedJavaNanos >= JAVA_PAUSE.toNanos()) {
       tryJava();
     }
     boolean isWanted =
         !seen.equals(none)
-            && !isJavaMissing()
+            && !isJavaMissing
             && host.isService
             && hasRoom
             && clock.nanos() - retryNanos >= 0
@@ -126,13 +128,7 @@ public final class AutomaticRestart {
   }
 
   public boolean isJavaMissing() {
-    return isJavaMissing && isJavaUpdated();
-  }
-
-  private boolean tryJava() {
-    triedJavaNanos = clock.nanos();
-    isJavaMissing = !host.javaStarts.getAsBoolean();
-    return !isJavaMissing;
+    return isJavaMissing;
   }
 
   public boolean isJavaUpdated() {
@@ -146,6 +142,12 @@ public final class AutomaticRestart {
     } catch (IOException e) {
       return false; // The next look logs it.
     }
+  }
+
+  private boolean tryJava() {
+    triedJavaNanos = clock.nanos();
+    isJavaMissing = !host.javaStarts.getAsBoolean();
+    return !isJavaMissing;
   }
 
   /** Returns how long the change has waited. */

@@ -31,4 +31,11 @@
         </executions></plugin>
     </plugins>
   </build>
+  <profiles>
+    <profile>
+      <id>slow</id>
+      <!-- The slow tests often wait for their processes, and no other module runs beside them. -->
+      <properties><test.jvms>2</test.jvms></properties>
+    </profile>
+  </profiles>
 </project>

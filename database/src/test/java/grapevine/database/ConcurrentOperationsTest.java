@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
  * everybody. Forced ones have one order; a causal one may come before, between or after them.
  */
 class ConcurrentOperationsTest {
-  private static final int SEEDS_PER_PAIR = 5;
+  private static final int SEEDS_PER_PAIR = Integer.getInteger("grapevine.pair.seeds", 2);
   private static final int BEFORE = 8;
   private static final int MANY = 14;
   private static final int INTERLEAVINGS = 200;

@@ -121,6 +121,16 @@ class SimulationTest {
   }
 
   @Test
+  void a_tip_stays_sold_as_far_as_an_earlier_excess_refund_has_used_up_its_money() {
+    assertThat(new SeedCheck.Payments().apply(9606264L)).isNull();
+  }
+
+  @Test
+  void a_dish_that_was_added_beside_a_full_refund_stays_due() {
+    assertThat(new SeedCheck.Payments().apply(9607005L)).isNull();
+  }
+
+  @Test
   void a_credit_note_outlasts_a_hold_whose_charge_fails() {
     assertThat(new SeedCheck.Payments().apply(9500529L)).isNull();
   }

@@ -71,6 +71,7 @@ record Corrections(PaymentWorkload workload, SequentialClient staff, Order seen)
   void refund(Refundable left, double shareByLine, Map<String, ObservedCorrection> refunds) {
     Correction.Refunding request = someRefund(left, shareByLine);
     ObservedCorrection observed = new ObservedCorrection(request);
+    observed.showed(seen.amendmentIds());
     Hash128 hash = DerivedIds.callId(seen.id(), "refund " + refunds.size());
     refunds.put(hash.hex(), observed);
     // A double click sends the same key twice.

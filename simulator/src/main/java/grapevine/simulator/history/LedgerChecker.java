@@ -202,7 +202,8 @@ public final class LedgerChecker {
     }
     checkSale(left, order, what);
     if (keptPence <= 0) {
-      long unseenPence = money.unseenPence(order) + MoneyChecker.reopenedPence(order);
+      long unseenPence =
+          money.missedPence(order) + MoneyChecker.reopenedPence(order) + money.excessPence();
       checkAllRefunded(left, order.totalPence(), unseenPence, atDoorPence, order.payment(), what);
     }
   }

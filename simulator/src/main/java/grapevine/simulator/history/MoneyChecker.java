@@ -12,6 +12,7 @@ import grapevine.ordering.payments.Refund;
 import grapevine.simulator.check.InvariantViolated;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -79,7 +80,7 @@ public record MoneyChecker(ObservedPurchase purchase, List<ProviderStatus> pages
    * handed over can be more than the order shows, if the debt fell meanwhile.
    */
   public void checkExcessShown(List<PaymentIssue> issues) {
-    long excess = refundedPence() + purchase.repaidPence() - takenPence();
+    long excess = excessPence();
     long shown =
         issues.stream()
             .filter(
@@ -90,6 +91,11 @@ public record MoneyChecker(ObservedPurchase purchase, List<ProviderStatus> pages
             .sum();
     require(
         excess <= shown, OVER_REFUND, excess + "p too much went back, with the issues " + issues);
+  }
+
+  /** What has gone back beyond the online payment. It uses up money that is paid later. */
+  long excessPence() {
+    return Math.max(0, refundedPence() + purchase.repaidPence() - takenPence());
   }
 
   /** The order is finished, and the cluster has nothing more to do about it. */
@@ -151,10 +157,28 @@ public record MoneyChecker(ObservedPurchase purchase, List<ProviderStatus> pages
   }
 
   /** The price of the added dishes that the cook did not see at the hand-over. */
-  long unseenPence(Order order) {
+  private long unseenPence(Order order) {
     ObservedPurchase.HandedOver handed = purchase.handedOver().orElseThrow();
+    return addedPence(order, id -> !handed.screen().amendmentIds().contains(id));
+  }
+
+  /**
+   * The price of the added dishes that the cook, or else every refund by staff, may have missed.
+   */
+  long missedPence(Order order) {
+    List<String> seen = purchase.handedOver().orElseThrow().screen().amendmentIds();
+    List<ObservedCorrection> refunds =
+        purchase.refunds().values().stream().filter(ObservedCorrection::mayCount).toList();
+    return addedPence(
+        order,
+        id ->
+            !seen.contains(id)
+                || (!refunds.isEmpty() && refunds.stream().noneMatch(it -> it.hasShown(id))));
+  }
+
+  private static long addedPence(Order order, Predicate<String> isAmendment) {
     return order.amendments().stream()
-        .filter(it -> !handed.screen().amendmentIds().contains(it.id()))
+        .filter(it -> isAmendment.test(it.id()))
         .flatMap(it -> it.lines().stream())
         .mapToLong(line -> order.lines().get(line).linePence())
         .sum();

@@ -18,6 +18,7 @@ import org.jspecify.annotations.NullMarked;
 public final class ObservedCorrection {
   private final Correction request;
   private final List<List<Transfer>> sent = new ArrayList<>();
+  private List<String> shownAmendments = List.of();
   private int unanswered;
   private boolean hasAnswer;
   private boolean isGranted;
@@ -28,6 +29,15 @@ public final class ObservedCorrection {
 
   public Correction request() {
     return request;
+  }
+
+  /** The ids of the amendments that were on the screen from which it was asked for. */
+  public void showed(List<String> amendmentIds) {
+    shownAmendments = amendmentIds;
+  }
+
+  boolean hasShown(String amendmentId) {
+    return shownAmendments.contains(amendmentId);
   }
 
   /**

@@ -12,7 +12,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
@@ -25,6 +27,8 @@ import org.jspecify.annotations.NullMarked;
 final class Broadband implements AutoCloseable {
   enum State {
     UP,
+    /** Answers take as long as on a phone. */
+    SLOW,
     /** Connections fail at once. */
     CUT,
     /** Nothing gets through, and nothing fails. */
@@ -33,6 +37,7 @@ final class Broadband implements AutoCloseable {
     ONE_WAY
   }
 
+  private static final long SLOW_MILLIS = 150;
   private static final Pattern RELEASE = Pattern.compile("(?<=Grapevine-Release: )\\w{4}");
 
   private final ServerSocket listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
@@ -49,6 +54,11 @@ final class Broadband implements AutoCloseable {
 
   int port() {
     return listener.getLocalPort();
+  }
+
+  /** For a browser that calls it directly, in place of the front end. */
+  String url() {
+    return "http://127.0.0.1:" + port();
   }
 
   void set(State next) {
@@ -86,10 +96,14 @@ final class Broadband implements AutoCloseable {
   }
 
   private String request(String bytes) {
-    return state == State.UP || state == State.ONE_WAY ? bytes : "";
+    return state == State.CUT || state == State.SILENT ? "" : bytes;
   }
 
   private String answer(String bytes) {
+    if (state == State.SLOW) {
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(SLOW_MILLIS));
+      return bytes;
+    }
     return state == State.UP
         ? RELEASE.matcher(bytes).replaceAll("%04d".formatted(release.get()))
         : "";

@@ -25,6 +25,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
+import org.awaitility.core.ConditionTimeoutException;
 import org.openqa.selenium.Dimension;
 import org.openqa.selenium.JavascriptException;
 import org.openqa.selenium.Keys;
@@ -254,9 +255,15 @@ final class Browser implements AutoCloseable {
         .pollInterval(Duration.ofMillis(80));
   }
 
-  /** Waits until the JavaScript expression is true. */
+  /** Waits until the JavaScript expression is true. A failure says what the page shows instead. */
   void awaitTrue(String expression) {
-    waitFor(expression).until(() -> Boolean.TRUE.equals(run("return " + expression)));
+    try {
+      waitFor(expression).until(() -> Boolean.TRUE.equals(run("return " + expression)));
+    } catch (ConditionTimeoutException e) {
+      String shown = (String) run("return document.querySelector('main')?.outerHTML.slice(0, 400)");
+      throw new AssertionError(
+          "%s is false at %s. %s %s".formatted(expression, url(), complaints(), shown), e);
+    }
   }
 
   String url() {
@@ -401,10 +408,18 @@ final class Browser implements AutoCloseable {
             "offline", isOffline, "latency", 0, "downloadThroughput", -1, "uploadThroughput", -1));
   }
 
-  /** Empties the cache, and gives this tab a phone's slow network: 1.6 Mbit/s and 150 ms. */
+  void emptyCache() {
+    driver.executeCdpCommand("Network.clearBrowserCache", Map.of());
+  }
+
+  /**
+   * Empties the cache, and gives this tab a phone's slow network: 1.6 Mbit/s and 150 ms. On a busy
+   * machine, Chromium then sometimes withholds all answers for good. So only measurements use this,
+   * and tests use a slow {@link Broadband}.
+   */
   void slowNetwork() {
     driver.executeCdpCommand("Network.enable", Map.of());
-    driver.executeCdpCommand("Network.clearBrowserCache", Map.of());
+    emptyCache();
     driver.executeCdpCommand(
         "Network.emulateNetworkConditions",
         Map.of(

@@ -3,6 +3,7 @@ package grapevine.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.client.endtoend.RunningCluster;
+import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
@@ -52,7 +53,7 @@ class ShopPageTest {
 
   @Test
   void the_first_screen_needs_no_module_and_few_bytes() {
-    browser.slowNetwork();
+    browser.emptyCache();
     browser.beforePages(HOLD_API);
     browser.visit(shop);
 
@@ -78,7 +79,7 @@ class ShopPageTest {
 
   @Test
   void photos_load_when_they_come_near() {
-    browser.slowNetwork();
+    browser.emptyCache();
     browser.visit(shop);
     String photo = "document.querySelectorAll('.dish .picture')[%d].naturalWidth";
     browser.find(LIVE);
@@ -95,27 +96,27 @@ class ShopPageTest {
   }
 
   @Test
-  void nothing_moves_for_a_new_visitor() {
-    browser.slowNetwork();
-    browser.beforePages(WATCH);
-    browser.visit(shop);
-    assertNothingHasMoved();
+  void nothing_moves_for_a_new_visitor() throws IOException {
+    try (Broadband line = new Broadband(home)) {
+      visitSlowly(line);
+      assertNothingHasMoved();
+    }
   }
 
   @Test
-  void nothing_moves_for_a_visitor_with_a_postcode_and_a_basket() {
-    Customer.fillBasket(browser, home);
-    for (Dimension size : List.of(Browser.PHONE, Browser.DESK)) {
-      browser.newTab();
-      browser.clockOf("America/New_York");
-      browser.beforePages(WATCH);
-      browser.resize(size);
-      browser.slowNetwork();
-      browser.visit(shop);
-      browser.awaitText("#terms", "to DH1 3LE");
-      browser.find("#to-checkout, .to-basket .button");
-      assertNothingHasMoved();
-      browser.picture("shop-" + size.width);
+  void nothing_moves_for_a_visitor_with_a_postcode_and_a_basket() throws IOException {
+    try (Broadband line = new Broadband(home)) {
+      Customer.fillBasket(browser, line.url());
+      for (Dimension size : List.of(Browser.PHONE, Browser.DESK)) {
+        browser.newTab();
+        browser.clockOf("America/New_York");
+        browser.resize(size);
+        visitSlowly(line);
+        browser.awaitText("#terms", "to DH1 3LE");
+        browser.find("#to-checkout, .to-basket .button");
+        assertNothingHasMoved();
+        browser.picture("shop-" + size.width);
+      }
     }
   }
 
@@ -233,6 +234,13 @@ class ShopPageTest {
         .isEqualTo("rgba(31, 111, 74, 1)");
     Workers.look(browser, "a shop");
     assertThat(browser.complaints()).isEmpty();
+  }
+
+  private void visitSlowly(Broadband line) {
+    line.set(Broadband.State.SLOW);
+    browser.emptyCache();
+    browser.beforePages(WATCH);
+    browser.visit(shop.replace(home, line.url()));
   }
 
   private void assertNothingHasMoved() {

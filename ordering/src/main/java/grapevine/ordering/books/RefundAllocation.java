@@ -45,12 +45,12 @@ public final class RefundAllocation {
    */
   public RefundAllocation take(long fromNewest, long fromOldest, long roundingPence) {
     if (fromNewest + fromOldest == leftPence - roundingPence) {
-      take(new ArrayList<>(oldestFirst), leftPence, CashRounding.to(null));
+      takeFrom(oldestFirst, leftPence, CashRounding.to(null));
     } else {
       List<Balance.Way> newestFirst = new ArrayList<>(oldestFirst);
       Collections.reverse(newestFirst);
-      take(newestFirst, fromNewest, cash);
-      take(new ArrayList<>(oldestFirst), fromOldest, cash);
+      takeFrom(newestFirst, fromNewest, cash);
+      takeFrom(oldestFirst, fromOldest, cash);
     }
     return this;
   }
@@ -76,10 +76,11 @@ public final class RefundAllocation {
     return missingPence == 0;
   }
 
-  private void take(List<Balance.Way> ways, long pence, CashRounding coins) {
-    ways.sort(Comparator.comparing(it -> it.way() != method));
+  /** Begins with the payments that came in the way that the money goes back. */
+  private void takeFrom(List<Balance.Way> ways, long pence, CashRounding coins) {
     long rest = pence;
-    for (Balance.Way way : ways) {
+    for (Balance.Way way :
+        ways.stream().sorted(Comparator.comparing(it -> it.way() != method)).toList()) {
       long left = way.pence() - returned.getOrDefault(way.way(), 0L);
       long wanted = methodFor(way.way()) == CASH ? coins.inCoins(rest) : rest;
       long taken = Math.min(left, wanted);

@@ -72,11 +72,13 @@ public record CorrectionRules(
    * @param left can be null, unless the command refunds lines
    */
   public PreparedCorrection decide(@Nullable Refundable left) {
-    return decide(left, 0);
+    long refundablePence = order.balance().refundablePence();
+    return decide(
+        left, left == null ? 0 : order.cashRounding().between(refundablePence, left.pricePence()));
   }
 
   /**
-   * @param roundingPence as in {@link RefundAllocation#take}. Only the account knows it
+   * @param roundingPence as in {@link RefundAllocation#take}
    */
   private PreparedCorrection decide(@Nullable Refundable left, long roundingPence) {
     Correction request = command.request();

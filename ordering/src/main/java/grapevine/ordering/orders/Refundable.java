@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonView;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.payments.RefundedLine;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +24,12 @@ public record Refundable(
     int journalItems,
     @JsonView(FeatureLevel.Eighth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
         @Nullable Long deliveryPence) {
+
+  /** The price of the dishes and the delivery fee that are left. */
+  long pricePence() {
+    return lines.stream().mapToLong(it -> it.priceOf(it.quantity())).sum()
+        + Objects.requireNonNullElse(deliveryPence, 0L);
+  }
 
   /**
    * @param line as in {@link RefundedLine}

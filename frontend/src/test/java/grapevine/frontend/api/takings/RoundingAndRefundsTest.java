@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The books have what changed hands, on the day on which it did. */
 @NullMarked
@@ -55,6 +56,29 @@ class RoundingAndRefundsTest {
     JsonNode totals = shop.get("/takings").at("/ledger/totals");
     assertThat(totals.path("grossPence").asInt(-1)).isZero();
     assertThat(totals.path("outstandingPence").asInt(-1)).isZero();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {9, 10})
+  void the_last_refund_by_line_returns_what_the_earlier_ones_have_rounded_off(int level) {
+    Shop shop = open("BE", "1000");
+    frontEnd.cluster().hasLevel(level);
+    ObjectNode basket =
+        shop.basket(shop.addDish("Soups", "Soup", 502)).put("paymentMethod", "CASH");
+    basket.withObject("/lines/0").put("quantity", 3);
+    String id = done(shop.order("ann", basket.without("postcode"))).path("id").asText();
+    shop.work(id, "accept", "prepare", "ready", "collect");
+
+    for (int soups = 0; soups < 3; soups++) {
+      send(
+          shop,
+          "/v1/orders/" + id + "/refunds",
+          "{'lines':[{'line':0,'quantity':1}],'reason':'Cold'}");
+    }
+
+    JsonNode order = done(frontEnd.get("/v1/orders/" + id, "Authorization", shop.owner()));
+    assertThat(order.at("/payment/refunds").findValuesAsText("pence")).contains("500", "505");
+    assertThat(order.at("/balance/refundablePence").asInt(-1)).isZero();
   }
 
   @Test

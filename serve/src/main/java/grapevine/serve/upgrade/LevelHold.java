@@ -1,14 +1,11 @@
 package grapevine.serve.upgrade;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import grapevine.common.region.Phrase;
 import grapevine.common.release.ClusterFeatureLevel;
 import grapevine.common.release.FeatureLevel;
-import grapevine.common.release.ProcessRelease;
 import grapevine.common.time.HostClock;
 import grapevine.common.upkeep.UpgradeWait;
 import grapevine.serve.backup.MarkedBackup;
-import grapevine.serve.host.StateFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,21 +30,11 @@ public final class LevelHold {
   private static final Duration RISE_MAX = Duration.ofSeconds(20);
   private static final Duration RISE_PAUSE = Duration.ofMillis(100);
 
-  private static final Duration SAVE_PAUSE = Duration.ofHours(1);
-  private static final Phrase CRASHED = Phrase.of("The shop has crashed or lost its power.");
-
-  /**
-   * @param cause the last thing that has interrupted the day; null if nothing has
-   */
-  @JsonIgnoreProperties(ignoreUnknown = true)
-  record Saved(String release, UpgradeWait.Count count, @Nullable Phrase cause) {}
-
   private final Path copy;
   private final UpgradeFile file;
   private final ClusterFeatureLevel level;
   private final HostClock clock;
-  private final Path waitPath;
-  private final StateFile<Saved> waitFile;
+  private final UpgradeWaitFile waitFile;
   private final UpgradeWait wait;
   private @Nullable Phrase cause;
   private boolean isStopped;
@@ -62,16 +49,12 @@ public final class LevelHold {
     file = new UpgradeFile(data);
     lookedNanos = clock.nanos();
     level.holdAt(LOWEST);
-    waitPath = data.resolve("upgrade-wait.json");
-    waitFile = new StateFile<>(waitPath, Saved.class);
-    Optional<Saved> saved =
-        waitFile
-            .read()
-            .filter(it -> it.release.equals(ProcessRelease.HERE) && !UpgradeTrial.isOn());
-    wait = new UpgradeWait(saved.map(Saved::count).orElse(UpgradeWait.Count.ZERO));
-    cause = saved.map(Saved::cause).orElse(null);
-    if (Files.exists(waitPath)) {
-      saveForCrash();
+    waitFile = new UpgradeWaitFile(data);
+    Optional<UpgradeWaitFile.Saved> saved = waitFile.read();
+    wait = new UpgradeWait(saved.map(UpgradeWaitFile.Saved::count).orElse(UpgradeWait.Count.ZERO));
+    cause = saved.map(UpgradeWaitFile.Saved::cause).orElse(null);
+    if (waitFile.exists()) {
+      waitFile.saveForCrash(wait.count());
     }
   }
 
@@ -87,7 +70,7 @@ public final class LevelHold {
     holdOrRelease();
     tidy();
     if (!hasRisen() && !isStopped) {
-      saveForCrash();
+      waitFile.saveForCrash(wait.count());
     }
   }
 
@@ -95,19 +78,13 @@ public final class LevelHold {
   public synchronized void stop() {
     isStopped = true;
     if (!hasRisen()) {
-      waitFile.write(new Saved(ProcessRelease.HERE, wait.count(), cause));
+      waitFile.save(wait.count(), cause);
     }
   }
 
   /** The last thing that has interrupted the day, if the wait has lasted for days. */
   public synchronized Optional<Phrase> whyOverdue() {
     return Optional.ofNullable(cause).filter(any -> wait.isOverdue() && !hasRisen());
-  }
-
-  /** A release that crashes has not proved itself. Rounding keeps the writes rare. */
-  private void saveForCrash() {
-    long totalMillis = wait.count().totalMillis() / SAVE_PAUSE.toMillis() * SAVE_PAUSE.toMillis();
-    waitFile.write(new Saved(ProcessRelease.HERE, new UpgradeWait.Count(0, totalMillis), CRASHED));
   }
 
   public int agreed() {
@@ -150,7 +127,7 @@ public final class LevelHold {
 
   private void tidy() throws IOException {
     if (hasRisen()) {
-      Files.deleteIfExists(waitPath);
+      waitFile.delete();
     }
     if (level.agreed() > file.levelOfPrevious().orElse(Integer.MAX_VALUE)) {
       Files.deleteIfExists(copy);

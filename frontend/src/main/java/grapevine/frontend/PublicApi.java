@@ -98,17 +98,20 @@ final class PublicApi {
     CausalTokens tokens = new CausalTokens(new TokenSigner(key), nowMillis);
     GuestIdSigner guests = new GuestIdSigner(key);
     Authenticator authenticator = new Authenticator(guests, signer, nowMillis);
+    SessionChecks sessions = new SessionChecks(nowMillis);
     ClusterEndpointWrapper calls =
         new ClusterEndpointWrapper(
             loop,
             authenticator,
-            new SessionChecks(nowMillis),
+            sessions,
             tokens,
             admission,
             streams.orders(),
             access.isPlayground());
     OperatorPermissions operators = new OperatorPermissions(key);
-    Router router = new Router(requests, OpenApiRoute.ALL);
+    Router router =
+        new Router(
+            requests, OpenApiRoute.ALL, request -> authenticator.isOfStaff(request, sessions));
     OpenDataQueries openData = new OpenDataQueries(loop.clock());
     DeliveryApi deliveries = new DeliveryApi(calls, openData);
     new WatchApi(calls, streams, deliveries).addTo(router);

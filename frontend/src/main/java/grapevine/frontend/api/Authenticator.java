@@ -8,6 +8,7 @@ import grapevine.frontend.http.ApiRequest;
 import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
+import grapevine.frontend.http.RequestRefused;
 import grapevine.ordering.accounts.Session;
 import grapevine.ordering.accounts.SessionSigner;
 import grapevine.ordering.accounts.Viewer;
@@ -103,6 +104,15 @@ public record Authenticator(GuestIdSigner signer, SessionSigner sessions, LongSu
   private Reply handOut(Reply reply, Customer customer) {
     String credential = signer.sign(customer.namespace());
     return reply.with(GUEST, credential).with(Cookies.set(GUEST, credential, COOKIE_LIFE));
+  }
+
+  /** A session that is not valid gets its refusal later. */
+  public boolean isOfStaff(ApiRequest request, SessionChecks checks) {
+    try {
+      return session(request).filter(checks::isOfStaff).isPresent();
+    } catch (RequestRefused e) {
+      return false;
+    }
   }
 
   private Optional<Customer> known(ApiRequest request) {

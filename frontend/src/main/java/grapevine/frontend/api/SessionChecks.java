@@ -118,6 +118,14 @@ public final class SessionChecks {
     changed.put(accountId, ++changes);
   }
 
+  /**
+   * By the session's last check, however old. An open page of the staff is checked all the time.
+   */
+  synchronized boolean isOfStaff(Session session) {
+    Check last = valid.get(session.id());
+    return last != null && (last.viewer.canOwn() || !last.viewer.jobs().isEmpty());
+  }
+
   /** Remembers the session's end, if a renewal has put it off. */
   public synchronized void noteRenewal(Session session) {
     if (session.expiresAtMillis() > session.startedAtMillis() + SessionSigner.LIFETIME_MILLIS) {

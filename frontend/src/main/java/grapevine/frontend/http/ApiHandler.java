@@ -108,7 +108,7 @@ final class ApiHandler extends Handler.Abstract.NonBlocking {
     if (match.isOpen()) {
       return match.endpoint().answer(request);
     }
-    if (!request.place().take(match.priority(), request)) {
+    if (!request.place().take(router.priorityOf(match, request), request)) {
       throw ProblemCode.OVERLOADED.refused();
     }
     CompletableFuture<Reply> answered;

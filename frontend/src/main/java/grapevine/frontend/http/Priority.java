@@ -15,7 +15,7 @@ enum Priority {
   /** A customer who has pressed the button that orders. */
   ORDER,
 
-  /** Kitchens, drivers, payments, confirmed orders and everything else. */
+  /** All that staff ask for, payments, confirmed orders and everything else. */
   UNDER_WAY;
 
   static final Set<String> OF_BROWSING =

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpHeader;
 
@@ -23,6 +24,7 @@ public final class Router {
   static final int UPLOAD = -1;
 
   private final RequestMetrics requests;
+  private final Predicate<ApiRequest> isOfStaff;
   private final Map<String, OpenApiRoute> unbound;
   private final List<Route> routes = new ArrayList<>();
 
@@ -30,6 +32,17 @@ public final class Router {
    * @param contract the routes by their operationId
    */
   public Router(RequestMetrics requests, Map<String, OpenApiRoute> contract) {
+    this(requests, contract, request -> false);
+  }
+
+  /**
+   * @param isOfStaff must not wait for the cluster, because it runs before a request is admitted
+   */
+  public Router(
+      RequestMetrics requests,
+      Map<String, OpenApiRoute> contract,
+      Predicate<ApiRequest> isOfStaff) {
+    this.isOfStaff = isOfStaff;
     this.requests = requests;
     this.unbound = new TreeMap<>(contract);
   }
@@ -42,6 +55,13 @@ public final class Router {
       boolean isOpen,
       Priority priority,
       RequestMetrics.Route meters) {}
+
+  /** The counter reads the menu and asks for quotes as customers do, but it is not browsing. */
+  Priority priorityOf(Match match, ApiRequest request) {
+    return match.priority == Priority.UNDER_WAY || isOfStaff.test(request)
+        ? Priority.UNDER_WAY
+        : match.priority;
+  }
 
   private record Route(
       String path, List<String> segments, Map<String, MethodHandler> methods, boolean isOpen) {}

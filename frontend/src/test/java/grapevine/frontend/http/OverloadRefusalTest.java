@@ -37,7 +37,12 @@ class OverloadRefusalTest {
     connector.setHost("127.0.0.1");
     server.addConnector(connector);
     Router router =
-        new Router(new RequestMetrics(new ProcessMetrics()), OpenApiRoute.ALL)
+        new Router(
+                new RequestMetrics(new ProcessMetrics()),
+                OpenApiRoute.ALL,
+                request -> request.header("Authorization").isPresent())
+            .bind(
+                "getMenu", request -> CompletableFuture.completedFuture(Reply.json(200, Map.of())))
             .bind(
                 "placeOrder",
                 request -> {
@@ -92,6 +97,17 @@ class OverloadRefusalTest {
     HttpRequest accept = post("/v1/orders/1/accept");
 
     assertThat(client.send(accept, HttpResponse.BodyHandlers.ofString()).statusCode())
+        .isEqualTo(200);
+  }
+
+  @Test
+  void still_gives_the_menu_to_staff_but_not_to_customers() throws Exception {
+    HttpRequest.Builder menu = HttpRequest.newBuilder(uri("/v1/restaurants/1/menu"));
+    assertThat(client.send(menu.build(), HttpResponse.BodyHandlers.ofString()).statusCode())
+        .isEqualTo(503);
+
+    menu.header("Authorization", "Bearer cook");
+    assertThat(client.send(menu.build(), HttpResponse.BodyHandlers.ofString()).statusCode())
         .isEqualTo(200);
   }
 

@@ -2,6 +2,7 @@ package grapevine.frontend.cluster;
 
 import grapevine.common.kitchen.Side;
 import grapevine.common.link.LinkMessage.FrontEndReport;
+import grapevine.common.release.FeatureLevel;
 import grapevine.common.release.ProcessRelease;
 import grapevine.protocol.LastKnownReplicaState;
 import grapevine.protocol.ReplicaStatus;
@@ -52,6 +53,18 @@ public record ClusterView(
 
   public boolean isReady() {
     return replicas.stream().anyMatch(replica -> statusOf(replica) != ReplicaStatus.OFFLINE);
+  }
+
+  /** Whether the cluster is new, and refuses most orders until it agrees on its feature level. */
+  public boolean isForming() {
+    return level == FeatureLevel.FIRST
+        && isOnWayTo(FeatureLevel.SIXTH)
+        && replicas.stream()
+            .filter(Side::isHeard)
+            .allMatch(
+                replica ->
+                    releases.containsKey(replica.name())
+                        && replica.report().orElseThrow().valueTimestamp().size() == 0);
   }
 
   /** Whether all replica managers answer and have the same state from the same records. */

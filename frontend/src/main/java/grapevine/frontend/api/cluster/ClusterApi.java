@@ -14,6 +14,7 @@ import grapevine.protocol.LastKnownReplicaState;
 import grapevine.protocol.ReplicaStateReport;
 import grapevine.protocol.ReplicaStatus;
 import grapevine.protocol.VectorTimestamp;
+import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +26,10 @@ import java.util.function.UnaryOperator;
  * Reports the state of the cluster as this front end sees it, and whether this front end is ready
  * to serve requests. Operators, scripts and load balancers use these endpoints.
  */
-record ClusterApi(FrontEndLoop loop, UnaryOperator<String> urlOfReplica) {
+record ClusterApi(FrontEndLoop loop, UnaryOperator<String> urlOfReplica, long startedNanos) {
+  /** After that, a member is taken for dead, and the shop is as ready as it gets. */
+  private static final Duration FORMING_MAX = Duration.ofSeconds(30);
+
   private static final HexFormat HEX = HexFormat.of();
 
   /**
@@ -63,6 +67,10 @@ record ClusterApi(FrontEndLoop loop, UnaryOperator<String> urlOfReplica) {
       String release,
       Integer level) {}
 
+  ClusterApi(FrontEndLoop loop, UnaryOperator<String> urlOfReplica) {
+    this(loop, urlOfReplica, loop.clock().nanos());
+  }
+
   void addTo(Router router) {
     router
         .bindOpen("getCluster", this::cluster)
@@ -84,6 +92,12 @@ record ClusterApi(FrontEndLoop loop, UnaryOperator<String> urlOfReplica) {
             view -> {
               if (!view.isReady()) {
                 return Problem.of(ProblemCode.NO_REPLICA_AVAILABLE).toReply(request);
+              }
+              if (view.isForming() && loop.clock().nanos() - startedNanos < FORMING_MAX.toNanos()) {
+                return Problem.of(
+                        ProblemCode.NO_REPLICA_AVAILABLE,
+                        "The new cluster is waiting for its other replica managers. Start them.")
+                    .toReply(request);
               }
               // While one disk has room, this front end takes orders, even if its own is full.
               return loop.areDisksFull(view)

@@ -76,6 +76,16 @@ class ClusterApiTest {
   }
 
   @Test
+  void a_new_cluster_is_not_ready_before_it_has_agreed_on_its_level_or_half_a_minute_has_passed() {
+    frontEnd.cluster().levelIsAboutToRise();
+    assertThat(frontEnd.get("/readyz").text("detail")).contains("waiting for its other");
+
+    frontEnd.advance(Duration.ofSeconds(30));
+    frontEnd.cluster().reportStatus();
+    assertThat(frontEnd.get("/readyz").status()).isEqualTo(200);
+  }
+
+  @Test
   void without_any_replica_manager_it_lives_and_is_not_ready() {
     frontEnd.cluster().cutOff();
     assertThat(frontEnd.get("/readyz").status()).isEqualTo(503);

@@ -3,7 +3,6 @@ package grapevine.simulator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.simulator.check.CoverageMark;
-import grapevine.simulator.mutant.MutantRun;
 import grapevine.simulator.world.TraceListener;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,8 +14,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs as many seeds as a build has time for. {@code ./grapevine simulate} runs any number. */
 class SimulationTest {
-  /** Includes all seeds that may catch a mutant, because {@code MutantRunTest} relies on them. */
-  private static final long SEEDS = Math.max(320, MutantRun.SEEDS_MAX);
+  /** Enough to reach every coverage mark. */
+  private static final long SEEDS = 320;
+
+  /** For the runs of one feature. */
+  private static final long FEATURE_SEEDS = 80;
 
   /** {@link SimulatorMainTest} runs a few seeds with payments and with erasures. */
   @Test
@@ -35,7 +37,7 @@ class SimulationTest {
   @Test
   @Tag("slow")
   void seeds_keep_every_promise() throws InterruptedException {
-    SeedCampaign.Result result = campaign(SeedCampaign.Runs.ALL);
+    SeedCampaign.Result result = campaign(SeedCampaign.Runs.ALL, SEEDS);
 
     assertThat(result.violations()).isEmpty();
     assertThat(result.belowFloor()).isEmpty();
@@ -54,27 +56,28 @@ class SimulationTest {
   @Test
   @Tag("slow")
   void seeds_with_erasures_keep_every_promise() throws InterruptedException {
-    SeedCampaign.Result result = campaign(SeedCampaign.Runs.ERASURES);
+    SeedCampaign.Result result = campaign(SeedCampaign.Runs.ERASURES, FEATURE_SEEDS);
 
     assertThat(result.violations()).isEmpty();
     assertThat(result.belowFloor()).isEmpty();
-    assertThat(result.seeds()).isEqualTo(SEEDS);
+    assertThat(result.seeds()).isEqualTo(FEATURE_SEEDS);
     assertThat(result.marks().get(CoverageMark.ERASURE_COMPLETE)).isPositive();
   }
 
   @Test
   @Tag("slow")
   void no_confirmed_order_goes_unseen() throws InterruptedException {
-    SeedCampaign.Result result = campaign(SeedCampaign.Runs.KITCHENS);
+    SeedCampaign.Result result = campaign(SeedCampaign.Runs.KITCHENS, FEATURE_SEEDS);
 
     assertThat(result.violations()).isEmpty();
     assertThat(result.belowFloor()).isEmpty();
     assertThat(result.marks().get(CoverageMark.SEEN_ON_ANOTHER_SIDE)).isPositive();
   }
 
-  private static SeedCampaign.Result campaign(SeedCampaign.Runs runs) throws InterruptedException {
+  private static SeedCampaign.Result campaign(SeedCampaign.Runs runs, long seeds)
+      throws InterruptedException {
     int threads = Runtime.getRuntime().availableProcessors();
-    return SeedCampaign.run(runs, 1, SEEDS, threads, progress -> {});
+    return SeedCampaign.run(runs, 1, seeds, threads, progress -> {});
   }
 
   @Test

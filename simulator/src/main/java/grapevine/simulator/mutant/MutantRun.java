@@ -59,16 +59,6 @@ public final class MutantRun {
     this.scenarioCheck = scenarioCheck;
   }
 
-  /** Does not run the seeds with the original sources, because the caller does that elsewhere. */
-  MutantRun trustingOriginalSeeds() {
-    for (long seed = 1; seed <= seedsMax; seed++) {
-      for (String runs : List.of("", ERASURES, KITCHENS, PAYMENTS, UPKEEP)) {
-        originals.put(seedCheck + runs + " " + seed, Optional.empty());
-      }
-    }
-    return this;
-  }
-
   /**
    * Runs mutants on several threads, and returns their results in the same sequence.
    *

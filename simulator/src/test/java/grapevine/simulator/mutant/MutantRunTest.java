@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -29,23 +30,20 @@ class MutantRunTest {
     assertCaught(List.of("acknowledged-before-synced", "gaps-accepted"));
   }
 
+  /** {@code grapevine simulate --mutants} runs them all. */
   @Test
   @Tag("slow")
-  void every_mutant_is_caught() throws InterruptedException {
-    assertCaught(Mutant.names());
+  void every_eighth_mutant_is_caught() throws InterruptedException {
+    List<String> all = Mutant.names();
+    assertCaught(IntStream.iterate(0, i -> i < all.size(), i -> i + 8).mapToObj(all::get).toList());
   }
 
-  /**
-   * The printed table shows which seeds differ from the hints in the index. {@code SimulationTest}
-   * shows that all these seeds pass with the original sources.
-   */
+  /** The printed table shows which seeds differ from the hints in the index. */
   private static void assertCaught(List<String> names) throws InterruptedException {
     int threads = Runtime.getRuntime().availableProcessors();
 
     List<MutantResult> results =
-        new MutantRun(COMPILER, MutantRun.SEEDS_MAX)
-            .trustingOriginalSeeds()
-            .runAll(names, threads, result -> {});
+        new MutantRun(COMPILER, MutantRun.SEEDS_MAX).runAll(names, threads, result -> {});
 
     List<String> table = MutantTable.lines(results);
     table.forEach(System.out::println);

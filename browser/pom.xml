@@ -30,7 +30,13 @@
     <plugins>
       <!-- The excluded classes record times and pictures, and run only when -Dtest names them. -->
       <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId>
-        <configuration><runOrder>alphabetical</runOrder><excludes><exclude>**/CounterSpeedTest.java</exclude><exclude>**/FirstDishesTest.java</exclude><exclude>**/MovingPictureTest.java</exclude></excludes></configuration></plugin>
+        <configuration><runOrder>alphabetical</runOrder><excludes><exclude>**/CounterSpeedTest.java</exclude><exclude>**/FirstDishesTest.java</exclude><exclude>**/MovingPictureTest.java</exclude></excludes></configuration>
+        <executions>
+          <!-- Every upgraded shop trades for a day at the previous feature level, so the main journeys run there too. -->
+          <execution><id>waiting-day</id><goals><goal>test</goal></goals>
+            <configuration><groups>journey</groups><reportNameSuffix>waiting-day</reportNameSuffix>
+              <systemPropertyVariables><grapevine.waiting>true</grapevine.waiting></systemPropertyVariables></configuration></execution>
+        </executions></plugin>
     </plugins>
   </build>
   <profiles>

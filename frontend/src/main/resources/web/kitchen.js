@@ -31,7 +31,7 @@ const PLACES = {Orders: t('Orders'), Menu: t('Menu'), Offers: t('Offers'), Money
 const JOBS = {MANAGER: t('Manager'), COOK: t('Cook'), DRIVER: t('Driver')};
 const PRELOAD_MILLIS = 3_000;
 /** Without a connection, these views would load in vain until their calls give up. */
-const views = async () => isOffline() ? Promise.reject(new Problem('OFFLINE', t('This page needs a connection. Live orders and New order work without one.')))
+const views = async () => isOffline() ? Promise.reject(new Problem('NO_ANSWER', t('This page needs a connection. Live orders and New order work without one.')))
   : loaded(import('./kitchen-views.js'));
 const later = name => async context => (await views())[name](context);
 /** The takings build on the orders, so the order form cannot import the till's button. */

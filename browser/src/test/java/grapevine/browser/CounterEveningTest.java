@@ -15,6 +15,7 @@ import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -59,6 +60,7 @@ class CounterEveningTest {
   }
 
   @Test
+  @Tag("journey")
   void the_till_matches_after_orders_of_every_kind() {
     String online = shop.order("DELIVERY", "Reine", "Margherita");
     List<String> entered = new ArrayList<>();

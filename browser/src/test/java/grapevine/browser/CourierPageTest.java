@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -73,6 +74,7 @@ class CourierPageTest {
   }
 
   @Test
+  @Tag("journey")
   void a_courier_signs_up_claims_gives_back_and_delivers() {
     try (Browser browser = Browser.open(Browser.PHONE)) {
       browser.visit(home + "/courier");

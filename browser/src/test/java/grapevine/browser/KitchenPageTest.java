@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,6 +49,7 @@ class KitchenPageTest {
   }
 
   @Test
+  @Tag("journey")
   void a_new_order_appears_and_its_customer_sees_each_step() {
     openInbox(Browser.DESK);
     String order = Workers.order(home, customer);

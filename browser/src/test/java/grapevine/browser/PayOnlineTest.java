@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -58,6 +59,7 @@ class PayOnlineTest {
   }
 
   @Test
+  @Tag("journey")
   void the_money_is_held_then_taken_for_what_is_left_and_then_partly_refunded() {
     openBoard();
     String order = goToPay();

@@ -2,17 +2,16 @@
 
 import {account, get, post, remove} from '../shared/api.js';
 import {button, complaint, fill, h, parts} from '../shared/dom.js';
+import {isAvailable} from '../shared/features.js';
 import {addressLines} from '../shared/format.js';
-import {isBelowLevel} from '../shared/frontends.js';
 import {t} from '../shared/i18n.js';
 import {forget, read} from '../shared/store.js';
 
 const PATH = '/v1/addresses';
-const LEVEL = 6;
 const SAVED_MAX = 10;
 const PATIENCE_MILLIS = 1_000;
 
-const areKept = () => Boolean(account()) && !isBelowLevel(LEVEL);
+const areKept = () => Boolean(account()) && isAvailable('savedAddresses');
 
 const inWords = saved => addressLines(saved, saved.postcode);
 

@@ -21,8 +21,7 @@ export const SECRET = {...PLAIN, type: 'password', autocomplete: 'new-password'}
  * @param {string} path
  * @param {AbortSignal} signal
  */
-export const stored = (path, signal) => get(path, {signal, patience: 0}).catch(problem =>
-  problem.code === 'UPGRADE_UNDER_WAY' ? null : get(path, {signal}));
+export const stored = (path, signal) => get(path, {signal}).catch(problem => problem.code === 'UPGRADE_UNDER_WAY' ? null : Promise.reject(problem));
 
 export const upgradeNotice = () => notice('info', h('p', {}, t('This can be set here once all processes run the new release.')));
 

@@ -3,7 +3,7 @@
 
 import {inCash} from '../payments/in-person.js';
 import {account, newKey, post} from '../shared/api.js';
-import {isAtLevel} from '../shared/frontends.js';
+import {isAvailable} from '../shared/features.js';
 import {t} from '../shared/i18n.js';
 import {today} from '../shared/opening.js';
 import {identityOf} from './order-id.js';
@@ -24,7 +24,6 @@ import {added, answered, changeLane, database, keyOfLane, lanes, loaded, sendUns
  * @property {string} [basketId]
  */
 
-const NUMBERING_LEVEL = 10;
 const RESERVE_BYTES = 64 * 1024;
 const BASKETS_MAX = 20;
 /** The hold outlasts the check, so that nothing else sends the order meanwhile. */
@@ -84,7 +83,7 @@ async function store(entry, holdMillis) {
   /** @type {(body: object) => Lane} */
   const laneWith = body => ({id: order.id, number: order.number, restaurantId: restaurant.id, order, taps: [{...tap, body}]});
   // Below that level the server keeps no numbers, so it would later miss the first ones.
-  const isNumbered = isInPerson && isAtLevel(NUMBERING_LEVEL);
+  const isNumbered = isInPerson && isAvailable('numberedSales');
   await database.change([keyOfLane(order.id), `numbering ${restaurant.id}`, 'baskets', 'reserve'], ([, last, baskets = []]) => {
     const next = isNumbered ? nextNumber(last, today(tap.at), newKey()) : last;
     return [laneWith({...tap.body, ...(isNumbered && {sequence: {device: next.device, number: next.number}})}), next, [...baskets, basketId].slice(-BASKETS_MAX), undefined];

@@ -5,13 +5,12 @@ import {hasNamedAreas, hasPositions, isPostcodeFirst, LINE1_HINT, LINE2, placeFi
 import {get} from '../shared/api.js';
 import {allergenList, dietName, needs} from '../shared/dish-facts.js';
 import {button, field, h} from '../shared/dom.js';
+import {isAvailable} from '../shared/features.js';
 import {tidyPostcode} from '../shared/format.js';
-import {isBelowLevel} from '../shared/frontends.js';
 import {region, t} from '../shared/i18n.js';
 import {read, write} from '../shared/store.js';
 
 const TYPING_MILLIS = 400;
-const DOOR_NOTE_LEVEL = 6;
 
 /** Whether the browser is set up for another country, so that the reader's number may be from there too. */
 function isVisitor() {
@@ -172,7 +171,7 @@ function needsOffer(note) {
 
 /** An empty note for the door is sent too: without one, the courier would get the kitchen's. Before an upgrade has ended, there is only one. */
 function notes(kitchen, door) {
-  const isOne = door === null || isBelowLevel(DOOR_NOTE_LEVEL);
+  const isOne = door === null || !isAvailable('doorNotes');
   const note = isOne ? [kitchen, door].filter(Boolean).join('\n') : kitchen;
   return {...(note && {note}), ...(!isOne && {doorNote: door})};
 }

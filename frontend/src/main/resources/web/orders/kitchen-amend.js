@@ -2,13 +2,13 @@
 // The forms with which staff add dishes to an order, or change its details.
 
 import {methodLabel} from '../payments/methods.js';
-import {hasAccounts} from '../payments/shown.js';
 import {LINE2, placeFields} from '../places/address.js';
 import {get} from '../shared/api.js';
-import {answerOf, button, collapsible, complaint, field, fill, h, notice, select, submitted, unlessBusy} from '../shared/dom.js';
+import {answerOf, button, collapsible, complaint, field, fill, h, select, submitted, unlessBusy} from '../shared/dom.js';
+import {isAvailable} from '../shared/features.js';
 import {clock, money, TIME_ZONE_NAME} from '../shared/format.js';
-import {isOffline} from '../shared/frontends.js';
 import {t} from '../shared/i18n.js';
+import {hasConnection} from '../shared/needs-connection.js';
 import {dateOf} from '../shared/opening.js';
 import {linePence, linesOf} from './basket.js';
 import {commander} from './cards.js';
@@ -26,11 +26,9 @@ import {dishGrid} from './staff-dishes.js';
  * @param {(order: Order) => void} changed
  */
 export const addDishes = (order, said, changed) => button(t('Add dishes'), async () => {
-  if (isOffline()) {
-    fill(said, notice('warn', h('p', {}, t('This needs a connection. Write it down, and enter it later.'))));
+  if (!hasConnection(said)) {
     return;
   }
-  fill(said);
   const path = `/v1/restaurants/${encodeURIComponent(order.restaurantId)}`;
   await Promise.all([get(path), get(`${path}/menu`)]).then(([restaurant, menu]) => chooseDishes(order, restaurant, menu, changed), problem => fill(said, complaint(problem)));
 }, {class: 'quiet', 'data-do': 'add-dishes'});
@@ -73,7 +71,7 @@ function destination(order) {
   /** @type {any} */
   const place = placeFields(order.postcode ?? '', {id: 'amend-postcode', maxlength: 100});
   const service = select(t('Order type'), [['COLLECTION', t('Collection')], ['DELIVERY', t('Delivery')]], order.service, null, {id: 'amend-service'});
-  service.hidden = !hasAccounts() || Boolean(order.atCounter) || order.status === 'OUT_FOR_DELIVERY';
+  service.hidden = !isAvailable('changesOfService') || Boolean(order.atCounter) || order.status === 'OUT_FOR_DELIVERY';
   const fee = feeOffer(order);
   const isDelivery = () => service.input.value === 'DELIVERY';
   const isMoved = () => isDelivery() && (!wasDelivery || place.value() !== order.postcode);
@@ -81,7 +79,7 @@ function destination(order) {
     // Disabled, because required fields would block the form even while hidden.
     [recipient.line1, recipient.line2, ...place.fields].forEach(each => (each.hidden = each.input.disabled = !isDelivery()));
     recipient.name.input.required = isDelivery();
-    fee.show(hasAccounts() && isMoved() && order.status !== 'OUT_FOR_DELIVERY' ? place.value() : '');
+    fee.show(isAvailable('changesOfService') && isMoved() && order.status !== 'OUT_FOR_DELIVERY' ? place.value() : '');
   };
   [service, ...place.fields].forEach(each => each.input.addEventListener('change', arrange));
   arrange();

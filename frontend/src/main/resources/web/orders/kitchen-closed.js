@@ -3,14 +3,13 @@
 
 import {get, put} from '../shared/api.js';
 import {button, every, fill, h, notice, trying} from '../shared/dom.js';
-import {isBelowLevel} from '../shared/frontends.js';
+import {isAvailable} from '../shared/features.js';
 import {t} from '../shared/i18n.js';
 import {address} from '../shared/router.js';
 
 const OPEN_MILLIS = 60_000;
 /** An automatic pause ends a few seconds after the board has opened. */
 const CLOSED_MILLIS = 3_000;
-const OUTAGE_POLICY_LEVEL = 8;
 
 /**
  * A board stays open all day, so this asks again whether the restaurant is.
@@ -38,7 +37,7 @@ export function closedNotice(path, first, leaving) {
   /** @param {Api<'Restaurant'>} restaurant */
   const show = async ({openNow, opensAt}) => {
     element.hidden = openNow;
-    const mayBePaused = !openNow && !opensAt && !isBelowLevel(OUTAGE_POLICY_LEVEL);
+    const mayBePaused = !openNow && !opensAt && isAvailable('outagePolicy');
     explain(mayBePaused ? (await get(`${path}/outage-policy`, {signal: leaving})).paused : null);
   };
   const ask = () => get(path, {signal: leaving}).then(show).catch(() => {});

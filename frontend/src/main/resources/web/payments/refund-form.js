@@ -4,11 +4,12 @@
 import {amountInput, penceOf, withSymbol, written} from '../shared/amounts.js';
 import {ask, get, newKey, post} from '../shared/api.js';
 import {button, collapsible, field, fill, h, notice, select, setText, submitted, unlessBusy} from '../shared/dom.js';
+import {isAvailable} from '../shared/features.js';
 import {dishName, money, typed} from '../shared/format.js';
 import {isOffline} from '../shared/frontends.js';
 import {t} from '../shared/i18n.js';
 import {paymentsText} from './in-person.js';
-import {hasAccounts, shownOf} from './shown.js';
+import {shownOf} from './shown.js';
 
 /**
  * @typedef {Api<'Order'>} Order
@@ -88,7 +89,7 @@ function methodChoice(/** @type {() => void} */ changed) {
     chosen: () => (!element.hidden && element.input.value) || undefined,
     /** @param {Api<'Balance'>} [balance] */
     offer(balance) {
-      element.hidden = !hasAccounts();
+      element.hidden = !isAvailable('refundMethods');
       balance?.ways.some(({way, pence}) => way === 'ONLINE' && pence > 0) ? online.parentElement || element.input.append(online) : online.remove();
     },
   };

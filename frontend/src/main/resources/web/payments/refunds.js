@@ -2,12 +2,12 @@
 
 import {get, newKey, post} from '../shared/api.js';
 import {button, choiceOf, complaint, fill, h} from '../shared/dom.js';
+import {isAvailable} from '../shared/features.js';
 import {money, when} from '../shared/format.js';
 import {t} from '../shared/i18n.js';
 import {reasonText} from '../shared/reasons.js';
 import {isPaidAtCounter} from './due.js';
 import {RefundForm} from './refund-form.js';
-import {hasAccounts} from './shown.js';
 
 const STATES = {
   WANTED: t('not sent to Stripe yet'),
@@ -59,7 +59,7 @@ export const isRefundable = order => order.balance?.refundablePence > 0;
 /** Asks whether and how a failed refund was repaid. Returns the body of the request, or null. */
 const askRepayment = refund => choiceOf('repaid', t('Has the customer received {{amount}}?', {amount: money(refund.pence)}), choose => [
   h('p', {}, t('This only records that the restaurant has refunded the customer directly. No money will be sent.')),
-  h('p', {class: 'answers-below'}, hasAccounts() ? [
+  h('p', {class: 'answers-below'}, isAvailable('refundMethods') ? [
     button(t('Yes, in cash from the till'), () => choose({method: 'CASH'}), {id: 'repaid-cash'}),
     button(t('Yes, on the card terminal'), () => choose({method: 'CARD_AT_DOOR'}), {id: 'repaid-card'}),
     button(t('Yes, another way, such as a bank transfer'), () => choose({}), {id: 'repaid-other'}),

@@ -1,6 +1,7 @@
 // Chooses which front end this page calls: the one that served it, or a different one if that stops responding. The list of
 // front ends comes from GET /v1/cluster and is stored for the next page load.
 
+import {setLevel} from './features.js';
 import {timeLimit} from './old-browsers.js';
 import {read, write} from './store.js';
 
@@ -16,15 +17,8 @@ let current = location.origin;
 const listeners = new Set();
 let connection = {state: 'fine', frontEnd: current};
 
-let level = read('level', Infinity);
 let isChecking = false;
 let visit = new AbortController();
-
-/** Whether an upgrade is under way that has not reached this feature level yet. */
-export const isBelowLevel = needed => level < needed;
-
-/** Whether the cluster is known to have reached this feature level. */
-export const isAtLevel = needed => Number.isFinite(level) && level >= needed;
 
 /** The base URL for the next call. */
 export function base() {
@@ -170,8 +164,7 @@ async function refresh() {
       const urls = inOrderToTry(cluster, from).map(frontEnd => originOf(frontEnd.url)).filter(Boolean);
       const missing = cluster.replicaManagers.some(each => each.status === 'OFFLINE') ? read('frontEnds', []) : [];
       write('frontEnds', [...new Set([...urls, ...missing])].slice(0, KNOWN_MAX));
-      level = cluster.level ?? level;
-      Number.isFinite(level) && write('level', level);
+      cluster.level && setLevel(cluster.level);
       answered(from);
     }
   } catch {

@@ -130,6 +130,6 @@ export function failure(problem, again) {
   if (!(problem.code || problem.name === 'AbortError')) {
     console.error(problem);
   }
-  return failed(problem, again, problem.status === 404 ? t('Not found') : problem.code === 'OFFLINE' ? t('No connection') : t('Something went wrong'),
+  return failed(problem, again, problem.status === 404 ? t('Not found') : problem.code === 'NO_ANSWER' ? t('No connection') : t('Something went wrong'),
     h('a', {href: '#/', class: 'button quiet'}, t('Back to home')));
 }

@@ -6,16 +6,15 @@ import {amountInput, penceOf, withSymbol} from '../shared/amounts.js';
 import {post} from '../shared/api.js';
 import {answerOf, button, field, fill, h, notice, radio} from '../shared/dom.js';
 import {money, when} from '../shared/format.js';
-import {isOffline} from '../shared/frontends.js';
 import {t} from '../shared/i18n.js';
+import {hasConnection} from '../shared/needs-connection.js';
 
 /**
  * @param {string} restaurantId
  * @param {HTMLElement} said
  */
 export const moveCash = (restaurantId, said) => button(t('Cash in or out'), async () => {
-  if (isOffline()) {
-    fill(said, notice('warn', h('p', {}, t('This needs a connection. Write it down, and enter it later.')))).scrollIntoView({block: 'center'});
+  if (!hasConnection(said)) {
     return;
   }
   const out = radio(t('Paid out'), {name: 'direction', id: 'paid-out', checked: true});

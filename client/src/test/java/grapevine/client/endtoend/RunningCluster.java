@@ -106,7 +106,7 @@ public final class RunningCluster implements AutoCloseable, BeforeAllCallback, A
   private volatile boolean isFirstCutOff;
   private boolean showsDemo = true;
   private Region region;
-  private int level = FeatureLevel.KNOWN;
+  private int level = FeatureLevel.KNOWN - (Boolean.getBoolean("grapevine.waiting") ? 1 : 0);
   private boolean checksStreams = true;
   private List<AddressRange> proxies = List.of();
 

@@ -1,0 +1,28 @@
+// @ts-check
+// Knows what the shop can do today. On the day after an upgrade, new features still wait for their feature level.
+
+import {read, write} from './store.js';
+
+/** The feature level that each feature needs. */
+const LEVELS = {
+  doorNotes: 6,
+  savedAddresses: 6,
+  outagePolicy: 8,
+  tipsAtHandOver: 10,
+  refundMethods: 10,
+  changesOfService: 10,
+  numberedSales: 10,
+  testOfConnectedAccounts: 10,
+};
+
+/** Until the cluster has said its level, a page offers only what works on that day. */
+let level = read('level') ?? Math.max(...Object.values(LEVELS)) - 1;
+
+/** @param {keyof typeof LEVELS} feature */
+export const isAvailable = feature => level >= LEVELS[feature];
+
+/** @param {number} agreed the cluster's feature level */
+export function setLevel(agreed) {
+  level = agreed;
+  write('level', level);
+}

@@ -5729,8 +5729,12 @@ paths:
       summary: Test the stored Stripe key, and mend its webhooks (operators)
       x-roles: [OPERATOR]
       description: >-
-        Does the same as pasting the stored key again. It needs no idempotency key, and moves no money.
+        Does the same as pasting the stored key again. That creates the Checkout session that an order would, and expires it. If Stripe refuses the
+        session, the response is `STRIPE_FAILED` with Stripe's words. For a marketplace's own account, which takes no payments, they are only a
+        `warning`. It needs no idempotency key, and moves no money.
       security: [{session: []}, {clusterCredential: []}]
+      parameters:
+        - {name: account, in: query, description: The connected account in which to create the session. Needs feature level 10., schema: {type: string, pattern: '^acct_\w{1,95}$'}}
       responses:
         '200': {$ref: '#/components/responses/StripeConnection'}
         '400': {$ref: '#/components/responses/BadRead'}

@@ -1,9 +1,12 @@
 // The form for the Stripe Connect account that receives a marketplace restaurant's online payments.
 
 import {saving} from '../restaurants/kitchen-form.js';
-import {get, put} from '../shared/api.js';
+import {ask, get, put, withQuery} from '../shared/api.js';
 import {field, h} from '../shared/dom.js';
+import {isAvailable} from '../shared/features.js';
 import {t} from '../shared/i18n.js';
+
+const TEST_MILLIS = 30_000;
 
 export async function stripeAccountForm(id) {
   const path = `/v1/restaurants/${encodeURIComponent(id)}`;
@@ -20,7 +23,17 @@ export async function stripeAccountForm(id) {
       const outcome = !onlinePossible ? whyNotOnline
         : !methods.includes('ONLINE') ? t('The owner can now tick “Card online” in the kitchen, under Payments.')
           : wanted.account ? t('New online orders are paid into this account.') : t('New online orders are paid into your main Stripe account.');
+      await (wanted.account && test(wanted.account));
       return `${t('Saved.')} ${outcome}`;
     },
   }, account);
+}
+
+/** Fails with Stripe's words if the account cannot take a payment. A key in a file cannot be tested from here. */
+async function test(account) {
+  if (isAvailable('testOfConnectedAccounts') && (await get('/v1/office/stripe')).connection) {
+    await ask(withQuery('/v1/office/stripe/test', {account}), undefined, {millis: TEST_MILLIS, patience: 0}).catch(problem => {
+      throw Object.assign(problem, {message: `${t('The account is saved, but its test has failed.')} ${problem.message}`});
+    });
+  }
 }

@@ -44,8 +44,11 @@ function keyForm(first, changed) {
   const said = saying();
   const key = field(t('Secret key'), {id: 'stripe-key', ...SECRET, required: true},
     t('Copy it from “API keys” in Stripe’s dashboard. It starts with sk_, or rk_ for a restricted key. It is stored encrypted, and never shown.'));
-  const test = action(t('Test connection'), 'test-stripe', said, async () =>
-    notice('good', h('p', {}, await apply((await call('POST', `${STRIPE}/test`, undefined, SLOW)).json, t('Stripe accepts the key.')))));
+  const test = action(t('Test connection'), 'test-stripe', said, async () => {
+    const {json: now} = await call('POST', `${STRIPE}/test`, undefined, SLOW);
+    const done = await apply(now, t('Stripe accepts the key.'));
+    return notice(now.warning ? 'info' : 'good', h('p', {}, done, !now.warning && [' ', t('A test order has got its payment page.')]));
+  });
   const removal = action(t('Remove key'), 'remove-stripe', said, async () =>
     await confirmed(t('Remove the Stripe key?'), t('Without a key, customers cannot pay online, and earlier payments can be refunded only in Stripe’s dashboard.'), t('Remove'), t('Keep'))
       && notice('info', h('p', {}, await apply(await change('DELETE'), t('The key is removed.')))));
@@ -71,7 +74,7 @@ function keyForm(first, changed) {
     save: async pasted => {
       const now = await change('PUT', pasted);
       key.input.value = '';
-      return apply(now, t('Stripe is connected.'));
+      return apply(now, now?.warning ? t('The key is saved. See the warning above.') : t('Stripe is connected.'));
     },
   }, key, h('p', {class: 'hint'}, t('Try a test key first. Pasting another key replaces it; payments in an earlier account can then be refunded only in Stripe’s dashboard.')));
   show(first);

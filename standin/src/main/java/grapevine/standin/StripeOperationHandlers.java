@@ -78,6 +78,8 @@ record StripeOperationHandlers(
       // The stand-in converts no prices.
       form.oneOf("adaptive_pricing[enabled]", List.of("false"));
     }
+    // The stand-in's page does not show it.
+    var unused = form.optional("custom_text[submit][message]");
     long now = ledger.nowMillis();
     long latest = now + Ledger.DAY_MILLIS;
     Map<String, String> metadata = form.metadata("metadata");

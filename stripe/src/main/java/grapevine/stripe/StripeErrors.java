@@ -20,7 +20,7 @@ import javax.net.ssl.SSLException;
  */
 final class StripeErrors {
   private static final Pattern KEY = Pattern.compile("\\b[srp]k_[\\w*.]+");
-  private static final int TEXT_MAX = 200;
+  private static final int TEXT_MAX = 300;
 
   private StripeErrors() {}
 

@@ -17,6 +17,7 @@ import com.stripe.param.PaymentIntentListParams;
 import com.stripe.param.RefundCreateParams;
 import com.stripe.param.RefundListParams;
 import com.stripe.param.checkout.SessionCreateParams;
+import com.stripe.param.checkout.SessionCreateParams.CustomText;
 import com.stripe.param.checkout.SessionCreateParams.LineItem;
 import com.stripe.param.checkout.SessionCreateParams.PaymentIntentData;
 import com.stripe.param.checkout.SessionExpireParams;
@@ -285,6 +286,12 @@ public final class StripeProvider implements PaymentProvider {
       // From API version 2026-09-30.endive on, this is allowed_payment_method_types.
       session.addPaymentMethodType(SessionCreateParams.PaymentMethodType.CARD);
       intent.setCaptureMethod(PaymentIntentData.CaptureMethod.MANUAL);
+    }
+    if (checkout.deadline() != null) {
+      session.setCustomText(
+          CustomText.builder()
+              .setSubmit(CustomText.Submit.builder().setMessage(checkout.deadline()).build())
+              .build());
     }
     return session
         .setLocale(locale(checkout.language()))

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LocalMethodsTest {
   static final CheckoutParameters ORDER =
       new CheckoutParameters(
-          "o", "", 2_450, "Soup", "http://127.0.0.1:1/", 0, 0, "EUR", "nl", true);
+          "o", "", 2_450, "Soup", "http://127.0.0.1:1/", 0, 0, "EUR", "nl", true, null);
 
   private final StripeStandIn standIn = new StripeStandIn(() -> 1_800_000_000_000L);
   private final Ledger ledger = standIn.ledger();
@@ -118,7 +118,8 @@ class LocalMethodsTest {
   @Test
   void a_payment_without_local_methods_is_never_marked() throws Failure {
     CheckoutParameters cards =
-        new CheckoutParameters("o", "", 2_450, "Soup", ORDER.returnUrl(), 0, 0, "EUR", "nl", null);
+        new CheckoutParameters(
+            "o", "", 2_450, "Soup", ORDER.returnUrl(), 0, 0, "EUR", "nl", null, null);
 
     assertThat(provider.read(cards, paidBy("ideal").checkoutId()).chargedAtOnce()).isNull();
   }

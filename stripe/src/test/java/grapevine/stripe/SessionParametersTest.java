@@ -39,7 +39,7 @@ class SessionParametersTest {
   void a_session_for_cards_has_the_parameters_of_earlier_releases() throws Exception {
     CheckoutParameters cards =
         new CheckoutParameters(
-            "o", "", 2_450, "Soup", "http://127.0.0.1:1/", 0, 0, "EUR", "nl", null);
+            "o", "", 2_450, "Soup", "http://127.0.0.1:1/", 0, 0, "EUR", "nl", null, null);
     String own =
         """
         payment_intent_data[capture_method]=manual
@@ -61,6 +61,25 @@ class SessionParametersTest {
     assertThat(sent(LocalMethodsTest.ORDER))
         .filteredOn(parameter -> !parameter.startsWith("excluded_payment_method_types["))
         .containsExactlyInAnyOrderElementsOf((SHARED + own).lines().toList());
+  }
+
+  @Test
+  void a_session_states_its_deadline_beside_the_button() throws Exception {
+    CheckoutParameters checkout =
+        new CheckoutParameters(
+            "o",
+            "",
+            2_450,
+            "Soup",
+            "http://127.0.0.1:1/",
+            0,
+            0,
+            "EUR",
+            "nl",
+            null,
+            "Pay by 18:15.");
+
+    assertThat(sent(checkout)).contains("custom_text[submit][message]=Pay by 18:15.");
   }
 
   private static List<String> sent(CheckoutParameters checkout) throws Exception {

@@ -461,7 +461,7 @@ class StripeProviderTest {
 
   private static CheckoutParameters in(String currency, long pence) {
     return new CheckoutParameters(
-        "order-1", "", pence, "Soup", "http://127.0.0.1:1/", NOW, NOW, currency, "nl", null);
+        "order-1", "", pence, "Soup", "http://127.0.0.1:1/", NOW, NOW, currency, "nl", null, null);
   }
 
   static CheckoutParameters checkout(String orderId, String account, long pence) {

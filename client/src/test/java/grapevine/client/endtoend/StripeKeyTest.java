@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.common.Json;
+import grapevine.standin.Payment;
 import grapevine.standin.StripeFaults.Fault;
 import grapevine.standin.StripeOperation;
 import grapevine.standin.StripeStandIn;
@@ -49,6 +50,8 @@ class StripeKeyTest {
   @AfterEach
   void end() {
     stripe.faults().heal();
+    stripe.ledger().setManagedPayments(false);
+    stripe.ledger().setManagedPaymentsUnknown(false);
     office.done("DELETE", STRIPE + "?abandonOpenPayments=true", "");
     for (StripeStandIn account : List.of(stripe, other)) {
       account.webhooks().all().forEach(endpoint -> account.webhooks().delete(endpoint.id()));
@@ -89,6 +92,23 @@ class StripeKeyTest {
     stripe.webhooks().delete(made.id());
     assertThat(office.testStripe().has("warning")).isFalse();
     assertThat(onlyEndpoint(stripe).id()).isNotEqualTo(made.id());
+  }
+
+  @Test
+  void a_test_opens_the_payment_page_of_an_order_and_quotes_a_refusal() {
+    office.paste(KEY);
+    int pages = stripe.ledger().payments().size();
+    office.done("POST", STRIPE + "/test?account=acct_chipper", "");
+    assertThat(stripe.ledger().payments().stream().skip(pages))
+        .singleElement()
+        .extracting(Payment::account, Payment::state)
+        .containsExactly("acct_chipper", Payment.State.EXPIRED);
+
+    stripe.ledger().setManagedPayments(true);
+    stripe.ledger().setManagedPaymentsUnknown(true);
+    assertThat(office.refusal("POST", STRIPE + "/test", ""))
+        .contains("STRIPE_FAILED", "Managed Payments handles this parameter", "test again");
+    assertThat(office.paste(KEY).path("warning").asText()).contains("Managed Payments");
   }
 
   @Test

@@ -27,6 +27,9 @@ public record StripeChange(
    */
   public static final String LANGUAGE = "language";
 
+  /** The same for the connected account in which a test opens its payment page. */
+  public static final String ACCOUNT = "account";
+
   public enum Kind {
     CONNECT,
     /** Connects again, with the stored key. */

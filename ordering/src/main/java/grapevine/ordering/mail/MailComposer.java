@@ -81,6 +81,20 @@ record MailComposer(
     return stoppable(name, subject(notificationType, order), parts, replyTo);
   }
 
+  /** It has no link, because the order has no receipt to show. */
+  Mail ofUnpaid(Order unpaid, boolean quotes, String replyTo) {
+    String name = quotes ? TextCleaner.plain(unpaid.restaurantName()) : host(settings);
+    Map<String, String> order = Map.of("number", OrderNumber.of(unpaid.id()), "restaurant", name);
+    return stoppable(
+        name,
+        translator.text("Your order {{number}} was not paid in time", order),
+        List.of(
+            translator.text(
+                "Your order {{number}} at {{restaurant}} was not paid in time, so it was not placed, and the food will not come. You are welcome to order again.",
+                order)),
+        replyTo);
+  }
+
   /** For the owner of a restaurant whose kitchen is absent. */
   Mail ofUnseen(Order order) {
     String name = TextCleaner.plain(order.restaurantName());

@@ -163,12 +163,16 @@ public record MailPerformer(MailSender sender, MailTokensAndHashes keys, boolean
       return Draft.unsent(unadmitted.get());
     }
     Translator translator = Translator.of(facts.region(), due.get().language());
-    OrderStatusText news = reader.news(notification.orderId(), translator).orElseThrow();
-    boolean quotes = isConfirmed || reader.isOperators(news.restaurantId());
+    Order order = due.get().order();
+    boolean quotes = isConfirmed || reader.isOperators(order.restaurantId());
     MailComposer writer = new MailComposer(action, facts.settings(), recipient, keys, translator);
-    String replyTo = reader.profile(news.restaurantId()).map(RestaurantProfile::email).orElse(null);
-    return new Draft(
-        null, writer.ofOrder(notification, due.get().order(), news, quotes, replyTo), to);
+    String replyTo =
+        reader.profile(order.restaurantId()).map(RestaurantProfile::email).orElse(null);
+    if (notification.occasion() == NotificationType.UNPAID) {
+      return new Draft(null, writer.ofUnpaid(order, quotes, replyTo), to);
+    }
+    OrderStatusText news = reader.news(notification.orderId(), translator).orElseThrow();
+    return new Draft(null, writer.ofOrder(notification, order, news, quotes, replyTo), to);
   }
 
   /** Empty if the limits have let this task through. */

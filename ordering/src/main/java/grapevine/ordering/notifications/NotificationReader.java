@@ -132,7 +132,10 @@ public record NotificationReader(ContactReader contacts) {
 
   private Optional<OrderReader.Found> order(Notification notification)
       throws CommittedState.Outdated {
-    return OrderQueryHandler.once(contacts.facts()).find(notification.orderId());
+    OrderQueryHandler orders = OrderQueryHandler.once(contacts.facts());
+    return notification.occasion() == NotificationType.UNPAID
+        ? orders.findAny(notification.orderId())
+        : orders.find(notification.orderId());
   }
 
   private static boolean isStillTrue(Notification notification, OrderReader.Found found) {
@@ -145,6 +148,7 @@ public record NotificationReader(ContactReader contacts) {
           status.name().equals(notification.occasion().name());
       // Only the first refusal is told, so it stands for whichever has won since.
       case REJECTED, EXPIRED, CANCELLED, DELIVERY_FAILED -> status.isLost();
+      case UNPAID -> found.order().isHidden();
       case RESUMED, SHORTENED -> !status.isLost();
       case REFUNDED, REFUND_FAILED -> !notification.refundsOf(found.order()).isEmpty();
       case DELAYED -> !status.isFinal();

@@ -16,6 +16,8 @@ public enum NotificationType {
   COMPLETED(false),
   REJECTED(true),
   EXPIRED(true),
+  /** It was not paid online in time, so no kitchen has seen it. */
+  UNPAID(true),
   /** By the restaurant or an operator. Customers are not told what they have done themselves. */
   CANCELLED(true),
   DELIVERY_FAILED(true),

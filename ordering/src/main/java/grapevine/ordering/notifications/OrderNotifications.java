@@ -33,6 +33,7 @@ record OrderNotifications(
   List<Item> forCustomer(int level) {
     List<Item> items = new ArrayList<>();
     OrderStatus status = progress.status();
+    last(EventType.UNPAID).ifPresent(at -> items.add(new Item(NotificationType.UNPAID, at)));
     if (heard == OrderStatus.LOWEST && !status.isLost()) {
       last(EventType.PLACED).ifPresent(at -> items.add(new Item(NotificationType.PLACED, at)));
     }

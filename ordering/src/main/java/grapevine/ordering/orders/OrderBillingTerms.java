@@ -21,6 +21,7 @@ import grapevine.ordering.restaurants.Vat;
  * @param cashStepPence a payment in cash is rounded to a multiple of this. Null if it is not
  *     rounded, and below feature level 8
  * @param localMethods as in {@link CheckoutParameters}
+ * @param deadline the same
  * @param deviceSale null if there is nothing to say, and below feature level 10
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -35,10 +36,11 @@ public record OrderBillingTerms(
     Counter counter,
     Integer cashStepPence,
     Boolean localMethods,
+    String deadline,
     DeviceSale deviceSale) {
   /** The terms of an order below feature level 7. */
   public OrderBillingTerms(PaymentMethod method, String account, String returnUrl, Vat vat) {
-    this(method, account, returnUrl, vat, null, null, null, null, null, null, null);
+    this(method, account, returnUrl, vat, null, null, null, null, null, null, null, null);
   }
 
   boolean needsNinthLevel() {

@@ -77,11 +77,25 @@ public record OrderEventSendState(
     return new OrderEventSendState(longer, claim, announced, start);
   }
 
-  /** The events that are not announced yet. An order that only its customer sees has none. */
+  /** The events that are not announced yet. */
   List<WebhookEvent> news(PaymentState paying, OrderStatus status) {
-    if (history.isEmpty() || paying.isHidden()) {
+    if (history.isEmpty()) {
       return List.of();
     }
+    List<WebhookEvent> events = paying.isHidden() ? ofHidden(paying, status) : all(paying, status);
+    return events.stream().filter(event -> !announced.marks().contains(event.mark())).toList();
+  }
+
+  /** Only orders of feature level 10 state a deadline, so no earlier release meets this event. */
+  private static List<WebhookEvent> ofHidden(PaymentState paying, OrderStatus status) {
+    return status == OrderStatus.EXPIRED
+            && paying.hasExpired()
+            && paying.book().checkout().deadline() != null
+        ? List.of(WebhookEvent.of(EventType.UNPAID, "", paying.book().endedAtMillis()))
+        : List.of();
+  }
+
+  private List<WebhookEvent> all(PaymentState paying, OrderStatus status) {
     List<WebhookEvent> events = new ArrayList<>(history);
     if (claim != null) {
       events.add(claim);
@@ -89,7 +103,6 @@ public record OrderEventSendState(
     if (paying.book() != null) {
       addMoney(paying.book(), status, events);
     }
-    events.removeIf(event -> announced.marks().contains(event.mark()));
     return events;
   }
 

@@ -140,6 +140,11 @@ public record PlaceOrder(
     return billing != null && billing.method() == PaymentMethod.ONLINE;
   }
 
+  /** Whether the payment page says until when to pay. */
+  boolean statesDeadline() {
+    return billing != null && billing.deadline() != null;
+  }
+
   /** Only for an order that is paid online. */
   CheckoutParameters checkout() {
     return new CheckoutParameters(
@@ -153,7 +158,8 @@ public record PlaceOrder(
         timing == null || timing.dueAtMillis() == null ? placedAtMillis : timing.dueAtMillis(),
         PriceBreakdown.currencyOf(billing.breakdown()),
         language(),
-        billing.localMethods());
+        billing.localMethods(),
+        billing.deadline());
   }
 
   /** True exactly for the orders that were placed at feature level 7 or above. */
@@ -207,7 +213,7 @@ public record PlaceOrder(
 
   @Override
   public int level() {
-    if (deviceSale() != null) {
+    if (deviceSale() != null || statesDeadline()) {
       return FeatureLevel.TENTH;
     }
     int ofLines = lines.stream().mapToInt(QuotedLine::level).max().orElse(FeatureLevel.FIRST);

@@ -2,6 +2,8 @@ package grapevine.ordering.payments;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.region.Region;
+import grapevine.common.region.Translator;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -17,6 +19,8 @@ import java.util.concurrent.TimeUnit;
  * @param language the tag for the provider's page; null, and then not written, to let it choose
  * @param localMethods true if the page may also offer methods that charge at once, such as iDEAL;
  *     else null, and not written
+ * @param deadline the sentence on the provider's page that says until when to pay; null, and not
+ *     written, below feature level 10
  */
 public record CheckoutParameters(
     String orderId,
@@ -28,7 +32,8 @@ public record CheckoutParameters(
     long dueAtMillis,
     @JsonInclude(JsonInclude.Include.NON_NULL) String currency,
     @JsonInclude(JsonInclude.Include.NON_NULL) String language,
-    @JsonInclude(JsonInclude.Include.NON_NULL) Boolean localMethods) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) Boolean localMethods,
+    @JsonInclude(JsonInclude.Include.NON_NULL) String deadline) {
   /** An unpaid order keeps limited portions from others, so it does not wait long. */
   public static final long PAY_MILLIS_MAX = TimeUnit.MINUTES.toMillis(15);
 
@@ -48,7 +53,25 @@ public record CheckoutParameters(
       String returnUrl,
       long payByMillis,
       long dueAtMillis) {
-    this(orderId, account, pence, title, returnUrl, payByMillis, dueAtMillis, null, null, null);
+    this(
+        orderId,
+        account,
+        pence,
+        title,
+        returnUrl,
+        payByMillis,
+        dueAtMillis,
+        null,
+        null,
+        null,
+        null);
+  }
+
+  /** The provider's page does not change when it expires, and then looks like a success. */
+  public static String deadlineOf(long placedAtMillis, Translator translator) {
+    return translator.text(
+        "Pay by {{time}}. After that, your order is not placed.",
+        Map.of("time", translator.clock(placedAtMillis + PAY_MILLIS_MAX)));
   }
 
   public String currencyCode() {

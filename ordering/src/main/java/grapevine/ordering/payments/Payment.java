@@ -59,7 +59,9 @@ public record Payment(
     return new Payment(orderId, restaurantId, checkout, null, null, null, null, List.of(), 0);
   }
 
-  /** The action that makes the provider agree with this book, and this book with the provider. */
+  /**
+   * The action that makes the provider agree with this record, and this record with the provider.
+   */
   public Task task() {
     return new Task(
         "pay-" + orderId, Task.Kind.PAYMENT, "payments/" + checkout.account(), orderId, null);
@@ -147,8 +149,8 @@ public record Payment(
   }
 
   /**
-   * Whether this book does not expect a refund that the provider has. The book may not know the
-   * refund, as after a restore, or may have stopped it or given it up while its call was under way.
+   * Whether this record does not expect a refund that the provider has. It may not know the refund,
+   * as after a restore, or may have stopped it or given it up while its call was under way.
    */
   boolean lacks(ProviderStatus.Refunded made, int level) {
     if (level >= FeatureLevel.NINTH && repeatsRepayment(made)) {

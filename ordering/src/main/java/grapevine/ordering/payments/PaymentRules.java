@@ -74,8 +74,8 @@ public record PaymentRules(ForcedState state) {
 
   /**
    * Gives back what we have decided to take beyond what the order is now worth. If the provider has
-   * taken money that this book has released, a restore has lost that decision: a person must look.
-   * That does not hold for money that was charged at once, which no decision has taken.
+   * taken money that this record has released, a restore has lost that decision: a person must
+   * look. That does not hold for money that was charged at once, which no decision has taken.
    *
    * @param leastPence what has to go back whatever the order is worth
    */

@@ -58,7 +58,7 @@ public record SyncPaymentWithOrder(
 
   @Override
   public int level() {
-    if (account != null) {
+    if (account != null || checkout.deadline() != null) {
       return FeatureLevel.TENTH;
     }
     if (checkout.localMethods() != null) {

@@ -30,7 +30,9 @@ public enum EventType {
   /** The held money is gone although the order has not come to nothing. */
   PAYMENT_RELEASED("order.payment_released"),
   TEST("webhook.test"),
-  AMENDED("order.amended");
+  AMENDED("order.amended"),
+  /** The time to pay online has run out. Only the customer is told, because no kitchen knew it. */
+  UNPAID("order.unpaid");
 
   private final String text;
 
@@ -41,6 +43,10 @@ public enum EventType {
   @JsonValue
   public String text() {
     return text;
+  }
+
+  public boolean isForWebhooks() {
+    return this != UNPAID;
   }
 
   /** The type of an entry in an order's history. Its status is the constant's name. */

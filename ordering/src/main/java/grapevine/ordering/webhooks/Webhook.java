@@ -81,7 +81,7 @@ public record Webhook(
   }
 
   boolean wants(EventType type) {
-    return state == State.ON && (types.isEmpty() || types.contains(type));
+    return state == State.ON && type.isForWebhooks() && (types.isEmpty() || types.contains(type));
   }
 
   Webhook in(State next) {

@@ -57,7 +57,7 @@ class PriceBreakdownTest {
               amounts,
               null,
               new OrderBillingTerms(
-                  null, null, null, null, stored, null, null, null, null, null, null));
+                  null, null, null, null, stored, null, null, null, null, null, null, null));
 
       for (int round = 0; round < 4; round++) {
         assertAddsUp(order, seed);
@@ -105,7 +105,7 @@ class PriceBreakdownTest {
               amounts,
               null,
               new OrderBillingTerms(
-                  null, null, null, null, stored, null, null, null, null, null, null));
+                  null, null, null, null, stored, null, null, null, null, null, null, null));
       assertThat(order.breakdown()).as("seed %d equals its quote", seed).isEqualTo(quoted);
 
       for (int round = 0; round < 4; round++) {
@@ -315,6 +315,7 @@ class PriceBreakdownTest {
                 null,
                 null,
                 after.compactBreakdown(),
+                null,
                 null,
                 null,
                 null,

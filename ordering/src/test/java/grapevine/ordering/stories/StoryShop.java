@@ -192,6 +192,7 @@ final class StoryShop {
         start.isAtCounter() ? counter : null,
         start.coinPence() == 1 ? null : Math.toIntExact(start.coinPence()),
         isOnline ? true : null,
+        null,
         null);
   }
 

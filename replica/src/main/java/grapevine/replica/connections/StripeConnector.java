@@ -6,6 +6,8 @@ import grapevine.common.security.ClusterKey;
 import grapevine.common.security.SecretBox;
 import grapevine.common.time.HostClock;
 import grapevine.ordering.ForcedResult;
+import grapevine.ordering.accounts.FactReader;
+import grapevine.ordering.cluster.Settings;
 import grapevine.ordering.connections.Connections;
 import grapevine.ordering.connections.SetStripeConnection;
 import grapevine.ordering.connections.StripeChange;
@@ -25,11 +27,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Stream;
 
 /**
- * Carries out an operator's {@link StripeChange}: it checks the key, prepares the webhooks, stores
- * both with a forced update, and only then deletes the webhooks that they replace. Whatever an
- * interrupted change leaves at Stripe, the next one removes. Thread-safe.
+ * Carries out an operator's {@link StripeChange}: it checks the key and a checkout, prepares the
+ * webhooks, stores both with a forced update, and only then deletes the webhooks that they replace.
+ * Whatever an interrupted change leaves at Stripe, the next one removes. Thread-safe.
  */
 public final class StripeConnector {
   /** So many open payments show whether a new key belongs to their account. */
@@ -90,7 +93,10 @@ public final class StripeConnector {
     updates = new InternalUpdateSubmitter(queue);
   }
 
-  public StripeChange.Done carryOut(StripeChange change, Language language)
+  /**
+   * @param account the connected account to test; empty for the key's own
+   */
+  public StripeChange.Done carryOut(StripeChange change, String account, Language language)
       throws Refused, InterruptedException {
     if (!services.mayCall()) {
       throw Refused.failed(
@@ -110,7 +116,7 @@ public final class StripeConnector {
       Optional<Phrase> warning =
           change.kind() == StripeChange.Kind.REMOVE
               ? remove(change, before)
-              : connect(change, before);
+              : connect(change, account, before);
       return new StripeChange.Done(
           before.stripeRevision() + 1, warning.map(text -> text.in(language)).orElse(null));
     } finally {
@@ -118,7 +124,7 @@ public final class StripeConnector {
     }
   }
 
-  private Optional<Phrase> connect(StripeChange change, Connections before)
+  private Optional<Phrase> connect(StripeChange change, String tested, Connections before)
       throws Refused, InterruptedException {
     StripeConnection old = before.stripe();
     SecretBox.Sealed key = change.key() == null && old != null ? old.key() : change.key();
@@ -129,11 +135,13 @@ public final class StripeConnector {
     StripeAccount account = new StripeAccount(credentials, clusterId);
     WebhookPlan plan = new WebhookPlan(account, box);
     StripeConnection next;
+    Optional<Phrase> unpayable;
     try {
       StripeAccount.Identity identity = account.check();
       if (!change.abandonsOpenPayments() && (old == null || !old.key().equals(key))) {
         requireAccessToOpenPayments(credentials);
       }
+      unpayable = testCheckout(change, tested, credentials);
       List<Webhook> webhooks =
           change.events() == null
               ? List.of()
@@ -152,7 +160,27 @@ public final class StripeConnector {
         old == null || old.webhooks().stream().anyMatch(plan::covers)
             ? Optional.empty()
             : deleteWebhooks(old);
-    return isTidy ? warning : warning.or(() -> Optional.of(LEFT_OVER));
+    return Stream.of(unpayable, warning, Optional.of(LEFT_OVER).filter(any -> !isTidy))
+        .flatMap(Optional::stream)
+        .reduce(Phrase::then);
+  }
+
+  /**
+   * Returns a warning where a refusal would do harm. A new key must be stored even if payments are
+   * paused, because refunds need it. And a marketplace's own account takes no payments.
+   */
+  private Optional<Phrase> testCheckout(
+      StripeChange change, String account, StripeCredentials credentials) throws Refused {
+    Settings settings = states.newest(state -> new FactReader(state, false).settings());
+    Optional<Phrase> failure =
+        new TestCheckout(new StripeProvider(credentials, clusterId), settings, clock.millis())
+            .failureIn(account);
+    boolean takesPayments =
+        !account.isEmpty() || settings.business() == Settings.Business.ONE_RESTAURANT;
+    if (failure.isPresent() && change.kind() == StripeChange.Kind.TEST && takesPayments) {
+      throw Refused.failed(failure.get());
+    }
+    return failure;
   }
 
   private Optional<Phrase> remove(StripeChange change, Connections before)

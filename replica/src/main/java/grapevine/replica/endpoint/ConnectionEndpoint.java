@@ -7,7 +7,9 @@ import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.connections.ConnectionOptions;
 import grapevine.ordering.connections.StripeChange;
 import grapevine.replica.connections.StripeConnector;
+import java.util.Objects;
 import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.util.Fields;
 import org.jspecify.annotations.NullMarked;
 
 /** Serves the office's pages for mail and Stripe, on behalf of a front end. */
@@ -19,10 +21,12 @@ public record ConnectionEndpoint(
       exchange.refuse(503, "UPGRADE_UNDER_WAY", "The cluster is being upgraded. Try again later.");
       return;
     }
-    String tag = Request.extractQueryParameters(exchange.request()).getValue(StripeChange.LANGUAGE);
-    Language language = Language.find(tag).orElseGet(Language::english);
+    Fields query = Request.extractQueryParameters(exchange.request());
+    Language language =
+        Language.find(query.getValue(StripeChange.LANGUAGE)).orElseGet(Language::english);
+    String account = Objects.requireNonNullElse(query.getValue(StripeChange.ACCOUNT), "");
     try {
-      exchange.give(stripe.carryOut(Json.read(body, StripeChange.class), language));
+      exchange.give(stripe.carryOut(Json.read(body, StripeChange.class), account, language));
     } catch (StripeConnector.Refused refused) {
       refused.problem(language).write(exchange.response(), exchange.callback());
     } catch (InterruptedException e) {

@@ -78,6 +78,7 @@ record PushMessage(String title, String body, String path, String tag, String ap
       case COMPLETED -> translator.text("Enjoy your meal");
       case REJECTED -> translator.text("Sorry, your order was declined");
       case EXPIRED -> translator.text("Sorry, your order was not answered");
+      case UNPAID -> translator.text("Your order {{number}} was not paid in time", number);
       case CANCELLED -> translator.text("Sorry, your order was cancelled");
       case DELIVERY_FAILED -> translator.text("Sorry, your order could not be delivered");
       case RESUMED -> translator.text("Your order goes ahead after all");
@@ -105,7 +106,7 @@ record PushMessage(String title, String body, String path, String tag, String ap
       case ACCEPTED, PREPARING, READY, OUT_FOR_DELIVERY, RESUMED ->
           sentences(which, expected(order, nowMillis, translator));
       case COMPLETED -> sentences(which, translator.text("Tap to say how it was."));
-      case EXPIRED -> sentences(which, translator.text("It will not be cooked."));
+      case EXPIRED, UNPAID -> sentences(which, translator.text("It will not be cooked."));
       case DELAYED -> sentences(which, expected(order, nowMillis, translator), reason);
       case REJECTED, CANCELLED, DELIVERY_FAILED -> sentences(which, reason);
       case SHORTENED ->

@@ -44,7 +44,7 @@ class StripeConnectorTest {
         TestCluster.KEY.secretBox().seal(StripeConnection.SECRET_PURPOSE, "sk_test_a");
     StripeChange change = new StripeChange(StripeChange.Kind.CONNECT, key, null, false, 0, null);
     return catchThrowableOfType(
-            StripeConnector.Refused.class, () -> connector.carryOut(change, language))
+            StripeConnector.Refused.class, () -> connector.carryOut(change, "", language))
         .problem(language)
         .detail();
   }

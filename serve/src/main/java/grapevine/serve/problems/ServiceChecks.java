@@ -15,6 +15,7 @@ import grapevine.ordering.payments.ProviderListPage;
 import grapevine.ordering.state.CommittedStateSource;
 import grapevine.replica.RunningReplica;
 import grapevine.replica.connections.OutsideServices;
+import grapevine.replica.connections.TestCheckout;
 import grapevine.replica.mail.SmtpSender;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -80,10 +81,14 @@ final class ServiceChecks {
     Connections connections = states.newest(Connections::in);
     lookAtMail(Arrays.asList(settings.mailFrom(), connections.mailServer()), settings);
     boolean isPaying = Boolean.TRUE.equals(settings.onlinePayments());
+    boolean isSuspect = services.takePaymentFailure();
     stripe.look(
         List.of(isPaying, connections.stripeRevision()),
-        services.takePaymentFailure(),
-        () -> isPaying ? askStripe() : Optional.empty());
+        isSuspect,
+        () ->
+            isPaying
+                ? askStripe(settings, isSuspect || stripe.failure.isPresent())
+                : Optional.empty());
   }
 
   List<Problem> problems() {
@@ -158,14 +163,19 @@ final class ServiceChecks {
         : Optional.of(outcome.phrase());
   }
 
-  private Optional<Phrase> askStripe() {
+  /**
+   * @param isSuspect then it also opens a payment page, which Stripe can refuse to a valid key
+   */
+  private Optional<Phrase> askStripe(Settings settings, boolean isSuspect) {
     Optional<PaymentProvider> provider = services.payments(states);
     if (provider.isEmpty()) {
       return Optional.of(Phrase.of("It has no Stripe key that it can use."));
     }
     try {
       provider.get().list("", ProviderListPage.Kind.DISPUTES, clock.millis(), null);
-      return Optional.empty();
+      return isSuspect && settings.business() == Settings.Business.ONE_RESTAURANT
+          ? new TestCheckout(provider.get(), settings, clock.millis()).failureIn("")
+          : Optional.empty();
     } catch (PaymentProvider.Failure e) {
       return Optional.of(e.phrase());
     }

@@ -104,6 +104,7 @@ public record Basket(
             null,
             null,
             null,
+            null,
             null);
     Extras plain =
         new Extras(extras.discountPence, null, extras.note, extras.timing, extras.pickUp);
@@ -139,6 +140,7 @@ public record Basket(
             null,
             null,
             hasLocalMethods ? true : null,
+            null,
             null);
     // The couriers of other workloads must not take the delivery.
     OrderPrivacySettings privacy = new OrderPrivacySettings(false, null, DriverPolicy.OWN);

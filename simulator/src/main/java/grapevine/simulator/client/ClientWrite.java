@@ -118,6 +118,7 @@ record ClientWrite(
             new Counter(null),
             5,
             null,
+            null,
             null)
         : null;
   }

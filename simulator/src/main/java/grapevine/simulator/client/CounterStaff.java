@@ -194,6 +194,7 @@ final class CounterStaff {
             counter,
             CASH_STEP,
             null,
+            null,
             late == null || workload.level() < FeatureLevel.TENTH ? null : late.sale(null));
     OrderTiming timing =
         OrderTiming.placed(

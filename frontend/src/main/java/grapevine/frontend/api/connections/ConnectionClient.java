@@ -77,11 +77,17 @@ record ConnectionClient(OperatorPermissions operators, FrontEndLoop loop, LiveVi
 
   /** The members are asked in turn, as long as they refuse without having changed anything. */
   CompletableFuture<StripeChange.Done> change(
-      StripeChange change, Language language, List<Member> members) {
+      StripeChange change, String account, Language language, List<Member> members) {
     if (members.isEmpty()) {
       throw ProblemCode.NO_REPLICA_AVAILABLE.refused();
     }
-    String path = StripeChange.PATH + "?" + StripeChange.LANGUAGE + "=" + language.tag();
+    String path =
+        StripeChange.PATH
+            + "?"
+            + StripeChange.LANGUAGE
+            + "="
+            + language.tag()
+            + (account.isEmpty() ? "" : "&" + StripeChange.ACCOUNT + "=" + account);
     return feed.port()
         .put(feed.urlOf(members.get(0).name()), path, Json.bytes(change), CHANGE_MAX)
         .exceptionally(
@@ -94,7 +100,7 @@ record ConnectionClient(OperatorPermissions operators, FrontEndLoop loop, LiveVi
         .thenCompose(
             answer ->
                 answer.status() == 503 && members.size() > 1
-                    ? change(change, language, members.subList(1, members.size()))
+                    ? change(change, account, language, members.subList(1, members.size()))
                     : CompletableFuture.completedFuture(done(answer)));
   }
 

@@ -1,11 +1,13 @@
 package grapevine.frontend.api.connections;
 
 import grapevine.common.region.Phrase;
+import grapevine.common.release.FeatureLevel;
 import grapevine.common.security.SecretBox;
 import grapevine.frontend.api.ApiCallContext;
 import grapevine.frontend.api.ClusterEndpointWrapper;
 import grapevine.frontend.api.PrivilegedActionAuditor;
 import grapevine.frontend.http.ProblemCode;
+import grapevine.frontend.http.QueryParameters;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
 import grapevine.ordering.connections.Connections;
@@ -35,10 +37,10 @@ record StripeConnectionApi(
     router
         .bind("getStripeConnection", calls.endpoint(cluster.office(this::show)))
         .bind("connectStripe", calls.endpoint(cluster.office(this::connect)), ABANDON)
-        .bind("testStripe", calls.endpoint(cluster.office(call -> change(call, Kind.TEST, null))))
+        .bind("testStripe", calls.endpoint(cluster.office(this::test)), StripeChange.ACCOUNT)
         .bind(
             "disconnectStripe",
-            calls.endpoint(cluster.office(call -> change(call, Kind.REMOVE, null))),
+            calls.endpoint(cluster.office(call -> change(call, Kind.REMOVE, null, ""))),
             ABANDON);
   }
 
@@ -61,11 +63,21 @@ record StripeConnectionApi(
     } catch (IllegalArgumentException e) {
       throw ProblemCode.FIELD_INVALID.refusedAt("/key", Phrase.of(e)::in);
     }
-    return change(call, Kind.CONNECT, box.seal(StripeConnection.KEY_PURPOSE, key));
+    return change(call, Kind.CONNECT, box.seal(StripeConnection.KEY_PURPOSE, key), "");
+  }
+
+  private CompletableFuture<Reply> test(ApiCallContext call) {
+    String account = call.request().parameters().text(StripeChange.ACCOUNT).orElse("");
+    if (!account.matches("(acct_\\w{1,95})?")) {
+      throw QueryParameters.refusal("account must begin with acct_.");
+    }
+    // An earlier release would test the key's own account instead.
+    return call.whenOn(account.isEmpty() ? FeatureLevel.EIGHTH : FeatureLevel.TENTH)
+        .thenCompose(ready -> change(call, Kind.TEST, null, account));
   }
 
   private CompletableFuture<Reply> change(
-      ApiCallContext call, Kind kind, SecretBox.@Nullable Sealed key) {
+      ApiCallContext call, Kind kind, SecretBox.@Nullable Sealed key, String account) {
     boolean abandons = call.request().parameters().flag(ABANDON);
     return call.isMajorityHeard()
         .thenCompose(
@@ -86,6 +98,7 @@ record StripeConnectionApi(
                             abandons,
                             before.stored().stripeRevision(),
                             PrivilegedActionAuditor.by(call)),
+                        account,
                         call.request().language(),
                         before.members())
                     .thenCompose(done -> reply(call, before, done, LOOKS_MAX)));

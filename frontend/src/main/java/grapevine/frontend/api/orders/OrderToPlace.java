@@ -25,6 +25,7 @@ import grapevine.ordering.orders.PlaceOrder;
 import grapevine.ordering.orders.PriceBreakdown;
 import grapevine.ordering.orders.Quote;
 import grapevine.ordering.orders.QuoteRequest;
+import grapevine.ordering.payments.CheckoutParameters;
 import grapevine.ordering.payments.OnlineCurrencies;
 import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.places.Postcode;
@@ -298,6 +299,9 @@ record OrderToPlace(
           null,
           cashStep,
           hasLocalMethods ? true : null,
+          level < FeatureLevel.TENTH
+              ? null
+              : CheckoutParameters.deadlineOf(atMillis, Translator.of(region, language)),
           null);
     }
     return method == null && vat == null && breakdown == null && language == null
@@ -312,6 +316,7 @@ record OrderToPlace(
             language,
             counter,
             cashStep,
+            null,
             null,
             recorded == null || recorded.sale.saysNothing() || level < FeatureLevel.TENTH
                 ? null

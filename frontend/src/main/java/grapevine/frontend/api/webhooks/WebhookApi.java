@@ -65,6 +65,10 @@ public record WebhookApi(
         throw new InvalidFieldException(
             "types", "types must list at least one event type; leave it out to receive all types");
       }
+      if (types != null && types.stream().anyMatch(EventType.UNPAID::equals)) {
+        throw new InvalidFieldException(
+            "types", "types has an event type that webhooks do not get");
+      }
       types =
           Bounds.list("types", types, EventType.values().length).stream()
               .distinct()

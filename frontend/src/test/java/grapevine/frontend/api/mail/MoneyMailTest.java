@@ -15,6 +15,7 @@ import grapevine.ordering.mail.MailPerformer;
 import grapevine.ordering.mail.MailSender;
 import grapevine.ordering.notifications.AfterReplicationPerformer;
 import grapevine.ordering.outbox.Task;
+import grapevine.ordering.payments.CheckoutParameters;
 import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.payments.Refund;
 import java.util.ArrayList;
@@ -130,6 +131,29 @@ class MoneyMailTest {
       assertThat(refund(id, 100)).singleElement().asString().doesNotContain("Too cold");
     }
     assertThat(refund(id, 100)).isEmpty();
+  }
+
+  @Test
+  void a_customer_who_has_not_paid_in_time_is_told_once_that_no_food_will_come() {
+    String id = payments.waiting(ann);
+    assertThat(sent()).isEmpty();
+    assertThat(payments.book(id).checkout().deadline()).startsWith("Pay by ");
+
+    frontEnd.skipMillis(CheckoutParameters.PAY_MILLIS_MAX);
+
+    assertThat(sent()).singleElement().asString().contains("was not paid in time");
+    assertThat(sent()).isEmpty();
+  }
+
+  @Test
+  void on_the_day_of_an_upgrade_an_unpaid_order_ends_as_in_the_last_release() {
+    frontEnd.cluster().hasLevel(FeatureLevel.NINTH);
+    String id = payments.waiting(ann);
+
+    frontEnd.skipMillis(CheckoutParameters.PAY_MILLIS_MAX);
+
+    assertThat(sent()).isEmpty();
+    assertThat(payments.book(id).checkout().deadline()).isNull();
   }
 
   @Test

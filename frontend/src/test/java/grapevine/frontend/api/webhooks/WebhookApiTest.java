@@ -260,7 +260,11 @@ class WebhookApiTest {
   void the_contract_names_every_type() {
     assertThat(frontEnd.get("/openapi.json").json().at("/components/schemas/WebhookEventType/enum"))
         .extracting(JsonNode::asText)
-        .containsExactlyElementsOf(Stream.of(EventType.values()).map(EventType::text).toList());
+        .containsExactlyElementsOf(
+            Stream.of(EventType.values())
+                .filter(EventType::isForWebhooks)
+                .map(EventType::text)
+                .toList());
   }
 
   private AttemptResult receive(Action action, CommittedStateSource states, long nowMillis) {

@@ -91,6 +91,11 @@ final class AccessRecovery {
     OfficeService.Backups now =
         api.office(OfficeCall.of(OfficeCall.Kind.BACKUPS), OfficeService.Backups.class);
     Revocation revocation = Objects.requireNonNull(now.revocation());
+    if (now.settings() != null) {
+      System.out.printf(
+          "An old kit opens the old backups until the shop has deleted them. Until then, 'grapevine doctor%s' lists REVOCATION_UNFINISHED.%n",
+          dataOption);
+    }
     System.out.println("What only you can do:");
     revocation.steps().forEach(step -> System.out.println("  * " + step));
     OfficeService.Chosen chosen = now.settings();
@@ -99,7 +104,8 @@ final class AccessRecovery {
     }
   }
 
-  private static void printResetLink(LocalApi api, String given, String dataOption) {
+  private static void printResetLink(LocalApi api, String given, String dataOption)
+      throws IOException {
     try {
       String name = given.isEmpty() ? onlyOperator(api.operators(), dataOption) : given;
       String link = api.newResetLink(name);
@@ -107,6 +113,12 @@ final class AccessRecovery {
           "Open this link to choose a new password for " + name + ". It works once.");
       System.out.println(link);
     } catch (IOException e) {
+      List<String> silent = api.status().silent();
+      if (!silent.isEmpty()) {
+        throw new ServeFailure(
+            "There is no link, because more than half of the machines must run. Start %s, and try again."
+                .formatted(String.join(" and ", silent)));
+      }
       throw new ServeFailure(
           "There is no link: %s%s"
               .formatted(

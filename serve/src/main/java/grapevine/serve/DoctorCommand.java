@@ -3,6 +3,7 @@ package grapevine.serve;
 import grapevine.common.machine.OfficeCall;
 import grapevine.common.region.Language;
 import grapevine.replica.process.ExitCode;
+import grapevine.serve.backup.Standing;
 import grapevine.serve.host.ShopDirectory;
 import grapevine.serve.problems.Problem;
 import java.io.IOException;
@@ -62,11 +63,11 @@ final class DoctorCommand extends ShopCommand {
     } catch (IOException e) {
       String now = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
       Problem problem =
-          Problem.Code.SHOP_NOT_RUNNING
-              .serious("The shop does not answer (" + e.getMessage() + ").", howToStart())
-              .startingAt(now)
-              .in(Language.english());
-      return new DoctorReport(List.of(problem), null);
+          Standing.of(directory().path()).isBehind()
+              ? Problem.Code.BEHIND_BACKUPS.serious("The shop is closed.", howToStart())
+              : Problem.Code.SHOP_NOT_RUNNING.serious(
+                  "The shop does not answer (" + e.getMessage() + ").", howToStart());
+      return new DoctorReport(List.of(problem.startingAt(now).in(Language.english())), null);
     }
   }
 }

@@ -12,6 +12,7 @@ import grapevine.serve.backup.RestoreTime;
 import grapevine.serve.backup.RestoredShop;
 import grapevine.serve.backup.Standing;
 import grapevine.serve.host.NewDirectory;
+import grapevine.serve.host.Programs;
 import grapevine.serve.host.ServeFailure;
 import grapevine.serve.host.ShopDirectory;
 import grapevine.serve.https.NameCheck;
@@ -114,7 +115,8 @@ final class KitRestoreCommand extends ShopCommand {
       } else {
         RestoreReport.printData(restore.run(wanted, Instant.now()), false);
         if (restore.isRevoked()) {
-          return fail("This kit is revoked, and will soon restore nothing. Use the new one.");
+          return fail(
+              "This kit is revoked, and will soon restore nothing. Use the new one. This was a dry run, so nothing was kept.");
         }
         System.out.println("The kit works. This was a dry run, so nothing was kept.");
       }
@@ -127,7 +129,8 @@ final class KitRestoreCommand extends ShopCommand {
       throws BackupFailure, IOException, InterruptedException {
     ShopDirectory directory = directory();
     requireEmpty(directory);
-    String start = "grapevine serve" + dataOption();
+    String install = !isCopy && SystemdService.needsInstall() ? " --install" : "";
+    String start = Programs.grapevine() + " serve" + install + dataOption();
     Consumer<String> progress = System.out::println;
     try (NewDirectory unusedIfRefused = new NewDirectory(directory);
         FileChannel unused =
@@ -146,7 +149,7 @@ final class KitRestoreCommand extends ShopCommand {
       directory.save(shop.settings());
       RestoreReport.printData(shop, true);
       RestoreReport.printPayments(shop);
-      Optional<Obstacle> obstacle = Obstacle.of(standing, dataOption());
+      Optional<Obstacle> obstacle = Obstacle.of(standing, directory.path(), dataOption());
       if (obstacle.isPresent()) {
         System.out.println(obstacle.get().text());
         printDnsStep(shop);

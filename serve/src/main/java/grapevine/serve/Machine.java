@@ -33,6 +33,7 @@ import grapevine.serve.join.MachineAdmission;
 import grapevine.serve.key.KeyChanger;
 import grapevine.serve.key.KitDownloads;
 import grapevine.serve.key.NextKey;
+import grapevine.serve.problems.ClosingAlert;
 import grapevine.serve.problems.MachineReport;
 import grapevine.serve.problems.ProblemMonitor;
 import grapevine.serve.upgrade.AutomaticRestart;
@@ -51,6 +52,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -83,6 +85,7 @@ final class Machine implements AutoCloseable {
   private volatile @Nullable OfficeService office;
   private volatile @Nullable MachineUpgrade upgrade;
   private volatile @Nullable KeyChanger keys;
+  private final AtomicReference<@Nullable FrontEndProcess> serving = new AtomicReference<>();
   private final Deque<AutoCloseable> started = new ConcurrentLinkedDeque<>();
   private final CompletableFuture<Integer> exitCode = new CompletableFuture<>();
 
@@ -152,7 +155,7 @@ final class Machine implements AutoCloseable {
   }
 
   /** After a failure, close the machine. */
-  void start() {
+  void start() throws InterruptedException {
     https.ifPresent(
         site -> {
           started.push(site);
@@ -165,9 +168,11 @@ final class Machine implements AutoCloseable {
     started.push(replica);
     replica.start();
     started.push(replica::abandon);
-    Thread watcher = new Thread(this::awaitReplica);
-    watcher.setDaemon(true);
-    watcher.start();
+    runInBackground(this::awaitReplica);
+    // U7: a restore would lose the orders that a rolled-back disk takes before it finds out.
+    if (!Objects.requireNonNull(generation).awaitSettled()) {
+      return;
+    }
     FrontEndProcess running = startFrontEnd();
     Scheduler scheduler = new ThreadScheduler(settings.label());
     if (https.isPresent()) {
@@ -184,6 +189,12 @@ final class Machine implements AutoCloseable {
       scheduler.pace("public-address", Duration.ZERO, new LocalApi(settings, key)::storeAddress);
     }
     started.push(scheduler);
+  }
+
+  private static void runInBackground(Runnable work) {
+    Thread thread = new Thread(work);
+    thread.setDaemon(true);
+    thread.start();
   }
 
   private void awaitReplica() {
@@ -209,13 +220,15 @@ final class Machine implements AutoCloseable {
   }
 
   private void startSafeguards(RunningReplica running) {
+    ClosingAlert alert = new ClosingAlert(host, running);
     GenerationWatch watch =
         new GenerationWatch(
             host.data(),
+            settings.replicaManager(),
             key,
             running,
             standing,
-            () -> exitCode.complete(ExitCode.RETIRED.number()));
+            reason -> runInBackground(() -> stopFor(reason, alert)));
     generation = watch;
     BackupJob backups = new BackupJob(host.data(), settings, key, running, watch);
     MachineUpgrade made =
@@ -232,6 +245,20 @@ final class Machine implements AutoCloseable {
     monitor.start();
   }
 
+  /** An operator who has restored the shop knows why the old server stops. Others must be told. */
+  private void stopFor(Standing.Kind reason, ClosingAlert alert) {
+    try {
+      if (reason != Standing.Kind.REPLACED) {
+        stopFrontEnd();
+        alert.send(!otherMembers().isEmpty());
+      }
+    } catch (Exception e) {
+      LOG.warn("error while stopping: {}", e.toString());
+    } finally {
+      exitCode.complete(ExitCode.RETIRED.number());
+    }
+  }
+
   private FrontEndProcess startFrontEnd() {
     FrontEndProcess running;
     try {
@@ -239,10 +266,25 @@ final class Machine implements AutoCloseable {
     } catch (Exception e) {
       throw new ServeFailure("Cannot listen on " + settings.frontEndListen() + ": " + e);
     }
-    started.push(running::stop);
+    serving.set(running);
+    started.push(this::stopFrontEnd);
     var unused =
-        running.ended().whenComplete((none, error) -> exitCode.complete(ExitCode.FAILED.number()));
+        running
+            .ended()
+            .whenComplete(
+                (none, error) -> {
+                  if (serving.get() != null) {
+                    exitCode.complete(ExitCode.FAILED.number());
+                  }
+                });
     return running;
+  }
+
+  private void stopFrontEnd() throws Exception {
+    FrontEndProcess running = serving.getAndSet(null);
+    if (running != null) {
+      running.stop();
+    }
   }
 
   /** Completes when the replica manager or the front end has ended. */
@@ -277,7 +319,7 @@ final class Machine implements AutoCloseable {
     };
   }
 
-  /** A machine is not ready while it may still find that it was replaced. */
+  /** A machine is not ready while it may still find that it is not the shop. */
   private MachineStatus status(MemberListResponse members) throws MachineEndpoint.Refused {
     if (!Objects.requireNonNull(generation).isSettled()) {
       throw new MachineEndpoint.Refused("The machine is starting. Try again.");

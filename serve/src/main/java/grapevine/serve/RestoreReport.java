@@ -64,7 +64,7 @@ final class RestoreReport {
         shop.settings().publicUrl(),
         english.date(shop.atMillis(), "dMMMMy"),
         english.clock(shop.atMillis()),
-        isReal ? " Later orders are lost." : "");
+        isReal ? " Any later orders are lost." : "");
     if (shop.repeatedErasures() > 0) {
       System.out.println(
           "Erasures that came after this backup, and were repeated: " + shop.repeatedErasures());

@@ -1,7 +1,6 @@
 package grapevine.serve;
 
 import grapevine.common.HeapBudget;
-import grapevine.common.Json;
 import grapevine.common.link.NameLookups;
 import grapevine.common.machine.JoinCode;
 import grapevine.common.machine.MachineSettings;
@@ -89,15 +88,7 @@ public final class ServeMain extends ShopCommand {
   @Option(names = "--no-demo", description = "take over data even if it was used as the demo")
   private boolean isDemoAccepted;
 
-  @Option(names = "--status", description = "show the state of the running shop")
-  private boolean isStatus;
-
-  @Option(names = "--json", description = "with --status or --lost-orders, print JSON")
-  private boolean isJson;
-
-  @Option(names = "--set-up", description = "print a new set-up link for the running shop")
-  private boolean isSetUp;
-
+  @Mixin private StatusOptions reports;
   @Mixin private BackupOptions backups;
   @Mixin private StandingOptions standing;
   @Mixin private UpgradeOptions upgrades;
@@ -128,27 +119,31 @@ public final class ServeMain extends ShopCommand {
   }
 
   @Override
-  @SuppressWarnings("try") // the new directory is only closed
   int run() throws IOException, InterruptedException {
     ShopDirectory directory = directory();
     if (upgrades.isAnyGiven()) {
       upgrades.carryOut(spec.commandLine().getParseResult(), directory, dataOption());
       return 0;
     }
-    if (isStatus || isSetUp) {
-      return show(directory);
+    if (reports.isAnyGiven()) {
+      return reports.carryOut(this, spec.commandLine().getOut());
     }
     if (recovery.isAnyGiven()) {
       return recover(directory);
     }
     if (standing.isLostOrders) {
-      return standing.listLostOrders(this, isJson);
+      return standing.listLostOrders(this, reports.isJson);
     }
     checked(backups::destination);
     if (isOnlyAboutBackups() && directory.isInUse()) {
       backups.carryOut(new LocalApi(settingsIn(directory), directory.key()), dataOption());
       return 0;
     }
+    return start(directory);
+  }
+
+  @SuppressWarnings("try") // the new directory is only closed
+  private int start(ShopDirectory directory) throws IOException, InterruptedException {
     Preparation preparation =
         new Preparation(
             directory,
@@ -196,38 +191,6 @@ public final class ServeMain extends ShopCommand {
     }
     recovery.carryOut(directory, settings, backups, dataOption());
     return 0;
-  }
-
-  private int show(ShopDirectory directory) throws IOException {
-    MachineSettings settings = settingsIn(directory);
-    LocalApi api = new LocalApi(settings, directory.key());
-    try {
-      if (isSetUp) {
-        if (!api.shopSettings().path("needsSetUp").asBoolean()) {
-          return fail(
-              "The shop is set up. Log in at %s/office. If you have forgotten the password, run: grapevine serve --reset-password%s"
-                  .formatted(settings.publicUrl(), dataOption()));
-        }
-        System.out.println(api.newSetUpLink());
-        return 0;
-      }
-      MachineStatus status = api.status();
-      System.out.println(
-          isJson
-              ? UpgradeReport.of(directory, api).addedTo(status)
-              : report(directory, settings).text(status));
-      return status.isHealthy() ? 0 : ExitCode.FAILED.number();
-    } catch (IOException e) {
-      String error =
-          directory.isInUse()
-              ? "The shop is starting, and does not answer yet (%s). Try again in a moment. If this lasts, its log says why."
-                  .formatted(e.getMessage())
-              : "The shop does not answer (" + e.getMessage() + "). " + howToStart();
-      if (isJson) {
-        spec.commandLine().getOut().println(Json.text(MachineStatus.unanswered(settings, error)));
-      }
-      return fail(error);
-    }
   }
 
   private MachineSettings prepare(Preparation preparation, boolean isRunning)
@@ -285,6 +248,7 @@ public final class ServeMain extends ShopCommand {
         exitCode = runWithNextKey(directory, settings);
       }
       UpgradeTrial.ended(directory.path(), exitCode);
+      StandingOptions.nameMissingOrders(directory, settings);
       // Otherwise every later start would repeat an option that the cluster has refused.
       if (exitCode == ExitCode.WRONG_ARGUMENTS.number() && before.isPresent()) {
         directory.save(before.get());
@@ -294,7 +258,8 @@ public final class ServeMain extends ShopCommand {
   }
 
   /** The process stays, because nothing would start a foreground {@code serve} again. */
-  private int runWithNextKey(ShopDirectory directory, MachineSettings settings) throws IOException {
+  private int runWithNextKey(ShopDirectory directory, MachineSettings settings)
+      throws IOException, InterruptedException {
     NextKey.switchTo(directory);
     try (Machine machine = machine(directory, settings)) {
       running = machine;

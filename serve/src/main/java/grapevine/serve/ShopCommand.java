@@ -91,7 +91,7 @@ abstract class ShopCommand extends ServerCommand {
 
   /** Why the shop must not run, if it must not. */
   final Optional<Obstacle> obstacle() throws IOException {
-    return Obstacle.of(Standing.of(directory().path()), dataOption());
+    return Obstacle.of(Standing.of(directory().path()), directory().path(), dataOption());
   }
 
   final String howToStart() throws IOException {

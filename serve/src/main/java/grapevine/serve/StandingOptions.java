@@ -17,7 +17,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.Map;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -29,23 +29,27 @@ final class StandingOptions {
   @Option(
       names = "--take-over",
       description =
-          "make this directory the real shop, although a restore has replaced it or has fallen back to an earlier backup; any other server of the shop stops")
+          "make this directory the real shop, although it was replaced, is behind its backups, or was restored from an earlier backup; any other server of the shop stops")
   private boolean isTakeOver;
 
   @Option(
       names = "--lost-orders",
-      description = "on a server that a restore has replaced, list the orders that only it has")
+      description =
+          "on a server that was replaced or is behind its backups, list the orders that only it has, or that it lacks")
   boolean isLostOrders;
 
   @Option(
       names = "--kit",
       paramLabel = "FILE",
-      description = "with --lost-orders, the new shop's emergency kit, if that has changed")
+      description = "with --lost-orders, the newest emergency kit, if that has changed")
   private @Nullable Path kitFile;
+
+  /** What {@code --json} prints. */
+  record Listed(List<Order> items, List<Order> missing) {}
 
   /** Why the shop does not run, and what to do. */
   record Obstacle(String text, ExitCode exitCode) {
-    static Optional<Obstacle> of(Standing standing, String dataOption) {
+    static Optional<Obstacle> of(Standing standing, Path data, String dataOption) {
       return switch (standing.kind()) {
         case REAL, COPY -> Optional.empty();
         case REPLACED ->
@@ -53,6 +57,30 @@ final class StandingOptions {
                 new Obstacle(
                     "A restore on another machine has replaced this server, so it stays stopped. It calls nobody, and makes no backups. List the orders that only it has with 'grapevine serve --lost-orders%s', and then erase it. If this server should be the shop after all, run 'grapevine serve --take-over%1$s', which loses all changes on the other one, also its erasures."
                         .formatted(dataOption),
+                    ExitCode.RETIRED));
+        case BEHIND ->
+            Optional.of(
+                new Obstacle(
+                    """
+                    The backups are newer than this server's data, so it stays stopped. Its disk was rolled back, or it is a clone.
+                      If the shop runs on another server, erase this one. Otherwise:
+                      * To see the orders that it lacks: grapevine serve --lost-orders%s
+                      * To get them back: mv %s %2$s.old && grapevine restore --kit kit.txt --data %2$s
+                      * To keep this data, and lose all newer changes, also erasures: grapevine serve --take-over%1$s\
+                    """
+                        .formatted(dataOption, data),
+                    ExitCode.RETIRED));
+        case REVOKED ->
+            Optional.of(
+                new Obstacle(
+                    """
+                    This server's data is from before the kit was revoked, so it stays stopped. Its disk was rolled back, or it is a clone.
+                      If the shop runs on another server, erase this one. Otherwise, with the kit that you saved after the revocation:
+                      * To see the orders that it lacks: grapevine serve --lost-orders --kit kit.txt%s
+                      * To restore the shop: mv %s %2$s.old && grapevine restore --kit kit.txt --data %2$s
+                      It cannot take over, because that would make the revoked kit valid again.\
+                    """
+                        .formatted(dataOption, data),
                     ExitCode.RETIRED));
         case UNCONFIRMED ->
             Optional.of(
@@ -71,7 +99,9 @@ final class StandingOptions {
       throw new ServeFailure(
           "This is a copy, which cannot become the real shop. Restore again without --copy.");
     }
-    if (isTakeOver && standing.kind() != Standing.Kind.REAL) {
+    if (isTakeOver
+        && standing.kind() != Standing.Kind.REAL
+        && standing.kind() != Standing.Kind.REVOKED) {
       // The other server stops only when a backup has recorded this.
       Files.deleteIfExists(directory.path().resolve(BackupJob.FILE));
       new Standing(Standing.Kind.REAL, standing.generation() + 1).saveIn(directory.path());
@@ -93,17 +123,41 @@ final class StandingOptions {
         .ifPresent(
             reason ->
                 System.err.println(
-                    "The new shop's latest backup cannot be read, so these are just this server's newest orders. %s If the new shop has another kit, add --kit FILE."
+                    "The latest backup cannot be read, so nothing was compared. These are just this server's newest orders. %s If there is a newer kit, add --kit FILE."
                         .formatted(reason)));
     if (isJson) {
-      System.out.println(Json.text(Map.of("items", lost.orders())));
+      System.out.println(Json.text(new Listed(lost.orders(), lost.missing())));
     } else {
+      if (!lost.missing().isEmpty()) {
+        System.out.println("Orders that this server lacks: " + lost.missing().size());
+        lost.missing().forEach(order -> System.out.print(describe(order, lost.translator())));
+        System.out.println();
+      }
       if (lost.failure().isEmpty()) {
         System.out.println("Orders that only this server has: " + lost.orders().size());
       }
       lost.orders().forEach(order -> System.out.print(describe(order, lost.translator())));
     }
     return lost.failure().isEmpty() ? 0 : ExitCode.FAILED.number();
+  }
+
+  /** For a machine that has just stopped. This goes into the log, so it names no customer. */
+  static void nameMissingOrders(ShopDirectory directory, MachineSettings settings)
+      throws IOException, InterruptedException {
+    if (Standing.of(directory.path()).kind() == Standing.Kind.BEHIND) {
+      System.err.println("Comparing this server with the latest backup ...");
+      LostOrders lost = LostOrders.of(directory, settings, Optional.empty());
+      String numbers =
+          lost.missing().stream()
+              .map(order -> OrderNumber.of(order.id()))
+              .collect(Collectors.joining(", "));
+      System.err.println(
+          lost.failure()
+              .orElse(
+                  numbers.isEmpty()
+                      ? "This server has all orders, but lacks other changes."
+                      : "This server lacks these orders: " + numbers + "."));
+    }
   }
 
   private static String describe(Order order, Translator english) {

@@ -17,14 +17,18 @@ import java.util.regex.Pattern;
 record SystemdService(ShopDirectory directory) {
   static final Path USUAL_DIRECTORY = Path.of("/var/lib/grapevine");
   static final Path OLD_OPTIONS = Path.of("/etc/grapevine");
-  private static final Path PACKAGE = Path.of("/usr/lib/grapevine");
   private static final int LOG_LINES = 8;
   private static final Pattern OLD_UNIT =
       Pattern.compile("grapevine-(frontend|replica)@[\\w-]+\\.service");
 
   /** Whether the Debian package's {@code serve} was started by somebody who can install it. */
   static boolean isExpected() {
-    return Programs.release().equals(PACKAGE) && isRoot() && hasSystemd();
+    return Programs.release().equals(Programs.PACKAGE) && isRoot() && hasSystemd();
+  }
+
+  /** Whether this user can run the service, but has to ask for it. */
+  static boolean needsInstall() {
+    return !isExpected() && isRoot() && hasSystemd();
   }
 
   private static boolean isRoot() {

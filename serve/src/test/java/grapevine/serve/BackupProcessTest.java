@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import grapevine.ordering.orders.OrderNumber;
 import grapevine.serve.Commands.Running;
 import grapevine.serve.backup.EarlierBackups;
+import grapevine.serve.host.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.List;
@@ -151,20 +154,52 @@ class BackupProcessTest {
     assertThat(shop.run(8, "--data new")).contains("has replaced this server");
   }
 
+  /** U7. */
+  @Test
+  void a_rolled_back_disk_stops_names_the_orders_that_it_lacks_and_can_take_over()
+      throws Exception {
+    String order = openRestaurant();
+    asOwner("POST", "/v1/orders", order.formatted("in the image"));
+    shop.chooseFolder();
+    takeImage();
+    String id =
+        asOwner("POST", "/v1/orders", order.formatted("after the image")).path("id").asText();
+    shop.drill();
+    first.kill();
+    List<Path> before = shop.snapshots();
+
+    assertThat(shop.run(8, "--data image"))
+        .contains("lacks these orders: " + OrderNumber.of(id), "restore --kit", "--take-over");
+    assertThat(shop.run(1, "doctor --data image")).contains("BEHIND_BACKUPS");
+    assertThat(shop.run(0, "--data image --lost-orders"))
+        .contains("this server lacks: 1", "after the image")
+        .doesNotContain("in the image");
+    assertThat(shop.snapshots()).isEqualTo(before);
+
+    Running chosen = shop.start("image", "--take-over");
+    chosen.awaitOutput("backed up");
+    chosen.kill();
+    assertThat(shop.run(8, "--data shop")).contains("The backups are newer");
+  }
+
   @Test
   void after_a_revocation_only_the_new_kit_restores_and_also_an_earlier_time() throws Exception {
     shop.chooseFolder();
     first.awaitOutput("backups have expired");
     String before = shop.restore(0, "--list").strip();
     Files.move(folder.resolve("kit.txt"), folder.resolve("old.txt"));
+    takeImage();
 
     revokeKit();
     assertThat(shop.run(1, "restore --kit old.txt --dry-run")).contains("Restored", "is revoked");
     shop.run(0, "--data shop --save-kit kit.txt");
-    await().atMost(Commands.PATIENCE).until(() -> shop.snapshots().size() == 1);
+    first.awaitOutput("revoked kits now open 0 backups");
+    assertThat(shop.snapshots()).as("only the notice").hasSize(1);
     first.kill();
 
     assertThat(shop.run(1, "restore --kit old.txt --data thief")).contains("This kit was revoked");
+    assertThat(shop.run(8, "--data image")).contains("from before the kit was revoked");
+    assertThat(shop.run(8, "--data image --take-over")).contains("It cannot take over");
     shop.restore(0, "--data new --at " + before);
     assertThat(folder.resolve("new/cluster.key"))
         .hasSameTextualContentAs(folder.resolve("shop/cluster.key"));
@@ -175,6 +210,7 @@ class BackupProcessTest {
   @Test
   void a_replaced_server_deletes_no_backup_of_a_revoked_kit() throws Exception {
     shop.chooseFolder();
+    first.awaitOutput("backups have expired");
     revokeKit();
     List<Path> before = shop.snapshots();
     EarlierBackups.recordRestoreElsewhere(folder.resolve("shop"), folder.resolve("backups/key-2"));
@@ -187,29 +223,50 @@ class BackupProcessTest {
   }
 
   @Test
-  void a_damaged_repository_of_a_revoked_kit_is_reported_and_does_not_stop_the_expiry()
+  void a_revocation_is_a_problem_until_it_has_finished_also_after_a_storage_error_and_a_power_cut()
       throws Exception {
     shop.chooseFolder();
+    first.awaitOutput("backups have expired");
+    String before = shop.restore(0, "--list").strip();
+    Path config = folder.resolve("backups/config");
+    Files.move(config, folder.resolve("config"));
+    Files.writeString(config, "damage".repeat(20));
+
     revokeKit();
-    Files.delete(folder.resolve("backups/config"));
-    Files.writeString(folder.resolve("backups/config"), "damage".repeat(20));
+    assertThat(shop.get(PROBLEMS))
+        .contains("REVOCATION_UNFINISHED", folder.resolve("backups") + " has damaged data");
+    Files.move(folder.resolve("config"), config, StandardCopyOption.REPLACE_EXISTING);
+    first.kill();
+    first = shop.start("shop");
+    first.awaitOutput("revoked kits now open 1 backups");
+    first.kill();
+    // As if the power had failed between restic's forget and its prune.
+    EarlierBackups.forgetAll(folder, folder.resolve("kit.txt"));
+    List<Path> unpruned = packs();
+    first = shop.start("shop");
+    first.awaitOutput("revoked kits now open 0 backups");
 
-    shop.run(0, "--data shop --save-kit new.txt");
+    assertThat(packs()).hasSizeLessThan(unpruned.size());
+    assertThat(shop.get(PROBLEMS)).doesNotContain("REVOCATION_UNFINISHED");
+    shop.run(0, "--data shop --save-kit kit.txt");
+    assertThat(shop.restore(0, "--list")).contains(before);
+  }
 
-    await()
-        .atMost(Commands.PATIENCE)
-        .until(() -> shop.get(PROBLEMS).contains("BACKUP_EXPIRY_FAILED"));
-    assertThat(first.output()).containsSubsequence("cannot be deleted", "backups have expired");
-    assertThat(shop.get(PROBLEMS)).contains(folder.resolve("backups") + " has damaged data");
+  /** Copies the shop's directory into "image", as a hosting company would. */
+  private void takeImage() throws Exception {
+    first.kill();
+    Programs.run(
+        List.of("cp", "-a", folder.resolve("shop").toString(), folder.resolve("image").toString()));
+    first = shop.start("shop");
   }
 
   /** Returns when the new kit's backups have had their first expiry. */
   private void revokeKit() throws Exception {
-    first.awaitOutput("backups have expired");
+    int before = first.output().length();
     shop.run(0, "--data shop --revoke-kit");
     await()
         .atMost(Commands.PATIENCE)
-        .until(() -> first.output().split("backups have expired", -1).length > 2);
+        .until(() -> first.output().substring(before).contains("backups have expired"));
   }
 
   /** Returns an order, with a gap for its note. */

@@ -1,6 +1,9 @@
 package grapevine.common.upkeep;
 
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import java.time.Instant;
 import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.util.Comparator;
 import java.util.List;
@@ -28,12 +31,33 @@ public record Backup(String id, ZonedDateTime time, @Nullable Label label, boole
    *
    * @param updates how many the data holds. Within a generation, newer data has more
    * @param runSeconds by the {@link RunClock}
+   * @param author null from a restore, and from releases before 0.6.0
    */
-  public record Label(Generation generation, long updates, long runSeconds) {
-    private static final Comparator<Label> ORDER =
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  public record Label(
+      Generation generation, long updates, long runSeconds, @Nullable Author author) {
+    static final Comparator<Label> ORDER =
         Comparator.comparing(Label::generation)
             .thenComparingLong(Label::updates)
             .thenComparingLong(Label::runSeconds);
+
+    public Label(Generation generation, long updates, long runSeconds) {
+      this(generation, updates, runSeconds, null);
+    }
+  }
+
+  /**
+   * The machine that has made a backup.
+   *
+   * @param claim the generation that its disk claimed. A take-over raises it
+   * @param newestOrder the call id of the last order in its data; empty if it had none
+   */
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  public record Author(String member, long claim, String newestOrder) {}
+
+  /** Stands for a backup that a repository does not list, but whose label still counts. */
+  public static Backup elsewhere(Label label) {
+    return new Backup("", Instant.EPOCH.atZone(ZoneOffset.UTC), label, false);
   }
 
   /** Empty if no backup has a label. */
@@ -54,6 +78,11 @@ public record Backup(String id, ZonedDateTime time, @Nullable Label label, boole
 
   public Backup with(Label found) {
     return new Backup(id, time, found, isMarked);
+  }
+
+  /** Empty if its label does not say. */
+  String member() {
+    return label == null || label.author == null ? "" : label.author.member;
   }
 
   LocalDate day() {

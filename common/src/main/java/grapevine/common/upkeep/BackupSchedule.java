@@ -24,7 +24,9 @@ public final class BackupSchedule {
     NONE,
     BACK_UP,
     BACK_UP_AND_DRILL,
-    EXPIRE
+    EXPIRE,
+    /** Copies and deletes the backups of revoked kits, as {@link KitRevocation} decides. */
+    MOVE_OLD_BACKUPS
   }
 
   private final RetryTimer backupRetry =
@@ -32,6 +34,7 @@ public final class BackupSchedule {
   private final RetryTimer drillRetry = new RetryTimer(Duration.ofSeconds(30), Duration.ofHours(6));
   private final RetryTimer expiryRetry =
       new RetryTimer(Duration.ofSeconds(30), Duration.ofHours(6));
+  private final RetryTimer moveRetry = new RetryTimer(Duration.ofSeconds(20), Duration.ofHours(1));
   private BackupState state;
   private @Nullable List<BackupState> peers;
   private OptionalLong turnBeganMillis = OptionalLong.empty();
@@ -39,7 +42,7 @@ public final class BackupSchedule {
   private long wantedErasureTurn;
   private boolean isOff;
   private boolean isDrillWanted;
-  private boolean isExpiryWanted;
+  private boolean isMoveWanted;
 
   // As they were when the running backup began.
   private Now began = new Now(0, 0);
@@ -61,14 +64,13 @@ public final class BackupSchedule {
   public synchronized void choose(String destination, int revocations) {
     isOff = destination.isEmpty();
     if (!destination.equals(state.destination()) || revocations != state.revocations()) {
-      state = BackupState.first(state.machine(), destination, revocations);
+      state = state.movedTo(destination, revocations);
       savedSequence = -1;
       turnBeganMillis = OptionalLong.empty();
     }
-    // The change may be that the new kit is saved. A revoked kit opens its backups until they are
-    // deleted, so they do not wait for the daily expiry.
-    isExpiryWanted = revocations > 0;
-    List.of(backupRetry, drillRetry, expiryRetry).forEach(RetryTimer::reset);
+    // The change may be that the new kit is saved.
+    isMoveWanted = true;
+    List.of(backupRetry, drillRetry, expiryRetry, moveRetry).forEach(RetryTimer::reset);
   }
 
   /** The states of the other machines that answer. Nothing is due before the first call. */
@@ -79,6 +81,11 @@ public final class BackupSchedule {
   /** An operator wants a backup and a drill now, on this machine. */
   public synchronized void wantDrill() {
     isDrillWanted = true;
+  }
+
+  /** A clone's backup may be the newest, so the next one is due even if nothing changes. */
+  public synchronized void wantBackup() {
+    savedSequence = -1;
   }
 
   /** R30: whether this machine may confirm the erasures up to this turn. If not, they are due. */
@@ -98,6 +105,11 @@ public final class BackupSchedule {
     if (turnBeganMillis.isEmpty() && !isDrillWanted) {
       state = state.failed(null);
       return Task.NONE;
+    }
+    if (state.revocations() > 0
+        && (isMoveWanted || state.oldKits().failure() != null)
+        && moveRetry.isDue(now.nanos())) {
+      return Task.MOVE_OLD_BACKUPS;
     }
     // Even without changes, the night's backup is made. Otherwise the day's first order would bring
     // the snapshot. It also shows that the destination works, and lets old backups expire.
@@ -120,7 +132,8 @@ public final class BackupSchedule {
    * @param sequence of the data that was sent
    * @param bytes that were new
    */
-  public synchronized void backedUp(Now now, long sequence, long bytes, boolean wasSnapshot) {
+  public synchronized void backedUp(
+      Now now, Backup.Label label, long sequence, long bytes, boolean wasSnapshot) {
     long tookSeconds = Duration.ofNanos(now.nanos() - began.nanos()).toSeconds();
     long seconds =
         Math.max(
@@ -130,7 +143,7 @@ public final class BackupSchedule {
     state =
         state.saved(
             began.millis(),
-            new BackupState.Last(began.millis(), bytes, intervalSeconds, begunErasureTurn));
+            new BackupState.Last(began.millis(), bytes, intervalSeconds, begunErasureTurn, label));
     savedSequence = sequence;
     backupRetry.reset();
   }
@@ -152,6 +165,7 @@ public final class BackupSchedule {
     long passedMillis = failure == null ? now.millis() : state.drill().passedMillis();
     state = state.with(new BackupState.Drill(now.millis(), passedMillis, failure));
     note(drillRetry, failure, now);
+    isMoveWanted = true;
     isDrillWanted &= !isBegunOnRequest;
   }
 
@@ -166,8 +180,27 @@ public final class BackupSchedule {
    */
   public synchronized void expired(Now now, @Nullable Phrase failure) {
     state = state.with(new BackupState.Expiry(now.millis(), failure));
+    // An old repository that seemed to be gone may be back.
+    isMoveWanted = true;
     note(expiryRetry, failure, now);
-    isExpiryWanted = false;
+  }
+
+  /**
+   * @param isCopied whether this attempt has found old backups, and has copied what it should
+   * @param failure null if all steps have succeeded
+   */
+  public synchronized void moved(
+      Now now, boolean isCopied, boolean isFinished, @Nullable Phrase failure) {
+    boolean copied = isCopied || state.oldKits().copied();
+    state = state.with(new BackupState.OldKits(now.millis(), copied, isFinished, failure));
+    note(moveRetry, failure, now);
+    isMoveWanted = false;
+  }
+
+  /** Old backups go only while the new ones are known to restore. */
+  public synchronized boolean mayDelete(Now now) {
+    return state.drill().failure() == null
+        && !isOlder(state.drill().passedMillis(), DRILL_INTERVAL.plus(DAY), now);
   }
 
   public synchronized BackupState state() {
@@ -217,14 +250,9 @@ public final class BackupSchedule {
         && drillRetry.isDue(now.nanos());
   }
 
-  /** Old backups go only while the new ones are known to restore. */
   private boolean isExpiryDue(Now now) {
-    boolean isProven =
-        state.drill().failure() == null
-            && !isOlder(state.drill().passedMillis(), DRILL_INTERVAL.plus(DAY), now);
-    boolean isUrgent = isExpiryWanted || state.expiry().failure() != null;
-    return isProven
-        && (isUrgent || isOlder(state.expiry().atMillis(), DAY, now))
+    return mayDelete(now)
+        && (state.expiry().failure() != null || isOlder(state.expiry().atMillis(), DAY, now))
         && expiryRetry.isDue(now.nanos());
   }
 

@@ -23,10 +23,10 @@ public record Lineage(long number, List<String> members, long updates, boolean i
   /** The generation of this shop's next backup. */
   public Generation generationIn(List<Backup> all) {
     Generation own = recordedIn(all);
-    // A hosting company can put back an older image of the disk. That is a restore too: without a
-    // new generation, the backups from before it would count as newer than all that follow.
-    boolean hasGoneBack = isAlone && all.stream().anyMatch(backup -> isAhead(backup, own));
-    return hasGoneBack ? new Generation(own.number() + 1, own.founder()) : own;
+    // A copy of this machine, or a retired one, can have left a backup with more updates. Without
+    // a new generation, that would count as newer than those that follow.
+    boolean isOutranked = isAlone && all.stream().anyMatch(backup -> isAhead(backup, own));
+    return isOutranked ? new Generation(own.number() + 1, own.founder()) : own;
   }
 
   /** The generation that the data belongs to. Another machine may have raised it. */

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Decides which backup a restore takes, and what it does if that one fails. Not thread-safe. */
@@ -70,7 +71,7 @@ public final class RestorePlan {
 
   /**
    * R30: an earlier backup must not bring back a person who was erased since. So a restore repeats
-   * the erasures that the newest backup of each recent generation lists.
+   * the erasures that each member's newest backup of each recent generation lists.
    */
   public static List<RestorePlan> ofErasureLists(List<Backup> all) {
     Map<Optional<Generation>, List<Backup>> byGeneration = new LinkedHashMap<>();
@@ -80,8 +81,16 @@ public final class RestorePlan {
     }
     return byGeneration.values().stream()
         .limit(GENERATIONS_MAX)
-        .map(backups -> new RestorePlan(backups.stream()))
+        .flatMap(RestorePlan::ofEachMember)
         .toList();
+  }
+
+  /** One whose disk was rolled back can have more updates than another, but fewer erasures. */
+  private static Stream<RestorePlan> ofEachMember(List<Backup> newestFirst) {
+    Set<String> members = new HashSet<>();
+    return IntStream.range(0, newestFirst.size())
+        .filter(i -> members.add(newestFirst.get(i).member()))
+        .mapToObj(i -> new RestorePlan(newestFirst.stream().skip(i)));
   }
 
   /** The number of the generation that a restore begins. */

@@ -17,6 +17,9 @@ class BackupScheduleTest {
   private static final long DAY = Duration.ofDays(1).toMinutes();
   private static final long START_MILLIS = Duration.ofDays(20_000).toMillis();
 
+  private static final Backup.Label LABEL =
+      new Backup.Label(Backups.FIRST, 1, 1, new Backup.Author("rm1.a", 0, ""));
+
   private final BackupSchedule first = machine(1);
   private final BackupSchedule second = machine(2);
 
@@ -64,39 +67,46 @@ class BackupScheduleTest {
   }
 
   @Test
-  void only_after_a_revocation_does_a_change_of_the_settings_bring_an_expiry_at_once() {
+  void the_old_backups_are_copied_first_and_looked_at_again_after_a_drill_or_a_new_setting() {
     work(first, 600, 1);
     first.choose("d", 0);
     assertThat(work(first, 601, 1)).isEmpty();
 
     first.choose("d", 1);
-    assertThat(work(first, 602, 1)).containsExactly(Task.BACK_UP_AND_DRILL, Task.EXPIRE);
+    assertThat(work(first, 602, 1))
+        .startsWith(Task.MOVE_OLD_BACKUPS, Task.BACK_UP_AND_DRILL, Task.MOVE_OLD_BACKUPS);
     first.choose("d", 1);
-    assertThat(work(first, 603, 1)).containsExactly(Task.EXPIRE);
+    assertThat(work(first, 603, 1)).containsExactly(Task.MOVE_OLD_BACKUPS);
   }
 
   @Test
-  void the_backups_of_a_revoked_kit_stay_until_a_drill_has_passed() {
+  void old_backups_that_cannot_be_copied_hold_up_no_new_one_and_are_tried_again() {
     first.choose("d", 1);
+    assertThat(first.next(at(600), 1, START_MILLIS)).isEqualTo(Task.MOVE_OLD_BACKUPS);
+    first.moved(at(600), false, false, Phrase.of("It fails."));
     assertThat(first.next(at(600), 1, START_MILLIS)).isEqualTo(Task.BACK_UP_AND_DRILL);
-    first.backedUp(at(600), 1, 0, true);
+    first.backedUp(at(600), LABEL, 1, 0, true);
     first.drilled(at(600), Phrase.of("It fails."));
 
-    assertThat(work(first, 600, 1)).isEmpty();
-    assertThat(work(first, 601, 1)).containsExactly(Task.BACK_UP_AND_DRILL, Task.EXPIRE);
+    assertThat(first.mayDelete(at(600))).isFalse();
+    assertThat(first.next(at(601), 1, START_MILLIS)).isEqualTo(Task.MOVE_OLD_BACKUPS);
   }
 
   @Test
-  void the_state_of_the_last_release_is_read() {
-    String released =
+  void the_state_of_release_0_5_0_can_be_read() {
+    String stored =
         """
-        {"machine": 1, "destination": "d", "savedMillis": 0, "failure": null,
-         "last": {"atMillis": 0, "bytes": 0, "intervalSeconds": 300},
-         "drill": {"atMillis": 0, "passedMillis": 0, "failure": null},
-         "expiry": {"atMillis": 0, "failure": null}}
+        {"machine": 1, "destination": "d", "revocations": 1, "savedMillis": 5, "failure": null,
+         "last": {"atMillis": 5, "bytes": 1, "intervalSeconds": 300, "erasureTurn": 0},
+         "drill": {"atMillis": 5, "passedMillis": 5, "failure": null}, "expiry": {"atMillis": 5, "failure": null}}
         """;
+    BackupSchedule schedule = new BackupSchedule(Json.read(stored, BackupState.class));
+    schedule.choose("d", 1);
+    schedule.heard(List.of());
 
-    assertThat(Json.read(released, BackupState.class)).isEqualTo(first.state());
+    assertThat(work(schedule, 600, 1)).startsWith(Task.MOVE_OLD_BACKUPS);
+    assertThat(Json.read(Json.bytes(schedule.state()), BackupState.class))
+        .isEqualTo(schedule.state());
   }
 
   private static BackupSchedule machine(int number) {
@@ -110,7 +120,7 @@ class BackupScheduleTest {
   private static List<Task> work(BackupSchedule schedule, long minute, long sequence) {
     List<Task> done = new ArrayList<>();
     Now now = at(minute);
-    while (done.size() < 5) {
+    while (done.size() < 6) {
       Task task = schedule.next(now, sequence, at(minute / DAY * DAY).millis());
       if (task == Task.NONE) {
         break;
@@ -118,8 +128,10 @@ class BackupScheduleTest {
       done.add(task);
       if (task == Task.EXPIRE) {
         schedule.expired(now, null);
+      } else if (task == Task.MOVE_OLD_BACKUPS) {
+        schedule.moved(now, true, true, null);
       } else {
-        schedule.backedUp(now, sequence, 0, false);
+        schedule.backedUp(now, LABEL, sequence, 0, false);
       }
       if (task == Task.BACK_UP_AND_DRILL) {
         schedule.drilled(now, null);

@@ -32,7 +32,7 @@ class ReplacedServerTest {
   }
 
   @Test
-  void a_single_machine_whose_disk_was_put_back_begins_a_new_generation() {
+  void a_single_machine_that_a_clone_has_outranked_begins_a_new_generation() {
     List<Backup> all = List.of(atHour(20, FIRST));
 
     assertThat(new Lineage(0, List.of("rm1.a"), 9, true).generationIn(all).number()).isEqualTo(1);

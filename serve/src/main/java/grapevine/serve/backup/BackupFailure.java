@@ -12,6 +12,8 @@ public final class BackupFailure extends Exception {
   /** The causes that a caller can do something about. */
   enum Kind {
     LOCKED,
+    /** The process that has made the lock is gone. */
+    STALE_LOCK,
     WRONG_PASSWORD,
     DAMAGED,
     NEWER_RELEASE,

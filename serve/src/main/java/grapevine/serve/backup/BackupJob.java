@@ -86,7 +86,7 @@ public final class BackupJob implements PurgeJob.Backups {
     } catch (IOException e) {
       LOG.warn("cannot delete what an interrupted backup has left: {}", e.toString());
     }
-    watch.start();
+    watch.start(schedule);
     replica.purge().include(this);
     wake = replica.scheduler().pace("backup", Duration.ofSeconds(1), this::look);
   }
@@ -180,32 +180,38 @@ public final class BackupJob implements PurgeJob.Backups {
   private void carryOut(Task task, Safeguards.Backups chosen) throws InterruptedException {
     try {
       BackupRepository repository = new BackupRepository(data, EmergencyKit.of(chosen, key));
-      RevokedKits revoked = new RevokedKits(data, chosen, key);
-      if (task == Task.EXPIRE) {
-        expire(repository, revoked, chosen.keepDays());
-      } else {
-        if (schedule.state().last().atMillis() == 0) {
-          revoked.copyInto(repository, watch.lineage());
-        }
-        backUp(repository, task == Task.BACK_UP_AND_DRILL);
+      if (key.revision() > 1 && schedule.state().last().atMillis() == 0) {
+        repository.createIfMissing();
+      }
+      // U4 and U7: only the shop writes to its repositories, so the check comes first.
+      BackupListing listing = watch.check(chosen);
+      switch (task) {
+        case EXPIRE -> expire(repository, listing.backups(), chosen.keepDays());
+        case MOVE_OLD_BACKUPS ->
+            new RevokedKits(chosen, key, repository)
+                .move(watch.lineage(), listing, schedule, this::now);
+        default -> backUp(repository, watch.label(listing), task == Task.BACK_UP_AND_DRILL);
       }
     } catch (BackupFailure | IOException | RuntimeException e) {
       Phrase reason = BackupFailure.of(e).phrase();
-      if (task == Task.EXPIRE) {
-        schedule.expired(now(), reason);
-        LOG.warn("old backups cannot be deleted: {}", reason);
-      } else {
-        schedule.backupFailed(now(), reason);
-        LOG.warn("the backup has failed: {}", reason);
+      switch (task) {
+        case EXPIRE -> {
+          schedule.expired(now(), reason);
+          LOG.warn("old backups cannot be deleted: {}", reason);
+        }
+        case MOVE_OLD_BACKUPS -> schedule.moved(now(), false, false, reason);
+        default -> {
+          schedule.backupFailed(now(), reason);
+          LOG.warn("the backup has failed: {}", reason);
+        }
       }
     }
   }
 
-  private void backUp(BackupRepository repository, boolean withDrill)
+  private void backUp(BackupRepository repository, Backup.Label label, boolean withDrill)
       throws BackupFailure, IOException, InterruptedException {
     long beganNanos = clock.nanos();
     ZoneId zone = zone();
-    Backup.Label label = watch.label(watch.check(repository));
     BackupStaging.Staged staged = staging.update(withDrill, zone);
     BackupRepository.Sent sent =
         repository.send(
@@ -213,7 +219,7 @@ public final class BackupJob implements PurgeJob.Backups {
             new BackupFiles(data).toSend(settings),
             staged.newBytes(),
             BackupListing.tagsOf(label, zone, key.revision()));
-    schedule.backedUp(now(), staged.sequence(), sent.bytes(), staged.hasNewSnapshot());
+    schedule.backedUp(now(), label, staged.sequence(), sent.bytes(), staged.hasNewSnapshot());
     LOG.info(
         "backed up {} in {} ms: {} new bytes",
         staged.hasNewSnapshot() ? "a snapshot" : "the changes",
@@ -244,15 +250,14 @@ public final class BackupJob implements PurgeJob.Backups {
     }
   }
 
-  private void expire(BackupRepository repository, RevokedKits revoked, int keepDays)
+  private void expire(BackupRepository repository, List<Backup> all, int keepDays)
       throws BackupFailure, InterruptedException {
-    // U4: a replaced server must not delete in any repository, so the check comes first.
-    List<Backup> all = watch.check(repository).backups();
-    Optional<Phrase> failure = revoked.deleteOld(repository, all, clock.instant());
     List<Backup> expired = Retention.expired(all, keepDays);
-    repository.delete(expired);
+    repository.forget(expired);
+    // Also if none has expired, because the last prune may have been interrupted.
+    repository.prune();
     LOG.info("{} of {} backups have expired", expired.size(), all.size());
-    schedule.expired(now(), failure.orElse(null));
+    schedule.expired(now(), null);
   }
 
   private Safeguards safeguards() {

@@ -58,7 +58,17 @@ public record BackupListing(
       return founder == null || number("generation") < 0 || number("run") < 0
           ? null
           : new Backup.Label(
-              new Generation(number("generation"), founder), number("updates"), number("run"));
+              new Generation(number("generation"), founder),
+              number("updates"),
+              number("run"),
+              author());
+    }
+
+    Backup.@Nullable Author author() {
+      String member = tags.get("member");
+      return member == null
+          ? null
+          : new Backup.Author(member, number("claim"), tags.getOrDefault("order", ""));
     }
 
     Optional<ZoneId> zone() {
@@ -71,13 +81,22 @@ public record BackupListing(
   }
 
   static List<String> tagsOf(Backup.Label label, ZoneId zone, int keyRevision) {
-    return List.of(
-        "generation=" + label.generation().number(),
-        "founder=" + label.generation().founder(),
-        "updates=" + label.updates(),
-        "run=" + label.runSeconds(),
-        "zone=" + zone.getId(),
-        "key=" + keyRevision);
+    List<String> tags =
+        new ArrayList<>(
+            List.of(
+                "generation=" + label.generation().number(),
+                "founder=" + label.generation().founder(),
+                "updates=" + label.updates(),
+                "run=" + label.runSeconds(),
+                "zone=" + zone.getId(),
+                "key=" + keyRevision));
+    Backup.Author author = label.author();
+    if (author != null) {
+      tags.add("member=" + author.member());
+      tags.add("claim=" + author.claim());
+      tags.add("order=" + author.newestOrder());
+    }
+    return tags;
   }
 
   /**

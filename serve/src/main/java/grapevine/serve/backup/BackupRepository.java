@@ -105,8 +105,7 @@ public final class BackupRepository {
                 "*" + DurableFiles.UNFINISHED));
     tags.forEach(tag -> command.add("--tag=" + tag));
     command.addAll(paths);
-    String output =
-        withLock(restic, Restic.BRIEF.plusSeconds(newBytes / BYTES_A_SECOND_MIN), command);
+    String output = restic.run(Restic.BRIEF.plusSeconds(newBytes / BYTES_A_SECOND_MIN), command);
     JsonNode summary =
         Json.read(
             output.lines().filter(line -> line.contains("\"summary\"")).findFirst().orElse(""),
@@ -117,46 +116,39 @@ public final class BackupRepository {
   /** Encrypts backups of a revoked kit again for this repository. It skips those that are here. */
   void copy(EmergencyKit revoked, List<Backup> backups) throws BackupFailure, InterruptedException {
     if (!backups.isEmpty()) {
-      withLock(
-          restic.withVariables(Restic.locationOf(revoked, "RESTIC_FROM_")),
-          WHOLE_REPOSITORY_MAX,
-          withIds(backups, "copy", "--quiet"));
+      restic
+          .withVariables(Restic.locationOf(revoked, "RESTIC_FROM_"))
+          .run(WHOLE_REPOSITORY_MAX, withIds(backups, "copy", "--quiet"));
     }
   }
 
-  void delete(List<Backup> backups) throws BackupFailure, InterruptedException {
+  /** Their data stays until the next prune. */
+  void forget(List<Backup> backups) throws BackupFailure, InterruptedException {
     if (!backups.isEmpty()) {
-      // With restic's default, some expired data would stay, and an erased person with it.
-      withLock(
-          restic,
-          WHOLE_REPOSITORY_MAX,
-          withIds(backups, "forget", "--quiet", "--prune", "--max-unused=0"));
+      delete(withIds(backups, "forget", "--quiet"));
+    }
+  }
+
+  /** With restic's default, some unused data would stay, and an erased person with it. */
+  void prune() throws BackupFailure, InterruptedException {
+    delete(List.of("prune", "--quiet", "--max-unused=0"));
+  }
+
+  /** Some versions of restic only warn of a file that they cannot delete. */
+  private void delete(List<String> command) throws BackupFailure, InterruptedException {
+    String warnings = restic.runWithWarnings(WHOLE_REPOSITORY_MAX, command).warnings();
+    if (warnings.contains("unable to remove")) {
+      throw ResticErrors.failure(warnings, restic.kit());
     }
   }
 
   /** The backup gets a new id. */
   void tag(String id, String tag) throws BackupFailure, InterruptedException {
-    withLock(restic, Restic.BRIEF, List.of("tag", "--add", tag, id));
+    restic.run(Restic.BRIEF, List.of("tag", "--add", tag, id));
   }
 
   private static List<String> withIds(List<Backup> backups, String... command) {
     return Stream.concat(Stream.of(command), backups.stream().map(Backup::id)).toList();
-  }
-
-  /**
-   * A killed restic leaves its lock behind. {@code unlock} removes only those of dead processes.
-   */
-  private static String withLock(Restic restic, Duration limit, List<String> command)
-      throws BackupFailure, InterruptedException {
-    try {
-      return restic.run(limit, command);
-    } catch (BackupFailure e) {
-      if (e.kind() != BackupFailure.Kind.LOCKED) {
-        throw e;
-      }
-      restic.run(Restic.BRIEF, List.of("unlock"));
-      return restic.run(limit, command);
-    }
   }
 
   public BackupListing list() throws BackupFailure, InterruptedException {

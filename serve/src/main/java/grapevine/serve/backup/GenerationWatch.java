@@ -4,62 +4,93 @@ import grapevine.common.region.Phrase;
 import grapevine.common.security.ClusterKey;
 import grapevine.common.time.HostClock;
 import grapevine.common.upkeep.Backup;
+import grapevine.common.upkeep.BackupSchedule;
 import grapevine.common.upkeep.Generation;
 import grapevine.common.upkeep.Lineage;
 import grapevine.common.upkeep.Now;
 import grapevine.common.upkeep.OutsideLease;
+import grapevine.common.upkeep.RollbackCheck;
 import grapevine.common.upkeep.RunClock;
 import grapevine.ordering.connections.Connections;
 import grapevine.ordering.connections.Safeguards;
+import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.CommittedStateSource;
+import grapevine.protocol.Member;
 import grapevine.replica.RunningReplica;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Asks the repository whether a restore has replaced this shop, and holds the machine's outside
- * calls back while that is in doubt ({@link OutsideLease}). Thread-safe.
+ * Asks the repository whether this machine is still the shop. It is not if a restore has replaced
+ * it, or if it is behind its backups ({@link RollbackCheck}). The machine's outside calls wait
+ * while that is in doubt ({@link OutsideLease}). Thread-safe.
  */
 public final class GenerationWatch {
   private static final Duration PAUSE = Duration.ofSeconds(5);
+  private static final long SETTLED_PAUSE_MILLIS = 20;
   private static final Logger LOG = LoggerFactory.getLogger(GenerationWatch.class);
 
+  /** A clone makes a backup at least this often while it sees this machine's. */
+  private static final Duration CLONE_REMEMBERED = Duration.ofHours(1);
+
   private final Path data;
+  private final String name;
   private final ClusterKey key;
   private final RunningReplica replica;
   private final Standing standing;
-  private final Runnable onReplaced;
+  private final Consumer<Standing.Kind> onStop;
   private final CommittedStateSource states;
   private final HostClock clock;
   private final OutsideLease lease;
   private final RunClock runClock = new RunClock();
+  private RollbackCheck rollback = new RollbackCheck();
+  private String destination = "";
+  private @Nullable BackupListing listed;
+  private List<List<String>> missingAtPeers = List.of();
+  private OptionalLong cloneSeenNanos = OptionalLong.empty();
   private long seenUpdates;
-  private boolean isReplaced;
+  private boolean isStopped;
   private @Nullable Phrase failure;
+  private volatile @Nullable BackupSchedule schedule;
   private volatile Runnable wake = () -> {};
 
   /**
-   * @param onReplaced stops the machine; it must not block
+   * @param name of the machine's replica manager
+   * @param onStop stops the machine; it must not block
    */
   public GenerationWatch(
-      Path data, ClusterKey key, RunningReplica replica, Standing standing, Runnable onReplaced) {
+      Path data,
+      String name,
+      ClusterKey key,
+      RunningReplica replica,
+      Standing standing,
+      Consumer<Standing.Kind> onStop) {
     this.data = data;
+    this.name = name;
     this.key = key;
     this.replica = replica;
     this.standing = standing;
-    this.onReplaced = onReplaced;
+    this.onStop = onStop;
     states = replica.readers().get();
     clock = replica.scheduler().clock();
     lease = new OutsideLease(now());
   }
 
   /** Call this before the replica manager starts its jobs. */
-  public void start() {
+  void start(BackupSchedule backups) {
+    schedule = backups;
     replica.services().callOnlyIf(this::mayCallOutside);
     if (!isCopy()) {
       wake = replica.scheduler().pace("generation", Duration.ZERO, this::look);
@@ -68,47 +99,81 @@ public final class GenerationWatch {
     }
   }
 
-  /** False while alerts and pings must wait. */
-  public synchronized boolean mayAlert() {
-    return mayCallOutside() || (!isCopy() && !isReplaced && lease.mayAlert(now()));
+  /** Waits for the first check, for ten seconds at most. False if the machine has to stop. */
+  public synchronized boolean awaitSettled() throws InterruptedException {
+    while (!isStopped && !isSettled()) {
+      wait(SETTLED_PAUSE_MILLIS);
+    }
+    return !isStopped;
   }
 
-  /** False during the first seconds, in which the machine may still turn out to be replaced. */
+  /** False while alerts and pings must wait. */
+  public synchronized boolean mayAlert() {
+    return mayCallOutside() || (!isCopy() && !isStopped && lease.mayAlert(now()));
+  }
+
+  /** False during the first seconds, in which the machine may still have to stop. */
   public synchronized boolean isSettled() {
-    return isCopy() || (!isReplaced && lease.hasWaitedEnough(now()));
+    return isCopy() || (!isStopped && lease.hasWaitedEnough(now()));
   }
 
   /** Why the repository cannot be read, if outside calls wait for that. */
   public synchronized Optional<Phrase> obstacle() {
-    return mayCallOutside() ? Optional.empty() : Optional.ofNullable(failure);
+    return mayCallOutside() || isStopped ? Optional.empty() : Optional.ofNullable(failure);
+  }
+
+  /** Whether another server has lately made a backup as this machine. */
+  public synchronized boolean hasClone() {
+    return cloneSeenNanos.stream()
+        .anyMatch(seen -> clock.nanos() - seen < CLONE_REMEMBERED.toNanos());
+  }
+
+  /** As {@link RollbackCheck#missing}. */
+  public synchronized List<String> missing() {
+    return rollback.missing();
+  }
+
+  /** The same of the other machines that answer. */
+  public synchronized void heard(List<List<String>> missing) {
+    missingAtPeers = missing;
   }
 
   boolean isCopy() {
     return standing.kind() == Standing.Kind.COPY;
   }
 
-  /** Lists the repository. It fails if the shop was replaced, so nothing is written then. */
-  BackupListing check(BackupRepository repository) throws BackupFailure, InterruptedException {
+  /** Lists the repository. It fails unless this machine is the shop, so nothing is written then. */
+  BackupListing check(Safeguards.Backups chosen) throws BackupFailure, InterruptedException {
     Now asked = now();
-    BackupListing listing = repository.list();
+    Restic restic = new Restic(data, EmergencyKit.of(chosen, key));
+    // Customers wait for the first check, so it must not wait for the JVM's busy start.
+    BackupListing listing = new BackupRepository(isSettled() ? restic : restic.urgent()).list();
     synchronized (this) {
-      Optional<Generation> successor = lineage().successorIn(listing.all());
-      if (successor.isPresent()) {
-        stopFor(successor.get());
-        throw new BackupFailure("A restore on another machine has replaced this shop.");
+      if (!chosen.destination().equals(destination)) {
+        destination = chosen.destination();
+        rollback = new RollbackCheck();
       }
+      listed = listing;
+      requireCurrent(listing);
       failure = null;
       lease.confirmed(asked, now());
-      runClock.see(listing.backups(), clock.nanos());
+      runClock.see(history(listing), clock.nanos());
     }
     return listing;
   }
 
   /** For a backup that follows a check. */
   synchronized Backup.Label label(BackupListing listing) throws BackupFailure {
-    Lineage shop = lineage();
-    return new Backup.Label(
-        shop.generationIn(listing.all()), shop.updates(), runClock.read(clock.nanos()));
+    RollbackCheck.Machine me = machine();
+    Backup.Label label =
+        new Backup.Label(
+            me.shop().generationIn(history(listing)),
+            me.shop().updates(),
+            runClock.read(clock.nanos()),
+            new Backup.Author(
+                me.member(), me.shop().number(), states.newest(ShopData::newestOrder)));
+    rollback.remember(label);
+    return label;
   }
 
   synchronized Lineage lineage() throws BackupFailure {
@@ -116,6 +181,54 @@ public final class GenerationWatch {
         .newest(state -> ShopData.lineage(state.timestamps().value(), state.members()))
         .orElseThrow(() -> new BackupFailure("The machine is starting. Try again."))
         .claiming(standing.generation());
+  }
+
+  private void requireCurrent(BackupListing listing) throws BackupFailure {
+    RollbackCheck.Machine me = machine();
+    List<Backup> all = history(listing);
+    Optional<Generation> successor = me.shop().successorIn(all);
+    if (successor.isPresent()) {
+      stop(Standing.Kind.REPLACED, successor.get());
+      throw new BackupFailure("A restore on another machine has replaced this shop.");
+    }
+    RollbackCheck.Result result = rollback.compare(me, all, listing.notices(), missingAtPeers);
+    if (rollback.takeClone()) {
+      LOG.warn("another server has made a backup as {}", me.member());
+      cloneSeenNanos = OptionalLong.of(clock.nanos());
+      Objects.requireNonNull(schedule).wantBackup();
+    }
+    if (result == RollbackCheck.Result.BEHIND) {
+      stop(Standing.Kind.BEHIND, me.shop().recordedIn(all));
+    } else if (result == RollbackCheck.Result.REVOKED) {
+      stop(Standing.Kind.REVOKED, me.shop().recordedIn(all));
+    }
+    if (isStopped || result != RollbackCheck.Result.CURRENT) {
+      throw new BackupFailure(
+          "This machine lacks changes that the backups have. Start the other machines so that it catches up, or switch it off if it is a clone.");
+    }
+  }
+
+  /** After a revocation, the repository may lack the earlier backups for a while. */
+  private List<Backup> history(BackupListing listing) {
+    Backup.Label last = Objects.requireNonNull(schedule).state().about(destination).last().label();
+    return Stream.concat(listing.all().stream(), Stream.ofNullable(last).map(Backup::elsewhere))
+        .toList();
+  }
+
+  private RollbackCheck.Machine machine() throws BackupFailure {
+    Map<Boolean, List<String>> isMe =
+        states.newest(CommittedState::members).stream()
+            .filter(Member::isIn)
+            .collect(
+                Collectors.partitioningBy(
+                    member -> member.id().name().equals(name),
+                    Collectors.mapping(member -> member.id().toString(), Collectors.toList())));
+    return new RollbackCheck.Machine(
+        lineage(),
+        String.join("", isMe.getOrDefault(true, List.of())),
+        isMe.getOrDefault(false, List.of()),
+        order -> states.newest(state -> ShopData.hasOrder(state, order)),
+        replica.updatesOfFrontEnds().getAsLong() > 0);
   }
 
   private synchronized boolean mayCallOutside() {
@@ -128,14 +241,16 @@ public final class GenerationWatch {
     if (lease.isCheckDue(now)) {
       wake.run();
     }
-    return !isCopy() && !isReplaced && lease.mayCallOutside(now);
+    return !isCopy() && !isStopped && lease.mayCallOutside(now);
   }
 
   private Duration look() throws InterruptedException {
     Optional<Safeguards.Backups> chosen = dueDestination();
     try {
       if (chosen.isPresent()) {
-        var unused = check(new BackupRepository(data, EmergencyKit.of(chosen.get(), key)));
+        var unused = check(chosen.get());
+      } else {
+        compareAgain();
       }
     } catch (BackupFailure | RuntimeException e) {
       failed(BackupFailure.of(e).phrase());
@@ -143,9 +258,16 @@ public final class GenerationWatch {
     return PAUSE;
   }
 
+  /** Gossip may have brought what was missing, or the other machines may lack it too. */
+  private synchronized void compareAgain() throws BackupFailure {
+    if (listed != null && !isStopped && failure == null && !rollback.missing().isEmpty()) {
+      requireCurrent(listed);
+    }
+  }
+
   private synchronized Optional<Safeguards.Backups> dueDestination() {
     Now now = now();
-    if (isReplaced || !lease.isCheckDue(now)) {
+    if (isStopped || !lease.isCheckDue(now)) {
       return Optional.empty();
     }
     Safeguards.Backups chosen = states.newest(Connections::in).safeguardsOrNone().backups();
@@ -158,23 +280,27 @@ public final class GenerationWatch {
   }
 
   private synchronized void failed(Phrase reason) {
-    if (failure == null && !isReplaced) {
-      LOG.warn("cannot check whether a restore has replaced this shop: {}", reason);
+    if (failure == null && !isStopped) {
+      LOG.warn("cannot confirm that this machine is still the shop: {}", reason);
     }
     failure = reason;
     lease.failed(now());
   }
 
-  private void stopFor(Generation successor) {
-    if (!isReplaced) {
-      isReplaced = true;
-      LOG.error("a restore has replaced this shop with generation {}", successor.number());
+  private void stop(Standing.Kind reason, Generation newest) {
+    if (!isStopped) {
+      isStopped = true;
+      LOG.error(
+          reason != Standing.Kind.REPLACED
+              ? "the backups of generation {} are newer than this machine's data"
+              : "a restore has replaced this shop with generation {}",
+          newest.number());
       try {
-        new Standing(Standing.Kind.REPLACED, successor.number()).saveIn(data);
+        new Standing(reason, newest.number()).saveIn(data);
       } catch (IOException e) {
-        LOG.warn("cannot note that this shop was replaced: {}", e.toString());
+        LOG.warn("cannot note why this machine stops: {}", e.toString());
       }
-      onReplaced.run();
+      onStop.accept(reason);
     }
   }
 

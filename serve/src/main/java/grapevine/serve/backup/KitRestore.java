@@ -119,10 +119,12 @@ public final class KitRestore implements AutoCloseable {
     if (wanted.isEmpty()) {
       passOver(unread, plan.backup().get());
     }
-    RestoredShop.Updates updates =
-        new RestoredShop.Updates(erasures(), newestKey(), RestorePlan.nextGeneration(backups));
+    Optional<String> key = newestKey();
     while (true) {
       Backup backup = plan.backup().orElseThrow();
+      RestoredShop.Updates updates =
+          new RestoredShop.Updates(
+              erasuresBeside(backup), key, RestorePlan.nextGeneration(backups));
       say.accept("Restoring the backup of " + describe(backup) + " ...");
       try {
         return RestoredShop.from(repository, backup.id(), fetched, updates, target);
@@ -205,10 +207,15 @@ public final class KitRestore implements AutoCloseable {
     }
   }
 
-  private ErasureList erasures() throws BackupFailure, InterruptedException, IOException {
+  /** The backup that is restored brings its own list. */
+  private ErasureList erasuresBeside(Backup restored)
+      throws BackupFailure, InterruptedException, IOException {
     ErasureList all = ErasureList.EMPTY;
     for (RestorePlan plan : RestorePlan.ofErasureLists(backups)) {
       Backup newest = plan.backup().orElseThrow();
+      if (newest.equals(restored)) {
+        continue;
+      }
       Optional<String> text = fetchText(plan, BackupFiles.ERASURES);
       if (text.isEmpty() || plan.hasFallenBack()) {
         say.accept(

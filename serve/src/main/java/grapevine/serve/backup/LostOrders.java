@@ -21,23 +21,26 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * The orders that only a replaced server has.
+ * How the orders of a stopped server differ from those of the newest backup.
  *
- * @param orders the newest first
+ * @param orders that only the server has, the newest first
+ * @param missing that only the backup has; empty unless the server is behind its backups
  * @param failure why they could not be compared with the new shop; they are then just the newest
  */
-public record LostOrders(List<Order> orders, Optional<String> failure, Translator translator) {
+public record LostOrders(
+    List<Order> orders, List<Order> missing, Optional<String> failure, Translator translator) {
   private static final int UNCOMPARED_MAX = 50;
   private static final int ROWS_AT_ONCE = 5_000;
 
   /**
-   * Compares the directory with the newest backup of the shop that has replaced it.
+   * Compares the directory with the newest backup.
    *
    * @param given empty to use the directory's own kit
    */
   public static LostOrders of(
       ShopDirectory directory, MachineSettings settings, Optional<EmergencyKit> given)
       throws IOException, InterruptedException {
+    boolean isBehind = Standing.of(directory.path()).isBehind();
     try (KitRestore restore =
         KitRestore.temporary(
             given.isPresent() ? given.get() : kitOf(directory, settings), any -> {})) {
@@ -46,7 +49,7 @@ public record LostOrders(List<Order> orders, Optional<String> failure, Translato
         throw new BackupFailure("It is damaged, or the kit was revoked.");
       }
       return latest.read(
-          other -> ShopData.read(directory, settings, own -> comparedWith(other, own)));
+          other -> ShopData.read(directory, settings, own -> comparedWith(other, own, isBehind)));
     } catch (BackupFailure e) {
       return ShopData.read(
           directory,
@@ -54,6 +57,7 @@ public record LostOrders(List<Order> orders, Optional<String> failure, Translato
           own ->
               new LostOrders(
                   newest(own, order -> true, UNCOMPARED_MAX),
+                  List.of(),
                   Optional.of(e.reason()),
                   translator(own)));
     }
@@ -71,11 +75,20 @@ public record LostOrders(List<Order> orders, Optional<String> failure, Translato
     return EmergencyKit.of(chosen, directory.key());
   }
 
-  private static LostOrders comparedWith(CommittedStateSource other, CommittedStateSource own) {
-    Predicate<Order> isLost =
-        order -> other.newest(state -> OrderReader.once(state).find(order.id())).isEmpty();
+  private static LostOrders comparedWith(
+      CommittedStateSource backup, CommittedStateSource own, boolean isBehind) {
     return new LostOrders(
-        newest(own, isLost, Integer.MAX_VALUE), Optional.empty(), translator(own));
+        onlyIn(own, backup),
+        isBehind ? onlyIn(backup, own) : List.of(),
+        Optional.empty(),
+        translator(own));
+  }
+
+  private static List<Order> onlyIn(CommittedStateSource one, CommittedStateSource other) {
+    return newest(
+        one,
+        order -> other.newest(state -> OrderReader.once(state).find(order.id())).isEmpty(),
+        Integer.MAX_VALUE);
   }
 
   /** Reads backwards, until it meets a run of orders of which none is wanted. */

@@ -79,7 +79,21 @@ record Restic(Path home, EmergencyKit kit, Map<String, String> variables, boolea
     return runWithWarnings(limit, arguments).text;
   }
 
+  /** A killed restic leaves its lock behind, so this removes such a lock and tries again. */
   Output runWithWarnings(Duration limit, List<String> arguments)
+      throws BackupFailure, InterruptedException {
+    try {
+      return runOnce(limit, arguments);
+    } catch (BackupFailure e) {
+      if (e.kind() != BackupFailure.Kind.STALE_LOCK) {
+        throw e;
+      }
+      runOnce(BRIEF, List.of("unlock"));
+      return runOnce(limit, arguments);
+    }
+  }
+
+  private Output runOnce(Duration limit, List<String> arguments)
       throws BackupFailure, InterruptedException {
     try {
       Path files = Files.createDirectories(home.resolve(FILES));
@@ -106,6 +120,9 @@ record Restic(Path home, EmergencyKit kit, Map<String, String> variables, boolea
     try {
       process.getOutputStream().close();
       killFirstIfMemoryRunsOut(process);
+      if (!arguments.contains("--no-lock")) {
+        locks().noteStart(process.pid());
+      }
       long beganNanos = System.nanoTime();
       while (!process.waitFor(LOOK_MILLIS, TimeUnit.MILLISECONDS)) {
         String said = read(errors);
@@ -129,9 +146,16 @@ record Restic(Path home, EmergencyKit kit, Map<String, String> variables, boolea
       throw ResticErrors.unreadableSource(read(errors));
     }
     if (process.exitValue() != 0) {
-      throw ResticErrors.failure(read(errors), kit);
+      BackupFailure failure = ResticErrors.failure(read(errors), kit);
+      throw failure.kind() == BackupFailure.Kind.LOCKED && locks().isStale(read(errors))
+          ? new BackupFailure(BackupFailure.Kind.STALE_LOCK, failure.phrase())
+          : failure;
     }
     return new Output(read(output), read(errors));
+  }
+
+  private ResticLocks locks() {
+    return new ResticLocks(home.resolve(FILES).resolve("processes"));
   }
 
   /** Whether one request keeps failing. Many that each fail a few times still make progress. */

@@ -4,19 +4,20 @@ import grapevine.common.machine.MachineSettings;
 import grapevine.common.region.Phrase;
 import grapevine.common.security.ClusterKey;
 import grapevine.common.upkeep.Backup;
+import grapevine.common.upkeep.BackupSchedule;
 import grapevine.common.upkeep.Generation;
+import grapevine.common.upkeep.KitRevocation;
 import grapevine.common.upkeep.Lineage;
+import grapevine.common.upkeep.Now;
 import grapevine.ordering.connections.Safeguards;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,79 +26,72 @@ import org.slf4j.LoggerFactory;
  * Moves the backups of revoked kits into the current kit's repository. restic cannot change the key
  * that encrypts a repository, so each revision of the cluster key has its own.
  */
-record RevokedKits(Path data, Safeguards.Backups chosen, ClusterKey key) {
+record RevokedKits(Safeguards.Backups chosen, ClusterKey key, BackupRepository current) {
   private static final Logger LOG = LoggerFactory.getLogger(RevokedKits.class);
 
-  private record Revoked(EmergencyKit kit, BackupRepository repository, BackupListing listing) {
-    void delete(Predicate<Backup> isOld) throws BackupFailure, InterruptedException {
-      repository.delete(listing.backups().stream().filter(isOld).toList());
-    }
-  }
+  private record Revoked(EmergencyKit kit, BackupRepository repository, BackupListing listing) {}
 
   /**
-   * Call this before the first backup with a new key. The backups are copied only once, because the
-   * old kit's holder can still write to the old repository.
-   */
-  void copyInto(BackupRepository current, Lineage shop) throws BackupFailure, InterruptedException {
-    if (key.revision() == 1) {
-      return;
-    }
-    current.createIfMissing();
-    if (current.list().keyRevision() == key.revision()) {
-      return;
-    }
-    try {
-      for (ClusterKey revision : revokedKeys()) {
-        Optional<Revoked> old = open(revision, current);
-        if (old.isPresent()) {
-          // The backups of still earlier kits were copied into this one.
-          copy(old.get(), current, shop);
-          return;
-        }
-      }
-    } catch (BackupFailure e) {
-      // New backups matter more, and the old kit still restores the old ones.
-      LOG.warn("the backups of the revoked kit were not copied: {}", e.reason());
-    }
-  }
-
-  /**
-   * Until the new kit is saved, the old one is the only way to restore the shop. A repository that
-   * fails does not hold up the others; the result says why the first of them has failed.
+   * Makes one attempt as {@link KitRevocation} plans it, and reports it to the schedule. A
+   * repository that fails does not hold up the others.
    *
-   * @param kept the backups in the current repository
+   * @param kept the listing of the current repository
    */
-  Optional<Phrase> deleteOld(BackupRepository current, List<Backup> kept, Instant now)
+  void move(Lineage shop, BackupListing kept, BackupSchedule schedule, Supplier<Now> clock)
       throws InterruptedException {
-    if (!chosen.kitSaved()) {
-      return Optional.empty();
-    }
-    Set<Instant> copied =
-        kept.stream().map(each -> each.time().toInstant()).collect(Collectors.toSet());
-    boolean areAllOld =
+    Instant now = Instant.ofEpochMilli(clock.get().millis());
+    boolean mayDelete = chosen.kitSaved() && schedule.mayDelete(clock.get());
+    boolean isOverdue =
         key.revisedAt().orElse(now).plus(Duration.ofDays(chosen.keepDays())).isBefore(now);
-    List<Phrase> failures = new ArrayList<>();
+    boolean hasNewBackup = kept.keyRevision() == key.revision();
+    boolean isCopied = schedule.state().oldKits().copied();
+    List<KitRevocation.Plan> done = new ArrayList<>();
+    Phrase failure = null;
     for (ClusterKey revision : revokedKeys()) {
       try {
-        Optional<Revoked> old = open(revision, current);
+        Optional<Revoked> old = open(revision);
         if (old.isPresent()) {
-          old.get().delete(each -> areAllOld || copied.contains(each.time().toInstant()));
+          Generation own = shop.recordedIn(old.get().listing.all());
+          done.add(
+              carryOut(
+                  new KitRevocation(
+                      own, kept.backups(), hasNewBackup, isCopied, mayDelete, isOverdue),
+                  old.get()));
         }
       } catch (BackupFailure | RuntimeException e) {
-        Phrase reason = BackupFailure.of(e).phrase();
-        LOG.warn("the backups of a revoked kit cannot be deleted: {}", reason);
-        failures.add(reason);
+        failure = BackupFailure.of(e).phrase();
+        LOG.warn("the backups of a revoked kit cannot be copied or deleted: {}", failure);
       }
     }
-    return failures.stream().findFirst();
+    if (failure == null) {
+      int left = done.stream().mapToInt(KitRevocation.Plan::left).sum();
+      schedule.moved(clock.get(), !done.isEmpty(), left == 0, null);
+      LOG.info("revoked kits now open {} backups", left);
+    } else {
+      schedule.moved(clock.get(), false, false, failure);
+    }
   }
 
-  private void copy(Revoked old, BackupRepository current, Lineage shop)
+  private KitRevocation.Plan carryOut(KitRevocation revocation, Revoked old)
       throws BackupFailure, InterruptedException {
-    Generation own = shop.recordedIn(old.listing.all());
-    leaveNotice(old, own);
-    current.copy(
-        old.kit, old.listing.backups().stream().filter(each -> isUpTo(own, each)).toList());
+    KitRevocation.Plan plan = revocation.planFor(old.listing.backups());
+    leaveNotice(old, revocation.own());
+    current.copy(old.kit, plan.copy());
+    old.repository.forget(plan.forget());
+    if (plan.prunes()) {
+      old.repository.prune();
+    }
+    if (revocation.mayDelete() && plan.left() > 0) {
+      throw restoredWithOldKit(old);
+    }
+    return plan;
+  }
+
+  private static BackupFailure restoredWithOldKit(Revoked old) {
+    return new BackupFailure(
+        Phrase.of(
+            "Somebody has restored the shop with that kit, and makes backups at {{destination}}. Stop that server, and replace the storage's login.",
+            Map.of("destination", old.kit.destination().text())));
   }
 
   private void leaveNotice(Revoked old, Generation own) throws BackupFailure, InterruptedException {
@@ -113,11 +107,6 @@ record RevokedKits(Path data, Safeguards.Backups chosen, ClusterKey key) {
     }
   }
 
-  private static boolean isUpTo(Generation own, Backup backup) {
-    Backup.Label label = backup.label();
-    return label == null || label.generation().compareTo(own) <= 0;
-  }
-
   /** The newest first. */
   private List<ClusterKey> revokedKeys() {
     return Stream.iterate(key.previous(), Optional::isPresent, old -> old.get().previous())
@@ -126,8 +115,7 @@ record RevokedKits(Path data, Safeguards.Backups chosen, ClusterKey key) {
   }
 
   /** Empty if that key has no repository at this destination. */
-  private Optional<Revoked> open(ClusterKey revision, BackupRepository current)
-      throws BackupFailure, InterruptedException {
+  private Optional<Revoked> open(ClusterKey revision) throws BackupFailure, InterruptedException {
     EmergencyKit kit = EmergencyKit.of(chosen, key, revision);
     BackupRepository repository = current.earlier(kit);
     try {

@@ -1,10 +1,14 @@
 package grapevine.serve.backup;
 
+import grapevine.common.Hash128;
 import grapevine.common.machine.MachineSettings;
 import grapevine.common.upkeep.Lineage;
 import grapevine.database.ClusterRestore;
 import grapevine.database.ReplicaDatabase;
+import grapevine.ordering.OperationKind;
+import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.CommittedStateSource;
+import grapevine.ordering.state.OperationRow;
 import grapevine.protocol.Member;
 import grapevine.protocol.MemberId;
 import grapevine.protocol.VectorTimestamp;
@@ -20,6 +24,8 @@ final class ShopData {
   private static final Comparator<Member> FOUNDER_FIRST =
       Comparator.<Member>comparingInt(member -> MachineSettings.numberOf(member.id().name()))
           .thenComparingLong(Member::since);
+
+  private static final int ROWS_AT_ONCE = 500;
 
   private ShopData() {}
 
@@ -47,5 +53,27 @@ final class ShopData {
     return ids.isEmpty()
         ? Optional.empty()
         : Optional.of(new Lineage(ClusterRestore.generationOf(value), ids, updates, isAlone));
+  }
+
+  /** The call id of the order that has arrived last; empty if there is none. */
+  static String newestOrder(CommittedState state) throws CommittedState.Outdated {
+    for (long upTo = state.sequence(); upTo > 0; upTo -= ROWS_AT_ONCE) {
+      Optional<OperationRow> newest =
+          state
+              .between(Math.max(0, upTo - ROWS_AT_ONCE), upTo, List.of(OperationKind.ORDER))
+              .stream()
+              .filter(row -> !row.isErased())
+              .max(Comparator.comparingLong(OperationRow::sequence));
+      if (newest.isPresent()) {
+        return Hash128.of(newest.get().callId()).hex();
+      }
+    }
+    return "";
+  }
+
+  /** A tag that is no call id was not written by a shop, and so names nothing that it lacks. */
+  static boolean hasOrder(CommittedState state, String callId) throws CommittedState.Outdated {
+    return !callId.matches("[0-9a-f]{32}")
+        || state.row(Hash128.ofHex(callId).toCallId()).isPresent();
   }
 }

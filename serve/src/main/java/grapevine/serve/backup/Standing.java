@@ -1,5 +1,6 @@
 package grapevine.serve.backup;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import grapevine.common.InvalidJsonException;
 import grapevine.common.Json;
@@ -13,7 +14,7 @@ import java.nio.file.Path;
  * Whether a data directory is the real shop. It is kept in a file, so that it holds while the
  * storage is out of reach.
  *
- * @param generation of the shop that has replaced this one, or the one that this shop claims
+ * @param generation of the backups that have stopped this shop, or the one that this shop claims
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record Standing(Kind kind, long generation) {
@@ -24,11 +25,15 @@ public record Standing(Kind kind, long generation) {
     REAL,
     /** A restore on another machine has replaced it. */
     REPLACED,
+    /** Its backups have changes that it lacks, because it was rolled back or is a clone. */
+    BEHIND,
+    /** The same, and it is from before the kit was revoked, so it must never take over. */
+    REVOKED,
     /**
      * It was restored from an earlier backup than the operator wanted, and waits for their word.
      */
     UNCONFIRMED,
-    /** It was restored for a look. It runs, but calls nobody and makes no backups. */
+    /** It was restored with --copy. It runs, but calls nobody and makes no backups. */
     COPY
   }
 
@@ -40,6 +45,11 @@ public record Standing(Kind kind, long generation) {
     } catch (InvalidJsonException e) {
       throw new IOException(data.resolve(FILE) + " is damaged: " + e.getMessage(), e);
     }
+  }
+
+  @JsonIgnore
+  public boolean isBehind() {
+    return kind == Kind.BEHIND || kind == Kind.REVOKED;
   }
 
   public void saveIn(Path data) throws IOException {

@@ -8,11 +8,20 @@ import java.util.Objects;
 
 /** Runs other programs: systemctl, and the scripts of this release. */
 public final class Programs {
+  public static final Path PACKAGE = Path.of("/usr/lib/grapevine");
+
   private Programs() {}
 
   /** Where the script {@code grapevine} and the folder {@code scripts} are. */
   public static Path release() {
     return Path.of(Objects.requireNonNullElse(System.getenv("GRAPEVINE_PROJECT"), "."));
+  }
+
+  /** What a person types to run this program. Only the Debian package puts it on the PATH. */
+  public static String grapevine() {
+    return release().isAbsolute() && !release().equals(PACKAGE)
+        ? release().resolve("grapevine").toString()
+        : "grapevine";
   }
 
   /** Tries the Java that the script {@code grapevine} would find. */

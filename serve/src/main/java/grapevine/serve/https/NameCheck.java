@@ -1,6 +1,7 @@
 package grapevine.serve.https;
 
 import grapevine.common.HostPort;
+import grapevine.common.machine.MachineSettings;
 import grapevine.common.net.PublicAddresses;
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -10,13 +11,16 @@ import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.Proxy;
 import java.net.SocketException;
+import java.net.URI;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -31,6 +35,7 @@ import java.util.stream.Stream;
 public record NameCheck(boolean isReachable, boolean leadsToOtherShop, String advice) {
   private static final int PATIENCE_MILLIS = 3_000;
   private static final int ADDRESSES_MAX = 16;
+  private static final Set<Integer> PROXY_REFUSALS = Set.of(401, 403, 429);
   private static final String OTHER_SHOP = "where another Grapevine shop answers";
 
   /**
@@ -139,6 +144,32 @@ public record NameCheck(boolean isReachable, boolean leadsToOtherShop, String ad
             .anyMatch(addresses::contains);
   }
 
+  /**
+   * Empty if customers reach the shop by this name, or if this machine cannot tell. Otherwise the
+   * name's addresses, which may be none.
+   */
+  public static Optional<List<String>> leadsElsewhere(
+      String host, MachineSettings settings, String shop) {
+    List<InetAddress> addresses = addressesOf(host);
+    boolean isRight =
+        ownAddresses().stream().anyMatch(addresses::contains)
+            || of(host, SiteHttps.httpPort(settings), shop, "").isReachable
+            || (!addresses.isEmpty() && isBehindProxy(settings.httpsUrl(host)));
+    return isRight
+        ? Optional.empty()
+        : Optional.of(addresses.stream().map(InetAddress::getHostAddress).toList());
+  }
+
+  /** A proxy can answer on port 80 itself, and can refuse programs that are not browsers. */
+  static boolean isBehindProxy(String url) {
+    return ask(
+            URI.create(url + "/"),
+            answer ->
+                answer.getHeaderField("Grapevine-Release") != null
+                    || PROXY_REFUSALS.contains(answer.getResponseCode()))
+        .orElse(false);
+  }
+
   /** Whether a machine of this shop answers at any address of the name. */
   public static boolean isAnswering(String host, int port, String shop) {
     return addressesOf(host).stream()
@@ -159,16 +190,25 @@ public record NameCheck(boolean isReachable, boolean leadsToOtherShop, String ad
 
   /** Empty if nothing answers, and an empty text if it is not Grapevine. */
   private static Optional<String> whoAnswers(HostPort address) {
+    return ask(
+        address.uri("http", "/"),
+        answer -> Objects.requireNonNullElse(answer.getHeaderField(HttpPort.IDENTITY), ""));
+  }
+
+  private interface Reading<T> {
+    T of(HttpURLConnection answer) throws IOException;
+  }
+
+  /** Empty if nothing answers. */
+  private static <T> Optional<T> ask(URI url, Reading<T> reading) {
     try {
-      HttpURLConnection connection =
-          (HttpURLConnection) address.uri("http", "/").toURL().openConnection(Proxy.NO_PROXY);
+      HttpURLConnection connection = (HttpURLConnection) url.toURL().openConnection(Proxy.NO_PROXY);
       try {
         connection.setInstanceFollowRedirects(false);
         connection.setConnectTimeout(PATIENCE_MILLIS);
         connection.setReadTimeout(PATIENCE_MILLIS);
         connection.getResponseCode();
-        String identity = connection.getHeaderField(HttpPort.IDENTITY);
-        return Optional.of(identity == null ? "" : identity);
+        return Optional.of(reading.of(connection));
       } finally {
         connection.disconnect();
       }

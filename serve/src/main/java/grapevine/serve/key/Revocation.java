@@ -47,7 +47,9 @@ public record Revocation(String at, List<String> steps) {
     }
     steps.addAll(exposedSecrets(key.secretBox(), stored));
     if (backups != null && !backups.kitSaved()) {
-      steps.add(Phrase.of("Last, save the new emergency kit."));
+      steps.add(
+          Phrase.of("Last, save the new emergency kit.")
+              .then(Phrase.of("Until then, the old kit opens the old backups.")));
     }
     return Optional.of(
         new Revocation(

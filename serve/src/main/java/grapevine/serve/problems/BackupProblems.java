@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** The problems that follow from the settings of the backups, and from how they are going. */
 final class BackupProblems {
@@ -63,7 +64,32 @@ final class BackupProblems {
               .because(Phrase.of("Old backups cannot be deleted."), state.expiry().failure())
               .asWarning());
     }
+    if (state.revocations() > 0 && !state.oldKits().finished()) {
+      found.add(ofRevocation(state.oldKits().failure(), backups.kitSaved()));
+    }
     return found;
+  }
+
+  private static Problem ofRevocation(@Nullable Phrase failure, boolean isKitSaved) {
+    Phrase message = Phrase.of("A revoked kit still opens the old backups.");
+    if (failure != null) {
+      return Problem.Code.REVOCATION_UNFINISHED.because(message, failure);
+    }
+    String advice =
+        isKitSaved
+            ? "The shop deletes them as soon as a test of a restore has passed."
+            : "Save the new kit in the office, under Settings, Backups.";
+    return Problem.Code.REVOCATION_UNFINISHED.serious(message, advice).asWarning();
+  }
+
+  static Problem cloned(String machine) {
+    return Problem.Code.SERVER_CLONED
+        .serious(
+            Phrase.of(
+                "Two servers run as {{machine}}, and both make backups. Both can also call Stripe and your customers.",
+                Map.of("machine", machine)),
+            "Switch off the one that the shop's name does not lead to.")
+        .about(machine);
   }
 
   /**

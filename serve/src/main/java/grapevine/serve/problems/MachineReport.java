@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param settled false just after a start, when it may not have found its problems again
  * @param problems those that only it can see
  * @param restarting whether it is about to restart itself; null from releases that never do
+ * @param missing what the backups have and it lacks; null from releases before 0.6.0
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record MachineReport(
@@ -22,7 +23,8 @@ public record MachineReport(
     List<Problem> problems,
     List<AlertSchedule.Notice> notices,
     BackupState backups,
-    @Nullable Boolean restarting) {
+    @Nullable Boolean restarting,
+    @Nullable List<String> missing) {
   public static final String PATH = MachineEndpoint.PREFIX + "report";
 
   String label() {

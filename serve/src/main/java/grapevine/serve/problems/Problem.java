@@ -45,6 +45,8 @@ public record Problem(
   /** Programs rely on these names. */
   public enum Code {
     SHOP_NOT_RUNNING,
+    BEHIND_BACKUPS,
+    SERVER_CLONED,
     MACHINE_DOWN,
     MACHINE_CUT_OFF,
     NO_BACKUP,
@@ -54,10 +56,12 @@ public record Problem(
     BACKUP_OLD,
     BACKUPS_UNREACHABLE,
     BACKUP_EXPIRY_FAILED,
+    REVOCATION_UNFINISHED,
     DRILL_FAILED,
     DRILL_OLD,
     DISK_ALMOST_FULL,
     CERTIFICATE_NOT_RENEWED,
+    NAME_LEADS_ELSEWHERE,
     MAIL_FAILING,
     STRIPE_FAILING,
     ERASURE_STUCK,

@@ -82,6 +82,7 @@ public final class ProblemMonitor {
   private final UpgradeWatch upgrade;
   private final ServiceChecks services;
   private final ClockCheck clockCheck;
+  private final Optional<NameWatch> name;
   private final AlertSchedule schedule;
   private final AlertJob alerts;
   private final StateFile<Saved> file;
@@ -105,6 +106,7 @@ public final class ProblemMonitor {
     clockCheck =
         new ClockCheck(
             clock, () -> host.timeUrl.map(ClockCheck::dateAt).orElse(OptionalLong.empty()));
+    name = NameWatch.of(host.settings, host.key.clusterId(), clock);
     schedule = new AlertSchedule(clock);
     alerts = new AlertJob(schedule, replica, host.key, host.settings.publicUrl());
     file = new StateFile<>(host.data.resolve("problems.json"), Saved.class);
@@ -129,6 +131,7 @@ public final class ProblemMonitor {
     Duration first = Duration.ofSeconds(2);
     scheduler.repeat("problems", first, PAUSE, this::look);
     scheduler.repeat("alerts-of-problems", first, PAUSE, this::alert);
+    name.ifPresent(watch -> scheduler.repeat("name", PAUSE, NameWatch.PAUSE, watch::look));
     scheduler.repeat(
         "service-checks",
         PAUSE,
@@ -150,7 +153,8 @@ public final class ProblemMonitor {
         all.stream().filter(problem -> host.settings.label().equals(problem.machine())).toList(),
         schedule.notices(),
         backups.state(),
-        upgrade.restart().isAnnounced());
+        upgrade.restart().isAnnounced(),
+        backups.watch().missing());
   }
 
   /** How many email addresses and devices get alerts. */
@@ -199,6 +203,9 @@ public final class ProblemMonitor {
           .forEach(member -> ask(member).ifPresent(heard::add));
       peers = heard;
       heard.forEach(peer -> schedule.merge(peer.report.notices()));
+      backups
+          .watch()
+          .heard(heard.stream().flatMap(peer -> Stream.ofNullable(peer.report.missing())).toList());
       // Links open within seconds of a start. Until then, silence says nothing.
       if (heard.size() == others(members.get()).count() || upNanos() > PAUSE.toNanos()) {
         backups.heard(heard.stream().map(peer -> peer.report.backups()).toList());
@@ -285,6 +292,10 @@ public final class ProblemMonitor {
     found.addAll(alerts.problems());
     found.addAll(upgrade.problems(me));
     backups.watch().obstacle().ifPresent(cause -> found.add(BackupProblems.waiting(me, cause)));
+    if (backups.watch().hasClone()) {
+      found.add(BackupProblems.cloned(me));
+    }
+    name.flatMap(NameWatch::problem).ifPresent(found::add);
     backups
         .turnBeganMillis()
         .ifPresent(

@@ -54,6 +54,12 @@ public final class EarlierBackups {
                 BackupListing.tagsOf(label, ZoneOffset.UTC, 1));
   }
 
+  /** Leaves their data in the repository. */
+  public static void forgetAll(Path home, Path kit) throws Exception {
+    BackupRepository repository = new BackupRepository(home, EmergencyKit.read(kit));
+    repository.forget(repository.list().backups());
+  }
+
   private static void send(Restic restic, String time, List<String> paths) throws Exception {
     restic.run(
         Restic.BRIEF,

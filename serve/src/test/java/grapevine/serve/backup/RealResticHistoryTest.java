@@ -98,7 +98,8 @@ class RealResticHistoryTest {
     @Override
     public void deleted(List<Backup> backups, List<Backup> rest) {
       try {
-        repository.delete(backups.stream().map(this::withRealId).toList());
+        repository.forget(backups.stream().map(this::withRealId).toList());
+        repository.prune();
         assertThat(repository.list().backups().stream().map(each -> withId(each, each.id())))
             .containsExactlyInAnyOrderElementsOf(rest.stream().map(this::withRealId).toList());
         assertThat(restic.run(Restic.BRIEF, List.of("list", "blobs")))

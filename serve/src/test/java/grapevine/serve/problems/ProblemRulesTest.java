@@ -13,11 +13,14 @@ import grapevine.replica.member.MemberListResponse;
 import grapevine.serve.https.CertificateKeeper;
 import grapevine.serve.https.Remedy;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -103,7 +106,8 @@ class ProblemRulesTest {
             .then(Phrase.of("Give it more space, or keep the backups for fewer days."));
     BackupState fine = state(NOW, NOW);
     BackupState failing =
-        new BackupState(1, "s3:b", 0, NOW, failure, fine.last(), fine.drill(), fine.expiry());
+        new BackupState(
+            1, "s3:b", 0, NOW, failure, fine.last(), fine.drill(), fine.expiry(), fine.oldKits());
     Problem sent = BackupProblems.ofMachine(failing, 1, Path.of("data"), NOW).get(0);
 
     Problem heard = Json.read(Json.bytes(sent), Problem.class);
@@ -123,6 +127,25 @@ class ProblemRulesTest {
     assertThat(BackupProblems.ofShop(CHOSEN, state(NOW, NOW - 8 * day), true, NOW)).isEmpty();
     assertThat(keys(BackupProblems.ofShop(CHOSEN, state(NOW, NOW - 10 * day), true, NOW)))
         .containsExactly("DRILL_OLD");
+  }
+
+  @Test
+  void a_name_that_leads_elsewhere_is_a_problem_after_three_minutes_but_not_after_a_moment() {
+    AtomicReference<Optional<List<String>>> wrong = new AtomicReference<>(Optional.of(List.of()));
+    NameWatch watch = new NameWatch("order.example.test", wrong::get, time);
+    time.advance(Duration.ofMinutes(2));
+    watch.look();
+    assertThat(watch.problem()).isEmpty();
+    wrong.set(Optional.empty());
+    watch.look();
+
+    wrong.set(Optional.of(List.of("192.0.2.7")));
+    time.advance(Duration.ofMinutes(2));
+    watch.look();
+    assertThat(watch.problem()).isEmpty();
+    time.advance(Duration.ofMinutes(1));
+    watch.look();
+    assertThat(watch.problem().orElseThrow().message()).contains("points to 192.0.2.7");
   }
 
   @Test
@@ -160,9 +183,10 @@ class ProblemRulesTest {
         0,
         savedMillis,
         null,
-        new BackupState.Last(savedMillis, 1, 300, 0L),
+        new BackupState.Last(savedMillis, 1, 300, 0L, null),
         new BackupState.Drill(drillMillis, drillMillis, null),
-        new BackupState.Expiry(0, null));
+        new BackupState.Expiry(0, null),
+        new BackupState.OldKits(0, false, false, null));
   }
 
   private static MemberListResponse members(@Nullable Long... othersHeardMillis) {

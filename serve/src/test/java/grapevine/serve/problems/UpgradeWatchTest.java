@@ -74,6 +74,14 @@ class UpgradeWatchTest {
 
   private static MachineReport report(String release, boolean isSettled, Problem... problems) {
     return new MachineReport(
-        2, release, 0, isSettled, List.of(problems), List.of(), BackupState.first(2, "", 0), false);
+        2,
+        release,
+        0,
+        isSettled,
+        List.of(problems),
+        List.of(),
+        BackupState.first(2, "", 0),
+        false,
+        List.of());
   }
 }

@@ -5,9 +5,10 @@ import grapevine.common.upkeep.RestorePlan;
 import grapevine.simulator.check.InvariantViolated;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /**
- * Checks the promises U1 to U4 and U6 of {@code docs/protocol.md} against real time. Its limits
+ * Checks the promises U1 to U4, U6 and U7 of {@code docs/protocol.md} against real time. Its limits
  * repeat the documentation, not the code's constants.
  */
 record BackupChecker(ModelRepository repository, int keepDays) {
@@ -114,12 +115,75 @@ record BackupChecker(ModelRepository repository, int keepDays) {
         server);
   }
 
+  /**
+   * U7, for a machine that takes itself for the shop.
+   *
+   * @param isFresh whether it has just started, or nobody has used it since
+   */
+  void requireNotBehind(SimulatedServer server, boolean isFresh) {
+    require(!server.hasUnnoticedClone, "clone-unnoticed", "it misses its clone's backup:", server);
+    // Every other backup of this member has passed the same check, so the last one has them all.
+    Optional<Backup> last = lastOf(server);
+    if (last.isPresent()) {
+      ShopContent saved = repository.truthOf(last.get()).content;
+      boolean isAlone = server.shop.servers.size() == 1;
+      require(
+          server.content.covers(saved)
+              && !(isAlone && isFresh && saved.updates() > server.content.updates()),
+          "behind-acts",
+          "its own backup has more than",
+          server);
+      require(
+          !isAlone || repository.truthOf(last.get()).claim <= server.claimedGeneration,
+          "behind-acts",
+          "another server has taken over from",
+          server);
+    }
+  }
+
+  /** U7, the other way round, for a machine that has stopped. */
+  void requireBehind(SimulatedServer server) {
+    List<SimulatedServer> machines =
+        server == server.shop.clone ? List.of(server) : server.shop.servers;
+    ShopContent held =
+        machines.stream().map(it -> it.content).reduce(server.content, ShopContent::merge);
+    require(
+        repository.list().stream()
+            .map(repository::truthOf)
+            .filter(truth -> truth.shop == server.shop)
+            .anyMatch(
+                truth ->
+                    !held.covers(truth.content)
+                        || truth.content.updates() > held.updates()
+                        || truth.claim > server.claimedGeneration),
+        "shop-closed",
+        "it takes itself for behind:",
+        server);
+  }
+
+  /**
+   * The last labelled backup that this member has made, unless the machine has taken over since.
+   */
+  private Optional<Backup> lastOf(SimulatedServer server) {
+    List<Backup> all = repository.list();
+    for (int i = all.size() - 1; i >= 0; i--) {
+      ModelRepository.Truth truth = repository.truthOf(all.get(i));
+      if (truth.shop == server.shop
+          && truth.machine == server.number
+          && all.get(i).label() != null) {
+        return Optional.of(all.get(i)).filter(any -> truth.claim >= server.claimedGeneration);
+      }
+    }
+    return Optional.empty();
+  }
+
   /** U6, some minutes after the last change and the last new fault. */
   void requireSaved(SimulatedShop shop, long seconds) {
     for (SimulatedServer server : shop.servers) {
       require(
           !server.isRunning(seconds)
               || !server.hasStorage(seconds)
+              || server.isCatchingUp
               || shop.saved.stream().anyMatch(saved -> saved.covers(server.content)),
           "backup-late",
           "no backup has the data of",

@@ -8,6 +8,7 @@ import grapevine.simulator.upkeep.BackupSimulation.Event;
 import grapevine.simulator.world.SeededRandom;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -22,8 +23,11 @@ record BackupIncidents(SeededRandom random, BackupWorld world, BiConsumer<Event,
 
   boolean cause(Event event) {
     SimulatedShop shop = world.wanted;
-    SimulatedServer server = random.pick(shop.servers);
-    boolean isSettled = world.current == shop;
+    SimulatedServer server = random.pick(shop.allServers());
+    boolean isSettled =
+        world.current == shop
+            && shop.pendingClaim == 0
+            && shop.servers.stream().noneMatch(SimulatedServer::isStopped);
     return switch (event) {
       case CRASH -> (server.offUntil = later()) > 0;
       case PARTITION -> !shop.isOnOldRelease && (server.cutOffUntil = later()) > 0;
@@ -37,7 +41,10 @@ record BackupIncidents(SeededRandom random, BackupWorld world, BiConsumer<Event,
       case GOING_BACK -> isSettled && goBack(shop);
       case RESTORE, RESTORE_OF_EARLIER_TIME -> restore(event == Event.RESTORE);
       case TAKE_OVER -> isSettled && takeOver();
-      case OLD_DISK_IMAGE -> isSettled && putBackDisk(shop);
+      case OLD_DISK_IMAGE ->
+          isSettled && rollBack(random.chance(0.5) ? shop.servers : List.of(server));
+      case CLONE -> isSettled && makeClone(shop);
+      case CLONE_REMOVED -> removeClone(shop);
       default -> throw new IllegalArgumentException(event + " follows from other events");
     };
   }
@@ -48,7 +55,7 @@ record BackupIncidents(SeededRandom random, BackupWorld world, BiConsumer<Event,
 
   private boolean failStorage() {
     long until = later();
-    world.shops.forEach(shop -> shop.servers.forEach(server -> server.noStorageUntil = until));
+    world.shops.forEach(shop -> shop.allServers().forEach(server -> server.noStorageUntil = until));
     return true;
   }
 
@@ -65,21 +72,36 @@ record BackupIncidents(SeededRandom random, BackupWorld world, BiConsumer<Event,
   }
 
   private boolean addMachine(SimulatedShop shop) {
-    if (shop.servers.size() == ShopContent.MACHINES_MAX || !shop.isWhole(world.seconds)) {
+    if (shop.servers.size() == SimulatedShop.MACHINES_MAX
+        || shop.clone != null
+        || !isBackedUp(shop)) {
       return false;
     }
-    shop.gossip(world.seconds);
     var unused = shop.addServer(shop.servers.get(0).content, world.seconds);
     return true;
   }
 
+  /** Whether all machines run, and the newest backup is one of their present data. */
+  private boolean isBackedUp(SimulatedShop shop) {
+    shop.gossip(world.seconds);
+    return shop.isWhole(world.seconds)
+        && RestorePlan.ofNewest(world.repository.list())
+            .backup()
+            .map(newest -> world.repository.truthOf(newest).content)
+            .filter(saved -> saved.updates() == shop.servers.get(0).content.updates())
+            .filter(shop.servers.get(0).content::covers)
+            .isPresent();
+  }
+
+  /** A label names only the newest order, so the model lets an order follow each erasure. */
   private boolean erase(SimulatedShop shop) {
     if (!shop.isWhole(world.seconds)) {
       return false;
     }
     shop.gossip(world.seconds);
     shop.erasureTurn++;
-    ShopContent erased = shop.servers.get(0).content.plus(1, 1).erasing(world.people++);
+    ShopContent erased =
+        shop.servers.get(0).content.withOrder(world.orders++).erasing(world.people++);
     shop.servers.forEach(server -> server.content = erased);
     return true;
   }
@@ -90,7 +112,7 @@ record BackupIncidents(SeededRandom random, BackupWorld world, BiConsumer<Event,
       return false;
     }
     List<Backup> all = world.repository.list();
-    if (shop == world.wanted && (shop.isOnOldRelease || first.check(all, world.seconds))) {
+    if (shop == world.wanted && (shop.isOnOldRelease || world.check(first))) {
       shop.gossip(world.seconds);
       world.backUp(first, shop.isOnOldRelease ? null : first.label(all, world.seconds), true);
     }
@@ -103,7 +125,8 @@ record BackupIncidents(SeededRandom random, BackupWorld world, BiConsumer<Event,
   private boolean goBack(SimulatedShop shop) {
     long seconds = world.seconds;
     if (world.shops.stream().anyMatch(each -> each.isOnOldRelease)
-        || !shop.isWhole(seconds)
+        || shop.clone != null
+        || !isBackedUp(shop)
         || shop.servers.stream().anyMatch(server -> seconds < server.wrongClockUntil)) {
       return false;
     }
@@ -127,8 +150,10 @@ record BackupIncidents(SeededRandom random, BackupWorld world, BiConsumer<Event,
     shop.completed = world.current.completed;
     SimulatedServer server =
         shop.addServer(source.content.withErasuresOf(found.erasures()), seconds);
-    world.wanted.servers.forEach(this::lose);
-    boolean isRecorded = world.wanted != world.current || random.chance(0.9);
+    world.wanted.allServers().forEach(this::lose);
+    // Until a restore is recorded, the old shop must not begin a generation with the same number.
+    boolean isRecorded =
+        world.wanted != world.current || world.wanted.hasRaisedGeneration || random.chance(0.9);
     world.shops.add(shop);
     world.wanted = shop;
     if (isRecorded) {
@@ -186,6 +211,11 @@ record BackupIncidents(SeededRandom random, BackupWorld world, BiConsumer<Event,
           server.start(world.seconds);
         }
         old.replacedSeconds = SimulatedShop.NEVER;
+        old.pendingClaim = latest.get().number() + 1;
+        if (!old.servers.stream().allMatch(server -> server.content.hasErasuresOf(old.completed))) {
+          old.completed =
+              ShopContent.EMPTY; // Its disk was rolled back, and the operator accepts that.
+        }
         old.hasRaisedGeneration = true;
         world.wanted = old;
         return true;
@@ -194,27 +224,76 @@ record BackupIncidents(SeededRandom random, BackupWorld world, BiConsumer<Event,
     return false;
   }
 
-  /** The hosting company puts back the disk as it was at an earlier backup. */
-  private boolean putBackDisk(SimulatedShop shop) {
-    List<Backup> all = world.repository.list();
-    List<ShopContent> images =
-        all.stream()
-            .map(world.repository::truthOf)
-            .filter(truth -> truth.shop == shop)
-            .map(truth -> truth.content)
-            .toList();
-    // Only a label can show the server that it has gone back.
-    if (shop.servers.size() > 1
-        || shop.isOnOldRelease
-        || images.isEmpty()
-        || all.get(all.size() - 1).label() == null) {
+  /** The hosting company puts back these disks as they were at an earlier backup. */
+  private boolean rollBack(List<SimulatedServer> servers) {
+    Optional<List<ShopContent>> images = earlierImages(world.wanted);
+    images.ifPresent(
+        disks ->
+            servers.forEach(
+                server -> server.rollBack(disks.get(server.number - 1), world.seconds)));
+    return images.isPresent();
+  }
+
+  /** Somebody starts an image of the only machine. Its jobs find work, such as open orders. */
+  private boolean makeClone(SimulatedShop shop) {
+    SimulatedServer original = shop.servers.get(0);
+    Optional<List<ShopContent>> earlier = earlierImages(shop);
+    if (shop.servers.size() > 1 || shop.clone != null || earlier.isEmpty()) {
       return false;
     }
-    SimulatedShop earlier = new SimulatedShop(shop.founder, shop.restores);
-    var unused = earlier.addServer(random.pick(images), world.seconds);
-    world.shops.set(world.shops.indexOf(shop), earlier);
-    earlier.hasRaisedGeneration = true;
-    world.wanted = earlier;
+    ShopContent image = random.chance(0.3) ? earlier.get().get(0) : original.content;
+    SimulatedServer clone =
+        new SimulatedServer(shop, 1, image.plus(random.between(0, 5)), world.seconds);
+    clone.claimedGeneration = original.claimedGeneration;
+    shop.clone = clone;
+    shop.hadClone = true;
     return true;
+  }
+
+  private static boolean removeClone(SimulatedShop shop) {
+    boolean hadOne = shop.clone != null;
+    shop.clone = null;
+    return hadOne;
+  }
+
+  /** Empty unless the last backup has a label, because only a label shows what a disk lacks. */
+  private Optional<List<ShopContent>> earlierImages(SimulatedShop shop) {
+    List<Backup> all = world.repository.list();
+    List<List<ShopContent>> images =
+        all.stream()
+            .map(world.repository::truthOf)
+            .filter(
+                truth -> truth.shop == shop && truth.claim == shop.servers.get(0).claimedGeneration)
+            .map(truth -> truth.disks)
+            .filter(disks -> disks.size() == shop.servers.size())
+            .toList();
+    Backup.Label last = all.isEmpty() ? null : all.get(all.size() - 1).label();
+    if (shop.isOnOldRelease || images.isEmpty() || last == null || last.author() == null) {
+      return Optional.empty();
+    }
+    shop.hasRaisedGeneration = true;
+    return Optional.of(random.pick(images));
+  }
+
+  /** The operator takes one of the two ways on that a shop offers which is behind its backups. */
+  void answerAlert() {
+    SimulatedShop shop = world.wanted;
+    List<Generation> ahead =
+        shop.servers.stream().flatMap(server -> server.behind.stream()).toList();
+    if (ahead.isEmpty()) {
+      return;
+    }
+    if (world.isCalm || (ahead.size() == shop.servers.size() && random.chance(0.5))) {
+      shop.pendingClaim = Collections.max(ahead).number() + 1;
+      shop.completed = ShopContent.EMPTY;
+      for (SimulatedServer server : shop.servers) {
+        server.claimedGeneration = shop.pendingClaim;
+        server.behind = Optional.empty();
+        server.rollBack(server.content, world.seconds);
+      }
+      log.accept(Event.TAKE_OVER_FROM_BACKUPS, shop.founder);
+    } else if (restore(/* isOfNewest= */ true)) {
+      log.accept(Event.RESTORE, world.wanted.founder);
+    }
   }
 }

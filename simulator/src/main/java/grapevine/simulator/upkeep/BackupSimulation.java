@@ -41,7 +41,9 @@ public final class BackupSimulation {
     RESTORE(70),
     RESTORE_OF_EARLIER_TIME(90),
     TAKE_OVER(60),
-    OLD_DISK_IMAGE(90),
+    OLD_DISK_IMAGE(60),
+    CLONE(30),
+    CLONE_REMOVED(10),
     BACKUP(0),
     FAILED_TASK(0),
     CRASH_IN_BACKUP(0),
@@ -50,7 +52,10 @@ public final class BackupSimulation {
     PACKAGE_TOO_OLD(0),
     UNRECORDED_RESTORE(0),
     OLD_SERVER_RUNS_ON(0),
-    REPLACED_SERVER_STOPS(0);
+    REPLACED_SERVER_STOPS(0),
+    WAITS_TO_CATCH_UP(0),
+    STOPS_BEHIND_BACKUPS(0),
+    TAKE_OVER_FROM_BACKUPS(0);
 
     private final int days;
 
@@ -99,6 +104,7 @@ public final class BackupSimulation {
         world.stepAfter(Duration.ofMinutes(random.between(10, 400)));
         visit();
       }
+      incidents.answerAlert();
       world.seconds = nextNight;
       // Sooner or later, the operator erases a server that was replaced.
       world.shops.removeIf(
@@ -113,6 +119,7 @@ public final class BackupSimulation {
     world.drillsFailUntil = 0;
     world.shops.removeIf(shop -> shop != world.wanted);
     world.wanted.isOnOldRelease = false;
+    world.wanted.clone = null;
     for (SimulatedServer server : world.wanted.servers) {
       server.cutOffUntil = server.noStorageUntil = server.wrongClockUntil = 0;
       server.suspendedUntil = 0;
@@ -125,18 +132,22 @@ public final class BackupSimulation {
   /** Incidents happen, customers come, and then the backups get the time that they need. */
   private void visit() {
     SimulatedShop before = world.wanted;
+    incidents.answerAlert();
     for (Event event : world.isCalm ? List.<Event>of() : INCIDENTS) {
       if (random.chance(1 / (1.5 * event.days)) && incidents.cause(event)) {
         log(event, world.wanted.founder);
       }
     }
+    // A machine takes orders only after its first check.
+    world.stepAfter(Duration.ZERO);
     for (int step = world.wanted == before ? CLOSE_STEPS : 0; step < CLOSE_STEPS; step++) {
       world.stepAfter(CLOSE);
     }
     for (SimulatedShop shop : world.shops) {
-      for (SimulatedServer server : shop.servers) {
-        // A few customers reach an old server, because their DNS is out of date.
-        if (server.isRunning(world.seconds) && random.chance(shop == world.wanted ? 0.7 : 0.1)) {
+      for (SimulatedServer server : shop.allServers()) {
+        // A few customers reach an old server or a clone, because their DNS is out of date.
+        boolean isNamed = shop == world.wanted && server != shop.clone;
+        if (server.isRunning(world.seconds) && random.chance(isNamed ? 0.7 : 0.1)) {
           world.order(server);
         }
       }

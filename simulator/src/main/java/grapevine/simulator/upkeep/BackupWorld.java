@@ -37,6 +37,7 @@ final class BackupWorld {
   long drillsFailUntil;
   long datesRightSince;
   int people;
+  int orders;
   boolean isCalm;
 
   private final SeededRandom random;
@@ -65,13 +66,13 @@ final class BackupWorld {
   void stepAfter(Duration pause) {
     seconds += pause.toSeconds();
     for (SimulatedShop shop : shops) {
-      for (SimulatedServer server : shop.servers) {
+      for (SimulatedServer server : shop.allServers()) {
         if (server.offUntil != 0 && seconds >= server.offUntil) {
           server.start(seconds);
         }
       }
       shop.gossip(seconds);
-      for (SimulatedServer server : shop.servers) {
+      for (SimulatedServer server : shop.allServers()) {
         if (server.isRunning(seconds)) {
           step(server);
         }
@@ -81,14 +82,17 @@ final class BackupWorld {
     if (repository.changes() != checkedChanges || current.completed != checkedErasures) {
       checkedChanges = repository.changes();
       checkedErasures = current.completed;
-      if (!repository.list().isEmpty()) {
+      if (!repository.list().isEmpty() && current.pendingClaim == 0) {
         checker.requireRestorable(current, seconds);
       }
     }
   }
 
   void order(SimulatedServer server) {
-    server.content = server.content.plus(server.number, random.between(1, 20));
+    for (int count = random.between(1, 3); count > 0; count--) {
+      server.content = server.content.withOrder(orders++);
+    }
+    server.isUsed = true;
     server.lastCustomerSeconds = seconds;
     server.lease.used(server.now(seconds));
   }
@@ -96,6 +100,12 @@ final class BackupWorld {
   /** The first backup of the wanted shop replaces the current one. */
   void backUp(SimulatedServer server, Backup.@Nullable Label label, boolean isMarked) {
     repository.add(server, seconds, label, isMarked);
+    if (server.shop.clone != null) {
+      server
+          .shop
+          .allServers()
+          .forEach(other -> other.hasUnnoticedClone = other != server && other.hasChecked);
+    }
     log.accept(Event.BACKUP, server);
     if (server.shop == wanted && current != wanted) {
       shops.stream()
@@ -116,10 +126,13 @@ final class BackupWorld {
     }
     // The outbox does not wait for the check.
     callOutside(server);
-    if (server.lease.isCheckDue(server.now(seconds))) {
-      var unused = server.check(repository.list(), seconds);
+    if (server.lease.isCheckDue(server.now(seconds)) || !server.rollback.missing().isEmpty()) {
+      var unused = check(server);
     }
-    if (server.shop == wanted) {
+    if (server.behind.isPresent()) {
+      return;
+    }
+    if (server.shop == wanted && server != wanted.clone) {
       checker.requireOpen(server, seconds);
     }
     if (server.successor.isPresent()) {
@@ -138,6 +151,21 @@ final class BackupWorld {
     }
   }
 
+  /** Returns whether the machine may go on to write. */
+  boolean check(SimulatedServer server) {
+    boolean isFresh = !server.hasChecked || !server.isUsed;
+    boolean isCurrent = server.check(repository.list(), seconds);
+    if (isCurrent) {
+      checker.requireNotBehind(server, isFresh);
+    } else if (server.behind.isPresent()) {
+      checker.requireBehind(server);
+      log.accept(Event.STOPS_BEHIND_BACKUPS, server);
+    } else if (server.isCatchingUp) {
+      log.accept(Event.WAITS_TO_CATCH_UP, server);
+    }
+    return isCurrent;
+  }
+
   private void callOutside(SimulatedServer server) {
     if (server.lease.mayCallOutside(server.now(seconds))) {
       checker.requireMayCall(server, seconds);
@@ -145,7 +173,7 @@ final class BackupWorld {
   }
 
   private void carryOut(Task task, SimulatedServer server, Now now) {
-    if (!server.check(repository.list(), seconds)) {
+    if (!check(server)) {
       log.accept(Event.FAILED_TASK, server);
       if (task == Task.EXPIRE) {
         server.schedule.expired(now, FAULT);
@@ -157,13 +185,14 @@ final class BackupWorld {
       expire(server, now);
     } else {
       checker.requireMayWrite(server);
-      backUp(server, server.label(repository.list(), seconds), false);
+      Backup.Label label = server.label(repository.list(), seconds);
+      backUp(server, label, false);
       if (!isCalm && random.chance(0.002)) {
         log.accept(Event.CRASH_IN_BACKUP, server);
         server.offUntil = seconds + 1;
         return;
       }
-      server.schedule.backedUp(now, server.content.updates(), 0, false);
+      server.schedule.backedUp(now, label, server.content.updates(), 0, false);
       if (task == Task.BACK_UP_AND_DRILL) {
         server.schedule.drilled(now, seconds < drillsFailUntil ? FAULT : null);
       }

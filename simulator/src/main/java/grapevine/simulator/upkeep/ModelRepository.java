@@ -26,15 +26,24 @@ public final class ModelRepository {
   /** What only the simulator knows about a backup. Times are real ones. */
   static final class Truth {
     final SimulatedShop shop;
+    final int machine;
+    final long claim;
     final ShopContent content;
     final Lineage lineage;
+
+    /** What each machine's disk held at that moment. */
+    final List<ShopContent> disks;
+
     final long madeSeconds;
     long followedSeconds = Long.MAX_VALUE;
     boolean hasSeenRestore;
 
-    private Truth(SimulatedShop shop, ShopContent content, long madeSeconds) {
-      this.shop = shop;
-      this.content = content;
+    private Truth(SimulatedServer from, long madeSeconds) {
+      this.shop = from.shop;
+      this.machine = from.number;
+      this.claim = from.claimedGeneration;
+      this.content = from.content;
+      this.disks = shop.servers.stream().map(server -> server.content).toList();
       this.lineage = shop.lineage(content);
       this.madeSeconds = madeSeconds;
     }
@@ -74,13 +83,17 @@ public final class ModelRepository {
     // No two backups begin in the same nanosecond.
     Instant date = Instant.ofEpochMilli(from.now(realSeconds).millis()).plusNanos(changes);
     Backup backup = new Backup("b" + ++changes, date.atZone(ZONE), label, isMarked);
-    Truth truth = new Truth(from.shop, from.content, realSeconds);
+    Truth truth = new Truth(from, realSeconds);
     if (last != null) {
       last.followedSeconds = realSeconds;
     }
     last = truth;
     backups.add(backup);
     truths.put(backup.id(), truth);
+    if (from.shop.pendingClaim > 0 && from.claimedGeneration == from.shop.pendingClaim) {
+      from.shop.pendingClaim = 0;
+      from.shop.saved.clear();
+    }
     from.shop.saved.removeIf(from.content::covers);
     from.shop.saved.add(from.content);
     mirror.added(backup);

@@ -1,59 +1,58 @@
 package grapevine.simulator.upkeep;
 
-import java.util.Arrays;
-import java.util.BitSet;
+import java.math.BigInteger;
 
-/** What a database holds: a number of updates from each machine, and who is erased. Immutable. */
-final class ShopContent {
-  static final int MACHINES_MAX = 3;
-  static final ShopContent EMPTY = new ShopContent(new long[MACHINES_MAX], new BitSet());
-
-  private final long[] counts;
-  private final BitSet erased;
-
-  private ShopContent(long[] counts, BitSet erased) {
-    this.counts = counts;
-    this.erased = erased;
-  }
+/**
+ * What a database holds.
+ *
+ * @param orders a bit for each, by its number
+ * @param newestOrder the one that has arrived last; empty if it has none
+ * @param others how many other updates it has, such as those of background jobs
+ * @param erased a bit for each person
+ */
+record ShopContent(BigInteger orders, String newestOrder, long others, BigInteger erased) {
+  static final ShopContent EMPTY = new ShopContent(BigInteger.ZERO, "", 0, BigInteger.ZERO);
 
   long updates() {
-    return counts[0] + counts[1] + counts[2];
+    return orders.bitCount() + others;
   }
 
-  ShopContent plus(int machine, int updates) {
-    long[] more = counts.clone();
-    more[machine - 1] += updates;
-    return new ShopContent(more, erased);
+  ShopContent withOrder(int number) {
+    return new ShopContent(orders.setBit(number), Integer.toString(number), others, erased);
+  }
+
+  ShopContent plus(int otherUpdates) {
+    return new ShopContent(orders, newestOrder, others + otherUpdates, erased);
+  }
+
+  boolean hasOrder(String number) {
+    return orders.testBit(Integer.parseInt(number));
   }
 
   ShopContent erasing(int person) {
-    BitSet more = (BitSet) erased.clone();
-    more.set(person);
-    return new ShopContent(counts, more);
+    return new ShopContent(orders, newestOrder, others, erased.setBit(person));
   }
 
   ShopContent withErasuresOf(ShopContent other) {
-    BitSet both = (BitSet) erased.clone();
-    both.or(other.erased);
-    return new ShopContent(counts, both);
+    return new ShopContent(orders, newestOrder, others, erased.or(other.erased));
   }
 
   boolean hasErasuresOf(ShopContent other) {
-    return withErasuresOf(other).erased.equals(erased);
+    return other.erased.andNot(erased).signum() == 0;
   }
 
   ShopContent merge(ShopContent other) {
     if (covers(other)) {
-      return this;
+      return others >= other.others ? this : plus((int) (other.others - others));
     }
-    long[] highest = new long[MACHINES_MAX];
-    Arrays.setAll(highest, i -> Math.max(counts[i], other.counts[i]));
-    return new ShopContent(highest, withErasuresOf(other).erased);
+    return new ShopContent(
+        orders.or(other.orders),
+        Integer.toString(other.orders.andNot(orders).bitLength() - 1),
+        Math.max(others, other.others),
+        erased.or(other.erased));
   }
 
   boolean covers(ShopContent other) {
-    return counts[0] >= other.counts[0]
-        && counts[1] >= other.counts[1]
-        && counts[2] >= other.counts[2];
+    return orders.equals(other.orders) || other.orders.andNot(orders).signum() == 0;
   }
 }

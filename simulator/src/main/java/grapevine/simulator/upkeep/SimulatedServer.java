@@ -7,6 +7,7 @@ import grapevine.common.upkeep.Generation;
 import grapevine.common.upkeep.Lineage;
 import grapevine.common.upkeep.Now;
 import grapevine.common.upkeep.OutsideLease;
+import grapevine.common.upkeep.RollbackCheck;
 import grapevine.common.upkeep.RunClock;
 import java.util.List;
 import java.util.Optional;
@@ -25,11 +26,16 @@ final class SimulatedServer {
   BackupState savedState;
   long claimedGeneration;
   Optional<Generation> successor = Optional.empty();
+  Optional<Generation> behind = Optional.empty();
 
   // In its memory.
   BackupSchedule schedule;
   OutsideLease lease;
   RunClock runClock;
+  RollbackCheck rollback;
+  List<List<String>> missingAtPeers = List.of();
+  boolean isCatchingUp;
+  boolean isUsed;
 
   // Each fault lasts until this time.
   long offUntil;
@@ -43,6 +49,8 @@ final class SimulatedServer {
   long awakeSinceSeconds;
   long lastStepSeconds;
   long lastCustomerSeconds;
+  boolean hasChecked;
+  boolean hasUnnoticedClone;
 
   private long startedSeconds;
 
@@ -63,6 +71,24 @@ final class SimulatedServer {
     schedule.choose(DESTINATION, 0);
     lease = new OutsideLease(now(seconds));
     runClock = new RunClock();
+    rollback = new RollbackCheck();
+    missingAtPeers = List.of();
+    isCatchingUp = isUsed = hasChecked = hasUnnoticedClone = false;
+  }
+
+  /** The hosting company puts back an image of the disk. */
+  void rollBack(ShopContent image, long seconds) {
+    content = image;
+    savedState = BackupState.first(number, DESTINATION, 0);
+    start(seconds);
+  }
+
+  String member() {
+    return shop.founder + " m" + number;
+  }
+
+  boolean isStopped() {
+    return successor.isPresent() || behind.isPresent();
   }
 
   Now now(long seconds) {
@@ -72,7 +98,7 @@ final class SimulatedServer {
   }
 
   boolean isRunning(long seconds) {
-    return offUntil == 0 && seconds >= suspendedUntil && successor.isEmpty();
+    return offUntil == 0 && seconds >= suspendedUntil && !isStopped();
   }
 
   boolean isConnected(long seconds) {
@@ -102,18 +128,52 @@ final class SimulatedServer {
       return false;
     }
     successor = lineage().successorIn(all);
+    if (successor.isPresent()) {
+      return false;
+    }
+    List<String> peers =
+        shop.servers.stream()
+            .filter(other -> other.number != number)
+            .map(SimulatedServer::member)
+            .toList();
+    RollbackCheck.Result result =
+        rollback.compare(
+            new RollbackCheck.Machine(lineage(), member(), peers, content::hasOrder, isUsed),
+            all,
+            List.of(),
+            missingAtPeers);
+    hasChecked = true;
+    if (rollback.takeClone()) {
+      BackupChecker.require(shop.hadClone, "false-clone", "a clone is reported by", this);
+      hasUnnoticedClone = false;
+      schedule.wantBackup();
+    }
+    isCatchingUp = result == RollbackCheck.Result.CATCHING_UP;
+    if (result == RollbackCheck.Result.BEHIND) {
+      behind = Optional.of(lineage().recordedIn(all));
+    }
+    if (result != RollbackCheck.Result.CURRENT) {
+      lease.failed(now);
+      return false;
+    }
     lease.confirmed(now, now);
     runClock.see(all, now.nanos());
-    return successor.isEmpty();
+    return true;
   }
 
   Backup.Label label(List<Backup> all, long seconds) {
-    return new Backup.Label(
-        lineage().generationIn(all), content.updates(), runClock.read(now(seconds).nanos()));
+    Backup.Label label =
+        new Backup.Label(
+            lineage().generationIn(all),
+            content.updates(),
+            runClock.read(now(seconds).nanos()),
+            new Backup.Author(member(), lineage().number(), content.newestOrder()));
+    rollback.remember(label);
+    return label;
   }
 
   @Override
   public String toString() {
-    return shop.founder + " m" + number;
+    return member() + (this == shop.clone ? " (clone)" : "");
   }
 }

@@ -13,7 +13,7 @@ import java.util.function.LongConsumer;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
-/** Runs a year of backups and a year of certificates for each seed. */
+/** Runs a year of backups, a revocation and a year of certificates for each seed. */
 public final class UpkeepCampaign {
   private static final int DAYS = 365;
   private static final int VIOLATIONS_MAX = 10;
@@ -45,6 +45,7 @@ public final class UpkeepCampaign {
     BackupSimulation backups = new BackupSimulation(seed, new ModelRepository.Mirror() {}, trace);
     backups.run(DAYS);
     backups.calmDown();
+    RevocationSimulation.run(seed);
     CertificateSimulation.run(seed, 1);
     return backups.counts();
   }

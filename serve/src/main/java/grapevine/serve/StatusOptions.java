@@ -1,0 +1,68 @@
+package grapevine.serve;
+
+import grapevine.common.Json;
+import grapevine.common.machine.MachineSettings;
+import grapevine.replica.process.ExitCode;
+import grapevine.serve.host.ShopDirectory;
+import java.io.IOException;
+import java.io.PrintWriter;
+import picocli.CommandLine.Option;
+
+/** The options of {@code serve} that ask the running shop for its state, or for a set-up link. */
+final class StatusOptions {
+  @Option(names = "--status", description = "show the state of the running shop")
+  private boolean isStatus;
+
+  @Option(names = "--json", description = "with --status or --lost-orders, print JSON")
+  boolean isJson;
+
+  @Option(names = "--set-up", description = "print a new set-up link for the running shop")
+  private boolean isSetUp;
+
+  boolean isAnyGiven() {
+    return isStatus || isSetUp;
+  }
+
+  /**
+   * Returns the exit code.
+   *
+   * @param out gets the JSON for a shop that does not answer
+   */
+  int carryOut(ShopCommand command, PrintWriter out) throws IOException {
+    ShopDirectory directory = command.directory();
+    MachineSettings settings = ShopCommand.settingsIn(directory);
+    LocalApi api = new LocalApi(settings, directory.key());
+    try {
+      if (isSetUp) {
+        return printSetUpLink(command, api, settings);
+      }
+      MachineStatus status = api.status();
+      System.out.println(
+          isJson
+              ? UpgradeReport.of(directory, api).addedTo(status)
+              : new StatusReport(directory, settings, command.dataOption()).text(status));
+      return status.isHealthy() ? 0 : ExitCode.FAILED.number();
+    } catch (IOException e) {
+      String error =
+          directory.isInUse()
+              ? "The shop is starting, and does not answer yet (%s). Try again in a moment. If this lasts, its log says why."
+                  .formatted(e.getMessage())
+              : "The shop does not answer (" + e.getMessage() + "). " + command.howToStart();
+      if (isJson) {
+        out.println(Json.text(MachineStatus.unanswered(settings, error)));
+      }
+      return command.fail(error);
+    }
+  }
+
+  private static int printSetUpLink(ShopCommand command, LocalApi api, MachineSettings settings)
+      throws IOException {
+    if (!api.shopSettings().path("needsSetUp").asBoolean()) {
+      return command.fail(
+          "The shop is set up. Log in at %s/office. If you have forgotten the password, run: grapevine serve --reset-password%s"
+              .formatted(settings.publicUrl(), command.dataOption()));
+    }
+    System.out.println(api.newSetUpLink());
+    return 0;
+  }
+}

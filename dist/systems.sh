@@ -42,6 +42,12 @@ newer_package() { # file to write, command that changes the files
   dpkg-deb --root-owner-group -Zgzip -z1 --build "$place/newer" "$1" >/dev/null
 }
 
+# For newer_package. Its version differs from that of another broken package.
+break_jar() {
+  sed -i 's/^Version: .*/&2/' DEBIAN/control
+  truncate --size 1000 usr/lib/grapevine/jars/common-[0-9]*.jar
+}
+
 unpack_system() { # tar file
   mkdir "$root"
   tar -C "$root" -xf "$1"

@@ -24,7 +24,7 @@ Usage: dist/try-serve.sh shop|moves|updates dist/target/grapevine_VERSION_all.de
 
   shop     goes live, grows to three machines, upgrades them, loses one and replaces it, with mistakes and outages on the way
   moves    moves shops of release $released to serve: from launch.sh, from grapevine up, and from the package on one host and on three
-  upgrade  upgrades three machines from the package of 8ec74d6 while customers order, goes back, meets broken packages, and finishes
+  upgrade  upgrades three machines from the package of 7908a53 while customers order, goes back, meets broken packages, and finishes
   updates  updates Java and the package under a shop, which restarts by itself once it is closed
 
 SYSTEM.tar keeps the Debian system between runs. With JAVA_25=DIR, the third machine runs on that Java.

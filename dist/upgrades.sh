@@ -64,7 +64,7 @@ upgrades_all() {
   on 1 typed 'grapevine doctor' || true
   said 'can still be undone, until'
   said 'Security updates are not installed automatically'
-  has_level 8
+  has_level 9
 }
 
 goes_back() {
@@ -109,18 +109,13 @@ break_start() {
   jar --update --file usr/lib/grapevine/jars/replica-[0-9]*.jar -C "$place/damaged" grapevine/replica/ReplicaWiring.class
 }
 
-break_jar() {
-  sed -i 's/^Version: .*/&2/' DEBIAN/control
-  truncate --size 1000 usr/lib/grapevine/jars/common-[0-9]*.jar
-}
-
 goes_forward() {
   local host
   step "goes forward again, and finishes the upgrade"
   for host in 1 2; do on "$host" typed 'grapevine serve'; done
   on 2 refused 'grapevine serve --finish-upgrade' 'not every machine'
   on 3 typed 'grapevine serve'
-  has_level 8
+  has_level 9
   on 2 typed 'grapevine serve --finish-upgrade'
   on 1 until_true "the feature level did not rise" has_level 10
   on 3 refused 'grapevine serve --go-back' 'restore --kit kit.txt --list'

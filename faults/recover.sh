@@ -14,6 +14,8 @@ cases=() # each file of cases adds its own, which run in this order
 . "$here/recover/backups.sh"
 # shellcheck source=faults/recover/servers.sh
 . "$here/recover/servers.sh"
+# shellcheck source=faults/recover/images.sh
+. "$here/recover/images.sh"
 # shellcheck source=faults/recover/access.sh
 . "$here/recover/access.sh"
 # shellcheck source=faults/recover/neglect.sh

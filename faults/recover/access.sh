@@ -2,7 +2,7 @@
 # Cases of recover.sh: the owner gets back in, and a dismissed operator does not.
 # shellcheck disable=SC2154 # hosts.sh declares the variables
 
-cases+=(kit_downloads_are_audited revoked_kit_is_useless one_command_resets_a_password)
+cases+=(kit_downloads_are_audited revoked_kit_is_useless revocation_outlasts_a_storage_error one_command_resets_a_password)
 
 kit_downloads_are_audited() {
   local secret
@@ -30,6 +30,26 @@ revoked_kit_is_useless() {
   on 2 restore_here
   has_orders early late
 }
+
+revocation_outlasts_a_storage_error() {
+  local first
+  on 2 restore_exits_with 0 --list
+  first=$(tail -n 1 "$place/output" | cut -c 1-19)
+  chmod 000 "$place/sftp/shop/snapshots"
+  typed 'grapevine serve --revoke-kit --save-kit new-kit.txt' || true
+  grep -oE 'ssh-ed25519 [^ ]+' "$place/output" >>"$place/authorized_keys"
+  session=$(log_in "$owner_name" "$owner_password")
+  back_up
+  problems_have '.code == "REVOCATION_UNFINISHED"' || wrong "the old kit opens its backups, and no problem is listed"
+  chmod 700 "$place/sftp/shop/snapshots"
+  until_true "the revocation did not finish" has_finished_revocation
+  on 2 restore_exits_with 1 --dry-run
+  cp "$root/root/new-kit.txt" "$place/kit.txt"
+  on 2 restore_exits_with 0 --list
+  said "$first" || wrong "the new kit lacks the earlier backups"
+}
+
+has_finished_revocation() { ! problems_have '.code == "REVOCATION_UNFINISHED"'; }
 
 ask_for_reset_link() {
   status_of -H "Grapevine-Credential: $(inside grapevine credential --cluster-key /root/old.key)" -H "Idempotency-Key: $(now)" \

@@ -4,7 +4,7 @@
 
 # The last two change the packages of the host 1 for good.
 cases+=(unseen_orders_are_a_problem unknown_ping_is_a_problem full_disk_is_not_ready old_name_keeps_working
-  next_machine_renews_the_certificate java_update_stops_no_backup broken_upgrade_keeps_the_shop_open)
+  lapsed_domain_is_a_problem next_machine_renews_the_certificate java_update_stops_no_backup broken_upgrade_keeps_the_shop_open)
 
 readonly monitor_port=8099 java=openjdk-17-jre-headless
 
@@ -55,6 +55,16 @@ old_name_keeps_working() {
   done
 }
 
+# The host 2 has no shop, like a registrar's parking.
+lapsed_domain_is_a_problem() {
+  on 2 point_name_here
+  patience_seconds=330 until_true "the name leads elsewhere, and the operator has got no alert" has_alert 'Customers cannot reach'
+  exits_with 1 'grapevine doctor'
+  said "points to $subnet.2" || wrong "the doctor does not say where the name leads: $(gist)"
+}
+
+has_alert() { mail_to "$owner_email" | grep "$1"; } # part of the subject
+
 # The clocks jump over the pauses between the attempts.
 next_machine_renews_the_certificate() {
   local host minutes overdue=$(($(date +%s) - 10 * 86400))
@@ -104,5 +114,3 @@ broken_upgrade_keeps_the_shop_open() {
   has_orders early late
   back_up
 }
-
-break_jar() { truncate --size 1000 usr/lib/grapevine/jars/common-[0-9]*.jar; }

@@ -79,7 +79,7 @@ final class BackupWorld {
       }
       shop.confirmErasures(seconds);
     }
-    if (repository.changes() != checkedChanges || current.completed != checkedErasures) {
+    if (repository.changes() != checkedChanges || !current.completed.equals(checkedErasures)) {
       checkedChanges = repository.changes();
       checkedErasures = current.completed;
       if (!repository.list().isEmpty() && current.pendingClaim == 0) {

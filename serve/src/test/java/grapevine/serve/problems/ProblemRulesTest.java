@@ -6,7 +6,9 @@ import grapevine.common.Json;
 import grapevine.common.region.Language;
 import grapevine.common.region.Phrase;
 import grapevine.common.time.VirtualTime;
+import grapevine.common.upkeep.Backup;
 import grapevine.common.upkeep.BackupState;
+import grapevine.common.upkeep.Generation;
 import grapevine.ordering.connections.Safeguards;
 import grapevine.protocol.Member;
 import grapevine.replica.member.MemberListResponse;
@@ -183,7 +185,8 @@ class ProblemRulesTest {
         0,
         savedMillis,
         null,
-        new BackupState.Last(savedMillis, 1, 300, 0L, null),
+        new BackupState.Last(
+            savedMillis, 1, 300, 0L, new Backup.Label(new Generation(0, "rm1.a"), 1, 1)),
         new BackupState.Drill(drillMillis, drillMillis, null),
         new BackupState.Expiry(0, null),
         new BackupState.OldKits(0, false, false, null));

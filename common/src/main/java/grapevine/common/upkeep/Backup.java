@@ -50,10 +50,11 @@ public record Backup(String id, ZonedDateTime time, @Nullable Label label, boole
    * The machine that has made a backup.
    *
    * @param claim the generation that its disk claimed. A take-over raises it
-   * @param newestOrder the call id of the last order in its data; empty if it had none
+   * @param newestOrders the call id of each origin's last order. Whoever has that order has the
+   *     earlier ones too (R2)
    */
   @JsonIgnoreProperties(ignoreUnknown = true)
-  public record Author(String member, long claim, String newestOrder) {}
+  public record Author(String member, long claim, List<String> newestOrders) {}
 
   /** Stands for a backup that a repository does not list, but whose label still counts. */
   public static Backup elsewhere(Label label) {

@@ -31,7 +31,8 @@ public final class Retention {
     for (Backup backup : labelled.subList(1, labelled.size())) {
       boolean isOld = nowSeconds - backup.runSeconds() >= Duration.ofDays(keepDays).toSeconds();
       // The operator may have restored the wrong backup, so earlier generations stay whole.
-      boolean isNeeded = !backup.isOf(current) || days.add(backup.day()) || backup.isMarked();
+      boolean isNeeded =
+          !backup.isOf(current) || (!isOld && days.add(backup.day())) || backup.isMarked();
       if (backup.runSeconds() < firstRecentSeconds && (isOld || !isNeeded)) {
         expired.add(backup);
       }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * U7: compares a machine's data with its shop's backups. That shows a disk that was rolled back,
- * and a clone. Both reuse the member's update numbers, so the comparison goes by the newest order
+ * and a clone. Both reuse the member's update numbers, so the comparison goes by the newest orders
  * of each backup. Not thread-safe.
  */
 public final class RollbackCheck {
@@ -68,8 +68,8 @@ public final class RollbackCheck {
     missing =
         Stream.concat(
                 Stream.concat(Stream.of(me.member), me.peers.stream())
-                    .map(member -> orderOf(newest.get(member)))
-                    .filter(order -> !order.isEmpty() && !me.hasOrder.test(order)),
+                    .flatMap(member -> ordersOf(newest.get(member)).stream())
+                    .filter(me.hasOrder.negate()),
                 isRevoked ? Stream.of(NEW_KEY) : Stream.empty())
             .toList();
     Result behind = isRevoked ? Result.REVOKED : Result.BEHIND;
@@ -89,13 +89,20 @@ public final class RollbackCheck {
     }
     // What only a silent machine has backed up may be on the other side of a partition.
     boolean waits =
-        isRevoked || missing.contains(orderOf(mine)) || (hearsAll && !missing.isEmpty());
+        isRevoked
+            || ordersOf(mine).stream().anyMatch(missing::contains)
+            || (hearsAll && !missing.isEmpty());
     return waits ? Result.CATCHING_UP : Result.CURRENT;
   }
 
   /** What the backups had at the last comparison, and this machine did not. */
   public List<String> missing() {
     return missing;
+  }
+
+  /** A backup may be the only place that has what this machine lacks, such as an erasure. */
+  public boolean mayExpire() {
+    return missing.isEmpty();
   }
 
   /** Call this before the machine sends a backup. */
@@ -141,8 +148,8 @@ public final class RollbackCheck {
         && (label.author() == null || authorOf(label).member().equals(me.member));
   }
 
-  private static String orderOf(@Nullable Label label) {
-    return label == null ? "" : authorOf(label).newestOrder();
+  private static List<String> ordersOf(@Nullable Label label) {
+    return label == null ? List.of() : authorOf(label).newestOrders();
   }
 
   private static Author authorOf(Label label) {

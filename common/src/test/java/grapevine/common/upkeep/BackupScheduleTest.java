@@ -18,7 +18,7 @@ class BackupScheduleTest {
   private static final long START_MILLIS = Duration.ofDays(20_000).toMillis();
 
   private static final Backup.Label LABEL =
-      new Backup.Label(Backups.FIRST, 1, 1, new Backup.Author("rm1.a", 0, ""));
+      new Backup.Label(Backups.FIRST, 1, 1, new Backup.Author("rm1.a", 0, List.of()));
 
   private final BackupSchedule first = machine(1);
   private final BackupSchedule second = machine(2);

@@ -52,7 +52,7 @@ class RollbackCheckTest {
     assertThat(check.compare(machine(List.of(), false), notice, notice, List.of()))
         .isEqualTo(RollbackCheck.Result.REVOKED);
 
-    Backup.Author claiming = new Backup.Author(ME, 1, "old");
+    Backup.Author claiming = new Backup.Author(ME, 1, List.of("old"));
     assertThat(
             alone(true, Backup.elsewhere(new Backup.Label(new Generation(1, ME), 1, 1, claiming))))
         .isEqualTo(BEHIND);
@@ -66,6 +66,7 @@ class RollbackCheckTest {
     assertThat(withPeers(own, List.of(List.of("new"), List.of("other")))).isEqualTo(CATCHING_UP);
     assertThat(withPeers(own, List.of(List.of("new"), List.of("new")))).isEqualTo(BEHIND);
     assertThat(withPeers(backup("rm2.b", 11, "new"), List.of())).isEqualTo(CURRENT);
+    assertThat(check.mayExpire()).isFalse();
   }
 
   private RollbackCheck.Result alone(boolean isUsed, Backup... all) {
@@ -83,6 +84,6 @@ class RollbackCheckTest {
 
   private static Backup backup(String member, long updates, String order) {
     return Backup.elsewhere(
-        new Backup.Label(FIRST, updates, updates, new Backup.Author(member, 0, order)));
+        new Backup.Label(FIRST, updates, updates, new Backup.Author(member, 0, List.of(order))));
   }
 }

@@ -252,7 +252,7 @@ public final class BackupJob implements PurgeJob.Backups {
 
   private void expire(BackupRepository repository, List<Backup> all, int keepDays)
       throws BackupFailure, InterruptedException {
-    List<Backup> expired = Retention.expired(all, keepDays);
+    List<Backup> expired = watch.mayExpire() ? Retention.expired(all, keepDays) : List.of();
     repository.forget(expired);
     // Also if none has expired, because the last prune may have been interrupted.
     repository.prune();

@@ -66,9 +66,11 @@ public record BackupListing(
 
     Backup.@Nullable Author author() {
       String member = tags.get("member");
-      return member == null
-          ? null
-          : new Backup.Author(member, number("claim"), tags.getOrDefault("order", ""));
+      List<String> orders =
+          Stream.of(tags.getOrDefault("orders", "").split("\\+"))
+              .filter(id -> !id.isEmpty())
+              .toList();
+      return member == null ? null : new Backup.Author(member, number("claim"), orders);
     }
 
     Optional<ZoneId> zone() {
@@ -94,7 +96,7 @@ public record BackupListing(
     if (author != null) {
       tags.add("member=" + author.member());
       tags.add("claim=" + author.claim());
-      tags.add("order=" + author.newestOrder());
+      tags.add("orders=" + String.join("+", author.newestOrders()));
     }
     return tags;
   }

@@ -138,6 +138,10 @@ public final class GenerationWatch {
     missingAtPeers = missing;
   }
 
+  synchronized boolean mayExpire() {
+    return rollback.mayExpire();
+  }
+
   boolean isCopy() {
     return standing.kind() == Standing.Kind.COPY;
   }
@@ -171,7 +175,7 @@ public final class GenerationWatch {
             me.shop().updates(),
             runClock.read(clock.nanos()),
             new Backup.Author(
-                me.member(), me.shop().number(), states.newest(ShopData::newestOrder)));
+                me.member(), me.shop().number(), states.newest(ShopData::newestOrders)));
     rollback.remember(label);
     return label;
   }

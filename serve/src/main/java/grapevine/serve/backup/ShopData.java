@@ -2,6 +2,7 @@ package grapevine.serve.backup;
 
 import grapevine.common.Hash128;
 import grapevine.common.machine.MachineSettings;
+import grapevine.common.upkeep.Backup;
 import grapevine.common.upkeep.Lineage;
 import grapevine.database.ClusterRestore;
 import grapevine.database.ReplicaDatabase;
@@ -15,7 +16,10 @@ import grapevine.protocol.VectorTimestamp;
 import grapevine.serve.host.ShopDirectory;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 import java.util.function.Function;
 
 /** Reads a shop's database for the backups. */
@@ -55,20 +59,19 @@ final class ShopData {
         : Optional.of(new Lineage(ClusterRestore.generationOf(value), ids, updates, isAlone));
   }
 
-  /** The call id of the order that has arrived last; empty if there is none. */
-  static String newestOrder(CommittedState state) throws CommittedState.Outdated {
-    for (long upTo = state.sequence(); upTo > 0; upTo -= ROWS_AT_ONCE) {
-      Optional<OperationRow> newest =
-          state
-              .between(Math.max(0, upTo - ROWS_AT_ONCE), upTo, List.of(OperationKind.ORDER))
-              .stream()
-              .filter(row -> !row.isErased())
-              .max(Comparator.comparingLong(OperationRow::sequence));
-      if (newest.isPresent()) {
-        return Hash128.of(newest.get().callId()).hex();
+  /** As in {@link Backup.Author}, for the origins of the most recent orders. */
+  static List<String> newestOrders(CommittedState state) throws CommittedState.Outdated {
+    Map<MemberId, OperationRow> newest = new TreeMap<>();
+    for (long upTo = state.sequence(); upTo > 0 && newest.isEmpty(); upTo -= ROWS_AT_ONCE) {
+      for (OperationRow row :
+          state.between(Math.max(0, upTo - ROWS_AT_ONCE), upTo, List.of(OperationKind.ORDER))) {
+        newest.merge(
+            row.dot().origin(),
+            row,
+            BinaryOperator.maxBy(Comparator.comparingLong(each -> each.dot().n())));
       }
     }
-    return "";
+    return newest.values().stream().map(row -> Hash128.of(row.callId()).hex()).toList();
   }
 
   /** A tag that is no call id was not written by a shop, and so names nothing that it lacks. */

@@ -101,7 +101,7 @@ record BackupIncidents(SeededRandom random, BackupWorld world, BiConsumer<Event,
     shop.gossip(world.seconds);
     shop.erasureTurn++;
     ShopContent erased =
-        shop.servers.get(0).content.withOrder(world.orders++).erasing(world.people++);
+        shop.servers.get(0).content.withOrder(1, world.orders++).erasing(world.people++);
     shop.servers.forEach(server -> server.content = erased);
     return true;
   }

@@ -90,7 +90,7 @@ final class BackupWorld {
 
   void order(SimulatedServer server) {
     for (int count = random.between(1, 3); count > 0; count--) {
-      server.content = server.content.withOrder(orders++);
+      server.content = server.content.withOrder(server.number, orders++);
     }
     server.isUsed = true;
     server.lastCustomerSeconds = seconds;
@@ -201,7 +201,10 @@ final class BackupWorld {
   }
 
   private void expire(SimulatedServer server, Now now) {
-    List<Backup> expired = Retention.expired(repository.list(), checker.keepDays());
+    List<Backup> expired =
+        server.rollback.mayExpire()
+            ? Retention.expired(repository.list(), checker.keepDays())
+            : List.of();
     long rightForDays = Duration.ofSeconds(seconds - datesRightSince).toDays();
     checker.requireExpired(expired, seconds, rightForDays > checker.keepDays());
     expired.forEach(backup -> log.accept(Event.EXPIRY, backup));

@@ -1,28 +1,40 @@
 package grapevine.simulator.upkeep;
 
 import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * What a database holds.
  *
  * @param orders a bit for each, by its number
- * @param newestOrder the one that has arrived last; empty if it has none
+ * @param newest the number of the last order that each machine has taken; -1 for none
  * @param others how many other updates it has, such as those of background jobs
  * @param erased a bit for each person
  */
-record ShopContent(BigInteger orders, String newestOrder, long others, BigInteger erased) {
-  static final ShopContent EMPTY = new ShopContent(BigInteger.ZERO, "", 0, BigInteger.ZERO);
+record ShopContent(BigInteger orders, List<Integer> newest, long others, BigInteger erased) {
+  static final ShopContent EMPTY =
+      new ShopContent(
+          BigInteger.ZERO, Collections.nCopies(SimulatedShop.MACHINES_MAX, -1), 0, BigInteger.ZERO);
 
   long updates() {
     return orders.bitCount() + others;
   }
 
-  ShopContent withOrder(int number) {
-    return new ShopContent(orders.setBit(number), Integer.toString(number), others, erased);
+  ShopContent withOrder(int machine, int number) {
+    List<Integer> later = new ArrayList<>(newest);
+    later.set(machine - 1, number);
+    return new ShopContent(orders.setBit(number), later, others, erased);
+  }
+
+  List<String> newestOrders() {
+    return newest.stream().filter(number -> number >= 0).map(String::valueOf).toList();
   }
 
   ShopContent plus(int otherUpdates) {
-    return new ShopContent(orders, newestOrder, others + otherUpdates, erased);
+    return new ShopContent(orders, newest, others + otherUpdates, erased);
   }
 
   boolean hasOrder(String number) {
@@ -30,11 +42,11 @@ record ShopContent(BigInteger orders, String newestOrder, long others, BigIntege
   }
 
   ShopContent erasing(int person) {
-    return new ShopContent(orders, newestOrder, others, erased.setBit(person));
+    return new ShopContent(orders, newest, others, erased.setBit(person));
   }
 
   ShopContent withErasuresOf(ShopContent other) {
-    return new ShopContent(orders, newestOrder, others, erased.or(other.erased));
+    return new ShopContent(orders, newest, others, erased.or(other.erased));
   }
 
   boolean hasErasuresOf(ShopContent other) {
@@ -47,7 +59,9 @@ record ShopContent(BigInteger orders, String newestOrder, long others, BigIntege
     }
     return new ShopContent(
         orders.or(other.orders),
-        Integer.toString(other.orders.andNot(orders).bitLength() - 1),
+        IntStream.range(0, newest.size())
+            .mapToObj(i -> Math.max(newest.get(i), other.newest.get(i)))
+            .toList(),
         Math.max(others, other.others),
         erased.or(other.erased));
   }

@@ -167,7 +167,7 @@ final class SimulatedServer {
             lineage().generationIn(all),
             content.updates(),
             runClock.read(now(seconds).nanos()),
-            new Backup.Author(member(), lineage().number(), content.newestOrder()));
+            new Backup.Author(member(), lineage().number(), content.newestOrders()));
     rollback.remember(label);
     return label;
   }

@@ -7,6 +7,8 @@ import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @NullMarked
 class UpkeepCampaignTest {
@@ -19,6 +21,14 @@ class UpkeepCampaignTest {
     UpkeepCampaign.runYear(1, second::add);
 
     assertThat(first).anyMatch(line -> line.contains("restore")).isEqualTo(second);
+  }
+
+  /** Several machines are rolled back, or make backups on both sides of a partition. */
+  @ParameterizedTest
+  @ValueSource(longs = {970281, 974895, 977466, 978520, 978989})
+  @Tag("slow")
+  void a_year_that_once_broke_a_promise_keeps_them_all(long seed) {
+    assertThat(UpkeepCampaign.runYear(seed, null)).isNotEmpty();
   }
 
   /** The seeds of the mutants are among these. */

@@ -43,7 +43,7 @@ rolled_back_disk_is_not_the_shop() {
   exits_with 0 'grapevine serve --lost-orders --json'
   { said "$missing" && ! said "$id"; } || wrong "--lost-orders does not list just the order that it lacks"
   lose_shop
-  restore_here
+  on 1 restore_here
   has_orders missing 'paid by waiting@example.test'
 }
 
@@ -64,7 +64,7 @@ clone_is_noticed_and_wins_no_restore() {
   on 2 until_true "the clone goes on running" has_stopped_behind
   is_open || wrong "the shop has stopped in place of its clone"
   lose_shop
-  restore_here
+  on 1 restore_here
   has_orders early late
 }
 

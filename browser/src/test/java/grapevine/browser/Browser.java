@@ -255,14 +255,20 @@ final class Browser implements AutoCloseable {
         .pollInterval(Duration.ofMillis(80));
   }
 
-  /** Waits until the JavaScript expression is true. A failure says what the page shows instead. */
+  /** Waits until the JavaScript expression is true. */
   void awaitTrue(String expression) {
+    explained(
+        () -> waitFor(expression).until(() -> Boolean.TRUE.equals(run("return " + expression))));
+  }
+
+  /** If the wait fails, this says what the page shows instead. */
+  private void explained(Runnable wait) {
     try {
-      waitFor(expression).until(() -> Boolean.TRUE.equals(run("return " + expression)));
+      wait.run();
     } catch (ConditionTimeoutException e) {
-      String shown = (String) run("return document.querySelector('main')?.outerHTML.slice(0, 400)");
+      Object shown = run("return document.querySelector('main')?.outerHTML.slice(0, 400)");
       throw new AssertionError(
-          "%s is false at %s. %s %s".formatted(expression, url(), complaints(), shown), e);
+          "At %s, with %s and %s: %s".formatted(url(), complaints(), shown, e.getMessage()), e);
     }
   }
 
@@ -466,10 +472,12 @@ final class Browser implements AutoCloseable {
   }
 
   void awaitText(String css, String text, Duration max) {
-    waitFor(css + " says " + text)
-        .atMost(max)
-        .ignoreExceptions()
-        .untilAsserted(() -> assertThat((String) evaluate(TEXT, css)).contains(text));
+    explained(
+        () ->
+            waitFor(css + " says " + text)
+                .atMost(max)
+                .ignoreExceptions()
+                .untilAsserted(() -> assertThat((String) evaluate(TEXT, css)).contains(text)));
   }
 
   /** Saves a picture of the visible part of the page. */

@@ -70,6 +70,28 @@ class OfflinePageTest {
   }
 
   @Test
+  void a_page_whose_script_does_not_arrive_reloads_once() {
+    browser.driver().get("about:blank");
+    browser.beforePages(
+        """
+        sessionStorage.loads = 1 + Number(sessionStorage.loads ?? 0);
+        addEventListener('DOMContentLoaded', () => document.querySelector('script[src$="kitchen.js"]').dispatchEvent(new Event('error')));""");
+
+    browser.visit(shop.home + "/kitchen#/inbox/" + shop.id);
+
+    browser.find("#tabs a");
+    await()
+        .pollInSameThread()
+        .ignoreExceptions()
+        .until(
+            () ->
+                "2"
+                    .equals(
+                        browser.run(
+                            "return document.readyState === 'complete' && sessionStorage.loads")));
+  }
+
+  @Test
   void an_accept_that_waits_for_a_slow_disk_is_sent_when_the_page_is_closed() {
     String order = shop.order("COLLECTION", "Reine");
     browser.run(

@@ -63,7 +63,7 @@ const askRepayment = refund => choiceOf('repaid', t('Has the customer received {
     button(t('Yes, in cash from the till'), () => choose({method: 'CASH'}), {id: 'repaid-cash'}),
     button(t('Yes, on the card terminal'), () => choose({method: 'CARD_AT_DOOR'}), {id: 'repaid-card'}),
     button(t('Yes, another way, such as a bank transfer'), () => choose({}), {id: 'repaid-other'}),
-  ] : button(t('Yes, mark as refunded'), () => choose({}), {class: 'main'}), button(t('Not yet'), () => choose(null), {class: 'quiet'}))]);
+  ] : button(t('Yes, mark as refunded'), () => choose({}), {id: 'repaid-other', class: 'main'}), button(t('Not yet'), () => choose(null), {class: 'quiet'}))]);
 
 /**
  * Returns an element with show(order), and start(), which opens the form.

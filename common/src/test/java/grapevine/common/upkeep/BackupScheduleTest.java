@@ -93,6 +93,19 @@ class BackupScheduleTest {
   }
 
   @Test
+  void the_state_of_the_last_release_is_read() {
+    String released =
+        """
+        {"machine": 1, "destination": "d", "savedMillis": 0, "failure": null,
+         "last": {"atMillis": 0, "bytes": 0, "intervalSeconds": 300},
+         "drill": {"atMillis": 0, "passedMillis": 0, "failure": null},
+         "expiry": {"atMillis": 0, "failure": null}}
+        """;
+
+    assertThat(Json.read(released, BackupState.class)).isEqualTo(first.state());
+  }
+
+  @Test
   void the_state_of_release_0_5_0_can_be_read() {
     String stored =
         """

@@ -8510,6 +8510,25 @@ components:
         heading: {type: string, description: The dish's menu heading. Present only if another dish on the menu has the same name}
         ordered: {type: integer, description: The quantity originally ordered. Present if the kitchen has reduced it}
         adultsOnly: {const: true, description: 'Present if the dish, or a part of the meal deal, is for adults only'}
+        kitchen:
+          description: The line in the kitchen's own words. Only the restaurant's staff see it. Absent if the restaurant has none for this line
+          type: object
+          additionalProperties: false
+          properties:
+            number: {type: string, description: The dish's number}
+            name: {type: string, description: The dish's kitchen name}
+            choices: {type: array, maxItems: 30, items: {type: string}, description: "The line's `choices` in the same order, with their kitchen names"}
+            parts:
+              type: array
+              maxItems: 30
+              description: The line's `parts` in the same order
+              items:
+                type: object
+                additionalProperties: false
+                properties:
+                  number: {type: string}
+                  name: {type: string, description: 'The kitchen name of the dish, with that of its variant'}
+                  choices: {type: array, maxItems: 30, items: {type: string}}
         halves: {type: array, maxItems: 30, items: {$ref: '#/components/schemas/Id'},
           description: 'The dishes that halves were cut from, one for each portion of stock. `choices` has their names and sides'}
         parts:

@@ -1,0 +1,34 @@
+// @ts-check
+// An order's dishes in the words that the cook reads. The board, its totals and the tickets all show these.
+
+import {dishName, partLabel, typed} from '../shared/format.js';
+
+/**
+ * @typedef {Api<'QuotedLine'>} Line
+ * @typedef {{text: string, isKey: boolean, count?: number, number?: string, adultsOnly?: boolean, own: string[]}} KitchenChoice
+ *   A key choice is a variant, or a dish of a meal deal. Only such a dish has a count, a number and choices of its own.
+ * @typedef {{number?: string, name: string, menuName?: string, choices: KitchenChoice[]}} KitchenDish
+ *   menuName is what the customer has ordered, if the kitchen has another name for it.
+ */
+
+/** @type {(line: Line) => KitchenDish} */
+export function kitchenDish(line) {
+  const {number, name} = line.kitchen ?? {};
+  return {number, name: name ? typed(name) : dishName(line), menuName: name && dishName(line), choices: line.choices.flatMap((_, index) => kitchenChoice(line, index))};
+}
+
+/** @type {(line: Line, index: number) => KitchenChoice[]} Only a meal deal's equal dishes are added up. The choice for such a dish need not name it. */
+function kitchenChoice({choices, variant, parts = [], kitchen}, index) {
+  const label = choices[index];
+  const place = parts.findIndex(each => partLabel(each) === label);
+  if (place < 0) {
+    return [{text: typed(kitchen?.choices?.[index] ?? label), isKey: label === variant, own: []}];
+  }
+  if (choices.indexOf(label) < index) {
+    return [];
+  }
+  const {name, choice, choices: own = [], adultsOnly} = parts[place];
+  const named = kitchen?.parts?.[place];
+  const text = named?.name ? typed(named.name) : choice.includes(name) ? typed(choice) : `${typed(name)} (${typed(choice)})`;
+  return [{text, isKey: true, count: choices.filter(each => each === label).length, number: named?.number, adultsOnly, own: (named?.choices ?? own).map(typed)}];
+}

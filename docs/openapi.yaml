@@ -7549,6 +7549,23 @@ components:
         rules: {$ref: '#/components/schemas/DishRules'}
         someVariantsContain: {type: array, items: {type: string}, description: 'The allergens that some variants contain, but not all'}
         outsideHours: {type: boolean, description: True if the hours of the dish or its heading exclude the time for which the menu was read}
+        number: {$ref: '#/components/schemas/DishNumber'}
+    DishNumber:
+      description: >-
+        The dish's number, such as 18, 18a or S1. Case does not tell numbers apart. After an import or concurrent edits, two dishes can have the same
+        number. Needs feature level 10
+      type: string
+      maxLength: 8
+    DishNumberRequest:
+      description: >-
+        A `DishNumber`, also as in "18.", "No. 18" or "#18". An empty text removes it. A new number is refused if another dish on the menu has it
+      type: [string, 'null']
+    KitchenName:
+      description: >-
+        What the cooks call the dish or choice. Only the restaurant's staff see it, and the public menu never has it. In a request, an empty text
+        removes it. Needs feature level 10
+      type: [string, 'null']
+      maxLength: 100
     Option:
       description: The customer must select from min to max choices. Each repetition of a choice counts
       type: object
@@ -7586,6 +7603,7 @@ components:
         dish: {$ref: '#/components/schemas/DishReference'}
         soldOut: {$ref: '#/components/schemas/SoldOut'}
         rules: {$ref: '#/components/schemas/ChoiceRules'}
+        kitchenName: {$ref: '#/components/schemas/KitchenName'}
     ChoiceRules:
       description: How a choice is offered. Needs feature level 9
       type: object
@@ -7837,8 +7855,8 @@ components:
       items: {$ref: '#/components/schemas/OptionRequest'}
     OptionRequest:
       description: >-
-        If an option or choice has the id of an existing one, an absent `variants`, `repeatable`, `half`, `pricesByVariant`, `dish` or `rules` keeps its
-        value, and so does the collection price of a variant without `fullPrice`.
+        If an option or choice has the id of an existing one, an absent `variants`, `repeatable`, `half`, `pricesByVariant`, `dish`, `rules` or
+        `kitchenName` keeps its value, and so does the collection price of a variant without `fullPrice`.
       type: object
       additionalProperties: false
       required: [name, choices]
@@ -7869,6 +7887,7 @@ components:
               pricesByVariant: {anyOf: [{$ref: '#/components/schemas/PricesByVariant'}, {type: 'null'}]}
               dish: {anyOf: [{$ref: '#/components/schemas/DishReference'}, {type: 'null'}]}
               rules: {anyOf: [{$ref: '#/components/schemas/ChoiceRules'}, {type: 'null'}], description: 'Send `{}` to remove them'}
+              kitchenName: {$ref: '#/components/schemas/KitchenName'}
               soldOut: {$ref: '#/components/schemas/SoldOut', description: 'Ignored, so that you can send back what you have read'}
     FullPrice:
       description: What the dish costs as this variant
@@ -8004,6 +8023,8 @@ components:
         options: {$ref: '#/components/schemas/DishOptions'}
         optionGroupIds: {$ref: '#/components/schemas/OptionGroupIds'}
         rules: {$ref: '#/components/schemas/DishRulesRequest'}
+        number: {$ref: '#/components/schemas/DishNumberRequest'}
+        kitchenName: {$ref: '#/components/schemas/KitchenName'}
     DishEdit:
       description: Fields that are absent or null keep their value
       type: object
@@ -8021,6 +8042,8 @@ components:
         options: {$ref: '#/components/schemas/DishOptions'}
         optionGroupIds: {$ref: '#/components/schemas/OptionGroupIds'}
         rules: {$ref: '#/components/schemas/DishRulesRequest'}
+        number: {$ref: '#/components/schemas/DishNumberRequest'}
+        kitchenName: {$ref: '#/components/schemas/KitchenName'}
     KitchenDish:
       type: object
       additionalProperties: false
@@ -8040,6 +8063,8 @@ components:
         options: {type: array, items: {$ref: '#/components/schemas/Option'}, description: Without the shared option groups}
         optionGroupIds: {$ref: '#/components/schemas/OptionGroupIds'}
         rules: {$ref: '#/components/schemas/DishRules'}
+        number: {$ref: '#/components/schemas/DishNumber'}
+        kitchenName: {$ref: '#/components/schemas/KitchenName'}
     KitchenDishes:
       type: object
       additionalProperties: false

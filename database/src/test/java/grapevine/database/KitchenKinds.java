@@ -240,7 +240,9 @@ final class KitchenKinds {
         null,
         null,
         some.chance(0.5) ? List.of(GROUP) : List.of(),
-        null);
+        null,
+        some.chance(0.5) ? "18" : null,
+        some.chance(0.5) ? "咖喱鸡" : null);
   }
 
   private static void addShops(Map<Class<? extends Operation>, Generator> all) {

@@ -12,6 +12,7 @@ const LEVELS = {
   refundMethods: 10,
   changesOfService: 10,
   numberedSales: 10,
+  kitchenNames: 10,
   testOfConnectedAccounts: 10,
 };
 

@@ -15,6 +15,7 @@ import java.util.TreeMap;
 public final class Bounds {
   public static final int ID_CHARS = 100;
   public static final int NAME_CHARS = 100;
+  public static final int DISH_NUMBER_CHARS = 8;
   public static final int NOTE_CHARS = 500;
   public static final int TEXT_CHARS = 1000;
 

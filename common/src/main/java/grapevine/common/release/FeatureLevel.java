@@ -35,7 +35,8 @@ package grapevine.common.release;
  *       method that charges at once, and voided. Cash can go into or out of the till.
  *   <li>10: the seventh release. Hand-overs, refunds and corrections record their postings, and
  *       orders show their balance. A hand-over can have a tip, and a refund its own method. An
- *       amendment can change the service, the fee and the time slot.
+ *       amendment can change the service, the fee and the time slot. Dishes have numbers, dishes
+ *       and choices have kitchen names, and orders record both.
  * </ul>
  */
 public final class FeatureLevel {

@@ -22,6 +22,8 @@ import java.util.List;
  * @param options null if they stay as they are
  * @param optionGroupIds the shared option groups, which customers see after the dish's own options
  * @param rules null if there are none
+ * @param number short text, such as "18a"; null if the dish has none
+ * @param kitchenName what the cooks call the dish; null if they use its name
  */
 public record DishDetails(
     String category,
@@ -34,7 +36,9 @@ public record DishDetails(
     @JsonInclude(JsonInclude.Include.NON_NULL) Boolean allergensStated,
     @JsonInclude(JsonInclude.Include.NON_NULL) List<Menu.Option> options,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> optionGroupIds,
-    @JsonInclude(JsonInclude.Include.NON_NULL) DishRules rules) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) DishRules rules,
+    @JsonInclude(JsonInclude.Include.NON_NULL) String number,
+    @JsonInclude(JsonInclude.Include.NON_NULL) String kitchenName) {
   public static final List<String> DIETS = List.of("vegetarian", "vegan", "halal", "kosher");
 
   public DishDetails {
@@ -50,6 +54,8 @@ public record DishDetails(
     optionGroupIds =
         Bounds.texts("optionGroupIds", optionGroupIds, Bounds.DISH_OPTIONS, Bounds.ID_CHARS);
     rules = DishRules.orNull(rules);
+    Bounds.optional("number", number, Bounds.DISH_NUMBER_CHARS);
+    Bounds.optional("kitchenName", kitchenName, Bounds.NAME_CHARS);
     if (options != null) {
       if (options.stream().filter(Menu.Option::hasVariants).count() > 1) {
         throw new IllegalArgumentException("only one option of a dish can hold its variants");
@@ -62,7 +68,7 @@ public record DishDetails(
     }
   }
 
-  /** A dish without shared option groups and rules. */
+  /** A dish without shared option groups, rules, a number and a kitchen name. */
   public DishDetails(
       String category,
       String name,
@@ -84,6 +90,8 @@ public record DishDetails(
         allergensStated,
         options,
         List.of(),
+        null,
+        null,
         null);
   }
 
@@ -100,7 +108,27 @@ public record DishDetails(
         allergensStated,
         options,
         groupIds,
-        newRules);
+        newRules,
+        number,
+        kitchenName);
+  }
+
+  /** The same dish with this number and kitchen name. Each can be null. */
+  public DishDetails withKitchenWords(String newNumber, String newKitchenName) {
+    return new DishDetails(
+        category,
+        name,
+        pricePence,
+        diet,
+        allergens,
+        onMenu,
+        description,
+        allergensStated,
+        options,
+        optionGroupIds,
+        rules,
+        newNumber,
+        newKitchenName);
   }
 
   /** The same dish with its diets and allergens in alphabetical order, to be compared. */
@@ -132,7 +160,9 @@ public record DishDetails(
         allergensStated,
         options,
         optionGroupIds,
-        rules);
+        rules,
+        number,
+        kitchenName);
   }
 
   /** Whether an empty list of allergens means that the dish has none. */
@@ -141,6 +171,9 @@ public record DishDetails(
   }
 
   int level() {
+    if (number != null || kitchenName != null) {
+      return FeatureLevel.TENTH;
+    }
     int ofOptions =
         options == null
             ? FeatureLevel.FIRST

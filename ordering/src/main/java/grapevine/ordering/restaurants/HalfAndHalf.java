@@ -101,7 +101,9 @@ public final class HalfAndHalf {
         isStated,
         dish.backAt(),
         dish.optionGroupIds(),
-        DishRules.orNone(dish.rules()).withCollectionPrice(price.collectionPricePence()));
+        DishRules.orNone(dish.rules()).withCollectionPrice(price.collectionPricePence()),
+        dish.number(),
+        dish.kitchenName());
   }
 
   private static Menu.Option withHalves(

@@ -39,6 +39,11 @@ public record Menu(String restaurantId, boolean demo, List<Category> categories)
     return map((category, item) -> item.at(atMillis, zone, category.availability()));
   }
 
+  /** Orders are priced from a menu with kitchen names. No answer may contain that menu. */
+  Menu withoutKitchenNames() {
+    return map((category, item) -> item.withoutKitchenNames());
+  }
+
   /** The menu with each dish changed. It is the same object if every dish stays the same object. */
   Menu map(BiFunction<Category, Item, Item> change) {
     List<Category> changed =
@@ -127,6 +132,8 @@ public record Menu(String restaurantId, boolean demo, List<Category> categories)
    * @param someVariantsContain the allergens that some variants contain, but not all
    * @param outsideHours true if the hours of the dish or its heading exclude the time for which the
    *     menu was read; else null
+   * @param number short text, such as "18a"; null if the dish has none
+   * @param kitchenName what the cooks call the dish; null if they use its name
    */
   public record Item(
       String id,
@@ -146,7 +153,10 @@ public record Menu(String restaurantId, boolean demo, List<Category> categories)
       @JsonView(FeatureLevel.Seventh.class) @JsonInclude(JsonInclude.Include.NON_EMPTY)
           List<String> someVariantsContain,
       @JsonView(FeatureLevel.Seventh.class) @JsonInclude(JsonInclude.Include.NON_NULL)
-          Boolean outsideHours) {
+          Boolean outsideHours,
+      @JsonView(FeatureLevel.Tenth.class) @JsonInclude(JsonInclude.Include.NON_NULL) String number,
+      @JsonView(FeatureLevel.Tenth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
+          String kitchenName) {
     public Item {
       diet = List.copyOf(diet);
       allergens = List.copyOf(allergens);
@@ -183,6 +193,8 @@ public record Menu(String restaurantId, boolean demo, List<Category> categories)
           backAt,
           null,
           List.of(),
+          null,
+          null,
           null);
     }
 
@@ -251,7 +263,9 @@ public record Menu(String restaurantId, boolean demo, List<Category> categories)
           backAt,
           rules,
           inSome,
-          outsideHours);
+          outsideHours,
+          number,
+          kitchenName);
     }
 
     private Item with(
@@ -275,7 +289,32 @@ public record Menu(String restaurantId, boolean demo, List<Category> categories)
           back,
           rules,
           someVariantsContain,
-          isOutsideHours);
+          isOutsideHours,
+          number,
+          kitchenName);
+    }
+
+    private Item withoutKitchenNames() {
+      List<Option> shown = mapped(options, option -> option.map(it -> it.withKitchenName(null)));
+      return kitchenName == null && shown == options
+          ? this
+          : new Item(
+              id,
+              name,
+              pricePence,
+              diet,
+              allergens,
+              inStock,
+              portionsLeft,
+              shown,
+              description,
+              allergensStated,
+              backAt,
+              rules,
+              someVariantsContain,
+              outsideHours,
+              number,
+              null);
     }
   }
 
@@ -402,6 +441,9 @@ public record Menu(String restaurantId, boolean demo, List<Category> categories)
 
     /** The feature level that the option needs in an operation (R26). */
     int level() {
+      if (choices.stream().anyMatch(choice -> choice.kitchenName() != null)) {
+        return FeatureLevel.TENTH;
+      }
       if (repeatable != null
           || half != null
           || choices.stream().anyMatch(choice -> choice.rules() != null)) {

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param soldOut null while the choice is in stock. It is read from a register of its own, so edits
  *     of dishes and groups do not store it
  * @param rules null if there are none
+ * @param kitchenName what the cooks call the choice; null if they use its name
  */
 @NullMarked
 public record MenuChoice(
@@ -43,7 +44,9 @@ public record MenuChoice(
     @JsonView(FeatureLevel.Seventh.class) @JsonInclude(JsonInclude.Include.NON_NULL)
         Menu.@Nullable SoldOut soldOut,
     @JsonView(FeatureLevel.Ninth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
-        @Nullable ChoiceRules rules) {
+        @Nullable ChoiceRules rules,
+    @JsonView(FeatureLevel.Tenth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
+        @Nullable String kitchenName) {
   public MenuChoice {
     Bounds.required("id", id, Bounds.ID_CHARS);
     Bounds.required("name", name, Bounds.NAME_CHARS);
@@ -53,9 +56,10 @@ public record MenuChoice(
     onMenu = Boolean.FALSE.equals(onMenu) ? false : null;
     pricesByVariant = Variants.checkedPrices(pricesByVariant);
     rules = ChoiceRules.NONE.equals(rules) ? null : rules;
+    Bounds.optional("kitchenName", kitchenName, Bounds.NAME_CHARS);
   }
 
-  /** A choice without rules. */
+  /** A choice without rules and a kitchen name. */
   public MenuChoice(
       String id,
       String name,
@@ -78,6 +82,7 @@ public record MenuChoice(
         pricesByVariant,
         dish,
         soldOut,
+        null,
         null);
   }
 
@@ -135,7 +140,8 @@ public record MenuChoice(
         pricesByVariant,
         dish,
         soldOut,
-        rules);
+        rules,
+        kitchenName);
   }
 
   public MenuChoice withPrice(long pence) {
@@ -152,7 +158,8 @@ public record MenuChoice(
             pricesByVariant,
             dish,
             soldOut,
-            rules);
+            rules,
+            kitchenName);
   }
 
   public MenuChoice withClaims(@Nullable List<String> diets, @Nullable List<String> contained) {
@@ -167,7 +174,8 @@ public record MenuChoice(
         pricesByVariant,
         dish,
         soldOut,
-        rules);
+        rules,
+        kitchenName);
   }
 
   public MenuChoice withFullPrice(Menu.@Nullable FullPrice price) {
@@ -182,12 +190,24 @@ public record MenuChoice(
         pricesByVariant,
         dish,
         soldOut,
-        rules);
+        rules,
+        kitchenName);
   }
 
   public MenuChoice withPricesByVariant(Map<String, Long> prices) {
     return new MenuChoice(
-        id, name, pricePence, diet, allergens, onMenu, fullPrice, prices, dish, soldOut, rules);
+        id,
+        name,
+        pricePence,
+        diet,
+        allergens,
+        onMenu,
+        fullPrice,
+        prices,
+        dish,
+        soldOut,
+        rules,
+        kitchenName);
   }
 
   public MenuChoice withDish(Menu.@Nullable DishReference named) {
@@ -202,7 +222,8 @@ public record MenuChoice(
         pricesByVariant,
         named,
         soldOut,
-        rules);
+        rules,
+        kitchenName);
   }
 
   public MenuChoice withSoldOut(Menu.@Nullable SoldOut state) {
@@ -219,7 +240,8 @@ public record MenuChoice(
             pricesByVariant,
             dish,
             state,
-            rules);
+            rules,
+            kitchenName);
   }
 
   public MenuChoice withRules(@Nullable ChoiceRules others) {
@@ -234,7 +256,26 @@ public record MenuChoice(
         pricesByVariant,
         dish,
         soldOut,
-        others);
+        others,
+        kitchenName);
+  }
+
+  public MenuChoice withKitchenName(@Nullable String other) {
+    return Objects.equals(other, kitchenName)
+        ? this
+        : new MenuChoice(
+            id,
+            name,
+            pricePence,
+            diet,
+            allergens,
+            onMenu,
+            fullPrice,
+            pricesByVariant,
+            dish,
+            soldOut,
+            rules,
+            other);
   }
 
   boolean isOnMenu() {

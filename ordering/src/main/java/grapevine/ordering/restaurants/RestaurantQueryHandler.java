@@ -174,6 +174,7 @@ public record RestaurantQueryHandler(
                 run.get()
                     .restaurant()
                     .menu()
+                    .withoutKitchenNames()
                     .at(get.atMillis(), run.get().restaurant().region().zone())),
             get.atMillis()));
   }

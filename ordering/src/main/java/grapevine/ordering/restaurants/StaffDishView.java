@@ -17,6 +17,8 @@ import java.util.stream.Stream;
  * @param description null if there is none
  * @param allergensStated as in {@link Menu.Item}
  * @param backAt until when a dish that is not in stock has run out; null if that is not known
+ * @param number short text, such as "18a"; null if the dish has none
+ * @param kitchenName what the cooks call the dish; null if they use its name
  */
 public record StaffDishView(
     String id,
@@ -35,7 +37,10 @@ public record StaffDishView(
     @JsonView(FeatureLevel.Seventh.class) @JsonInclude(JsonInclude.Include.NON_EMPTY)
         List<String> optionGroupIds,
     @JsonView(FeatureLevel.Seventh.class) @JsonInclude(JsonInclude.Include.NON_NULL)
-        DishRules rules) {
+        DishRules rules,
+    @JsonView(FeatureLevel.Tenth.class) @JsonInclude(JsonInclude.Include.NON_NULL) String number,
+    @JsonView(FeatureLevel.Tenth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
+        String kitchenName) {
   public StaffDishView {
     diet = List.copyOf(diet);
     allergens = List.copyOf(allergens);
@@ -59,7 +64,9 @@ public record StaffDishView(
         item.allergensStated(),
         item.backAt(),
         List.of(),
-        item.rules());
+        item.rules(),
+        item.number(),
+        item.kitchenName());
   }
 
   /** A new dish. */
@@ -87,7 +94,9 @@ public record StaffDishView(
         details.statesAllergens(),
         backAt,
         details.optionGroupIds(),
-        details.rules());
+        details.rules(),
+        details.number(),
+        details.kitchenName());
   }
 
   /** The details without the options: an edit with them changes nothing. */
@@ -111,7 +120,9 @@ public record StaffDishView(
         allergensStated,
         withOptions,
         optionGroupIds,
-        rules);
+        rules,
+        number,
+        kitchenName);
   }
 
   public StaffDishView editedTo(DishDetails details) {
@@ -145,7 +156,9 @@ public record StaffDishView(
         allergensStated,
         until,
         groupIds,
-        rules);
+        rules,
+        number,
+        kitchenName);
   }
 
   /**
@@ -184,7 +197,9 @@ public record StaffDishView(
         hasChoices ? backAt : null,
         variants.isEmpty() ? rules : rulesWith(variants),
         common.inSome(),
-        null);
+        null,
+        number,
+        kitchenName);
   }
 
   private DishRules rulesWith(List<MenuChoice> variants) {

@@ -105,6 +105,8 @@ final class StoryShop {
               null,
               null,
               null,
+              null,
+              null,
               null);
       menu.add(new RestaurantEdit.MenuDish(dish.name(), details));
       rates.put(dish.name(), rate(dish.vatPercent));

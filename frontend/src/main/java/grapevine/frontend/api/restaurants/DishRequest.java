@@ -2,6 +2,7 @@ package grapevine.frontend.api.restaurants;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.region.Region;
+import grapevine.frontend.http.ProblemCode;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.restaurants.DishDetails;
 import grapevine.ordering.restaurants.DishRules;
@@ -11,6 +12,7 @@ import grapevine.ordering.restaurants.MenuSorting;
 import grapevine.ordering.restaurants.RestaurantConfiguration;
 import grapevine.ordering.restaurants.StaffDishView;
 import grapevine.ordering.restaurants.Variants;
+import grapevine.ordering.text.DishNumberParser;
 import grapevine.ordering.text.TextCleaner;
 import java.util.List;
 import java.util.Map;
@@ -23,8 +25,8 @@ import java.util.Optional;
  *
  * @param allergensStated true with an empty list declares that the dish contains none of the
  *     region's allergens. Otherwise an empty list means that the allergens are unknown
- * @param optionGroupIds not written if it is null, like {@code rules}, so that a retry has the hash
- *     that earlier releases computed
+ * @param optionGroupIds not written if it is null, like the fields after it, so that a retry has
+ *     the hash that earlier releases computed
  */
 public record DishRequest(
     String category,
@@ -37,7 +39,9 @@ public record DishRequest(
     Boolean onMenu,
     List<OptionRequest> options,
     @JsonInclude(JsonInclude.Include.NON_NULL) List<String> optionGroupIds,
-    @JsonInclude(JsonInclude.Include.NON_NULL) Rules rules) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) Rules rules,
+    @JsonInclude(JsonInclude.Include.NON_NULL) String number,
+    @JsonInclude(JsonInclude.Include.NON_NULL) String kitchenName) {
 
   /** The conditions on which a dish is sold; see {@link DishRules}. */
   record Rules(AvailabilityRequest availability, Long collectionPricePence, Boolean adultsOnly) {
@@ -84,7 +88,39 @@ public record DishRequest(
         optionGroupIds == null
             ? now.map(StaffDishView::optionGroupIds).orElse(List.of())
             : checkedGroupIds(),
-        rules(now, !variants.isEmpty()));
+        rules(now, !variants.isEmpty()),
+        number == null ? now.map(StaffDishView::number).orElse(null) : parsedNumber(),
+        RestaurantEditErrors.text(
+            "/kitchenName",
+            TextCleaner.line(kitchenName),
+            now.map(StaffDishView::kitchenName),
+            Bounds.NAME_CHARS));
+  }
+
+  /** Null if the request removes the number. */
+  private String parsedNumber() {
+    Optional<String> parsed = DishNumberParser.parse(number);
+    RestaurantEditErrors.unless(
+        parsed.isPresent() || number.isBlank(),
+        "/number",
+        "A dish number has up to {{max}} digits and letters, such as 18, 18a or S1.",
+        Map.of("max", Bounds.DISH_NUMBER_CHARS));
+    return parsed.orElse(null);
+  }
+
+  /** An import can give two dishes one number. That must not block other edits of them. */
+  private void requireFreeNumber(RestaurantConfiguration kitchen, String itemId) {
+    String wanted = number == null ? null : parsedNumber();
+    if (wanted == null
+        || wanted.equalsIgnoreCase(kitchen.dish(itemId).map(StaffDishView::number).orElse(null))) {
+      return;
+    }
+    for (StaffDishView other : kitchen.dishes()) {
+      if (other.onMenu() && wanted.equalsIgnoreCase(other.number())) {
+        throw ProblemCode.EDIT_INVALID.refusedAt(
+            "/number", "{{dish}} already has this number.", Map.of("dish", other.name()));
+      }
+    }
   }
 
   private List<String> checkedGroupIds() {
@@ -108,9 +144,10 @@ public record DishRequest(
 
   /**
    * The same request with its heading as another dish of the menu spells it. Refuses option groups
-   * and dishes that the menu does not have.
+   * and dishes that the menu does not have, and the number of another dish.
    */
   DishRequest within(RestaurantConfiguration kitchen, String itemId) {
+    requireFreeNumber(kitchen, itemId);
     for (int i = 0; optionGroupIds != null && i < optionGroupIds.size(); i++) {
       RestaurantEditErrors.unless(
           kitchen.optionGroup(optionGroupIds.get(i)).isPresent(),
@@ -145,7 +182,9 @@ public record DishRequest(
         onMenu,
         options,
         optionGroupIds,
-        rules);
+        rules,
+        number,
+        kitchenName);
   }
 
   /**

@@ -32,9 +32,9 @@ import java.util.stream.Collectors;
 
 /**
  * An option of a dish, or a shared option group, as a client sends it. Released clients send back
- * options without the fields of feature levels 7 and 9, so those fields keep their value if they
- * are left out. They are not written if they are null, so that a retry has the hash that earlier
- * releases computed.
+ * options without the fields of feature levels 7, 9 and 10, so those fields keep their value if
+ * they are left out. They are not written if they are null, so that a retry has the hash that
+ * earlier releases computed.
  *
  * @param id left out for a new option; so is a choice's
  */
@@ -62,7 +62,8 @@ record OptionRequest(
       @JsonInclude(JsonInclude.Include.NON_NULL) Map<String, Long> pricesByVariant,
       @JsonInclude(JsonInclude.Include.NON_NULL) Menu.DishReference dish,
       @JsonInclude(JsonInclude.Include.NON_NULL) Menu.SoldOut soldOut,
-      @JsonInclude(JsonInclude.Include.NON_NULL) ChoiceRules rules) {}
+      @JsonInclude(JsonInclude.Include.NON_NULL) ChoiceRules rules,
+      @JsonInclude(JsonInclude.Include.NON_NULL) String kitchenName) {}
 
   /** What a dish costs as one variant. */
   record FullPrice(Long pricePence, Long collectionPricePence) {
@@ -338,7 +339,12 @@ record OptionRequest(
         isVariant ? Map.of() : prices,
         dish,
         null,
-        rules);
+        rules,
+        RestaurantEditErrors.text(
+            pointer + "/kitchenName",
+            TextCleaner.line(sent.kitchenName),
+            now.map(MenuChoice::kitchenName),
+            Bounds.NAME_CHARS));
   }
 
   private static ChoiceRules rules(String pointer, ChoiceRules sent) {

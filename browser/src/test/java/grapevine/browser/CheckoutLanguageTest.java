@@ -142,12 +142,12 @@ class CheckoutLanguageTest {
   @ParameterizedTest
   @CsvSource({
     "de, Zahlungspflichtig bestellen",
-    "nl, Bestelling met betalingsverplichting",
-    "fr, Commande avec obligation de paiement",
-    "es, Pedido con obligaci\u00f3n de pago",
-    "en, Order with obligation to pay"
+    "nl, Bestellen en betalen",
+    "fr, Commander et payer",
+    "es, Pedir y pagar",
+    "en, Order and pay"
   })
-  void the_order_button_has_only_the_laws_words_and_the_total_stands_beside_it(
+  void the_order_button_says_only_that_one_pays_and_the_total_stands_beside_it(
       String language, String words) {
     toCheckout(language);
     for (String method : List.of("CASH", "CARD_AT_DOOR")) {

@@ -27,11 +27,11 @@ import {followUnpaid, unpaidId} from './unpaid-basket.js';
 
 /**
  * In the EU, the button has to say that the order must be paid for, and nothing else (Directive 2011/83/EU, article 8(2); § 312j BGB).
- * Each catalogue has the law's own words for that, so only English has a plain button, in the countries that ask for one. It says
- * "pay" too, because Britain has a similar rule (Consumer Contracts Regulations 2013, regulation 14).
+ * Any unambiguous words will do. German keeps the statute's, which its shoppers know. Britain has a similar rule (Consumer Contracts
+ * Regulations 2013, regulation 14). Only the English button has the price too, in the countries that ask for that.
  */
 const HAS_PLAIN_BUTTON = region.plainOrderButton && language === 'en';
-const ORDER = HAS_PLAIN_BUTTON ? t('Place order') : t('Order with obligation to pay');
+const ORDER = HAS_PLAIN_BUTTON ? t('Place order') : t('Order and pay');
 const TYPING_MILLIS = 700;
 
 export async function checkoutView({leaving, again}) {

@@ -8,8 +8,8 @@ import java.util.Map;
 /**
  * A row of {@code countries.json}: what CLDR does not say about a country.
  *
- * @param plainOrderButton true if the English order button need not say that the order obliges to
- *     pay, as it must in the EU; null if it has to, or if that is not known
+ * @param plainOrderButton true if the English order button may also show the price, which it must
+ *     not in the EU; null if it must not, or if that is not known
  * @param tipStepPence the smallest tip that the checkout suggests; null to derive it from the
  *     basket
  * @param printerCodePage the code page of thermal printers; null for the western one

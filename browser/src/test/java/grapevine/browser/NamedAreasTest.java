@@ -35,7 +35,7 @@ class NamedAreasTest {
     Workers.account(home, "Orla", "RESTAURANT");
     owner = Workers.session(home, "Orla");
     String profile =
-        "{'name':'The Pot','address':'2 Camden Street','outcodes':['D02, Dublin 6, Rathmines']}";
+        "{'name':'The Pot','address':'2 Camden Street','outcodes':['D02, Dublin 6, K78, Rathmines']}";
     restaurant = send("POST", "/v1/restaurants", profile).path("restaurantId").asText();
     String shop = "/v1/restaurants/" + restaurant;
     send("PUT", shop + "/hours", "{'hours':'24/7'}");
@@ -93,6 +93,7 @@ class NamedAreasTest {
 
     browser.awaitText("#due", "15.50");
     browser.awaitText("#deliver-postcode-area option[value=D06]", "Dublin 6 (D06)");
+    browser.awaitText("#deliver-postcode-area option[value=K78]", "Eircode area K78");
     browser.awaitText("#deliver-phone-hint", "country code");
     browser.picture("dublin-checkout");
     browser.type("#deliver-line1", "14 Leinster Road");
@@ -111,7 +112,7 @@ class NamedAreasTest {
   @Test
   void an_eircode_is_enough_and_its_district_goes_before_the_area() {
     browser.visit(home + "/#/menu/" + restaurant);
-    browser.awaitText("#reach", "Dublin 2 (D02), Dublin 6 (D06), Rathmines");
+    browser.awaitText("#reach", "Dublin 2 (D02), Dublin 6 (D06), Eircode area K78, Rathmines");
     toCheckout();
     browser.awaitText("#why-not", "Choose your area to order.");
     browser.type("#deliver-postcode", "d02x2");
@@ -147,7 +148,7 @@ class NamedAreasTest {
     browser.click(Workers.pressOpened(order, "close"));
 
     browser.visit(home + "/kitchen#/profile/" + restaurant);
-    assertThat(browser.property("#districts", "value")).isEqualTo("D02, D06, Rathmines");
+    assertThat(browser.property("#districts", "value")).isEqualTo("D02, D06, K78, Rathmines");
     assertThat(browser.count("#radius")).isZero();
     browser.click("#profile button.main");
     browser.awaitText("#profile", "Saved.");
@@ -168,7 +169,7 @@ class NamedAreasTest {
     toCheckout();
     browser.find("#needs-postcode");
     PseudoLanguage.assertTranslated(
-        browser, "The Pot", "Coddle", "D02", "D06", "Rathmines", "Dublin");
+        browser, "The Pot", "Coddle", "D02", "D06", "Rathmines", "Dublin", "Eircode", "K78");
   }
 
   private void toCheckout() {

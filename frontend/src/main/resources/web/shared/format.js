@@ -93,11 +93,12 @@ export function addressLines({line1, line2}, postcode) {
   return lines.filter(Boolean);
 }
 
-/** A district with the name by which people know it: D08 becomes Dublin 8 (D08). */
+/** A district with the name by which people know it: D08 becomes Dublin 8 (D08). Among such names, a bare T12 would mean nothing. */
 export function areaName(area) {
   const {pattern, name} = region.postcode?.districtName ?? {};
   const whole = pattern && new RegExp(`^(?:${pattern})$`);
-  return whole && whole.test(area) ? `${area.replace(whole, name)} (${area})` : area;
+  return !whole ? area : whole.test(area) ? `${area.replace(whole, name)} (${area})`
+    : /^[A-Z]\d+$/.test(area) ? t('{{postcode}} area {{code}}', {postcode: region.postcode.name, code: area}) : area;
 }
 
 /** Delivery areas, with three or more numbers in a row as a range: 1011–1019, 1052. */

@@ -156,7 +156,7 @@ record MenuView(
             "Delivers within {{distance}} km", Map.of("distance", translator.number(kilometres)))
         : translator.text(
             "Delivers to {{areas}}",
-            Map.of("areas", PageFormats.areas(profile.outcodes(), translator.region())));
+            Map.of("areas", PageFormats.areas(profile.outcodes(), translator)));
   }
 
   private static String closed(ShopContent content, Translator translator) {

@@ -1,7 +1,6 @@
 package grapevine.frontend.api.shops;
 
 import grapevine.common.region.PostcodeFormat;
-import grapevine.common.region.Region;
 import grapevine.common.region.Translator;
 import grapevine.ordering.Rfc3339;
 import java.math.BigDecimal;
@@ -62,7 +61,7 @@ final class PageFormats {
   }
 
   /** Delivery areas, with three or more numbers in a row as a range. */
-  static String areas(List<String> areas, Region region) {
+  static String areas(List<String> areas, Translator translator) {
     List<String> shown = new ArrayList<>();
     int start = 0;
     for (int end = 1; end <= areas.size(); end++) {
@@ -72,7 +71,7 @@ final class PageFormats {
       if (end - start > 2) {
         shown.add(areas.get(start) + "\u2013" + areas.get(end - 1));
       } else {
-        areas.subList(start, end).forEach(area -> shown.add(areaName(area, region)));
+        areas.subList(start, end).forEach(area -> shown.add(areaName(area, translator)));
       }
       start = end;
     }
@@ -85,11 +84,18 @@ final class PageFormats {
         && Integer.parseInt(area) == Integer.parseInt(before) + 1;
   }
 
-  private static String areaName(String area, Region region) {
-    PostcodeFormat format = region.conventions().postcode();
+  private static String areaName(String area, Translator translator) {
+    PostcodeFormat format = translator.region().conventions().postcode();
     PostcodeFormat.DistrictName known = format == null ? null : format.districtName();
-    return known != null && area.matches(known.pattern())
-        ? area.replaceFirst("^(?:" + known.pattern() + ")$", known.name()) + " (" + area + ")"
+    if (known == null) {
+      return area;
+    }
+    if (area.matches(known.pattern())) {
+      return area.replaceFirst("^(?:" + known.pattern() + ")$", known.name()) + " (" + area + ")";
+    }
+    return area.matches("[A-Z]\\d+")
+        ? translator.text(
+            "{{postcode}} area {{code}}", Map.of("postcode", format.name(), "code", area))
         : area;
   }
 

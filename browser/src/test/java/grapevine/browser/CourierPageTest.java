@@ -232,6 +232,23 @@ class CourierPageTest {
   }
 
   @Test
+  void on_the_road_a_card_begins_with_the_customers_address() {
+    Workers.account(home, "Remy", "COURIER");
+    try (Browser browser = Browser.open(Browser.PHONE)) {
+      Workers.logIn(browser, home + "/courier", "Remy");
+      String order = Workers.order(home, customer);
+      List.of("accept", "prepare", "ready").forEach(step -> Workers.move(home, order, step, owner));
+      browser.click("#free " + Workers.press(order, "claim"));
+      browser.awaitText("#mine .way", "Pick up:");
+
+      browser.click(Workers.press(order, "pick-up"));
+
+      browser.awaitText("#mine .way", "Ada King");
+      browser.picture("courier-on-the-road");
+    }
+  }
+
+  @Test
   void a_login_in_another_tab_changes_the_page() {
     Workers.account(home, "Tess", "COURIER");
     Workers.account(home, "Uma", "COURIER");

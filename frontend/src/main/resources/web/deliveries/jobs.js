@@ -216,6 +216,8 @@ function ownCard(first) {
     const step = stepOf({...order, status}) + JSON.stringify(now.deliverTo);
     if (shown !== step) {
       shown = step;
+      // On the road, the customer's address comes first. The restaurant's number is still needed if nobody opens.
+      (['ACCEPTED', 'PREPARING', 'READY'].includes(status) ? wrong : actions).after(from);
       // The address goes when the courier says that it is over, also without a connection.
       fill(way, !isOver(status) && status !== LATER.release && deliverTo(now));
       fill(actions, steps({...order, status}, doing));

@@ -314,7 +314,8 @@ class ShopMenuTest {
     browser.click("dialog .main");
     add("Lager");
     toCheckout();
-    browser.awaitText(".basket .line", "Prawn Korma, Prawn Korma, Rice Contains crustaceans, nuts");
+    browser.awaitText(".basket .line", "2 × Prawn Korma Rice Contains crustaceans, nuts");
+    assertThat(browser.count(".basket .deal-part")).isEqualTo(2);
     Customer.sayWhere(browser);
     browser.click("#place:enabled");
     browser.find("#adult:focus:invalid");
@@ -345,7 +346,7 @@ class ShopMenuTest {
     browser.click(".portion [value$=soya-milk]");
     browser.click("dialog .main");
     toCheckout();
-    String chosen = "Large Margherita, Large Margherita + Olives, Latte + Soya milk";
+    String chosen = "Large Margherita Large Margherita + Olives Latte + Soya milk";
     browser.awaitText(".basket .line", chosen + " Vegetarian · Contains gluten, milk, soya");
     Customer.sayWhere(browser);
     assertThat(place().path("subtotalPence").asLong()).isEqualTo(2_190);

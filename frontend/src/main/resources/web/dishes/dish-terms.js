@@ -124,7 +124,7 @@ export function namesOf(choices) {
 export const lineOf = (dish, choices, quantity) => ({
   itemId: dish.id, name: dish.name,
   choices: [...choices.map(idOf), ...choices.flatMap(({own = []}, index) => own.map(each => `${index}/${idOf(each)}`))],
-  choiceNames: namesOf(choices),
+  choiceNames: namesOf(choices), isDeal: choices.some(choice => choice.dish),
   unitPence: unitPence(dish, choices, 'DELIVERY'), collectionPence: unitPence(dish, choices, 'COLLECTION'), quantity});
 
 /** The lowest price with the choices that are required, after "from" if other such choices cost more. */

@@ -7,7 +7,7 @@ import {choicesOf, chosenOf, entryOf, lineOf, partOf} from '../dishes/dish-terms
 import {ask, get} from '../shared/api.js';
 import {lineFacts, needs} from '../shared/dish-facts.js';
 import {button, fill, h} from '../shared/dom.js';
-import {capital, dishName, money} from '../shared/format.js';
+import {capital, dishName, money, typed} from '../shared/format.js';
 import {t} from '../shared/i18n.js';
 import {read} from '../shared/store.js';
 import {amount, basketNow, changeLine, linePence, linesOf, menuOf, serviceOf, setNote, setQuantity} from './basket.js';
@@ -83,6 +83,12 @@ export async function askFacts(basket, signal) {
 export const lineList = (basket, changed, isCheckout = false) =>
   h('ul', {class: 'plain'}, basket.lines.map((line, index) => lineRow(basket, line, index, changed, isCheckout)));
 
+/** A line's choices. Each dish of a meal deal has a row, and equal ones are added up. */
+export function choicesText(labels, isDeal) {
+  const counted = (label, count = labels.filter(each => each === label).length) => count > 1 ? `${count} × ${typed(label)}` : label;
+  return isDeal ? [...new Set(labels)].map(label => h('span', {class: 'deal-part'}, counted(label))) : labels.join(', ');
+}
+
 /** The row has update(), which shows the last quote and leaves the focus and a half-typed note alone. */
 function lineRow(basket, line, index, changed, isCheckout) {
   const key = keyOf(basket.restaurantId, line);
@@ -115,7 +121,7 @@ function lineRow(basket, line, index, changed, isCheckout) {
     const issue = faults.get(key);
     const {quoted, phone} = known.get(key) ?? {};
     // A quote with an issue may have left out the very choice that is wrong.
-    chosen.textContent = (quoted && !issue ? quoted.choices : line.choiceNames).join(', ');
+    fill(chosen, choicesText(quoted && !issue ? quoted.choices : line.choiceNames, line.isDeal || quoted?.parts?.length > 0));
     fill(stated, quoted && lineFacts(quoted, phone));
     price.textContent = money((isCheckout && quoted ? quoted.unitPricePence : linePence(line, serviceOf(basket))) * line.quantity);
     fault.hidden = !issue;

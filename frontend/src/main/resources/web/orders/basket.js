@@ -15,7 +15,7 @@ let stored = 'basket';
 
 /**
  * {id, restaurantId, restaurantName, services, etaMinutes, demo, isAgain, before, lines}, or null. A line is {itemId, name, heading, choices,
- * choiceNames, unitPence, collectionPence, quantity, note}.
+ * choiceNames, isDeal, unitPence, collectionPence, quantity, note}.
  */
 export const basketNow = () => read(stored);
 

@@ -17,6 +17,7 @@ import {address, failure} from '../shared/router.js';
 import {shopBefore} from '../shared/shop-before.js';
 import {follow} from '../shared/stream-lists.js';
 import {changesOf} from './amendments.js';
+import {choicesText} from './basket-lines.js';
 import {sums} from './checkout.js';
 import {offersAfterRemoval} from './customer-offers.js';
 import {reorder} from './customer-orders.js';
@@ -238,7 +239,7 @@ function receipt(order, phone) {
   return [
     h('h2', {}, t('Order summary')),
     h('ul', {class: 'plain'}, order.lines.map(line => h('li', {class: 'line'},
-      h('span', {}, line.quantity > 0 ? `${line.quantity} × ${dishName(line)}` : t('Removed: {{dish}}', {dish: dishName(line)}), line.choices.length > 0 && h('span', {class: 'soft small'}, ` ${line.choices.join(', ')}`),
+      h('span', {}, line.quantity > 0 ? `${line.quantity} × ${dishName(line)}` : t('Removed: {{dish}}', {dish: dishName(line)}), line.choices.length > 0 && h('span', {class: 'soft small'}, ' ', choicesText(line.choices, line.parts?.length > 0)),
         line.ordered > line.quantity && h('strong', {class: 'small'}, ' ', t('(you ordered {{quantity}})', {quantity: line.ordered})), line.note && h('span', {class: 'small'}, ' ', h('bdi', {}, line.note)),
         h('span', {class: 'line-facts'}, lineFacts(line, phone))),
       h('span', {}, money(line.linePence))))),

@@ -69,9 +69,12 @@ export async function vatView({argument: id, leaving}) {
 /** Leaves out the meal deals that need no rate, because their whole price has the rates of their dishes. */
 function withoutDeals(settings, {items}) {
   const dishes = new Map(items.map(dish => [dish.id, dish]));
+  // A choice such as that of the rice leaves the price alone, unless it is among the paid options.
+  const withoutPlainOptions = deal => ({...deal, options: deal.options.filter(({variants, half, choices}) => variants || half || choices.some(choice => choice.dish))});
   const needsNone = ({id, percent, tablePercent, options}) => percent === undefined && tablePercent === undefined
-    && !options && dishes.has(id) && isOnlyParts(dishes.get(id), part => dishes.get(part));
-  return {...settings, dishes: settings.dishes.filter(dish => !needsNone(dish))};
+    && !options && dishes.has(id) && isOnlyParts(withoutPlainOptions(dishes.get(id)), part => dishes.get(part));
+  const isDeal = ({id}) => dishes.get(id)?.options.some(option => option.choices.some(choice => choice.dish));
+  return {...settings, dishes: settings.dishes.filter(dish => !needsNone(dish)).map(dish => ({...dish, isDeal: isDeal(dish)}))};
 }
 
 const unrated = ({number, dishes}) => number ? dishes.filter(dish => dish.percent === undefined) : [];
@@ -84,7 +87,9 @@ export function unratedNotice(id, signal) {
   const element = h('div', {id: 'unrated'});
   get(`/v1/restaurants/${encodeURIComponent(id)}/vat`, {signal}).then(settings => unratedDishes(id, settings, signal)).catch(() => []).then(dishes => fill(element, dishes.length > 0
     && notice('warn', h('p', {}, t('No {{tax}} rate is set for {{names}}.', {tax, names: someOf(dishes.map(dish => dish.name))}), ' ',
-      t('No {{tax}} is counted for such a dish, and its order gets no {{tax}} receipt.', {tax}), ' ', h('a', {href: addressOf('vat', id)}, t('Set {{tax}} rates', {tax}))))));
+      t('No {{tax}} is counted for such a dish, and its order gets no {{tax}} receipt.', {tax}), ' ',
+      dishes.some(dish => dish.isDeal) && [t('A meal deal needs its own rate if it can cost more than its dishes do on their own, for example with a paid extra.'), ' '],
+      h('a', {href: addressOf('vat', id)}, t('Set {{tax}} rates', {tax}))))));
   return element;
 }
 

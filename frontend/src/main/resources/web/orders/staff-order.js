@@ -141,9 +141,11 @@ function orderForm({restaurant, cashStepPence, menu}, customer, told, leaving, r
   const show = () => {
     basket().lines.length > 0 && told?.remove();
     handedOver.input.checked = isChosen ? handedOver.input.checked : needsNoKitchen(restaurantId, basket().lines);
-    fill(lines, h('h2', {tabindex: -1}, t('Dishes')), basket().lines.length > 0 ? lineList(basket(), () => {}, true) : h('p', {class: 'soft'}, t('None yet.')));
+    fill(lines, h('h2', {tabindex: -1, class: basket().lines.length > 0 && 'unseen'}, t('Dishes')), basket().lines.length > 0 ? lineList(basket(), () => {}, true) : h('p', {class: 'soft'}, t('None yet.')));
     arrange();
   };
+  // The last customer's change must not stand above the next customer's order.
+  [customer.channels, customer.element, customer.extras].forEach(part => part.addEventListener('input', () => told?.remove()));
   customer.onChange(arrange);
   onBasket(show, leaving);
   show();

@@ -275,6 +275,22 @@ class KitchenJsonTest {
         {"adultsOnly":true}},"atMillis":5}""");
   }
 
+  @Test
+  void a_number_and_kitchen_names_are_written_beside_the_names() {
+    List<MenuChoice> rice = List.of(new MenuChoice("r", "Rice", 0).withKitchenName("白饭"));
+    List<Menu.Option> options = List.of(new Menu.Option("side", "Side", 0, 1, rice));
+    DishDetails curry =
+        new DishDetails("Mains", "Curry", 9, List.of(), List.of(), true, null, null, options)
+            .withKitchenWords("18", "咖喱鸡");
+    assertReadsBack(
+        new RestaurantEdit.EditDish("r", "d-1", curry, 5),
+        """
+        {"op":"edit-dish","restaurantId":"r","itemId":"d-1","dish":{"category":"Mains","name":"Curry",\
+        "pricePence":9,"diet":[],"allergens":[],"onMenu":true,"options":[{"id":"side","name":"Side",\
+        "min":0,"max":1,"choices":[{"id":"r","name":"Rice","pricePence":0,"kitchenName":"白饭"}]}],\
+        "number":"18","kitchenName":"咖喱鸡"},"atMillis":5}""");
+  }
+
   private static void assertReadsBack(Operation operation, String json) {
     assertThat(Json.text(operation)).isEqualTo(json);
     assertThat(Json.read(json, Operation.class)).isEqualTo(operation);

@@ -83,8 +83,10 @@ import grapevine.ordering.orders.Correction;
 import grapevine.ordering.orders.DeliverTo;
 import grapevine.ordering.orders.Fulfilment;
 import grapevine.ordering.orders.HandOver;
+import grapevine.ordering.orders.KitchenWords;
 import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.OrderCommandKind;
+import grapevine.ordering.orders.OrderFieldVisibility;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.orders.PayAtDoor;
@@ -136,6 +138,8 @@ import grapevine.ordering.takings.MoveTillCash;
 import grapevine.ordering.vouchers.EndVoucher;
 import grapevine.ordering.vouchers.GetVoucher;
 import grapevine.ordering.vouchers.IssueVoucher;
+import grapevine.ordering.watch.ReadWatched;
+import grapevine.ordering.watch.WatchTarget;
 import grapevine.ordering.webhooks.AddWebhook;
 import grapevine.ordering.webhooks.CompletedDeliveries;
 import grapevine.ordering.webhooks.EventType;
@@ -561,6 +565,46 @@ class VocabularyJsonTest {
 
       assertThat(Json.read(Json.bytes(query), Query.class)).isEqualTo(query);
     }
+  }
+
+  @Test
+  void the_kitchens_words_need_level_ten() {
+    KitchenWords words = new KitchenWords("18", "咖喱鸡", List.of("白饭"), List.of());
+    QuotedLine curry =
+        new QuotedLine(
+            "c",
+            "Curry",
+            1,
+            9,
+            9,
+            List.of("Rice"),
+            null,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null,
+            List.of(),
+            List.of(),
+            words);
+    assertNeedsLevelTen(
+        new AmendOrder(
+            PAID, "r", "a", 1, List.of(curry), null, null, null, null, null, null, null, 5),
+        """
+        {"op":"amend-order","orderId":"PAID","restaurantId":"r","id":"a","number":1,"lines":[\
+        {"itemId":"c","name":"Curry","quantity":1,"unitPricePence":9,"linePence":9,"choices":["Rice"],\
+        "kitchen":{"number":"18","name":"咖喱鸡","choices":["白饭"]}}],"atMillis":5}\
+        """);
+  }
+
+  @Test
+  void a_watched_order_is_asked_for_with_a_view_that_every_release_knows() {
+    WatchTarget order = new WatchTarget.OneOrder(PAID, OrderFieldVisibility.CUSTOMER);
+
+    assertThat(Json.text(new ReadWatched.TargetRequest(order, List.of())))
+        .contains("\"view\":\"ALL\"");
   }
 
   private static void assertNeedsLevelTen(Operation operation, String json) {

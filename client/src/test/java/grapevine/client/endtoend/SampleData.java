@@ -109,7 +109,8 @@ final class SampleData {
                 """)
             .path("id")
             .asText();
-    vine.put(items + "/" + dish, "{\"pricePence\": 525}");
+    vine.put(
+        items + "/" + dish, "{\"pricePence\": 525, \"number\": \"18\", \"kitchenName\": \"焦糖布丁\"}");
     vine.put(items + "/" + dish + "/stock", "{\"portions\": 9}");
     vine.put(items + "/skin-on-chips/availability", "{\"inStock\": false}");
     boss.post("/v1/vouchers", "{\"code\": \"WELCOME-1\", \"discountPence\": 300, \"limit\": 3}");

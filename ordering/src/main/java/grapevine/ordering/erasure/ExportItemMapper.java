@@ -81,7 +81,10 @@ final class ExportItemMapper {
   private record SentMail(String about, Action.State state, String at) {}
 
   static Item order(Order order) {
-    return item(Part.ORDERS, order.id(), OrderResponse.of(order, order.durability()));
+    return item(
+        Part.ORDERS,
+        order.id(),
+        OrderResponse.of(OrderFieldVisibility.CUSTOMER.show(order), order.durability()));
   }
 
   /** An offer still has the customer's postcode, and reasons, which can name anybody. */

@@ -71,8 +71,8 @@ public record NotificationReader(ContactReader contacts) {
     Optional<OrderFieldVisibility> view =
         switch (to.get().kind()) {
           case CUSTOMER ->
-              Optional.of(OrderFieldVisibility.ALL)
-                  .filter(all -> rights.actors(viewer).contains(ActorRole.CUSTOMER));
+              Optional.of(OrderFieldVisibility.CUSTOMER)
+                  .filter(customer -> rights.actors(viewer).contains(ActorRole.CUSTOMER));
           case KITCHEN ->
               Optional.of(OrderFieldVisibility.KITCHEN)
                   .filter(kitchen -> rights.actors(viewer).contains(ActorRole.RESTAURANT));

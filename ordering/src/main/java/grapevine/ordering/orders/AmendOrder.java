@@ -149,7 +149,8 @@ public record AmendOrder(
 
   @Override
   public int level() {
-    return fulfilment == null && quarter == null ? FeatureLevel.NINTH : FeatureLevel.TENTH;
+    int own = fulfilment == null && quarter == null ? FeatureLevel.NINTH : FeatureLevel.TENTH;
+    return lines.stream().mapToInt(QuotedLine::level).reduce(own, Math::max);
   }
 
   /** The times of an order that was placed at that moment, after this amendment. */

@@ -127,10 +127,14 @@ final class ChoiceCheck {
   }
 
   String label(Selection selection) {
+    return labels().of(selection);
+  }
+
+  SelectionLabels labels() {
     if (labels == null) {
       labels = new SelectionLabels(options, translator.region());
     }
-    return labels.of(selection);
+    return labels;
   }
 
   /** Null if no variant is chosen. */

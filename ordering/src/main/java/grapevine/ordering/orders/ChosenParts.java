@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.ObjIntConsumer;
@@ -42,6 +43,24 @@ final class ChosenParts {
 
     DietaryInfo.Allergens allergens() {
       return part.allergens(own.chosen());
+    }
+
+    /** Null if the kitchen has no name for the choice, its dish or its variant. */
+    String kitchenName() {
+      if (choice.kitchenName() != null) {
+        return choice.kitchenName();
+      }
+      Menu.Item dish = part.item();
+      if (part.variant().isEmpty()) {
+        return dish.kitchenName();
+      }
+      MenuChoice variant = part.variant().get(0);
+      return dish.kitchenName() == null && variant.kitchenName() == null
+          ? null
+          : Objects.requireNonNullElse(dish.kitchenName(), dish.name())
+              + " ("
+              + Objects.requireNonNullElse(variant.kitchenName(), variant.name())
+              + ")";
     }
   }
 
@@ -112,6 +131,38 @@ final class ChosenParts {
       labels.add(selection.choice().dish() == null ? check.label(selection) : next.next().label());
     }
     return labels;
+  }
+
+  KitchenWords kitchenWords(Menu menu) {
+    Iterator<Portion> next = parts.iterator();
+    List<String> labels = new ArrayList<>();
+    List<KitchenWords.Part> named = new ArrayList<>();
+    for (Selection selection : check.selections()) {
+      if (selection.choice().dish() == null) {
+        labels.add(kitchenLabel(menu, check, selection));
+        continue;
+      }
+      Portion portion = next.next();
+      String number = portion.part.item().number();
+      String name = portion.kitchenName();
+      List<String> own =
+          portion.own.selections().stream().map(it -> kitchenLabel(menu, portion.own, it)).toList();
+      labels.add(QuotedLine.Part.label(check.labels().forKitchen(selection, name, number), own));
+      named.add(
+          new KitchenWords.Part(
+              number,
+              name == null ? null : check.labels().forKitchen(selection, name, null),
+              KitchenWords.ifOther(own, quoted.get(named.size()).choices())));
+    }
+    return new KitchenWords(
+        item.number(), item.kitchenName(), KitchenWords.ifOther(labels, labels()), named);
+  }
+
+  /** A half has the number of the dish that it is cut from. */
+  private static String kitchenLabel(Menu menu, ChoiceCheck check, Selection selection) {
+    String whole = selection.choice().halfOf();
+    String number = whole == null ? null : menu.find(whole).orElseThrow().item().number();
+    return check.labels().forKitchen(selection, selection.choice().kitchenName(), number);
   }
 
   /** What the line's halves, and the parts' own choices, add to its price. */

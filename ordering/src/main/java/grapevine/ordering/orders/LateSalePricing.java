@@ -47,14 +47,14 @@ public final class LateSalePricing {
           it ->
               it.code() == QuoteIssue.Code.ITEM_UNKNOWN
                   && it.pointer().startsWith(pointer + "/"))) {
-        addOffMenu(line);
+        addOffMenu(line, null);
         continue;
       }
       if (menuRates.dishes().containsKey(quoted)) {
         dishRates.put(line, menuRates.dishes().get(quoted));
       }
       if (has(it -> it.pointer().startsWith(pointer + "/choices"))) {
-        addOffMenu(line);
+        addOffMenu(line, menu.lines().get(quoted));
       } else {
         addFromMenu(line, quoted);
       }
@@ -115,23 +115,31 @@ public final class LateSalePricing {
     return menu.issues().stream().anyMatch(issue);
   }
 
-  private void addOffMenu(int line) {
+  /**
+   * @param listed the line as far as the menu still has it; null if the dish is gone
+   */
+  private void addOffMenu(int line, @Nullable QuotedLine listed) {
     BasketLine asked = basket.lines().get(line);
     ChargedPrices.Line sold = charged.lines().get(line);
     long pence = Money.times(sold.unitPricePence(), asked.quantity());
+    KitchenWords words =
+        listed == null || listed.kitchen() == null
+            ? null
+            : listed.kitchen().forChoices(listed.choices(), sold.choices()).withoutParts();
     lines.add(
         new QuotedLine(
-            asked.itemId(),
-            sold.name(),
-            asked.quantity(),
-            sold.unitPricePence(),
-            pence,
-            sold.choices(),
-            null,
-            null,
-            asked.note(),
-            null,
-            null));
+                asked.itemId(),
+                sold.name(),
+                asked.quantity(),
+                sold.unitPricePence(),
+                pence,
+                sold.choices(),
+                null,
+                null,
+                asked.note(),
+                null,
+                null)
+            .withKitchen(words));
     offMenuPence += pence;
   }
 

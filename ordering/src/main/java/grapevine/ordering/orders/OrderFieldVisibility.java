@@ -10,12 +10,15 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Determines which of the customer's name, address, phone, notes, refunds and taxes a viewer sees;
- * no other class decides this.
+ * Determines which of the customer's name, address, phone, notes, refunds and taxes a viewer sees,
+ * and who sees the {@link KitchenWords}; no other class decides this.
  */
 public enum OrderFieldVisibility {
-  /** For the customer and for operators. */
+  /** For operators, and for staff who have ordered from their own restaurant. */
   ALL,
+
+  /** All but the kitchen's words. */
+  CUSTOMER,
 
   /**
    * Has the note for the door only if the restaurant delivers itself, or if it speaks of an
@@ -39,15 +42,31 @@ public enum OrderFieldVisibility {
    * @param actors as {@link OrderPermissions} gives them
    */
   public static OrderFieldVisibility of(Viewer viewer, Collection<ActorRole> actors) {
-    if (viewer.is(Role.OPERATOR) || actors.contains(ActorRole.CUSTOMER)) {
+    if (viewer.is(Role.OPERATOR)) {
       return ALL;
     }
-    return actors.contains(ActorRole.RESTAURANT) ? KITCHEN : COURIER;
+    boolean isStaff = actors.contains(ActorRole.RESTAURANT);
+    if (actors.contains(ActorRole.CUSTOMER)) {
+      return isStaff ? ALL : CUSTOMER;
+    }
+    return isStaff ? KITCHEN : COURIER;
+  }
+
+  public static Quote forCustomer(Quote quote) {
+    return quote.withLines(withoutKitchenWords(quote.lines()));
   }
 
   public Order show(Order order) {
     return switch (this) {
       case ALL -> order;
+      case CUSTOMER ->
+          order.lines().stream().allMatch(line -> line.kitchen() == null)
+              ? order
+              : order.showing(
+                  withoutKitchenWords(order.lines()),
+                  order.deliverTo(),
+                  order.note(),
+                  order.doorNote());
       case KITCHEN ->
           order.doorNote() == null
                   || order.staysInHouse()
@@ -59,7 +78,7 @@ public enum OrderFieldVisibility {
               ? OFFER.show(order)
               : atTheDoor(order).withoutRefunds().withoutBreakdown();
       case OFFER ->
-          order.showing(withoutNotes(order), null, null, null).withoutRefunds().withoutBreakdown();
+          order.showing(forCourier(order), null, null, null).withoutRefunds().withoutBreakdown();
     };
   }
 
@@ -68,10 +87,14 @@ public enum OrderFieldVisibility {
     String door = order.doorNote();
     String note = door == null ? order.note() : door;
     return order.showing(
-        withoutNotes(order), order.deliverTo(), note == null || note.isBlank() ? null : note, door);
+        forCourier(order), order.deliverTo(), note == null || note.isBlank() ? null : note, door);
   }
 
-  private static List<QuotedLine> withoutNotes(Order order) {
-    return order.lines().stream().map(QuotedLine::withoutNote).toList();
+  private static List<QuotedLine> forCourier(Order order) {
+    return withoutKitchenWords(order.lines()).stream().map(QuotedLine::withoutNote).toList();
+  }
+
+  private static List<QuotedLine> withoutKitchenWords(List<QuotedLine> lines) {
+    return lines.stream().map(line -> line.withKitchen(null)).toList();
   }
 }

@@ -117,7 +117,7 @@ public record OrderQueryHandler(CommittedState committed, OrderReader orders, Fa
         if (shown.size() == list.limit()) {
           return new OrderQuery.FoundOrders(new OrderPage(shown, CursorCodec.encode(lastShown)));
         }
-        shown.add(withCourierName(found.get()).order());
+        shown.add(OrderFieldVisibility.CUSTOMER.show(withCourierName(found.get()).order()));
         lastShown = at;
       }
       if (rows.size() < atOnce) {

@@ -218,7 +218,7 @@ public record PlaceOrder(
     }
     int ofLines = lines.stream().mapToInt(QuotedLine::level).max().orElse(FeatureLevel.FIRST);
     if (ofLines > FeatureLevel.EIGHTH || (billing != null && billing.needsNinthLevel())) {
-      return FeatureLevel.NINTH;
+      return Math.max(FeatureLevel.NINTH, ofLines);
     }
     if (needsLateCount() || (billing != null && billing.needsEighthLevel())) {
       return FeatureLevel.EIGHTH;

@@ -267,7 +267,10 @@ public final class Pricing {
                 : null,
             parts.hasAdultsOnly() ? true : null,
             parts.quoted(),
-            halves.stream().map(dish -> dish.item().id()).toList());
+            halves.stream().map(dish -> dish.item().id()).toList(),
+            occasion.featureLevel() >= FeatureLevel.TENTH
+                ? parts.kitchenWords(restaurant.menu())
+                : null);
     return Optional.of(new PricedLine(quoted, choices));
   }
 

@@ -82,6 +82,24 @@ public record Quote(
         issues, methods.isEmpty() ? null : List.copyOf(methods), breakdown, vat, offerHints);
   }
 
+  Quote withLines(List<QuotedLine> shown) {
+    return new Quote(
+        shown,
+        subtotalPence,
+        discountPence,
+        deliveryFeePence,
+        serviceFeePence,
+        tipPence,
+        totalPence,
+        orderable,
+        issues,
+        arrival,
+        paymentMethods,
+        breakdown,
+        vat,
+        offerHints);
+  }
+
   Quote with(PriceBreakdown compact, List<OfferHint> hints) {
     return with(issues, paymentMethods, compact, VatShare.ifRated(compact), hints);
   }

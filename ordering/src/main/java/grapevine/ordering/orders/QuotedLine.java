@@ -9,6 +9,7 @@ import grapevine.ordering.restaurants.DietaryInfo;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * A basket line with its price. An order keeps its priced lines, even if the menu changes later.
@@ -27,6 +28,7 @@ import java.util.Map;
  * @param adultsOnly true if the dish, or a part of it, is for adults only; else null
  * @param parts the dishes in one portion of a meal deal; empty, and not written, for other dishes
  * @param halves the ids of the dishes that halves were cut from, one for each portion of stock
+ * @param kitchen null if the restaurant has no words of its own for the line
  */
 public record QuotedLine(
     String itemId,
@@ -50,7 +52,9 @@ public record QuotedLine(
     @JsonView(FeatureLevel.Seventh.class) @JsonInclude(JsonInclude.Include.NON_EMPTY)
         List<Part> parts,
     @JsonView(FeatureLevel.Ninth.class) @JsonInclude(JsonInclude.Include.NON_EMPTY)
-        List<String> halves) {
+        List<String> halves,
+    @JsonView(FeatureLevel.Tenth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
+        KitchenWords kitchen) {
 
   /**
    * A dish in a meal deal.
@@ -79,6 +83,10 @@ public record QuotedLine(
      * of parts shows their choices too.
      */
     String label() {
+      return label(choice, choices);
+    }
+
+    static String label(String choice, List<String> choices) {
       return choices.isEmpty() ? choice : choice + " + " + String.join(" + ", choices);
     }
   }
@@ -89,6 +97,7 @@ public record QuotedLine(
     allergens = allergens == null ? null : List.copyOf(allergens);
     parts = Bounds.list("parts", parts, Bounds.CHOICES);
     halves = Bounds.texts("halves", halves, Bounds.CHOICES, Bounds.ID_CHARS);
+    kitchen = KitchenWords.orNull(kitchen);
   }
 
   /** A line with only the fields that feature level 6 has. */
@@ -120,7 +129,8 @@ public record QuotedLine(
         null,
         null,
         List.of(),
-        List.of());
+        List.of(),
+        null);
   }
 
   /** A line without diets and allergens. */
@@ -137,7 +147,9 @@ public record QuotedLine(
   /** The line when only so many are left. The line that was ordered stays as it is. */
   QuotedLine withLeft(int left) {
     int first = ordered == null ? quantity : ordered;
-    return left >= quantity ? this : with(left, Money.times(unitPricePence, left), note, first);
+    return left >= quantity
+        ? this
+        : with(left, Money.times(unitPricePence, left), note, first, kitchen);
   }
 
   /** The line after a failed ID check. A meal deal keeps the parts that anybody may have. */
@@ -200,7 +212,8 @@ public record QuotedLine(
         knownAllergens,
         isForAdults,
         newParts,
-        halves);
+        halves,
+        kitchen == null ? null : kitchen.forChoices(choices, chosen));
   }
 
   boolean wasShortened() {
@@ -217,10 +230,14 @@ public record QuotedLine(
   }
 
   QuotedLine withoutNote() {
-    return note == null ? this : with(quantity, linePence, null, ordered);
+    return note == null ? this : with(quantity, linePence, null, ordered, kitchen);
   }
 
-  private QuotedLine with(int count, long pence, String text, Integer first) {
+  QuotedLine withKitchen(KitchenWords words) {
+    return Objects.equals(words, kitchen) ? this : with(quantity, linePence, note, ordered, words);
+  }
+
+  private QuotedLine with(int count, long pence, String text, Integer first, KitchenWords words) {
     return new QuotedLine(
         itemId,
         name,
@@ -237,10 +254,14 @@ public record QuotedLine(
         knownAllergens,
         adultsOnly,
         parts,
-        halves);
+        halves,
+        words);
   }
 
   int level() {
+    if (kitchen != null) {
+      return FeatureLevel.TENTH;
+    }
     if (!halves.isEmpty()) {
       return FeatureLevel.NINTH;
     }

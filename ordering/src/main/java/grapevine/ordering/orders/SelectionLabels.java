@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Words the choices of one dish, as in "Toppings: 2 × Ham (left half)". An order stores these
@@ -87,12 +88,35 @@ final class SelectionLabels {
   }
 
   String of(Selection selection) {
+    return needsGroup(selection.option()) ? withGroup(selection) : withoutGroup(selection);
+  }
+
+  /**
+   * The label that the cook reads.
+   *
+   * @param kitchenName null if the kitchen uses the choice's own name
+   * @param number that of the dish which the choice stands for, if it is to be shown
+   */
+  String forKitchen(Selection selection, @Nullable String kitchenName, @Nullable String number) {
     Menu.Option option = selection.option();
-    boolean needsGroup =
+    String name = kitchenName == null ? name(selection) : kitchenName;
+    String label = counted(selection, KitchenWords.numbered(name, number));
+    // Two groups can have one kitchen name for choices that the menu tells apart.
+    boolean isShared =
         !option.hasVariants()
-            && (namedGroupIds.contains(option.id())
-                || CHANGES_MEANING.matcher(option.name()).find());
-    return needsGroup ? withGroup(selection) : withoutGroup(selection);
+            && options.stream()
+                .filter(other -> !other.id().equals(option.id()))
+                .flatMap(other -> other.choices().stream())
+                .anyMatch(
+                    it ->
+                        name.equalsIgnoreCase(it.kitchenName())
+                            || it.name().equalsIgnoreCase(kitchenName));
+    return needsGroup(option) || isShared ? inGroup(option, label) : label;
+  }
+
+  private boolean needsGroup(Menu.Option option) {
+    return !option.hasVariants()
+        && (namedGroupIds.contains(option.id()) || CHANGES_MEANING.matcher(option.name()).find());
   }
 
   /**
@@ -118,13 +142,22 @@ final class SelectionLabels {
   }
 
   private String withGroup(Selection selection) {
-    return numbered(selection.option(), options, Menu.Option::name)
-        + ": "
-        + withoutGroup(selection);
+    return inGroup(selection.option(), withoutGroup(selection));
+  }
+
+  private String inGroup(Menu.Option option, String label) {
+    return numbered(option, options, Menu.Option::name) + ": " + label;
   }
 
   private String withoutGroup(Selection selection) {
-    String name = numbered(selection.choice(), selection.option().choices(), MenuChoice::name);
+    return counted(selection, name(selection));
+  }
+
+  private static String name(Selection selection) {
+    return numbered(selection.choice(), selection.option().choices(), MenuChoice::name);
+  }
+
+  private String counted(Selection selection, String name) {
     // One of the choice "2 × Egg" must not read like two of the choice "Egg".
     boolean isPlain =
         selection.quantity() == 1

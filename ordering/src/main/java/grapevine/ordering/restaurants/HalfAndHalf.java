@@ -121,6 +121,8 @@ public final class HalfAndHalf {
         Boolean preselected = ChoiceRules.orNone(choice.rules()).preselected();
         halves.add(
             new MenuChoice(choice.id(), whole.name(), choice.pricePence())
+                .withKitchenName(
+                    choice.kitchenName() == null ? whole.kitchenName() : choice.kitchenName())
                 .withClaims(whole.diet(), allergens(whole))
                 .withSoldOut(whole.inStock() ? choice.soldOut() : new Menu.SoldOut(whole.backAt()))
                 .withRules(new ChoiceRules(preselected, lacking, null, whole.id())));

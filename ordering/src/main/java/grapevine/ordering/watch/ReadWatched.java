@@ -21,6 +21,11 @@ public record ReadWatched(List<TargetRequest> asked, long atMillis)
    */
   public record TargetRequest(WatchTarget thing, List<Long> known) {
     public TargetRequest {
+      // R26: earlier releases do not know every view, and a replica manager needs none.
+      thing =
+          thing instanceof WatchTarget.OneOrder one
+              ? new WatchTarget.OneOrder(one.orderId())
+              : thing;
       known = List.copyOf(known);
     }
   }

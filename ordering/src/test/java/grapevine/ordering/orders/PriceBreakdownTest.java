@@ -378,7 +378,8 @@ class PriceBreakdownTest {
         null,
         adultsOnly,
         parts,
-        List.of());
+        List.of(),
+        null);
   }
 
   private static long[] sellingPrices(Random random) {

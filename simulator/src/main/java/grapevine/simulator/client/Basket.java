@@ -77,7 +77,8 @@ public record Basket(
         null,
         null,
         List.of(),
-        List.of(dish));
+        List.of(dish),
+        null);
   }
 
   public PlaceOrder order(

@@ -59,6 +59,7 @@ record AmendmentApi(OpenDataQueries openData) {
             .refused();
       }
     }
+    call.learnLevel(amendment.level()); // Only a cluster on this level gives such an answer.
     Hash128 requestHash = call.requestHash(call.salted(request));
     CompletableFuture<?> done =
         prepared.mustBeForced()

@@ -158,7 +158,7 @@ public record PlaceOrderApi(
                 translator.text(
                     "An offer cannot be applied at the moment. Try again later, or order without the offer for {{amount}}.",
                     Map.of("amount", translator.money(without.totalPence()))))
-            .with("quote", without);
+            .with("quote", OrderFieldVisibility.forCustomer(without));
     return placeAt(call, placement, prepared)
         .exceptionallyCompose(
             failure ->
@@ -273,7 +273,7 @@ public record PlaceOrderApi(
               throw Problem.of(
                       ProblemCode.PRICE_CHANGED,
                       "An offer has just been used up. No order was placed. Check the new price.")
-                  .with("quote", seen.answer().quote())
+                  .with("quote", OrderFieldVisibility.forCustomer(seen.answer().quote()))
                   .refused();
             });
   }
@@ -299,7 +299,9 @@ public record PlaceOrderApi(
       throw Problem.of(ProblemCode.NOT_ORDERABLE).with("issues", quote.issues()).refused();
     }
     if (!isPriceAgreed(request, quote)) {
-      throw Problem.of(ProblemCode.PRICE_CHANGED).with("quote", quote).refused();
+      throw Problem.of(ProblemCode.PRICE_CHANGED)
+          .with("quote", OrderFieldVisibility.forCustomer(quote))
+          .refused();
     }
   }
 
@@ -341,8 +343,10 @@ public record PlaceOrderApi(
   }
 
   private static OrderResponse shown(Order order, int durability) {
-    return OrderResponse.of(
-        order.channel() == Channel.ONLINE ? order : OrderFieldVisibility.KITCHEN.show(order),
-        durability);
+    OrderFieldVisibility view =
+        order.channel() == Channel.ONLINE
+            ? OrderFieldVisibility.CUSTOMER
+            : OrderFieldVisibility.KITCHEN;
+    return OrderResponse.of(view.show(order), durability);
   }
 }

@@ -7,6 +7,7 @@ import grapevine.frontend.api.places.OpenDataQueries;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
 import grapevine.ordering.orders.Channel;
+import grapevine.ordering.orders.OrderFieldVisibility;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.Quote;
 import grapevine.ordering.orders.QuoteRequest;
@@ -35,7 +36,7 @@ record QuoteApi(ClusterEndpointWrapper calls, OpenDataQueries openData, QuoteCac
             quoted ->
                 reachable(call, quoted)
                     .thenCompose(quote -> payable(call, basket, quote, quoted.payment())))
-        .thenApply(call::withCurrency);
+        .thenApply(quote -> call.withCurrency(OrderFieldVisibility.forCustomer(quote)));
   }
 
   /** Without a majority no uses can be counted, so the quote leaves out offers that count them. */

@@ -3,9 +3,6 @@ package grapevine.client;
 import static grapevine.client.ClientFixture.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import grapevine.client.json.JsonCodec;
-import grapevine.client.json.Order;
-import grapevine.client.text.OrderText;
 import mockwebserver3.RecordedRequest;
 import org.junit.jupiter.api.Test;
 
@@ -75,16 +72,6 @@ class OrdersForLaterCommandsTest extends ClientTestBase {
     assertThat(request.getBody().utf8())
         .isEqualTo("{\"lines\":[{\"line\":1,\"quantity\":0}],\"reason\":\"sold out\"}");
     assertThat(client.runFirst("shorten", "o-77", "0=0")).isEqualTo(2);
-  }
-
-  @Test
-  void the_kitchen_reads_the_notes_and_only_what_is_left() {
-    String lines =
-        """
-        {"lines":[{"quantity":2,"name":"Pie","note":"no\\nonions"},{"quantity":0,"name":"Rice"},
-         {"quantity":1,"name":"Tea"}]}""";
-    assertThat(OrderText.dishes(JsonCodec.read(lines, Order.class)))
-        .isEqualTo("2 x Pie (no onions), 1 x Tea");
   }
 
   @Test

@@ -340,7 +340,7 @@ final class OrderBoard {
           order.number(),
           order.status(),
           CourierAreaText.distance(order),
-          OrderText.dishes(order),
+          OrderText.dishes(screen, order),
           screen.money(order.totalPence()),
           OrderText.when(screen.formats(), order));
     }

@@ -3,7 +3,9 @@ package grapevine.client.json;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** The lines and amounts that a quote and an order have in common. */
 public sealed interface Bill permits Quote, Order {
@@ -36,6 +38,7 @@ public sealed interface Bill permits Quote, Order {
    * @param heading the dish's menu section; empty unless the menu has a second dish with this name
    * @param allergens null if they are not known
    * @param ordered the quantity originally ordered; null unless the kitchen reduced it
+   * @param kitchen null unless staff read the line, and the kitchen has words of its own for it
    */
   record Line(
       String itemId,
@@ -48,7 +51,47 @@ public sealed interface Bill permits Quote, Order {
       List<String> diet,
       @JsonSetter(nulls = Nulls.SET) List<String> allergens,
       FreeText note,
-      KnownAllergens knownAllergens) {}
+      KnownAllergens knownAllergens,
+      KitchenWords kitchen) {
+    /**
+     * The line as the cook reads it. The number follows the name, where nobody takes it for a
+     * quantity.
+     *
+     * @param canShow where it refuses a kitchen name, the menu's name stays
+     */
+    public Line inKitchenWords(Predicate<String> canShow) {
+      if (kitchen == null) {
+        return this;
+      }
+      String dish = !kitchen.name.isEmpty() && canShow.test(kitchen.name) ? kitchen.name : name;
+      List<String> labels = new ArrayList<>(choices);
+      for (int i = 0; i < kitchen.choices.size(); i++) {
+        if (canShow.test(kitchen.choices.get(i))) {
+          labels.set(i, kitchen.choices.get(i));
+        }
+      }
+      return new Line(
+          itemId,
+          kitchen.number.isEmpty() ? dish : dish + " #" + kitchen.number,
+          heading,
+          quantity,
+          ordered,
+          linePence,
+          labels,
+          diet,
+          allergens,
+          note,
+          knownAllergens,
+          null);
+    }
+  }
+
+  /**
+   * Each field is empty if the kitchen has no words of its own for it.
+   *
+   * @param choices one for each of the line's choices
+   */
+  record KitchenWords(String number, String name, List<String> choices) {}
 
   /** The allergens of a line for which some are known, but not all. */
   record KnownAllergens(List<String> contains, List<String> notStatedFor) {}

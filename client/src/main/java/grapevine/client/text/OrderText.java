@@ -82,10 +82,15 @@ public final class OrderText {
     return order.durability() > 1;
   }
 
-  /** The dishes that are left of an order, as in "2 x Pie (Large, no onions), 1 x Rice". */
-  public static String dishes(Order order) {
+  /**
+   * The dishes that are left of an order, as in "2 x Pie #18 (Large, no onions), 1 x Rice". Staff
+   * get the kitchen's names.
+   */
+  public static String dishes(Screen screen, Order order) {
     List<String> dishes = new ArrayList<>();
-    for (Bill.Line line : order.lines()) {
+    for (Bill.Line ordered : order.lines()) {
+      Bill.Line line =
+          ordered.inKitchenWords(name -> !screen.isAscii() || name.chars().allMatch(c -> c < 128));
       if (line.quantity() > 0) {
         List<String> wishes = new ArrayList<>(line.choices());
         wishes.add(line.note().toString());
@@ -104,7 +109,7 @@ public final class OrderText {
             order.status(),
             order.service().toLowerCase(Locale.ROOT),
             screen.money(order.totalPence()),
-            dishes(order));
+            dishes(screen, order));
   }
 
   /** The short number, like KD 471, or the id if there is none. */

@@ -2,7 +2,6 @@ package grapevine.client.ticket;
 
 import grapevine.client.json.Bill;
 import grapevine.client.json.Dish;
-import grapevine.client.json.Order;
 import grapevine.client.text.OrderText;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -42,8 +41,8 @@ final class DishLabels {
   }
 
   /** Takes the dishes of an order. Call it before their labels are asked for. */
-  void learnOrder(Order order) {
-    for (Bill.Line line : order.lines()) {
+  void learnLines(List<Bill.Line> lines) {
+    for (Bill.Line line : lines) {
       NumberedDish dish = learn(line);
       line.choices().forEach(choice -> learn(dish, choice));
     }

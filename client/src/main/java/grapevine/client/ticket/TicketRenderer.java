@@ -47,8 +47,7 @@ public final class TicketRenderer {
 
   /** The dishes that the order's ticket has by number, with the letters that a screen can show. */
   public List<String> numbered(Order order) {
-    labels.learnOrder(order);
-    return order.lines().stream().filter(labels::isNumbered).map(labels::of).toList();
+    return forCook(order).stream().filter(labels::isNumbered).map(labels::of).toList();
   }
 
   /** A warning if not every printer has the code page. A printer cannot be asked. */
@@ -63,7 +62,7 @@ public final class TicketRenderer {
 
   /** What to do if the code page lacks letters of the order's dishes. */
   public Optional<String> lostLettersAdvice(Order order) {
-    String dishes = String.join(" ", order.lines().stream().map(labels::of).toList());
+    String dishes = String.join(" ", forCook(order).stream().map(labels::of).toList());
     if (!page().isLost(dishes)) {
       return Optional.empty();
     }
@@ -90,7 +89,7 @@ public final class TicketRenderer {
   public byte[] forKitchen(Order order, Order before) {
     EscPos paper = begin(order);
     if (order.isCalledOff()) {
-      return calledOff(paper, order);
+      return calledOff(paper, order, forCook(order));
     }
     if (before != null) {
       String again = isSame(order, before) ? "AGAIN" : "CHANGED";
@@ -132,7 +131,7 @@ public final class TicketRenderer {
   public byte[] forBag(Order order) {
     EscPos paper = begin(order);
     if (order.isCalledOff()) {
-      return calledOff(paper, order);
+      return calledOff(paper, order, order.lines());
     }
     head(paper, order);
     for (String line : OrderText.people(order)) {
@@ -157,19 +156,19 @@ public final class TicketRenderer {
   }
 
   private EscPos begin(Order order) {
-    labels.learnOrder(order);
+    labels.learnLines(order.lines());
     return new EscPos(roll, page());
   }
 
   /** Its dishes are small and have no quantities, so that nobody takes it for an order. */
-  private byte[] calledOff(EscPos paper, Order order) {
+  private byte[] calledOff(EscPos paper, Order order, List<Bill.Line> dishes) {
     paper.line(Size.LARGE, true, "CANCELLED");
     paper.line(Size.LARGE, order.number());
     paper.line(Size.TALL, order.recipient().name().toString());
     paper.line(Size.TALL, "Do not cook or hand over.");
     paper.line(Size.NORMAL, OrderText.ending(order));
     paper.rule();
-    order.lines().forEach(line -> paper.line(Size.NORMAL, "Stop: " + labels.of(line)));
+    dishes.forEach(line -> paper.line(Size.NORMAL, "Stop: " + labels.of(line)));
     return end(paper, order);
   }
 
@@ -250,9 +249,8 @@ public final class TicketRenderer {
 
   /** The quantity of each dish with its choices and its own note. */
   private Map<PrintedDish, Integer> dishes(Order order) {
-    labels.learnOrder(order);
     Map<PrintedDish, Integer> dishes = new LinkedHashMap<>();
-    for (Bill.Line line : order.lines()) {
+    for (Bill.Line line : forCook(order)) {
       PrintedDish dish =
           new PrintedDish(
               labels.name(line),
@@ -262,6 +260,14 @@ public final class TicketRenderer {
       dishes.merge(dish, line.quantity(), Integer::sum);
     }
     return dishes;
+  }
+
+  /** The order's lines with those kitchen names that the code page has, and their labels learnt. */
+  private List<Bill.Line> forCook(Order order) {
+    List<Bill.Line> lines =
+        order.lines().stream().map(it -> it.inKitchenWords(name -> !page().isLost(name))).toList();
+    labels.learnLines(lines);
+    return lines;
   }
 
   /** Empty if no allergen is known, unless the customer has mentioned an allergy. */

@@ -3,6 +3,7 @@ package grapevine.client.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.client.json.ApiResponse;
+import grapevine.client.json.JsonCodec;
 import grapevine.client.json.Order;
 import grapevine.client.json.Quote;
 import grapevine.client.json.Restaurant;
@@ -80,9 +81,35 @@ class OrderWordsTest {
   void a_dish_has_its_heading_if_another_has_its_name() {
     assertThat(
             OrderText.dishes(
+                SCREEN,
                 json("{'lines':[{'quantity':1,'name':'Tikka','heading':'Mains'}]}")
                     .as(Order.class)))
         .isEqualTo("1 x Tikka (Mains)");
+  }
+
+  @Test
+  void a_kitchen_name_is_shown_with_its_number_if_the_terminal_has_its_characters() {
+    Order order =
+        json("{'lines':[{'quantity':1,'name':'Curry','choices':['Rice'],'kitchen':{'number':'18','name':'咖喱鸡','choices':['白饭']}}]}")
+            .as(Order.class);
+
+    assertThat(OrderText.dishes(screen(false), order)).isEqualTo("1 x 咖喱鸡 #18 (白饭)");
+    assertThat(OrderText.dishes(screen(true), order)).isEqualTo("1 x Curry #18 (Rice)");
+  }
+
+  private static Screen screen(boolean isAscii) {
+    return new Screen(
+        SCREEN.out(), SCREEN.err(), 80, false, isAscii, SCREEN.region(), SCREEN.now());
+  }
+
+  @Test
+  void the_kitchen_reads_the_notes_and_only_what_is_left() {
+    String lines =
+        """
+        {"lines":[{"quantity":2,"name":"Pie","note":"no\\nonions"},{"quantity":0,"name":"Rice"},
+         {"quantity":1,"name":"Tea"}]}""";
+    assertThat(OrderText.dishes(SCREEN, JsonCodec.read(lines, Order.class)))
+        .isEqualTo("2 x Pie (no onions), 1 x Tea");
   }
 
   @Test

@@ -455,6 +455,37 @@ class TicketRendererTest {
   }
 
   @Test
+  void the_cook_reads_kitchen_names_and_numbers_and_the_bag_has_neither() {
+    JsonNode order = orderOf(curry("Kip kerrie"));
+
+    assertThat(text(forKitchen(tickets, order, null)))
+        .containsSequence("1 x Kip kerrie #18", "    Rijst");
+    assertThat(text(forKitchen(tickets, cancelled(order), order)))
+        .contains("Stop: Kip kerrie #18 (Rijst)");
+    assertThat(text(forKitchen(tickets, order, order))).contains("AGAIN");
+    assertThat(text(forBag(tickets, order))).anyMatch(line -> line.startsWith("1 x Curry (Rice)"));
+  }
+
+  @Test
+  void a_kitchen_name_that_the_code_page_lacks_gives_way_to_that_of_the_menu() {
+    assertThat(text(forKitchen(tickets, orderOf(curry("咖喱鸡")), null)))
+        .containsSequence("1 x Curry #18", "    Rijst")
+        .noneMatch(line -> line.contains("could not be printed"));
+  }
+
+  private static ObjectNode curry(String kitchenName) {
+    ObjectNode curry = dish("a", "Curry");
+    curry.putArray("choices").add("Rice");
+    curry
+        .putObject("kitchen")
+        .put("number", "18")
+        .put("name", kitchenName)
+        .putArray("choices")
+        .add("Rijst");
+    return curry;
+  }
+
+  @Test
   void a_cancelled_order_never_prints_like_one_to_cook() {
     JsonNode order = order("Ada", "", line(2, "Pie"));
     for (byte[] ticket :

@@ -229,12 +229,19 @@ class MenuEditorTest {
     browser.click("[aria-label='Add a dish to Lunch']");
     browser.type("#dish-name", "Korma");
     look("simple", "#dish > .allergens");
+    browser.click("#words-fold > summary");
+    browser.type("#dish-number", "No. 181");
+    browser.type("#dish-kitchen-name", "腰果咖喱");
+    look("words", "#words-fold");
     addTheKorma();
     JsonNode korma = dish("Korma");
     assertThat(korma.path("category").asText()).isEqualTo("Lunch");
     assertThat(korma.at("/options/0/choices/1/allergens")).hasToString("[\"crustaceans\"]");
     assertThat(korma.at("/options/1/choices/0/pricesByVariant")).hasToString("{\"King prawn\":50}");
+    assertThat(korma.findValuesAsText("kitchenName")).containsExactlyInAnyOrder("腰果咖喱", "虾", "杏仁");
     savingChangesNothing("Korma");
+    browser.type("#menu-search", "181 咖喱");
+    browser.awaitText("[data-dish]:not([hidden])", "腰果咖喱 #181");
     browser.picture("editor-long-list");
     assertThat(browser.complaints()).allMatch(complaint -> complaint.contains("422"));
   }
@@ -249,12 +256,16 @@ class MenuEditorTest {
     browser.click(prawn + "input[value=some]");
     browser.click(prawn + "input[value=crustaceans]");
     browser.click(prawn + "summary");
+    browser.click("#variants-fold [data-option=kitchen-names]");
+    browser.type(prawn + "[data-choice=kitchen-name]", "虾");
     browser.type("#variants-name", "Main ingredient");
     browser.click("#options-fold > summary");
     browser.click("#options-add");
     browser.press("Extras");
     browser.click("[data-option=by-size]");
     browser.type("[data-choice=name]", "Almonds");
+    browser.click("#options [data-option=kitchen-names]");
+    browser.type("#options [data-choice=kitchen-name]", "杏仁");
     browser.type("[data-size=Prawn]", "50p");
     look("own-option", "#options-fold");
     browser.type(prawn + "[data-variant=name]", "vegetable");

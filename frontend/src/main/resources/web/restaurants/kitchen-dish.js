@@ -20,6 +20,7 @@ import {halvesEditor} from './kitchen-halves.js';
 import {distinct, isDeal, isPizza, isStep, keyOf, menuPath, servicesOffered, staffMenu} from './kitchen-menu-parts.js';
 import {optionalAmount, optionEditor, OPTIONS_MAX} from './kitchen-options.js';
 import {variantsEditor} from './kitchen-variants.js';
+import {dishWordsFold} from './kitchen-words.js';
 
 const NEW = {name: '', description: '', diet: [], allergens: [], allergensStated: false, options: []};
 
@@ -31,7 +32,7 @@ export async function dishView({argument: id, query, leaving}) {
   const asDeal = known ? isDeal(known) : query.has('deal');
   const asHalves = known ? Boolean(halfPricing(known)) : query.has('halves');
   const category = query.get('category') ?? (asDeal ? menu.items.find(isDeal) : asHalves ? menu.items.find(isPizza) : menu.items[menu.items.length - 1])?.category ?? '';
-  const dish = wanted ? known : {...NEW, category, ...known, id: undefined, name: ''};
+  const dish = wanted ? known : {...NEW, category, ...known, id: undefined, name: '', number: undefined, kitchenName: undefined};
   const before = wanted ? photoOrNull(pictures.get(wanted)) : null;
   const photo = photoField({restaurantId: id, label: t('Photo (optional)'), picture: before});
   // Known after the first save, so that a second one, for the photo's sake, adds no second dish.
@@ -77,6 +78,7 @@ function form({menu, dish, asDeal, asHalves, photo, beside, hasBothServices}, sa
   const known = h('datalist', {id: 'headings'}, distinct(menu.items.map(each => each.category)).map(value => h('option', {value})));
   const price = field(withSymbol(t('Price')), {id: 'dish-price', ...amountInput(dish.pricePence)});
   const description = field(t('Description (optional)'), {tag: 'textarea', id: 'dish-description', rows: 2, value: dish.description ?? ''});
+  const words = dishWordsFold(dish, menu.items);
   const diet = dietQuestion(dish.diet, t('Suitable for'));
   const allergens = allergenQuestion(allergensOf(dish), {legend: t('Allergens'), none: asDeal ? NO_EXTRA_ALLERGENS : NO_ALLERGENS, some: t('Contains:')});
   const facts = asDeal ? fold({title: t('Other food in the deal'), id: 'other-food', gist: () => factsText(diet.read(), allergens.stated())},
@@ -92,7 +94,8 @@ function form({menu, dish, asDeal, asHalves, photo, beside, hasBothServices}, sa
   const editors = () => [...hasVariants() ? [variants] : [], ...deal.rows(), ...options.rows()].sort((one, other) => place(one) - place(other));
   const element = saving({
     id: 'dish', label: t('Save dish'), save, beside,
-    fields: () => ({'/name': name, '/category': heading, '/pricePence': price, '/description': description, ...rules.fields, ...!halves && fieldsOfRows('/options', editors())}),
+    fields: () => ({'/name': name, '/category': heading, '/pricePence': price, '/description': description, ...words.fields, ...rules.fields,
+      ...!halves && fieldsOfRows('/options', editors())}),
     read() {
       const stated = allergens.read();
       const first = halves ? halves.read() : [];
@@ -102,12 +105,12 @@ function form({menu, dish, asDeal, asHalves, photo, beside, hasBothServices}, sa
       return own && {
         name: name.input.value.trim(), category: heading.input.value.trim(), pricePence: hasVariants() ? undefined : halves ? halves.lowestPence() : penceOf(price),
         description: description.input.value.trim(), diet: diet.read(), allergens: stated.allergens ?? [], allergensStated: stated.allergens !== null,
-        options: own.map(option => variants.option ? {variants: false, ...option} : option),
+        ...words.read(), options: own.map(option => variants.option ? {variants: false, ...option} : option),
         optionGroupIds: groupIds.length > 0 || dish.optionGroupIds ? groupIds : undefined,
         rules: Object.values(conditions).some(value => value !== null) || dish.rules ? conditions : undefined,
       };
     },
-  }, name, h('div', {class: 'pair'}, heading, price), known, description,
+  }, name, h('div', {class: 'pair'}, heading, price), known, description, words,
   halves || [asDeal ? deal : variants, facts], rules.adults, photo, options, !halves && (asDeal ? variants : deal), rules.folds);
   const refresh = () => {
     [price, rules.collection].forEach(each => (each.hidden = each.input.disabled = hasVariants() || asHalves));

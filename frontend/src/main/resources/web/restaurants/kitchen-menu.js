@@ -19,6 +19,7 @@ import {nameOf, placesByName} from './choice-search.js';
 import {headingAvailability} from './kitchen-availability.js';
 import {byName, choiceSwitches, fromPrice, isDeal, isPizza, isStep, menuPath, reporter, staffMenu, stockText, switchChoice, turning} from './kitchen-menu-parts.js';
 import {unratedNotice} from './kitchen-vat.js';
+import {kitchenWords} from './kitchen-words.js';
 
 const usualFilters = () => [
   [t('All dishes'), () => true],
@@ -115,10 +116,11 @@ function row(page, dish, photo) {
     more.setAttribute('aria-expanded', String(!rest.hidden));
   }, {class: 'quiet', 'data-more': dish.id, 'aria-expanded': 'false', 'aria-label': t('More: {{name}}', {name: dish.name})});
   const element = h('li', {class: 'dish-line', 'data-dish': dish.id}, picture(photo, 'small'),
-    h('div', {class: 'dish-title'}, h('h3', {}, isManager ? h('a', {href: address('dish', id, {dish: dish.id})}, dish.name) : dish.name), about),
+    h('div', {class: 'dish-title'}, h('h3', {}, isManager ? h('a', {href: address('dish', id, {dish: dish.id})}, dish.name) : dish.name),
+      kitchenWords(dish) && h('p', {}, h('bdi', {}, kitchenWords(dish))), about),
     h('div', {class: 'dish-controls'}, price(page, dish, change), stock, more), rest);
   show();
-  return Object.assign(element, {dish, show, words: wordsOf([dish.name, dish.category, ...variantsOf(dish).map(each => each.name)].join(' '))});
+  return Object.assign(element, {dish, show, words: wordsOf([dish.name, kitchenWords(dish), dish.category, ...variantsOf(dish).map(each => each.name)].join(' '))});
 }
 
 function gist({menu}, dish) {

@@ -7,6 +7,7 @@ import {t} from '../shared/i18n.js';
 import {choiceFacts} from './kitchen-allergens.js';
 import {complete, fieldsOfRows, growing, refuse} from './kitchen-form.js';
 import {distinct, keyOf} from './kitchen-menu-parts.js';
+import {kitchenNameCell, kitchenNamesBox} from './kitchen-words.js';
 
 export const OPTIONS_MAX = 20;
 export const CHOICES_MAX = 100;
@@ -51,6 +52,7 @@ export function optionEditor(sizes, option = {name: '', min: 1, max: 1, choices:
   const bySize = checkbox(t('Prices depend on the size'), {checked: hadSizes, 'data-option': 'by-size'});
   const repeatable = checkbox(t('A choice can be taken more than once, as in double cheese'), {checked: Boolean(option.repeatable), 'data-option': 'repeatable'});
   const halves = checkbox(t('A choice can go on the left or the right half'), {checked: option.choices.some(choice => choice?.rules?.halfPrice), 'data-option': 'halves'});
+  const named = kitchenNamesBox(option.choices);
   const halvesHint = h('p', {class: 'hint'}, t('Enter each price for one half, or 0 if it is free. A choice without one goes only on the whole dish.'));
   const hint = h('p', {class: 'hint'}, t('Sizes without a price cost what you enter under “Other”. If that is empty, they cost the highest price in the row.'));
   const choices = growing({id: null, words: [t('Add a choice'), t('Remove this choice')], values: option.choices, make: choiceRow, max: CHOICES_MAX, isGrid: true});
@@ -69,10 +71,11 @@ export function optionEditor(sizes, option = {name: '', min: 1, max: 1, choices:
     bySize.hidden = columns.length === 0;
     hint.hidden = bySize.hidden || !bySize.input.checked;
     halvesHint.hidden = !halves.input.checked;
-    choices.rows().forEach(row => row.show(columns, !hint.hidden, halves.input.checked));
+    choices.rows().forEach(row => row.show(columns, !hint.hidden, halves.input.checked, named.input.checked));
   };
   refresh();
-  return Object.assign(h('div', {class: 'option', onchange: refresh}, h('div', {class: 'pair'}, name, count), repeatable, halves, halvesHint, bySize, hint, choices, neutral, unstated), {
+  return Object.assign(h('div', {class: 'option', onchange: refresh}, h('div', {class: 'pair'}, name, count), repeatable, halves, halvesHint, bySize, hint,
+    named, choices, neutral, unstated), {
     option, refresh,
     name: () => name.input.value.trim(),
     rename: (before, now) => choices.rows().forEach(row => row.rename(before, now)),
@@ -88,6 +91,7 @@ export function optionEditor(sizes, option = {name: '', min: 1, max: 1, choices:
 function choiceRow(choice = {name: '', pricePence: 0}) {
   const name = field(t('Choice'), {value: choice.name, required: true, autocomplete: 'off', 'data-choice': 'name'});
   const whole = priceCells(name, {...choice, pricePence: choice.pricePence || (choice.pricesByVariant && 0)}, 'price', 'data-size');
+  const kitchenName = kitchenNameCell(choice, name);
   const half = priceCells(h('span', {class: 'field half-name'}, t('On one half')), choice.rules?.halfPrice ?? {}, 'half-price', 'data-half-size');
   const facts = choiceFacts(choice, {diet: t('With this choice, the dish is still suitable for'), allergens: t('Allergens in this choice')});
   const lacking = lackingSizes(choice.rules?.notWith ?? []);
@@ -96,21 +100,22 @@ function choiceRow(choice = {name: '', pricePence: 0}) {
     facts,
     name: () => name.input.value.trim(),
     pricedSizes: () => [...whole.pricedSizes(), ...half.pricedSizes(), ...lacking.read()],
-    show(sizes, isBySize, hasHalves) {
+    show(sizes, isBySize, hasHalves, hasKitchenNames) {
+      kitchenName.show(hasKitchenNames);
       whole.showSizes(isBySize ? sizes : [], t('free_choice'));
       half.showSizes(isBySize ? sizes : [], '');
       half.hidden = !hasHalves;
       lacking.showSizes(sizes);
     },
     rename: (before, now) => [whole, half, lacking].forEach(each => each.rename(before, now)),
-    fields: () => ({'/name': name, '/pricePence': whole.price, '/rules/halfPrice/pricePence': half.price}),
+    fields: () => ({'/name': name, '/kitchenName': kitchenName, '/pricePence': whole.price, '/rules/halfPrice/pricePence': half.price}),
     /** @param hadSizes the API keeps prices by size that a request leaves out */
     read(hadSizes) {
       const stated = facts.read();
       const {pricePence = 0, pricesByVariant = hadSizes ? {} : undefined} = whole.read();
       const halfPrice = half.hidden || half.read().pricePence === undefined ? undefined : half.read();
       const notWith = lacking.read();
-      return stated && {...choice, ...stated, name: name.input.value.trim(), pricePence, pricesByVariant,
+      return stated && {...choice, ...stated, name: name.input.value.trim(), kitchenName: kitchenName.read(), pricePence, pricesByVariant,
         rules: stated.rules || halfPrice || notWith.length > 0 ? {...stated.rules, halfPrice, notWith} : undefined};
     },
   });

@@ -7,6 +7,7 @@ import {t} from '../shared/i18n.js';
 import {choiceFacts, NO_EXTRA_ALLERGENS} from './kitchen-allergens.js';
 import {complete, fieldsOfRows, fold, growing} from './kitchen-form.js';
 import {CHOICES_MAX, optionalAmount} from './kitchen-options.js';
+import {kitchenNameCell, kitchenNamesBox} from './kitchen-words.js';
 
 /**
  * @param option the option that holds the variants; undefined if the dish has none
@@ -20,11 +21,15 @@ export function variantsEditor(option, renamed, hasBothServices) {
   const byService = hasBothServices || Boolean(option?.choices.some(variant => variant.fullPrice?.collectionPricePence !== undefined));
   const rows = growing({id: 'variants', words: [t('Add a variant'), t('Remove this variant')],
     values: option?.choices ?? [], make: variant => variantRow(renamed, byService, variant), max: CHOICES_MAX, isGrid: true});
+  const named = kitchenNamesBox(option?.choices ?? []);
   const names = () => rows.rows().map(row => row.name());
   const element = fold({title: t('Sizes or variants'), id: 'variants-fold', open: Boolean(option), gist: () => names().filter(Boolean).join(', ')},
     h('p', {class: 'hint'}, t('Enter each full price, as on your printed menu. Sizes share the diets and allergens of the dish.'), ' ',
-      t('For a variant such as Prawn, state which diets it suits and which allergens it adds.')), rows, name);
-  const show = () => (name.hidden = name.input.disabled = names().length === 0);
+      t('For a variant such as Prawn, state which diets it suits and which allergens it adds.')), named, rows, name);
+  const show = () => {
+    name.hidden = name.input.disabled = names().length === 0;
+    rows.rows().forEach(row => row.kitchenName.show(named.input.checked));
+  };
   element.addEventListener('change', show);
   show();
   return Object.assign(element, {
@@ -47,17 +52,19 @@ function variantRow(renamed, byService, variant = {name: ''}) {
       before = element.name();
     }
   }});
+  const kitchenName = kitchenNameCell(variant, name);
   const price = field(withSymbol(t('Price')), {...amountInput(variant.fullPrice?.pricePence), 'data-variant': 'price'});
   const collection = field(withSymbol(t('Collection')), {...optionalAmount(variant.fullPrice?.collectionPricePence, t('same')), 'data-variant': 'collection'});
   const facts = choiceFacts(variant, {diet: t('This variant is suitable for'), allergens: t('Allergens in this variant')});
   const element = h('div', {class: 'variant-row'}, h('div', {class: 'cells'}, name, price, byService && collection), facts);
   return Object.assign(element, {
     name: () => name.input.value.trim(),
-    nameNone: facts.nameNone,
-    fields: () => ({'/name': name, '/fullPrice/pricePence': price, '/fullPrice/collectionPricePence': collection}),
+    nameNone: facts.nameNone, kitchenName,
+    fields: () => ({'/name': name, '/kitchenName': kitchenName, '/fullPrice/pricePence': price, '/fullPrice/collectionPricePence': collection}),
     read() {
       const stated = facts.read();
-      return stated && {...variant, ...stated, name: element.name(), fullPrice: {pricePence: penceOf(price), collectionPricePence: penceOf(collection)}};
+      return stated && {...variant, ...stated, name: element.name(), kitchenName: kitchenName.read(),
+        fullPrice: {pricePence: penceOf(price), collectionPricePence: penceOf(collection)}};
     },
   });
 }

@@ -1720,6 +1720,9 @@ paths:
         those, quantities and defaults are kept, and groups for the whole, the left half and the right half become one if they agree. Hours that cannot
         be read are reported, and leave the stored hours as they are. Their dish leaves the menu, unless the file is an export. Below level 7, a dish gets the allergens of all its sizes, and `reading.unused`
         says what was left out. From level 7 it also names faulty meal deals, and dishes whose text has an age limit but which are not for adults only.
+
+        From level 10, numbers and kitchen names are kept, and numbers in front of the names become dish numbers where that is safe. A file that
+        states none leaves them as they are, unless it is an export. Below level 10, `reading.unused` says that they were left out.
       security: [{session: []}]
       parameters:
         - {$ref: '#/components/parameters/OptionalKey'}
@@ -1735,7 +1738,8 @@ paths:
           schema: {type: array, maxItems: 50, items: {type: string}}
           description: >-
             Overrides how a column is interpreted, such as `name=Entry`, `price=D`, `heading=1` or `diet=none`. The part before `=` is name, price,
-            heading, description, size, diet, allergens, available, hours, services, collection (the price for collection) or adults. The part after it
+            heading, description, size, diet, allergens, available, hours, services, collection (the price for collection), adults, number, kitchen (the kitchen name),
+            choices (a required option, such as `Boiled rice / Fried rice +0.50`) or tax (the rate). The part after it
             is the column's number, name or letter. If each size has its own price column, repeat `price`.
         - {name: acceptHours, in: query, schema: {type: array, items: {type: string}}, example: ['Lunch (12-2)'],
           description: 'The headings whose hours in `proposedHours` the owner accepts. Without this, hours in the name of a heading are not applied'}
@@ -7727,7 +7731,7 @@ components:
               letter: {type: string}
               name: {type: [string, 'null']}
               example: {type: [string, 'null'], description: 'Its first filled cell'}
-              use: {enum: [name, price, heading, description, size, diet, allergens, available, hours, services, collection, adults, currency, options, structure, null],
+              use: {enum: [name, price, heading, description, size, diet, allergens, available, hours, services, collection, adults, number, kitchen, choices, tax, currency, options, structure, null],
                 description: 'How the column was used; null if it was not used. structure means that it links rows, or marks which rows are dishes'}
               guessed: {type: boolean, description: "True if the column's use was guessed because its name is ambiguous, so the owner should check it"}
         unused:
@@ -7743,6 +7747,7 @@ components:
               name: {type: string}
               row: {type: [integer, 'null']}
         moreUnused: {type: integer, minimum: 0, description: How many more unused parts did not fit into the list `unused`}
+        notes: {type: array, items: {type: string}, description: 'Sentences that say what the import did unasked, such as taking numbers off the names'}
     Imported:
       type: object
       additionalProperties: false
@@ -7786,6 +7791,9 @@ components:
               section: {type: [string, 'null']}
               name: {type: string}
               description: {type: [string, 'null']}
+              number: {type: string, example: 18a}
+              kitchenName: {type: string}
+              taxPercent: {type: number, description: "The dish's tax rate, which is set right after the menu is saved. An export never has it"}
               pricePence: {type: integer, description: The price of the cheapest size}
               onMenu: {type: boolean}
               diet: {type: array, items: {$ref: '#/components/schemas/Diet'}}
@@ -7806,6 +7814,7 @@ components:
                         type: object
                         additionalProperties: true
                         properties:
+                          kitchenName: {type: string}
                           pricePence: {type: integer, description: What the choice adds to the price of the dish}
                           collectionPricePence: {type: integer, description: The full price of a variant for collection}
                           pricesByVariant: {type: object, additionalProperties: {type: integer}}

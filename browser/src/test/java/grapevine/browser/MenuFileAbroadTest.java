@@ -44,7 +44,7 @@ class MenuFileAbroadTest {
     browser.awaitText("#understood", "Contains buckwheat, wheat");
     browser.awaitText("#understood", "None of the 9 allergens");
     browser.awaitText("#found", "the price is marked as without tax");
-    browser.awaitText("#found", "Tax rates are not imported");
+    browser.awaitText("#understood", "Tax rate: 8%");
     browser.picture("tokyo-file");
     browser.click("#save-menu");
     browser.awaitText("#found", "2 added");

@@ -92,6 +92,24 @@ class MenuFileTest {
   }
 
   @Test
+  void the_preview_shows_numbers_and_kitchen_names_and_does_not_fold_dropped_columns()
+      throws IOException {
+    choose(
+        "chinese.csv",
+        """
+        No.,Dish,Chinese name,Price,Choice of rice,VAT,Spice,Cost,Supplier,Shelf
+        18,Chicken curry,咖喱鸡,9.50,Boiled rice / Fried rice +0.50 / Chips,13.5%,2,3.10,Market,A
+        19,Beef satay,沙爹牛,9.90,yes,13.5%,1,3.60,Market,B
+        """);
+
+    browser.awaitText("#understood", "No. 18 Chicken curry Tax rate: 13.5% Kitchen name: 咖喱鸡");
+    browser.awaitText("#import-notes", "“Chinese name” was read as kitchen names");
+    browser.awaitText("#unused", "these dishes stay off the menu: Beef satay");
+    assertThat(browser.find("#unused").getText()).contains("Spice; Cost; Supplier; Shelf");
+    Workers.look(browser, "numbers and kitchen names in a preview");
+  }
+
+  @Test
   void the_preview_shows_variants_and_shared_options_and_proposes_hours() throws IOException {
     choose(
         "takeaway.csv",

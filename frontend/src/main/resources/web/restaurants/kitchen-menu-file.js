@@ -5,7 +5,7 @@ import {hasDecimalComma, scaled, symbol, written} from '../shared/amounts.js';
 import {ask, get, post, withQuery} from '../shared/api.js';
 import {allergenName, ALLERGENS, facts, factsText, warned} from '../shared/dish-facts.js';
 import {button, checkbox, complaint, field, fill, h, notice, radio, saveAs, select, trying} from '../shared/dom.js';
-import {capital, money} from '../shared/format.js';
+import {capital, money, percent} from '../shared/format.js';
 import {labelled, language, region, t} from '../shared/i18n.js';
 import {withDayNames} from '../shared/opening.js';
 import {address, progress} from '../shared/router.js';
@@ -152,7 +152,7 @@ class Reading {
     };
     const title = h('h2', {}, t('{{count}} dishes found', {count: dishes.length}));
     return dishes.length === 0 ? [title, leftOut(left), notUsed(reading)]
-      : saving({id: 'menu', label: t('Save menu'), read, save}, title, leftOut(left), offMenu(dishes), notUsed(reading), unstatedVariants(dishes), notOnSale(dishes), proposed,
+      : saving({id: 'menu', label: t('Save menu'), read, save}, title, leftOut(left), offMenu(dishes), notUsed(reading), notes(reading, dishes), unstatedVariants(dishes), notOnSale(dishes), proposed,
         h('details', {id: 'all-dishes', open: dishes.length <= OPEN_DISHES_MAX}, h('summary', {}, t('Dishes and prices')), menuTable(dishes), sharedOptions(dishes)),
         h('p', {}, t('Nothing has been saved yet.')), missing);
   }
@@ -210,6 +210,7 @@ const USES = {
   name: t('Name'), price: t('Price'), heading: t('Category'), description: t('Description'),
   size: t('Size or variant'), diet: t('Diet'), allergens: t('Allergens'), available: t('Availability'),
   hours: t('Hours'), services: t('Delivery or collection'), collection: t('Collection price'), adults: t('Adults only'),
+  number: t('Dish number'), kitchen: t('Kitchen name'), choices: t('Required choice'), tax: t('Tax rate'),
 };
 const ONLY = {DELIVERY: t('Delivery only'), COLLECTION: t('Collection only')};
 const OTHER_USES = {
@@ -243,7 +244,14 @@ const finding = (kind, sentence, entries, attributes, advice) => entries.length 
 function offMenu(dishes) {
   const off = dishes.filter(dish => !dish.onMenu).map(dish => h('li', {}, h('bdi', {}, dish.name)));
   return finding('warn', t('{{count}} dishes stay off the menu.', {count: off.length}), off, {},
-    h('p', {}, t('The file hides them, or its selling times for them could not be read. You can put them on the menu after saving.')));
+    h('p', {}, t('The file hides them, or their selling times or choices could not be read. You can put them on the menu after saving.')));
+}
+
+/** What the import does unasked, or beyond the menu. */
+function notes(reading, dishes) {
+  const all = [...reading?.notes ?? [], dishes.some(dish => dish.taxPercent !== undefined)
+    && t('The file’s tax rates apply from when you save. You can check them on the kitchen’s page under Money, in the tab {{tax}}.', {tax: TAX_TITLE})].filter(Boolean);
+  return all.length > 0 && h('div', {id: 'import-notes'}, notice('info', all.map(note => h('p', {}, note))));
 }
 
 /** What the file itself keeps from customers at times. */
@@ -284,6 +292,8 @@ const tag = text => text && [' ', h('span', {class: 'tag'}, text)];
 const limits = (hours, services) => [tag(hours && withDayNames(hours).replaceAll('00:00-00:00', t('all day'))), tag(services?.length === 1 && ONLY[services[0]])];
 const forCollection = (pence, collection) => collection !== undefined && collection !== pence && t('{{amount}} for collection', {amount: money(collection)});
 
+const forCooks = kitchenName => kitchenName && labelled(t('Kitchen name'), kitchenName);
+
 const isHalf = option => option.kind?.startsWith('HALF');
 
 function row(dish) {
@@ -293,8 +303,10 @@ function row(dish) {
   const isByVariant = variants.some(variant => variant.allergens);
   const shared = dish.options.filter(option => option.kind === 'SHARED').map(option => option.name);
   const isDeal = dish.options.some(option => !isHalf(option) && option.choices.some(choice => choice.part));
-  return h('tr', {}, h('td', {}, h('strong', {}, dish.name), tag(dish.onMenu === false && t('Off the menu')), tag(isDeal && t('Meal deal')),
+  return h('tr', {}, h('td', {}, dish.number && [h('span', {class: 'tag'}, t('No. {{number}}', {number: dish.number})), ' '], h('strong', {}, dish.name), tag(dish.onMenu === false && t('Off the menu')), tag(isDeal && t('Meal deal')),
     tag(adultsOnly && t('Adults only')), limits(hours, services), tag(forCollection(dish.pricePence, collectionPricePence)),
+    tag(dish.taxPercent !== undefined && labelled(t('Tax rate'), percent(dish.taxPercent))),
+    dish.kitchenName && h('p', {class: 'small'}, forCooks(dish.kitchenName)),
     dish.description && h('p', {class: 'soft small'}, dish.description),
     variants.map(variant => variantLine(dish, variant, isByVariant)),
     dish.options.filter(option => !option.kind || isHalf(option)).map(option => choices(option, labelled(option.name))),
@@ -303,24 +315,24 @@ function row(dish) {
   h('td', {class: 'figure'}, variants.some(variant => variant.pricePence > 0) ? t('from {{price}}', {price: money(dish.pricePence)}) : money(dish.pricePence)));
 }
 
-function variantLine(dish, {name, pricePence, collectionPricePence, onMenu, diet, allergens}, showsAllergens) {
+function variantLine(dish, {name, kitchenName, pricePence, collectionPricePence, onMenu, diet, allergens}, showsAllergens) {
   const pence = dish.pricePence + pricePence;
   // A variant contains the allergens of its dish too.
   const known = [...new Set([...dish.allergens ?? [], ...allergens ?? []])].sort();
   const claims = !showsAllergens ? facts(diet, null, false)
     : allergens ? facts(diet, known)
       : known.length > 0 ? warned(factsText(diet, known), t('Other allergens not stated')) : facts(diet, null, t('Allergens not stated'));
-  return h('p', {class: 'small'}, `${name} ${money(pence)}`, tag(onMenu === false && t('Off the menu')), tag(forCollection(pence, collectionPricePence)),
+  return h('p', {class: 'small'}, `${name} ${money(pence)}`, tag(forCooks(kitchenName)), tag(onMenu === false && t('Off the menu')), tag(forCollection(pence, collectionPricePence)),
     ' ', claims);
 }
 
 const choices = (option, label) => h('p', {class: 'small'}, label, option.choices.map(priced).join(', '));
 
-function priced({name, rules = {}, ...prices}) {
+function priced({name, kitchenName, rules = {}, ...prices}) {
   const added = ({pricePence, pricesByVariant = {}}) =>
     Object.entries(pricesByVariant).map(([variant, pence]) => `${variant} + ${money(pence)}`).join(', ') || (pricePence ? `+ ${money(pricePence)}` : '');
   const notes = [added(prices), rules.halfPrice && labelled(t('On one half'), added(rules.halfPrice) || money(0)),
-    rules.notWith && labelled(t('Not available with'), rules.notWith.join(', ')), rules.preselected && t('Selected at first')].filter(Boolean);
+    rules.notWith && labelled(t('Not available with'), rules.notWith.join(', ')), rules.preselected && t('Selected at first'), forCooks(kitchenName)].filter(Boolean);
   return notes.length > 0 ? `${name} (${notes.join('; ')})` : name;
 }
 
@@ -348,15 +360,17 @@ function notUsed(reading) {
   const details = unused.filter(({kind}) => kind !== 'OPTION' && !KINDS[kind]).map(({row, name}) => h('li', {}, row && [t('Row {{row}}', {row}), ', '], name));
   const rest = Object.entries(KINDS).filter(([kind]) => namesOf(kind).length > 0)
     .map(([kind, label]) => h('li', {}, h('strong', {}, labelled(label)), shownNames(kind, namesOf(kind)).join('; ')));
-  const others = finding('info', t('In the file, but not used'), [...rest, reading?.moreUnused > 0 && h('li', {}, t('And {{number}} more.', {number: reading.moreUnused}))].filter(Boolean));
+  // A column may hold what a dish cannot be sold without, so a dropped one is never folded.
+  const dropsColumn = namesOf('COLUMN').length > 0;
+  const others = finding(dropsColumn ? 'warn' : 'info', t('In the file, but not used'), [...rest, reading?.moreUnused > 0 && h('li', {}, t('And {{number}} more.', {number: reading.moreUnused}))].filter(Boolean));
   if (others) {
-    others.open = unused.length - options.length - details.length <= OPEN_ENTRIES_MAX;
+    others.open = dropsColumn || unused.length - options.length - details.length <= OPEN_ENTRIES_MAX;
   }
   return unused.length > 0 && h('div', {id: 'unused'},
     finding('warn', t('{{count}} options or choices were not imported, so nobody can order them.', {count: options.length}), options),
     finding('warn', t('{{count}} details were not imported. Check them.', {count: details.length}), details), others,
     namesOf('COLUMN').some(name => TAX_COLUMN.test(name))
-      && notice('warn', h('p', {}, t('Tax rates are not imported. After saving the menu, enter them on the kitchen’s page under Money, in the tab {{tax}}.', {tax: TAX_TITLE}))));
+      && notice('warn', h('p', {}, t('The file’s tax rates were not imported. After saving the menu, enter them on the kitchen’s page under Money, in the tab {{tax}}.', {tax: TAX_TITLE}))));
 }
 
 /** Which sheet and which columns were taken for what. The owner can choose others. */

@@ -21,6 +21,14 @@ public enum ColumnRole {
   COLLECTION,
   /** Whether the dish is for adults only. */
   ADULTS,
+  /** The dish's number on the menu, which is no article number. */
+  NUMBER,
+  /** What the cooks call the dish. */
+  KITCHEN,
+  /** Each cell lists the choices of an option, one of which a customer must take. */
+  CHOICES,
+  /** The dish's tax rate. */
+  TAX,
   CURRENCY,
   OPTIONS,
   /** It ties rows together, or says which of them are dishes. */
@@ -40,7 +48,11 @@ public enum ColumnRole {
           HOURS,
           SERVICES,
           COLLECTION,
-          ADULTS);
+          ADULTS,
+          NUMBER,
+          KITCHEN,
+          CHOICES,
+          TAX);
 
   @JsonValue
   public String word() {

@@ -94,7 +94,11 @@ final class ColumnRoleGuesser {
       return;
     }
     if (columns.lack(ColumnRole.PRICE)) {
-      columns.guess(price(column -> !columns.isTaken(column)), ColumnRole.PRICE);
+      columns.guess(
+          price(
+              column ->
+                  !columns.isTaken(column) && !KitchenColumns.namesNumbers(columns.name(column))),
+          ColumnRole.PRICE);
     }
     if (columns.lack(ColumnRole.PRICE)) {
       return;

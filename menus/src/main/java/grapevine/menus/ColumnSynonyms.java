@@ -119,7 +119,19 @@ record ColumnSynonyms(Columns columns) {
     int name = first(both, column -> !columns.isTaken(column));
     // "Item" may count the rows, beside a column "Name".
     int withNames = first(both, column -> !columns.isTaken(column) && cells.holdsNames(column));
-
+    if (withNames < 0 || columns.isForeign(withNames)) {
+      // As in "English, Chinese name, Price".
+      String own = columns.currencies.region.language();
+      columns.guess(
+          columns.first(
+              column ->
+                  ColumnName.namesLanguage(columns.name(column).key(), own)
+                      && cells.holdsNames(column)),
+          ColumnRole.NAME);
+      if (!columns.lack(ColumnRole.NAME)) {
+        return;
+      }
+    }
     int rival =
         first(
             both,
@@ -132,7 +144,10 @@ record ColumnSynonyms(Columns columns) {
     }
     if (columns.lack(ColumnRole.NAME)) {
       // Only in a list without other texts does the description stand for the name.
-      int unknown = cells.names(column -> !columns.isTaken(column) && !isKnown(column));
+      IntPredicate isFree = column -> !columns.isTaken(column) && !isKnown(column);
+      int forCustomers =
+          cells.names(isFree.and(column -> !KitchenColumns.mayNameForCooks(columns, column)));
+      int unknown = forCustomers >= 0 ? forCustomers : cells.names(isFree);
       int description = first(DESCRIPTION);
       columns.guess(
           unknown >= 0

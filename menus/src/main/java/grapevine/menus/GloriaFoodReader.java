@@ -104,6 +104,7 @@ final class GloriaFoodReader {
     dish.name = LenientJson.text(item, "name");
     dish.section = LenientJson.text(category, "name");
     dish.description = LenientJson.text(item, "description");
+    dish.kitchenName = kitchenName(item, "menu_item_kitchen_internal_name");
     dish.onMenu = LenientJson.isOnMenu(category) && LenientJson.isOnMenu(item);
     dish.diet =
         Diets.read(
@@ -212,13 +213,20 @@ final class GloriaFoodReader {
         choices.add(
             new ImportedChoice(name, pence)
                 .preselectedIf(choice.path("default").asBoolean())
-                .soldOutIf(isSoldOut(choice)));
+                .soldOutIf(isSoldOut(choice))
+                .withKitchenName(kitchenName(choice, "menu_option_kitchen_internal_name")));
       } else {
         findings.unused(
             Kind.OPTION, findings.labelled(LenientJson.text(group, "name"), name), null);
       }
     }
     return choices;
+  }
+
+  /** A menu has it among the extras. The shorter name is the one that GloriaFood's orders use. */
+  private static String kitchenName(JsonNode node, String extra) {
+    String name = LenientJson.text(node.path("extras"), extra);
+    return name == null ? LenientJson.text(node, "kitchen_internal_name") : name;
   }
 
   private static boolean isSoldOut(JsonNode node) {

@@ -3,6 +3,7 @@ package grapevine.menus;
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.menus.ImportReport.Kind;
 import grapevine.menus.SkippedRow.Reason;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -52,7 +53,19 @@ final class GrapevineJsonReader {
         diet == null ? List.of() : diet,
         allergens(dish, findings),
         List.copyOf(options),
-        terms(dish.path("terms"), name, findings));
+        terms(dish.path("terms"), name, findings),
+        text(dish, "number"),
+        text(dish, "kitchenName"),
+        taxPercent(dish, findings));
+  }
+
+  private static BigDecimal taxPercent(JsonNode dish, ImportCollector findings) {
+    String written = text(dish, "taxPercent");
+    BigDecimal percent = written == null ? null : TaxColumn.percent(written + "%");
+    if (written != null && percent == null) {
+      findings.unused(Kind.VALUE, findings.labelled("taxPercent", written), null);
+    }
+    return percent;
   }
 
   private static ImportedTerms terms(JsonNode terms, String dish, ImportCollector findings) {
@@ -123,7 +136,8 @@ final class GrapevineJsonReader {
                       ? null
                       : new ImportedChoice.Part(part, text(choice.path("part"), "variant")),
                   rules,
-                  null)
+                  null,
+                  text(choice, "kitchenName"))
               .soldOutIf(choice.path("soldOut").asBoolean()));
     }
     ImportLimits.atMost(ImportLimits.CHOICES_AN_OPTION, choices.size());

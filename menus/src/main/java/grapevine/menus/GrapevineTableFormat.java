@@ -55,7 +55,10 @@ final class GrapevineTableFormat {
           "Preselected",
           "Not with variants",
           "Half adds (¤)",
-          "Half adds by variant");
+          "Half adds by variant",
+          "Number",
+          "Kitchen name",
+          "Choice kitchen name");
 
   /** The columns of a menu that has only what the first releases knew. */
   private static final int FIRST_COLUMNS = COLUMNS.indexOf("Hours");
@@ -63,14 +66,19 @@ final class GrapevineTableFormat {
   /** The columns of a menu that has no quantities, halves or defaults. */
   private static final int SEVENTH_COLUMNS = COLUMNS.indexOf("Repeatable");
 
-  private static final Map<String, ColumnRole> TERMS_USES =
+  /** The columns of a menu that has no numbers or kitchen names. */
+  private static final int NINTH_COLUMNS = COLUMNS.indexOf("Number");
+
+  private static final Map<String, ColumnRole> LATER_DISH_USES =
       Map.of(
           "Hours", ColumnRole.HOURS,
           "Services", ColumnRole.SERVICES,
           "Collection price (¤)", ColumnRole.COLLECTION,
           "Adults only", ColumnRole.ADULTS,
           "Section hours", ColumnRole.HOURS,
-          "Section services", ColumnRole.SERVICES);
+          "Section services", ColumnRole.SERVICES,
+          "Number", ColumnRole.NUMBER,
+          "Kitchen name", ColumnRole.KITCHEN);
 
   private static final List<ColumnRole> DISH_USES =
       List.of(
@@ -138,9 +146,10 @@ final class GrapevineTableFormat {
           yesOrNo(terms.adultsOnly()),
           terms.sectionHours(),
           lower(joined(terms.sectionServices())));
+      fill(rows.get(first), NINTH_COLUMNS, dish.number(), dish.kitchenName());
     }
     int width =
-        IntStream.of(FIRST_COLUMNS, SEVENTH_COLUMNS)
+        IntStream.of(FIRST_COLUMNS, SEVENTH_COLUMNS, NINTH_COLUMNS)
             .filter(
                 kept ->
                     rows.stream().flatMap(row -> row.stream().skip(kept)).allMatch(String::isEmpty))
@@ -182,6 +191,7 @@ final class GrapevineTableFormat {
           VariantPricesCell.writtenNames(rules.notWith()),
           half == null ? null : currencies.written(half.pricePence()),
           half == null ? null : VariantPricesCell.written(half.pricesByVariant(), currencies));
+      fill(row, COLUMNS.indexOf("Choice kitchen name"), choice.kitchenName());
       rows.add(row);
     }
     if (rows.size() == first) {
@@ -245,6 +255,9 @@ final class GrapevineTableFormat {
 
   static void read(MenuTable table) {
     GrapevineTableFormat reader = new GrapevineTableFormat(table);
+    table.columns.take(table.columns.place("Number"), ColumnRole.NUMBER);
+    table.columns.take(table.columns.place("Kitchen name"), ColumnRole.KITCHEN);
+    table.takeColumnsOfAnyForm();
     for (TableRow row : table.rows) {
       if (!(reader.cell(row, "Dish") + reader.cell(row, "Price (¤)") + reader.cell(row, "Dish id"))
           .isBlank()) {
@@ -308,7 +321,8 @@ final class GrapevineTableFormat {
             byVariant.isEmpty() ? null : byVariant,
             part == null ? null : new ImportedChoice.Part(part, text(row, "Choice is variant")),
             rules(row),
-            null));
+            null,
+            text(row, "Choice kitchen name")));
     ImportLimits.atMost(ImportLimits.CHOICES_AN_OPTION, choices.size());
   }
 
@@ -384,11 +398,20 @@ final class GrapevineTableFormat {
                 diet == null ? List.of() : diet,
                 allergens(dishRow, "Allergens"),
                 List.copyOf(options),
-                terms(dishRow)));
+                terms(dishRow),
+                table.kitchen.number(dishRow),
+                kitchenName(dishRow),
+                table.tax.of(dishRow)));
       }
     }
     dishRow = null;
     options = new ArrayList<>();
+  }
+
+  /** The owner may have added the column under another name, such as "Chinese name". */
+  private String kitchenName(TableRow row) {
+    String cell = row.cell(table.columns.of(ColumnRole.KITCHEN));
+    return cell.isBlank() ? null : cell;
   }
 
   private ImportedTerms terms(TableRow row) {
@@ -432,7 +455,7 @@ final class GrapevineTableFormat {
     int place = COLUMNS.indexOf(column);
     return place < DISH_CELLS
         ? DISH_USES.get(place)
-        : TERMS_USES.getOrDefault(column, ColumnRole.OPTIONS);
+        : LATER_DISH_USES.getOrDefault(column, ColumnRole.OPTIONS);
   }
 
   /** As written: our own texts need no cleaning, and come back unchanged. */

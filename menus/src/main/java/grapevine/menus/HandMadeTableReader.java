@@ -24,6 +24,7 @@ final class HandMadeTableReader {
   private final boolean isGrid;
   private final PriceUnit unit;
   private final boolean isSectionInFirstRows;
+  private final ChoiceColumns choices;
 
   /** Rows with one text, until the next row tells what they are. */
   private final List<TableRow> alone = new ArrayList<>();
@@ -48,6 +49,7 @@ final class HandMadeTableReader {
             .map(column -> priceColumn(column, columns.name(column)))
             .toList();
     this.unit = unit(answer);
+    this.choices = new ChoiceColumns(columns, findings, unit);
     this.isSectionInFirstRows = !hasSameSectionTwice(table.rows);
   }
 
@@ -59,6 +61,8 @@ final class HandMadeTableReader {
     Columns columns = table.columns;
     ColumnRoleGuesser cells = new ColumnRoleGuesser(table.rows, columns.currencies);
     ColumnSynonyms headings = new ColumnSynonyms(columns);
+    // First, so that no number is taken for a price.
+    table.kitchen.takeNumber();
     boolean isForNutrition = PriceGrid.isForNutrition(columns);
     boolean isForDishes =
         (headings.isForDishes() || columns.isChosen(ColumnRole.NAME) || isForNutrition)
@@ -80,8 +84,11 @@ final class HandMadeTableReader {
       }
       table.claims.takeColumns();
       table.terms.takeColumns();
+      ChoiceColumns.take(columns, table.rows);
       headings.take(cells);
       table.terms.takePrices();
+      table.kitchen.takeKitchenName();
+      table.tax.take();
       if (!isForNutrition
           && (isInFurtherLanguage(columns)
               || new ColumnSynonyms(new Columns(names, columns.currencies)).areOddNames(names))) {
@@ -165,6 +172,10 @@ final class HandMadeTableReader {
       dishRow(row);
     } else if (filled.size() == 1 && isHeadingOrNote(row, filled.get(0))) {
       alone.add(row);
+    } else if (isHeadingWithKitchenName(filled)) {
+      int kitchen = columns.of(ColumnRole.KITCHEN);
+      findings.unusedCell(columns, kitchen, row.text(kitchen), row.number());
+      alone.add(only(row, filled.get(filled.get(0) == kitchen ? 1 : 0)));
     } else if (PriceGrid.renames(row, columns)) {
       rename(row);
     } else if (!filled.isEmpty()) {
@@ -187,13 +198,24 @@ final class HandMadeTableReader {
                 })
             .toList();
     if (filled(row).contains(name)) {
-      alone.add(
-          new TableRow(
-              row.number(),
-              IntStream.rangeClosed(0, name)
-                  .mapToObj(column -> column == name ? row.cell(name) : "")
-                  .toList()));
+      alone.add(only(row, name));
     }
+  }
+
+  /** As in "Soups, 汤类". With a number, the row is a dish without a price. */
+  private boolean isHeadingWithKitchenName(List<Integer> filled) {
+    return filled.size() == 2
+        && filled.contains(columns.of(ColumnRole.KITCHEN))
+        && (filled.contains(columns.of(ColumnRole.NAME))
+            || filled.contains(columns.of(ColumnRole.HEADING)));
+  }
+
+  private static TableRow only(TableRow row, int kept) {
+    return new TableRow(
+        row.number(),
+        IntStream.rangeClosed(0, kept)
+            .mapToObj(column -> column == kept ? row.cell(kept) : "")
+            .toList());
   }
 
   /** Long lists repeat the column names on each page. */
@@ -203,13 +225,19 @@ final class HandMadeTableReader {
         .toList();
   }
 
-  /** A price alone has lost its name. A text is a heading, even in the first column of prices. */
+  /**
+   * A price or a number alone has lost its name. A text is a heading, even in the first column of
+   * prices.
+   */
   private boolean isHeadingOrNote(TableRow row, int column) {
     boolean isWordAbovePrices =
         column < columns.of(ColumnRole.NAME)
             && ParsedPrice.read(row.cell(column), columns.currencies).kind()
                 == ParsedPrice.Kind.MISSING;
+    boolean isSpareNumber =
+        column == columns.of(ColumnRole.NUMBER) && KitchenColumns.isNumber(row.text(column));
     return column != columns.of(ColumnRole.SIZE)
+        && !isSpareNumber
         && (!columns.all(ColumnRole.PRICE).contains(column) || isWordAbovePrices);
   }
 
@@ -250,7 +278,12 @@ final class HandMadeTableReader {
   private boolean isRestOfDish(TableRow row) {
     int column = filled(row).get(0);
     return column > columns.of(ColumnRole.NAME)
-        && Stream.of(ColumnRole.DESCRIPTION, ColumnRole.DIET, ColumnRole.ALLERGENS)
+        && Stream.of(
+                ColumnRole.DESCRIPTION,
+                ColumnRole.DIET,
+                ColumnRole.ALLERGENS,
+                ColumnRole.KITCHEN,
+                ColumnRole.CHOICES)
             .anyMatch(use -> columns.all(use).contains(column));
   }
 
@@ -265,6 +298,7 @@ final class HandMadeTableReader {
       startDish(row);
     }
     dish.sizeCells.add(size);
+    choices.addTo(dish, row);
     // A row that leaves both name and state empty has the state of the row above.
     if (name != null
         || columns.all(ColumnRole.AVAILABLE).stream()
@@ -316,7 +350,8 @@ final class HandMadeTableReader {
   }
 
   private void end() {
-    dishes.forEach(each -> each.addTo(findings, unit));
+    choices.reportUnread();
+    SharedOptions.addTo(dishes, findings, unit);
     for (TableRow note : alone) {
       findings.left(note.number(), onlyText(note), Reason.NOT_A_DISH);
     }

@@ -38,6 +38,7 @@ final class ImportCollector {
   private final List<DishAtRow> dishes = new ArrayList<>();
   private final List<SkippedRow> left = new ArrayList<>();
   private final Set<UnusedContent> unused = new LinkedHashSet<>();
+  private final List<String> notes = new ArrayList<>();
   private int choices;
   private long pricesBySize;
   private boolean hasPriceWithoutTax;
@@ -122,16 +123,24 @@ final class ImportCollector {
             row));
   }
 
-  /** Only the file's own words are cut short, so that the reason and the advice stay whole. */
-  void unreadAllergens(String where, String cell, String why, Integer row) {
+  /** For a sentence whose reason and advice must stay whole. Cut the file's own words short. */
+  void explain(Kind kind, String sentence, Integer row) {
     ImportLimits.atMost(ImportLimits.CELLS, unused.size());
+    unused.add(new UnusedContent(kind, sentence, row));
+  }
+
+  void unreadAllergens(String where, String cell, String why, Integer row) {
     String text =
         text(
             "{{where}}: \"{{cell}}\" was not imported as allergen information, because {{why}}. Correct the file, or edit the dish after the import. Other warnings belong in its description.",
             MenuTextCleaner.shown(where),
             MenuTextCleaner.shown(cell),
             why);
-    unused.add(new UnusedContent(Kind.VALUE, text, row));
+    explain(Kind.VALUE, text, row);
+  }
+
+  void note(String sentence) {
+    notes.add(sentence);
   }
 
   void unused(TableRow row) {
@@ -187,7 +196,8 @@ final class ImportCollector {
         all,
         List.copyOf(left),
         null,
-        new ImportReport(form, sheet, sheets, columns, named, unused.size() - named.size()));
+        new ImportReport(
+            form, sheet, sheets, columns, named, unused.size() - named.size(), List.copyOf(notes)));
   }
 
   /** Marks stay where they alone tell two dishes apart, because a ticket shows only the name. */
@@ -203,6 +213,9 @@ final class ImportCollector {
   MenuImportResult refused(FileRejectionReason reason) {
     boolean hasChoice = columns.size() > 1 || sheets.size() > 1;
     return MenuImportResult.refused(reason)
-        .with(hasChoice ? new ImportReport(form, sheet, sheets, columns, List.of(), 0) : null);
+        .with(
+            hasChoice
+                ? new ImportReport(form, sheet, sheets, columns, List.of(), 0, List.of())
+                : null);
   }
 }

@@ -52,7 +52,10 @@ public record ImportOverrides(String sheet, Map<ColumnRole, List<String>> column
                   ColumnRole.DESCRIPTION,
                   ColumnRole.SIZE,
                   ColumnRole.HOURS,
-                  ColumnRole.COLLECTION)
+                  ColumnRole.COLLECTION,
+                  ColumnRole.NUMBER,
+                  ColumnRole.KITCHEN,
+                  ColumnRole.TAX)
               .contains(use)) {
         throw new IllegalArgumentException("Choose one column for the " + use.word() + ".");
       }

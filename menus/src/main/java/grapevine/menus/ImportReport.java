@@ -1,5 +1,6 @@
 package grapevine.menus;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 
 /**
@@ -9,6 +10,7 @@ import java.util.List;
  * @param form the program that exported the file; null for a hand-made list
  * @param sheet the one of {@code sheets} that was read; null unless the file is a spreadsheet
  * @param moreUnused the number of entries that did not fit into {@code unused}
+ * @param notes sentences that tell the owner what the import did unasked
  */
 public record ImportReport(
     String form,
@@ -16,7 +18,8 @@ public record ImportReport(
     List<String> sheets,
     List<Column> columns,
     List<UnusedContent> unused,
-    int moreUnused) {
+    int moreUnused,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> notes) {
   /**
    * A column of a table, or a field of a plain list in JSON.
    *

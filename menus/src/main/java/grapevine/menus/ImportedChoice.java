@@ -15,6 +15,7 @@ import java.util.Map;
  * @param pricesByVariant what the choice adds instead with the variants of these names
  * @param part the dish that this choice of a meal deal stands for
  * @param soldOut true if the choice has run out; else null
+ * @param kitchenName what the cooks call the choice
  */
 @JsonInclude(Include.NON_NULL)
 public record ImportedChoice(
@@ -27,7 +28,8 @@ public record ImportedChoice(
     Map<String, Integer> pricesByVariant,
     Part part,
     Rules rules,
-    Boolean soldOut) {
+    Boolean soldOut,
+    String kitchenName) {
 
   /**
    * How the choice is offered.
@@ -85,6 +87,7 @@ public record ImportedChoice(
         pricesByVariant,
         part,
         null,
+        null,
         null);
   }
 
@@ -102,7 +105,7 @@ public record ImportedChoice(
   }
 
   public ImportedChoice with(Rules others) {
-    return with(others, soldOut);
+    return with(others, soldOut, kitchenName);
   }
 
   ImportedChoice preselectedIf(boolean isDefault) {
@@ -110,10 +113,14 @@ public record ImportedChoice(
   }
 
   ImportedChoice soldOutIf(boolean isSoldOut) {
-    return with(rules, isSoldOut ? true : null);
+    return with(rules, isSoldOut ? true : null, kitchenName);
   }
 
-  private ImportedChoice with(Rules others, Boolean isSoldOut) {
+  public ImportedChoice withKitchenName(String other) {
+    return with(rules, soldOut, other);
+  }
+
+  private ImportedChoice with(Rules others, Boolean isSoldOut, String newKitchenName) {
     return new ImportedChoice(
         name,
         pricePence,
@@ -124,6 +131,7 @@ public record ImportedChoice(
         pricesByVariant,
         part,
         others,
-        isSoldOut);
+        isSoldOut,
+        newKitchenName);
   }
 }

@@ -2,7 +2,9 @@ package grapevine.menus;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
+import java.math.BigDecimal;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /**
  * One dish, as read from a menu file.
@@ -12,6 +14,9 @@ import java.util.List;
  * @param pricePence the price of the cheapest variant; an option has the surcharges of the others
  * @param allergens null if the file does not declare them, which is not the same as none
  * @param terms null if the file states none
+ * @param number its number on the menu, as the file writes it; or null
+ * @param kitchenName what the cooks call it, or null
+ * @param taxPercent its tax rate, or null. An export has none
  */
 public record ImportedDish(
     @JsonInclude(Include.NON_NULL) String id,
@@ -23,7 +28,10 @@ public record ImportedDish(
     List<String> diet,
     List<String> allergens,
     List<ImportedOption> options,
-    @JsonInclude(Include.NON_NULL) ImportedTerms terms) {
+    @JsonInclude(Include.NON_NULL) ImportedTerms terms,
+    @JsonInclude(Include.NON_NULL) String number,
+    @JsonInclude(Include.NON_NULL) String kitchenName,
+    @JsonInclude(Include.NON_NULL) BigDecimal taxPercent) {
   public ImportedDish {
     terms = ImportedTerms.NONE.equals(terms) ? null : terms;
   }
@@ -38,7 +46,20 @@ public record ImportedDish(
       List<String> diet,
       List<String> allergens,
       List<ImportedOption> options) {
-    this(id, section, name, description, pricePence, onMenu, diet, allergens, options, null);
+    this(
+        id,
+        section,
+        name,
+        description,
+        pricePence,
+        onMenu,
+        diet,
+        allergens,
+        options,
+        null,
+        null,
+        null,
+        null);
   }
 
   public ImportedTerms termsOrNone() {
@@ -47,16 +68,73 @@ public record ImportedDish(
 
   public ImportedDish with(List<ImportedOption> newOptions, ImportedTerms newTerms) {
     return new ImportedDish(
-        id, section, name, description, pricePence, onMenu, diet, allergens, newOptions, newTerms);
+        id,
+        section,
+        name,
+        description,
+        pricePence,
+        onMenu,
+        diet,
+        allergens,
+        newOptions,
+        newTerms,
+        number,
+        kitchenName,
+        taxPercent);
   }
 
   public ImportedDish offMenu() {
     return new ImportedDish(
-        id, section, name, description, pricePence, false, diet, allergens, options, terms);
+        id,
+        section,
+        name,
+        description,
+        pricePence,
+        false,
+        diet,
+        allergens,
+        options,
+        terms,
+        number,
+        kitchenName,
+        taxPercent);
   }
 
-  ImportedDish named(String other) {
+  public ImportedDish named(String other) {
     return new ImportedDish(
-        id, section, other, description, pricePence, onMenu, diet, allergens, options, terms);
+        id,
+        section,
+        other,
+        description,
+        pricePence,
+        onMenu,
+        diet,
+        allergens,
+        options,
+        terms,
+        number,
+        kitchenName,
+        taxPercent);
+  }
+
+  public ImportedDish withKitchenWords(String newNumber, String newKitchenName) {
+    return new ImportedDish(
+        id,
+        section,
+        name,
+        description,
+        pricePence,
+        onMenu,
+        diet,
+        allergens,
+        options,
+        terms,
+        newNumber,
+        newKitchenName,
+        taxPercent);
+  }
+
+  public ImportedDish mapChoices(UnaryOperator<ImportedChoice> change) {
+    return with(options.stream().map(option -> option.mapChoices(change)).toList(), terms);
   }
 }

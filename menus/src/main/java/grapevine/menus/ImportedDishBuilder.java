@@ -3,6 +3,7 @@ package grapevine.menus;
 import grapevine.common.region.Translator;
 import grapevine.menus.ImportReport.Kind;
 import grapevine.menus.SkippedRow.Reason;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -47,6 +48,9 @@ final class ImportedDishBuilder {
   String section;
   String name;
   String description;
+  String number;
+  String kitchenName;
+  BigDecimal taxPercent;
 
   /** False takes the whole dish off the menu. It is also off if all its sizes are. */
   boolean onMenu = true;
@@ -167,7 +171,10 @@ final class ImportedDishBuilder {
         common(claims.stream().map(Claims::allergens).toList()),
         List.copyOf(all),
         terms.withCollectionPrice(
-            hasVariants ? null : priced.get(0).details.collectionPrice.pence(unit)));
+            hasVariants ? null : priced.get(0).details.collectionPrice.pence(unit)),
+        number,
+        kitchenName,
+        taxPercent);
   }
 
   private Claims claims(Size size, List<String> ofName) {

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /**
@@ -85,6 +86,11 @@ public record ImportedOption(
 
   ImportedOption as(Kind other) {
     return new ImportedOption(id, name, min, max, choices, other, repeatable);
+  }
+
+  ImportedOption mapChoices(UnaryOperator<ImportedChoice> change) {
+    return new ImportedOption(
+        id, name, min, max, choices.stream().map(change).toList(), kind, repeatable);
   }
 
   /** The maximum of an option that states none. */

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The result of reading a menu file: the dishes and the skipped rows, both in file order, or the
@@ -47,7 +48,21 @@ public record MenuImportResult(
             reading.sheets(),
             reading.columns(),
             List.copyOf(unused.subList(0, shown)),
-            reading.moreUnused() + unused.size() - shown));
+            reading.moreUnused() + unused.size() - shown,
+            reading.notes()));
+  }
+
+  /** The same file with one more of {@link ImportReport#notes}. */
+  public MenuImportResult withNote(String note) {
+    return with(
+        new ImportReport(
+            reading.form(),
+            reading.sheet(),
+            reading.sheets(),
+            reading.columns(),
+            reading.unused(),
+            reading.moreUnused(),
+            Stream.concat(reading.notes().stream(), Stream.of(note)).toList()));
   }
 
   MenuImportResult with(ImportReport other) {

@@ -24,6 +24,8 @@ final class MenuTable {
   final ImportCollector findings;
   final DietAndAllergenReader claims;
   final TermsReader terms;
+  final KitchenColumns kitchen;
+  final TaxColumn tax;
   private final TablePrices prices;
 
   MenuTable(
@@ -37,8 +39,17 @@ final class MenuTable {
     this.findings = findings;
     this.claims = new DietAndAllergenReader(columns, above, rows, findings);
     this.terms = new TermsReader(columns, rows, findings);
+    this.kitchen = new KitchenColumns(columns, rows, findings);
+    this.tax = new TaxColumn(columns, rows, findings);
     this.prices = new TablePrices(columns, above, rows, answer);
     above.forEach(findings::unused);
+  }
+
+  /** Takes the columns that an owner may have added to a program's export. */
+  void takeColumnsOfAnyForm() {
+    kitchen.takeNumber();
+    kitchen.takeKitchenName();
+    tax.take();
   }
 
   /** What the row has under the first of these names that is filled, as written; or "". */
@@ -88,7 +99,22 @@ final class MenuTable {
     ImportedDishBuilder dish = new ImportedDishBuilder(row.number());
     dish.section = text(row, ColumnRole.HEADING);
     dish.terms = terms.of(row);
+    addOnce(dish, row);
     return dish;
+  }
+
+  /** A dish has one number, kitchen name and tax rate: those of the first row that states them. */
+  private void addOnce(ImportedDishBuilder dish, TableRow row) {
+    dish.number = first(dish.number, kitchen.number(row), row, ColumnRole.NUMBER);
+    dish.kitchenName = first(dish.kitchenName, kitchen.name(row), row, ColumnRole.KITCHEN);
+    dish.taxPercent = first(dish.taxPercent, tax.of(row), row, ColumnRole.TAX);
+  }
+
+  private <T> T first(T known, T stated, TableRow row, ColumnRole use) {
+    if (known != null && stated != null && !known.equals(stated)) {
+      findings.unusedCell(columns, columns.of(use), row.text(columns.of(use)), row.number());
+    }
+    return known == null ? stated : known;
   }
 
   /** For forms that describe the whole product in one row, and may leave its sizes' cells empty. */
@@ -103,6 +129,7 @@ final class MenuTable {
 
   /** The details of a size of a {@link #product}, whose allergens it contains too. */
   SizeDetails sizeOfProduct(ImportedDishBuilder dish, TableRow row) {
+    addOnce(dish, row);
     Claims own = null;
     if (claims.isFilled(row) && !row.number().equals(dish.row)) {
       own = claims.of(dish, row);
@@ -124,6 +151,7 @@ final class MenuTable {
    * @param isOff by the form's own columns
    */
   SizeDetails size(ImportedDishBuilder dish, TableRow row, boolean isOff) {
+    addOnce(dish, row);
     ImportedTerms stated = terms.of(row);
     if (dish.terms.equals(ImportedTerms.NONE) && !dish.hasSizes()) {
       dish.terms = stated;

@@ -55,6 +55,7 @@ final class PriceGrid {
       ColumnName name = columns.name(column);
       if (!name.words().isEmpty()
           && !ownPrices.contains(column)
+          && !KitchenColumns.namesNumbers(name)
           && !has(name, NUTRITION)
           && !has(name, OTHER_AMOUNT)
           && name.words().stream().noneMatch(ColumnRoleGuesser::isOfOtherList)

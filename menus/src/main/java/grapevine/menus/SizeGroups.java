@@ -125,7 +125,25 @@ final class SizeGroups {
             prices(bySize, ImportedChoice::pricePence),
             null)
         .with(rules)
+        .withKitchenName(kitchenName(all))
         .soldOutIf(all.stream().anyMatch(it -> it.soldOut() != null));
+  }
+
+  /** A choice has one kitchen name. "Ham S" on the ticket of a large pizza would mislead. */
+  private @Nullable String kitchenName(Collection<ImportedChoice> ofSizes) {
+    List<String> names =
+        ofSizes.stream()
+            .map(ImportedChoice::kitchenName)
+            .filter(Objects::nonNull)
+            .distinct()
+            .toList();
+    if (names.size() > 1) {
+      findings.unused(
+          Kind.VALUE,
+          findings.text("Kitchen names that differ by size: {{names}}", String.join(", ", names)),
+          null);
+    }
+    return names.size() == 1 ? names.get(0) : null;
   }
 
   /** Null if all sizes have the same price. */

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Finds a menu table's header row, and uses the column names to detect which program exported the
@@ -18,7 +19,7 @@ record TableFormatDetector(
    * The table format that one program exports.
    *
    * @param lacks the column roles that this format does not support. If the owner chooses a column
-   *     for one, the table is read as hand-made.
+   *     for one, the table is read as hand-made. No format supports {@link ColumnRole#CHOICES}.
    */
   private record Format(
       String name, Predicate<Columns> wrote, Consumer<MenuTable> reader, Set<ColumnRole> lacks) {}
@@ -46,7 +47,7 @@ record TableFormatDetector(
     for (int i = 0; i < candidates.size(); i++) {
       for (Format form : FORMS) {
         if (form.wrote.test(candidates.get(i))
-            && form.lacks.stream()
+            && Stream.concat(form.lacks.stream(), Stream.of(ColumnRole.CHOICES))
                 .allMatch(use -> corrections.columns().getOrDefault(use, List.of()).isEmpty())) {
           return read(i, form);
         }
@@ -146,6 +147,7 @@ record TableFormatDetector(
       if (!form.equals(OWN)) {
         table.claims.takeColumns();
         table.terms.takeColumns();
+        table.takeColumnsOfAnyForm();
       }
       form.reader.accept(table);
       // Our own export of an empty menu has no dishes.

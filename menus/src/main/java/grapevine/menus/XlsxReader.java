@@ -4,6 +4,7 @@ import grapevine.common.region.Language;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.math.MathContext;
 import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -31,6 +32,7 @@ final class XlsxReader {
   private static final Set<Integer> CURRENCY = Set.of(5, 6, 7, 8, 42, 44);
 
   private static final Set<Integer> TWO_PLACES = Set.of(2, 4, 39, 40, 43);
+  private static final Set<Integer> PERCENT = Set.of(9, 10);
   private static final Set<Integer> DATES = Set.of(14, 15, 16, 17, 22);
 
   /** A currency and its country, as in [$€-407]. The currency may be missing. */
@@ -84,7 +86,7 @@ final class XlsxReader {
                   corrections.sheet() == null
                       ? FileRejectionReason.NOT_A_MENU
                       : FileRejectionReason.NO_SUCH_SHEET)
-              .with(new ImportReport(null, null, names, List.of(), List.of(), 0));
+              .with(new ImportReport(null, null, names, List.of(), List.of(), 0, List.of()));
     } catch (FileRejectedException tooLarge) {
       throw tooLarge;
     } catch (IOException | RuntimeException broken) {
@@ -194,6 +196,14 @@ final class XlsxReader {
     String pattern = cell.getDataFormatString() == null ? "" : cell.getDataFormatString();
     if (DATES.contains(format) || pattern.contains("yy")) {
       return cell.getType() == CellType.NUMBER ? cell.asDate().toLocalDate().toString() : "";
+    }
+    if (PERCENT.contains(format) || pattern.endsWith("%")) {
+      return number
+              .movePointRight(2)
+              .round(MathContext.DECIMAL32)
+              .stripTrailingZeros()
+              .toPlainString()
+          + "%";
     }
     // Sums in a spreadsheet come with tiny errors, such as 7.9500000000000002.
     BigDecimal rounded = number.setScale(currencies.places(), RoundingMode.HALF_UP);

@@ -214,7 +214,8 @@ class RegionsTest {
         .extracting(ImportedDish::diet)
         .containsExactly(List.of("vegetarian"), List.of());
     assertThat(menu.dishes()).extracting(ImportedDish::onMenu).containsExactly(true, false);
-    assertThat(unused(menu)).containsExactly("COLUMN Btw");
+    assertThat(menu.dishes()).extracting(dish -> dish.taxPercent().intValue()).containsOnly(9);
+    assertThat(unused(menu)).isEmpty();
   }
 
   @ParameterizedTest

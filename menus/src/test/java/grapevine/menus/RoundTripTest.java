@@ -149,6 +149,7 @@ class RoundTripTest {
     private final Random random;
     private final List<ImportedOption> groups = new ArrayList<>();
     private boolean hasTerms;
+    private boolean hasKitchenWords;
 
     Menus(int seed) {
       random = new Random(seed);
@@ -157,6 +158,7 @@ class RoundTripTest {
     List<ImportedDish> dishes() {
       // Half of the menus have only what the first releases could export.
       hasTerms = random.nextBoolean();
+      hasKitchenWords = hasTerms && random.nextBoolean();
       for (int n = 0; n < 3; n++) {
         List<ImportedChoice> choices = new ArrayList<>(several(3, this::choice));
         choices.add(choice());
@@ -183,6 +185,10 @@ class RoundTripTest {
       return hasTerms ? maybe(value) : null;
     }
 
+    private String maybeForKitchen(Supplier<String> value) {
+      return hasKitchenWords ? maybe(value) : null;
+    }
+
     private ImportedDish dish() {
       return new ImportedDish(
           maybe(this::text),
@@ -194,7 +200,11 @@ class RoundTripTest {
           some(DIETS),
           maybe(() -> some(ALLERGENS)),
           several(3, this::option),
-          hasTerms ? terms() : null);
+          hasTerms ? terms() : null,
+          maybeForKitchen(
+              () -> List.of("18", "007", "18a", "S1", "2.1", "12345678").get(random.nextInt(6))),
+          maybeForKitchen(this::text),
+          null);
     }
 
     private ImportedOption option() {
@@ -212,14 +222,16 @@ class RoundTripTest {
 
     private ImportedChoice choice() {
       return new ImportedChoice(
-          text(),
-          random.nextInt(1_000),
-          maybe(random::nextBoolean),
-          maybe(() -> some(DIETS)),
-          maybe(() -> some(ALLERGENS)),
-          maybeNew(() -> random.nextInt(100_000)),
-          maybeNew(() -> Map.of(text().strip() + "!", random.nextInt(1_000), text().strip(), 0)),
-          maybeNew(() -> new ImportedChoice.Part(text(), maybe(this::text))));
+              text(),
+              random.nextInt(1_000),
+              maybe(random::nextBoolean),
+              maybe(() -> some(DIETS)),
+              maybe(() -> some(ALLERGENS)),
+              maybeNew(() -> random.nextInt(100_000)),
+              maybeNew(
+                  () -> Map.of(text().strip() + "!", random.nextInt(1_000), text().strip(), 0)),
+              maybeNew(() -> new ImportedChoice.Part(text(), maybe(this::text))))
+          .withKitchenName(maybeForKitchen(this::text));
     }
 
     /** Never blank: that is no name. */

@@ -205,6 +205,10 @@ final class MenuFileApi {
     if (read.refused() != null) {
       return new Preview(read, List.of());
     }
+    read =
+        call.level() < FeatureLevel.TENTH
+            ? PlainDishes.withoutKitchenWords(read, language)
+            : ImportedKitchenWords.checked(read, language);
     if (call.level() < FeatureLevel.NINTH) {
       read = PlainDishes.withoutRules(read, language);
     }
@@ -313,7 +317,12 @@ final class MenuFileApi {
         merged.changesNothing()
             ? CompletableFuture.completedFuture(null)
             : call.update(call.callId(), hash, edit(call, kitchen, merged));
-    return saved.thenCompose(menu -> soldOut.send(call, hash)).thenApply(switched -> done);
+    return saved
+        .thenCompose(menu -> soldOut.send(call, hash))
+        .thenCompose(
+            switched ->
+                new VatImport(kitchen.restaurantId(), file.dishes(), merged).send(call, hash))
+        .thenApply(taxed -> done);
   }
 
   private RestaurantEdit edit(

@@ -33,6 +33,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Merges the dishes from an imported file into a restaurant's menu. An existing dish keeps its id
@@ -57,11 +58,21 @@ final class MenuMerge {
   /** The dishes whose names still have marks like (V), by their names without them. */
   private final Map<String, List<StaffDishView>> byUnmarkedName = new HashMap<>();
 
+  /** The dishes whose names still start with their numbers, by {@link #numberedKey}. */
+  private final Map<String, List<StaffDishView>> byNumberedName = new HashMap<>();
+
   private MenuMerge(RestaurantConfiguration kitchen) {
     this.kitchen = kitchen;
     for (StaffDishView dish : kitchen.dishes()) {
       unnamed.put(dish.id(), dish);
       byName.computeIfAbsent(key(dish.name()), any -> new ArrayList<>()).add(dish);
+      NumberedName.in(dish.name())
+          .ifPresent(
+              it ->
+                  byNumberedName
+                      .computeIfAbsent(
+                          numberedKey(it.number(), it.name()), any -> new ArrayList<>())
+                      .add(dish));
       DietMarks marks = DietMarks.in(dish.name());
       if (!marks.diets().isEmpty()) {
         byUnmarkedName.computeIfAbsent(key(marks.name()), any -> new ArrayList<>()).add(dish);
@@ -171,6 +182,12 @@ final class MenuMerge {
       byUnmarkedName.getOrDefault(key(dish.name()), List.of()).stream()
           .filter(each -> dish.diet().containsAll(DietMarks.in(each.name()).diets()))
           .forEach(alike::add);
+      if (dish.number() != null) {
+        Stream.of(dish.name(), dish.name() + " " + Objects.toString(dish.kitchenName(), ""))
+            .map(name -> numberedKey(dish.number(), name))
+            .distinct()
+            .forEach(key -> alike.addAll(byNumberedName.getOrDefault(key, List.of())));
+      }
       boolean isOnlyOne = dish.section() == null && alike.size() == 1;
       String heading = MenuSorting.key(heading(dish));
       found =
@@ -181,6 +198,10 @@ final class MenuMerge {
     }
     found.ifPresent(each -> unnamed.remove(each.id()));
     return found;
+  }
+
+  private static String numberedKey(String number, String name) {
+    return key(number + " " + name.strip());
   }
 
   static String heading(ImportedDish dish) {
@@ -215,12 +236,20 @@ final class MenuMerge {
           dish.section() != null
               ? dish.section()
               : before.map(StaffDishView::category).orElse(NO_HEADING);
+      Optional<StaffDishView> kept = isWhole(dish) ? Optional.empty() : before;
       OptionMerge.Options merged = options.of(dish, before);
       named.add(
           new MenuDish(
               before.map(StaffDishView::id).orElseGet(() -> ids.unique(Slug.forDish(dish.name()))),
               details(dish, spelled(heading), before, merged.own())
-                  .with(merged.groupIds(), rules(dish, before))));
+                  .with(merged.groupIds(), rules(dish, before))
+                  .withKitchenWords(
+                      dish.number() == null
+                          ? kept.map(StaffDishView::number).orElse(null)
+                          : dish.number(),
+                      dish.kitchenName() == null
+                          ? kept.map(StaffDishView::kitchenName).orElse(null)
+                          : dish.kitchenName())));
     }
     return named;
   }

@@ -74,7 +74,10 @@ final class MenuToFile {
             ? dish.allergens()
             : null,
         options,
-        hasTerms ? terms(dish) : null);
+        hasTerms ? terms(dish) : null,
+        dish.number(),
+        dish.kitchenName(),
+        null);
   }
 
   private static ImportedOption.Kind kind(Menu.Option own) {
@@ -137,7 +140,8 @@ final class MenuToFile {
                 ? null
                 : new ImportedChoice.HalfPrice(
                     pence(half.pricePence()), prices(half.pricesByVariant()))),
-        null);
+        null,
+        choice.kitchenName());
   }
 
   /** Null if there are none. */

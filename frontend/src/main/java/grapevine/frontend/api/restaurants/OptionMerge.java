@@ -248,11 +248,17 @@ final class OptionMerge {
       MenuChoice merged =
           isVariants ? variant(plain, dish, choice, kept) : extra(plain, dish, choice, kept);
       boolean mayHalve = !isVariants && merged.dish() == null;
+      String kitchenName =
+          choice.kitchenName() == null
+              ? kept.map(MenuChoice::kitchenName).orElse(null)
+              : choice.kitchenName();
       choices.add(
-          merged.withRules(
-              choice.rules() == null
-                  ? kept.map(MenuChoice::rules).orElse(null)
-                  : rules(choice.rules(), mayHalve)));
+          merged
+              .withKitchenName(kitchenName)
+              .withRules(
+                  choice.rules() == null
+                      ? kept.map(MenuChoice::rules).orElse(null)
+                      : rules(choice.rules(), mayHalve)));
     }
     return choices;
   }

@@ -22,7 +22,23 @@ final class PlainDishes {
   private static final String RULES_LOST =
       "Quantities, halves, defaults and choices that only some sizes have need an upgrade of all servers. Import the file again afterwards.";
 
+  private static final String KITCHEN_WORDS_LOST =
+      "Numbers and kitchen names have to wait until the upgrade of all servers is finished. Import the file again afterwards.";
+
   private PlainDishes() {}
+
+  /** For a level below 10. */
+  static MenuImportResult withoutKitchenWords(MenuImportResult file, Language language) {
+    List<ImportedDish> dishes =
+        file.dishes().stream()
+            .map(
+                dish ->
+                    dish.withKitchenWords(null, null).mapChoices(it -> it.withKitchenName(null)))
+            .toList();
+    return dishes.equals(file.dishes())
+        ? file
+        : file.with(dishes, List.of(language.text(KITCHEN_WORDS_LOST, Map.of())));
+  }
 
   /** For a level below 9. A choice that some variants lack is left out for all of them. */
   static MenuImportResult withoutRules(MenuImportResult file, Language language) {
@@ -66,6 +82,7 @@ final class PlainDishes {
     ImportedTerms terms = dish.termsOrNone();
     return !(terms.equals(ImportedTerms.NONE)
             || terms.equals(new ImportedTerms(null, null, null, false, null, null)))
+        || dish.taxPercent() != null
         || dish.options().stream()
             .flatMap(option -> option.choices().stream())
             .anyMatch(

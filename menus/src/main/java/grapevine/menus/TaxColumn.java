@@ -1,0 +1,97 @@
+package grapevine.menus;
+
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the tax rates of a menu table. A column "VAT" may also hold amounts, which are no rates.
+ */
+@NullMarked
+final class TaxColumn {
+  private static final MenuWords WORDS = new MenuWords("taxColumn");
+  private static final Pattern RATE = Pattern.compile("([0-9]{1,2}(?:[.,][0-9]{1,2})?) ?(%?)");
+
+  /** A country has no more. */
+  private static final int RATES_MAX = 5;
+
+  private final Columns columns;
+  private final List<TableRow> rows;
+  private final ImportCollector findings;
+
+  TaxColumn(Columns columns, List<TableRow> rows, ImportCollector findings) {
+    this.columns = columns;
+    this.rows = rows;
+    this.findings = findings;
+  }
+
+  /** Of two columns, such as one for eating in and one for taking away, the owner must choose. */
+  void take() {
+    List<ColumnName> named = columns.names().stream().filter(TaxColumn::namesTax).toList();
+    if (named.size() != 1) {
+      return;
+    }
+    int column = columns.names().indexOf(named.get(0));
+    List<String> cells = differentCells(column);
+    List<String> rates = cells.stream().filter(cell -> percent(cell) != null).toList();
+    if (rates.isEmpty() || 2 * rates.size() < cells.size()) {
+      return;
+    }
+    if (named.get(0).words().stream().anyMatch(word -> WORDS.means(word, "rate"))
+        || rates.stream().allMatch(cell -> cell.endsWith("%") || cell.equals("0"))) {
+      columns.take(column, ColumnRole.TAX);
+    } else if (rates.size() <= RATES_MAX && sharesRateAcrossPrices(column)) {
+      columns.guess(column, ColumnRole.TAX);
+    }
+  }
+
+  private static boolean namesTax(ColumnName name) {
+    return name.words().stream().anyMatch(word -> WORDS.words("tax").contains(word))
+        && name.words().stream().allMatch(word -> WORDS.meaning(word) != null);
+  }
+
+  /** An amount of tax changes with the price, unless it is zero. */
+  private boolean sharesRateAcrossPrices(int column) {
+    int price = columns.of(ColumnRole.PRICE);
+    List<List<String>> pairs =
+        rows.stream()
+            .filter(row -> row.text(price) != null && row.cell(column).matches(".*[1-9].*"))
+            .map(row -> List.of(row.text(column), row.text(price)))
+            .distinct()
+            .toList();
+    return pairs.stream().map(pair -> pair.get(0)).distinct().count() < pairs.size();
+  }
+
+  private List<String> differentCells(int column) {
+    return rows.stream()
+        .map(row -> row.text(column))
+        .filter(cell -> !PriceGrid.isLeftEmpty(cell))
+        .distinct()
+        .toList();
+  }
+
+  /** In percent; null if the row states none. The findings get a cell that is no rate. */
+  @Nullable BigDecimal of(TableRow row) {
+    int column = columns.of(ColumnRole.TAX);
+    String cell = row.text(column);
+    BigDecimal percent = cell == null ? null : percent(cell);
+    if (percent == null && !PriceGrid.isLeftEmpty(cell)) {
+      findings.unusedCell(columns, column, cell, row.number());
+    }
+    return percent;
+  }
+
+  /** Null unless it is a rate. A bare 0.14 may be an amount, or 13.5% after rounding. */
+  static @Nullable BigDecimal percent(String cell) {
+    Matcher rate = RATE.matcher(MenuWords.narrow(cell));
+    if (!rate.matches()) {
+      return null;
+    }
+    BigDecimal percent = new BigDecimal(rate.group(1).replace(',', '.')).stripTrailingZeros();
+    boolean isFraction = rate.group(2).isEmpty() && percent.signum() > 0 && percent.intValue() == 0;
+    return isFraction ? null : percent.setScale(Math.max(0, percent.scale()));
+  }
+}

@@ -3,9 +3,10 @@
 
 /** @type {(restaurantId: string, count: number) => Promise<{compared: Record<string, number>, differences: string[]}>} */
 export async function compareBaskets(restaurantId, count) {
-  const [terms, {addUp}, {linesOf}, {inCash}, {identityOf}, {ask, get, newKey, post}] = await Promise.all(
-    ['dishes/dish-terms', 'orders/staff-price', 'orders/basket', 'payments/in-person', 'offline/order-id', 'shared/api'].map(file => import(`/assets/${file}.js`)));
-  const [menu, {cashStepPence}] = await Promise.all(['menu', 'payments'].map(part => get(`/v1/restaurants/${restaurantId}/${part}`)));
+  const [terms, {addUp}, {described}, {kitchenNamesIn}, {linesOf}, {inCash}, {identityOf}, {ask, get, newKey, post}] = await Promise.all(
+    ['dishes/dish-terms', 'orders/staff-price', 'orders/staff-line', 'orders/staff-kitchen-names', 'orders/basket', 'payments/in-person', 'offline/order-id', 'shared/api']
+      .map(file => import(`/assets/${file}.js`)));
+  const [menu, {cashStepPence}, ofStaff] = await Promise.all(['menu', 'payments', 'menu/items'].map(part => get(`/v1/restaurants/${restaurantId}/${part}`)));
   let state = 1;
   /** @param {number} bound */
   const random = bound => Math.floor((state = (Math.imul(state, 1_664_525) + 1_013_904_223) >>> 0) / 2 ** 32 * bound);
@@ -26,6 +27,8 @@ export async function compareBaskets(restaurantId, count) {
     });
   }
 
+  /** @type {(line: any) => unknown[]} What the board and the ticket show of a line. */
+  const wordsOf = ({choices, variant, parts = [], kitchen}) => [choices, variant, parts.map((/** @type {any} */ part) => [part.name, part.choice, part.choices]), kitchen];
   const dishes = menu.categories.flatMap((/** @type {any} */ category) => category.items);
   /** @type {Record<string, number>} By what a line has, how many lines were compared. */
   const compared = {};
@@ -41,19 +44,22 @@ export async function compareBaskets(restaurantId, count) {
       continue;
     }
     // Offline, staff type in the fees of a delivery.
-    const own = addUp(lines, service, service === 'DELIVERY' ? quote.deliveryFeePence + quote.serviceFeePence : 0);
+    const own = addUp(lines.map(line => described(line, menu, kitchenNamesIn(ofStaff))), service, service === 'DELIVERY' ? quote.deliveryFeePence + quote.serviceFeePence : 0);
     /** @type {(prices: any) => unknown[]} */
     const amounts = prices => [prices.totalPence, ...prices.lines.map((/** @type {any} */ line) => line.unitPricePence)];
-    const [here, there] = [amounts(own), amounts(quote)];
+    const [here, there] = [own, quote].map(prices => [...amounts(prices), ...prices.lines.map(wordsOf)]);
     if (service === 'COLLECTION') {
       const key = newKey();
       const sale = await post('/v1/device-orders', {counter: {...request, paymentMethod: 'CASH', handedOver: true}}, {key});
       here.push(inCash(own.totalPence, cashStepPence), identityOf(restaurantId, key));
       there.push(sale.payment.collectedPence, {id: sale.id, number: sale.number});
+      here.push(own.lines.map(wordsOf));
+      there.push(sale.lines.map(wordsOf));
     }
     JSON.stringify(here) === JSON.stringify(there) || differences.push(JSON.stringify({service, lines: request.lines, here, there}));
-    for (const {dish, choices} of picked) {
-      const has = {lines: true, sizes: terms.variantIn(dish, choices), sides: choices.some(each => each.side), halves: terms.halfPricing(dish), deals: choices.some(each => each.part)};
+    for (const [index, {dish, choices}] of picked.entries()) {
+      const has = {lines: true, kitchen: quote.lines[index].kitchen, sizes: terms.variantIn(dish, choices), sides: choices.some(each => each.side), halves: terms.halfPricing(dish),
+        deals: choices.some(each => each.part)};
       Object.entries(has).filter(([, value]) => value).forEach(([name]) => (compared[name] = (compared[name] ?? 0) + 1));
     }
   }

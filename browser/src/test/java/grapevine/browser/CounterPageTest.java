@@ -14,6 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.Keys;
 
 /** A tablet at the counter of a Chinese takeaway, whose menu is long. */
 @NullMarked
@@ -53,11 +54,22 @@ class CounterPageTest {
                         .formatted(HEADINGS.get(i / 3), 'A' + i / 3, 'a' + i % 3))
             .collect(Collectors.joining());
     send("POST", "/menu/import?replace=true", "Category,Name,Price,Allergens\n" + dishes);
+    send("PUT", "/menu/items/dish-aa", "{'number':'14'}");
+    send("PUT", "/menu/items/dish-ab", "{'number':'40'}");
+    send("PUT", "/menu/items/dish-ca", "{'number':'18','kitchenName':'咖喱鸡'}");
+    send("PUT", "/menu/items/dish-cb", "{'number':'18a'}");
+    send("PUT", "/menu/items/dish-ob", "{'number':'4'}");
+    send("PUT", "/menu/items/dish-oc", "{'number':'5'}");
+    send("PUT", "/menu/items/dish-oc/availability", "{'inStock':false}");
+    // Only a dish that was off the menu can bring a number that is taken.
+    send("PUT", "/menu/items/dish-na", "{'number':'7','onMenu':false}");
+    send("PUT", "/menu/items/dish-nb", "{'number':'7'}");
+    send("PUT", "/menu/items/dish-na", "{'onMenu':true}");
     send(
         "POST",
         "/menu/items",
         """
-        {'category':'Set Meals','name':'Set meal','pricePence':1800,'options':[
+        {'category':'Set Meals','name':'Set meal','number':'S1','pricePence':1800,'options':[
           {'name':'Mains','min':2,'max':2,'choices':[{'name':'Dish Ca','dish':{'itemId':'dish-ca'}}]},
           {'name':'Rice','min':1,'max':1,'choices':[{'id':'boiled','name':'Boiled rice'},{'name':'Chips'}]}]}""");
   }
@@ -106,6 +118,58 @@ class CounterPageTest {
     assertThat(browser.count("[data-heading='Set Meals']")).isZero();
     browser.visit(cluster.frontEnd(1) + "/receipt#" + order);
     browser.awaitText("#seller", "VAT number GB123456789");
+  }
+
+  @Test
+  void a_number_and_enter_add_that_dish_and_no_other() {
+    browser.type("#find-dish", "18");
+    browser.awaitText(".dish-tile", "Dish Ca £9.50 #18");
+    browser.picture("counter-number");
+    browser.press(Keys.ENTER, "4", Keys.ENTER, "１８.", Keys.ENTER, "18A", Keys.ENTER);
+    browser.awaitText("#to-pay", "38.00");
+
+    browser.press("1", Keys.ENTER);
+    browser.awaitText("#find-dish-wrong", "No dish has the number 1.");
+    browser.press("5", Keys.ENTER);
+    browser.awaitText("#find-dish-wrong", "Not added: Dish Oc is sold out.");
+    browser.press("7", Keys.ENTER);
+    browser.awaitText("#find-dish-wrong", "Several dishes have the number 7.");
+    browser.picture("counter-twins");
+    browser.press("s1", Keys.ENTER);
+    browser.click("dialog [value=boiled]", "dialog .main");
+
+    browser.awaitText("#to-pay", "56.00");
+    assertThat(
+            browser.run(
+                "return [...document.querySelectorAll('.basket .line > div > strong')].map(it => it.textContent)"))
+        .isEqualTo(List.of("Dish Ca", "Dish Ob", "Dish Cb", "Set meal"));
+    browser.press("咖喱");
+    browser.awaitText(".choosing", "Curry Dishes Dish Ca");
+    assertThat(browser.count(".dish-tile")).isOne();
+    assertThat(browser.complaints()).isEmpty();
+  }
+
+  @Test
+  void a_sale_without_a_connection_has_the_kitchens_names_and_later_gets_a_dish_by_its_number() {
+    browser.type("#find-dish", "咖喱");
+    browser.awaitText(".dish-tile", "Dish Ca");
+    browser.offline(true);
+    browser.click(".dish-tile button", "#pay-card", "dialog .main");
+    String order = Workers.placed(browser);
+    assertThat(
+            browser.run(
+                "return import('/assets/offline/queue.js').then(({lanes}) => lanes()[0].order.lines[0].kitchen.name)"))
+        .isEqualTo("咖喱鸡");
+
+    browser.offline(false);
+    browser.awaitGone("#unsent");
+    browser.click(
+        "#tabs a[href^='#/inbox/']",
+        Workers.press(order, "open"),
+        Workers.pressOpened(order, "add-dishes"));
+    browser.type("dialog #find-dish", "4", Keys.ENTER);
+    browser.awaitText("dialog.adding", "1 × Dish Ob");
+    browser.picture("counter-adding");
   }
 
   private static void send(String method, String path, String body) {

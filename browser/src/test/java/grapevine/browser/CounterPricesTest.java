@@ -19,20 +19,21 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The counter adds up as the server does, for seeded prices and baskets. With {@code
- * -Dgrapevine.menu=FILE}, the dishes of that menu file are among them.
+ * The counter adds up and words its lines as the server does, for seeded prices and baskets. With
+ * {@code -Dgrapevine.menu=FILE}, the dishes of that menu file are among them.
  */
 @NullMarked
 class CounterPricesTest {
   /** In these templates, # is a price for a dish, and ~ one for an extra. */
   private static final String PIZZA =
       """
-      {'category':'Pizza','name':'%s','options':[
+      {'category':'Pizza','name':'%s',%s'options':[
         {'name':'Size','variants':true,'choices':[{'id':'s','name':'Small','fullPrice':{'pricePence':#}},
-          {'id':'l','name':'Large','fullPrice':{'pricePence':#,'collectionPricePence':#}}]},
+          {'id':'l','name':'Large','kitchenName':'大','fullPrice':{'pricePence':#,'collectionPricePence':#}}]},
         {'name':'Toppings','repeatable':true,'choices':[{'id':'cheese','name':'Cheese','pricePence':~,'pricesByVariant':{'Large':~}},
-          {'id':'ham','name':'Ham','pricePence':~,'rules':{'halfPrice':{'pricePence':~,'pricesByVariant':{'large':~}}}},
-          {'id':'olives','name':'Olives','pricePence':~,'rules':{'halfPrice':{'pricePence':~},'notWith':['Small']}}]}]}""";
+          {'id':'ham','name':'Ham','kitchenName':'火腿','pricePence':~,'rules':{'halfPrice':{'pricePence':~,'pricesByVariant':{'large':~}}}},
+          {'id':'olives','name':'Olives','pricePence':~,'rules':{'halfPrice':{'pricePence':~},'notWith':['Small']}}]},
+        {'name':'Without','choices':[{'id':'onions','name':'Onions','kitchenName':'洋葱'},{'id':'basil','name':'Basil'}]}]}""";
 
   private static final String HALF =
       """
@@ -44,10 +45,10 @@ class CounterPricesTest {
         {'name':'Size','variants':true,'choices':[{'id':'s','name':'Small'},{'id':'l','name':'Large'}]},%s,%s]}""";
   private static final String DEAL =
       """
-      {'category':'Deals','name':'Night in','pricePence':#,'rules':{'collectionPricePence':#},'options':[
+      {'category':'Deals','name':'Night in','number':'S1','pricePence':#,'rules':{'collectionPricePence':#},'options':[
         {'name':'Pizzas','min':2,'max':2,'choices':[{'id':'one','name':'One','dish':{'itemId':'%s','variantId':'s'}},
           {'id':'other','name':'Other','pricePence':~,'dish':{'itemId':'%s','variantId':'l'}},
-          {'id':'halves','name':'Halves','pricePence':~,'dish':{'itemId':'%s','variantId':'l'}}]}]}""";
+          {'id':'halves','name':'Halves','kitchenName':'双拼','pricePence':~,'dish':{'itemId':'%s','variantId':'l'}}]}]}""";
 
   @TempDir static Path folder;
 
@@ -59,7 +60,8 @@ class CounterPricesTest {
   @AutoClose private final Browser browser = Browser.open(Browser.TABLET);
 
   @Test
-  void sizes_toppings_halves_deals_and_rounded_cash_cost_what_the_server_says() throws IOException {
+  void sizes_toppings_halves_deals_and_rounded_cash_cost_and_read_as_the_server_says()
+      throws IOException {
     Workers.owner(home, "Nina");
     String[] nina = Workers.session(home, "Nina");
     String shop = home + "/v1/restaurants/" + Customer.RESTAURANT;
@@ -67,8 +69,18 @@ class CounterPricesTest {
     String menu = file == null ? "Name,Price\nWater,1.23\n" : Files.readString(Path.of(file));
     Customer.post(shop + "/menu/import?replace=true", menu, nina);
     Customer.send("PUT", shop + "/payments", "{\"methods\":[\"CASH\"],\"cashStepPence\":5}", nina);
-    String one = add(PIZZA.formatted("One"), nina);
-    String other = add(PIZZA.formatted("Other"), nina);
+    String dips =
+        "{'name':'Dips','choices':[{'name':'Garlic','kitchenName':'蒜'},{'name':'Chilli'}]}";
+    String group =
+        Customer.post(shop + "/menu/option-groups", dips.replace('\'', '"'), nina)
+            .path("id")
+            .asText();
+    String one =
+        add(
+            PIZZA.formatted(
+                "One", "'number':'18','kitchenName':'一号','optionGroupIds':['" + group + "'],"),
+            nina);
+    String other = add(PIZZA.formatted("Other", ""), nina);
     String halves = "";
     for (String pricing : List.of("HIGHER", "AVERAGE")) {
       halves =
@@ -95,7 +107,7 @@ class CounterPricesTest {
     System.out.println("Lines compared: " + result.get("compared"));
     assertThat((List<?>) result.get("differences")).isEmpty();
     assertThat(((Map<?, ?>) Objects.requireNonNull(result.get("compared"))).values())
-        .hasSize(5)
+        .hasSize(6)
         .allMatch(count -> (Long) count >= 10);
   }
 

@@ -109,12 +109,17 @@ export function chosenOf(menu, dish, ids, prefix = '') {
     .flatMap(choice => ids.flatMap((id, index) => id === prefix + idOf(choice) ? [portion(choice, index)] : []));
 }
 
+/** Such as "2 × Ham (left half)". */
+export function sidedName(name, count, side) {
+  const choice = count > 1 ? `${count} × ${name}` : name;
+  return {left: t('{{choice}} (left half)', {choice}), right: t('{{choice}} (right half)', {choice})}[side] ?? choice;
+}
+
 /** What the basket says until a quote has the labels that the kitchen gets. */
 export function namesOf(choices) {
   return choices.flatMap((choice, index) => {
     const same = choice.dish ? [choice] : choices.filter(other => idOf(other) === idOf(choice));
-    const counted = same.length > 1 ? `${same.length} × ${choice.name}` : choice.name;
-    const name = {left: t('{{choice}} (left half)', {choice: counted}), right: t('{{choice}} (right half)', {choice: counted})}[choice.side] ?? counted;
+    const name = sidedName(choice.name, same.length, choice.side);
     const isFirst = choice.dish || choices.findIndex(other => idOf(other) === idOf(choice)) === index;
     return isFirst ? [partLabel({choice: name, choices: choice.own && namesOf(choice.own)})] : [];
   });

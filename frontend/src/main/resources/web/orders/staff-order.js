@@ -1,7 +1,6 @@
 // @ts-check
 // The view in which staff enter an order: at the counter, for a table, or for a caller.
 
-import {chosenOf, entryOf} from '../dishes/dish-terms.js';
 import {wasSold, whyNoRoom} from '../offline/device-orders.js';
 import {hasNamedAreas} from '../places/address.js';
 import {copyOf, getOrCopy} from '../shared/copies.js';
@@ -13,6 +12,7 @@ import {takeBoth, takeCard, takeCash} from './counter-payment.js';
 import {callerForm} from './kitchen-caller.js';
 import {counterPaths} from './kitchen-offline.js';
 import {dishGrid} from './staff-dishes.js';
+import {described} from './staff-line.js';
 import {needsNoKitchen} from './staff-often-sold.js';
 import {StaffPrice} from './staff-price.js';
 import {regularOf} from './staff-regular.js';
@@ -51,23 +51,23 @@ export async function staffOrderView({name, argument: id, leaving, again}, moveC
     getOrCopy(profilePath).then(({outcodes}) => customer.offerAreas(outcodes ?? []), () => {});
   }
   return [h('h1', {class: 'unseen'}, t('New order')),
-    h('div', {class: 'staff-order'}, dishes, orderForm({restaurant, cashStepPence, menu: dishes.menu}, customer, told, leaving, redraw, moveCash))];
+    h('div', {class: 'staff-order'}, dishes, orderForm({restaurant, cashStepPence, dishes}, customer, told, leaving, redraw, moveCash))];
 }
 
 /**
- * @param {{restaurant: Api<'Restaurant'>, cashStepPence: number, menu: () => Api<'Menu'>}} shop
+ * @param {{restaurant: Api<'Restaurant'>, cashStepPence: number, dishes: ReturnType<typeof dishGrid>}} shop
  * @param {ReturnType<typeof callerForm>} customer
  * @param {HTMLElement | null} told what has become of the last order
  * @param {AbortSignal} leaving
  * @param {() => void} redraw
  * @param {TillButton} moveCash
  */
-function orderForm({restaurant, cashStepPence, menu}, customer, told, leaving, redraw, moveCash) {
+function orderForm({restaurant, cashStepPence, dishes}, customer, told, leaving, redraw, moveCash) {
   const restaurantId = restaurant.id;
   const lines = h('section', {class: 'panel basket'});
   const said = h('div', {id: 'said'});
   const basket = () => basketNow()?.restaurantId === restaurantId ? basketNow() : {lines: []};
-  const price = new StaffPrice(restaurantId, customer, () => basket().lines.map((/** @type {any} */ line) => withFacts(line, menu())), leaving);
+  const price = new StaffPrice(restaurantId, customer, () => basket().lines.map((/** @type {any} */ line) => described(line, dishes.menu(), dishes.kitchenNames)), leaving);
   /** @param {import('./staff-sending.js').Refusal} problem */
   const refuse = problem => {
     fill(said, refusal(problem));
@@ -150,14 +150,4 @@ function orderForm({restaurant, cashStepPence, menu}, customer, told, leaving, r
   onBasket(show, leaving);
   show();
   return form;
-}
-
-/** @type {(choices: any[]) => any[]} With the pizzas of halves, and the parts of meal deals with their own choices. */
-const withParts = choices => choices.flatMap(choice => [choice, choice.pizza, choice.part, ...withParts(choice.own ?? [])]).filter(Boolean);
-
-/** @type {(line: {itemId: string, choices: string[]}, menu: Api<'Menu'>) => object} Adds what the menu says of it, for want of a quote. */
-function withFacts(line, menu) {
-  const dish = entryOf(menu, line.itemId)?.dish;
-  const all = dish ? [dish, ...withParts(chosenOf(menu, dish, line.choices))] : [];
-  return {...line, adultsOnly: all.some(each => each.rules?.adultsOnly) || undefined, someAllergens: [...new Set(all.flatMap(each => each.allergens ?? []))].sort()};
 }

@@ -30,6 +30,7 @@ const WAIVED = {BELOW_MINIMUM: t('This is below your minimum order for delivery.
 /** @type {(lines: any[], service: string, deliveryFeePence?: number) => Prices} From the lines of a basket, without offers. */
 export function addUp(lines, service, deliveryFeePence = 0) {
   const priced = lines.map(line => ({itemId: line.itemId, name: line.name, quantity: line.quantity, choices: line.choiceNames, note: line.note || undefined, adultsOnly: line.adultsOnly,
+    variant: line.variant, parts: line.parts, kitchen: line.kitchen,
     someAllergens: line.someAllergens, unitPricePence: linePence(line, service), linePence: line.quantity * linePence(line, service)}));
   const subtotalPence = priced.reduce((sum, line) => sum + line.linePence, 0);
   return {lines: priced, subtotalPence, discountPence: 0, deliveryFeePence, serviceFeePence: 0, tipPence: 0, totalPence: subtotalPence + deliveryFeePence};

@@ -57,7 +57,7 @@ const RIGHT_TO_LEFT = /[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc]/;
 /** People's words inside a sentence: Arabic or Hebrew must not move the numbers around it. */
 export const typed = text => RIGHT_TO_LEFT.test(text) ? `\u2068${text}\u2069` : text;
 
-/** A part of a meal deal with the names of its own choices, as a quote has it among the line's choices. */
+/** @type {(part: {choice: string, choices?: string[]}) => string} A part of a meal deal with its own choices, as a quote has it among the line's choices. */
 export const partLabel = ({choice, choices = []}) => [choice, ...choices].join(' + ');
 
 /** The dish of a line, with its heading if another dish has the same name. */

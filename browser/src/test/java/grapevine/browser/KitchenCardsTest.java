@@ -137,8 +137,9 @@ class KitchenCardsTest {
     assertThat(browser.text(card + " .service")).isEqualTo("Delivery");
     assertThat(style(card + " .dish-name", "font-size")).isGreaterThanOrEqualTo(19);
     assertThat(style(card + " .note", "font-weight")).isGreaterThanOrEqualTo(700);
-    assertThat(browser.text(card)).doesNotContain("not stated").contains("Contains gluten, milk");
+    assertThat(browser.text(card)).doesNotContain("not stated", "Contains");
     browser.awaitText(".ticket.allergic", "no onions Allergens not stated");
+    browser.awaitText(".ticket.allergic", "Garlic Bread Contains gluten");
     browser.awaitText(".ticket.allergic .left", "Due ");
     browser.find("[data-column=Out] " + Workers.card(out));
     browser.awaitTrue(

@@ -7,11 +7,13 @@ import {account, get, newKey, post} from '../shared/api.js';
 import {call, lineFacts} from '../shared/dish-facts.js';
 import {button, collapsible, confirmed, field, fill, h, notice, setText, submitted, unlessBusy} from '../shared/dom.js';
 import {isAvailable} from '../shared/features.js';
-import {addressLines, capital, clock, dishName, ERASED, partLabel, typed, when} from '../shared/format.js';
+import {addressLines, capital, clock, dishName, ERASED, typed, when} from '../shared/format.js';
 import {isOffline, onConnection} from '../shared/frontends.js';
 import {region, t, tParts} from '../shared/i18n.js';
+import {reasonText} from '../shared/reasons.js';
 import {cooksAt} from '../shared/rights.js';
 import {idCheckForm} from './id-check.js';
+import {kitchenDish, kitchenText} from './kitchen-lines.js';
 
 const MINUTE_MILLIS = 60_000;
 /** Longer than cooking and delivering usually take. */
@@ -132,18 +134,28 @@ export const startCooking = (order, command) => button(t('Start cooking'), async
   }
 }, {class: 'main', 'data-do': 'prepare'});
 
-/** A button for a final step. It first opens a form that asks for the reason. */
-export function withReason(id, label, question, work) {
-  const why = field(question, {id: `${id}-why`, required: true});
-  const form = h('form', {class: 'reason', hidden: true, onsubmit: submitted(() => unlessBusy(form, () => work(why.input.value.trim())))},
-    why, h('p', {class: 'actions'}, h('button', {type: 'submit', class: 'main'}, label), button(t('Back'), () => turn(false), {class: 'quiet'})));
-  const {open, turn} = collapsible(label, id, form, why.input);
+/**
+ * A button for a final step. It first opens a form that asks for the reason.
+ *
+ * @param {string[]} presets reasons that take one tap, from shared/reasons.js
+ */
+export function withReason(id, label, question, work, presets = []) {
+  const send = reason => unlessBusy(form, () => work(reason));
+  const hasPresets = presets.length > 0;
+  const why = field(hasPresets ? t('Another reason') : question, {id: `${id}-why`, required: true});
+  // This gets the focus: the field would raise a keyboard over the reasons, and on a reason a second Enter would end the order.
+  const offered = hasPresets && h('fieldset', {class: 'presets', tabindex: -1}, h('legend', {}, question),
+    presets.map(reason => button(reasonText(reason), () => send(reason), {'data-reason': reason})));
+  const form = h('form', {class: 'reason', hidden: true, onsubmit: submitted(() => send(why.input.value.trim()))},
+    offered, why, h('p', {class: 'actions'}, h('button', {type: 'submit', class: 'main'}, label), button(t('Back'), () => turn(false), {class: 'quiet'})));
+  const {open, turn} = collapsible(label, id, form, offered || why.input);
   return {open, form};
 }
 
-export const cancelForm = (order, command) =>
-  withReason(`cancel-${order.id}`, t('Cancel order'), t('Reason (shown to the customer)'), reason => command('cancel', {reason}));
+export const cancelForm = (order, command, presets = []) =>
+  withReason(`cancel-${order.id}`, t('Cancel order'), t('Reason (shown to the customer)'), reason => command('cancel', {reason}), presets);
 
+/** A line in the menu's words, which customers know. */
 export const withChoices = line => `${dishName(line)}${line.choices.length ? ` (${line.choices.map(typed).join(', ')})` : ''}`;
 
 /** The lines of which something is still to be cooked and packed. */
@@ -153,8 +165,8 @@ export const linesLeft = order => order.lines.filter(line => line.quantity > 0);
 export const dishesIn = line => [line, ...line.parts ?? []];
 
 /** Names the other lines apart from those, so that nobody packs them. Null if there are none. */
-export function takenOff(order) {
-  const gone = order.lines.flatMap(line => line.quantity === 0 ? [withChoices(line)] : (line.parts ?? []).filter(part => part.removed).map(part => typed(part.choice)));
+export function takenOff(order, describe = withChoices) {
+  const gone = order.lines.flatMap(line => line.quantity === 0 ? [describe(line)] : (line.parts ?? []).filter(part => part.removed).map(part => typed(part.choice)));
   return gone.length > 0 ? t('Removed, do not pack: {{dishes}}', {dishes: [...new Set(gone)].join(', ')}) : null;
 }
 
@@ -228,34 +240,39 @@ export function dueAt({status, readyAt, arrival}) {
   return readyAt ?? (arrival ? new Date(Date.parse(arrival.from) - arrival.travelMinutes * MINUTE_MILLIS).toISOString() : null);
 }
 
-/** A line for each dish, with its choices, note and allergens below it. The same list serves screens and paper. */
-export const linesOf = order => [h('ul', {class: 'order-lines'}, linesLeft(order).map(dishLine)),
-  takenOff(order) && h('p', {class: 'taken-off'}, h('strong', {}, takenOff(order)))];
+/** A line for each dish, with its choices, note and allergens below it. */
+export function linesOf(order) {
+  const gone = takenOff(order, kitchenText);
+  return [h('ul', {class: 'order-lines'}, linesLeft(order).map(dishLine)), gone && h('p', {class: 'taken-off'}, h('strong', {}, gone))];
+}
 
-const dishLine = line => h('li', {},
-  h('p', {class: 'dish-name'}, h('span', {class: line.quantity > 1 ? 'count several' : 'count'}, `${line.quantity} ×`), ' ', h('span', {}, dishName(line),
-    line.adultsOnly && !line.parts?.some(part => part.adultsOnly) && adultsMark(),
-    line.ordered > line.quantity && h('span', {class: 'was'}, ' ', t('(was {{quantity}})', {quantity: line.ordered})))),
-  line.choices.length > 0 && h('ul', {class: 'plain choices'}, line.choices.map((choice, index) => choiceLine(line, choice, index))),
-  line.note && h('p', {class: 'typed note'}, line.note),
-  allergensLine(line));
+function dishLine(line) {
+  const {name, number, menuName, choices} = kitchenDish(line);
+  return h('li', {},
+    h('p', {class: 'dish-name'}, h('span', {class: line.quantity > 1 ? 'count several' : 'count'}, `${line.quantity} ×`), ' ', h('span', {}, nameMark(name, menuName), numberMark(number),
+      line.adultsOnly && !line.parts?.some(part => part.adultsOnly) && adultsMark(),
+      line.ordered > line.quantity && h('span', {class: 'was'}, ' ', t('(was {{quantity}})', {quantity: line.ordered})), onMenu(menuName))),
+    choices.length > 0 && h('ul', {class: 'plain choices'}, choices.map(choiceLine)),
+    line.note && h('p', {class: 'typed note'}, line.note),
+    allergensLine(line));
+}
+
+const choiceLine = ({text, isKey, count, number, adultsOnly, own, menuName}) => h('li', {class: count ? 'key-choice part' : isKey && 'key-choice'},
+  count && `${count} × `, nameMark(text, menuName), numberMark(number), adultsOnly && adultsMark(),
+  own.length > 0 && [' ', h('ul', {class: 'plain of-part'}, own.map(each => h('li', {}, each)))], onMenu(menuName));
+
+/** A kitchen name is larger than a name from the menu. */
+export const nameMark = (name, isKitchenName) => isKitchenName ? h('span', {class: 'kitchen-name'}, name) : name;
+
+/** For those at the counter, who may not read the cooks' language. */
+const onMenu = name => name && [' ', h('span', {class: 'menu-name'}, name)];
+
+/** A dish's number. It belongs after the name, away from the quantity. */
+export const numberMark = number => number && [' ', h('bdi', {class: 'dish-number', dir: 'ltr'}, `#${number}`)];
 
 const adultsMark = () => [' ', h('span', {class: 'adults'}, `${region.adultAge}+`)];
 
-/** Only a meal deal's equal dishes are added up. The choice for such a dish need not name it. */
-function choiceLine({choices, variant, parts = []}, label, index) {
-  const part = parts.find(each => partLabel(each) === label);
-  if (part && choices.indexOf(label) < index) {
-    return null;
-  }
-  const count = choices.filter(each => each === label).length;
-  const choice = part?.choice ?? label;
-  const name = part && !choice.includes(part.name) ? `${typed(part.name)} (${typed(choice)})` : typed(choice);
-  return h('li', {class: part?.choices ? 'key-choice with-choices' : (Boolean(part) || choice === variant) && 'key-choice'}, part ? `${count} × ${name}` : name, part?.adultsOnly && adultsMark(),
-    part?.choices && h('ul', {class: 'plain of-part'}, part.choices.map(own => h('li', {}, typed(own)))));
-}
-
-/** A line that names no allergen is `blank-facts`, which cards and tickets show only if the customer has mentioned an allergy. */
+/** A line that names no allergen is `blank-facts`, which tickets show only if the customer has mentioned an allergy. */
 const allergensLine = line => h('p', {class: line.knownAllergens || (line.allergens ?? line.someAllergens)?.length > 0 ? 'allergens' : 'allergens blank-facts'}, lineFacts(line));
 
 const LAST_STEPS = {DELIVERY: ['deliver', t('Delivered'), t('ID checked, delivered')], COLLECTION: ['collect', t('Collected'), t('ID checked, collected')]};

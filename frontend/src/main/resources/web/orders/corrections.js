@@ -5,7 +5,8 @@ import {put} from '../shared/api.js';
 import {button, checkbox, collapsible, field, fill, h, submitted, trying, unlessBusy} from '../shared/dom.js';
 import {dishName, money} from '../shared/format.js';
 import {t} from '../shared/i18n.js';
-import {cancelForm, dishesIn, withChoices} from './cards.js';
+import {cancelForm, dishesIn} from './cards.js';
+import {kitchenText} from './kitchen-lines.js';
 
 /**
  * Takes dishes off: of an accepted order because they have run out, of a completed one because they were not in the bag.
@@ -14,7 +15,7 @@ import {cancelForm, dishesIn, withChoices} from './cards.js';
  */
 export function shortening(order, command) {
   const isDone = order.status === 'COMPLETED';
-  const left = order.lines.map((line, index) => field(withChoices(line),
+  const left = order.lines.map((line, index) => field(kitchenText(line),
     {type: 'number', min: 0, max: line.quantity, value: String(line.quantity), required: true, inputmode: 'numeric', 'data-left': index}));
   const why = field(isDone ? t('Message to the customer') : t('Message to the customer (optional)'), {id: `short-${order.id}-why`, required: isDone});
   const changed = () => order.lines.flatMap(({quantity}, line) =>

@@ -2,9 +2,10 @@
 
 import {onCommand} from '../shared/api.js';
 import {fill, h} from '../shared/dom.js';
-import {clock, dishName} from '../shared/format.js';
+import {clock} from '../shared/format.js';
 import {t} from '../shared/i18n.js';
 import {address, place} from '../shared/router.js';
+import {kitchenDish, numbered} from './kitchen-lines.js';
 import {ring, startReadiness} from './kitchen-ready.js';
 import {onOrders} from './kitchen-watch.js';
 
@@ -117,7 +118,7 @@ function message() {
   }
   const first = fresh[0];
   return h('p', {class: 'calling'},
-    fresh.length === 1 ? t('New order {{number}}: {{dishes}}', {number: first.number, dishes: first.lines.map(line => `${line.quantity} × ${dishName(line)}`).join(', ')})
+    fresh.length === 1 ? t('New order {{number}}: {{dishes}}', {number: first.number, dishes: first.lines.map(line => `${line.quantity} × ${numbered(kitchenDish(line))}`).join(', ')})
       : fresh.length ? t('New orders: {{number}}', {number: fresh.length}) : t('{{count}} orders waiting to be accepted', {count: waiting.length}),
     !isInbox && [' ', h('a', {href: address('inbox', known.id)}, t('Show'))]);
 }

@@ -62,7 +62,7 @@ export async function inboxView({argument: id, leaving}) {
     });
   };
   const board = cards(order => ticket(order, {open, promised, isSoldOut, areas, leaving, chosen: () => bar.count()}),
-    order => columns.find(each => each.statuses.includes(order.status))?.list ?? null, keepGaps(lanes, leaving));
+    order => columns.find(each => each.statuses.includes(order.status))?.list ?? null, keepGaps(lanes, cooking.list, leaving));
   const bar = acceptBar(() => board.all().filter(each => each.order().status === 'PLACED'));
   const later = laterOrders(order => ticket(order, {open, promised, isSoldOut, areas, leaving, chosen: () => {}}));
   onOrders(now => {
@@ -95,6 +95,7 @@ export async function inboxView({argument: id, leaving}) {
   every(SECOND_MILLIS, () => {
     board.all().forEach(each => each.tick());
     markCut(tickets());
+    totals.markCut();
   }, leaving);
   const look = listen(() => board.all().map(each => each.order().id).filter(order => !isUnplaced(laneOf(order))), (order, heard) => {
     board.card(order)?.said(heard);

@@ -5,7 +5,7 @@ import {dishName, partLabel, typed} from '../shared/format.js';
 
 /**
  * @typedef {Api<'QuotedLine'>} Line
- * @typedef {{text: string, isKey: boolean, count?: number, number?: string, adultsOnly?: boolean, own: string[]}} KitchenChoice
+ * @typedef {{text: string, isKey: boolean, count?: number, number?: string, adultsOnly?: boolean, own: string[], menuName?: string}} KitchenChoice
  *   A key choice is a variant, or a dish of a meal deal. Only such a dish has a count, a number and choices of its own.
  * @typedef {{number?: string, name: string, menuName?: string, choices: KitchenChoice[]}} KitchenDish
  *   menuName is what the customer has ordered, if the kitchen has another name for it.
@@ -22,7 +22,8 @@ function kitchenChoice({choices, variant, parts = [], kitchen}, index) {
   const label = choices[index];
   const place = parts.findIndex(each => partLabel(each) === label);
   if (place < 0) {
-    return [{text: typed(kitchen?.choices?.[index] ?? label), isKey: label === variant, own: []}];
+    const text = kitchen?.choices?.[index] ?? label;
+    return [{text: typed(text), isKey: label === variant, own: [], menuName: text === label ? undefined : typed(label)}];
   }
   if (choices.indexOf(label) < index) {
     return [];
@@ -30,5 +31,17 @@ function kitchenChoice({choices, variant, parts = [], kitchen}, index) {
   const {name, choice, choices: own = [], adultsOnly} = parts[place];
   const named = kitchen?.parts?.[place];
   const text = named?.name ? typed(named.name) : choice.includes(name) ? typed(choice) : `${typed(name)} (${typed(choice)})`;
-  return [{text, isKey: true, count: choices.filter(each => each === label).length, number: named?.number, adultsOnly, own: (named?.choices ?? own).map(typed)}];
+  const isRenamed = named?.name || named?.choices?.some((each, at) => each !== own[at]);
+  return [{text, isKey: true, count: choices.filter(each => each === label).length, number: named?.number, adultsOnly, own: (named?.choices ?? own).map(typed),
+    menuName: isRenamed ? typed(label) : undefined}];
+}
+
+/** @type {(dish: {name: string, number?: string}) => string} The number follows the name, because after "2 ×" it would read as a quantity. */
+export const numbered = ({name, number}) => number ? `${name} #${number}` : name;
+
+/** @type {(line: Line) => string} A line without its quantity, for use in a sentence. */
+export function kitchenText(line) {
+  const dish = kitchenDish(line);
+  const choices = dish.choices.map(({text, count, number, own}) => [`${count ? `${count} × ` : ''}${numbered({name: text, number})}`, ...own].join(' + '));
+  return `${numbered(dish)}${dish.menuName ? ` · ${dish.menuName}` : ''}${choices.length > 0 ? ` (${choices.join(', ')})` : ''}`;
 }

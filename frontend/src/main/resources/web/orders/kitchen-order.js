@@ -6,13 +6,14 @@ import {isStalled, laneOf, onQueue} from '../offline/queue.js';
 import {paymentCorrections} from '../payments/kitchen-correct.js';
 import {workerTalk} from '../messages/talk.js';
 import {markHeard} from '../messages/unread.js';
-import {dueMark, moneyTrouble} from '../payments/due.js';
+import {dueMark, isPaidOnline, moneyTrouble} from '../payments/due.js';
 import {askAgain, isOutdated} from '../payments/hand-over.js';
 import {receiptLink, refundList, refundPanel} from '../payments/refunds.js';
 import {call} from '../shared/dish-facts.js';
 import {answerOf, button, complaint, fill, h, notice, parts, select} from '../shared/dom.js';
 import {addressLines, ERASED, isOver, money, statusOf, when} from '../shared/format.js';
 import {t, tParts} from '../shared/i18n.js';
+import {reasonsToEnd} from '../shared/reasons.js';
 import {mayRefund} from '../shared/rights.js';
 import {follow} from '../shared/stream-lists.js';
 import {changesOf} from './amendments.js';
@@ -21,6 +22,7 @@ import {cancelForm, commander, completion, courierOf, doorNoteOf, dueAt, linesOf
 import {corrections, shortening} from './corrections.js';
 import {idCheck} from './id-check.js';
 import {deliverySteps} from './kitchen-delivery.js';
+import {kitchenText} from './kitchen-lines.js';
 import {outdatedMark, printChanges, printOrder, unprinted} from './kitchen-print.js';
 import {queued} from './kitchen-undo.js';
 
@@ -70,8 +72,9 @@ export function openOrder(first, minutes, isOffBoard = false) {
   let now = first;
   let status = '';
   let details = '';
+  const kept = openForms();
   const amending = order => {
-    const {open, form} = detailsForm(order, command);
+    const {open, form} = kept('details', [order.service, order.deliverTo, order.postcode, order.wantedAt, order.payment?.method], () => detailsForm(order, command));
     return order.status !== 'PLACED' && !isOver(order.status)
       && [h('p', {class: 'actions'}, order.status !== 'OUT_FOR_DELIVERY' && addDishes(order, said, showAnswer), open), form];
   };
@@ -94,7 +97,9 @@ export function openOrder(first, minutes, isOffBoard = false) {
     const which = stepOf(order) + JSON.stringify([order.lines.map(line => line.quantity), order.amendments, order.payments, order.payment?.refunds, order.balance]);
     if (status !== which) {
       status = which;
-      fill(actions, role === 'operator' ? stopping(order, command) : [commands(order, command, () => now, minutes), amending(order)], paymentCorrections(order, command));
+      const focused = document.activeElement;
+      fill(actions, role === 'operator' ? stopping(order, command, kept) : [commands(order, command, () => now, minutes, kept), amending(order)], paymentCorrections(order, command));
+      actions.contains(focused) && focused.focus({preventScroll: true});
     }
     order.erased && talk.remove();
     if ((isOffBoard || isOver(order.status)) && !isFollowed && !isUnplaced(laneOf(order.id)) && !leaving.signal.aborted) {
@@ -119,13 +124,28 @@ export function openOrder(first, minutes, isOffBoard = false) {
   return {id: first.id, show, order: () => now, startRefund: () => refunds.start(), startVoid: () => actions.querySelector('[data-do=void]').click(), closed};
 }
 
+/**
+ * Keeps a form that somebody is filling in while the order moves on. Returns (name, basis, make) => {open, form}. A form is made anew
+ * if it is closed, or if its basis has changed: the values that it edits.
+ */
+function openForms() {
+  const made = new Map();
+  return (name, basis, make) => {
+    const key = JSON.stringify(basis);
+    if (made.get(name)?.key !== key || made.get(name).form.hidden) {
+      made.set(name, {...make(), key});
+    }
+    return made.get(name);
+  };
+}
+
 function content(order) {
   const to = order.deliverTo;
   return [
     order.mentionsAllergy && notice('bad', h('p', {}, h('strong', {}, t('Possible allergy: read the note.')))),
     order.note && h('p', {class: 'typed'}, h('strong', {}, tParts('Note: {{note}}', {note: h('bdi', {}, order.note)}))),
     idCheck(order),
-    order.amendments && notice('warn', changesOf(order).map(text => h('p', {}, text))),
+    order.amendments && notice('warn', changesOf(order, order.amendments, kitchenText).map(text => h('p', {}, text))),
     linesOf(order),
     order.erased ? h('p', {class: 'soft'}, ERASED) : to && h('p', {}, order.service === 'DELIVERY' ? parts(to.name, ...addressLines(to, order.postcode)) : parts(to.name), to.phone && [' · ', call(to.phone)]),
     doorNoteOf(order),
@@ -135,15 +155,15 @@ function content(order) {
 }
 
 /** Operators only help out, for example when a restaurant does not answer. */
-function stopping(order, command) {
+function stopping(order, command, kept) {
   if (order.status === 'COMPLETED') {
     return corrections(order, command);
   }
-  const cancel = cancelForm(order, command);
+  const cancel = kept('cancel', [], () => cancelForm(order, command));
   return !isOver(order.status) && answered(null, null, cancel);
 }
 
-function commands(order, command, latest, minutes) {
+function commands(order, command, latest, minutes, kept) {
   const press = (label, name, body) => button(label, () => command(name, body), {class: 'main', 'data-do': name});
   if (order.status === 'PLACED') {
     const ready = select(t('Ready in'), minuteChoices(), String(minutes));
@@ -151,11 +171,13 @@ function commands(order, command, latest, minutes) {
     let promised = null;
     ready.input.addEventListener('change', () => (promised = null));
     const accept = press(t('Accept'), 'accept', () => (promised ??= promise(order, Number(ready.input.value))));
-    return answered(order.wantedAt ? null : ready, accept, withReason(`reject-${order.id}`, t('Reject'), t('Reason for rejecting (shown to the customer)'), reason => command('reject', {reason})));
+    return answered(order.wantedAt ? null : ready, accept, kept('reject', [], () =>
+      withReason(`reject-${order.id}`, t('Reject'), t('Reason for rejecting (shown to the customer)'), reason => command('reject', {reason}), reasonsToEnd(order))));
   }
-  const cancel = cancelForm(order, command);
+  const cancel = kept('cancel', [], () => cancelForm(order, command, reasonsToEnd(order)));
   const later = button(t('Add 10 minutes'), () => command('delay', () => ({readyAt: laterThan(latest().readyAt)})), {class: 'quiet', 'data-do': 'delay'});
-  const short = shortening(order, command);
+  // Once a paid order is ready, removing a dish refunds it, and the form has to say so.
+  const short = kept('shorten', [order.lines, order.status === 'READY' && isPaidOnline(order)], () => shortening(order, command));
   const done = order.service === 'COLLECTION' ? completion(order, command, true) : null;
   switch (order.status) {
     case 'ACCEPTED': return [answered(null, [startCooking(order, command), later, short.open], cancel), short.form];

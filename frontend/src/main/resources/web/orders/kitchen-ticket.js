@@ -12,6 +12,7 @@ import {changesOf} from './amendments.js';
 import {commander, completion, courierOf, dishesIn, dueAt, linesLeft, linesOf, serviceOf, startCooking, stepOf} from './cards.js';
 import {WARN_MILLIS} from './kitchen-alarm.js';
 import {deliverySteps} from './kitchen-delivery.js';
+import {kitchenText} from './kitchen-lines.js';
 import {outdatedMark} from './kitchen-print.js';
 import {queued, undoable} from './kitchen-undo.js';
 
@@ -43,14 +44,16 @@ export function ticket(first, board) {
   const element = h('li', {class: 'ticket', 'data-order': first.id},
     h('div', {class: 'top'}, box,
       button(first.number, () => board.open(now), {class: 'number', 'data-do': 'open', 'aria-haspopup': 'dialog'}), time),
-    // Notes come before the dishes, because the button covers the end of a card that is longer than the screen.
-    badges, unsent, marks, what, h('p', {class: 'reach'}, phone, courier), bottom);
+    // Notes come before the dishes, because the button covers the end of a card that is longer than the screen. It never rises above `rest`.
+    badges, h('div', {class: 'rest'}, unsent, marks, what, h('p', {class: 'reach'}, phone, courier), bottom));
   let now = first;
   let talk = {unread: 0, mentionsAllergy: false};
   let shown = '';
   const mentionsAllergy = () => Boolean(now.mentionsAllergy) || talk.mentionsAllergy;
   const mark = () => {
     element.classList.toggle('allergic', mentionsAllergy());
+    // Only a server finds an allergy in a note, and none has seen a sale that is not sent yet.
+    element.classList.toggle('unchecked', now.lines.some(line => line.someAllergens));
     fill(badges, serviceBadge(now),
       mentionsAllergy() && h('strong', {class: 'mark bad'}, t('Allergy')),
       now.checkId && h('strong', {class: 'mark bad check-id'}, t('Check ID')),
@@ -59,7 +62,7 @@ export function ticket(first, board) {
       h('span', {class: 'whose'}, nameOf(now)));
     const soldOut = UNCOOKED.includes(now.status) ? linesLeft(now).flatMap(dishesIn).filter(dish => board.isSoldOut(dish.itemId)) : [];
     const unlisted = now.service === 'DELIVERY' && unlistedPostcode(now.postcode, board.areas());
-    fill(marks, changesOf(now).map(text => h('strong', {class: 'mark warn amended'}, text)), outdatedMark(now),
+    fill(marks, changesOf(now, now.amendments, kitchenText).map(text => h('strong', {class: 'mark warn amended'}, text)), outdatedMark(now),
       unlisted && h('strong', {class: 'mark warn unlisted'}, t('Check the address: {{postcode}} is outside the postcodes that you list', {postcode: unlisted})),
       now.wantedAt && h('strong', {class: 'mark'}, t('For {{time}}', {time: when(now.wantedAt)})),
       soldOut.length > 0 && h('strong', {class: 'mark bad sold-out'}, t('Sold out: {{dishes}}', {dishes: [...new Set(soldOut.map(dishName))].join(', ')})),
@@ -98,7 +101,7 @@ export function ticket(first, board) {
     element,
     tick,
     mark,
-    isCut: () => what.getBoundingClientRect().bottom > bottom.getBoundingClientRect().top + 1,
+    isCut: () => what.lastElementChild.getBoundingClientRect().bottom > Math.min(what.getBoundingClientRect().bottom, bottom.getBoundingClientRect().top) + 1,
     isChosen: () => undo.expected(now).status === 'PLACED' && box.checked,
     accept: () => command('accept', () => board.promised(now)),
     order: () => now,

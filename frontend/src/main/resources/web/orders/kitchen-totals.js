@@ -2,8 +2,12 @@
 // Counts what is still to be cooked across all orders, so that a cook can put five pizzas into the oven at once.
 
 import {fill, h} from '../shared/dom.js';
-import {dishName, typed} from '../shared/format.js';
+import {typed} from '../shared/format.js';
 import {t} from '../shared/i18n.js';
+import {nameMark, numberMark} from './cards.js';
+import {kitchenDish, numbered} from './kitchen-lines.js';
+
+/** @typedef {{name: string, number?: string, count: number, menuName?: string, isChoice?: boolean}} Portions menuName is there if the name is the kitchen's own */
 
 /**
  * A deal names the size of a part after the dish, as in "Margherita (Large)".
@@ -12,31 +16,49 @@ import {t} from '../shared/i18n.js';
  */
 const withSize = ({name, choice}) => choice.includes(`${name} (`) ? choice.slice(choice.indexOf(`${name} (`)) : name;
 
-/**
- * The parts of a meal deal count as their dishes. A deal that has no parts counts as itself.
- *
- * @param {Api<'Order'>['lines'][number]} line
- */
-function dishesOf(line) {
-  const parts = (line.parts ?? []).filter(part => !part.removed).map(part => typed(withSize(part)));
-  const own = line.variant ? `${dishName(line)} (${typed(line.variant)})` : dishName(line);
-  // A burger meal names only its side and its drink, and keeps the rest of its price for the burger.
-  const isOnlyParts = parts.length > 0 && (line.parts ?? []).reduce((sum, part) => sum + part.sharePence, 0) >= line.unitPricePence;
-  return isOnlyParts ? parts : [own, ...parts];
+/** @type {(text: string, menuName?: string) => Portions} A choice that was taken twice reads "2 × Cheese", also inside the marks of typed(). */
+function portionsOfChoice(text, menuName) {
+  const times = /^(\u2068?)(\d+) × /;
+  return {name: text.replace(times, '$1'), count: Number(times.exec(text)?.[2] ?? 1), menuName, isChoice: true};
 }
 
-/** Returns an element with show(orders). */
+/**
+ * What one portion of a line needs: its dish, the dishes of a meal deal, and the choices for them, such as rice or chips.
+ *
+ * @param {Api<'QuotedLine'>} line
+ * @return {Portions[]}
+ */
+function portionsOf(line) {
+  const {name, number, menuName, choices} = kitchenDish(line);
+  const variant = choices.find(choice => choice.isKey && !choice.count);
+  const own = {name: variant ? `${name} (${variant.text})` : name, number, count: 1, menuName};
+  const parts = (line.parts ?? []).flatMap((part, index) => {
+    const named = line.kitchen?.parts?.[index];
+    const itsChoices = (part.choices ?? []).map((label, at) => {
+      const text = named?.choices?.[at] ?? label;
+      return portionsOfChoice(typed(text), text === label ? undefined : label);
+    });
+    return part.removed ? [] : [{name: typed(named?.name ?? withSize(part)), number: named?.number, count: 1, menuName: named?.name && part.name}, ...itsChoices];
+  });
+  // A burger meal names only its side and its drink, and keeps the rest of its price for the burger.
+  const isOnlyParts = parts.length > 0 && (line.parts ?? []).reduce((sum, part) => sum + part.sharePence, 0) >= line.unitPricePence;
+  return [...isOnlyParts ? [] : [own], ...parts, ...choices.filter(choice => !choice.isKey).map(choice => portionsOfChoice(choice.text, choice.menuName))];
+}
+
+/** Returns an element with show(orders), and markCut(), which shows whether more totals follow than fit. */
 export function cookingTotals() {
   const element = h('ul', {class: 'plain totals', id: 'to-cook', 'aria-label': t('To cook'), tabindex: 0});
   /** @param {Api<'Order'>[]} orders */
   const show = orders => {
-    /** @type {Map<string, number>} */
-    const counts = new Map();
+    /** @type {Map<string, Portions>} */
+    const totals = new Map();
     for (const line of orders.flatMap(order => order.lines).filter(each => each.quantity > 0)) {
-      dishesOf(line).forEach(name => counts.set(name, (counts.get(name) ?? 0) + line.quantity));
+      portionsOf(line).forEach(each => totals.set(numbered(each), {...each, count: (totals.get(numbered(each))?.count ?? 0) + each.count * line.quantity}));
     }
-    const sorted = [...counts].sort(([one, a], [other, b]) => b - a || one.localeCompare(other));
-    fill(element, sorted.map(([name, count]) => h('li', {}, h('strong', {}, `${count} ×`), ' ', name)));
+    const sorted = [...totals.values()].sort((one, other) => other.count - one.count || Number(one.isChoice ?? 0) - Number(other.isChoice ?? 0)
+      || numbered(one).localeCompare(numbered(other)));
+    fill(element, sorted.map(({name, number, count, menuName}) => h('li', {}, h('strong', {}, `${count} ×`), ' ', nameMark(name, menuName), numberMark(number))));
   };
-  return Object.assign(element, {show});
+  const markCut = () => element.classList.toggle('cut', element.scrollHeight - element.scrollTop > element.clientHeight + 2);
+  return Object.assign(element, {show, markCut});
 }

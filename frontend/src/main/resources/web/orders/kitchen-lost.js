@@ -25,6 +25,8 @@ const OUTCOMES = {
 const LIMIT = 50;
 const SHOWN_MILLIS = 12 * 3_600_000;
 const REMEMBERED_MAX = 200;
+/** The counter offers "Undo" for 15 seconds, and may then ask a question. */
+const UNDONE_MILLIS = 30_000;
 
 /** What the board showed last. It outlasts the view, so that an order is missed that left while somebody edited the menu. */
 let board = {path: '', known: new Map(), lost: new Map()};
@@ -33,6 +35,10 @@ const markSeen = ids => write('seen', [...read('seen', []), ...ids].slice(-REMEM
 
 /** Whether somebody has to look at the money of an order that was handed over. */
 const isAmiss = order => order.unpaidPence > 0 || isCrossed(order) || (order.status === 'COMPLETED' && overpaid(order) > 0);
+
+/** A sale that the counter voided at once, before any cook had started it. */
+const isUndone = order => order.atCounter && order.status === 'CANCELLED' && overpaid(order) === 0 && !order.events.some(event => event.status === 'PREPARING')
+  && Date.parse(lastStep(order)?.at) - Date.parse(order.placedAt) < UNDONE_MILLIS;
 
 // What this page did itself is no news. The stream can have told of it before the answer. But a hand-over can find its order ended.
 onCommand((order, command) => {
@@ -54,6 +60,10 @@ export function lostOrders(path, leaving, ended) {
   const {known, lost} = board;
   const asked = new Set();
   const element = h('div', {id: 'lost', 'aria-live': 'polite'});
+  // The buttons of the cards behind the list stay above it.
+  const sizes = new ResizeObserver(() => element.parentElement?.style.setProperty('--lost', `${element.offsetHeight}px`));
+  sizes.observe(element);
+  leaving.addEventListener('abort', () => sizes.disconnect(), {once: true});
   let open = new Set();
   const show = () => {
     const seen = new Set(read('seen', []));
@@ -82,7 +92,7 @@ export function lostOrders(path, leaving, ended) {
       const order = await get(`/v1/orders/${encodeURIComponent(id)}`, {signal: leaving});
       open.has(id) || known.delete(id);
       ended(order);
-      (LOST.includes(order.status) || isAmiss(order)) && keep([order]);
+      ((LOST.includes(order.status) && !isUndone(order)) || isAmiss(order)) && keep([order]);
     } catch (problem) {
       // Otherwise it asks again at the next change, and the banner reports connection problems.
       if (problem.code === 'ORDER_UNKNOWN' && wasRestored()) {

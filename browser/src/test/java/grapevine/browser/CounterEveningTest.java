@@ -28,7 +28,7 @@ import org.openqa.selenium.Point;
 @NullMarked
 class CounterEveningTest {
   /** How many cards show their number, all their dishes and their button, with nothing on top. */
-  private static final String WHOLE_CARDS =
+  static final String WHOLE_CARDS =
       """
       const isSeen = (part, box = part.getBoundingClientRect()) =>
         [box.top + 3, box.bottom - 3].every(y => part.contains(document.elementFromPoint(box.x + box.width / 2, y)));

@@ -20,6 +20,14 @@ class BackupScheduleTest {
   private static final Backup.Label LABEL =
       new Backup.Label(Backups.FIRST, 1, 1, new Backup.Author("rm1.a", 0, List.of()));
 
+  private static final List<Task> AFTER_REVOCATION =
+      List.of(
+          Task.MOVE_OLD_BACKUPS,
+          Task.BACK_UP_AND_DRILL,
+          Task.MOVE_OLD_BACKUPS,
+          Task.EXPIRE,
+          Task.MOVE_OLD_BACKUPS);
+
   private final BackupSchedule first = machine(1);
   private final BackupSchedule second = machine(2);
 
@@ -73,8 +81,7 @@ class BackupScheduleTest {
     assertThat(work(first, 601, 1)).isEmpty();
 
     first.choose("d", 1);
-    assertThat(work(first, 602, 1))
-        .startsWith(Task.MOVE_OLD_BACKUPS, Task.BACK_UP_AND_DRILL, Task.MOVE_OLD_BACKUPS);
+    assertThat(work(first, 602, 1)).containsExactlyElementsOf(AFTER_REVOCATION);
     first.choose("d", 1);
     assertThat(work(first, 603, 1)).containsExactly(Task.MOVE_OLD_BACKUPS);
   }
@@ -89,7 +96,8 @@ class BackupScheduleTest {
     first.drilled(at(600), Phrase.of("It fails."));
 
     assertThat(first.mayDelete(at(600))).isFalse();
-    assertThat(first.next(at(601), 1, START_MILLIS)).isEqualTo(Task.MOVE_OLD_BACKUPS);
+    assertThat(work(first, 600, 1)).isEmpty();
+    assertThat(work(first, 601, 1)).containsExactlyElementsOf(AFTER_REVOCATION);
   }
 
   @Test
@@ -117,7 +125,7 @@ class BackupScheduleTest {
     schedule.choose("d", 1);
     schedule.heard(List.of());
 
-    assertThat(work(schedule, 600, 1)).startsWith(Task.MOVE_OLD_BACKUPS);
+    assertThat(work(schedule, 600, 1)).containsExactlyElementsOf(AFTER_REVOCATION);
     assertThat(Json.read(Json.bytes(schedule.state()), BackupState.class))
         .isEqualTo(schedule.state());
   }

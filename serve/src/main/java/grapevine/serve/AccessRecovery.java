@@ -20,6 +20,7 @@ final class AccessRecovery {
       Set.of("--revoke-kit", "--reset-password", "--save-kit", "--data");
 
   private static final Duration RESTART_MAX = Duration.ofMinutes(2);
+  private static final Duration ELECTION_MAX = Duration.ofSeconds(30);
   private static final long PAUSE_MILLIS = 200;
 
   @Option(
@@ -77,14 +78,26 @@ final class AccessRecovery {
       }
       Thread.sleep(PAUSE_MILLIS);
     }
-    if (new StatusReport(directory, settings, dataOption)
-        .awaitReady(directory::isInUse)
-        .isEmpty()) {
+    StatusReport report = new StatusReport(directory, settings, dataOption);
+    if (report.awaitReady(directory::isInUse).isEmpty()) {
       throw new ServeFailure(
           "The kit is revoked, but the shop has stopped. Its log says why. Start it with 'grapevine serve%s'."
               .formatted(dataOption));
     }
     System.out.println("Old kits and old copies of the cluster key are revoked.");
+    awaitMajority(report.api());
+  }
+
+  /** Without one, the shop cannot note that the new kit is saved. The kit is given all the same. */
+  private static void awaitMajority(LocalApi api) throws IOException, InterruptedException {
+    long beganNanos = System.nanoTime();
+    while (!api.hasMajority()) {
+      if (System.nanoTime() - beganNanos > ELECTION_MAX.toNanos()) {
+        System.out.println("Too few of the other machines are back yet. Their logs say why.");
+        return;
+      }
+      Thread.sleep(PAUSE_MILLIS);
+    }
   }
 
   private static void printSteps(LocalApi api, String dataOption) throws IOException {
@@ -114,7 +127,7 @@ final class AccessRecovery {
       System.out.println(link);
     } catch (IOException e) {
       List<String> silent = api.status().silent();
-      if (!silent.isEmpty()) {
+      if (!silent.isEmpty() && !api.hasMajority()) {
         throw new ServeFailure(
             "There is no link, because more than half of the machines must run. Start %s, and try again."
                 .formatted(String.join(" and ", silent)));

@@ -9,6 +9,7 @@ import grapevine.common.security.ClusterKey;
 import grapevine.common.time.Scheduler.PacedJob;
 import grapevine.common.tls.ClusterTls;
 import grapevine.common.tls.ReplicaCaller;
+import grapevine.replica.member.MemberClient;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -41,6 +42,11 @@ final class LocalApi {
 
   MachineStatus status() throws IOException {
     return replica.post(settings.localReplica(), Machine.STATUS, Map.of(), MachineStatus.class);
+  }
+
+  /** Whether the machines have a leader, and so can confirm changes. */
+  boolean hasMajority() throws IOException {
+    return new MemberClient(ClusterTls.ofOperator(key)).members(settings.localReplica()).majority();
   }
 
   <T> T office(OfficeCall call, Class<T> answer) throws IOException {

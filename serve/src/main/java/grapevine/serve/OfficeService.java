@@ -46,9 +46,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Answers the office and the commands about problems and backups. Thread-safe. */
 final class OfficeService {
-  private static final int NOTE_TRIES_MAX = 4;
-  private static final long NOTE_PAUSE_MILLIS = 1_000;
-
   private final ProblemMonitor.Host host;
   private final BackupJob backups;
   private final ProblemMonitor monitor;
@@ -199,19 +196,9 @@ final class OfficeService {
     downloads.note(call.by());
     // During a change of the key, this kit may be revoked already.
     if (!chosen.kitSaved() && !keys.isChanging()) {
-      // Just after a revocation, the machines are still electing a leader.
-      int tries = 1;
-      while (!isStored(before.withBackups(chosen.withKitSaved(true)), call)
-          && isJustRevoked()
-          && tries++ < NOTE_TRIES_MAX) {
-        Thread.sleep(NOTE_PAUSE_MILLIS);
-      }
+      var unused = isStored(before.withBackups(chosen.withKitSaved(true)), call);
     }
     return kit;
-  }
-
-  private boolean isJustRevoked() {
-    return host.key().revisedAt().filter(clock.instant().minusSeconds(120)::isBefore).isPresent();
   }
 
   private Backups drill(Language language) throws IOException {

@@ -94,6 +94,7 @@ class RevokeKitTest {
     awaitAudit("KIT_REVOKED", 1);
 
     refuseWithoutAllMachines();
+    blameNoMajorityWhileTwoOfThreeRun();
     returnAsIfCrashedBeforeTheSwitch(oldKeyFile);
   }
 
@@ -135,6 +136,15 @@ class RevokeKitTest {
         send(1, "POST", "/v1/office/backups/revocation", "", credential());
     assertThat(refusal.body()).contains("Nothing has changed", "m3 cannot");
     assertThat(folder.resolve("m1/next-key.json")).doesNotExist();
+  }
+
+  private void blameNoMajorityWhileTwoOfThreeRun() throws Exception {
+    LocalApi api = new LocalApi(settings(1), directory(1).key());
+    await()
+        .atMost(Commands.PATIENCE)
+        .until(() -> !api.status().silent().isEmpty() && api.hasMajority());
+    assertThat(commands.serve("--data", "m1", "--reset-password", "Nobody").awaitExit(1))
+        .contains("Without a name, this command finds the operators.");
   }
 
   private void returnAsIfCrashedBeforeTheSwitch(String oldKeyFile) throws Exception {

@@ -82,9 +82,25 @@ final class Browser implements AutoCloseable {
       FIRST_SHOWN + "if (!first || first.matches(':disabled, main[aria-busy] *')) { return null; }";
 
   /**
+   * The page can change before a click arrives. A click that misses the element {@code first} is
+   * swallowed, and {@code missed} stays set.
+   */
+  static final String SWALLOW_MISS =
+      """
+      window.missed?.abort();
+      window.missed = new AbortController();
+      addEventListener('click', event => {
+        if (first.contains(event.target)) {
+          window.missed = null;
+        } else {
+          event.preventDefault();
+          event.stopImmediatePropagation();
+        }
+      }, {capture: true, once: true, signal: missed.signal});
+      """;
+
+  /**
    * Returns where to click, or null while something covers it. An option has no place of its own.
-   * The page can change before the click arrives. Such a click is swallowed, and {@code missed}
-   * stays set.
    */
   private static final String AIM =
       FIRST_USABLE
@@ -92,21 +108,14 @@ final class Browser implements AutoCloseable {
           if (first.matches('option')) {
             return 'option';
           }
+          """
+          + SWALLOW_MISS
+          + """
           const aim = () => {
             const box = first.getClientRects()[0];
             const point = {x: box.x + box.width / 2, y: box.y + box.height / 2};
             return first.contains(document.elementFromPoint(point.x, point.y)) ? point : null;
           };
-          window.missed?.abort();
-          window.missed = new AbortController();
-          addEventListener('click', event => {
-            if (first.contains(event.target)) {
-              window.missed = null;
-            } else {
-              event.preventDefault();
-              event.stopImmediatePropagation();
-            }
-          }, {capture: true, once: true, signal: missed.signal});
           return aim() ?? (first.scrollIntoView({block: 'center', inline: 'center', behavior: 'instant'}), aim());
           """;
 

@@ -28,21 +28,6 @@ import org.openqa.selenium.remote.RemoteWebDriver;
 final class OtherEngine implements AutoCloseable {
   private static final Duration SEEN_MAX = Duration.ofSeconds(60);
 
-  /** The page can move between aiming and clicking. Such a click is swallowed, and noted. */
-  private static final String SWALLOW_MISS =
-      """
-      window.aim?.abort();
-      window.aim = new AbortController();
-      window.hasMissed = false;
-      addEventListener('click', event => {
-        if (!arguments[0].contains(event.target)) {
-          window.hasMissed = true;
-          event.preventDefault();
-          event.stopImmediatePropagation();
-        }
-      }, {capture: true, once: true, signal: aim.signal});
-      """;
-
   enum Kind {
     FIREFOX,
     WEBKIT
@@ -125,10 +110,10 @@ final class OtherEngine implements AutoCloseable {
   }
 
   private boolean tryClick(WebElement target) {
-    driver.executeScript(SWALLOW_MISS, target);
+    driver.executeScript("const [first] = arguments;" + Browser.SWALLOW_MISS, target);
     target.click();
     try {
-      return !Boolean.TRUE.equals(driver.executeScript("return window.hasMissed"));
+      return Boolean.TRUE.equals(driver.executeScript("return !window.missed"));
     } catch (WebDriverException e) {
       return true; // The click is loading another page.
     }

@@ -9,6 +9,9 @@ import {address} from '../shared/router.js';
 export const MAIL_SERVER = '/v1/office/mail-server';
 export const STRIPE = '/v1/office/stripe';
 
+/** A change or a test makes several calls to Stripe. */
+export const SLOW = {millis: 35_000};
+
 /** A field for an address or a user name, which browsers must leave as it is typed. */
 export const PLAIN = {autocomplete: 'off', autocapitalize: 'none', spellcheck: 'false'};
 

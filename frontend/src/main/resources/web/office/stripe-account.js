@@ -5,8 +5,7 @@ import {ask, get, put, withQuery} from '../shared/api.js';
 import {field, h} from '../shared/dom.js';
 import {isAvailable} from '../shared/features.js';
 import {t} from '../shared/i18n.js';
-
-const TEST_MILLIS = 30_000;
+import {SLOW, STRIPE} from './connections.js';
 
 export async function stripeAccountForm(id) {
   const path = `/v1/restaurants/${encodeURIComponent(id)}`;
@@ -31,8 +30,8 @@ export async function stripeAccountForm(id) {
 
 /** Fails with Stripe's words if the account cannot take a payment. A key in a file cannot be tested from here. */
 async function test(account) {
-  if (isAvailable('testOfConnectedAccounts') && (await get('/v1/office/stripe')).connection) {
-    await ask(withQuery('/v1/office/stripe/test', {account}), undefined, {millis: TEST_MILLIS, patience: 0}).catch(problem => {
+  if (isAvailable('testOfConnectedAccounts') && (await get(STRIPE)).connection) {
+    await ask(withQuery(`${STRIPE}/test`, {account}), undefined, {...SLOW, patience: 0}).catch(problem => {
       throw Object.assign(problem, {message: `${t('The account is saved, but its test has failed.')} ${problem.message}`});
     });
   }

@@ -7,13 +7,10 @@ import {call, get, put} from '../shared/api.js';
 import {checkbox, confirmed, field, fill, h, notice} from '../shared/dom.js';
 import {t, tParts} from '../shared/i18n.js';
 import {address} from '../shared/router.js';
-import {optionNotices, SECRET, stored, STRIPE, upgradeNotice} from './connections.js';
+import {optionNotices, SECRET, SLOW, stored, STRIPE, upgradeNotice} from './connections.js';
 import {action, saying} from './parts.js';
 
 const BRAND = 'Stripe';
-
-/** A change makes several calls to Stripe. */
-const SLOW = {millis: 35_000};
 
 /** @param {{leaving: AbortSignal}} context */
 export async function stripeView({leaving}) {

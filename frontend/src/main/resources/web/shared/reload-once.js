@@ -4,10 +4,13 @@
 
 const [navigation] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType('navigation'));
 
+/** After a reload, the navigation has another type. */
+const reloadIfFirstTry = () => navigation?.type === 'navigate' && location.reload();
+
 /** Later, somebody is working on the page, and decides when to reload it. */
 const OPENING_MILLIS = 10_000;
 
 /** For a module that the page imports while it opens. */
-export const reloadOnce = () => navigation?.type === 'navigate' && performance.now() < navigation.loadEventEnd + OPENING_MILLIS && location.reload();
+export const reloadOnce = () => performance.now() < (navigation?.loadEventEnd ?? 0) + OPENING_MILLIS && reloadIfFirstTry();
 
-addEventListener('error', event => event.target instanceof HTMLScriptElement && navigation?.type === 'navigate' && location.reload(), true);
+addEventListener('error', event => event.target instanceof HTMLScriptElement && reloadIfFirstTry(), true);

@@ -54,7 +54,7 @@ public record Lineage(long number, List<String> members, long updates, boolean i
     return new Lineage(Math.max(number, generation), members, updates, isAlone);
   }
 
-  private boolean isAhead(Backup backup, Generation own) {
+  boolean isAhead(Backup backup, Generation own) {
     Backup.Label label = backup.label();
     return label != null && label.updates() > updates && label.generation().equals(own);
   }

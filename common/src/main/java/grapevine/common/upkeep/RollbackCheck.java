@@ -132,8 +132,8 @@ public final class RollbackCheck {
     Map<String, Label> newest = new TreeMap<>();
     for (Backup backup : all) {
       Label label = backup.label();
-      if (label != null && label.author() != null && backup.isOf(own)) {
-        newest.merge(authorOf(label).member(), label, BinaryOperator.maxBy(Label.ORDER));
+      if (label != null && !backup.member().isEmpty() && backup.isOf(own)) {
+        newest.merge(backup.member(), label, BinaryOperator.maxBy(Label.ORDER));
       }
     }
     return newest;
@@ -141,11 +141,8 @@ public final class RollbackCheck {
 
   /** A retired member's last updates are lost by the operator's choice, so they do not count. */
   private static boolean isAhead(Backup backup, Generation own, Machine me) {
-    Label label = backup.label();
-    return label != null
-        && label.updates() > me.shop.updates()
-        && backup.isOf(own)
-        && (label.author() == null || authorOf(label).member().equals(me.member));
+    return me.shop.isAhead(backup, own)
+        && (backup.member().isEmpty() || backup.member().equals(me.member));
   }
 
   private static List<String> ordersOf(@Nullable Label label) {

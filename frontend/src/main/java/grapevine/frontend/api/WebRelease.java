@@ -22,8 +22,8 @@ import org.jspecify.annotations.NullMarked;
  * built again with other files.
  */
 @NullMarked
-final class WebRelease {
-  static final String HEADER = "Grapevine-Release";
+public final class WebRelease {
+  public static final String HEADER = "Grapevine-Release";
   static final String TAG = tag();
 
   private WebRelease() {}

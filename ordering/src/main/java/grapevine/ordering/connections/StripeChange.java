@@ -30,6 +30,9 @@ public record StripeChange(
   /** The same for the connected account in which a test opens its payment page. */
   public static final String ACCOUNT = "account";
 
+  /** What the id of a connected account looks like, as a regular expression. */
+  public static final String ACCOUNT_ID = "acct_\\w{1,95}";
+
   public enum Kind {
     CONNECT,
     /** Connects again, with the stored key. */

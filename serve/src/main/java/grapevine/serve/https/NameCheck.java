@@ -3,6 +3,7 @@ package grapevine.serve.https;
 import grapevine.common.HostPort;
 import grapevine.common.machine.MachineSettings;
 import grapevine.common.net.PublicAddresses;
+import grapevine.frontend.api.WebRelease;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.Inet4Address;
@@ -165,7 +166,7 @@ public record NameCheck(boolean isReachable, boolean leadsToOtherShop, String ad
     return ask(
             URI.create(url + "/"),
             answer ->
-                answer.getHeaderField("Grapevine-Release") != null
+                answer.getHeaderField(WebRelease.HEADER) != null
                     || PROXY_REFUSALS.contains(answer.getResponseCode()))
         .orElse(false);
   }

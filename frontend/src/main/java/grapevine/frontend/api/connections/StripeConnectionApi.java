@@ -68,7 +68,7 @@ record StripeConnectionApi(
 
   private CompletableFuture<Reply> test(ApiCallContext call) {
     String account = call.request().parameters().text(StripeChange.ACCOUNT).orElse("");
-    if (!account.matches("(acct_\\w{1,95})?")) {
+    if (!account.isEmpty() && !account.matches(StripeChange.ACCOUNT_ID)) {
       throw QueryParameters.refusal("account must begin with acct_.");
     }
     // An earlier release would test the key's own account instead.

@@ -12,6 +12,7 @@ import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
 import grapevine.ordering.accounts.Permission;
 import grapevine.ordering.accounts.Role;
+import grapevine.ordering.connections.StripeChange;
 import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.restaurants.PaymentTerms;
 import grapevine.ordering.restaurants.RestaurantEdit;
@@ -53,7 +54,7 @@ record PaymentMethodsApi(ClusterEndpointWrapper calls, OperatorPermissions opera
     StripeAccount {
       account = account == null || account.isBlank() ? null : account.strip();
       // The refusal does not repeat the text: it may be a secret key that was pasted by mistake.
-      if (account != null && !account.matches("acct_\\w{1,95}")) {
+      if (account != null && !account.matches(StripeChange.ACCOUNT_ID)) {
         throw new IllegalArgumentException(
             "account must begin with acct_, as under Connected accounts in Stripe's dashboard");
       }

@@ -65,7 +65,7 @@ public record WebhookApi(
         throw new InvalidFieldException(
             "types", "types must list at least one event type; leave it out to receive all types");
       }
-      if (types != null && types.stream().anyMatch(EventType.UNPAID::equals)) {
+      if (types != null && types.stream().anyMatch(type -> type != null && !type.isForWebhooks())) {
         throw new InvalidFieldException(
             "types", "types has an event type that webhooks do not get");
       }

@@ -10,9 +10,8 @@ import java.util.Optional;
  * @param number the generation that the data claims; 0 if it was never restored
  * @param members all that there have been since then, the founder first
  * @param updates how many the data holds
- * @param isAlone whether the shop has one machine
  */
-public record Lineage(long number, List<String> members, long updates, boolean isAlone) {
+public record Lineage(long number, List<String> members, long updates) {
   /** The generation that has replaced this shop, if any. */
   public Optional<Generation> successorIn(List<Backup> all) {
     return Backup.currentGeneration(all)
@@ -20,8 +19,12 @@ public record Lineage(long number, List<String> members, long updates, boolean i
         .filter(current -> current.number() >= recordedIn(all).number());
   }
 
-  /** The generation of this shop's next backup. */
-  public Generation generationIn(List<Backup> all) {
+  /**
+   * The generation of this shop's next backup.
+   *
+   * @param isAlone whether the shop has one machine
+   */
+  public Generation generationIn(List<Backup> all, boolean isAlone) {
     Generation own = recordedIn(all);
     // A copy of this machine, or a retired one, can have left a backup with more updates. Without
     // a new generation, that would count as newer than those that follow.
@@ -51,7 +54,7 @@ public record Lineage(long number, List<String> members, long updates, boolean i
 
   /** After the operator has said that this shop is the real one. */
   public Lineage claiming(long generation) {
-    return new Lineage(Math.max(number, generation), members, updates, isAlone);
+    return new Lineage(Math.max(number, generation), members, updates);
   }
 
   boolean isAhead(Backup backup, Generation own) {

@@ -95,14 +95,12 @@ public final class RollbackCheck {
     return waits ? Result.CATCHING_UP : Result.CURRENT;
   }
 
-  /** What the backups had at the last comparison, and this machine did not. */
+  /**
+   * What the backups had at the last comparison, and this machine did not. No backup may expire
+   * unless this is empty: it may be the only place that has a change, such as an erasure.
+   */
   public List<String> missing() {
     return missing;
-  }
-
-  /** A backup may be the only place that has what this machine lacks, such as an erasure. */
-  public boolean mayExpire() {
-    return missing.isEmpty();
   }
 
   /** Call this before the machine sends a backup. */

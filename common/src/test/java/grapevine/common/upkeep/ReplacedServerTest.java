@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 /** U4: who was replaced, and what waits while that is unknown. */
 @NullMarked
 class ReplacedServerTest {
-  private static final Lineage OLD = new Lineage(0, List.of("rm1.a", "rm2.c"), 9, false);
+  private static final Lineage OLD = new Lineage(0, List.of("rm1.a", "rm2.c"), 9);
   private static final List<Backup> AFTER_RESTORE = List.of(atHour(1, FIRST), atHour(2, RESTORED));
 
   private final OutsideLease lease = new OutsideLease(at(0));
@@ -22,21 +22,21 @@ class ReplacedServerTest {
   void a_later_generation_replaces_the_shop_until_the_operator_claims_a_higher_one() {
     assertThat(OLD.successorIn(AFTER_RESTORE)).contains(RESTORED);
     assertThat(OLD.claiming(2).successorIn(AFTER_RESTORE)).isEmpty();
-    assertThat(OLD.claiming(2).generationIn(AFTER_RESTORE)).isEqualTo(new Generation(2, "rm1.a"));
+    assertThat(OLD.claiming(2).generationIn(AFTER_RESTORE, false))
+        .isEqualTo(new Generation(2, "rm1.a"));
   }
 
   @Test
   void a_restore_that_was_never_started_loses_against_the_next_one() {
-    assertThat(new Lineage(1, List.of("rm1.z"), 9, true).successorIn(AFTER_RESTORE))
-        .contains(RESTORED);
+    assertThat(new Lineage(1, List.of("rm1.z"), 9).successorIn(AFTER_RESTORE)).contains(RESTORED);
   }
 
   @Test
   void a_single_machine_that_a_clone_has_outranked_begins_a_new_generation() {
     List<Backup> all = List.of(atHour(20, FIRST));
 
-    assertThat(new Lineage(0, List.of("rm1.a"), 9, true).generationIn(all).number()).isEqualTo(1);
-    assertThat(OLD.generationIn(all)).as("it may only be behind its peers").isEqualTo(FIRST);
+    assertThat(new Lineage(0, List.of("rm1.a"), 9).generationIn(all, true).number()).isEqualTo(1);
+    assertThat(OLD.generationIn(all, false)).as("it may only be behind its peers").isEqualTo(FIRST);
   }
 
   @Test

@@ -66,7 +66,7 @@ class RollbackCheckTest {
     assertThat(withPeers(own, List.of(List.of("new"), List.of("other")))).isEqualTo(CATCHING_UP);
     assertThat(withPeers(own, List.of(List.of("new"), List.of("new")))).isEqualTo(BEHIND);
     assertThat(withPeers(backup("rm2.b", 11, "new"), List.of())).isEqualTo(CURRENT);
-    assertThat(check.mayExpire()).isFalse();
+    assertThat(check.missing()).containsExactly("new");
   }
 
   private RollbackCheck.Result alone(boolean isUsed, Backup... all) {
@@ -79,7 +79,7 @@ class RollbackCheckTest {
 
   private static RollbackCheck.Machine machine(List<String> peers, boolean isUsed) {
     return new RollbackCheck.Machine(
-        new Lineage(0, List.of(ME), 10, peers.isEmpty()), ME, peers, "old"::equals, isUsed);
+        new Lineage(0, List.of(ME), 10), ME, peers, "old"::equals, isUsed);
   }
 
   private static Backup backup(String member, long updates, String order) {

@@ -189,7 +189,7 @@ public final class BackupJob implements PurgeJob.Backups {
         case EXPIRE -> expire(repository, listing.backups(), chosen.keepDays());
         case MOVE_OLD_BACKUPS ->
             new RevokedKits(chosen, key, repository)
-                .move(watch.lineage(), listing, schedule, this::now);
+                .move(watch.machine().shop(), listing, schedule, this::now);
         default -> backUp(repository, watch.label(listing), task == Task.BACK_UP_AND_DRILL);
       }
     } catch (BackupFailure | IOException | RuntimeException e) {
@@ -252,7 +252,7 @@ public final class BackupJob implements PurgeJob.Backups {
 
   private void expire(BackupRepository repository, List<Backup> all, int keepDays)
       throws BackupFailure, InterruptedException {
-    List<Backup> expired = watch.mayExpire() ? Retention.expired(all, keepDays) : List.of();
+    List<Backup> expired = watch.missing().isEmpty() ? Retention.expired(all, keepDays) : List.of();
     repository.forget(expired);
     // Also if none has expired, because the last prune may have been interrupted.
     repository.prune();

@@ -6,7 +6,6 @@ import grapevine.common.time.HostClock;
 import grapevine.common.upkeep.Backup;
 import grapevine.common.upkeep.BackupSchedule;
 import grapevine.common.upkeep.Generation;
-import grapevine.common.upkeep.Lineage;
 import grapevine.common.upkeep.Now;
 import grapevine.common.upkeep.OutsideLease;
 import grapevine.common.upkeep.RollbackCheck;
@@ -138,10 +137,6 @@ public final class GenerationWatch {
     missingAtPeers = missing;
   }
 
-  synchronized boolean mayExpire() {
-    return rollback.mayExpire();
-  }
-
   boolean isCopy() {
     return standing.kind() == Standing.Kind.COPY;
   }
@@ -171,20 +166,13 @@ public final class GenerationWatch {
     RollbackCheck.Machine me = machine();
     Backup.Label label =
         new Backup.Label(
-            me.shop().generationIn(history(listing)),
+            me.shop().generationIn(history(listing), me.peers().isEmpty()),
             me.shop().updates(),
             runClock.read(clock.nanos()),
             new Backup.Author(
                 me.member(), me.shop().number(), states.newest(ShopData::newestOrders)));
     rollback.remember(label);
     return label;
-  }
-
-  synchronized Lineage lineage() throws BackupFailure {
-    return states
-        .newest(state -> ShopData.lineage(state.timestamps().value(), state.members()))
-        .orElseThrow(() -> new BackupFailure("The machine is starting. Try again."))
-        .claiming(standing.generation());
   }
 
   private void requireCurrent(BackupListing listing) throws BackupFailure {
@@ -219,20 +207,31 @@ public final class GenerationWatch {
         .toList();
   }
 
-  private RollbackCheck.Machine machine() throws BackupFailure {
+  synchronized RollbackCheck.Machine machine() throws BackupFailure {
+    return states
+        .newest(this::machineIn)
+        .orElseThrow(() -> new BackupFailure("The machine is starting. Try again."));
+  }
+
+  private Optional<RollbackCheck.Machine> machineIn(CommittedState state)
+      throws CommittedState.Outdated {
+    List<Member> members = state.members();
     Map<Boolean, List<String>> isMe =
-        states.newest(CommittedState::members).stream()
+        members.stream()
             .filter(Member::isIn)
             .collect(
                 Collectors.partitioningBy(
                     member -> member.id().name().equals(name),
                     Collectors.mapping(member -> member.id().toString(), Collectors.toList())));
-    return new RollbackCheck.Machine(
-        lineage(),
-        String.join("", isMe.getOrDefault(true, List.of())),
-        isMe.getOrDefault(false, List.of()),
-        order -> states.newest(state -> ShopData.hasOrder(state, order)),
-        replica.updatesOfFrontEnds().getAsLong() > 0);
+    return ShopData.lineage(state.timestamps().value(), members)
+        .map(
+            shop ->
+                new RollbackCheck.Machine(
+                    shop.claiming(standing.generation()),
+                    String.join("", isMe.getOrDefault(true, List.of())),
+                    isMe.getOrDefault(false, List.of()),
+                    order -> states.newest(newest -> ShopData.hasOrder(newest, order)),
+                    replica.updatesOfFrontEnds().getAsLong() > 0));
   }
 
   private synchronized boolean mayCallOutside() {

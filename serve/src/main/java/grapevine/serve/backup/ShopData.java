@@ -53,10 +53,9 @@ final class ShopData {
             .map(member -> member.id().toString())
             .toList();
     long updates = value.asMap().values().stream().reduce(value.forced(), Long::sum);
-    boolean isAlone = members.stream().filter(Member::isIn).count() == 1;
     return ids.isEmpty()
         ? Optional.empty()
-        : Optional.of(new Lineage(ClusterRestore.generationOf(value), ids, updates, isAlone));
+        : Optional.of(new Lineage(ClusterRestore.generationOf(value), ids, updates));
   }
 
   /** As in {@link Backup.Author}, for the origins of the most recent orders. */

@@ -202,7 +202,7 @@ final class BackupWorld {
 
   private void expire(SimulatedServer server, Now now) {
     List<Backup> expired =
-        server.rollback.mayExpire()
+        server.rollback.missing().isEmpty()
             ? Retention.expired(repository.list(), checker.keepDays())
             : List.of();
     long rightForDays = Duration.ofSeconds(seconds - datesRightSince).toDays();

@@ -164,7 +164,7 @@ final class SimulatedServer {
   Backup.Label label(List<Backup> all, long seconds) {
     Backup.Label label =
         new Backup.Label(
-            lineage().generationIn(all),
+            lineage().generationIn(all, shop.servers.size() == 1),
             content.updates(),
             runClock.read(now(seconds).nanos()),
             new Backup.Author(member(), lineage().number(), content.newestOrders()));

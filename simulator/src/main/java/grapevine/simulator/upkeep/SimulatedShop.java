@@ -44,7 +44,7 @@ final class SimulatedShop {
   }
 
   Lineage lineage(ShopContent content) {
-    return new Lineage(restores, List.of(founder), content.updates(), servers.size() == 1);
+    return new Lineage(restores, List.of(founder), content.updates());
   }
 
   SimulatedServer addServer(ShopContent content, long seconds) {

@@ -35,7 +35,11 @@ public record KitRevocation(
    */
   public record Plan(List<Backup> copy, List<Backup> forget, boolean prunes, int left) {}
 
-  public Plan planFor(List<Backup> old) {
+  /**
+   * @param isPruned whether this process has emptied and pruned the repository in its last attempt.
+   *     It must not be saved, because a power cut can come between a later forget and its prune
+   */
+  public Plan planFor(List<Backup> old, boolean isPruned) {
     Set<Instant> present = kept.stream().map(KitRevocation::timeOf).collect(Collectors.toSet());
     Optional<Backup> newest = kept.stream().min(Backup.NEWEST_DATA_FIRST);
     List<Backup> copy =
@@ -46,7 +50,8 @@ public record KitRevocation(
             .toList();
     List<Backup> forget =
         old.stream().filter(each -> mayDelete && (isOverdue || isOwn(each))).toList();
-    return new Plan(copy, forget, old.isEmpty() || !forget.isEmpty(), old.size() - forget.size());
+    boolean prunes = !forget.isEmpty() || (old.isEmpty() && !isPruned);
+    return new Plan(copy, forget, prunes, old.size() - forget.size());
   }
 
   /** A later generation is another server's, which somebody has restored with the old kit. */

@@ -124,13 +124,11 @@ public record Authenticator(GuestIdSigner signer, SessionSigner sessions, LongSu
   }
 
   private Optional<Session> session(ApiRequest request) {
-    return request
-        .header("Authorization")
-        .map(
-            text -> {
-              Matcher bearer = BEARER.matcher(text.strip());
-              return bearer.matches() ? verified(bearer.group(1)) : refuse(TokenRefusal.INVALID);
-            });
+    return request.session(
+        text -> {
+          Matcher bearer = BEARER.matcher(text.strip());
+          return bearer.matches() ? verified(bearer.group(1)) : refuse(TokenRefusal.INVALID);
+        });
   }
 
   private Session verified(String text) {

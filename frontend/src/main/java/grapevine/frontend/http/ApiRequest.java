@@ -2,6 +2,7 @@ package grapevine.frontend.http;
 
 import grapevine.common.net.AddressRange;
 import grapevine.common.region.Language;
+import grapevine.ordering.accounts.Session;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -9,6 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.eclipse.jetty.http.HttpCookie;
 import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpFields;
@@ -35,6 +37,7 @@ public final class ApiRequest {
   private final byte[] body;
   private final Optional<DeferredUpload> upload;
   private final AdmissionPermit place;
+  private volatile Optional<Session> session = Optional.empty();
 
   ApiRequest(
       Request request,
@@ -56,6 +59,18 @@ public final class ApiRequest {
 
   AdmissionPermit place() {
     return place;
+  }
+
+  /**
+   * Both the admission and the endpoint need the session, so a valid one is verified only once.
+   *
+   * @param verify gets the Authorization header, and throws if it is not valid
+   */
+  public Optional<Session> session(Function<String, Session> verify) {
+    if (session.isEmpty()) {
+      session = header("Authorization").map(verify);
+    }
+    return session;
   }
 
   /**

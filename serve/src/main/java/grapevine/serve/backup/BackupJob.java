@@ -25,6 +25,8 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
@@ -57,6 +59,8 @@ public final class BackupJob implements PurgeJob.Backups {
   // Held while copies of the database are being written.
   private final ReentrantLock working = new ReentrantLock();
   private @Nullable Safeguards followed;
+  private final Set<Integer> prunedRevisions = new TreeSet<>();
+  private boolean isRepositoryCreated;
   private long erasureTurn;
   private volatile Runnable wake = () -> {};
 
@@ -151,6 +155,8 @@ public final class BackupJob implements PurgeJob.Backups {
     Safeguards.Backups chosen = stored.backups();
     if (!stored.equals(followed)) {
       followed = stored;
+      prunedRevisions.clear();
+      isRepositoryCreated = false;
       schedule.choose(chosen == null ? "" : chosen.destination(), key.revision() - 1);
       file.write(schedule.state());
     }
@@ -180,15 +186,16 @@ public final class BackupJob implements PurgeJob.Backups {
   private void carryOut(Task task, Safeguards.Backups chosen) throws InterruptedException {
     try {
       BackupRepository repository = new BackupRepository(data, EmergencyKit.of(chosen, key));
-      if (key.revision() > 1 && schedule.state().last().atMillis() == 0) {
+      if (!isRepositoryCreated && key.revision() > 1 && schedule.state().last().atMillis() == 0) {
         repository.createIfMissing();
+        isRepositoryCreated = true;
       }
       // U4 and U7: only the shop writes to its repositories, so the check comes first.
       BackupListing listing = watch.check(chosen);
       switch (task) {
         case EXPIRE -> expire(repository, listing.backups(), chosen.keepDays());
         case MOVE_OLD_BACKUPS ->
-            new RevokedKits(chosen, key, repository)
+            new RevokedKits(chosen, key, repository, prunedRevisions)
                 .move(watch.machine().shop(), listing, schedule, this::now);
         default -> backUp(repository, watch.label(listing), task == Task.BACK_UP_AND_DRILL);
       }
@@ -199,7 +206,10 @@ public final class BackupJob implements PurgeJob.Backups {
           schedule.expired(now(), reason);
           LOG.warn("old backups cannot be deleted: {}", reason);
         }
-        case MOVE_OLD_BACKUPS -> schedule.moved(now(), false, false, reason);
+        case MOVE_OLD_BACKUPS -> {
+          schedule.moved(now(), false, false, reason);
+          LOG.warn("the backups of revoked kits cannot be moved: {}", reason);
+        }
         default -> {
           schedule.backupFailed(now(), reason);
           LOG.warn("the backup has failed: {}", reason);

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -25,8 +26,11 @@ import org.slf4j.LoggerFactory;
 /**
  * Moves the backups of revoked kits into the current kit's repository. restic cannot change the key
  * that encrypts a repository, so each revision of the cluster key has its own.
+ *
+ * @param pruned the revisions whose repositories are known to be empty. Each attempt updates it
  */
-record RevokedKits(Safeguards.Backups chosen, ClusterKey key, BackupRepository current) {
+record RevokedKits(
+    Safeguards.Backups chosen, ClusterKey key, BackupRepository current, Set<Integer> pruned) {
   private static final Logger LOG = LoggerFactory.getLogger(RevokedKits.class);
 
   private record Revoked(EmergencyKit kit, BackupRepository repository, BackupListing listing) {}
@@ -48,15 +52,18 @@ record RevokedKits(Safeguards.Backups chosen, ClusterKey key, BackupRepository c
     List<KitRevocation.Plan> done = new ArrayList<>();
     Phrase failure = null;
     for (ClusterKey revision : revokedKeys()) {
+      boolean isPruned = pruned.remove(revision.revision());
       try {
         Optional<Revoked> old = open(revision);
         if (old.isPresent()) {
           Generation own = shop.recordedIn(old.get().listing.all());
-          done.add(
-              carryOut(
-                  new KitRevocation(
-                      own, kept.backups(), hasNewBackup, isCopied, mayDelete, isOverdue),
-                  old.get()));
+          KitRevocation revocation =
+              new KitRevocation(own, kept.backups(), hasNewBackup, isCopied, mayDelete, isOverdue);
+          KitRevocation.Plan plan = carryOut(revocation, old.get(), isPruned);
+          done.add(plan);
+          if (plan.left() == 0) {
+            pruned.add(revision.revision());
+          }
         }
       } catch (BackupFailure | RuntimeException e) {
         failure = BackupFailure.of(e).phrase();
@@ -72,9 +79,9 @@ record RevokedKits(Safeguards.Backups chosen, ClusterKey key, BackupRepository c
     }
   }
 
-  private KitRevocation.Plan carryOut(KitRevocation revocation, Revoked old)
+  private KitRevocation.Plan carryOut(KitRevocation revocation, Revoked old, boolean isPruned)
       throws BackupFailure, InterruptedException {
-    KitRevocation.Plan plan = revocation.planFor(old.listing.backups());
+    KitRevocation.Plan plan = revocation.planFor(old.listing.backups(), isPruned);
     leaveNotice(old, revocation.own());
     current.copy(old.kit, plan.copy());
     old.repository.forget(plan.forget());

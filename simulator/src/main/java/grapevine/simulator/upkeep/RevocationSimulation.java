@@ -50,6 +50,7 @@ final class RevocationSimulation {
   private final List<Backup> current = new ArrayList<>();
   private List<Backup> history = List.of();
   private boolean hasUnprunedData;
+  private boolean isKnownPruned;
   private boolean hasNewBackup;
   private boolean hasPassedDrill;
   private boolean isKitSaved;
@@ -94,6 +95,7 @@ final class RevocationSimulation {
     schedule.choose("model", revocations);
     schedule.heard(List.of());
     runClock = new RunClock();
+    isKnownPruned = false;
   }
 
   private void pass(int steps) {
@@ -137,6 +139,8 @@ final class RevocationSimulation {
 
   /** As {@code RevokedKits.move}. */
   private void move() throws Fault {
+    boolean isPruned = isKnownPruned;
+    isKnownPruned = false;
     mayFail();
     KitRevocation.Plan plan =
         new KitRevocation(
@@ -146,7 +150,7 @@ final class RevocationSimulation {
                 schedule.state().oldKits().copied(),
                 isKitSaved && schedule.mayDelete(now()),
                 /* isOverdue= */ false)
-            .planFor(List.copyOf(old));
+            .planFor(List.copyOf(old), isPruned);
     for (Backup backup : plan.copy()) {
       current.add(backup);
       mayFailSeldom();
@@ -156,10 +160,12 @@ final class RevocationSimulation {
       mayFailSeldom();
     }
     if (plan.prunes()) {
+      require(!isPruned || hasUnprunedData, "needless-prune", "nothing is left to prune in", old);
       mayFail();
       hasUnprunedData = false;
     }
     mayFail();
+    isKnownPruned = plan.left() == 0;
     schedule.moved(now(), true, plan.left() == 0, null);
   }
 

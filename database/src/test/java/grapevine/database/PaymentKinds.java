@@ -36,6 +36,7 @@ import grapevine.ordering.outbox.EndAction;
 import grapevine.ordering.outbox.LeaseAction;
 import grapevine.ordering.outbox.OutboxTrigger;
 import grapevine.ordering.payments.CheckoutParameters;
+import grapevine.ordering.payments.IssueCreditNotes;
 import grapevine.ordering.payments.MarkRefundRepaid;
 import grapevine.ordering.payments.MoneyJournal;
 import grapevine.ordering.payments.PaymentIssue;
@@ -101,6 +102,9 @@ final class PaymentKinds {
                 some.pick(REFUNDS),
                 some.chance(0.5) ? Long.valueOf(some.millis()) : null,
                 some.chance(0.3) ? some.pick(AT_DOOR) : null));
+    all.put(
+        IssueCreditNotes.class,
+        (some, call) -> new IssueCreditNotes(order(some), some.pick(List.of(0, 1, 2)), List.of()));
     all.put(
         RecordEarlySale.class,
         (some, call) -> new RecordEarlySale(order(some), RESTAURANT, some.millis()));

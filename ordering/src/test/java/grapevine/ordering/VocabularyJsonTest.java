@@ -107,6 +107,7 @@ import grapevine.ordering.outbox.LastBatchResult;
 import grapevine.ordering.outbox.LeaseAction;
 import grapevine.ordering.outbox.Task;
 import grapevine.ordering.payments.CheckoutParameters;
+import grapevine.ordering.payments.IssueCreditNotes;
 import grapevine.ordering.payments.MarkRefundRepaid;
 import grapevine.ordering.payments.PaymentIssue;
 import grapevine.ordering.payments.PaymentMethod;
@@ -403,6 +404,13 @@ class VocabularyJsonTest {
         """
         {"op":"refund-order","orderId":"PAID","restaurantId":"r","refundId":"f","pence":100,"atDoorPence":0,\
         "by":"RESTAURANT","reason":"Cold","atMillis":5}\
+        """
+            .replace("PAID", PAID));
+    assertReadsBack(
+        new IssueCreditNotes(PAID, 2, List.of(7L)),
+        Operation.class,
+        """
+        {"op":"issue-credit-notes","orderId":"PAID","version":2,"seen":[7]}\
         """
             .replace("PAID", PAID));
     assertReadsBack(

@@ -112,6 +112,11 @@ class SimulationTest {
     assertThat(new SeedCheck.Payments().apply(seed)).isNull();
   }
 
+  @Test
+  void a_credit_note_with_a_total_of_0_keeps_its_number() {
+    assertThat(new SeedCheck.Payments().apply(9701052L)).isNull();
+  }
+
   @ParameterizedTest
   @ValueSource(longs = {9510030, 9516630, 9600819})
   void what_went_back_for_an_overruled_cancellation_stays_sold(long seed) {

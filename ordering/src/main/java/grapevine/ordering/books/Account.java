@@ -17,6 +17,8 @@ public final class Account {
   private SaleParts sold = SaleParts.NONE;
   private SaleParts credited = SaleParts.NONE;
   private int creditNotes;
+  private int issuedNotes;
+  private boolean hasFixedSequence;
   private long paymentRoundingPence;
   private long refundRoundingPence;
 
@@ -63,6 +65,15 @@ public final class Account {
     return creditNotes;
   }
 
+  /** Whether people may see this note. Otherwise a concurrent update can still change it. */
+  public boolean isIssued(Credit credit) {
+    return credit.number() <= issuedNotes;
+  }
+
+  public boolean hasUnissuedNotes() {
+    return issuedNotes < creditNotes;
+  }
+
   /** What the payments were more than their price, because cash is rounded. */
   public long paymentRoundingPence() {
     return paymentRoundingPence;
@@ -70,6 +81,11 @@ public final class Account {
 
   public long roundingPence() {
     return paymentRoundingPence + refundRoundingPence;
+  }
+
+  void fixSequence() {
+    hasFixedSequence = true;
+    issuedNotes = creditNotes;
   }
 
   void add(Entry entry) {
@@ -87,6 +103,10 @@ public final class Account {
     if (entry.credit() != null) {
       credited = credited.plus(SaleParts.of(entry.credit().sales()));
       creditNotes++;
+      // Below feature level 10, nothing fixes the sequence, so no note can wait for that.
+      if (entry.credit().pence() != 0 || !hasFixedSequence) {
+        issuedNotes = creditNotes;
+      }
     }
     // A dispute is between the restaurant and a bank, so the customer owes nothing for it.
     if (entry.kind() == EntryKind.DISPUTE || entry.kind() == EntryKind.DISPUTE_WON) {

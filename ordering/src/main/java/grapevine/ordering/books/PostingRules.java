@@ -145,6 +145,11 @@ public final class PostingRules {
     isOnlineReturned = true;
   }
 
+  /** No event can be posted before this point any more, so the credit notes so far are final. */
+  public void fixSequence() {
+    account.fixSequence();
+  }
+
   public void releaseHold() {
     heldPence = 0;
   }

@@ -10,6 +10,7 @@ import grapevine.ordering.books.EntryKind;
 import grapevine.ordering.books.PostingRules;
 import grapevine.ordering.books.ReportedPaymentMethod;
 import grapevine.ordering.books.Transfer;
+import grapevine.ordering.payments.IssueCreditNotes;
 import grapevine.ordering.payments.MoneyJournal;
 import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.payments.RefundedLine;
@@ -160,6 +161,13 @@ public final class OrderAccount {
   SyncPaymentWithOrder.AccountState forProvider() {
     return new SyncPaymentWithOrder.AccountState(
         journal.items().size(), seen(), new OrderBalance(this, rules).onlineSurplusPence());
+  }
+
+  /** The update that issues the credit notes that are waiting; null if none is. */
+  public @Nullable IssueCreditNotes issuing() {
+    return account().hasUnissuedNotes()
+        ? new IssueCreditNotes(placed.orderId(), journal.items().size(), seen())
+        : null;
   }
 
   /** The place in the order of a line that a posting names. */
@@ -406,6 +414,9 @@ public final class OrderAccount {
       disputedPence = item.pence();
     } else if (event != null) {
       post(event, cause);
+    }
+    if (item.seen() != null) {
+      rules.fixSequence();
     }
   }
 

@@ -43,13 +43,15 @@ public record MoneyJournal(List<Item> items) {
      */
     CORRECTION,
     /** An order for a later day was handed over already. Needs feature level 8. */
-    EARLY_SALE
+    EARLY_SALE,
+    /** See {@link IssueCreditNotes}. Needs feature level 10. */
+    NOTES_ISSUED
   }
 
   /**
    * @param id of the refund, or the call id of an operator's correction; empty for disputes
    * @param pence the new amount of the refund or of all disputes; 0 for a correction
-   * @param atMillis null if it happened below level 7
+   * @param atMillis null if it happened below level 7, or if it has no postings
    * @param lines what a refund is for; empty for a refund by amount
    * @param seen as in {@link Cause}
    * @param method as in {@link Cause}
@@ -72,7 +74,10 @@ public record MoneyJournal(List<Item> items) {
 
     @JsonIgnore
     public boolean isRefund() {
-      return kind != Kind.DISPUTED && kind != Kind.CORRECTION && kind != Kind.EARLY_SALE;
+      return kind != Kind.DISPUTED
+          && kind != Kind.CORRECTION
+          && kind != Kind.EARLY_SALE
+          && kind != Kind.NOTES_ISSUED;
     }
 
     @JsonIgnore
@@ -151,9 +156,13 @@ public record MoneyJournal(List<Item> items) {
   }
 
   static void add(Item item, String orderId, String restaurantId, ForcedState state) {
-    List<Item> longer = new ArrayList<>(in(state, orderId).items);
-    longer.add(item);
-    new MoneyJournal(longer).keep(orderId, restaurantId, item.atMillis, state);
+    in(state, orderId).plus(item).keep(orderId, restaurantId, item.atMillis, state);
+  }
+
+  /** The item posts nothing, so no day lists the order because of it. */
+  static void addIssue(String orderId, List<Long> seen, ForcedState state) {
+    Item item = new Cause(null, seen).item(Kind.NOTES_ISSUED, "issue", 0);
+    state.keep(key(orderId), in(state, orderId).plus(item));
   }
 
   /** When the order was handed over ahead of its day; {@code Long.MAX_VALUE} if it was not. */
@@ -215,6 +224,12 @@ public record MoneyJournal(List<Item> items) {
     return of(
         state.find(key(orderId), MoneyJournal.class),
         state.find(Payment.key(orderId), Payment.class).orElse(null));
+  }
+
+  private MoneyJournal plus(Item item) {
+    List<Item> longer = new ArrayList<>(items);
+    longer.add(item);
+    return new MoneyJournal(longer);
   }
 
   private MoneyJournal following(Payment payment, Cause cause) {

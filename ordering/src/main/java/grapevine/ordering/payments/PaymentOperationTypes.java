@@ -13,6 +13,7 @@ public final class PaymentOperationTypes {
           new OperationType("ask-provider", RefreshPayment.class).since(FeatureLevel.SIXTH),
           new OperationType("mark-repaid", MarkRefundRepaid.class).since(FeatureLevel.SIXTH),
           new OperationType("record-early-sale", RecordEarlySale.class).since(FeatureLevel.EIGHTH),
+          new OperationType("issue-credit-notes", IssueCreditNotes.class).since(FeatureLevel.TENTH),
           new OperationType("note-case", RecordPaymentIssue.class).since(FeatureLevel.SIXTH),
           new OperationType("tick-off", ResolvePaymentIssue.class).since(FeatureLevel.SIXTH),
           new OperationType("note-comparison", RecordReconciliation.class)

@@ -65,7 +65,7 @@ public record CreditNote(
 
   /** The order's notes, the oldest first. */
   static List<CreditNote> of(OrderLedger ledger, Receipt receipt) {
-    List<Entry> entries = ledger.booked().stream().filter(it -> it.credit() != null).toList();
+    List<Entry> entries = ledger.credited();
     List<CreditNote> notes = new ArrayList<>();
     for (Entry entry : entries) {
       Credit credit = entry.credit();

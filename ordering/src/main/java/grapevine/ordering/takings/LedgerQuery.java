@@ -7,6 +7,7 @@ import grapevine.ordering.BusinessDay;
 import grapevine.ordering.Query;
 import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.orders.Refundable;
+import grapevine.ordering.payments.IssueCreditNotes;
 import java.util.List;
 
 /** The queries about ledger entries and credit notes. They need feature level 7. */
@@ -98,5 +99,12 @@ public sealed interface LedgerQuery<A extends Answer> extends Query<A> {
     }
   }
 
-  record FoundCreditNotes(List<CreditNote> items, Refundable refundable) implements Answer {}
+  /**
+   * @param issuing adds the notes that are waiting; null, and then not written, if none is
+   */
+  record FoundCreditNotes(
+      List<CreditNote> items,
+      Refundable refundable,
+      @JsonInclude(JsonInclude.Include.NON_NULL) IssueCreditNotes issuing)
+      implements Answer {}
 }

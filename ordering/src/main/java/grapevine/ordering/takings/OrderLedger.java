@@ -30,12 +30,10 @@ public record OrderLedger(OrderAccount order, ZoneId zone) {
     String orderId = order.placed().orderId();
     String number = OrderNumber.of(orderId);
     Map<Entry.Cause, List<String>> notes = new HashMap<>();
-    for (Entry entry : booked()) {
-      if (entry.credit() != null) {
-        notes
-            .computeIfAbsent(entry.cause(), cause -> new ArrayList<>())
-            .add(CreditNote.numberOf(number, entry.credit().number()));
-      }
+    for (Entry entry : credited()) {
+      notes
+          .computeIfAbsent(entry.cause(), cause -> new ArrayList<>())
+          .add(CreditNote.numberOf(number, entry.credit().number()));
     }
     List<LedgerEntry> entries = new ArrayList<>();
     for (Entry entry : booked()) {
@@ -62,6 +60,13 @@ public record OrderLedger(OrderAccount order, ZoneId zone) {
   /** None while the order is not in the books. */
   List<Entry> booked() {
     return order.isBooked() ? order.account().entries() : List.of();
+  }
+
+  /** The entries whose credit notes are issued. */
+  List<Entry> credited() {
+    return booked().stream()
+        .filter(it -> it.credit() != null && order.account().isIssued(it.credit()))
+        .toList();
   }
 
   /** The ledger leaves out an entry that moves nothing. */

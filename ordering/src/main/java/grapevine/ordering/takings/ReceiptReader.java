@@ -41,7 +41,8 @@ public record ReceiptReader(
     OrderLedger ledger = new OrderLedger(part.orElseThrow().found().account(), zone());
     return new LedgerQuery.FoundCreditNotes(
         CreditNote.of(ledger, of(part.orElseThrow(), Translator.english(region))),
-        ledger.order().refundable());
+        ledger.order().refundable(),
+        ledger.order().issuing());
   }
 
   private static Optional<Answer> refusal(Optional<OrderQueryHandler.OrderWithRoles> part) {

@@ -51,7 +51,7 @@ class PersonalKindsTest {
       start-telling take-action announce stop-mail note-export withdraw-invitation
       ask-erasure ask-retention advance-erasure erase-rows confirm-erasures
       ask-provider compare-now follow-order mark-repaid record-early-sale note-case note-comparison note-statement
-      hand-in-cash move-till-cash cash-up-day
+      issue-credit-notes hand-in-cash move-till-cash cash-up-day
       tick-off issue-voucher end-voucher change-settings raise-level retire-process set-catalogue
       add-webhook switch-webhook test-webhook resend-delivery set-address-exceptions
       set-mail-server set-safeguards set-stripe-connection

@@ -16,7 +16,6 @@ import grapevine.ordering.takings.Receipt;
 import grapevine.ordering.takings.ReceiptReader;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 
 /** What the product shows of an order's money, and how that differs from the facts. */
@@ -37,7 +36,7 @@ record Books(
   record Difference(String rule, String detail) {}
 
   static Books of(StoryReplica replica) {
-    OrderReader.Found found = replica.order();
+    OrderReader.Found found = replica.orderWithNotes();
     OrderLedger ledger = new OrderLedger(found.account(), StoryShop.REGION.zone());
     List<LedgerEntry> entries = ledger.entries();
     LedgerAmounts.Sum takings = new LedgerAmounts.Sum();
@@ -100,14 +99,14 @@ record Books(
     if (entries.stream().map(LedgerEntry::id).distinct().count() < entries.size()) {
       all.add(new Difference("two entries have one id", entries.toString()));
     }
-    all.addAll(notesSince(before, note -> true));
+    all.addAll(notesSince(before));
     return all;
   }
 
-  List<Difference> notesSince(Books before, Predicate<CreditNote> isFinal) {
+  List<Difference> notesSince(Books before) {
     List<CreditNote> now = notes.stream().map(Books::withoutState).toList();
     return before.notes.stream()
-        .filter(note -> isFinal.test(note) && !now.contains(withoutState(note)))
+        .filter(note -> !now.contains(withoutState(note)))
         .map(note -> new Difference("a credit note has changed", note.toString()))
         .toList();
   }

@@ -11,6 +11,7 @@ import static grapevine.ordering.stories.Step.REFUND_OTHER_WAY;
 import static grapevine.ordering.stories.Step.REMOVE_COLA;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import grapevine.ordering.takings.CreditNote;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
@@ -48,6 +49,17 @@ class MoneyStoriesTest {
 
     assertThat(story.books().refundable().lines().get(3).pence()).isEqualTo(Dish.ROAST.pence);
     assertThat(story.books().notes()).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"REFUND_AMOUNT", "REMOVE_COLA", "REMOVE_SOUP", "ADD", "CANCEL", "HAND_OVER"})
+  void a_credit_note_with_a_total_of_0_outlasts_a_concurrent_step(Step other) {
+    Story refunded = agreed(BY_IDEAL, REFUND_AMOUNT, REFUND_AMOUNT);
+    assertThat(refunded.then(REMOVE_COLA).books().notes())
+        .extracting(CreditNote::totalPence)
+        .containsExactly(Step.REFUND_PENCE, Step.REFUND_PENCE, 0L);
+
+    assertThat(refunded.thenBoth(REMOVE_COLA, other).orElseThrow().differences()).isEmpty();
   }
 
   @Test

@@ -86,8 +86,7 @@ record Story(
         possible.stream().min(Comparator.comparing(it -> now.against(it).size())).orElseThrow();
     List<Difference> found = new ArrayList<>(now.against(nearest));
     found.addAll(now.since(books));
-    // A note with a total of 0 comes from a causal update, so a concurrent one can still change it.
-    found.addAll(now.notesSince(between, note -> note.totalPence() != 0));
+    found.addAll(now.notesSince(between));
     String longer = text + " " + first + " while " + second;
     return Optional.of(new Story(longer, nearest, merged, now, null, found));
   }

@@ -72,7 +72,7 @@ final class StoryReplica implements CommittedStateSource {
       new WorkListEntry(0, new ListCursor(0, ORDER_CALL), 0, null);
   private static final int ROUNDS_MAX = 10;
 
-  /** An update that was made here. Only Stripe's are left out. */
+  /** An update that was made here. Those of Stripe and of credit notes are left out. */
   record Made(Update update, boolean isForced) {}
 
   private final QueryEngine engine;
@@ -159,6 +159,17 @@ final class StoryReplica implements CommittedStateSource {
     return newest(it -> OrderReader.once(it).find(ORDER)).orElseThrow();
   }
 
+  /** The order, after a front end has had the credit notes issued that are waiting. */
+  OrderReader.Found orderWithNotes() {
+    OrderReader.Found found = order();
+    Operation issuing = found.account().issuing();
+    if (issuing == null) {
+      return found;
+    }
+    forceUnlisted(issuing);
+    return order();
+  }
+
   ReceiptReader receipts(CommittedState committed) {
     return new ReceiptReader(
         committed,
@@ -195,7 +206,7 @@ final class StoryReplica implements CommittedStateSource {
           isBehind()
               ? newest(it -> new OrdersNeedingPaymentSync().find(LISTED, null, it, NOW))
               : Optional.empty();
-      sync.ifPresent(step -> forceForStripe(step.operation()));
+      sync.ifPresent(step -> forceUnlisted(step.operation()));
       if (payment().filter(this::needsStripe).isPresent()) {
         callStripe(stripe());
       } else if (sync.isEmpty()) {
@@ -225,7 +236,7 @@ final class StoryReplica implements CommittedStateSource {
     return new Update(callId, Token.EMPTY, lamport + 1, 0, Payload.of(Json.bytes(operation)));
   }
 
-  private void forceForStripe(Operation operation) {
+  private void forceUnlisted(Operation operation) {
     execute(new Made(update(nextCallId().toCallId(), operation), true));
   }
 
@@ -264,10 +275,7 @@ final class StoryReplica implements CommittedStateSource {
 
   private void callStripe(InMemoryPaymentProvider stripe) {
     Action action = Action.wanted(payment().orElseThrow().task(), NOW);
-    new PaymentPerformer(stripe)
-        .perform(action, this, NOW)
-        .findings()
-        .forEach(this::forceForStripe);
+    new PaymentPerformer(stripe).perform(action, this, NOW).findings().forEach(this::forceUnlisted);
     atStripe = stripe.ledger().get(0);
   }
 

@@ -13,6 +13,7 @@ import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderQuery.PreparedCorrection;
 import grapevine.ordering.orders.Refundable;
 import grapevine.ordering.orders.Shown;
+import grapevine.ordering.payments.IssueCreditNotes;
 import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.payments.RefundedLine;
 import grapevine.ordering.takings.LedgerQuery;
@@ -57,10 +58,25 @@ record Corrections(PaymentWorkload workload, SequentialClient staff, Order seen)
             answer -> {
               if (answer instanceof LedgerQuery.FoundCreditNotes found) {
                 workload.ledger().checkCreditNotes(seen.id(), found.items());
+                if (found.issuing() != null) {
+                  issue(found.issuing());
+                }
                 then.accept(found.refundable());
               }
             },
             () -> {});
+  }
+
+  /** As {@code LedgerApi} does. A refund that follows at once competes with it. */
+  private void issue(IssueCreditNotes issuing) {
+    workload
+        .beside(staff)
+        .force(
+            new Request(DerivedIds.callId(seen.id(), issuing.toString()), at -> issuing),
+            result ->
+                result
+                    .filter(ForcedResult.Done.class::isInstance)
+                    .ifPresent(done -> readNotes(left -> {})));
   }
 
   /**

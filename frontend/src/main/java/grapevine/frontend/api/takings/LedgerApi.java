@@ -1,6 +1,8 @@
 package grapevine.frontend.api.takings;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.common.Hash128;
+import grapevine.common.Json;
 import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.ApiCallContext;
 import grapevine.frontend.api.CallerPermissions;
@@ -31,11 +33,15 @@ import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The ledger's endpoints: entries, credit notes, cash that is handed in or moved, and cashing up.
  */
 public record LedgerApi(ClusterEndpointWrapper calls) {
+  private static final Logger LOG = LoggerFactory.getLogger(LedgerApi.class);
+
   public void addTo(Router router) {
     router
         .bind("listLedgerEntries", calls.endpoint(this::entries), "from", "to", "limit", "cursor")
@@ -113,7 +119,7 @@ public record LedgerApi(ClusterEndpointWrapper calls) {
         new LedgerQuery.GetCreditNotes(PathIds.order(call.request()), call.viewer());
     return call.whenOn(FeatureLevel.SEVENTH)
         .thenCompose(ready -> call.ask(query))
-        .thenApply(seen -> seen.answer())
+        .thenCompose(seen -> issued(call, query, seen.answer()))
         .thenApply(
             found ->
                 call.withCurrency(
@@ -123,6 +129,26 @@ public record LedgerApi(ClusterEndpointWrapper calls) {
                         found.refundable().overpaidPence(),
                         found.refundable().lines(),
                         found.refundable().deliveryPence())));
+  }
+
+  /** Without a majority, the notes that are waiting are left for a later request. */
+  private static CompletableFuture<LedgerQuery.FoundCreditNotes> issued(
+      ApiCallContext call, LedgerQuery.GetCreditNotes query, LedgerQuery.FoundCreditNotes found) {
+    if (found.issuing() == null) {
+      return CompletableFuture.completedFuture(found);
+    }
+    Hash128 hash = Hash128.of("grapevine/credit-notes/1", Json.bytes(found.issuing()));
+    return call.force(hash, hash, found.issuing())
+        .thenCompose(ruled -> call.ask(query))
+        .thenApply(seen -> seen.answer())
+        .exceptionally(
+            failure -> {
+              LOG.warn(
+                  "a credit note of order {} cannot be issued yet: {}",
+                  query.orderId(),
+                  failure.toString());
+              return found;
+            });
   }
 
   private static CompletableFuture<Reply> cashOwed(ApiCallContext call) {

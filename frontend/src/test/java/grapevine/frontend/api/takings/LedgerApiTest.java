@@ -208,6 +208,22 @@ class LedgerApiTest {
   }
 
   @Test
+  void a_credit_note_with_a_total_of_0_waits_for_a_majority_and_then_stays() {
+    String id = collected(shop.basket(pie, salad));
+    done(refund(id, "'pence':1200"));
+    done(
+        operator()
+            .post("/v1/orders/" + id + "/shorten", "{" + lines(0, 0) + ",'reason':'No pie'}"));
+
+    frontEnd.cluster().loseMajority();
+    assertThat(rows(creditNotes(id).path("items"), "totalPence")).containsExactly("1200");
+    frontEnd.cluster().regainMajority();
+    assertThat(rows(creditNotes(id).path("items"), "totalPence")).containsExactly("1200", "0");
+    frontEnd.cluster().loseMajority();
+    assertThat(rows(creditNotes(id).path("items"), "totalPence")).containsExactly("1200", "0");
+  }
+
+  @Test
   void a_dish_can_be_refunded_after_a_correction_that_has_its_own_credit_note() {
     String id = collected(shop.basket(pie, salad));
     done(refund(id, "'pence':1200"));

@@ -6,26 +6,22 @@ import grapevine.common.time.HostClock;
 import grapevine.common.upkeep.Backup;
 import grapevine.common.upkeep.BackupSchedule;
 import grapevine.common.upkeep.Generation;
+import grapevine.common.upkeep.Lineage;
 import grapevine.common.upkeep.Now;
 import grapevine.common.upkeep.OutsideLease;
 import grapevine.common.upkeep.RollbackCheck;
-import grapevine.common.upkeep.RunClock;
 import grapevine.ordering.connections.Connections;
 import grapevine.ordering.connections.Safeguards;
-import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.CommittedStateSource;
-import grapevine.protocol.Member;
 import grapevine.replica.RunningReplica;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -45,7 +41,6 @@ public final class GenerationWatch {
   private static final Duration CLONE_REMEMBERED = Duration.ofHours(1);
 
   private final Path data;
-  private final String name;
   private final ClusterKey key;
   private final RunningReplica replica;
   private final Standing standing;
@@ -53,7 +48,7 @@ public final class GenerationWatch {
   private final CommittedStateSource states;
   private final HostClock clock;
   private final OutsideLease lease;
-  private final RunClock runClock = new RunClock();
+  private final BackupLabels labels;
   private RollbackCheck rollback = new RollbackCheck();
   private String destination = "";
   private @Nullable BackupListing listed;
@@ -77,13 +72,13 @@ public final class GenerationWatch {
       Standing standing,
       Consumer<Standing.Kind> onStop) {
     this.data = data;
-    this.name = name;
     this.key = key;
     this.replica = replica;
     this.standing = standing;
     this.onStop = onStop;
     states = replica.readers().get();
     clock = replica.scheduler().clock();
+    labels = new BackupLabels(name, replica, standing, states);
     lease = new OutsideLease(now());
   }
 
@@ -156,27 +151,24 @@ public final class GenerationWatch {
       requireCurrent(listing);
       failure = null;
       lease.confirmed(asked, now());
-      runClock.see(history(listing), clock.nanos());
+      labels.see(history(listing));
     }
     return listing;
   }
 
   /** For a backup that follows a check. */
   synchronized Backup.Label label(BackupListing listing) throws BackupFailure {
-    RollbackCheck.Machine me = machine();
-    Backup.Label label =
-        new Backup.Label(
-            me.shop().generationIn(history(listing), me.peers().isEmpty()),
-            me.shop().updates(),
-            runClock.read(clock.nanos()),
-            new Backup.Author(
-                me.member(), me.shop().number(), states.newest(ShopData::newestOrders)));
+    Backup.Label label = labels.next(history(listing));
     rollback.remember(label);
     return label;
   }
 
+  synchronized Lineage lineage() throws BackupFailure {
+    return labels.machine().shop();
+  }
+
   private void requireCurrent(BackupListing listing) throws BackupFailure {
-    RollbackCheck.Machine me = machine();
+    RollbackCheck.Machine me = labels.machine();
     List<Backup> all = history(listing);
     Optional<Generation> successor = me.shop().successorIn(all);
     if (successor.isPresent()) {
@@ -205,33 +197,6 @@ public final class GenerationWatch {
     Backup.Label last = Objects.requireNonNull(schedule).state().about(destination).last().label();
     return Stream.concat(listing.all().stream(), Stream.ofNullable(last).map(Backup::elsewhere))
         .toList();
-  }
-
-  synchronized RollbackCheck.Machine machine() throws BackupFailure {
-    return states
-        .newest(this::machineIn)
-        .orElseThrow(() -> new BackupFailure("The machine is starting. Try again."));
-  }
-
-  private Optional<RollbackCheck.Machine> machineIn(CommittedState state)
-      throws CommittedState.Outdated {
-    List<Member> members = state.members();
-    Map<Boolean, List<String>> isMe =
-        members.stream()
-            .filter(Member::isIn)
-            .collect(
-                Collectors.partitioningBy(
-                    member -> member.id().name().equals(name),
-                    Collectors.mapping(member -> member.id().toString(), Collectors.toList())));
-    return ShopData.lineage(state.timestamps().value(), members)
-        .map(
-            shop ->
-                new RollbackCheck.Machine(
-                    shop.claiming(standing.generation()),
-                    String.join("", isMe.getOrDefault(true, List.of())),
-                    isMe.getOrDefault(false, List.of()),
-                    order -> states.newest(newest -> ShopData.hasOrder(newest, order)),
-                    replica.updatesOfFrontEnds().getAsLong() > 0));
   }
 
   private synchronized boolean mayCallOutside() {

@@ -8,15 +8,18 @@ import grapevine.common.Json;
 import grapevine.common.security.ClusterKey;
 import grapevine.database.DurableFiles;
 import grapevine.serve.Commands.Running;
+import grapevine.serve.host.Programs;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -86,6 +89,17 @@ final class BackedUpShop implements AutoCloseable {
         .until(() -> !call("GET", BACKUPS, "").at("/progress/drilling").asBoolean());
   }
 
+  /**
+   * Copies the shop's directory into "image", as a hosting company would, and starts the shop
+   * again.
+   */
+  Running takeImage(Running running) throws Exception {
+    running.kill();
+    Programs.run(
+        List.of("cp", "-a", folder.resolve("shop").toString(), folder.resolve("image").toString()));
+    return start("shop");
+  }
+
   String signUp(String name) throws Exception {
     Map<String, String> account =
         Map.of("name", name, "password", "invented words for a test", "role", "CUSTOMER");
@@ -94,6 +108,16 @@ final class BackedUpShop implements AutoCloseable {
 
   String get(String path) throws Exception {
     return call("GET", path, "").toString();
+  }
+
+  String problems() throws Exception {
+    return get("/v1/office/problems");
+  }
+
+  List<Path> packs() throws IOException {
+    try (Stream<Path> files = Files.walk(folder.resolve("backups/data"))) {
+      return files.filter(Files::isRegularFile).toList();
+    }
   }
 
   List<Path> snapshots() throws IOException {

@@ -7,15 +7,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.ordering.orders.OrderNumber;
 import grapevine.serve.Commands.Running;
 import grapevine.serve.backup.EarlierBackups;
-import grapevine.serve.host.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -28,7 +25,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class BackupProcessTest {
   private static final String ACCOUNTS = "/v1/office/accounts";
-  private static final String PROBLEMS = "/v1/office/problems";
 
   @TempDir Path folder;
   private BackedUpShop shop;
@@ -103,17 +99,17 @@ class BackupProcessTest {
     first.awaitOutput("backups have expired");
     Files.move(folder.resolve("backups"), folder.resolve("unmounted"));
     shop.drill();
-    assertThat(shop.get(PROBLEMS)).contains("BACKUP_FAILED", "has no backups");
+    assertThat(shop.problems()).contains("BACKUP_FAILED", "has no backups");
     assertThat(folder.resolve("backups")).doesNotExist();
     Files.move(folder.resolve("unmounted"), folder.resolve("backups"));
     shop.drill();
-    assertThat(shop.get(PROBLEMS)).doesNotContain("BACKUP_FAILED");
+    assertThat(shop.problems()).doesNotContain("BACKUP_FAILED");
 
-    List<Path> good = packs();
+    List<Path> good = shop.packs();
     shop.signUp("Yvonne");
     shop.drill();
     assertThat(first.output()).contains("backed up the changes");
-    for (Path pack : packs().stream().filter(each -> !good.contains(each)).toList()) {
+    for (Path pack : shop.packs().stream().filter(each -> !good.contains(each)).toList()) {
       byte[] bytes = Files.readAllBytes(pack);
       bytes[40] ^= 1;
       Files.delete(pack);
@@ -124,7 +120,7 @@ class BackupProcessTest {
     assertThat(shop.run(2, "--data new")).contains("--take-over");
     assertThat(shop.snapshots()).isEqualTo(before);
     shop.drill();
-    assertThat(shop.get(PROBLEMS)).contains("DRILL_FAILED", "has damaged data");
+    assertThat(shop.problems()).contains("DRILL_FAILED", "has damaged data");
   }
 
   @Test
@@ -161,7 +157,7 @@ class BackupProcessTest {
     String order = openRestaurant();
     asOwner("POST", "/v1/orders", order.formatted("in the image"));
     shop.chooseFolder();
-    takeImage();
+    first = shop.takeImage(first);
     String id =
         asOwner("POST", "/v1/orders", order.formatted("after the image")).path("id").asText();
     shop.drill();
@@ -180,93 +176,6 @@ class BackupProcessTest {
     chosen.awaitOutput("backed up");
     chosen.kill();
     assertThat(shop.run(8, "--data shop")).contains("The backups are newer");
-  }
-
-  @Test
-  void after_a_revocation_only_the_new_kit_restores_and_also_an_earlier_time() throws Exception {
-    shop.chooseFolder();
-    first.awaitOutput("backups have expired");
-    String before = shop.restore(0, "--list").strip();
-    Files.move(folder.resolve("kit.txt"), folder.resolve("old.txt"));
-    takeImage();
-
-    revokeKit();
-    assertThat(shop.run(1, "restore --kit old.txt --dry-run")).contains("Restored", "is revoked");
-    shop.run(0, "--data shop --save-kit kit.txt");
-    first.awaitOutput("revoked kits now open 0 backups");
-    assertThat(shop.snapshots()).as("only the notice").hasSize(1);
-    first.kill();
-
-    assertThat(shop.run(1, "restore --kit old.txt --data thief")).contains("This kit was revoked");
-    assertThat(shop.run(8, "--data image")).contains("from before the kit was revoked");
-    assertThat(shop.run(8, "--data image --take-over")).contains("It cannot take over");
-    shop.restore(0, "--data new --at " + before);
-    assertThat(folder.resolve("new/cluster.key"))
-        .hasSameTextualContentAs(folder.resolve("shop/cluster.key"));
-    shop.start("new").awaitOutput("the drill has restored");
-  }
-
-  /** U4. */
-  @Test
-  void a_replaced_server_deletes_no_backup_of_a_revoked_kit() throws Exception {
-    shop.chooseFolder();
-    first.awaitOutput("backups have expired");
-    revokeKit();
-    List<Path> before = shop.snapshots();
-    EarlierBackups.recordRestoreElsewhere(folder.resolve("shop"), folder.resolve("backups/key-2"));
-
-    // The server may stop before this command has its answer.
-    shop.begin("--data shop --save-kit new.txt");
-
-    assertThat(first.awaitExit(8)).contains("has replaced this");
-    assertThat(shop.snapshots()).isEqualTo(before);
-  }
-
-  @Test
-  void a_revocation_is_a_problem_until_it_has_finished_also_after_a_storage_error_and_a_power_cut()
-      throws Exception {
-    shop.chooseFolder();
-    first.awaitOutput("backups have expired");
-    String before = shop.restore(0, "--list").strip();
-    Path config = folder.resolve("backups/config");
-    Files.move(config, folder.resolve("config"));
-    Files.writeString(config, "damage".repeat(20));
-
-    revokeKit();
-    assertThat(shop.get(PROBLEMS))
-        .contains("REVOCATION_UNFINISHED", folder.resolve("backups") + " has damaged data");
-    Files.move(folder.resolve("config"), config, StandardCopyOption.REPLACE_EXISTING);
-    first.kill();
-    first = shop.start("shop");
-    first.awaitOutput("revoked kits now open 1 backups");
-    first.kill();
-    // As if the power had failed between restic's forget and its prune.
-    EarlierBackups.forgetAll(folder, folder.resolve("kit.txt"));
-    List<Path> unpruned = packs();
-    first = shop.start("shop");
-    first.awaitOutput("revoked kits now open 0 backups");
-
-    assertThat(packs()).hasSizeLessThan(unpruned.size());
-    assertThat(shop.get(PROBLEMS)).doesNotContain("REVOCATION_UNFINISHED");
-    shop.run(0, "--data shop --save-kit kit.txt");
-    assertThat(shop.restore(0, "--list")).contains(before);
-  }
-
-  /** Copies the shop's directory into "image", as a hosting company would. */
-  private void takeImage() throws Exception {
-    first.kill();
-    Programs.run(
-        List.of("cp", "-a", folder.resolve("shop").toString(), folder.resolve("image").toString()));
-    first = shop.start("shop");
-  }
-
-  /** Returns when the new kit's backups have had their first expiry. */
-  private void revokeKit() throws Exception {
-    int before = first.output().length();
-    shop.run(0, "--data shop --revoke-kit");
-    await()
-        .atMost(Commands.PATIENCE)
-        .until(() -> first.output().substring(before).contains("backups have expired"));
   }
 
   /** Returns an order, with a gap for its note. */
@@ -303,11 +212,5 @@ class BackupProcessTest {
     await()
         .atMost(Commands.PATIENCE)
         .until(() -> shop.get("/v1/erasures/" + id).contains("\"stage\":\"COMPLETE\""));
-  }
-
-  private List<Path> packs() throws IOException {
-    try (Stream<Path> files = Files.walk(folder.resolve("backups/data"))) {
-      return files.filter(Files::isRegularFile).toList();
-    }
   }
 }

@@ -46,6 +46,18 @@ class SelectionLabelsTest {
   }
 
   @Test
+  void the_cook_is_told_the_group_if_two_groups_have_one_kitchen_name() {
+    Menu.Option side = group("a", "Side", "Boiled egg").map(it -> it.withKitchenName("蛋"));
+    Menu.Option extra = group("b", "Extras", "Fried egg").map(it -> it.withKitchenName("蛋"));
+    Selection egg = new Selection(side, side.choices().get(0), Selection.Side.WHOLE, 1);
+
+    assertThat(new SelectionLabels(List.of(side), REGION).forKitchen(egg, "蛋", null))
+        .isEqualTo("蛋");
+    assertThat(new SelectionLabels(List.of(side, extra), REGION).forKitchen(egg, "蛋", null))
+        .isEqualTo("Side: 蛋");
+  }
+
+  @Test
   void a_group_that_changes_the_meaning_of_its_choices_is_named() {
     List<Menu.Option> options =
         List.of(

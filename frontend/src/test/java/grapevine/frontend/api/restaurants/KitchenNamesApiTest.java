@@ -61,6 +61,29 @@ class KitchenNamesApiTest {
   }
 
   @Test
+  void the_shops_page_has_no_kitchen_names() throws IOException {
+    add(CURRY);
+
+    try (Response page =
+        frontEnd
+            .uncheckedClient()
+            .newCall(frontEnd.request("/r/" + shop.id()).header("Accept", "text/html").build())
+            .execute()) {
+      assertThat(page.body().string()).contains("Curry").doesNotContain("咖喱鸡", "白饭");
+    }
+  }
+
+  @Test
+  void the_search_finds_a_dish_by_its_name_and_not_by_its_kitchen_name() {
+    add("{'category':'Mains','name':'Zorba','kitchenName':'Quibble','pricePence':900}");
+    Person ann = Person.guest(frontEnd);
+    String search = "/v1/restaurants?postcode=DH13LE&q=";
+
+    assertThat(ann.ids(search + "zorba")).containsExactly(shop.id());
+    assertThat(ann.ids(search + "quibble")).isEmpty();
+  }
+
+  @Test
   void an_edit_keeps_the_words_that_it_leaves_out_and_an_empty_text_removes_them() {
     String path = "/menu/items/" + add(CURRY);
     String options = "'options':[{'name':'Side','choices':[{'id':'rice','name':'Rice'%s}]}]";

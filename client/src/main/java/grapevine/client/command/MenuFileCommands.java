@@ -61,7 +61,7 @@ final class MenuFileCommands {
               names = "--column",
               paramLabel = "USE=COLUMN",
               description =
-                  "Map a column (by name, letter or number) to a field: name, price, heading, description, size, diet, allergens, available, hours, services, collection (its price) or adults. USE=none maps no column to the field. Repeatable.")
+                  "Map a column (by name, letter or number) to a field: name, price, heading, description, size, diet, allergens, available, hours, services, collection (its price), adults, number, kitchen (its name there), choices or tax. USE=none maps no column to the field. Repeatable.")
           List<String> columns,
       @Option(
               names = "--accept-hours",
@@ -102,7 +102,7 @@ final class MenuFileCommands {
           "--prices must be pounds or pence, or in any currency major or minor");
     }
     String form =
-        "(?i)(name|price|heading|description|size|diet|allergens|available|hours|services|collection|adults) *=.+";
+        "(?i)(name|price|heading|description|size|diet|allergens|available|hours|services|collection|adults|number|kitchen|choices|tax) *=.+";
     if (!columns.stream().allMatch(column -> column.matches(form))) {
       throw new UsageException("--column must be like name=B, price=Takeaway or diet=none");
     }

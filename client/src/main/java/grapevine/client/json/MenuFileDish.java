@@ -2,6 +2,7 @@ package grapevine.client.json;
 
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 
@@ -16,7 +17,10 @@ public record MenuFileDish(
     List<String> diet,
     @JsonSetter(nulls = Nulls.SET) List<String> allergens,
     List<Option> options,
-    Terms terms) {
+    Terms terms,
+    String number,
+    String kitchenName,
+    BigDecimal taxPercent) {
 
   /** {@code kind} is VARIANTS, SHARED or empty. */
   public record Option(String name, String kind, List<Choice> choices) {}

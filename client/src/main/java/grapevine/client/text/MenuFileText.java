@@ -91,7 +91,8 @@ public final class MenuFileText {
       List<String> sheets,
       List<FileColumn> columns,
       List<UnusedContent> unused,
-      int moreUnused) {}
+      int moreUnused,
+      List<String> notes) {}
 
   record FileColumn(String letter, String name, String example, String use, boolean guessed) {}
 
@@ -243,6 +244,15 @@ public final class MenuFileText {
   /** A line for each limit and each further price of the dish. */
   private static List<String> terms(Screen screen, MenuFileDish dish) {
     List<String> lines = new ArrayList<>();
+    if (!dish.number().isEmpty()) {
+      lines.add("number: " + dish.number());
+    }
+    if (!dish.kitchenName().isEmpty()) {
+      lines.add("kitchen name: " + dish.kitchenName());
+    }
+    if (dish.taxPercent() != null) {
+      lines.add("tax rate: " + dish.taxPercent().toPlainString() + "%");
+    }
     MenuFileDish.Terms terms = dish.terms();
     if (terms != null) {
       Stream.of(terms.sectionHours(), terms.hours())
@@ -327,6 +337,7 @@ public final class MenuFileText {
       lines.addAll(screen.wrap("Read" + sheet + form + "."));
     }
     addColumns(lines, screen, reading, column -> !column.use().isEmpty());
+    reading.notes().forEach(note -> lines.addAll(screen.wrap(note)));
     addUnused(lines, screen, reading);
     return lines;
   }

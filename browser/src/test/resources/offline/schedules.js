@@ -12,20 +12,14 @@
 // TapQueueTest points these at its copies, in which it may have planted a bug.
 import {hasTurn, isHeld, PLACE} from '../../../../../frontend/src/main/resources/web/offline/queue-rules.js';
 import {TapQueue} from '../../../../../frontend/src/main/resources/web/offline/tap-queue.js';
+import {copyOf, runSeeds, SeededTime} from '../seeded-time.js';
 
-const {process, setImmediate} = /** @type {any} */ (globalThis);
 const MOVES = ['accept', 'prepare', 'ready', 'collect'];
 const HOLD_MILLIS = 4_000;
 const FAULTS_MILLIS = 60_000;
 const CALM_MILLIS = 60_000;
 
-/** @type {<T>(value: T) => T} */
-const copyOf = value => value && JSON.parse(JSON.stringify(value));
-
-class Schedule {
-  now = 0;
-  /** @type {{at: number, ring: () => void}[]} */
-  timers = [];
+class Schedule extends SeededTime {
   /** @type {Map<string, Lane>} */
   disk = new Map();
   /** @type {{tab: string, at: number} | null} */
@@ -46,37 +40,6 @@ class Schedule {
   /** @type {Set<string>} */
   broken = new Set();
   count = 0;
-
-  /** @param {number} seed */
-  constructor(seed) {
-    this.state = seed;
-  }
-
-  /** @param {number} bound */
-  random(bound) {
-    this.state = (Math.imul(this.state, 1_664_525) + 1_013_904_223) >>> 0;
-    return Math.floor(this.state / 2 ** 32 * bound);
-  }
-
-  /** @type {(millis: number, tab?: Tab) => Promise<void>} It never ends in a tab that is gone. */
-  after(millis, tab) {
-    return new Promise(done => this.timers.push({at: this.now + millis, ring: () => tab?.isAlive === false || done()}));
-  }
-
-  /** @param {number} millis */
-  async pass(millis) {
-    const end = this.now + millis;
-    for (;;) {
-      await new Promise(setImmediate);
-      this.timers.sort((one, other) => one.at - other.at);
-      if (!(this.timers[0]?.at <= end)) {
-        this.now = end;
-        return;
-      }
-      this.now = this.timers[0].at;
-      this.timers.shift()?.ring();
-    }
-  }
 
   /** @param {number} place */
   open(place) {
@@ -221,10 +184,4 @@ class Schedule {
   }
 }
 
-async function main() {
-  for (let seed = 1; seed <= Number(process.argv[2]); seed++) {
-    (await new Schedule(Math.imul(seed, 2_654_435_761)).run()).forEach(promise => console.log(`seed ${seed}: ${promise}`));
-  }
-}
-
-main();
+runSeeds(seed => new Schedule(seed).run());

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /** A program from the tests' resources, in a folder with the packages that it needs from npm. */
 record NodeProgram(Path folder, String script) {
@@ -19,6 +20,28 @@ record NodeProgram(Path folder, String script) {
         program.launch(
             "npm", "ci", "--ignore-scripts", "--prefer-offline", "--no-audit", "--no-fund"));
     return program;
+  }
+
+  /**
+   * The seeded schedules for some scripts of a folder of the web pages.
+   *
+   * @param change can plant a bug in the copies of those scripts
+   */
+  static NodeProgram schedules(
+      String name, List<String> scripts, UnaryOperator<String> change, Path folder)
+      throws IOException {
+    Path sources = Path.of("../frontend/src/main/resources/web", name);
+    for (String file : scripts) {
+      Files.writeString(
+          folder.resolve(file), change.apply(Files.readString(sources.resolve(file))));
+    }
+    Path resources = Path.of("src/test/resources");
+    Files.copy(resources.resolve("seeded-time.js"), folder.resolve("seeded-time.js"));
+    Files.writeString(folder.resolve("package.json"), "{\"type\": \"module\"}");
+    String schedules = Files.readString(resources.resolve(name).resolve("schedules.js"));
+    Files.writeString(
+        folder.resolve("schedules.js"), schedules.replaceAll("from '[^']*/", "from './"));
+    return new NodeProgram(folder, "schedules.js");
   }
 
   /** Returns what it has printed. */

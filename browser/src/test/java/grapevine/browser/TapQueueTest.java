@@ -2,7 +2,6 @@ package grapevine.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -15,9 +14,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Runs the queue of the staff's pages in Node, under the seeded schedules of schedules.js. */
 @NullMarked
 class TapQueueTest {
-  private static final Path SOURCES = Path.of("../frontend/src/main/resources/web/offline");
-  private static final String SCRIPT = "schedules.js";
-
   @TempDir private Path folder;
 
   @Test
@@ -47,13 +43,8 @@ class TapQueueTest {
   }
 
   private List<String> violations(int seeds, UnaryOperator<String> change) throws Exception {
-    for (String file : List.of("queue-rules.js", "tap-queue.js")) {
-      Files.writeString(
-          folder.resolve(file), change.apply(Files.readString(SOURCES.resolve(file))));
-    }
-    Files.writeString(folder.resolve("package.json"), "{\"type\": \"module\"}");
-    String script = Files.readString(Path.of("src/test/resources/offline", SCRIPT));
-    Files.writeString(folder.resolve(SCRIPT), script.replaceAll("'[^']*/web/offline/", "'./"));
-    return new NodeProgram(folder, SCRIPT).run(String.valueOf(seeds));
+    return NodeProgram.schedules(
+            "offline", List.of("queue-rules.js", "tap-queue.js"), change, folder)
+        .run(String.valueOf(seeds));
   }
 }

@@ -8,9 +8,12 @@ import {startAlarm} from './orders/kitchen-alarm.js';
 import {inboxView} from './orders/kitchen-inbox.js';
 import {offlineNotice} from './orders/kitchen-offline.js';
 import {openOrder} from './orders/kitchen-order.js';
+import {startPrinting} from './orders/kitchen-print.js';
+import {printerWarning} from './orders/kitchen-printer-warning.js';
 import {watch} from './orders/kitchen-watch.js';
 import {staffOrderView} from './orders/staff-order.js';
 import {withCases, withCasesNotice} from './payments/kitchen-cases.js';
+import {printerView} from './printing/printer-view.js';
 import {openingForm, openView, profileView} from './restaurants/kitchen-profile.js';
 import {account, onSession, Problem} from './shared/api.js';
 import {startBanner} from './shared/banner.js';
@@ -65,6 +68,7 @@ const VIEWS = new Map([
 
   ['hours', {place: 'Settings', tab: t('Hours'), needs: 'COOK', show: allHours}],
   ['terms', {place: 'Settings', tab: t('Delivery'), needs: 'MANAGE', show: async context => (await views()).termsView(context, (await views()).driversChoice(context))}],
+  ['printer', {place: 'Settings', tab: t('Printer'), needs: 'COOK', show: printerView}],
   ['shop', {place: 'Settings', tab: t('Shop'), needs: 'MANAGE', show: later('shopView')}],
   ['profile', {place: 'Settings', tab: t('Profile'), needs: 'MANAGE', show: profileView}],
   ['staff', {place: 'Settings', tab: t('Staff'), needs: 'OWN', show: later('staffView')}],
@@ -210,6 +214,9 @@ onSession(links);
 links();
 startAlarm(document.getElementById('alarms'));
 startAccepting();
+startPrinting();
+// At the bottom, where it moves no card and stays in sight.
+document.querySelector('.foot').prepend(printerWarning());
 startBanner(document.getElementById('banner'));
 document.getElementById('banner').after(unsentStrip(order => openOrder(order, settings().minutes), offlineNotice()));
 beforeLogOut(mayLogOut);

@@ -203,12 +203,14 @@ class KitchenBoardTest {
     String order = Workers.order(home, customer);
     browser.click(Workers.press(order, "open"));
     browser.click(Workers.pressOpened(order, "print"));
+    browser.awaitTrue("window.printed !== undefined");
     assertThat(browser.run("return window.printed").toString())
         .contains("No onions <b>", "Ada King", "To pay: \u00a3")
         .contains(Customer.CHOICES.split(", "))
         .containsOnlyOnce("\u00a3")
         .doesNotContain("1 North Road");
     browser.click(Workers.pressOpened(order, "print-bag"));
+    browser.awaitTrue("window.printed.includes('Total')");
     assertThat(browser.run("return window.printed").toString())
         .contains("1 North Road", "0191 496 0000", "\u00a3")
         .contains(Customer.CHOICES.split(", "));

@@ -84,7 +84,6 @@ class KitchenCardsTest {
     browser.click("#restaurants a");
     browser.click("//button[.='Turn sound on']");
     browser.awaitText("#live", "Live");
-    browser.run("window.print = () => {}");
   }
 
   @Test
@@ -315,14 +314,9 @@ class KitchenCardsTest {
     return Double.parseDouble(browser.find(css).getCssValue(name).replace("px", ""));
   }
 
-  /** The text of a ticket of the opened order, as it is laid out on paper. */
+  /** The text of a ticket of the opened order. */
   private String printed(String order, String button) {
-    browser.click(Workers.pressOpened(order, button));
-    browser.driver().executeCdpCommand("Emulation.setEmulatedMedia", Map.of("media", "print"));
-    String text = browser.text(".printout");
-    browser.picture("cards-" + button);
-    browser.driver().executeCdpCommand("Emulation.setEmulatedMedia", Map.of("media", ""));
-    return text;
+    return Workers.printed(browser, Workers.pressOpened(order, button));
   }
 
   private void look(String view) {

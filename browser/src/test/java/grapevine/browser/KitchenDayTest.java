@@ -113,15 +113,12 @@ class KitchenDayTest {
   @Test
   void the_choices_of_a_caller_reach_the_card_and_the_printed_ticket() {
     open(Browser.DESK, "Eve", "telephone");
-    browser.run("window.print = () => {}");
     Workers.addForCaller(browser, home);
     browser.awaitText(".basket", Customer.CHOICES);
     browser.type("#caller-name", "Tom");
     browser.click("#caller-paymentMethod option[value=CASH]");
     browser.click("#place");
-    browser.click("//button[.='Print kitchen ticket']");
-    browser.await(".printout");
-    assertThat(browser.run("return document.querySelector('.printout').textContent").toString())
+    assertThat(Workers.printed(browser, "//button[.='Print kitchen ticket']"))
         .contains(Customer.CHOICES.split(", "));
     assertThat(browser.isShown(".printout")).isFalse();
 

@@ -10,7 +10,6 @@ import grapevine.common.time.TestClock;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.LocalTime;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterEach;
@@ -298,17 +297,17 @@ class KitchenLanguageTest {
     browser.click("#tabs [href^='#/" + view + "/']");
   }
 
-  /** The text of a ticket as it is laid out on paper, printed from a newly loaded board. */
+  /** The text of a ticket, printed from a newly loaded board. */
   private String printed(String order, String button) {
     browser.visit(home + "/kitchen#/inbox/" + id);
     browser.driver().navigate().refresh();
-    browser.run("window.print = () => {}");
     browser.click(Workers.press(order, "open"));
-    browser.click(Workers.pressOpened(order, button));
-    browser.driver().executeCdpCommand("Emulation.setEmulatedMedia", Map.of("media", "print"));
-    String text = browser.text(".printout");
+    String text = Workers.printed(browser, Workers.pressOpened(order, button));
+    // The check reads the page, and a ticket is a picture.
+    browser.run(
+        "document.querySelector('dialog').replaceChildren(...arguments[0].split('\\n').map(textContent => Object.assign(document.createElement('p'), {textContent})))",
+        text);
     check(button);
-    browser.driver().executeCdpCommand("Emulation.setEmulatedMedia", Map.of("media", ""));
     return text;
   }
 

@@ -104,9 +104,10 @@ class KitchenNewsTest {
     browser.click(Workers.press(order, "open"));
     assertThat(browser.text("[data-opened]")).contains(both);
     for (String button : List.of("print", "print-bag")) {
-      browser.run(
-          "window.print = () => {}; document.querySelector(arguments[0]).click()",
-          Workers.pressOpened(order, button));
+      browser.driver().executeCdpCommand("Emulation.setEmulatedMedia", Map.of("media", ""));
+      assertThat(Workers.printed(browser, Workers.pressOpened(order, button)))
+          .contains(both)
+          .contains("For ");
       browser.driver().executeCdpCommand("Emulation.setEmulatedMedia", Map.of("media", "print"));
       browser
           .driver()
@@ -121,7 +122,7 @@ class KitchenNewsTest {
                   2,
                   "mobile",
                   false));
-      assertThat(browser.text(".printout")).contains(both).contains("For ");
+      assertThat(browser.isShown(".printout canvas")).isTrue();
       assertThat(browser.isShown("main")).isFalse();
       assertThat((Long) browser.run("return document.documentElement.scrollWidth"))
           .isLessThanOrEqualTo(ROLL.width);
@@ -129,8 +130,8 @@ class KitchenNewsTest {
     }
     Object parts =
         browser.run(
-            "return [...document.querySelectorAll('.printout .figure')].slice(0, -1)"
-                + ".reduce((sum, cell) => sum + Number(cell.textContent.replace(/[^-0-9]/g, '')), 0)");
+            "return printed.split('Total')[0].match(/-?\u00a3[0-9.]+$/gm)"
+                + ".reduce((sum, price) => sum + Number(price.replace(/[^-0-9]/g, '')), 0)");
     assertThat(parts).isEqualTo(Workers.seen(home, order, customer).path("totalPence").asLong());
   }
 
@@ -141,9 +142,7 @@ class KitchenNewsTest {
     Workers.move(home, order, "cancel", customer);
     browser.awaitText("[data-opened] .stands", "Cancelled");
     assertThat(browser.isShown(Workers.pressOpened(order, "accept"))).isFalse();
-    browser.run("window.print = () => {}");
-    browser.click(Workers.pressOpened(order, "print"));
-    assertThat(browser.run("return document.querySelector('.printout').textContent").toString())
+    assertThat(Workers.printed(browser, Workers.pressOpened(order, "print")))
         .startsWith("CANCELLED");
     browser.click(Workers.pressOpened(order, "close"));
     browser.awaitText("[data-lost='" + order + "']", "cancelled by the customer");

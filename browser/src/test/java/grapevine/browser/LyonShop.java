@@ -102,10 +102,16 @@ final class LyonShop {
   String order(String service, String... names) {
     List<String> lines =
         Stream.of(names).map(name -> "{'itemId':'" + dish(name) + "','quantity':1}").toList();
+    return orderOf(service, "", lines);
+  }
+
+  String orderOf(String service, String note, List<String> lines) {
     String order =
-        "{'restaurantId':'%s','service':'%s','postcode':'69003','paymentMethod':'CASH','lines':%s,"
+        "{'restaurantId':'%s','service':'%s','postcode':'69003','paymentMethod':'CASH','note':'%s','lines':%s,"
             + "'deliverTo':{'name':'Elodie Martin','line1':'4 rue Duguesclin','phone':'06 12 34 56 78'}}";
-    return send("POST", "/v1/orders", order.formatted(id, service, lines)).path("id").asText();
+    return send("POST", "/v1/orders", order.formatted(id, service, note, lines))
+        .path("id")
+        .asText();
   }
 
   void work(String order, String... commands) {

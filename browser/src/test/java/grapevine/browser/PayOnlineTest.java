@@ -305,9 +305,7 @@ class PayOnlineTest {
   }
 
   private String print(String order) {
-    worker.run("window.print = () => {}");
-    worker.click(Workers.pressOpened(order, "print-bag"));
-    return (String) worker.run("return document.querySelector('.printout').textContent");
+    return Workers.printed(worker, Workers.pressOpened(order, "print-bag"));
   }
 
   static String pounds(long pence) {

@@ -244,6 +244,15 @@ final class Workers {
     return String.valueOf(browser.find("#placed").getDomAttribute("data-order"));
   }
 
+  /** Clicks a print button, and returns the text of the sheet that the browser is to print. */
+  static String printed(Browser browser, String button) {
+    browser.run(
+        "window.printed = null; window.print = () => window.printed = document.querySelector('.printing .printout').textContent");
+    browser.click(button);
+    browser.awaitTrue("window.printed !== null");
+    return String.valueOf(browser.run("return window.printed"));
+  }
+
   static String card(String order) {
     return "[data-order='" + order + "']";
   }

@@ -1,7 +1,7 @@
 // @ts-check
 // The automatic backups: their destination, the emergency kit, and how they are going. The set-up shows the same parts.
 
-import {printSheet} from '../orders/kitchen-print.js';
+import {printSheet} from '../printing/browser-printer.js';
 import {saving} from '../restaurants/kitchen-form.js';
 import {get, onSession, post, put, remove} from '../shared/api.js';
 import {button, confirmed, every, field, fill, h, notice, saveAs, select, trying} from '../shared/dom.js';

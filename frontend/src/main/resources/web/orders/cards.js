@@ -254,7 +254,7 @@ function dishLine(line) {
       line.ordered > line.quantity && h('span', {class: 'was'}, ' ', t('(was {{quantity}})', {quantity: line.ordered})), onMenu(menuName))),
     choices.length > 0 && h('ul', {class: 'plain choices'}, choices.map(choiceLine)),
     line.note && h('p', {class: 'typed note'}, line.note),
-    allergensLine(line));
+    h('p', {class: 'allergens'}, lineFacts(line)));
 }
 
 const choiceLine = ({text, isKey, count, number, adultsOnly, own, menuName}) => h('li', {class: count ? 'key-choice part' : isKey && 'key-choice'},
@@ -271,9 +271,6 @@ const onMenu = name => name && [' ', h('span', {class: 'menu-name'}, name)];
 export const numberMark = number => number && [' ', h('bdi', {class: 'dish-number', dir: 'ltr'}, `#${number}`)];
 
 const adultsMark = () => [' ', h('span', {class: 'adults'}, `${region.adultAge}+`)];
-
-/** A line that names no allergen is `blank-facts`, which tickets show only if the customer has mentioned an allergy. */
-const allergensLine = line => h('p', {class: line.knownAllergens || (line.allergens ?? line.someAllergens)?.length > 0 ? 'allergens' : 'allergens blank-facts'}, lineFacts(line));
 
 const LAST_STEPS = {DELIVERY: ['deliver', t('Delivered'), t('ID checked, delivered')], COLLECTION: ['collect', t('Collected'), t('ID checked, collected')]};
 

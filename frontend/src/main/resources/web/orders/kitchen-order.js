@@ -23,7 +23,7 @@ import {corrections, shortening} from './corrections.js';
 import {idCheck} from './id-check.js';
 import {deliverySteps} from './kitchen-delivery.js';
 import {kitchenText} from './kitchen-lines.js';
-import {outdatedMark, printChanges, printOrder, unprinted} from './kitchen-print.js';
+import {isOutdatedOnPaper, onPrinting, outdatedMark, printOrder, printTicket} from './kitchen-print.js';
 import {queued} from './kitchen-undo.js';
 
 const DELAY_MINUTES = 10;
@@ -78,11 +78,11 @@ export function openOrder(first, minutes, isOffBoard = false) {
     return order.status !== 'PLACED' && !isOver(order.status)
       && [h('p', {class: 'actions'}, order.status !== 'OUT_FOR_DELIVERY' && addDishes(order, said, showAnswer), open), form];
   };
-  const changes = button(t('Print the changes'), () => (printChanges(now), show(now)), {class: 'quiet', 'data-do': 'print-changes'});
+  const changes = button(t('Print the changes'), () => printTicket(now, 'kitchen', false), {class: 'quiet', 'data-do': 'print-changes'});
   const show = order => {
     now = order;
     fill(title, `${order.number} · ${serviceOf(order)}`, order.byTelephone && [' · ', t('By telephone')]);
-    changes.hidden = unprinted(order).length === 0;
+    changes.hidden = !isOutdatedOnPaper(order, 'kitchen');
     fill(state, order.status === 'PLACED' ? t('Waiting to be accepted') : statusOf(order), order.wantedAt && [', ', t('for {{time}}', {time: when(order.wantedAt)})],
       dueAt(order) && [', ', t('to be ready by {{time}}', {time: when(dueAt(order))})],
       courierOf(order) && `. ${courierOf(order)}`, isStalled(order.id) && [' ', h('strong', {class: 'mark warn unsent'}, t('Not sent yet'))]);
@@ -110,15 +110,13 @@ export function openOrder(first, minutes, isOffBoard = false) {
     }
   };
   show(first);
-  const print = isForBag => {
-    printOrder(now, isForBag);
-    show(now);
-  };
+  // A new ticket ends the warning about the old one.
+  onPrinting(() => due.querySelector('.outdated') && show(now), leaving.signal);
   const dialog = h('dialog', {class: 'opened', 'aria-labelledby': 'opened', 'data-opened': first.id},
     h('div', {class: 'row'}, title, button(t('Back to orders'), () => dialog.close(), {class: 'quiet', 'data-do': 'close'})),
     state, due, actions, delivery, said, facts, refunds,
-    h('p', {class: 'actions'}, button(t('Print kitchen ticket'), () => print(false), {class: 'quiet', 'data-do': 'print'}),
-      button(t('Print bag ticket'), () => print(true), {class: 'quiet', 'data-do': 'print-bag'}), changes),
+    h('p', {class: 'actions'}, button(t('Print kitchen ticket'), () => printOrder(now, false), {class: 'quiet', 'data-do': 'print'}),
+      button(t('Print bag ticket'), () => printOrder(now, true), {class: 'quiet', 'data-do': 'print-bag'}), changes),
     talk);
   const closed = answerOf(dialog).finally(() => leaving.abort());
   return {id: first.id, show, order: () => now, startRefund: () => refunds.start(), startVoid: () => actions.querySelector('[data-do=void]').click(), closed};

@@ -1,110 +1,221 @@
-// Prints an order from the browser: a kitchen ticket in large type without dish prices, or a bag ticket with the address and
-// prices.
+// @ts-check
+// Prints the kitchen's tickets, by themselves and at a tap. This file connects the Spooler to the browser and to the orders.
 
-import {dueText} from '../payments/due.js';
-import {h, parts} from '../shared/dom.js';
-import {addressLines, chargeRows, clock, ERASED, isOver, money, vatRows} from '../shared/format.js';
-import {dateFormat, region, t} from '../shared/i18n.js';
-import {read, write} from '../shared/store.js';
-import {changesOf} from './amendments.js';
-import {doorNoteOf, dueAt, isInHouse, linesLeft, linesOf, serviceOf, takenOff, withChoices} from './cards.js';
-
-// Always with the date: nobody knows when paper is read.
-const DATED = dateFormat(
-  {weekday: 'short', day: 'numeric', month: 'short', hour: '2-digit', minute: '2-digit', hourCycle: 'h23', timeZone: region.browserTimeZone});
-const CALLED_OFF = ['CANCELLED', 'REJECTED', 'EXPIRED'];
-const PRINTED_MAX = 200;
-const TOUCHES = ['pointerdown', 'keydown'];
-
-/** @param isForBag otherwise it is for the kitchen */
-export function printOrder(order, isForBag) {
-  const sheet = h('section', {class: isForBag ? 'printout bag' : 'printout'}, head(order), isForBag ? bag(order) : kitchen(order));
-  sheet.classList.toggle('allergic', Boolean(order.mentionsAllergy));
-  notePrinted(order, isForBag);
-  printSheet(sheet);
-}
-
-function notePrinted(order, isForBag) {
-  const others = read('printed', []).filter(each => each.id !== order.id || each.isForBag !== isForBag);
-  write('printed', [...others, {id: order.id, isForBag, due: dueText(order), amendments: order.amendments?.map(({id}) => id)}].slice(-PRINTED_MAX));
-}
-
-/** The amendments that are on no kitchen ticket from this browser. */
-export function unprinted({id, amendments = []}) {
-  const printed = read('printed', []).find(each => each.id === id && !each.isForBag)?.amendments ?? [];
-  return amendments.filter(amendment => !printed.includes(amendment.id));
-}
-
-/** A kitchen ticket without the dishes that are being cooked already, so that nobody cooks them twice. */
-export function printChanges(order) {
-  const amendments = unprinted(order);
-  const added = {...order, lines: amendments.flatMap(({lines}) => lines).map(index => order.lines[index])};
-  const rest = changesOf(order, amendments.map(amendment => ({...amendment, lines: []})));
-  notePrinted(order, false);
-  printSheet(h('section', {class: 'printout'}, h('p', {class: 'warned'}, t('CHANGE to an earlier ticket')), head(order), rest.map(text => h('p', {}, text)), kitchen(added)));
-}
+import {withTaps} from '../offline/board-orders.js';
+import {PLACE, waitingIn} from '../offline/queue-rules.js';
+import {laneOf, onQueue} from '../offline/queue.js';
+import {DOTS, draw} from '../printing/picture.js';
+import {differs, factsOf} from '../printing/print-rules.js';
+import {printerOf, printerSettings} from '../printing/printer.js';
+import {Spooler} from '../printing/spooler.js';
+import {account, get, newKey} from '../shared/api.js';
+import {getOrCopy} from '../shared/copies.js';
+import {Database} from '../shared/database.js';
+import {h} from '../shared/dom.js';
+import {isOver} from '../shared/format.js';
+import {isOffline} from '../shared/frontends.js';
+import {t} from '../shared/i18n.js';
+import {onChange, read, write} from '../shared/store.js';
+import {onOrders} from './kitchen-watch.js';
+import {rowsOf} from './paper-tickets.js';
 
 /**
- * Prints this element of the class `printout`, and nothing else of the page. Chrome on Android reports the end of printing before
- * it has drawn the pages, so the sheet stays until the page is used again. It is hidden on the screen.
+ * @typedef {Api<'Order'>} Order
+ * @typedef {import('../printing/print-rules.js').Kind} Kind
+ * @typedef {import('../printing/printer.js').Fault} Fault
  */
-export function printSheet(sheet) {
-  tidy();
-  document.body.append(sheet);
-  document.body.classList.add('printing');
-  TOUCHES.forEach(name => window.addEventListener(name, tidy, {once: true}));
-  window.print();
+
+const AGAIN_MILLIS = 2_000;
+/** How often an idle printer is asked, so that the board warns before a ticket is due. */
+const CHECK_MILLIS = 15_000;
+const LOAD_MILLIS = 3_600_000;
+const MINUTE_MILLIS = 60_000;
+/** OrderTiming.ANSWER_MILLIS_MAX: the server releases a scheduled order this long before cooking has to start. */
+const ANSWER_MINUTES = 10;
+const UNKNOWN_LEAD_MINUTES = 60;
+const GONE_TABS_MAX = 20;
+
+const database = new Database('grapevine-tickets', 'strict');
+const tab = newKey();
+/** @type {Set<() => void>} */
+const listeners = new Set();
+/** @type {Map<string, {order: Order, noted: string}>} The open orders as this tab saw them last, and what it has stored of that. */
+const sights = new Map();
+/** @type {Set<string>} */
+const asking = new Set();
+/** @type {{id: string, orders: Order[] | null, later: Order[], state: string} | null} */
+let lists = null;
+/** @type {Fault | null} */
+let fault = null;
+let hasStorageFailed = false;
+let checkedAt = 0;
+let isChecking = false;
+/** @type {import('./paper-tickets.js').Seller & {restaurantId?: string}} */
+let seller = {};
+
+/** @type {() => string[]} */
+const goneTabs = () => read('gone-tabs') ?? [];
+
+export const spooler = new Spooler({
+  tab,
+  storage: {
+    all: () => database.all(''),
+    async change(id, change) {
+      const [entry] = await database.change([id], ([before]) => [change(before)]);
+      entry && write('tickets-changed', newKey());
+      return entry;
+    },
+  },
+  isReady: async () => Boolean(account()) && isFine(printerOf(printerSettings()).check()),
+  print: send,
+  isGone: other => goneTabs().includes(other),
+  now: () => Date.now(),
+  changed: tell,
+});
+
+function tell() {
+  listeners.forEach(listener => listener());
 }
 
-/** Warns if a sheet that this browser has printed lacks an amendment, or says something else about the money. */
+/** @type {(listener: () => void, signal?: AbortSignal) => void} Is called when tickets or the printer's state have changed. */
+export function onPrinting(listener, signal) {
+  listeners.add(listener);
+  signal?.addEventListener('abort', () => listeners.delete(listener), {once: true});
+}
+
+/** @type {() => Fault | null} */
+export const printerFault = () => hasStorageFailed && printerSettings().kinds.length > 0 ? {code: 'NO_STORAGE'} : fault;
+
+/** @param {Promise<Fault | null>} answer */
+async function isFine(answer) {
+  fault = await answer;
+  checkedAt = Date.now();
+  tell();
+  return !fault;
+}
+
+/** @param {import('../printing/print-rules.js').Ticket} ticket */
+function send(ticket) {
+  const settings = printerSettings();
+  return isFine(printerOf(settings).print(draw(rowsOf(ticket, seller), DOTS[settings.millimetres]), ticket.opensDrawer));
+}
+
+/** @type {(work: Promise<unknown>) => Promise<boolean>} Prints what the work has added, and returns whether it was stored. */
+async function stored(work) {
+  hasStorageFailed = await work.then(() => false, () => true);
+  hasStorageFailed ? tell() : printWaiting();
+  return !hasStorageFailed;
+}
+
+const printWaiting = () => spooler.printWaiting().catch(() => (hasStorageFailed = true, tell()));
+
+/** @type {(order: Order, kind: Kind, isWhole: boolean) => Promise<void>} A button prints even if the device cannot store that. */
+export async function printTicket(order, kind, isWhole) {
+  if (!await stored(spooler.ask(order, kind, isWhole))) {
+    await send({kind, order, status: order.status, isWhole, mayBeCopy: false, opensDrawer: false});
+  }
+}
+
+/** @type {(order: Order, isForBag: boolean) => Promise<void>} */
+export const printOrder = (order, isForBag) => printTicket(order, isForBag ? 'bag' : 'kitchen', true);
+
+/** @type {(order: Order, kind: Kind) => boolean} Whether this device's ticket says something else, and no new one is on its way. */
+export function isOutdatedOnPaper(order, kind) {
+  const facts = spooler.entries.get(order.id)?.printed[kind];
+  return facts !== undefined && !isOver(order.status) && !printerSettings().kinds.includes(kind) && differs(facts, order);
+}
+
+/** @param {Order} order */
 export function outdatedMark(order) {
-  const old = read('printed', []).find(each => each.id === order.id && (each.due !== dueText(order) || each.amendments?.length !== order.amendments?.length));
-  return old && !isOver(order.status)
-    ? h('strong', {class: 'mark warn outdated'}, old.isForBag ? t('The bag ticket is out of date: reprint it') : t('The kitchen ticket is out of date: reprint it')) : null;
+  const text = isOutdatedOnPaper(order, 'kitchen') ? t('The kitchen ticket is out of date: reprint it') : isOutdatedOnPaper(order, 'bag') && t('The bag ticket is out of date: reprint it');
+  return text ? h('strong', {class: 'mark warn outdated'}, text) : null;
 }
 
-function tidy() {
-  document.querySelector('.printout')?.remove();
-  document.body.classList.remove('printing');
+/** @type {(order: Order, isDue: boolean) => Promise<void>} Stores an order only when it has changed, because the lists come again and again. */
+async function see(order, isDue) {
+  const kinds = printerSettings().kinds.filter(kind => kind !== 'receipt');
+  const noted = JSON.stringify([order.status, order.events.length, factsOf(order), isDue, kinds]);
+  const isNews = sights.get(order.id)?.noted !== noted;
+  sights.set(order.id, {order, noted});
+  if (isNews && (kinds.length > 0 || spooler.entries.has(order.id)) && !await stored(spooler.see({order, isDue, kinds}))) {
+    sights.set(order.id, {order, noted: ''});
+  }
 }
 
-const head = order => [
-  CALLED_OFF.includes(order.status) && h('p', {class: 'warned'}, t('CANCELLED_ticket')),
-  h('h1', {}, order.number),
-  h('p', {}, h('strong', {}, serviceOf(order)), order.byTelephone && [', ', t('by telephone')],
-    dueAt(order) && [', ', t('ready at {{time}}', {time: clock(dueAt(order))})]),
-  dueText(order) && h('p', {class: 'warned'}, dueText(order)),
-  order.checkId && h('p', {class: 'warned'}, t('CHECK ID')),
-  order.wantedAt && h('p', {class: 'warned'}, t('For {{time}}', {time: DATED.format(new Date(order.wantedAt))})),
-];
+/** @type {(order: Order) => boolean} Without a connection, the server cannot say that a scheduled order is due. */
+const isDueByClock = ({wantedAt = '', arrival}) => Date.parse(wantedAt) - Date.now()
+  <= (arrival ? arrival.preparationMinutes + arrival.travelMinutes + ANSWER_MINUTES : UNKNOWN_LEAD_MINUTES) * MINUTE_MILLIS;
 
-const dish = line => `${line.quantity} × ${withChoices(line)}`;
-
-function kitchen(order) {
-  return [
-    h('p', {}, h('bdi', {}, order.erased ? ERASED : order.deliverTo?.name)),
-    order.mentionsAllergy && h('p', {class: 'warned'}, t('Allergy')),
-    order.note && h('p', {class: 'typed warned'}, order.note),
-    order.mentionsAllergy && doorNoteOf(order),
-    linesOf(order),
-  ];
+function look() {
+  if (!lists?.orders) {
+    return;
+  }
+  const {orders, later, state} = lists;
+  [...orders].reverse().forEach(order => see(order, true));
+  later.forEach(order => see(order, order.status !== 'ACCEPTED' || (state === 'waiting' && isDueByClock(order))));
+  const listed = new Set([...orders, ...later].map(({id}) => id));
+  [...spooler.entries.values()].filter(({id, isOpen}) => isOpen && !listed.has(id) && !asking.has(id)).forEach(({id}) => findOut(id));
+  [...sights.keys()].filter(id => !listed.has(id) && !spooler.entries.get(id)?.isOpen).forEach(id => sights.delete(id));
 }
 
-/** Couriers read the bag, so it has the kitchen's note only if that is known to be the order's only one. */
-const isNoteForBag = order => order.service === 'COLLECTION' || (isInHouse(order) && order.doorNote === undefined);
-
-function bag(order) {
-  const to = order.deliverTo;
-  return [
-    order.erased ? h('p', {}, ERASED) : to && h('p', {}, order.service === 'DELIVERY' ? parts(to.name, ...addressLines(to, order.postcode), to.phone) : parts(to.name, to.phone)),
-    doorNoteOf(order),
-    isNoteForBag(order) && order.note && h('p', {class: 'typed'}, order.note),
-    h('table', {}, h('tbody', {}, linesLeft(order).map(line => amount(dish(line), line.linePence)),
-      chargeRows(order).map(([label, pence]) => amount(label, pence)),
-      amount(h('strong', {}, t('Total')), order.totalPence),
-      vatRows(order).map(([label, pence]) => amount(label, pence)))),
-    takenOff(order) && h('p', {class: 'warned'}, takenOff(order)),
-  ];
+/** @param {string} id of an order that has a ticket, and has left the lists. It may have been cancelled */
+async function findOut(id) {
+  const last = sights.get(id)?.order ?? laneOf(id)?.order;
+  if (last && isOver(withTaps(last).status)) {
+    await see(withTaps(last), false);
+  } else if (!isOffline()) {
+    asking.add(id);
+    await get(`/v1/orders/${encodeURIComponent(id)}`).then(order => see(order, false), problem => [403, 404].includes(problem.status) && stored(spooler.close(id)));
+    setTimeout(() => asking.delete(id), CHECK_MILLIS);
+  }
 }
 
-const amount = (label, pence) => h('tr', {}, h('td', {}, label), h('td', {class: 'figure'}, money(pence)));
+/** @param {import('../offline/queue-rules.js').Lane | undefined} lane has a sale or a hand-over, if cash was just taken on this device */
+function seeCash(lane) {
+  const order = lane && (sights.get(lane.id)?.order ?? lane.order);
+  const tap = waitingIn(lane).find(({command, at}) => Date.now() - at < MINUTE_MILLIS && (command === 'collect' || (command === PLACE && order?.atCounter)));
+  if (!order || !tap || !printerSettings().kinds.includes('receipt') || spooler.entries.get(order.id)?.printed.receipt) {
+    return;
+  }
+  /** @type {NonNullable<Order['payments']>[]} */
+  const [before, taken] = tap.command === PLACE ? [[], order.payments] : [order.payments ?? [], tap.body.payments ?? []];
+  if (taken.some(({method}) => method === 'CASH')) {
+    stored(spooler.see({order: {...order, payments: [...before, ...taken]}, isDue: true, kinds: ['receipt']}));
+  }
+}
+
+/** Reads the address for receipts beforehand, so that the drawer never waits for the network. */
+function readSeller() {
+  const restaurantId = lists?.id;
+  if (restaurantId && seller.restaurantId !== restaurantId && printerSettings().kinds.includes('receipt')) {
+    seller = {restaurantId};
+    getOrCopy(`/v1/restaurants/${encodeURIComponent(restaurantId)}/profile`).then(profile => (seller = {...profile, restaurantId}), () => {});
+  }
+}
+
+async function checkIdlePrinter() {
+  const settings = printerSettings();
+  const isWatched = lists !== null && ['epos', 'serial'].includes(settings.way);
+  if (!isChecking && spooler.waiting().every(({isGivenUp}) => isGivenUp) && (fault || (isWatched && Math.abs(Date.now() - checkedAt) > CHECK_MILLIS))) {
+    isChecking = true;
+    await isFine(isWatched ? printerOf(settings).check() : Promise.resolve(null));
+    isChecking = false;
+  }
+}
+
+/** Prints in every view of a restaurant. */
+export async function startPrinting() {
+  const load = () => stored(spooler.load());
+  // A reload during a ticket must not leave it waiting until its claim ends.
+  window.addEventListener('pagehide', ({persisted}) => persisted || write('gone-tabs', [...goneTabs(), tab].slice(-GONE_TABS_MAX)));
+  onChange(['tickets-changed'], load);
+  setInterval(load, LOAD_MILLIS);
+  await load();
+  onOrders((/** @type {typeof lists} */ now) => {
+    lists = now;
+    look();
+    readSeller();
+  });
+  onQueue(id => seeCash(laneOf(id)));
+  setInterval(() => [look, readSeller, printWaiting, checkIdlePrinter].forEach(work => work()), AGAIN_MILLIS);
+}

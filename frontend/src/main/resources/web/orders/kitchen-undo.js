@@ -3,6 +3,7 @@
 
 import {AFTER, movedTo} from '../offline/expected.js';
 import {isStalled, isUndoable, onQueue, press, pressAndWait, pressed, tapOf, undo} from '../offline/queue.js';
+import {printerSettings} from '../printing/printer.js';
 import {get} from '../shared/api.js';
 import {button, complaint, fill} from '../shared/dom.js';
 import {t} from '../shared/i18n.js';
@@ -11,6 +12,9 @@ const UNDO_MILLIS = 4_000;
 const MOVES = ['accept', 'prepare', 'ready', 'pick-up', 'collect', 'deliver'];
 
 /** @typedef {(name: string, body?: object | (() => object), seen?: import('../payments/hand-over.js').Seen) => Promise<boolean>} Command */
+
+/** @type {(move: string) => number} The cook waits for the ticket, and paper cannot be undone. */
+const holdFor = move => move === 'accept' && printerSettings().kinds.includes('kitchen') ? 0 : UNDO_MILLIS;
 
 /** @param {object | (() => object)} body */
 const made = body => typeof body === 'function' ? body() : body;
@@ -74,7 +78,7 @@ export function undoable(first, other, said, leaving, changed) {
       return other(name, body);
     }
     fill(said);
-    return press(first, {...tapOf(name, made(body), UNDO_MILLIS), seen}).then(() => true, problem => (fill(said, complaint(problem)), false));
+    return press(first, {...tapOf(name, made(body), holdFor(name)), seen}).then(() => true, problem => (fill(said, complaint(problem)), false));
   };
   return {element, command, expected};
 }

@@ -1,6 +1,6 @@
 // A shop's QR code, and the printable counter sign and leaflets that carry it.
 
-import {printSheet} from '../orders/kitchen-print.js';
+import {printSheet} from '../printing/browser-printer.js';
 import {button, h, parts} from '../shared/dom.js';
 import {restaurantLines} from '../shared/format.js';
 import {t} from '../shared/i18n.js';

@@ -66,16 +66,25 @@ class WebPagesTest {
           Map.entry("reviews", Set.of()),
           Map.entry("payments", Set.of()),
           Map.entry("dishes", Set.of()),
+          Map.entry("printing", Set.of()),
           Map.entry("offline", Set.of("payments")),
           Map.entry(
               "orders",
-              Set.of("dishes", "places", "messages", "reviews", "payments", "contacts", "offline")),
+              Set.of(
+                  "dishes",
+                  "places",
+                  "messages",
+                  "reviews",
+                  "payments",
+                  "contacts",
+                  "offline",
+                  "printing")),
           Map.entry(
               "restaurants", Set.of("dishes", "photos", "places", "reviews", "orders", "payments")),
           Map.entry(
               "deliveries",
               Set.of("accounts", "places", "orders", "payments", "contacts", "offline")),
-          Map.entry("shops", Set.of("orders", "photos", "restaurants")),
+          Map.entry("shops", Set.of("orders", "photos", "printing", "restaurants")),
           Map.entry("vouchers", Set.of("restaurants")),
           Map.entry("webhooks", Set.of("restaurants")),
           Map.entry("takings", Set.of("orders", "payments", "restaurants", "offline")),
@@ -90,6 +99,7 @@ class WebPagesTest {
                   "contacts",
                   "orders",
                   "restaurants",
+                  "printing",
                   "payments")),
           Map.entry("diagram", Set.of()),
           Map.entry("cluster", Set.of("diagram")));

@@ -1,0 +1,160 @@
+// @ts-check
+// What the printed tickets say: the kitchen's in large type without prices, the bag's with the address and prices, and a receipt for cash.
+
+import {dueText} from '../payments/due.js';
+import {paymentsText} from '../payments/in-person.js';
+import {differs} from '../printing/print-rules.js';
+import {lineFacts} from '../shared/dish-facts.js';
+import {addressLines, chargeRows, clock, dishName, ERASED, fullDate, money, restaurantLines, statusText, typed, vatRows} from '../shared/format.js';
+import {dateFormat, region, t} from '../shared/i18n.js';
+import {changesOf} from './amendments.js';
+import {dueAt, isInHouse, linesLeft, serviceOf, takenOff} from './cards.js';
+import {kitchenDish, kitchenText} from './kitchen-lines.js';
+
+/**
+ * @typedef {Api<'Order'>} Order
+ * @typedef {Api<'QuotedLine'>} Line
+ * @typedef {import('../printing/picture.js').Row} Row
+ * @typedef {import('../printing/print-rules.js').Ticket} Ticket
+ * @typedef {import('../printing/print-rules.js').Facts} Facts
+ * @typedef {{address?: string, postcode?: string, phone?: string}} Seller
+ */
+
+// Always with the date: nobody knows when paper is read.
+const DATED = dateFormat({weekday: 'short', day: 'numeric', month: 'short', hour: '2-digit', minute: '2-digit', hourCycle: 'h23', timeZone: region.browserTimeZone});
+const CALLED_OFF = ['CANCELLED', 'REJECTED', 'EXPIRED'];
+
+/** @type {(text: unknown, style?: Row['style'], more?: Partial<Row>) => Row[]} No row without a text. */
+const row = (text, style = 'normal', more = {}) => text ? [{text: String(text), style, ...more}] : [];
+
+/** @type {(ticket: Ticket, seller: Seller) => Row[]} */
+export function rowsOf(ticket, seller) {
+  const {kind, order, before, isWhole, mayBeCopy} = ticket;
+  const copy = row(mayBeCopy && t('MAY BE A COPY'), 'banner');
+  if (kind === 'receipt') {
+    return [...copy, ...receipt(order, seller)];
+  }
+  const isAboutChanges = kind === 'kitchen' && before !== undefined && !isWhole && !before.isCalledOff && !CALLED_OFF.includes(order.status) && differs(before, order);
+  return [...copy, ...row(headline(ticket, isAboutChanges), 'banner'), ...row(kind === 'bag' && typed(order.restaurantName), 'bold'), ...head(order),
+    ...kind === 'bag' ? bag(order) : [...notes(order), ...isAboutChanges ? changes(order, before) : dishes(order)]];
+}
+
+/** @type {(ticket: Ticket, isAboutChanges: boolean) => string | false} Whatever keeps the cook from cooking an order twice, or in vain. */
+function headline({kind, order, status, before}, isAboutChanges) {
+  if (CALLED_OFF.includes(order.status)) {
+    return t('CANCELLED_ticket');
+  }
+  if (!before) {
+    return kind === 'kitchen' && !['PLACED', 'ACCEPTED'].includes(status) && t('LATE TICKET. The order is now: {{status}}', {status: statusText(status)});
+  }
+  if (before.isCalledOff) {
+    return t('NOT CANCELLED after all');
+  }
+  return isAboutChanges ? t('CHANGE to an earlier ticket') : differs(before, order) ? t('REPLACES the earlier ticket') : t('COPY');
+}
+
+/** @type {(order: any) => Row[]} */
+const head = order => [
+  ...row(order.number, 'title'),
+  ...row([serviceOf(order), order.byTelephone && t('by telephone'), dueAt(order) && t('ready at {{time}}', {time: clock(dueAt(order))})].filter(Boolean).join(', '), 'bold'),
+  ...row(dueText(order), 'boxed'),
+  ...row(order.checkId && t('CHECK ID'), 'boxed'),
+  ...row(order.wantedAt && t('For {{time}}', {time: DATED.format(new Date(order.wantedAt))}), 'boxed'),
+];
+
+/** @type {(order: Order) => boolean} Only a server finds an allergy in a note, and an order of this device prints before one has seen it. */
+const mayBeAllergic = order => order.mentionsAllergy ?? Boolean(order.note || order.doorNote || order.lines.some(line => line.note));
+
+/** @type {(order: Order) => Row[]} The allergy may have been written into the wrong field. */
+const notes = order => [
+  ...row(order.erased ? ERASED : order.deliverTo?.name),
+  ...row(order.mentionsAllergy && t('Allergy'), 'banner'),
+  ...row(order.note, 'boxed'),
+  ...row(mayBeAllergic(order) && doorNote(order), 'boxed'),
+];
+
+/** @type {(order: Order) => string | false} */
+const doorNote = order => Boolean(order.doorNote) && t('Delivery instructions: {{note}}', {note: typed(order.doorNote)});
+
+/** @type {(order: Order) => Row[]} */
+const dishes = order => [...linesLeft(order).flatMap((/** @type {Line} */ line) => dish(order, line, line.quantity)), ...row(takenOff(order, kitchenText), 'boxed')];
+
+/** @type {(order: Order, before: Facts) => Row[]} Without the dishes that are being cooked already, so that nobody cooks them twice. */
+function changes(order, before) {
+  const amendments = (order.amendments ?? []).filter(({id}) => !before.amendments.includes(id)).map(amendment => ({...amendment, lines: []}));
+  /** @type {(sign: number, heading: string) => Row[]} */
+  const section = (sign, heading) => {
+    const rows = order.lines.flatMap((line, index) => {
+      const count = sign * (line.quantity - (before.quantities[index] ?? 0));
+      return count > 0 ? dish(order, line, count) : [];
+    });
+    return rows.length > 0 ? [...row(heading, 'banner'), ...rows] : [];
+  };
+  const hasLostParts = order.lines.flatMap(line => line.parts ?? []).filter(part => part.removed).length > before.removedParts;
+  return [...changesOf(order, amendments).flatMap(text => row(text, 'bold')), ...section(1, t('ADD')), ...section(-1, t('LEAVE OUT')), ...row(hasLostParts && takenOff(order, kitchenText), 'boxed')];
+}
+
+/** @type {(number?: string) => string | undefined} At the far edge, so that it cannot be read as a quantity. */
+const numberMark = number => number && `#${number}`;
+
+/** @type {(text: string, adultsOnly?: boolean) => string} */
+const withAge = (text, adultsOnly) => adultsOnly ? `${text} (${region.adultAge}+)` : text;
+
+/** @type {(order: Order, line: Line, quantity: number) => Row[]} */
+function dish(order, line, quantity) {
+  const {number, name, menuName, choices} = kitchenDish(line);
+  return [
+    ...row(withAge(name, line.adultsOnly && !line.parts?.some(part => part.adultsOnly)), 'large', {quantity, right: numberMark(number), hasRule: true}),
+    ...row(menuName, 'small', {indent: 1}),
+    ...choiceRows(choices, 'bold', 'normal'),
+    ...row(line.note, 'boxed', {indent: 1}),
+    ...row(mayBeAllergic(order) && lineFacts(/** @type {any} */ (line)).textContent, 'small', {indent: 1}),
+  ];
+}
+
+/** @type {(choices: import('./kitchen-lines.js').KitchenChoice[], keyStyle: Row['style'], style: Row['style']) => Row[]} */
+const choiceRows = (choices, keyStyle, style) => choices.flatMap(({text, isKey, count, number, adultsOnly, own}) => [
+  ...row(withAge(count ? `${count} × ${text}` : text, adultsOnly), isKey ? keyStyle : style, {indent: 1, right: numberMark(number)}),
+  ...own.flatMap(each => row(each, style, {indent: 2})),
+]);
+
+/** @type {(order: Order) => boolean} Couriers read the bag, so it has the kitchen's note only if nobody else carries it, or for an allergy. */
+const isNoteForBag = order => order.service === 'COLLECTION' || mayBeAllergic(order) || (isInHouse(order) && order.doorNote === undefined);
+
+/** @type {(order: Order) => Row[]} */
+function bag(order) {
+  const to = order.deliverTo;
+  const customer = to ? [to.name, ...order.service === 'DELIVERY' ? addressLines(to, order.postcode) : [], to.phone] : [];
+  return [
+    ...(order.erased ? [ERASED] : customer).flatMap(text => row(text)),
+    ...row(doorNote(order), 'bold'),
+    ...row(order.mentionsAllergy && t('Allergy'), 'banner'),
+    ...row(isNoteForBag(order) && order.note, 'boxed'),
+    ...prices(order, line => row(mayBeAllergic(order) && line.note, 'boxed', {indent: 1})),
+    ...row(takenOff(order), 'boxed'),
+  ];
+}
+
+/** @type {(order: Order, seller: Seller) => Row[]} */
+const receipt = (order, {address, postcode, phone}) => [
+  ...row(typed(order.restaurantName), 'large'),
+  ...[...address ? restaurantLines(address, postcode) : [], phone].flatMap(text => row(text, 'small')),
+  ...row(t('Order {{number}}', {number: order.number}), 'bold', {hasRule: true}),
+  ...row(fullDate(order.placedAt), 'small'),
+  ...prices(order, () => []),
+  ...row(t('Paid {{amount}}', {amount: paymentsText(order.payments ?? [])}), 'normal', {hasRule: true}),
+];
+
+/** @type {(order: Order, below: (line: Line) => Row[]) => Row[]} Customers read these, so they have the menu's names. */
+function prices(order, below) {
+  /** @type {(labelAndPence: any[]) => Row[]} */
+  const amount = ([label, pence]) => row(label, 'small', {right: money(pence)});
+  return [
+    ...linesLeft(order).flatMap((/** @type {Line} */ line, /** @type {number} */ index) => [
+      ...row(dishName(line), 'normal', {quantity: line.quantity, right: money(line.linePence), hasRule: index === 0}),
+      ...choiceRows(kitchenDish({...line, kitchen: undefined}).choices, 'small', 'small'), ...below(line)]),
+    ...chargeRows(order).flatMap(amount),
+    ...row(t('Total'), 'bold', {right: money(order.totalPence), hasRule: true}),
+    ...vatRows(/** @type {any} */ (order)).flatMap(amount),
+  ];
+}

@@ -1,0 +1,155 @@
+// @ts-check
+// Decides which tickets a device has to print. It compares each order with what is on paper already, so it does not matter how often,
+// or in how many tabs, it sees an order. These functions are pure, and import nothing.
+
+/**
+ * @typedef {Api<'Order'>} Order
+ * @typedef {'kitchen' | 'bag' | 'receipt'} Kind
+ *
+ * @typedef {object} Facts what a ticket says that can change. It has no personal data
+ * @property {number[]} quantities
+ * @property {number} removedParts
+ * @property {string[]} amendments their ids
+ * @property {number} toCollectPence
+ * @property {boolean} isCalledOff
+ *
+ * @typedef {object} Job a ticket that waits
+ * @property {number} at
+ * @property {boolean} [isWhole] somebody has asked for the whole ticket, and not for its changes
+ * @property {number} tries how often it was sent without a known outcome
+ * @property {Order} [sent] the order as it was first sent, or as it was paid. A retry prints the same, so that it is a true copy
+ * @property {{tab: string, at: number}} [claim] who is sending it now
+ *
+ * @typedef {object} Entry what a device knows of one order's tickets
+ * @property {string} id the order's
+ * @property {number} version the number of the order's events
+ * @property {number} seenAt
+ * @property {boolean} isOpen whether the order can still need a ticket
+ * @property {Partial<Record<Kind, Facts>>} printed
+ * @property {Partial<Record<Kind, Job>>} jobs
+ * @property {Order} [order] only while there are jobs, so that the customer's details leave the device afterwards
+ *
+ * @typedef {{entry: Entry, kind: Kind, job: Job}} Waiting
+ * @typedef {{kind: Kind, order: Order, status: Order['status'], before?: Facts, isWhole: boolean, mayBeCopy: boolean, opensDrawer: boolean}} Ticket
+ *   status is the order's newest, and before is what its earlier ticket says.
+ */
+
+/** @type {Kind[]} */
+const KINDS = ['receipt', 'kitchen', 'bag'];
+const IN_THE_KITCHEN = ['ACCEPTED', 'PREPARING', 'READY'];
+const CALLED_OFF = ['CANCELLED', 'REJECTED', 'EXPIRED'];
+/** A printer that prints and never answers must not use up its roll. */
+const TRIES_MAX = 3;
+/** Longer than a printer may take to answer. */
+const CLAIM_MILLIS = 30_000;
+/** Later, nobody may be standing at the till. */
+const DRAWER_MILLIS = 30_000;
+const DAY_MILLIS = 86_400_000;
+/** An order can be printed days before it is cooked. */
+const OPEN_MILLIS_MAX = 31 * DAY_MILLIS;
+
+/** @type {(order: Order) => Facts} */
+export const factsOf = ({lines, amendments = [], toCollectPence, status}) => ({
+  quantities: lines.map(line => line.quantity), removedParts: lines.flatMap(line => line.parts ?? []).filter(part => part.removed).length,
+  amendments: amendments.map(({id}) => id), toCollectPence, isCalledOff: CALLED_OFF.includes(status),
+});
+
+/** @type {(printed: Facts, order: Order) => boolean} */
+export const differs = (printed, order) => JSON.stringify(printed) !== JSON.stringify(factsOf(order));
+
+/** @type {(printed: Facts, order: Order) => boolean} Once the food has left, only a cancellation is news. */
+const needsAnother = (printed, order) => IN_THE_KITCHEN.includes(order.status) ? differs(printed, order) : CALLED_OFF.includes(order.status) && !printed.isCalledOff;
+
+/** @type {(entry: Entry, jobs: Entry['jobs'], order?: Order) => Entry} */
+const having = (entry, jobs, order = entry.order) => ({...entry, jobs, order: KINDS.some(kind => jobs[kind]) ? order : undefined});
+
+/** @type {(entry: Entry | undefined, order: Order, now: number) => Entry} A tab or a stored copy can be behind. */
+function updated(entry, order, now) {
+  if (entry && entry.version > order.events.length) {
+    return entry;
+  }
+  const isOpen = order.status === 'PLACED' || IN_THE_KITCHEN.includes(order.status);
+  return having({printed: {}, jobs: {}, ...entry, id: order.id, version: order.events.length, seenAt: now, isOpen}, entry?.jobs ?? {}, order);
+}
+
+/**
+ * Adds the jobs that this state of an order needs. A job that waits prints the order as it is by then.
+ *
+ * @param {Entry | undefined} entry
+ * @param {{order: Order, isDue: boolean, kinds: Kind[]}} sight kinds are the tickets to print without being asked
+ * @param {number} now
+ * @return {Entry | undefined}
+ */
+export function seen(entry, {order, isDue, kinds}, now) {
+  if (entry && entry.version > order.events.length) {
+    return entry;
+  }
+  const needed = kinds.filter(kind => {
+    const printed = entry?.printed[kind];
+    return !entry?.jobs[kind] && (kind === 'receipt' ? !printed : printed ? needsAnother(printed, order) : isDue && IN_THE_KITCHEN.includes(order.status));
+  });
+  if (!entry && needed.length === 0) {
+    return undefined;
+  }
+  const known = updated(entry, order, now);
+  return having(known, {...known.jobs, ...Object.fromEntries(needed.map(kind => [kind, {at: now, tries: 0, sent: kind === 'receipt' ? order : undefined}]))}, order);
+}
+
+/** @type {(entry: Entry | undefined, order: Order, kind: Kind, isWhole: boolean, now: number) => Entry} Somebody has tapped a print button. */
+export function asked(entry, order, kind, isWhole, now) {
+  const known = updated(entry, order, now);
+  const job = known.jobs[kind] ?? {at: now, tries: 0};
+  return having(known, {...known.jobs, [kind]: job.sent ? {...job, tries: Math.min(job.tries, 1)} : {...job, isWhole}}, known.order ?? order);
+}
+
+/** @type {(entries: Entry[]) => Waiting[]} The oldest first. */
+export const waitingIn = entries => entries.flatMap(entry => KINDS.flatMap(kind => entry.jobs[kind] ? {entry, kind, job: entry.jobs[kind]} : []))
+  .sort((one, other) => one.job.at - other.job.at);
+
+/** @typedef {{now: number, isGone: (tab: string) => boolean}} Moment */
+
+/** @type {(job: Job, moment: Moment) => boolean} */
+export const isClaimed = ({claim}, {now, isGone}) => claim !== undefined && !isGone(claim.tab) && Math.abs(now - claim.at) < CLAIM_MILLIS;
+
+/** @type {(job: Job, moment: Moment) => boolean} Such a job waits for a person. */
+export const isGivenUp = (job, moment) => job.tries >= TRIES_MAX && !isClaimed(job, moment);
+
+/** @type {(entries: Entry[], moment: Moment) => Waiting | undefined} Nothing while a ticket is being sent, so that tickets keep their order. */
+export function nextIn(entries, moment) {
+  const all = waitingIn(entries);
+  return all.some(({job}) => isClaimed(job, moment)) ? undefined : all.find(({job}) => !isGivenUp(job, moment));
+}
+
+/** @type {(entry: Entry, kind: Kind, change: (job: Job) => Job | undefined) => Entry} */
+const withJob = (entry, kind, change) => entry.jobs[kind] ? having(entry, {...entry.jobs, [kind]: change(entry.jobs[kind])}) : entry;
+
+/** @type {(entry: Entry, kind: Kind, tab: string, moment: Moment) => Entry} This must be on the disk before the ticket leaves. */
+export const claimed = (entry, kind, tab, moment) => withJob(entry, kind, job => isClaimed(job, moment) || isGivenUp(job, moment) ? job
+  : {...job, tries: job.tries + 1, sent: job.sent ?? entry.order, claim: {tab, at: moment.now}});
+
+/** @type {(entry: Entry | undefined, kind: Kind, tab: string) => Ticket | undefined} Undefined unless this tab has claimed the job. */
+export function ticketOf(entry, kind, tab) {
+  const job = entry?.jobs[kind];
+  if (!entry?.order || !job?.sent || job.claim?.tab !== tab) {
+    return undefined;
+  }
+  const mayBeCopy = job.tries > 1;
+  return {kind, order: job.sent, status: entry.order.status, before: entry.printed[kind], isWhole: job.isWhole ?? false, mayBeCopy,
+    opensDrawer: kind === 'receipt' && !mayBeCopy && job.claim.at - job.at < DRAWER_MILLIS};
+}
+
+/** @type {(entry: Entry, kind: Kind) => Entry} The printer has not confirmed the ticket, so nobody knows whether it is on paper. */
+export const unconfirmed = (entry, kind) => withJob(entry, kind, job => ({...job, claim: undefined}));
+
+/** @type {(entry: Entry, kind: Kind, sent: Order, now: number) => Entry} The order may have changed while its ticket was on the way. */
+export function printed(entry, kind, sent, now) {
+  const facts = factsOf(sent);
+  const isOutdated = kind !== 'receipt' && entry.order !== undefined && needsAnother(facts, entry.order);
+  return withJob({...entry, printed: {...entry.printed, [kind]: facts}}, kind, () => isOutdated ? {at: now, tries: 0} : undefined);
+}
+
+/** @type {(entry: Entry, kind: Kind) => Entry} Somebody does without the ticket. Later changes print as usual. */
+export const dismissed = (entry, kind) => entry.order ? withJob({...entry, printed: {...entry.printed, [kind]: factsOf(entry.order)}}, kind, () => undefined) : entry;
+
+/** @type {(entry: Entry, now: number) => boolean} A device keeps a day's orders, which bounds the tickets that wait too. */
+export const isExpired = ({isOpen, seenAt}, now) => now - seenAt > (isOpen ? OPEN_MILLIS_MAX : DAY_MILLIS);

@@ -112,4 +112,4 @@ export class BoardOrders {
 const SOON_MILLIS = 60 * 60_000;
 
 /** @type {(order: Order) => boolean} Only the server knows when cooking has to begin. */
-const isForLater = ({wantedAt}) => Date.parse(wantedAt ?? '') - Date.now() > SOON_MILLIS;
+export const isForLater = ({wantedAt}) => Date.parse(wantedAt ?? '') - Date.now() > SOON_MILLIS;

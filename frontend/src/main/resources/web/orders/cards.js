@@ -198,8 +198,8 @@ export function deliverTo(order) {
   ];
 }
 
-/** When drivers are offered a scheduled order, however early it is ready. Null if they see it already. */
-function offeredAt({wantedAt, arrival}) {
+/** When a scheduled order is due for the kitchen, and drivers are offered it, however early it is ready. Null if that time has come. */
+export function offeredAt({wantedAt, arrival}) {
   const millis = wantedAt && arrival ? Date.parse(wantedAt) - (arrival.preparationMinutes + arrival.travelMinutes + ANSWER_MINUTES) * MINUTE_MILLIS : 0;
   return millis > Date.now() ? new Date(millis).toISOString() : null;
 }

@@ -1,7 +1,7 @@
 // @ts-check
 // Prints the kitchen's tickets, by themselves and at a tap. This file connects the Spooler to the browser and to the orders.
 
-import {withTaps} from '../offline/board-orders.js';
+import {isForLater, withTaps} from '../offline/board-orders.js';
 import {PLACE, waitingIn} from '../offline/queue-rules.js';
 import {laneOf, onQueue} from '../offline/queue.js';
 import {DOTS, draw} from '../printing/picture.js';
@@ -16,6 +16,7 @@ import {isOver} from '../shared/format.js';
 import {isOffline} from '../shared/frontends.js';
 import {t} from '../shared/i18n.js';
 import {onChange, read, write} from '../shared/store.js';
+import {offeredAt} from './cards.js';
 import {onOrders} from './kitchen-watch.js';
 import {rowsOf} from './paper-tickets.js';
 
@@ -30,9 +31,6 @@ const AGAIN_MILLIS = 2_000;
 const CHECK_MILLIS = 15_000;
 const LOAD_MILLIS = 3_600_000;
 const MINUTE_MILLIS = 60_000;
-/** OrderTiming.ANSWER_MILLIS_MAX: the server releases a scheduled order this long before cooking has to start. */
-const ANSWER_MINUTES = 10;
-const UNKNOWN_LEAD_MINUTES = 60;
 const GONE_TABS_MAX = 20;
 
 const database = new Database('grapevine-tickets', 'strict');
@@ -142,9 +140,8 @@ async function see(order, isDue) {
   }
 }
 
-/** @type {(order: Order) => boolean} Without a connection, the server cannot say that a scheduled order is due. */
-const isDueByClock = ({wantedAt = '', arrival}) => Date.parse(wantedAt) - Date.now()
-  <= (arrival ? arrival.preparationMinutes + arrival.travelMinutes + ANSWER_MINUTES : UNKNOWN_LEAD_MINUTES) * MINUTE_MILLIS;
+/** @type {(order: any) => boolean} Without a connection, the server cannot say that a scheduled order is due. */
+const isDueByClock = order => order.arrival ? offeredAt(order) === null : !isForLater(order);
 
 function look() {
   if (!lists?.orders) {

@@ -2812,7 +2812,9 @@ paths:
       x-roles: [its-customer, its-owner, its-manager, its-cook, OPERATOR]
       responses:
         '200':
-          description: The credit notes, the oldest first.
+          description: >-
+            The credit notes, the oldest first. A note with a total of 0 is issued when it is first listed, which needs a majority. Until then it is
+            left out here and in the ledger.
           headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
             Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/CreditNotes'}}}
@@ -7674,6 +7676,8 @@ components:
           description: "Used with a radius: the postcode districts, besides the restaurant's own, to which it delivers when a customer's coordinates
             are unknown"}
         preparationMinutes: {type: [integer, 'null'], minimum: 0, maximum: 240, description: The default is 20}
+        travelMinutes: {type: [integer, 'null'], minimum: 0, maximum: 240,
+          description: 'How long a delivery usually is on the road. It applies where the distance is not known. 0 removes it. Needs feature level 10'}
     Profile:
       type: object
       additionalProperties: false
@@ -7697,6 +7701,7 @@ components:
           description: 'The postcode districts that the restaurant delivers to. If the list is empty, the radius applies'}
         fallbackOutcodes: {type: array, items: {type: string}, description: Absent if there are no fallback districts}
         preparationMinutes: {type: integer}
+        travelMinutes: {type: integer, description: Absent if it is not stated}
         affectedOrders: {$ref: '#/components/schemas/AffectedOrders'}
     LeftRows:
       type: array
@@ -8453,7 +8458,7 @@ components:
         to: {$ref: '#/components/schemas/Time'}
         preparationMinutes: {type: integer, minimum: 0}
         travelMinutes: {type: integer, minimum: 0, description: '0 for collection, and if the travel time is not known'}
-        travelUnknown: {enum: [true], description: True if the distance is not known. The times then say when the food leaves the restaurant}
+        travelUnknown: {enum: [true], description: 'True if the distance is not known, and the profile has no `travelMinutes`. The times then say when the food leaves the restaurant'}
     Slot:
       type: object
       additionalProperties: false

@@ -221,6 +221,7 @@ final class KitchenKinds {
         20,
         List.of(),
         null,
+        null,
         null);
   }
 

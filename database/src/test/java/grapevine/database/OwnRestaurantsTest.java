@@ -94,6 +94,7 @@ class OwnRestaurantsTest {
                 20,
                 List.of(),
                 null,
+                null,
                 null),
             1));
     return id;

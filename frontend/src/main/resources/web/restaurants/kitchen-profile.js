@@ -4,6 +4,7 @@ import {affected} from '../orders/kitchen-affected.js';
 import {hasDistricts, hasNamedAreas, hasPositions, isPostcodeFirst, LINE1_HINT, PLACE} from '../places/address.js';
 import {account, get, post, put} from '../shared/api.js';
 import {checkbox, complaint, field, fill, h, notice, radio} from '../shared/dom.js';
+import {isAvailable} from '../shared/features.js';
 import {word} from '../shared/format.js';
 import {region, t} from '../shared/i18n.js';
 import {address, go} from '../shared/router.js';
@@ -138,6 +139,9 @@ function reach(profile) {
   show(profile);
   const minutes = field(t('Preparation time in minutes'), {id: 'preparation', type: 'number', min: 0, max: 240, inputmode: 'numeric',
     required: true, value: String(profile.preparationMinutes)});
+  const travel = !hasPositions && isAvailable('travelMinutes') && field(t('Usual minutes on the road (optional)'),
+    {id: 'travel', type: 'number', min: 1, max: 240, inputmode: 'numeric', value: String(profile.travelMinutes ?? '')},
+    t('With this, customers read when their food arrives. Without it, they read when it leaves.'));
   const turn = byDistrict => {
     // Disabled as well, because hidden fields would block the form.
     [[distance, byDistrict], [fallback, byDistrict], [districts, !byDistrict]].forEach(([each, isHidden]) => {
@@ -150,7 +154,7 @@ function reach(profile) {
   turn(isByDistrict);
   return {
     element: [h('fieldset', {}, h('legend', {}, t('Where you deliver')),
-      hasPositions && [unplaced, choice(t('Within a distance'), false, 'by-distance'), choice(t('To postcode districts'), true, 'by-district'), distance, fallback], districts), minutes],
+      hasPositions && [unplaced, choice(t('Within a distance'), false, 'by-distance'), choice(t('To postcode districts'), true, 'by-district'), distance, fallback], districts), minutes, travel],
     show,
     fields: {
       '/radiusMetres': distance, '/outcodes': districts, '/outcodes/0': districts, '/fallbackOutcodes': fallback, '/fallbackOutcodes/0': fallback,
@@ -160,6 +164,7 @@ function reach(profile) {
       ...(distance.hidden ? {outcodes: [districts.input.value]}
         : {outcodes: [], fallbackOutcodes: [fallback.input.value], radiusMetres: Math.round(Number(distance.input.value) * 1000)}),
       preparationMinutes: Number(minutes.input.value),
+      ...(travel && {travelMinutes: Number(travel.input.value)}),
     }),
   };
 }

@@ -8,6 +8,7 @@ const LEVELS = {
   doorNotes: 6,
   savedAddresses: 6,
   outagePolicy: 8,
+  travelMinutes: 10,
   tipsAtHandOver: 10,
   refundMethods: 10,
   changesOfService: 10,

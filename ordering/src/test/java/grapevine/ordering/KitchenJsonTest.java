@@ -50,6 +50,7 @@ class KitchenJsonTest {
           20,
           List.of(),
           null,
+          null,
           null);
   private static final String DISH =
       "{\"category\":\"Sweet\",\"name\":\"Halwa\",\"pricePence\":390,\"diet\":[\"vegan\"],"

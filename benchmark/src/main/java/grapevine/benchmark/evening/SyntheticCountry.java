@@ -152,6 +152,7 @@ final class SyntheticCountry {
             PREPARATION_MINUTES,
             List.of(),
             null,
+            null,
             null);
     List<MenuDish> menu = new ArrayList<>();
     for (int i = 20 + random.nextInt(41); i > 0; i--) {

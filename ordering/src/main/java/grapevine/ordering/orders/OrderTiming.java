@@ -134,9 +134,10 @@ public record OrderTiming(
    *     it is not known
    */
   static OrderTiming of(Restaurant restaurant, Integer metres, Long wantedAtMillis) {
-    return metres == null
-        ? new OrderTiming(restaurant.preparationMinutes(), 0, wantedAtMillis, null, true, null)
-        : new OrderTiming(
-            restaurant.preparationMinutes(), Restaurant.travelMinutes(metres), wantedAtMillis);
+    int cooking = restaurant.preparationMinutes();
+    return restaurant
+        .minutesOnTheRoad(metres)
+        .map(travel -> new OrderTiming(cooking, travel, wantedAtMillis))
+        .orElseGet(() -> new OrderTiming(cooking, 0, wantedAtMillis, null, true, null));
   }
 }

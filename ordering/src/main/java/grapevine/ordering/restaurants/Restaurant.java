@@ -145,6 +145,7 @@ public record Restaurant(
             preparationMinutes,
             List.of(),
             null,
+            null,
             null);
   }
 
@@ -295,11 +296,20 @@ public record Restaurant(
         || all.stream().mapToLong(it -> it.smallestOrderFeePence(null)).distinct().count() > 1;
   }
 
-  /** [from, to] minutes, rounded up to five. Without a distance, only those of the kitchen. */
+  /**
+   * [from, to] minutes, rounded up to five. Without a time on the road, only those of the kitchen.
+   */
   List<Integer> etaMinutes(Integer metres) {
-    int minutes = preparationMinutes + (metres == null ? 0 : travelMinutes(metres));
+    int minutes = preparationMinutes + minutesOnTheRoad(metres).orElse(0);
     int from = (minutes + 4) / 5 * 5;
     return List.of(from, from + ETA_SPREAD_MINUTES);
+  }
+
+  /** By the distance, or else as the owner has stated. Empty if neither is known. */
+  public Optional<Integer> minutesOnTheRoad(Integer metres) {
+    return metres != null
+        ? Optional.of(travelMinutes(metres))
+        : Optional.ofNullable(profile).map(RestaurantProfile::travelMinutes);
   }
 
   public static int travelMinutes(int metres) {

@@ -25,6 +25,8 @@ import java.util.List;
  * @param email where customers' answers to emails about orders go; null if none is stated
  * @param customerPhoneOptional true if the checkout lets customers order a delivery without a phone
  *     number, otherwise null. The API never requires one, because released clients do not.
+ * @param travelMinutes how long a delivery usually is on the road, for customers whose distance is
+ *     not known; null if it is not stated
  */
 public record RestaurantProfile(
     String name,
@@ -43,7 +45,9 @@ public record RestaurantProfile(
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> fallbackOutcodes,
     @JsonInclude(JsonInclude.Include.NON_NULL) @JsonView(FeatureLevel.Seventh.class) String email,
     @JsonInclude(JsonInclude.Include.NON_NULL) @JsonView(FeatureLevel.Seventh.class)
-        Boolean customerPhoneOptional) {
+        Boolean customerPhoneOptional,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @JsonView(FeatureLevel.Tenth.class)
+        Integer travelMinutes) {
 
   private static final double POLE = 90;
   private static final double DATE_LINE = 180;
@@ -57,6 +61,9 @@ public record RestaurantProfile(
     Bounds.optional("email", email, EmailParser.CHARS_MAX);
     // False is the default, so it is not written and needs no feature level.
     customerPhoneOptional = Boolean.TRUE.equals(customerPhoneOptional) ? true : null;
+    if (travelMinutes != null) {
+      Bounds.number("travelMinutes", travelMinutes, 1, Bounds.PREPARATION_MINUTES);
+    }
     if ((latitude == null) != (longitude == null)) {
       throw new IllegalArgumentException("latitude and longitude must be given together");
     }
@@ -98,10 +105,14 @@ public record RestaurantProfile(
         preparationMinutes,
         fallbackOutcodes,
         email,
-        customerPhoneOptional);
+        customerPhoneOptional,
+        travelMinutes);
   }
 
   int level() {
+    if (travelMinutes != null) {
+      return FeatureLevel.TENTH;
+    }
     if (email != null || customerPhoneOptional != null) {
       return FeatureLevel.SEVENTH;
     }

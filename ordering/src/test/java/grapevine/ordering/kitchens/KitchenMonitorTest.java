@@ -189,6 +189,7 @@ class KitchenMonitorTest {
                 20,
                 List.of(),
                 null,
+                null,
                 null),
             nowMillis()));
   }

@@ -52,6 +52,7 @@ class NearbyPostcodeGroupTest {
             20,
             List.of(),
             null,
+            null,
             null),
         Region.byDefault());
   }

@@ -178,6 +178,7 @@ final class KitchenEditWorkload extends Workload {
             builtIn.preparationMinutes(),
             List.of(),
             null,
+            null,
             null),
         atMillis);
   }

@@ -95,6 +95,7 @@ final class StorefrontWorkload extends Workload {
         20,
         List.of(),
         null,
+        null,
         null);
   }
 

@@ -44,7 +44,8 @@ public record ProfileRequest(
     Integer preparationMinutes,
     @JsonInclude(JsonInclude.Include.NON_NULL) List<String> fallbackOutcodes,
     @JsonInclude(JsonInclude.Include.NON_NULL) String email,
-    @JsonInclude(JsonInclude.Include.NON_NULL) Boolean customerPhoneOptional) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) Boolean customerPhoneOptional,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Integer travelMinutes) {
   static final Phrase NO_DISTANCES =
       Phrase.of(
           "No distance can be measured in this country, because the positions of its postcodes are not known.");
@@ -157,7 +158,18 @@ public record ProfileRequest(
             now.map(RestaurantProfile::fallbackOutcodes),
             region),
         knownEmail(now),
-        or(customerPhoneOptional, now.map(RestaurantProfile::customerPhoneOptional), false));
+        or(customerPhoneOptional, now.map(RestaurantProfile::customerPhoneOptional), false),
+        knownTravelMinutes(now));
+  }
+
+  /** 0 takes the statement back. */
+  private Integer knownTravelMinutes(Optional<RestaurantProfile> now) {
+    int minutes =
+        number(
+            "/travelMinutes",
+            or(travelMinutes, now.map(RestaurantProfile::travelMinutes), 0),
+            Bounds.PREPARATION_MINUTES);
+    return minutes == 0 ? null : minutes;
   }
 
   private static <T> T or(T sent, Optional<T> now, T first) {

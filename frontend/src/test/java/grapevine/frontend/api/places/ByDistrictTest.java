@@ -237,6 +237,24 @@ class ByDistrictTest {
         .isFalse();
   }
 
+  @Test
+  void
+      without_a_distance_customers_read_when_the_food_arrives_if_the_owner_states_the_travel_time() {
+    Shop shop = new Shop(frontEnd, LEEDS);
+    ObjectNode order = delivery(shop, shop.addDish("Pies", "Leek pie", 650), "LS6 1AB");
+
+    shop.put("/profile", "{'travelMinutes':15}");
+    shop.put("/profile", "{'preparationMinutes':30}");
+    JsonNode arrival = done(shop.order("ann", order)).path("arrival");
+    assertThat(arrival.path("travelMinutes").asInt()).isEqualTo(15);
+    assertThat(arrival.has("travelUnknown")).isFalse();
+
+    shop.put("/profile", "{'travelMinutes':0}");
+    assertThat(shop.quote("ann", order).at("/arrival/travelUnknown").asBoolean()).isTrue();
+    frontEnd.cluster().hasLevel(FeatureLevel.NINTH);
+    assertThat(change(shop, "{'travelMinutes':15}").refusal()).isEqualTo("503 UPGRADE_UNDER_WAY");
+  }
+
   /** Released programs read latitude and longitude of this answer as numbers. */
   @Test
   void a_postcode_is_never_shown_without_its_position() {

@@ -143,7 +143,7 @@ class ShopPageTest {
     var profile =
         new RestaurantProfile(
             "Oak", List.of(), null, null, null, null, 54.7, -1.5, true, true, 1000, List.of(), 20,
-            List.of(), null, null);
+            List.of(), null, null, null);
     for (int i = 0; i < 501; i++) {
       frontEnd.cluster().make(new RestaurantEdit.SetProfile("own-" + i, profile, 0));
     }

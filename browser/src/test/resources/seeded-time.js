@@ -43,9 +43,9 @@ export class SeededTime {
   }
 }
 
-/** @param {(seed: number) => Promise<Set<string>>} run returns the promises that are broken. The program's argument is the number of seeds */
+/** @param {(seed: number) => Promise<Iterable<string>>} run returns the promises that are broken. The program's argument is the number of seeds */
 export async function runSeeds(run) {
   for (let seed = 1; seed <= Number(process.argv[2]); seed++) {
-    (await run(seed)).forEach(promise => console.log(`seed ${seed}: ${promise}`));
+    [...await run(seed)].forEach(promise => console.log(`seed ${seed}: ${promise}`));
   }
 }

@@ -50,7 +50,7 @@ class Schedule extends SeededTime {
     const name = `tab${++this.opened}`;
     /** @type {(most: number) => Promise<void>} */
     const pause = most => this.after(this.random(most), tab);
-    /** @type {Promise<unknown>} A tab's transactions end in the order in which they began. */
+    /** @type {Promise<any>} A tab's transactions end in the order in which they began. */
     let last = Promise.resolve();
     /** @type {<T>(work: () => T) => Promise<T>} */
     const transaction = work => (last = last.then(() => pause(40)).then(() => copyOf(work())));

@@ -130,7 +130,7 @@ class KitchenNewsTest {
     }
     Object parts =
         browser.run(
-            "return printed.split('Total')[0].match(/-?\u00a3[0-9.]+$/gm)"
+            "return printed.split('Total')[0].replace(/^To pay.*/m, '').match(/-?\u00a3[0-9.]+$/gm)"
                 + ".reduce((sum, price) => sum + Number(price.replace(/[^-0-9]/g, '')), 0)");
     assertThat(parts).isEqualTo(Workers.seen(home, order, customer).path("totalPence").asLong());
   }

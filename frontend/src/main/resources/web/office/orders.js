@@ -8,6 +8,7 @@ import {get} from '../shared/api.js';
 import {fill, h, parts} from '../shared/dom.js';
 import {addressLines, clock, ERASED, isOver, money, statusOf, when} from '../shared/format.js';
 import {labelled, t, tParts} from '../shared/i18n.js';
+import {reasonText} from '../shared/reasons.js';
 import {address} from '../shared/router.js';
 import {ringing, saying, sought} from './parts.js';
 
@@ -67,7 +68,7 @@ function facts(order) {
   const reason = !order.erased && isOver(order.status) && order.events.filter(event => event.reason && event.status === order.status).pop()?.reason;
   return [
     h('h3', {}, order.number, h('bdi', {}, order.restaurantName)),
-    h('p', {class: 'stands'}, statusOf(order), reason && [labelled(''), h('bdi', {}, reason)]),
+    h('p', {class: 'stands'}, statusOf(order), reason && [labelled(''), h('bdi', {}, reasonText(reason))]),
     h('p', {class: 'soft'}, [t('Placed {{time}}', {time: when(order.placedAt)}), order.answerBy && t('expires {{time}}', {time: when(order.answerBy)}),
       expected(order), money(order.totalPence), courierOf(order)].filter(Boolean).join(' · ')),
     h('p', {}, dueMark(order)), moneyTrouble(order),

@@ -14,7 +14,14 @@ public final class PresetReasons {
           "It was not paid in time.",
           "Nothing is to be paid online for this order.",
           "Dishes were taken off the order.",
-          "It had already ended, and its dishes, voucher or time have gone to another order.");
+          "It had already ended, and its dishes, voucher or time have gone to another order.",
+          "We are too busy right now.",
+          "A dish has sold out.",
+          "We are about to close.",
+          "We cannot deliver to this address.",
+          "We cannot do what your note asks.",
+          "You asked us to cancel.",
+          "The order was not collected.");
 
   private PresetReasons() {}
 

@@ -9,8 +9,8 @@ import java.util.regex.Pattern;
  */
 public final class AllergyMentionDetector {
   /**
-   * Parts of words in the catalogues' languages and Japanese, also as people misspell them:
-   * alergic, celiac, intollerant.
+   * Parts of words in the catalogues' languages, and in some that cooks read, also as people
+   * misspell them: alergic, celiac, intollerant.
    */
   private static final List<String> PARTS =
       List.of(
@@ -36,7 +36,12 @@ public final class AllergyMentionDetector {
           "アレルギ",
           "あれるぎ",
           "アナフィラキシ",
-          "不耐");
+          "不耐",
+          "过敏",
+          "過敏",
+          "حساسي",
+          "аллерг",
+          "alerj");
 
   private static final String ALLERGEN =
       "(?:nuts?|peanuts?|gluten|wheat|dairy|milk|lactose|eggs?|soya?|sesame|fish|shellfish|mustard"

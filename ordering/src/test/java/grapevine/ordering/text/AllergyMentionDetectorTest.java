@@ -3,6 +3,8 @@ package grapevine.ordering.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class AllergyMentionDetectorTest {
   @Test
@@ -62,5 +64,18 @@ class AllergyMentionDetectorTest {
         }) {
       assertThat(AllergyMentionDetector.isIn(text)).as(text).isFalse();
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "花生过敏",
+        "對花生過敏",
+        "عندي حساسية من المكسرات",
+        "Аллергия на орехи",
+        "Fıstık alerjisi var"
+      })
+  void staff_can_name_an_allergy_in_the_cooks_language(String note) {
+    assertThat(AllergyMentionDetector.isIn(note)).isTrue();
   }
 }

@@ -189,6 +189,7 @@ class PrintingTest {
             next("ticket-may-be-copy"),
             next("ticket-may-be-copy"));
     assertThat(cancellations).allMatch(paper -> says(paper, "CANCELLED", "banner"));
+    assertThat(says(cancellations.get(0), reine.replace("}", ",'isStruck':true}"))).isTrue();
     assertThat(cancellations)
         .map(paper -> says(paper, "MAY BE A COPY", "banner"))
         .containsExactly(false, true, true, true);
@@ -216,7 +217,17 @@ class PrintingTest {
       browser.click("#undo-sale");
       assertThat(says(next("ticket-void"), "CANCELLED", "banner")).isTrue();
 
+      browser.click(shop.tile("Reine"));
+      browser.run(
+          "document.querySelector('#caller-note').closest('details')?.setAttribute('open', '')");
+      browser.type("#caller-note", "Peanut allergy");
+      browser.click("#pay-card", "dialog .main");
+      assertThat(
+              says(next("ticket-unchecked"), "Read the notes: not checked for allergies", "banner"))
+          .isTrue();
+
       broadband.set(Broadband.State.UP);
+      assertThat(says(next("ticket-allergy"), "Allergy", "banner")).isTrue();
       Workers.open(browser, "Orders", "Live orders");
       browser.awaitGone(".unsent-count, .unsent");
       String number = shop.seen(accept("", line(shop.dish("Reine"), 1))).path("number").asText();

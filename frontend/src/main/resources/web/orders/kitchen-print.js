@@ -3,7 +3,7 @@
 
 import {isForLater, withTaps} from '../offline/board-orders.js';
 import {PLACE, waitingIn} from '../offline/queue-rules.js';
-import {laneOf, onQueue} from '../offline/queue.js';
+import {isStalled, laneOf, onQueue} from '../offline/queue.js';
 import {DOTS, draw} from '../printing/picture.js';
 import {differs, factsOf} from '../printing/print-rules.js';
 import {printerOf, printerSettings} from '../printing/printer.js';
@@ -148,7 +148,8 @@ function look() {
     return;
   }
   const {orders, later, state} = lists;
-  [...orders].reverse().forEach(order => see(order, true));
+  // An order of this device waits for the server's answer, if that comes soon, because only a server finds an allergy in a note.
+  [...orders].reverse().forEach(order => see(order, order.events.length > 0 || isStalled(order.id)));
   later.forEach(order => see(order, order.status !== 'ACCEPTED' || (state === 'waiting' && isDueByClock(order))));
   const listed = new Set([...orders, ...later].map(({id}) => id));
   [...spooler.entries.values()].filter(({id, isOpen}) => isOpen && !listed.has(id) && !asking.has(id)).forEach(({id}) => findOut(id));

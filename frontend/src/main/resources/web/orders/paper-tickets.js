@@ -34,7 +34,8 @@ export function rowsOf(ticket, seller) {
   if (kind === 'receipt') {
     return [...copy, ...receipt(order, seller)];
   }
-  const isAboutChanges = kind === 'kitchen' && before !== undefined && !isWhole && !before.isCalledOff && !CALLED_OFF.includes(order.status) && differs(before, order);
+  const isAboutChanges = kind === 'kitchen' && before !== undefined && !isWhole && !before.isCalledOff && !CALLED_OFF.includes(order.status)
+    && before.mentionsAllergy === Boolean(order.mentionsAllergy) && differs(before, order);
   return [...copy, ...row(headline(ticket, isAboutChanges), 'banner'), ...row(kind === 'bag' && typed(order.restaurantName), 'bold'), ...head(order),
     ...kind === 'bag' ? bag(order) : [...notes(order), ...isAboutChanges ? changes(order, before) : dishes(order)]];
 }
@@ -65,10 +66,13 @@ const head = order => [
 /** @type {(order: Order) => boolean} Only a server finds an allergy in a note, and an order of this device prints before one has seen it. */
 const mayBeAllergic = order => order.mentionsAllergy ?? Boolean(order.note || order.doorNote || order.lines.some(line => line.note));
 
+/** @type {(order: Order) => Row[]} */
+const allergyWarning = order => row(mayBeAllergic(order) && (order.mentionsAllergy ? t('Allergy') : t('Read the notes: not checked for allergies')), 'banner');
+
 /** @type {(order: Order) => Row[]} The allergy may have been written into the wrong field. */
 const notes = order => [
   ...row(order.erased ? ERASED : order.deliverTo?.name),
-  ...row(order.mentionsAllergy && t('Allergy'), 'banner'),
+  ...allergyWarning(order),
   ...row(order.note, 'boxed'),
   ...row(mayBeAllergic(order) && doorNote(order), 'boxed'),
 ];
@@ -77,7 +81,7 @@ const notes = order => [
 const doorNote = order => Boolean(order.doorNote) && t('Delivery instructions: {{note}}', {note: typed(order.doorNote)});
 
 /** @type {(order: Order) => Row[]} */
-const dishes = order => [...linesLeft(order).flatMap((/** @type {Line} */ line) => dish(order, line, line.quantity)), ...row(takenOff(order, kitchenText), 'boxed')];
+const dishes = order => [...linesLeft(order).flatMap((/** @type {Line} */ line) => dish(order, line, line.quantity, CALLED_OFF.includes(order.status))), ...row(takenOff(order, kitchenText), 'boxed')];
 
 /** @type {(order: Order, before: Facts) => Row[]} Without the dishes that are being cooked already, so that nobody cooks them twice. */
 function changes(order, before) {
@@ -86,12 +90,12 @@ function changes(order, before) {
   const section = (sign, heading) => {
     const rows = order.lines.flatMap((line, index) => {
       const count = sign * (line.quantity - (before.quantities[index] ?? 0));
-      return count > 0 ? dish(order, line, count) : [];
+      return count > 0 ? dish(order, line, count, sign < 0) : [];
     });
     return rows.length > 0 ? [...row(heading, 'banner'), ...rows] : [];
   };
   const hasLostParts = order.lines.flatMap(line => line.parts ?? []).filter(part => part.removed).length > before.removedParts;
-  return [...changesOf(order, amendments).flatMap(text => row(text, 'bold')), ...section(1, t('ADD')), ...section(-1, t('LEAVE OUT')), ...row(hasLostParts && takenOff(order, kitchenText), 'boxed')];
+  return [...changesOf(order, amendments).flatMap(text => row(text, 'bold')), ...section(1, `+ ${t('ADD')}`), ...section(-1, `− ${t('LEAVE OUT')}`), ...row(hasLostParts && takenOff(order, kitchenText), 'boxed')];
 }
 
 /** @type {(number?: string) => string | undefined} At the far edge, so that it cannot be read as a quantity. */
@@ -100,11 +104,11 @@ const numberMark = number => number && `#${number}`;
 /** @type {(text: string, adultsOnly?: boolean) => string} */
 const withAge = (text, adultsOnly) => adultsOnly ? `${text} (${region.adultAge}+)` : text;
 
-/** @type {(order: Order, line: Line, quantity: number) => Row[]} */
-function dish(order, line, quantity) {
+/** @type {(order: Order, line: Line, quantity: number, isStruck: boolean) => Row[]} A cook may not read the page's language, but sees a line through a dish. */
+function dish(order, line, quantity, isStruck) {
   const {number, name, menuName, choices} = kitchenDish(line);
   return [
-    ...row(withAge(name, line.adultsOnly && !line.parts?.some(part => part.adultsOnly)), 'large', {quantity, right: numberMark(number), hasRule: true}),
+    ...row(withAge(name, line.adultsOnly && !line.parts?.some(part => part.adultsOnly)), 'large', {quantity, right: numberMark(number), hasRule: true, isStruck}),
     ...row(menuName, 'small', {indent: 1}),
     ...choiceRows(choices, 'bold', 'normal'),
     ...row(line.note, 'boxed', {indent: 1}),
@@ -128,7 +132,7 @@ function bag(order) {
   return [
     ...(order.erased ? [ERASED] : customer).flatMap(text => row(text)),
     ...row(doorNote(order), 'bold'),
-    ...row(order.mentionsAllergy && t('Allergy'), 'banner'),
+    ...allergyWarning(order),
     ...row(isNoteForBag(order) && order.note, 'boxed'),
     ...prices(order, line => row(mayBeAllergic(order) && line.note, 'boxed', {indent: 1})),
     ...row(takenOff(order), 'boxed'),

@@ -10,6 +10,7 @@
  * @property {string} [right] stands at the right edge, such as a price
  * @property {number} [indent] in steps; the first is as wide as a quantity
  * @property {boolean} [hasRule] a line above it
+ * @property {boolean} [isStruck] a line through it
  *
  * @typedef {{width: number, height: number, bits: Uint8Array}} Raster a bit for each dot, line by line and highest bit first; 1 is black
  */
@@ -46,7 +47,7 @@ export const draw = (rows, width) => rows.map(row => drawRow(row, width));
 
 /** @type {(row: Row, width: number) => HTMLCanvasElement} */
 function drawRow(row, width) {
-  const {text, style = 'normal', quantity, right, indent = 0, hasRule} = row;
+  const {text, style = 'normal', quantity, right, indent = 0, hasRule, isStruck} = row;
   const canvas = Object.assign(document.createElement('canvas'), {width, textContent: `${textOf(row)}\n`});
   const pen = /** @type {CanvasRenderingContext2D} */ (canvas.getContext('2d', {willReadFrequently: true}));
   const scale = width < DOTS[80] ? NARROW_SCALE : 1;
@@ -94,6 +95,7 @@ function drawRow(row, width) {
   const isAtEnd = pen.direction === 'rtl' && lines.length > 1;
   pen.textAlign = isAtEnd ? 'right' : 'left';
   lines.forEach((line, index) => pen.fillText(line, isAtEnd ? end : start + padding, baseline + index * lineHeight));
+  isStruck && lines.forEach((_, index) => pen.fillRect(0, baseline + index * lineHeight - Math.round(size * 0.4), width, 4));
   return canvas;
 }
 

@@ -11,6 +11,7 @@
  * @property {number} removedParts
  * @property {string[]} amendments their ids
  * @property {number} toCollectPence
+ * @property {boolean} mentionsAllergy
  * @property {boolean} isCalledOff
  *
  * @typedef {object} Job a ticket that waits
@@ -49,9 +50,9 @@ const DAY_MILLIS = 86_400_000;
 const OPEN_MILLIS_MAX = 31 * DAY_MILLIS;
 
 /** @type {(order: Order) => Facts} */
-export const factsOf = ({lines, amendments = [], toCollectPence, status}) => ({
+export const factsOf = ({lines, amendments = [], toCollectPence, mentionsAllergy, status}) => ({
   quantities: lines.map(line => line.quantity), removedParts: lines.flatMap(line => line.parts ?? []).filter(part => part.removed).length,
-  amendments: amendments.map(({id}) => id), toCollectPence, isCalledOff: CALLED_OFF.includes(status),
+  amendments: amendments.map(({id}) => id), toCollectPence, mentionsAllergy: Boolean(mentionsAllergy), isCalledOff: CALLED_OFF.includes(status),
 });
 
 /** @type {(printed: Facts, order: Order) => boolean} */

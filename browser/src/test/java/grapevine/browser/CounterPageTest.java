@@ -169,6 +169,8 @@ class CounterPageTest {
         Workers.pressOpened(order, "add-dishes"));
     browser.type("dialog #find-dish", "4", Keys.ENTER);
     browser.awaitText("dialog.adding", "1 × Dish Ob");
+    browser.type("dialog #find-dish", "4", Keys.ENTER);
+    browser.awaitText("dialog.adding", "2 × Dish Ob");
     browser.picture("counter-adding");
   }
 

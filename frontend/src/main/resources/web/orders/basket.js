@@ -102,6 +102,19 @@ export function areLeft(restaurantId, itemId, more) {
   return lines.reduce((sum, line) => sum + line.quantity, more) <= (dishes.find(dish => dish.id === itemId)?.portionsLeft ?? Infinity);
 }
 
+/** Adds to an equal line if there is one. Returns false if there are too many lines. */
+export function addLine(lines, line) {
+  const same = lines.find(other => other.itemId === line.itemId && other.choices.join() === line.choices.join());
+  if (same) {
+    same.quantity = Math.min(same.quantity + line.quantity, QUANTITY_MAX);
+  } else if (lines.length >= LINES_MAX) {
+    return false;
+  } else {
+    lines.push(line);
+  }
+  return true;
+}
+
 /** Adds a dish. The same dish with the same choices is one line. Returns false if the basket is full. */
 export function add(restaurant, line) {
   const before = basketNow();
@@ -113,13 +126,8 @@ export function add(restaurant, line) {
   basket.services = restaurant.services;
   basket.etaMinutes = restaurant.etaMinutes;
   basket.demo = restaurant.demo;
-  const same = basket.lines.find(other => other.itemId === line.itemId && other.choices.join() === line.choices.join());
-  if (same) {
-    same.quantity = Math.min(same.quantity + line.quantity, QUANTITY_MAX);
-  } else if (basket.lines.length >= LINES_MAX) {
+  if (!addLine(basket.lines, line)) {
     return false;
-  } else {
-    basket.lines.push(line);
   }
   keep(basket);
   return true;

@@ -10,7 +10,7 @@ import {clock, money, TIME_ZONE_NAME} from '../shared/format.js';
 import {t} from '../shared/i18n.js';
 import {hasConnection} from '../shared/needs-connection.js';
 import {dateOf} from '../shared/opening.js';
-import {linePence, linesOf} from './basket.js';
+import {addLine, linePence, linesOf} from './basket.js';
 import {commander} from './cards.js';
 import {instantOf} from './kitchen-caller.js';
 import {feeOffer} from './kitchen-fee.js';
@@ -48,7 +48,7 @@ async function chooseDishes(order, restaurant, menu, changed) {
     save.disabled = lines.length === 0;
     fill(save, t('Add to the order: {{amount}}', {amount: money(lines.reduce((sum, line) => sum + line.quantity * linePence(line, order.service), 0))}));
   };
-  const grid = dishGrid(restaurant, menu, () => order.service, leaving.signal, line => (lines.push(line), show(), ''));
+  const grid = dishGrid(restaurant, menu, () => order.service, leaving.signal, line => addLine(lines, line) ? (show(), '') : t('Not added: the order has too many items.'));
   const dialog = h('dialog', {class: 'adding', 'aria-labelledby': 'adding'}, h('h2', {id: 'adding'}, t('Add dishes to {{number}}', {number: order.number})), grid, chosen, said,
     h('p', {class: 'actions'}, save, button(t('Back'), () => dialog.close(), {class: 'quiet'})));
   show();

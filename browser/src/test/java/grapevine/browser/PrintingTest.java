@@ -78,6 +78,7 @@ class PrintingTest {
   void a_printer_is_saved_only_after_its_test_and_tickets_are_in_the_cooks_script()
       throws IOException {
     browser.click("[name=way][value=epos]");
+    browser.picture("printer");
     browser.type("#printer-address", "127.0.1");
     browser.click("#save-printer");
     browser.awaitText("#printer-address-wrong", "such as 192.168.1.50");
@@ -90,7 +91,6 @@ class PrintingTest {
     browser.picture("printer-failed");
     printer.state = State.READY;
     setUp("bag");
-    browser.picture("printer");
 
     String curry =
         add(

@@ -28,6 +28,9 @@ class PrintingEveningTest {
   /** A tab that dies without a word holds its ticket for 30 seconds. */
   private static final Duration PRINTED_MAX = Duration.ofSeconds(90);
 
+  private static final String WAITING =
+      "return import('/assets/orders/kitchen-print.js').then(({spooler}) => JSON.stringify(spooler.waiting().map(({job}) => [job.tries, job.claim])))";
+
   @TempDir static Path folder;
 
   @RegisterExtension
@@ -39,6 +42,7 @@ class PrintingEveningTest {
   @AutoClose private final Browser browser = Browser.open(Browser.TABLET);
   @AutoClose private final EposStandIn printer = new EposStandIn();
   private final Random random = new Random(1);
+  private int askedAgain;
 
   PrintingEveningTest() throws IOException {}
 
@@ -104,9 +108,10 @@ class PrintingEveningTest {
     }
     assertThat(printer.tickets).hasSizeGreaterThan(ORDERS);
     System.out.printf(
-        "%d orders, %d reloads: %d tickets, of which %d are second prints and %d are marked%n",
+        "%d orders, %d reloads, %d taps on Print again: %d tickets, of which %d are second prints and %d are marked%n",
         ORDERS,
         reloads,
+        askedAgain,
         printer.tickets.size(),
         printer.tickets.size() - ORDERS,
         printer.tickets.stream().filter(paper -> paper.has(mark)).count());
@@ -140,17 +145,23 @@ class PrintingEveningTest {
         "COLLECTION", LyonShop.DISHES.subList(0, 1 + random.nextInt(5)).toArray(String[]::new));
   }
 
+  /** Two lost answers and a reload can use up a ticket's tries. Staff then tap "Print again". */
   private void awaitPrinted(List<Paper> numbers) {
     await("a ticket for every order")
         .pollInSameThread()
         .atMost(PRINTED_MAX)
-        .until(
-            () ->
-                numbers.stream()
-                        .allMatch(
-                            number -> printer.tickets.stream().anyMatch(paper -> paper.has(number)))
-                    && Boolean.TRUE.equals(
-                        browser.run(
-                            "return import('/assets/orders/kitchen-print.js').then(({spooler}) => spooler.waiting().length === 0)")));
+        .untilAsserted(
+            () -> {
+              if (Boolean.TRUE.equals(
+                  browser.run(
+                      "const again = document.querySelector('#print-again'); again?.click(); return again !== null"))) {
+                askedAgain++;
+              }
+              assertThat(browser.run(WAITING)).as("the tickets that wait").isEqualTo("[]");
+              assertThat(numbers)
+                  .allMatch(
+                      number -> printer.tickets.stream().anyMatch(paper -> paper.has(number)),
+                      "printed");
+            });
   }
 }

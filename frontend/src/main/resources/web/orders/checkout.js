@@ -18,7 +18,7 @@ import {faultOf, isPassing, learnFacts, lineList} from './basket-lines.js';
 import {basketNow, basketPence, isOpenOrder, linePence, linesOf, menuOf, onBasket, serviceOf} from './basket.js';
 import {deliveryForm} from './checkout-details.js';
 import {timeForm} from './checkout-time.js';
-import {tipChoice} from './checkout-tip.js';
+import {tipChoice, tipPenceOf} from './checkout-tip.js';
 import {learnOffers, offerNotes} from './customer-offers.js';
 import {moveNearKitchen} from './customer-side.js';
 import {giveUp, placeOnce, placing} from './placing.js';
@@ -185,7 +185,11 @@ class Checkout {
       typing = setTimeout(check, TYPING_MILLIS);
     });
     this.voucher = voucher;
-    return [tipChoice(this.choice.tipPence, basketPence(basketNow()), tipPence => this.choose({tipPence})), voucher];
+    return [tipChoice(this.choice, basketPence(basketNow()), tip => this.choose(tip)), voucher];
+  }
+
+  tipPence() {
+    return tipPenceOf(this.choice, basketPence(basketNow()));
   }
 
   keep(change) {
@@ -230,7 +234,7 @@ class Checkout {
       ...(this.postcode() && {postcode: this.postcode()}),
       ...(this.choice.wantedAt && {wantedAt: this.choice.wantedAt}),
       ...(this.choice.voucher && {voucher: this.choice.voucher}),
-      ...(this.choice.tipPence && {tipPence: this.choice.tipPence}),
+      ...(this.tipPence() && {tipPence: this.tipPence()}),
     };
   }
 
@@ -325,7 +329,7 @@ class Checkout {
     fill(this.said);
     try {
       // The quote for a tip that was just chosen may still be on its way.
-      const totalNow = () => this.quote.totalPence - this.quote.tipPence + this.choice.tipPence;
+      const totalNow = () => this.quote.totalPence - this.quote.tipPence + this.tipPence();
       const shownPence = totalNow();
       // So may that for a code. The customer pays less than they saw, or is told that the price has changed.
       await this.codeChecked;

@@ -6,7 +6,7 @@ import {LINE2, placeFields} from '../places/address.js';
 import {get} from '../shared/api.js';
 import {answerOf, button, collapsible, complaint, field, fill, h, select, submitted, unlessBusy} from '../shared/dom.js';
 import {isAvailable} from '../shared/features.js';
-import {clock, money, TIME_ZONE_NAME} from '../shared/format.js';
+import {clock24, money, TIME_ZONE_NAME} from '../shared/format.js';
 import {t} from '../shared/i18n.js';
 import {hasConnection} from '../shared/needs-connection.js';
 import {dateOf} from '../shared/opening.js';
@@ -111,7 +111,7 @@ function destination(order) {
  */
 export function detailsForm(order, command) {
   const to = destination(order);
-  const time = field(t('Time ({{place}})', {place: TIME_ZONE_NAME}), {id: 'amend-time', type: 'time', value: order.wantedAt ? clock(order.wantedAt) : ''});
+  const time = field(t('Time ({{place}})', {place: TIME_ZONE_NAME}), {id: 'amend-time', type: 'time', value: order.wantedAt ? clock24(order.wantedAt) : ''});
   const ways = ['CASH', 'CARD_AT_DOOR'].map(way => [way, methodLabel(way, order.service)]);
   const oldWay = ways.find(([way]) => way === order.payment?.method)?.[0] ?? '';
   const method = select(t('Payment method'), oldWay ? ways : [['', t('Cash or card?')], ...ways], oldWay, null, {id: 'amend-method'});

@@ -3,7 +3,7 @@
 import {atTheDoor, methodLabel} from '../payments/methods.js';
 import {LINE2, placeFields} from '../places/address.js';
 import {field, h, radio, select} from '../shared/dom.js';
-import {clock, TIME_ZONE_NAME} from '../shared/format.js';
+import {clock24, TIME_ZONE_NAME} from '../shared/format.js';
 import {t} from '../shared/i18n.js';
 import {lastOf} from '../shared/old-browsers.js';
 import {dateOf} from '../shared/opening.js';
@@ -13,7 +13,7 @@ import {orderDays} from './checkout-time.js';
 const CHANNELS = {COUNTER: t('Counter'), TABLE: t('Table'), TELEPHONE: t('Telephone')};
 const SERVICES = {COLLECTION: t('Collection'), DELIVERY: t('Delivery')};
 
-const offsetAt = millis => Date.parse(`${dateOf(millis)}T${clock(millis)}Z`) - millis;
+const offsetAt = millis => Date.parse(`${dateOf(millis)}T${clock24(millis)}Z`) - millis;
 
 /** The instant at which the region's clocks show this. The first guess can lie on the other side of a change of clock. */
 export function instantOf(date, time) {

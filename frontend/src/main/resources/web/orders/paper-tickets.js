@@ -5,8 +5,8 @@ import {dueText} from '../payments/due.js';
 import {paymentsText} from '../payments/in-person.js';
 import {differs} from '../printing/print-rules.js';
 import {lineFacts} from '../shared/dish-facts.js';
-import {addressLines, chargeRows, clock, dishName, ERASED, fullDate, money, restaurantLines, statusText, typed, vatRows} from '../shared/format.js';
-import {dateFormat, region, t} from '../shared/i18n.js';
+import {addressLines, chargeRows, clock, dishName, ERASED, fullDate, money, restaurantLines, statusText, typed, vatRows, withClock} from '../shared/format.js';
+import {region, t} from '../shared/i18n.js';
 import {changesOf} from './amendments.js';
 import {dueAt, isInHouse, linesLeft, serviceOf, takenOff} from './cards.js';
 import {kitchenDish, kitchenText} from './kitchen-lines.js';
@@ -21,7 +21,7 @@ import {kitchenDish, kitchenText} from './kitchen-lines.js';
  */
 
 // Always with the date: nobody knows when paper is read.
-const DATED = dateFormat({weekday: 'short', day: 'numeric', month: 'short', hour: '2-digit', minute: '2-digit', hourCycle: 'h23', timeZone: region.browserTimeZone});
+const dated = withClock({weekday: 'short', day: 'numeric', month: 'short'});
 const CALLED_OFF = ['CANCELLED', 'REJECTED', 'EXPIRED'];
 
 /** @type {(text: unknown, style?: Row['style'], more?: Partial<Row>) => Row[]} No row without a text. */
@@ -60,7 +60,7 @@ const head = order => [
   ...row([serviceOf(order), order.byTelephone && t('by telephone'), dueAt(order) && t('ready at {{time}}', {time: clock(dueAt(order))})].filter(Boolean).join(', '), 'bold'),
   ...row(dueText(order), 'boxed'),
   ...row(order.checkId && t('CHECK ID'), 'boxed'),
-  ...row(order.wantedAt && t('For {{time}}', {time: DATED.format(new Date(order.wantedAt))}), 'boxed'),
+  ...row(order.wantedAt && t('For {{time}}', {time: dated(order.wantedAt)}), 'boxed'),
 ];
 
 /** @type {(order: Order) => boolean} Only a server finds an allergy in a note, and an order of this device prints before one has seen it. */

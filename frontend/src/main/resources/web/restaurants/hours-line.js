@@ -2,7 +2,7 @@
 
 import {ask} from '../shared/api.js';
 import {field, fill, h} from '../shared/dom.js';
-import {capital, TIME_ZONE_NAME} from '../shared/format.js';
+import {capital, ownHours, TIME_ZONE_NAME} from '../shared/format.js';
 import {dateFormat, t} from '../shared/i18n.js';
 
 const WEEKDAY = dateFormat({weekday: 'long', timeZone: 'UTC'});
@@ -18,7 +18,7 @@ const OPENING_HINT = t('For example, “Tue-Sun 5pm-10:30pm, Fri Sat till 11pm�
  * @param limit true for the hours of a dish, a category or an offer, which need only days or only times
  */
 export function hoursLine(line = '', {hint = OPENING_HINT, none = t('closed'), limit} = {}) {
-  const element = field(t('Days and hours'), {id: 'hours-line', value: line, maxlength: 1000, autocomplete: 'off', autocapitalize: 'off', spellcheck: 'false'}, hint);
+  const element = field(t('Days and hours'), {id: 'hours-line', value: ownHours(line), maxlength: 1000, autocomplete: 'off', autocapitalize: 'off', spellcheck: 'false'}, hint);
   // The table is always there, so that the button below does not move under a finger.
   const reading = h('div', {id: 'hours-read', 'aria-live': 'polite'}, table(null));
   let timer = null;
@@ -42,7 +42,7 @@ export function hoursLine(line = '', {hint = OPENING_HINT, none = t('closed'), l
 
 const table = (hours, none) => h('table', {}, h('caption', {class: 'hint'}, t('Preview ({{place}} time)', {place: TIME_ZONE_NAME})),
   h('tbody', {}, Object.entries(DAYS).map(([day, name]) =>
-    h('tr', {'data-day': day}, h('th', {scope: 'row'}, name), h('td', {}, hours ? hours[day].map(spoken).join(', ') || none : '–')))));
+    h('tr', {'data-day': day}, h('th', {scope: 'row'}, name), h('td', {}, hours ? ownHours(hours[day].map(spoken).join(', ')) || none : '–')))));
 
 function spoken([from, to]) {
   if (to === '00:00') {

@@ -3,7 +3,7 @@
 import {affected} from '../orders/kitchen-affected.js';
 import {get, put} from '../shared/api.js';
 import {button, field, fill, h, trying} from '../shared/dom.js';
-import {when} from '../shared/format.js';
+import {ownHours, when} from '../shared/format.js';
 import {t} from '../shared/i18n.js';
 import {hoursLine} from './hours-line.js';
 import {saving} from './kitchen-form.js';
@@ -65,7 +65,7 @@ function pausing(path, first) {
       button(t('Pause until tomorrow’s opening'), () => set('TOMORROW'), {class: 'quiet', id: 'pause-tomorrow'}), resume));
 }
 
-export const written = spans => spans.map(([from, to]) => `${from}-${to}`).join(', ');
+export const written = spans => ownHours(spans.map(([from, to]) => `${from}-${to}`).join(', '));
 
 function week(path, {hours, line}) {
   const typed = hoursLine(Object.values(hours).flat().length > 0 ? line : '');

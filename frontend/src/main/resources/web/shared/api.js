@@ -2,7 +2,7 @@
 // response is retried, on a different front end if there is one. A write is retried with the same idempotency key.
 
 import {answered, base, failed, SLOW_MILLIS, suspect, whileAlive} from './frontends.js';
-import {language, t} from './i18n.js';
+import {fullTag, t} from './i18n.js';
 import {timeLimit} from './old-browsers.js';
 import {forget, onChange, read, write} from './store.js';
 import {words} from './words.js';
@@ -135,7 +135,7 @@ export function dropsUncovered(problem, tries) {
 export function headers(extra = {}, tokens = read('tokens', [])) {
   const session = read('session');
   return {
-    'Content-Language': language,
+    'Content-Language': fullTag,
     ...(read('guest') && {'Grapevine-Guest': read('guest')}),
     ...(tokens.length && {'Causal-Token': tokens.join(',')}),
     ...(session && {Authorization: `Bearer ${session.session}`}),

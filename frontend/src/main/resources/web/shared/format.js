@@ -1,12 +1,11 @@
 // Formats money, times, distances and order statuses for display.
 
-import {dateFormat, locale, region, t, taxName} from './i18n.js';
+import {dateFormat, hasTwelveHourClock, locale, region, t, taxName} from './i18n.js';
 
 // The restaurants' clock, wherever the reader is.
 const {browserTimeZone: timeZone, currency, currencyDigits} = region;
 const [MONEY, WHOLE_MONEY] = [currencyDigits, 0].map(digits =>
   new Intl.NumberFormat(locale, {style: 'currency', currency, minimumFractionDigits: digits, maximumFractionDigits: digits}));
-// Times are written like 17:30 in every language, as in opening hours and on the server.
 const clockIn = zone => new Intl.DateTimeFormat('en', {hour: '2-digit', minute: '2-digit', hourCycle: 'h23', timeZone: zone});
 const CLOCK = clockIn(timeZone);
 const DAY = dateFormat({weekday: 'short', day: 'numeric', month: 'short', timeZone});
@@ -21,12 +20,28 @@ const TENTHS = new Intl.NumberFormat(locale, {minimumFractionDigits: 1, useGroup
 
 const tenths = value => TENTHS.format(Number(value.toFixed(1)));
 
-export const clock = instant => CLOCK.format(new Date(instant));
+/** Like 17:30 everywhere, as the API and fields of the type "time" have it. Show people clock(). */
+export const clock24 = instant => CLOCK.format(new Date(instant));
 
-const FULL_DATE = dateFormat({dateStyle: 'long', timeStyle: 'short', hourCycle: 'h23', timeZone});
+/** As in Translator.java, which says why Intl does not write these. Hours that are being typed may have their "pm" already. */
+const onOwnClock = text => !hasTwelveHourClock ? text
+  : text.replace(/\b([01]\d|2[0-3]):([0-5]\d)\b(?! [ap]\.?m)/gi, (_, hour, minutes) => `${hour % 12 || 12}:${minutes}${hour < 12 ? 'am' : 'pm'}`);
+
+/** 17:00 or 5:00pm. */
+export const clock = instant => onOwnClock(clock24(instant));
+
+/** Puts hours as the API writes them on the reader's clock: 11:00-21:30 or 11am-9:30pm. The API reads both. */
+export const ownHours = written => onOwnClock(written).replace(/:00(?=[ap]m)/g, '');
+
+/** A formatter of instants, for a date with these fields and its time. */
+export function withClock(fields) {
+  const time = hasTwelveHourClock ? {} : fields.dateStyle ? {timeStyle: 'short'} : {hour: '2-digit', minute: '2-digit'};
+  const format = dateFormat({...fields, ...time, hourCycle: 'h23', timeZone});
+  return instant => format.format(new Date(instant)) + (hasTwelveHourClock ? `, ${clock(instant)}` : '');
+}
 
 /** With the year, for what is printed or read much later. */
-export const fullDate = instant => FULL_DATE.format(new Date(instant));
+export const fullDate = withClock({dateStyle: 'long'});
 
 /** In place of the name and address of an erased order. */
 export const ERASED = t('Customer’s data erased');
@@ -43,7 +58,7 @@ export const isElsewhere = (now = new Date()) => clockIn(undefined).format(now) 
 /** Date and time, or only the time if it is today. */
 export function when(instant) {
   const date = new Date(instant);
-  return DAY.format(date) === DAY.format(new Date()) && Math.abs(Date.now() - date) < WEEK_MILLIS ? clock(date) : `${DAY.format(date)}, ${CLOCK.format(date)}`;
+  return DAY.format(date) === DAY.format(new Date()) && Math.abs(Date.now() - date) < WEEK_MILLIS ? clock(date) : `${DAY.format(date)}, ${clock(date)}`;
 }
 
 /** Like when(), but without the date for the next or last few hours, even across midnight. */

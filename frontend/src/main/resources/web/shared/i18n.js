@@ -9,6 +9,12 @@ export const {region} = page;
 /** The tag of the page's catalogue, such as nl. */
 export const {language} = page;
 
+/** For the API: with the country, such as en-US, if the texts have its own words. */
+export const {fullTag} = page;
+
+/** Whether the reader's times are like 5:30pm. */
+export const {hasTwelveHourClock} = page;
+
 /** For Intl: the reader's language with the region's country, such as nl-NL. */
 export const {locale} = page;
 

@@ -1,6 +1,6 @@
 // Formats opening times and dates. They are always in the region's time zone, wherever the reader is.
 
-import {clock} from './format.js';
+import {clock, clock24, ownHours} from './format.js';
 import {dateFormat, region, t} from './i18n.js';
 
 const timeZone = region.browserTimeZone;
@@ -38,7 +38,7 @@ export function dayName(date, from = dateOf(Date.now())) {
 export const openingOf = ({opensAt}, now = new Date()) => opensAt ? t('Opens {{moment}}', {moment: momentOf(opensAt, now)}) : t('Closed now');
 
 /** Today as restaurants count it, like 2026-12-25. A night belongs to the evening before, until the region's clocks show 04:00. */
-export const today = (now = Date.now()) => addDays(dateOf(now), clock(now) < '04:00' ? -1 : 0);
+export const today = (now = Date.now()) => addDays(dateOf(now), clock24(now) < '04:00' ? -1 : 0);
 
 /** The spans that begin on a date, and those of the day before. */
 function spansAround(date, {week, dates = {}}) {
@@ -54,7 +54,7 @@ export function isClosedOn(date, hours) {
 /** Whether an instant is within the hours, which are {week, dates}. */
 export function covers(hours, millis) {
   const [spans, before] = spansAround(dateOf(millis), hours);
-  const time = clock(millis);
+  const time = clock24(millis);
   return spans.some(([opens, closes]) => opens <= time && (time < closes || closes <= opens)) || before.some(([opens, closes]) => closes <= opens && time < closes);
 }
 
@@ -66,9 +66,10 @@ export function appliesAt({week}, millis) {
   return spansAround(today(millis), {week})[0].some(isWholeDay) || covers({week: parts}, millis);
 }
 
-/** Translates the weekdays in hours as the API writes them, such as "Mon-Fri 12:00-14:00". */
-export const withDayNames = line => line.replace(/\b(Mon|Tue|Wed|Thu|Fri|Sat|Sun)\b/g, day => WEEKDAY.format(A_SUNDAY + WEEK.indexOf(day.toLowerCase()) * DAY_MILLIS));
+/** Hours as the API writes them, such as "Mon-Fri 12:00-14:00", with the reader's days and clock. */
+export const withDayNames = line => ownHours(line.replaceAll('00:00-00:00', t('all day')))
+  .replace(/\b(Mon|Tue|Wed|Thu|Fri|Sat|Sun)\b/g, day => WEEKDAY.format(A_SUNDAY + WEEK.indexOf(day.toLowerCase()) * DAY_MILLIS));
 
 /** A line for each run of days with the same hours, and then the other lines. A browser does not break them inside "17:00–22:30". */
 export const hoursText = ({line}, others = []) => [...(line === 'closed' ? t('closed') : withDayNames(line)).split('; '), ...others].join('\n')
-  .replaceAll('00:00-00:00', t('all day')).replace(/(\d)-(\d)/g, '$1\u2060–\u2060$2');
+  .replace(/(\d|[ap]m)-(\d)/g, '$1\u2060–\u2060$2');

@@ -2,7 +2,7 @@
 
 import {brief} from '../shared/amounts.js';
 import {h} from '../shared/dom.js';
-import {money} from '../shared/format.js';
+import {money, ownHours} from '../shared/format.js';
 import {labelled, region, t} from '../shared/i18n.js';
 import {dayCount, dayFormat, plusDays, shortDay} from './periods.js';
 
@@ -27,12 +27,12 @@ export function hourChart({hours, totals}) {
     t('The hours add up to {{sum}}. The net takings are {{net}}, because changes after a cash-up count on the next open day.', {sum: money(hoursPence), net: money(totals.grossPence)}));
   const places = hours.map(({hour}) => (hour + 24 - FIRST_HOUR) % 24);
   const first = Math.max(0, Math.min(...places, Math.max(...places) + 1 - HOURS_MIN));
-  const time = hour => `${String(hour % 24).padStart(2, '0')}:00`;
+  const time = hour => ownHours(`${String(hour % 24).padStart(2, '0')}:00`);
   const count = Math.max(HOURS_MIN, Math.max(...places) + 1 - first);
   return chart(BY_HOUR, Array.from({length: count}, (_, index) => {
     const hour = (FIRST_HOUR + first + index) % 24;
     const {grossPence = 0, sales = 0} = hours.find(each => each.hour === hour) ?? {};
-    return {label: count > HOURS_MIN ? time(hour).slice(0, 2) : time(hour), name: t('{{from}} to {{to}}', {from: time(hour), to: time(hour + 1)}), pence: grossPence, detail: t('{{count}} orders', {count: sales})};
+    return {label: count > HOURS_MIN ? time(hour).replace(/:00|m/, '') : time(hour), name: t('{{from}} to {{to}}', {from: time(hour), to: time(hour + 1)}), pence: grossPence, detail: t('{{count}} orders', {count: sales})};
   }), note);
 }
 

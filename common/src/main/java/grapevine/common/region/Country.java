@@ -12,6 +12,10 @@ import java.util.Map;
  *     not in the EU; null if it must not, or if that is not known
  * @param tipStepPence the smallest tip that the checkout suggests; null to derive it from the
  *     basket
+ * @param tipPercents the shares of the food that the checkout suggests as tips; null for amounts
+ * @param dialect names the file of words that English has there, for {@link Dialect}; null if none
+ * @param localClock true if readers get the 12-hour clock where CLDR gives it to their language;
+ *     null if all get 24 hours
  * @param printerCodePage the code page of thermal printers; null for the western one
  * @param postcode null if the country has no postcodes
  * @param callingCode for the pages, which have no libphonenumber; null in the row for the others
@@ -37,6 +41,9 @@ import java.util.Map;
 public record Country(
     Boolean plainOrderButton,
     Integer tipStepPence,
+    List<Integer> tipPercents,
+    String dialect,
+    Boolean localClock,
     String printerCodePage,
     PostcodeFormat postcode,
     String callingCode,

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /**
@@ -33,15 +34,19 @@ public final class Language {
   private static final Map<String, Language> LOADED = new ConcurrentHashMap<>();
 
   private final String tag;
+  private final String fullTag;
   private final SortedMap<String, String> texts;
 
-  private Language(String tag) {
+  private Language(String tag, String fullTag, UnaryOperator<String> reword) {
     this.tag = tag;
+    this.fullTag = fullTag;
     SortedMap<String, String> read = read(tag.equals(PSEUDO) ? ENGLISH : tag);
-    if (tag.equals(PSEUDO)) {
-      read.replaceAll((key, text) -> PseudoTranslation.of(text));
-    }
+    read.replaceAll((key, text) -> reword.apply(text));
     this.texts = Collections.unmodifiableSortedMap(read);
+  }
+
+  private Language(String tag) {
+    this(tag, tag, tag.equals(PSEUDO) ? PseudoTranslation::of : UnaryOperator.identity());
   }
 
   public static Language english() {
@@ -60,6 +65,17 @@ public final class Language {
     return find(tag).or(() -> find(tag.split("-", -1)[0].toLowerCase(Locale.ROOT)));
   }
 
+  /** Reads what {@link #fullTag} writes. Null and unknown tags mean English. */
+  public static Language ofFullTag(String fullTag) {
+    String prefix = ENGLISH + "-";
+    return find(fullTag)
+        .orElseGet(
+            () ->
+                fullTag != null && fullTag.startsWith(prefix)
+                    ? english().in(fullTag.substring(prefix.length()))
+                    : english());
+  }
+
   /** A catalogue's key as the code writes it. */
   public static String withoutPluralForm(String key) {
     return PLURAL_FORM.matcher(key).replaceFirst("");
@@ -72,6 +88,20 @@ public final class Language {
 
   public String tag() {
     return tag;
+  }
+
+  /** With the country, such as en-US, if the texts are in its dialect. It is never stored. */
+  public String fullTag() {
+    return fullTag;
+  }
+
+  /** This language with the words of a country's dialect, if it has one. */
+  Language in(String country) {
+    Country row = Country.of(country);
+    return row.dialect() == null || !tag.equals(ENGLISH)
+        ? this
+        : LOADED.computeIfAbsent(
+            tag + "-" + country, full -> new Language(tag, full, new Dialect(row)::reword));
   }
 
   /** A language's name for itself, such as Deutsch. */

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 
 /**
  * Writes texts, amounts and times for a reader of one language in a region. The pages' {@code
@@ -31,6 +32,12 @@ public record Translator(Region region, Language language) {
 
   /** Date patterns by locale and skeleton, because a pattern generator is slow to create. */
   private static final Map<String, String> PATTERNS = new ConcurrentHashMap<>();
+
+  private static final Pattern TIME = Pattern.compile("\\b([01][0-9]|2[0-3]):([0-5][0-9])\\b");
+
+  public Translator {
+    language = language.in(region.country());
+  }
 
   /** For what is not translated: the API, the office and the terminal. */
   public static Translator english(Region region) {
@@ -68,6 +75,7 @@ public record Translator(Region region, Language language) {
     return switch (region.conventions().taxName()) {
       case "VAT" -> text("VAT");
       case "GST" -> text("GST");
+      case "sales tax" -> text("sales tax");
       case "consumption tax" -> text("consumption tax");
       default -> text("tax");
     };
@@ -124,25 +132,52 @@ public record Translator(Region region, Language language) {
     return name.substring(name.lastIndexOf(' ') + 1);
   }
 
-  /** The time on the region's clocks, in 24 hours. */
+  /** The time on the region's clocks: 17:00 or 5:00pm. */
   public String clock(long millis) {
-    return CLOCK.format(Instant.ofEpochMilli(millis).atZone(region.zone()));
+    return onOwnClock(CLOCK.format(Instant.ofEpochMilli(millis).atZone(region.zone())));
+  }
+
+  /** Puts hours as the API writes them on the reader's clock: 11:00-21:30 or 11am-9:30pm. */
+  public String hours(String written) {
+    return onOwnClock(written).replaceAll(":00(?=[ap]m)", "");
+  }
+
+  public boolean hasTwelveHourClock() {
+    return Boolean.TRUE.equals(region.conventions().localClock()) && pattern("jm").contains("h:");
+  }
+
+  /**
+   * Not CLDR's own "5:00 p.m.", whose spaces and dots differ between browsers, break lines, and are
+   * missing from printers. This form can also be typed back as opening hours.
+   */
+  private String onOwnClock(String text) {
+    if (!hasTwelveHourClock()) {
+      return text;
+    }
+    return TIME.matcher(text)
+        .replaceAll(
+            time -> {
+              int hour = Integer.parseInt(time.group(1));
+              return ((hour + 11) % 12 + 1) + ":" + time.group(2) + (hour < 12 ? "am" : "pm");
+            });
   }
 
   /**
    * @param skeleton the fields to show, as CLDR names them, such as EEEEdMMMM
    */
   public String date(long millis, String skeleton) {
-    String pattern =
-        PATTERNS.computeIfAbsent(
-            locale() + " " + skeleton,
-            key -> DateTimePatternGenerator.getInstance(locale()).getBestPattern(skeleton));
     // Opening hours follow the JDK's zone rules, and ICU has rules of its own.
     int offsetSeconds =
         region.zone().getRules().getOffset(Instant.ofEpochMilli(millis)).getTotalSeconds();
-    SimpleDateFormat format = new SimpleDateFormat(pattern, locale());
+    SimpleDateFormat format = new SimpleDateFormat(pattern(skeleton), locale());
     format.setTimeZone(new SimpleTimeZone(offsetSeconds * 1000, region.timeZone()));
     return format.format(Date.from(Instant.ofEpochMilli(millis)));
+  }
+
+  private String pattern(String skeleton) {
+    return PATTERNS.computeIfAbsent(
+        locale() + " " + skeleton,
+        key -> DateTimePatternGenerator.getInstance(locale()).getBestPattern(skeleton));
   }
 
   /** The reader's language with the region's country, such as nl-NL or en-IE. */

@@ -127,6 +127,8 @@ public final class PageTemplate {
     ObjectNode page = Json.mapper().createObjectNode();
     page.put("taxName", translator.taxName());
     page.put("language", translator.language().tag());
+    page.put("fullTag", translator.language().fullTag());
+    page.put("hasTwelveHourClock", translator.hasTwelveHourClock());
     page.put("locale", translator.locale().toLanguageTag());
     Set<String> scriptKeys = script.map(JavaScriptModules::textKeysOf).orElse(Set.of());
     ObjectNode texts = page.putObject("texts");

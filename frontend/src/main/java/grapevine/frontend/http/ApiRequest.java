@@ -94,7 +94,7 @@ public final class ApiRequest {
   }
 
   static Language languageIn(HttpFields headers) {
-    return Language.find(headers.get(HttpHeader.CONTENT_LANGUAGE)).orElseGet(Language::english);
+    return Language.ofFullTag(headers.get(HttpHeader.CONTENT_LANGUAGE));
   }
 
   /** As it was sent, still encoded. */

@@ -143,9 +143,10 @@ public final class WeeklyHoursParser {
   public static String writtenForCustomers(
       Map<String, List<List<String>>> week, Translator translator) {
     IntFunction<String> name = day -> translator.weekday(DayOfWeek.of(day + 1));
-    return written(week, name, translator.text("closed"))
-        .replace("00:00-00:00", translator.text("all day"))
-        .replace(name.apply(0) + "-" + name.apply(6) + " ", "");
+    return translator.hours(
+        written(week, name, translator.text("closed"))
+            .replace("00:00-00:00", translator.text("all day"))
+            .replace(name.apply(0) + "-" + name.apply(6) + " ", ""));
   }
 
   private static String written(List<List<String>> spans) {

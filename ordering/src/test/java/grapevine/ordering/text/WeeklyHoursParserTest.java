@@ -123,4 +123,18 @@ class WeeklyHoursParserTest {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> WeeklyHoursParser.read("closed " + "mon,".repeat(245) + "x"));
   }
+
+  @ParameterizedTest
+  @CsvSource({
+    "Mon 11:00-21:30",
+    "Mon 00:00-00:00",
+    "Mon 12:00-00:00",
+    "Mon 00:30-12:30",
+    "Mon 18:00-02:00"
+  })
+  void hours_that_are_shown_on_the_12_hour_clock_are_read_back_unchanged(String line) {
+    String shown = Translator.english(Region.of("US", "America/Chicago")).hours(line);
+    assertThat(shown).endsWith("m");
+    assertThat(WeeklyHoursParser.written(WeeklyHoursParser.read(shown))).isEqualTo(line);
+  }
 }

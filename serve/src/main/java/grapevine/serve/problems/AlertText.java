@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 
 /** The words of one alert. */
 record AlertText(AlertSchedule.Alert alert, String shopUrl, Translator translator) {
-  private static final DateTimeFormatter TIME =
-      DateTimeFormatter.ofPattern("d MMMM, HH:mm", Locale.ENGLISH);
+  private static final DateTimeFormatter DAY =
+      DateTimeFormatter.ofPattern("d MMMM", Locale.ENGLISH);
   private static final int SUBJECT_CHARS_MAX = 80;
 
   String title() {
@@ -62,9 +62,12 @@ record AlertText(AlertSchedule.Alert alert, String shopUrl, Translator translato
   }
 
   private String paragraph(String heading, Problem problem) {
+    Instant begun = Instant.parse(problem.since());
     String since =
-        TIME.withLocale(Locale.forLanguageTag(translator.language().tag()))
-            .format(Instant.parse(problem.since()).atZone(translator.region().zone()));
+        DAY.withLocale(Locale.forLanguageTag(translator.language().tag()))
+                .format(begun.atZone(translator.region().zone()))
+            + ", "
+            + translator.clock(begun.toEpochMilli());
     Problem shown = problem.in(translator.language());
     return "%s\n%s\n%s\n\n"
         .formatted(

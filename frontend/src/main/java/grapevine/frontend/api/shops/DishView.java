@@ -86,10 +86,9 @@ record DishView(
             ? translator.text("Delivery only")
             : translator.text("Collection only");
     return PageFormats.dotted(
-        PageFormats.withDayNames(
+        PageFormats.localHours(
                 Objects.requireNonNullElse(limit.line(), "").replaceFirst("^Mon-Sun ", ""),
                 translator)
-            .replace("00:00-00:00", translator.text("all day"))
             .replace('-', '\u2013'),
         limit.services().isEmpty() ? "" : only);
   }

@@ -142,7 +142,7 @@ record MenuView(
     return Optional.ofNullable(content.found().hours())
         .filter(hours -> content.restaurant().openNow())
         .flatMap(hours -> hours.openUntil(content.nowMillis(), translator.region().zone()))
-        .map(time -> translator.text("Open until {{time}}", Map.of("time", time)))
+        .map(time -> translator.text("Open until {{time}}", Map.of("time", translator.hours(time))))
         .orElse("");
   }
 

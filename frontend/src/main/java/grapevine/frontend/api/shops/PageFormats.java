@@ -53,10 +53,12 @@ final class PageFormats {
         + time;
   }
 
-  /** Translates the weekdays in hours as the API writes them, such as "Mon-Fri 12:00-14:00". */
-  static String withDayNames(String line, Translator translator) {
+  /**
+   * Hours as the API writes them, such as "Mon-Fri 12:00-14:00", with the reader's days and clock.
+   */
+  static String localHours(String line, Translator translator) {
     return WEEKDAY
-        .matcher(line)
+        .matcher(translator.hours(line.replace("00:00-00:00", translator.text("all day"))))
         .replaceAll(day -> translator.weekday(DayOfWeek.of(WEEK.indexOf(day.group()) + 1)));
   }
 

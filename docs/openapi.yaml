@@ -55,7 +55,7 @@ info:
     **Language.** Send `Content-Language` with `de`, `es`, `fr` or `nl` to get the sentences that customers, cooks and drivers read in
     that language: the `detail` of quote issues, offer hints and their errors, and the notes of receipts. An order, a push subscription
     and an account's email keep the language of their request. Without the header, or with another value, everything is English.
-    Codes are never translated.
+    `en-US` and `en-CA` ask for North American words, such as "pickup". Codes are never translated.
 
     **Compatibility.** A program written for this contract works with every later release: paths, parameters, fields and codes stay and
     keep their meaning. Later releases may add new ones. So ignore fields that you do not know, and handle an unknown error code by its

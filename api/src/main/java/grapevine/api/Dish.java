@@ -3,6 +3,7 @@ package grapevine.api;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
+import java.util.OptionalInt;
 
 /** A dish on the menu of a restaurant. */
 public final class Dish extends Document {
@@ -74,6 +75,11 @@ public final class Dish extends Document {
       return isTrue("repeatable");
     }
 
+    /** How many choices cost nothing. The dearest of the selected ones are free. */
+    public int free() {
+      return at("free").asInt();
+    }
+
     /** What can be selected. */
     public List<Choice> choices() {
       return list("choices", Choice::new);
@@ -107,6 +113,11 @@ public final class Dish extends Document {
      */
     public long pricePence() {
       return number("pricePence");
+    }
+
+    /** How often the choice can be selected; empty if only its option limits that. */
+    public OptionalInt max() {
+      return at("max").isInt() ? OptionalInt.of(at("max").asInt()) : OptionalInt.empty();
     }
 
     /** Whether the restaurant suggests the choice. A basket still has to name it. */

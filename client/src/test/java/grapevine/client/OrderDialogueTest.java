@@ -290,4 +290,22 @@ class OrderDialogueTest extends ClientTestBase {
     assertThat(requests().get(2).getBody().utf8())
         .contains("\"choices\":[\"thin\",\"egg\",\"egg\",\"ham@left\"]");
   }
+
+  @Test
+  void the_basket_leaves_out_free_choices_and_a_choice_above_its_limit_is_asked_for_again()
+      throws Exception {
+    String menu =
+        """
+        {"restaurantId":"r-1","categories":[{"name":"Pizza","items":[{"id":"p","name":"Bianca",\
+        "pricePence":900,"diet":[],"allergens":[],"inStock":true,"options":[\
+        {"name":"Toppings","min":0,"max":30,"repeatable":true,"free":2,"choices":[{"id":"egg","name":"Egg","pricePence":110},\
+        {"id":"ham","name":"Ham","pricePence":200,"max":1,"rules":{"halfPrice":{"pricePence":150}}}]}]}]}]}""";
+    enqueue(ApiBodies.RESTAURANTS, menu, ApiBodies.QUOTE);
+
+    client.run(
+        url(client.first), "DH1 3LE\n1\n1 1\nham, ham@left\negg, egg, ham@left\nv\nq\n", "order");
+
+    assertThat(client.out)
+        .contains("Free choices: 2", "Invalid selection: at most 1 of Ham.", "£10.10");
+  }
 }

@@ -173,7 +173,12 @@ final class KitchenKinds {
 
   private static Menu.Option group(Universe some) {
     return new Menu.Option(
-        GROUP, "Heat", 0, 1, List.of(new MenuChoice(GROUP + "_hot", "Hot", some.below(3))));
+            GROUP,
+            "Heat",
+            0,
+            1,
+            List.of(new MenuChoice(GROUP + "_hot", "Hot", some.below(3)).withMax(some.below(2))))
+        .withFree(some.below(2));
   }
 
   private static Availability availability(Universe some) {

@@ -4,7 +4,7 @@
 import {ALLERGENS, allergenName, allergensOf, dietName, suitsDiet} from '../shared/dish-facts.js';
 import {t} from '../shared/i18n.js';
 import {isSameFood} from './customer-sizes.js';
-import {entryOf, halfPricing, isOnlyParts, mayRepeat, variantsOf} from './dish-terms.js';
+import {entryOf, halfPricing, isOnlyParts, timesAllowed, variantsOf} from './dish-terms.js';
 
 // A reason has words for a number of dishes: alone(count) if it is the only reason, and counted(count) in a list of reasons.
 const BY_CHOICES = {
@@ -15,7 +15,7 @@ const UNSTATED = {
 /** The reason why a dish does not suit; null if it can be ordered so that it does. */
 export function againstDish(dish, needs, menu) {
   const suits = option => choice => !choice.soldOut && !againstChoice(dish, option, choice, needs);
-  const lacksChoices = option => option.choices.filter(suits(option)).reduce((sum, choice) => sum + (mayRepeat(option, choice) ? option.min : 1), 0) < option.min;
+  const lacksChoices = option => option.choices.filter(suits(option)).reduce((sum, choice) => sum + timesAllowed(option, choice), 0) < option.min;
   const whyNot = isJudgedByParts(dish, menu) || halfPricing(dish) ? null : against(dish.diet, allergensOf(dish), needs);
   if (needs.diets.size + needs.avoided.size > 0 && dish.options.some(lacksChoices)) {
     return whyNot ?? BY_CHOICES;

@@ -57,6 +57,9 @@ export function optionFor(dish, option, variant) {
 /** "Any two pizzas" in a meal deal can always be the same pizza twice. */
 export const mayRepeat = (option, choice) => Boolean(option.repeatable || choice.dish);
 
+/** How often a choice can be taken. */
+export const timesAllowed = (option, choice) => mayRepeat(option, choice) ? Math.min(option.max, choice.max ?? option.max) : 1;
+
 /** What is selected at first: the owner's defaults, or what leaves nothing to choose, such as the chips of a meal deal. */
 export const firstChoices = ({choices, min, max}) =>
   choices.length === 1 && min > 0 ? Array(min).fill(choices[0]) : choices.filter(choice => choice.rules?.preselected).slice(0, max);
@@ -86,11 +89,29 @@ export function partOf(menu, choice) {
   return {...dish, size: variant, diet: choice.diet ?? [], options: options.filter(option => option.choices.length > 0)};
 }
 
+const SIDES = [undefined, 'left', 'right'];
+
+/**
+ * The choices, each with `pence`: what it adds to the dish's price. The dearest choices of an option are its free ones, and of equal
+ * prices the one that a quote lists first; see FreeChoices.java.
+ */
+export function charged(dish, choices) {
+  const variant = variantIn(dish, choices);
+  const priced = choices.map(choice => ({...choice, pence: choice === variant ? 0 : choicePence(choice, variant)}));
+  for (const option of dish.options.filter(each => each.free)) {
+    const place = choice => option.choices.findIndex(({id}) => id === choice.id);
+    priced.filter(choice => place(choice) >= 0)
+      .sort((a, b) => b.pence - a.pence || SIDES.indexOf(a.side) - SIDES.indexOf(b.side) || place(a) - place(b))
+      .slice(0, option.free).forEach(choice => (choice.pence = 0));
+  }
+  return priced;
+}
+
 /** @param choices each portion of a deal's part can have `part`, from partOf(), and `own`, the choices for that dish */
 export function unitPence(dish, choices, service) {
   const variant = variantIn(dish, choices);
   const ownPence = ({part, own}) => part ? unitPence(part, own, service) - basePence(part, null, service) : 0;
-  return choices.reduce((sum, choice) => sum + (choice === variant ? 0 : choicePence(choice, variant)) + ownPence(choice),
+  return charged(dish, choices).reduce((sum, choice) => sum + choice.pence + ownPence(choice),
     basePence(dish, variant, service) + halvesPence(dish, choices, variant ?? dish.size, service));
 }
 
@@ -138,8 +159,8 @@ export function priceText(dish, service) {
   const variants = left(variantsOf(dish));
   const required = variant => dish.options.filter(option => option.min > 0 && !option.variants).map(option => optionFor(dish, option, variant));
   const totals = order => (variants.length > 0 ? variants : [null]).map(variant => required(variant).reduce((sum, option) => sum + left(option.choices)
-    .flatMap(choice => Array(mayRepeat(option, choice) ? option.min : 1).fill(choicePence(choice, variant)))
-    .sort(order).slice(0, option.min).reduce((a, b) => a + b, 0), basePence(dish, variant, service)));
+    .flatMap(choice => Array(Math.min(option.min, timesAllowed(option, choice))).fill(choicePence(choice, variant)))
+    .sort(order).slice(0, option.min).sort((a, b) => b - a).slice(option.free ?? 0).reduce((a, b) => a + b, 0), basePence(dish, variant, service)));
   const lowest = Math.min(...totals((a, b) => a - b));
   return Math.max(...totals((a, b) => b - a)) > lowest || halfPricing(dish) ? t('from {{price}}', {price: money(lowest)}) : money(lowest);
 }

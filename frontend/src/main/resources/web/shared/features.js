@@ -15,6 +15,9 @@ const LEVELS = {
   numberedSales: 10,
   kitchenNames: 10,
   testOfConnectedAccounts: 10,
+  addedTax: 10,
+  marketingConsent: 10,
+  freeChoices: 10,
 };
 
 /** Until the cluster has said its level, a page offers only what works on that day. */

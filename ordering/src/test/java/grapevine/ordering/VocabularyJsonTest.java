@@ -126,6 +126,9 @@ import grapevine.ordering.payments.SyncPaymentWithOrder;
 import grapevine.ordering.places.OpenDataMode;
 import grapevine.ordering.places.Postcode;
 import grapevine.ordering.restaurants.DriverPolicy;
+import grapevine.ordering.restaurants.Menu;
+import grapevine.ordering.restaurants.MenuChoice;
+import grapevine.ordering.restaurants.RestaurantEdit;
 import grapevine.ordering.restaurants.RestaurantQuery;
 import grapevine.ordering.restaurants.RestaurantSort;
 import grapevine.ordering.restaurants.SetCatalogue;
@@ -613,6 +616,22 @@ class VocabularyJsonTest {
 
     assertThat(Json.text(new ReadWatched.TargetRequest(order, List.of())))
         .contains("\"view\":\"ALL\"");
+  }
+
+  @Test
+  void free_choices_and_limits_need_level_ten() {
+    MenuChoice dip = new MenuChoice("d", "Dip", 100);
+    Menu.Option dips = new Menu.Option("g", "Dips", 0, 3, List.of(dip));
+    assertNeedsLevelTen(
+        new RestaurantEdit.SetOptionGroup("r", "g", dips.withFree(2), 5),
+        """
+        {"op":"set-option-group","restaurantId":"r","groupId":"g","group":{"id":"g","name":"Dips","min":0,"max":3,\
+        "choices":[{"id":"d","name":"Dip","pricePence":100}],"free":2},"atMillis":5}""");
+    assertNeedsLevelTen(
+        new RestaurantEdit.SetOptionGroup("r", "g", dips.map(it -> it.withMax(2)), 5),
+        """
+        {"op":"set-option-group","restaurantId":"r","groupId":"g","group":{"id":"g","name":"Dips","min":0,"max":3,\
+        "choices":[{"id":"d","name":"Dip","pricePence":100,"max":2}]},"atMillis":5}""");
   }
 
   private static void assertNeedsLevelTen(Operation operation, String json) {

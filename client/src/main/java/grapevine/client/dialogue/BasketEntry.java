@@ -18,7 +18,7 @@ record BasketEntry(Dish item, int quantity, List<Dish.Choice> choices, String no
 
   long previewPence() {
     return quantity
-        * (item.pricePence() + choices.stream().mapToLong(it -> it.priceWith(choices)).sum());
+        * (item.pricePence() + item.options().stream().mapToLong(it -> it.pence(choices)).sum());
   }
 
   BasketEntry times(int number) {

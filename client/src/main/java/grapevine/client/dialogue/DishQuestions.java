@@ -118,12 +118,27 @@ record DishQuestions(DialogueContext conversation, Dish item) {
           reply.text().isEmpty() && !isNeeded
               ? Optional.of(usual)
               : selected(reply.text(), offered, option);
+      Optional<Dish.Choice> tooOften = selected.flatMap(all -> aboveLimit(offered, all));
+      if (tooOften.isPresent()) {
+        screen.paragraph(
+            "Invalid selection: at most %d of %s."
+                .formatted(tooOften.get().max(), tooOften.get().name()));
+        continue;
+      }
       if (selected.isPresent()) {
         chosen.addAll(selected.get());
         return Optional.empty();
       }
       screen.paragraph("Invalid selection: " + MenuText.howMany(option) + " of the options above.");
     }
+  }
+
+  private static Optional<Dish.Choice> aboveLimit(
+      List<Dish.Choice> offered, List<Dish.Choice> selected) {
+    return offered.stream()
+        .filter(it -> it.max() != null)
+        .filter(it -> selected.stream().filter(each -> each.isSameAs(it)).count() > it.max())
+        .findFirst();
   }
 
   private static Optional<List<Dish.Choice>> selected(

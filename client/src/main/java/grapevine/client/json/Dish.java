@@ -2,6 +2,7 @@ package grapevine.client.json;
 
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,11 +30,29 @@ public record Dish(
     Rules rules,
     List<String> someVariantsContain,
     boolean outsideHours) {
+  /** A group of choices, of which the dearest {@code free} ones cost nothing. */
   public record Option(
-      String name, int min, int max, List<Choice> choices, boolean variants, boolean repeatable) {
+      String name,
+      int min,
+      int max,
+      List<Choice> choices,
+      boolean variants,
+      boolean repeatable,
+      int free) {
     /** The choices that the variant among the chosen ones has. */
     public List<Choice> offeredWith(List<Choice> chosen) {
       return choices.stream().filter(choice -> choice.isOfferedWith(chosen)).toList();
+    }
+
+    /** What those of the chosen ones that belong to this option add to the price. */
+    public long pence(List<Choice> chosen) {
+      return chosen.stream()
+          .filter(it -> choices.stream().anyMatch(it::isSameAs))
+          .map(it -> it.priceWith(chosen))
+          .sorted(Comparator.reverseOrder())
+          .skip(free)
+          .mapToLong(Long::longValue)
+          .sum();
     }
   }
 
@@ -61,7 +80,7 @@ public record Dish(
 
   /**
    * One choice of a dish option. {@code diet} and {@code allergens} are null if the restaurant has
-   * not declared them.
+   * not declared them. {@code max} is null unless the choice has a limit of its own.
    */
   public record Choice(
       String id,
@@ -73,7 +92,8 @@ public record Dish(
       FullPrice fullPrice,
       Map<String, Long> pricesByVariant,
       SoldOut soldOut,
-      ChoiceRules rules) {
+      ChoiceRules rules,
+      Integer max) {
     public Choice {
       rules = rules == null ? new ChoiceRules(false, List.of(), null) : rules;
     }
@@ -97,7 +117,13 @@ public record Dish(
                       null,
                       half.pricesByVariant,
                       soldOut,
-                      rules));
+                      rules,
+                      max));
+    }
+
+    /** Whether this is that choice of the menu, on any side. */
+    public boolean isSameAs(Choice listed) {
+      return id.equals(listed.id) || id.startsWith(listed.id + "@");
     }
 
     private boolean isOfferedWith(List<Choice> chosen) {

@@ -5,6 +5,7 @@ import grapevine.client.json.Menu;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Formats a menu by categories, with the dishes numbered from 1. */
 public final class MenuText {
@@ -132,11 +133,16 @@ public final class MenuText {
     return screen.indented(margin, DietText.ofChoice(item, choice, screen.formats().region()));
   }
 
-  /** Empty unless the option allows quantities or halves. */
+  /** Empty unless the option has free choices, or allows quantities or halves. */
   public static Optional<String> howToChoose(Dish.Option option) {
     boolean hasHalves = option.choices().stream().anyMatch(it -> it.rules().halfPrice() != null);
     String text =
-        (option.repeatable() ? "Repeat a choice to get more of it. " : "")
+        (option.free() == 0 ? "" : "Free choices: " + option.free() + " (the most expensive). ")
+            + (option.repeatable() ? "Repeat a choice to get more of it. " : "")
+            + option.choices().stream()
+                .filter(it -> it.max() != null)
+                .map(it -> it.name() + ": at most " + it.max() + ". ")
+                .collect(Collectors.joining())
             + (hasHalves ? "For one half, add @left or @right to a choice." : "");
     return text.isEmpty() ? Optional.empty() : Optional.of(text.strip());
   }

@@ -111,6 +111,11 @@ final class SampleData {
             .asText();
     vine.put(
         items + "/" + dish, "{\"pricePence\": 525, \"number\": \"18\", \"kitchenName\": \"焦糖布丁\"}");
+    vine.post(
+        BURGER + "/menu/option-groups",
+        """
+        {"name": "Dips", "repeatable": true, "free": 2, "choices": [{"name": "Aioli", "pricePence": 100, "max": 3}]}
+        """);
     vine.put(items + "/" + dish + "/stock", "{\"portions\": 9}");
     vine.put(items + "/skin-on-chips/availability", "{\"inStock\": false}");
     boss.post("/v1/vouchers", "{\"code\": \"WELCOME-1\", \"discountPence\": 300, \"limit\": 3}");

@@ -36,7 +36,8 @@ package grapevine.common.release;
  *   <li>10: the seventh release. Hand-overs, refunds and corrections record their postings, and
  *       orders show their balance. A hand-over can have a tip, and a refund its own method. An
  *       amendment can change the service, the fee and the time slot. Dishes have numbers, dishes
- *       and choices have kitchen names, and orders record both.
+ *       and choices have kitchen names, and orders record both. An option can have free choices,
+ *       and a choice its own limit.
  * </ul>
  */
 public final class FeatureLevel {

@@ -191,20 +191,31 @@ final class ChoiceCheck {
       }
     }
     found.sort(Comparator.comparing(Selection::side));
-    valid.addAll(found);
+    valid.addAll(option.free() == null ? found : FreeChoices.among(found, option.free()));
+    option.choices().forEach(choice -> checkLimit(choice, found));
     int count = found.stream().mapToInt(Selection::quantity).sum();
     if (count < option.min()) {
       String detail =
           translator.text(
               "{{option}}: choose at least {{min}}",
-              Map.of("option", nameOf(option), "min", option.min()));
+              Map.of("option", nameOf(option.name()), "min", option.min()));
       issues.add(new QuoteIssue(Code.CHOICES_TOO_FEW, pointer, detail));
     }
     if (count > option.max()) {
       String detail =
           translator.text(
               "{{option}}: choose at most {{max}}",
-              Map.of("option", nameOf(option), "max", option.max()));
+              Map.of("option", nameOf(option.name()), "max", option.max()));
+      issues.add(new QuoteIssue(Code.CHOICES_TOO_MANY, pointer, detail));
+    }
+  }
+
+  private void checkLimit(MenuChoice choice, List<Selection> found) {
+    if (choice.max() != null && Selection.timesOf(choice, found) > choice.max()) {
+      String detail =
+          translator.text(
+              "{{option}}: choose at most {{max}}",
+              Map.of("option", nameOf(choice.name()), "max", choice.max()));
       issues.add(new QuoteIssue(Code.CHOICES_TOO_MANY, pointer, detail));
     }
   }
@@ -221,10 +232,9 @@ final class ChoiceCheck {
             Map.of("choice", known.name(), "variant", variantName));
   }
 
-  private String nameOf(Menu.Option option) {
+  private String nameOf(String name) {
     return partName == null
-        ? option.name()
-        : translator.text(
-            "{{option}} for {{dish}}", Map.of("option", option.name(), "dish", partName));
+        ? name
+        : translator.text("{{option}} for {{dish}}", Map.of("option", name, "dish", partName));
   }
 }

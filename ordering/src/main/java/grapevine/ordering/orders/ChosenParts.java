@@ -24,7 +24,7 @@ final class ChosenParts {
   /**
    * One portion of a part.
    *
-   * @param choice with the diets and allergens of this portion
+   * @param choice with the diets, the allergens and the surcharge of this portion
    * @param label what the order calls the choice
    * @param index its place among the basket line's choices
    * @param own the check of the portion's own choices
@@ -101,7 +101,9 @@ final class ChosenParts {
       DietaryInfo.Allergens allergens = part.allergens(own.chosen());
       boolean isDishStated = own.names().containsAll(allergens.notStatedFor());
       MenuChoice claimed =
-          choice.withClaims(part.diet(own.chosen()), isDishStated ? allergens.contains() : null);
+          choice
+              .withClaims(part.diet(own.chosen()), isDishStated ? allergens.contains() : null)
+              .withPrice(selection.pence());
       chosen.add(claimed);
       String size = part.variant().isEmpty() ? own.variantName() : part.variant().get(0).name();
       ChosenHalves ofPart = ChosenHalves.of(menu, asked, size, own, service, atMillis);

@@ -98,8 +98,8 @@ public final class ReorderBuilder {
             .filter(it -> count(it.option(), taken) + it.quantity() <= it.option().max())
             .filter(
                 it ->
-                    it.option().mayRepeat(it.choice())
-                        || taken.stream().noneMatch(other -> other.choice().equals(it.choice())))
+                    Selection.timesOf(it.choice(), taken) + it.quantity()
+                        <= it.option().mostOf(it.choice()))
             .toList();
     Optional<Selection> best =
         fitting.stream()

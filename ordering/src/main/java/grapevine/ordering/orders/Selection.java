@@ -12,9 +12,10 @@ import org.jspecify.annotations.NullMarked;
  * meal deal's part is a selection of its own, because it has its own choices.
  *
  * @param choice with the prices that it has with the chosen variant
+ * @param free how many of the quantity cost nothing; see {@link FreeChoices}
  */
 @NullMarked
-record Selection(Menu.Option option, MenuChoice choice, Side side, int quantity) {
+record Selection(Menu.Option option, MenuChoice choice, Side side, int quantity, int free) {
   /** Where a choice goes. A request names a half after the choice's id, as in {@code ham@left}. */
   enum Side {
     WHOLE(""),
@@ -46,6 +47,18 @@ record Selection(Menu.Option option, MenuChoice choice, Side side, int quantity)
     }
   }
 
+  Selection(Menu.Option option, MenuChoice choice, Side side, int quantity) {
+    this(option, choice, side, quantity, 0);
+  }
+
+  /** How often the choice is among the selections, on any side. */
+  static int timesOf(MenuChoice choice, List<Selection> selections) {
+    return selections.stream()
+        .filter(it -> it.choice.id().equals(choice.id()))
+        .mapToInt(Selection::quantity)
+        .sum();
+  }
+
   /** A request has this id {@link #quantity} times. */
   String id() {
     return side.idOf(choice);
@@ -53,8 +66,13 @@ record Selection(Menu.Option option, MenuChoice choice, Side side, int quantity)
 
   /** What the selection adds to one portion of the dish. */
   long pence() {
+    return Money.times(eachPence(), quantity - free);
+  }
+
+  /** What one of the quantity costs unless it is free. */
+  long eachPence() {
     ChoiceRules.HalfPrice half =
         side == Side.WHOLE ? null : ChoiceRules.orNone(choice.rules()).halfPrice();
-    return Money.times(half == null ? choice.pricePence() : half.pricePence(), quantity);
+    return half == null ? choice.pricePence() : half.pricePence();
   }
 }

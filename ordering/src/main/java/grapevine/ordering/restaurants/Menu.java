@@ -325,6 +325,8 @@ public record Menu(String restaurantId, boolean demo, List<Category> categories)
    * @param variants true if the choices are the dish's {@link Variants}; else null, and not written
    * @param repeatable true if any choice can be taken several times; else null, and not written
    * @param half null unless the option is one half of a {@link HalfAndHalf half-and-half dish}
+   * @param free how many choices are included in the dish's price; null if none are. Variants and
+   *     halves are never free
    */
   public record Option(
       String id,
@@ -337,19 +339,34 @@ public record Menu(String restaurantId, boolean demo, List<Category> categories)
       @JsonView(FeatureLevel.Ninth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
           Boolean repeatable,
       @JsonView(FeatureLevel.Ninth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
-          HalfPricing half) {
+          HalfPricing half,
+      @JsonView(FeatureLevel.Tenth.class) @JsonInclude(JsonInclude.Include.NON_NULL) Integer free) {
     public Option {
       Bounds.required("id", id, Bounds.ID_CHARS);
       Bounds.required("name", name, Bounds.NAME_CHARS);
       choices = Bounds.list("choices", choices, Bounds.OPTION_CHOICES);
       variants = Boolean.TRUE.equals(variants) ? true : null;
       repeatable = Boolean.TRUE.equals(repeatable) ? true : null;
+      free = variants == null && half == null ? MenuChoice.countOrNull("free", free) : null;
       if (variants != null && (min != 1 || max != 1)) {
         throw new IllegalArgumentException("exactly one variant must be chosen");
       }
       if (half != null && (min != 1 || max != 1 || variants != null)) {
         throw new IllegalArgumentException("exactly one dish must be chosen for a half");
       }
+    }
+
+    /** An option without free choices. */
+    public Option(
+        String id,
+        String name,
+        int min,
+        int max,
+        List<MenuChoice> choices,
+        Boolean variants,
+        Boolean repeatable,
+        HalfPricing half) {
+      this(id, name, min, max, choices, variants, repeatable, half, null);
     }
 
     /** An option with only the fields that feature level 8 has. */
@@ -382,10 +399,28 @@ public record Menu(String restaurantId, boolean demo, List<Category> categories)
       return repeatable != null || choice.dish() != null;
     }
 
+    /** How often the choice can be taken. */
+    public int mostOf(MenuChoice choice) {
+      return mayRepeat(choice) ? Math.min(max, Objects.requireNonNullElse(choice.max(), max)) : 1;
+    }
+
+    /** Whether the choices that are in stock, each within its limit, are enough for {@code min}. */
+    public boolean canBeFilled() {
+      long left = 0;
+      for (int i = 0; i < choices.size() && left < min; i++) {
+        left += choices.get(i).soldOut() == null ? mostOf(choices.get(i)) : 0;
+      }
+      return left >= min;
+    }
+
+    public Option withFree(Integer count) {
+      return new Option(id, name, min, max, choices, variants, repeatable, half, count);
+    }
+
     public Option withChoices(List<MenuChoice> others) {
       return others == choices
           ? this
-          : new Option(id, name, min, max, others, variants, repeatable, half);
+          : new Option(id, name, min, max, others, variants, repeatable, half, free);
     }
 
     /**
@@ -403,7 +438,7 @@ public record Menu(String restaurantId, boolean demo, List<Category> categories)
         }
       }
       int least = offered.isEmpty() && !choices.isEmpty() ? 0 : min;
-      return new Option(id, name, least, max, offered, null, repeatable, half);
+      return new Option(id, name, least, max, offered, null, repeatable, half, free);
     }
 
     /** The option with each choice changed. */
@@ -428,20 +463,15 @@ public record Menu(String restaurantId, boolean demo, List<Category> categories)
 
     /** An option that some variants do not have cannot sell out the whole dish. */
     private boolean lacksChoices() {
-      int left = 0;
-      for (int i = 0; i < choices.size() && left < min; i++) {
-        MenuChoice choice = choices.get(i);
-        if (choice.soldOut() == null) {
-          left += mayRepeat(choice) ? min : 1;
-        }
-      }
-      return left < min
+      return !canBeFilled()
           && (choices.isEmpty() || choices.stream().anyMatch(MenuChoice::isForAllVariants));
     }
 
     /** The feature level that the option needs in an operation (R26). */
     int level() {
-      if (choices.stream().anyMatch(choice -> choice.kitchenName() != null)) {
+      if (free != null
+          || choices.stream()
+              .anyMatch(choice -> choice.kitchenName() != null || choice.max() != null)) {
         return FeatureLevel.TENTH;
       }
       if (repeatable != null

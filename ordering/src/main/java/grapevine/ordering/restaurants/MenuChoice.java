@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  *     of dishes and groups do not store it
  * @param rules null if there are none
  * @param kitchenName what the cooks call the choice; null if they use its name
+ * @param max how often the choice can be taken at most; null if only its option limits that
  */
 @NullMarked
 public record MenuChoice(
@@ -46,7 +47,9 @@ public record MenuChoice(
     @JsonView(FeatureLevel.Ninth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
         @Nullable ChoiceRules rules,
     @JsonView(FeatureLevel.Tenth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
-        @Nullable String kitchenName) {
+        @Nullable String kitchenName,
+    @JsonView(FeatureLevel.Tenth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
+        @Nullable Integer max) {
   public MenuChoice {
     Bounds.required("id", id, Bounds.ID_CHARS);
     Bounds.required("name", name, Bounds.NAME_CHARS);
@@ -57,9 +60,10 @@ public record MenuChoice(
     pricesByVariant = Variants.checkedPrices(pricesByVariant);
     rules = ChoiceRules.NONE.equals(rules) ? null : rules;
     Bounds.optional("kitchenName", kitchenName, Bounds.NAME_CHARS);
+    max = countOrNull("max", max);
   }
 
-  /** A choice without rules and a kitchen name. */
+  /** A choice without rules, a kitchen name and a limit. */
   public MenuChoice(
       String id,
       String name,
@@ -82,6 +86,7 @@ public record MenuChoice(
         pricesByVariant,
         dish,
         soldOut,
+        null,
         null,
         null);
   }
@@ -141,7 +146,8 @@ public record MenuChoice(
         dish,
         soldOut,
         rules,
-        kitchenName);
+        kitchenName,
+        max);
   }
 
   public MenuChoice withPrice(long pence) {
@@ -159,7 +165,8 @@ public record MenuChoice(
             dish,
             soldOut,
             rules,
-            kitchenName);
+            kitchenName,
+            max);
   }
 
   public MenuChoice withClaims(@Nullable List<String> diets, @Nullable List<String> contained) {
@@ -175,7 +182,8 @@ public record MenuChoice(
         dish,
         soldOut,
         rules,
-        kitchenName);
+        kitchenName,
+        max);
   }
 
   public MenuChoice withFullPrice(Menu.@Nullable FullPrice price) {
@@ -191,7 +199,8 @@ public record MenuChoice(
         dish,
         soldOut,
         rules,
-        kitchenName);
+        kitchenName,
+        max);
   }
 
   public MenuChoice withPricesByVariant(Map<String, Long> prices) {
@@ -207,7 +216,8 @@ public record MenuChoice(
         dish,
         soldOut,
         rules,
-        kitchenName);
+        kitchenName,
+        max);
   }
 
   public MenuChoice withDish(Menu.@Nullable DishReference named) {
@@ -223,7 +233,8 @@ public record MenuChoice(
         named,
         soldOut,
         rules,
-        kitchenName);
+        kitchenName,
+        max);
   }
 
   public MenuChoice withSoldOut(Menu.@Nullable SoldOut state) {
@@ -241,7 +252,8 @@ public record MenuChoice(
             dish,
             state,
             rules,
-            kitchenName);
+            kitchenName,
+            max);
   }
 
   public MenuChoice withRules(@Nullable ChoiceRules others) {
@@ -257,7 +269,8 @@ public record MenuChoice(
         dish,
         soldOut,
         others,
-        kitchenName);
+        kitchenName,
+        max);
   }
 
   public MenuChoice withKitchenName(@Nullable String other) {
@@ -275,7 +288,33 @@ public record MenuChoice(
             dish,
             soldOut,
             rules,
-            other);
+            other,
+            max);
+  }
+
+  public MenuChoice withMax(@Nullable Integer times) {
+    return new MenuChoice(
+        id,
+        name,
+        pricePence,
+        diet,
+        allergens,
+        onMenu,
+        fullPrice,
+        pricesByVariant,
+        dish,
+        soldOut,
+        rules,
+        kitchenName,
+        times);
+  }
+
+  /** A number of choices that fits into a basket line. 0 is not stored. */
+  static @Nullable Integer countOrNull(String field, @Nullable Integer count) {
+    if (count != null && (count < 0 || count > Bounds.CHOICES)) {
+      throw new IllegalArgumentException(field + " must be from 0 to " + Bounds.CHOICES);
+    }
+    return count == null || count == 0 ? null : count;
   }
 
   boolean isOnMenu() {

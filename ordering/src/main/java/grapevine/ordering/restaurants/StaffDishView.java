@@ -177,8 +177,7 @@ public record StaffDishView(
         shown.stream()
             .allMatch(
                 option ->
-                    option.choices().size() >= option.min()
-                        || option.choices().stream().anyMatch(option::mayRepeat));
+                    option.choices().stream().mapToLong(option::mostOf).sum() >= option.min());
     shown = Variants.map(shown, variant -> DietaryInfo.inFull(this, variant));
     List<MenuChoice> variants = Variants.of(shown);
     long pence = Variants.lowest(variants, FulfilmentType.DELIVERY).orElse(pricePence);

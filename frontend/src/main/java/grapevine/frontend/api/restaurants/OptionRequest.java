@@ -46,7 +46,8 @@ record OptionRequest(
     List<Choice> choices,
     @JsonInclude(JsonInclude.Include.NON_NULL) Boolean variants,
     @JsonInclude(JsonInclude.Include.NON_NULL) Boolean repeatable,
-    @JsonInclude(JsonInclude.Include.NON_NULL) HalfPricing half) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) HalfPricing half,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Integer free) {
 
   /**
    * @param soldOut ignored, so that a client can send back what it has read
@@ -63,7 +64,8 @@ record OptionRequest(
       @JsonInclude(JsonInclude.Include.NON_NULL) Menu.DishReference dish,
       @JsonInclude(JsonInclude.Include.NON_NULL) Menu.SoldOut soldOut,
       @JsonInclude(JsonInclude.Include.NON_NULL) ChoiceRules rules,
-      @JsonInclude(JsonInclude.Include.NON_NULL) String kitchenName) {}
+      @JsonInclude(JsonInclude.Include.NON_NULL) String kitchenName,
+      @JsonInclude(JsonInclude.Include.NON_NULL) Integer max) {}
 
   /** What a dish costs as one variant. */
   record FullPrice(Long pricePence, Long collectionPricePence) {
@@ -282,8 +284,18 @@ record OptionRequest(
                 && all.stream().allMatch(it -> it.dish() != null)),
         pointer + "/half",
         "A customer chooses exactly one dish for a half, so each choice must name a dish, and min and max must be 1.");
+    Integer included = count(pointer + "/free", free, now.map(Menu.Option::free));
+    unless(
+        !needsOne || free == null || free == 0,
+        pointer + "/free",
+        "Variants and halves cannot be free.");
     Menu.Option option =
-        new Menu.Option(optionId, checkedName, least, most, all, isVariants, repeats, pricing);
+        new Menu.Option(
+            optionId, checkedName, least, most, all, isVariants, repeats, pricing, included);
+    unless(
+        option.canBeFilled(),
+        pointer + "/min",
+        "The limits of the choices add up to less than the minimum.");
     // An old command line keeps a dish's variants without knowing it, and gives them every diet.
     return isVariants && variants == null
         ? DishSizeDetector.withoutAnyMadeUpClaims(option)
@@ -344,7 +356,17 @@ record OptionRequest(
             pointer + "/kitchenName",
             TextCleaner.line(sent.kitchenName),
             now.map(MenuChoice::kitchenName),
-            Bounds.NAME_CHARS));
+            Bounds.NAME_CHARS),
+        count(pointer + "/max", sent.max, now.map(MenuChoice::max)));
+  }
+
+  private static Integer count(String pointer, Integer sent, Optional<Integer> now) {
+    unless(
+        sent == null || (sent >= 0 && sent <= Bounds.CHOICES),
+        pointer,
+        "Enter a number from 0 to {{max}}.",
+        Map.of("max", Bounds.CHOICES));
+    return sent == null ? now.orElse(null) : sent;
   }
 
   private static ChoiceRules rules(String pointer, ChoiceRules sent) {

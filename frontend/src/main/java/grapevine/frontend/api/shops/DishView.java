@@ -135,9 +135,16 @@ record DishView(
         for (MenuChoice choice : left(option.choices())) {
           prices.addAll(
               Collections.nCopies(
-                  option.mayRepeat(choice) ? option.min() : 1, choice.pricePence()));
+                  Math.min(option.min(), option.mostOf(choice)), choice.pricePence()));
         }
-        pence += prices.stream().sorted(order).limit(option.min()).mapToLong(it -> it).sum();
+        pence +=
+            prices.stream()
+                .sorted(order)
+                .limit(option.min())
+                .sorted(Comparator.reverseOrder())
+                .skip(Objects.requireNonNullElse(option.free(), 0))
+                .mapToLong(it -> it)
+                .sum();
       }
     }
     return pence;

@@ -39,6 +39,11 @@ class PizzaApiTest {
         {'name':'Dip','min':1,'max':1,'choices':[{'id':'aioli','name':'Aioli','allergens':[],'rules':{'notWith':['Large']}}]}]}
       """;
 
+  private static final String WINGS =
+      """
+      {'category':'Sides','name':'Wings','pricePence':800,'options':[{'id':'dips','name':'Dips','repeatable':true,%s
+        'choices':[{'id':'ranch','name':'Ranch',%s'pricePence':100}]}]}""";
+
   private static final String FILE =
       """
       {"restaurant_id": 1, "categories": [{"name": "Pizza", "items": [
@@ -269,6 +274,46 @@ class PizzaApiTest {
   }
 
   @Test
+  void free_choices_and_limits_stay_until_an_edit_sends_zero() {
+    String wings = add(WINGS.formatted("'free':2,", "'max':3,"));
+    ObjectNode four = basket(wings, "ranch", "ranch", "ranch", "ranch");
+
+    shop.put("/menu/items/" + wings, WINGS.formatted("", "'rules':{},"));
+    assertThat(shop.quote("ann", four).path("subtotalPence").asLong()).isEqualTo(1000);
+    assertThat(issues(four)).containsExactly("Ranch: choose at most 3");
+
+    shop.put("/menu/items/" + wings, WINGS.formatted("'free':0,", "'max':0,"));
+    assertThat(shop.quote("ann", four).path("subtotalPence").asLong()).isEqualTo(1200);
+    assertThat(issues(four)).isEmpty();
+  }
+
+  @Test
+  void ordering_again_names_a_choice_that_is_now_above_its_limit() {
+    String wings = add(WINGS.formatted("", ""));
+    String order = done(shop.order("ann", basket(wings, "ranch", "ranch"))).path("id").asText();
+    shop.put("/menu/items/" + wings, WINGS.formatted("", "'max':1,"));
+
+    JsonNode again =
+        done(Person.account(frontEnd, "ann", Role.CUSTOMER).get("/v1/orders/" + order + "/basket"));
+
+    assertThat(again.at("/request/lines/0/choices")).isEmpty();
+    assertThat(again.path("missing").toString()).contains("2 × Ranch");
+  }
+
+  @Test
+  void free_choices_and_limits_that_cannot_work_are_refused() {
+    assertThat(refusal(WINGS.formatted("'free':31,", ""))).contains("/options/0/free", "0 to 30");
+    assertThat(refusal(WINGS.formatted("", "'max':-1,"))).contains("/options/0/choices/0/max");
+    assertThat(refusal(WINGS.formatted("'min':3,", "'max':2,"))).contains("less than the minimum");
+    assertThat(refusal(WINGS.formatted("'variants':true,'free':1,", "")))
+        .contains("cannot be free");
+
+    frontEnd.cluster().hasLevel(FeatureLevel.NINTH);
+    assertThat(refusal(WINGS.formatted("'free':1,", ""))).contains("UPGRADE_UNDER_WAY");
+    assertThat(refusal(WINGS.formatted("", "'max':1,"))).contains("UPGRADE_UNDER_WAY");
+  }
+
+  @Test
   void an_import_keeps_selling_days_and_switches_off_what_is_sold_out() {
     done(importing(FILE));
 
@@ -359,6 +404,10 @@ class PizzaApiTest {
     return done(owner().post("/v1/restaurants/" + shop.id() + "/menu/items", dish))
         .path("id")
         .asText();
+  }
+
+  private String refusal(String dish) {
+    return owner().post("/v1/restaurants/" + shop.id() + "/menu/items", dish).json().toString();
   }
 
   private Person owner() {

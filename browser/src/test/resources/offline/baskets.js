@@ -18,9 +18,9 @@ export async function compareBaskets(restaurantId, count) {
     const variant = oneOf(terms.variantsOf(dish));
     return dish.options.flatMap((/** @type {any} */ whole) => {
       const option = terms.optionFor(dish, whole, variant);
-      const wanted = option.choices.length === 0 ? 0 : Math.min(option.max, option.min + random(3));
+      const wanted = option.choices.length === 0 ? 0 : Math.min(option.max, option.min + random(3) + (option.free ?? 0));
       const picks = option.variants ? [variant] : Array.from({length: wanted}, () => oneOf(option.choices));
-      return picks.filter((choice, index) => terms.mayRepeat(option, choice) || picks.indexOf(choice) === index).map(choice => {
+      return picks.filter((choice, index) => picks.slice(0, index).filter(other => other === choice).length < terms.timesAllowed(option, choice)).map(choice => {
         const part = terms.partOf(menu, choice);
         return part ? {...choice, part, own: choicesFor(part)} : {...terms.withPizza(menu, choice), side: choice.rules?.halfPrice && oneOf([undefined, 'left', 'right'])};
       });
@@ -59,7 +59,7 @@ export async function compareBaskets(restaurantId, count) {
     JSON.stringify(here) === JSON.stringify(there) || differences.push(JSON.stringify({service, lines: request.lines, here, there}));
     for (const [index, {dish, choices}] of picked.entries()) {
       const has = {lines: true, kitchen: quote.lines[index].kitchen, sizes: terms.variantIn(dish, choices), sides: choices.some(each => each.side), halves: terms.halfPricing(dish),
-        deals: choices.some(each => each.part)};
+        deals: choices.some(each => each.part), free: dish.options.some((/** @type {any} */ option) => option.free) && choices.length > 3};
       Object.entries(has).filter(([, value]) => value).forEach(([name]) => (compared[name] = (compared[name] ?? 0) + 1));
     }
   }

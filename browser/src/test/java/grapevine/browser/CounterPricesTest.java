@@ -30,7 +30,7 @@ class CounterPricesTest {
       {'category':'Pizza','name':'%s',%s'options':[
         {'name':'Size','variants':true,'choices':[{'id':'s','name':'Small','fullPrice':{'pricePence':#}},
           {'id':'l','name':'Large','kitchenName':'大','fullPrice':{'pricePence':#,'collectionPricePence':#}}]},
-        {'name':'Toppings','repeatable':true,'choices':[{'id':'cheese','name':'Cheese','pricePence':~,'pricesByVariant':{'Large':~}},
+        {'name':'Toppings','repeatable':true,'free':%d,'choices':[{'id':'cheese','name':'Cheese','max':2,'pricePence':~,'pricesByVariant':{'Large':~}},
           {'id':'ham','name':'Ham','kitchenName':'火腿','pricePence':~,'rules':{'halfPrice':{'pricePence':~,'pricesByVariant':{'large':~}}}},
           {'id':'olives','name':'Olives','pricePence':~,'rules':{'halfPrice':{'pricePence':~},'notWith':['Small']}}]},
         {'name':'Without','choices':[{'id':'onions','name':'Onions','kitchenName':'洋葱'},{'id':'basil','name':'Basil'}]}]}""";
@@ -46,7 +46,7 @@ class CounterPricesTest {
   private static final String DEAL =
       """
       {'category':'Deals','name':'Night in','number':'S1','pricePence':#,'rules':{'collectionPricePence':#},'options':[
-        {'name':'Pizzas','min':2,'max':2,'choices':[{'id':'one','name':'One','dish':{'itemId':'%s','variantId':'s'}},
+        {'name':'Pizzas','min':2,'max':2,'free':1,'choices':[{'id':'one','name':'One','dish':{'itemId':'%s','variantId':'s'}},
           {'id':'other','name':'Other','pricePence':~,'dish':{'itemId':'%s','variantId':'l'}},
           {'id':'halves','name':'Halves','kitchenName':'双拼','pricePence':~,'dish':{'itemId':'%s','variantId':'l'}}]}]}""";
 
@@ -60,7 +60,7 @@ class CounterPricesTest {
   @AutoClose private final Browser browser = Browser.open(Browser.TABLET);
 
   @Test
-  void sizes_toppings_halves_deals_and_rounded_cash_cost_and_read_as_the_server_says()
+  void sizes_toppings_free_choices_halves_deals_and_rounded_cash_cost_and_read_as_the_server_says()
       throws IOException {
     Workers.owner(home, "Nina");
     String[] nina = Workers.session(home, "Nina");
@@ -70,7 +70,7 @@ class CounterPricesTest {
     Customer.post(shop + "/menu/import?replace=true", menu, nina);
     Customer.send("PUT", shop + "/payments", "{\"methods\":[\"CASH\"],\"cashStepPence\":5}", nina);
     String dips =
-        "{'name':'Dips','choices':[{'name':'Garlic','kitchenName':'蒜'},{'name':'Chilli'}]}";
+        "{'name':'Dips','free':1,'choices':[{'name':'Garlic','kitchenName':'蒜','pricePence':60},{'name':'Chilli','pricePence':75}]}";
     String group =
         Customer.post(shop + "/menu/option-groups", dips.replace('\'', '"'), nina)
             .path("id")
@@ -78,9 +78,9 @@ class CounterPricesTest {
     String one =
         add(
             PIZZA.formatted(
-                "One", "'number':'18','kitchenName':'一号','optionGroupIds':['" + group + "'],"),
+                "One", "'number':'18','kitchenName':'一号','optionGroupIds':['" + group + "'],", 0),
             nina);
-    String other = add(PIZZA.formatted("Other", ""), nina);
+    String other = add(PIZZA.formatted("Other", "", 2), nina);
     String halves = "";
     for (String pricing : List.of("HIGHER", "AVERAGE")) {
       halves =
@@ -107,7 +107,7 @@ class CounterPricesTest {
     System.out.println("Lines compared: " + result.get("compared"));
     assertThat((List<?>) result.get("differences")).isEmpty();
     assertThat(((Map<?, ?>) Objects.requireNonNull(result.get("compared"))).values())
-        .hasSize(6)
+        .hasSize(7)
         .allMatch(count -> (Long) count >= 10);
   }
 

@@ -145,6 +145,44 @@ class PizzeriaTest {
   }
 
   @Test
+  void the_owner_includes_two_dips_and_limits_one_and_a_customer_sees_what_is_left() {
+    String wings =
+        """
+        {"category": "Sides", "name": "Wings", "pricePence": 800, "options": [{"name": "Dips", "repeatable": true, "min": 1, "choices": [
+          {"name": "Ranch", "pricePence": 100}, {"name": "Truffle", "pricePence": 150}, {"name": "Chilli", "pricePence": 100}]}]}""";
+    String id =
+        Customer.post(menuOf(home) + "/items", wings, Workers.session(home, "Nina"))
+            .path("id")
+            .asText();
+    await().until(() -> menu(home).contains("Wings"));
+    open("menu");
+    browser.click("//h3/a[contains(., 'Wings')]");
+    browser.type("[data-option=free]", "2");
+    browser.click("[data-option=limits]");
+    browser.type("[data-choice=max]", "2");
+    Workers.look(browser, "free choices and limits");
+    browser.picture("free-choices-editor");
+    browser.click("#save-dish");
+    await().until(() -> menu(home).contains("\"free\":2"));
+
+    browser.visit(home + "/#/menu/" + Customer.RESTAURANT + "?postcode=DH1+3LE");
+    browser.click(".shop[data-live] .dish[data-dish=" + id + "] > button");
+    browser.awaitText("dialog .sheet-price", "£8.00");
+    browser.click(ROW.formatted("Ranch") + "/label");
+    browser.awaitText("dialog .allowance", "Free choices left: 1 of 2.");
+    browser.picture("free-choices-left");
+    browser.click("[aria-label='One more: Ranch']");
+    browser.find("[aria-label='One more: Ranch']:disabled");
+    browser.awaitText("dialog .actions", "£8.00");
+    browser.click(ROW.formatted("Truffle") + "/label");
+
+    browser.awaitText(ROW.formatted("Ranch"), "1 free, then +£1.00");
+    browser.awaitText("dialog .actions", "£9.00");
+    browser.picture("free-choices-used");
+    assertThat(browser.complaints()).isEmpty();
+  }
+
+  @Test
   void the_preview_says_in_sentences_what_is_sold_differently() throws IOException {
     open("file");
 

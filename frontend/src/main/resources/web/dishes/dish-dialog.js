@@ -6,8 +6,8 @@ import {money} from '../shared/format.js';
 import {t, tParts} from '../shared/i18n.js';
 import {momentOf} from '../shared/opening.js';
 import {picture, pictureUrl} from '../shared/picture.js';
-import {basePence, choicePence, CHOICES_MAX, entryOf, firstChoices, halfPricing, lineOf, mayRepeat, namesOf, optionFor, partOf, priceText, rulesOf, rulesText,
-  sizeOf, unitPence, variantIn, variantsOf, withPizza} from './dish-terms.js';
+import {basePence, charged, choicePence, CHOICES_MAX, entryOf, firstChoices, halfPricing, lineOf, mayRepeat, namesOf, optionFor, partOf, priceText, rulesOf,
+  rulesText, sizeOf, timesAllowed, unitPence, variantIn, variantsOf, withPizza} from './dish-terms.js';
 
 /** A longer group is folded, unless it needs an answer. */
 const OPEN_ROWS_MAX = 8;
@@ -102,7 +102,8 @@ function optionGroups(id, dish, changed, more) {
 function optionGroup(id, dish, option, changed, more) {
   const {against = () => null, before} = more;
   const isOpen = choice => choice && !choice.soldOut && !against(dish, option, choice);
-  const kept = (before ?? []).map(was => option.choices.find(choice => choice.id === was.id)).filter(isOpen).slice(0, option.max);
+  const kept = (before ?? []).map(was => option.choices.find(choice => choice.id === was.id)).filter(isOpen)
+    .filter((choice, index, all) => all.slice(0, index).filter(other => other === choice).length < timesAllowed(option, choice)).slice(0, option.max);
   // Another variant may lack some of these. They come back if the customer returns to this one.
   let ticked = kept.length > 0 || (before && option.min === 0) ? kept : firstChoices(option).filter(isOpen);
   let offered = option;
@@ -117,23 +118,37 @@ function optionGroup(id, dish, option, changed, more) {
   const summary = h('summary');
   const isFolded = option.choices.length > OPEN_ROWS_MAX && !option.variants && ticked.length >= option.min;
   const list = h('div', {class: 'choice-lines'}, rows);
+  const allowance = option.free ? h('p', {class: 'hint allowance', 'aria-live': 'polite'}) : null;
   const element = h('fieldset', {id}, h('legend', {}, option.name, ' ', h('span', {class: option.min > 0 ? 'tag warn' : 'tag'}, rule(option))),
-    isFolded ? h('details', {}, summary, list) : list);
+    allowance, isFolded ? h('details', {}, summary, list) : list);
   return Object.assign(element, {option, picked,
     open: () => count() < offered.min || count() > offered.max ? element : rows.map(row => row.open()).find(Boolean),
     update: variant => {
       offered = optionFor(dish, option, variant);
       element.hidden = offered.choices.length === 0;
       const isFull = option.max > 1 && count() >= option.max;
+      const free = allowance && freeOf(dish, offered, picked(), variant);
+      allowance && setText(allowance, free.text);
       rows.forEach(row => {
         row.hidden = !offered.choices.includes(row.choice);
-        row.update(variant, countOf(row.choice), isFull);
+        row.update(variant, countOf(row.choice), isFull, free);
       });
       setText(summary, namesOf(picked()).join(', ') || t('Show all {{number}}', {number: offered.choices.length}));
     }});
 }
 
-/** One choice with its quantity and side. It has choice, picked(times), open() and update(variant, times, isFull). */
+/** How an option's free choices are used: `left`, timesOf(choice), and a `text` that says so. A choice without a price uses none. */
+function freeOf(dish, option, picked, variant) {
+  const used = charged(dish, variant ? [...picked, variant] : picked).slice(0, picked.length).filter(choice => choice.pence < choicePence(choice, variant));
+  const all = Math.min(option.free, option.max);
+  const left = Math.max(0, all - used.length);
+  const prices = new Set(option.choices.map(choice => choicePence(choice, variant)).filter(Boolean));
+  const canDiffer = option.max > all && (prices.size > 1 || option.choices.some(choice => choice.rules?.halfPrice));
+  return {left, timesOf: choice => used.filter(({id}) => id === choice.id).length,
+    text: [t('Free choices left: {{left}} of {{all}}.', {left, all}), canDiffer && t('The most expensive ones are free.')].filter(Boolean).join(' ')};
+}
+
+/** One choice with its quantity and side. It has choice, picked(times), open() and update(variant, times, isFull, free). */
 function choiceRow(groupId, dish, option, choice, setTimes, changed, more) {
   const {service, menu, isPart, against = () => null, before = []} = more;
   const id = `${groupId}-${choice.id}`;
@@ -141,7 +156,8 @@ function choiceRow(groupId, dish, option, choice, setTimes, changed, more) {
   const why = choice.soldOut || pizza?.inStock === false ? soldOutText(choice.soldOut ?? pizza) : against(dish, option, choice) && t('Excluded by your filters: {{reason}}', {reason: against(dish, option, choice)});
   const box = h('input', {type: option.max === 1 && option.min === 1 ? 'radio' : 'checkbox', name: groupId, value: choice.id, onchange: () => setTimes(Number(box.checked))});
   const price = h('span', {class: 'price'});
-  const again = mayRepeat(option, choice) && option.max > 1 ? repeater(choice, setTimes) : null;
+  const most = timesAllowed(option, choice);
+  const again = most > 1 ? repeater(choice, setTimes) : null;
   const sides = choice.rules?.halfPrice && sidePicker(`${id}-side`, choice, before.find(was => was.id === choice.id)?.side, changed);
   const onSide = () => sides?.chosen() ? {...choice, side: sides.chosen()} : withPizza(menu, choice);
   const part = partOf(menu, choice);
@@ -150,20 +166,22 @@ function choiceRow(groupId, dish, option, choice, setTimes, changed, more) {
   const controls = h('div', {class: 'choice-controls'}, again, sides);
   const element = h('div', {class: 'choice-line'},
     h('label', {class: 'choice'}, box, h('span', {}, choice.name, ' ', part ? partFacts(part, choice) : choiceFacts(dish, option, choice),
-      rules ? h('span', {class: 'facts small'}, rules) : null, why && h('span', {class: 'facts small ruled-out'}, why)), price),
+      rules ? h('span', {class: 'facts small'}, rules) : null,
+      mayRepeat(option, choice) && most < option.max ? h('span', {class: 'facts small'}, t('Up to {{max}}', {max: most})) : null,
+      why && h('span', {class: 'facts small ruled-out'}, why)), price),
     controls, portions);
   return Object.assign(element, {choice, open: () => portions?.open(), picked: times => portions?.picked(times) ?? Array(times).fill(onSide()),
-    update: (variant, times, isFull) => {
+    update: (variant, times, isFull, free) => {
       box.checked = times > 0;
       box.disabled = Boolean(why) || (isFull && !box.checked);
       controls.hidden = times === 0 || !(again || sides);
       element.classList.toggle('chosen', times > 0);
       element.classList.toggle('wide', times > 0 && Boolean(again || sides || portions));
-      setText(price, pizza ? halfText(dish, pizza, variant ?? dish.size, more) : !option.variants ? extraText(dish, times > 0 ? onSide() : choice, variant)
+      setText(price, pizza ? halfText(dish, pizza, variant ?? dish.size, more) : !option.variants ? withFree(extraText(dish, times > 0 ? onSide() : choice, variant), choice, times, free)
         : isPart ? plus(basePence(dish, choice, service) - basePence(dish, null, service))
           : halfPricing(dish) ? t('from {{price}}', {price: money(basePence(dish, choice, service))}) : money(basePence(dish, choice, service)));
       portions?.update(times);
-      again?.update(times, isFull);
+      again?.update(times, isFull || times >= most);
     }});
 }
 
@@ -232,6 +250,16 @@ function extraText(dish, choice, variant) {
   const prices = (variant || variantsOf(dish).length === 0 ? [variant] : variantsOf(dish)).map(each => choicePence(choice, each));
   const lowest = Math.min(...prices);
   return Math.max(...prices) > lowest ? t('from {{price}}', {price: `+${money(lowest)}`}) : plus(lowest);
+}
+
+/** What a row says in place of its price, as far as the choice is free or would be. */
+function withFree(price, choice, times, free) {
+  if (!free || !price) {
+    return price;
+  }
+  const count = free.timesOf(choice);
+  const isFree = times > 0 ? count === times : free.left > 0;
+  return isFree ? t('free_choice') : count > 0 ? t('{{number}} free, then {{price}}', {number: count, price}) : price;
 }
 
 /** The price of the whole pizza, once the size is known. In a deal, it is what the pizza costs more than the cheapest. */

@@ -7,7 +7,7 @@ import {t} from '../shared/i18n.js';
 import {dishPicker} from './dish-picker.js';
 import {fieldsOfRows, fold, refuse} from './kitchen-form.js';
 import {isDeal} from './kitchen-menu-parts.js';
-import {CHOICES_MAX, howMany, optionalAmount} from './kitchen-options.js';
+import {CHOICES_MAX, freeField, howMany, limitField, optionalAmount} from './kitchen-options.js';
 
 const RULES = [[t('One'), () => [1, 1]], [t('Two'), () => [2, 2]], [t('Three'), () => [3, 3]], [t('Four'), () => [4, 4]], [t('One or none'), () => [0, 1]]];
 
@@ -18,6 +18,7 @@ const RULES = [[t('One'), () => [1, 1]], [t('Two'), () => [2, 2]], [t('Three'), 
 export function stepEditor(dishes, option = {name: '', min: 1, max: 1, choices: []}) {
   const name = field(t('Step name'), {value: option.name, required: true, autocomplete: 'off', 'data-step': 'name'}, t('For example, Pizzas or Drink.'));
   const count = howMany(option, RULES);
+  const free = freeField(option);
   const entries = entriesOf(dishes, option.choices);
   const place = entry => entry.choice ? option.choices.indexOf(entry.choice) : option.choices.length;
   const rows = () => entries.filter(entry => entry.isChosen).sort((one, other) => place(one) - place(other)).map(entry => (entry.row ??= partRow(entry)));
@@ -31,16 +32,16 @@ export function stepEditor(dishes, option = {name: '', min: 1, max: 1, choices: 
   show();
   const charged = () => rows().filter(row => row.read().pricePence > 0).map(row => row.name()).join(', ');
   return Object.assign(h('div', {class: 'deal-step'}, h('div', {class: 'pair'}, name, count), from,
-    fold({title: t('Extra charges'), class: 'step-fold', gist: charged}, charges)), {
+    fold({title: t('Extra charges'), class: 'step-fold', gist: charged}, charges, free)), {
     option,
     name: () => name.input.value.trim(),
-    fields: () => ({'/name': name, '/min': count.rule, ...fieldsOfRows('/choices', rows())}),
+    fields: () => ({'/name': name, '/min': count.rule, '/free': free, ...fieldsOfRows('/choices', rows())}),
     read() {
       const choices = rows().map(row => row.read());
       // Customers may take the same dish twice, so a step can ask for more dishes than it lists.
       const range = choices.length === 0 ? refuse(name, t('Tick at least one dish for this step.'))
         : choices.length > CHOICES_MAX ? refuse(name, t('A step can offer at most {{max}} dishes, and {{number}} are ticked.', {max: CHOICES_MAX, number: choices.length})) : count.read(Infinity);
-      return range && {...option, ...range, name: name.input.value.trim(), choices};
+      return range && {...option, ...range, name: name.input.value.trim(), choices, free: free.read()};
     },
   });
 }
@@ -67,9 +68,10 @@ function partRow(entry) {
   const choice = entry.choice ?? {name: entry.name, dish: entry.dish};
   const name = field(t('Name in the deal'), {value: choice.name, required: true, autocomplete: 'off'});
   const price = field(withSymbol(t('Extra charge')), {...optionalAmount(choice.pricePence || undefined, t('included')), 'data-step': 'price'});
-  return Object.assign(h('li', {}, h('div', {class: 'cells'}, name, price)), {
+  const limit = limitField(choice);
+  return Object.assign(h('li', {}, h('div', {class: 'cells'}, name, price, !limit.hidden && limit)), {
     name: () => name.input.value.trim(),
-    fields: () => ({'/name': name, '/pricePence': price}),
-    read: () => ({...choice, name: name.input.value.trim(), pricePence: penceOf(price) ?? 0}),
+    fields: () => ({'/name': name, '/pricePence': price, '/max': limit}),
+    read: () => ({...choice, name: name.input.value.trim(), pricePence: penceOf(price) ?? 0, max: limit.read()}),
   });
 }

@@ -3,6 +3,7 @@
 import {CHOICES_MAX as LINE_CHOICES_MAX} from '../dishes/dish-terms.js';
 import {amountInput, penceOf, withSymbol} from '../shared/amounts.js';
 import {checkbox, field, fill, h, select, setText} from '../shared/dom.js';
+import {isAvailable} from '../shared/features.js';
 import {t} from '../shared/i18n.js';
 import {choiceFacts} from './kitchen-allergens.js';
 import {complete, fieldsOfRows, growing, refuse} from './kitchen-form.js';
@@ -20,6 +21,17 @@ const mostOf = (choices, isRepeatable) => isRepeatable ? Math.max(choices, LINE_
 
 /** The attributes of a field for money that may stay empty. */
 export const optionalAmount = (pence, placeholder) => ({...amountInput(pence), required: false, placeholder});
+
+/** A field for a number of choices that may stay empty. read() gives 0 to remove a stored number, because the API keeps what is left out. */
+function optionalCount(label, stored, attributes, hint) {
+  const element = field(label, {type: 'number', min: 1, max: LINE_CHOICES_MAX, inputmode: 'numeric', value: String(stored ?? ''), ...attributes}, hint);
+  return Object.assign(element, {hidden: !isAvailable('freeChoices'), read: () => (element.parentNode && Number(element.input.value)) || (stored && 0)});
+}
+
+export const freeField = option => optionalCount(t('Free choices'), option.free, {min: 0, 'data-option': 'free'},
+  t('For example, 2 for “two dips free”. If customers choose more, the most expensive ones are free.'));
+
+export const limitField = choice => optionalCount(t('At most'), choice.max, {'data-choice': 'max'});
 
 /** An element with read(count): {min, max} for that many choices, or null after a complaint. */
 export function howMany({min, max, choices, repeatable}, rules = RULES) {
@@ -52,6 +64,8 @@ export function optionEditor(sizes, option = {name: '', min: 1, max: 1, choices:
   const bySize = checkbox(t('Prices depend on the size'), {checked: hadSizes, 'data-option': 'by-size'});
   const repeatable = checkbox(t('A choice can be taken more than once, as in double cheese'), {checked: Boolean(option.repeatable), 'data-option': 'repeatable'});
   const halves = checkbox(t('A choice can go on the left or the right half'), {checked: option.choices.some(choice => choice?.rules?.halfPrice), 'data-option': 'halves'});
+  const limits = checkbox(t('A choice can have its own limit, as in two patties at most'), {checked: option.choices.some(choice => choice?.max), 'data-option': 'limits'});
+  const free = freeField(option);
   const named = kitchenNamesBox(option.choices);
   const halvesHint = h('p', {class: 'hint'}, t('Enter each price for one half, or 0 if it is free. A choice without one goes only on the whole dish.'));
   const hint = h('p', {class: 'hint'}, t('Sizes without a price cost what you enter under “Other”. If that is empty, they cost the highest price in the row.'));
@@ -71,19 +85,21 @@ export function optionEditor(sizes, option = {name: '', min: 1, max: 1, choices:
     bySize.hidden = columns.length === 0;
     hint.hidden = bySize.hidden || !bySize.input.checked;
     halvesHint.hidden = !halves.input.checked;
-    choices.rows().forEach(row => row.show(columns, !hint.hidden, halves.input.checked, named.input.checked));
+    limits.hidden = free.hidden || !(repeatable.input.checked || option.choices.some(choice => choice?.dish));
+    choices.rows().forEach(row => row.show(columns, !hint.hidden, halves.input.checked, named.input.checked, !limits.hidden && limits.input.checked));
   };
   refresh();
-  return Object.assign(h('div', {class: 'option', onchange: refresh}, h('div', {class: 'pair'}, name, count), repeatable, halves, halvesHint, bySize, hint,
-    named, choices, neutral, unstated), {
+  return Object.assign(h('div', {class: 'option', onchange: refresh}, h('div', {class: 'pair'}, name, count), free, repeatable, limits, halves, halvesHint,
+    bySize, hint, named, choices, neutral, unstated), {
     option, refresh,
     name: () => name.input.value.trim(),
     rename: (before, now) => choices.rows().forEach(row => row.rename(before, now)),
-    fields: () => ({'/name': name, '/min': count.rule, ...fieldsOfRows('/choices', choices.rows())}),
+    fields: () => ({'/name': name, '/min': count.rule, '/free': free, ...fieldsOfRows('/choices', choices.rows())}),
     read() {
       const read = complete(choices.rows().map(row => row.read(hadSizes)));
       const range = read && (read.length === 0 ? refuse(name, t('Add at least one choice.')) : count.read(mostOf(read.length, repeatable.input.checked)));
-      return range && {...option, ...range, name: name.input.value.trim(), choices: read, repeatable: repeatable.input.checked || (option.repeatable && false)};
+      return range && {...option, ...range, name: name.input.value.trim(), choices: read, free: free.read(),
+        repeatable: repeatable.input.checked || (option.repeatable && false)};
     },
   });
 }
@@ -92,6 +108,7 @@ function choiceRow(choice = {name: '', pricePence: 0}) {
   const name = field(t('Choice'), {value: choice.name, required: true, autocomplete: 'off', 'data-choice': 'name'});
   const whole = priceCells(name, {...choice, pricePence: choice.pricePence || (choice.pricesByVariant && 0)}, 'price', 'data-size');
   const kitchenName = kitchenNameCell(choice, name);
+  const limit = limitField(choice);
   const half = priceCells(h('span', {class: 'field half-name'}, t('On one half')), choice.rules?.halfPrice ?? {}, 'half-price', 'data-half-size');
   const facts = choiceFacts(choice, {diet: t('With this choice, the dish is still suitable for'), allergens: t('Allergens in this choice')});
   const lacking = lackingSizes(choice.rules?.notWith ?? []);
@@ -100,7 +117,8 @@ function choiceRow(choice = {name: '', pricePence: 0}) {
     facts,
     name: () => name.input.value.trim(),
     pricedSizes: () => [...whole.pricedSizes(), ...half.pricedSizes(), ...lacking.read()],
-    show(sizes, isBySize, hasHalves, hasKitchenNames) {
+    show(sizes, isBySize, hasHalves, hasKitchenNames, hasLimits) {
+      hasLimits ? limit.parentNode ?? whole.append(limit) : limit.remove();
       kitchenName.show(hasKitchenNames);
       whole.showSizes(isBySize ? sizes : [], t('free_choice'));
       half.showSizes(isBySize ? sizes : [], '');
@@ -108,14 +126,14 @@ function choiceRow(choice = {name: '', pricePence: 0}) {
       lacking.showSizes(sizes);
     },
     rename: (before, now) => [whole, half, lacking].forEach(each => each.rename(before, now)),
-    fields: () => ({'/name': name, '/kitchenName': kitchenName, '/pricePence': whole.price, '/rules/halfPrice/pricePence': half.price}),
+    fields: () => ({'/name': name, '/kitchenName': kitchenName, '/max': limit, '/pricePence': whole.price, '/rules/halfPrice/pricePence': half.price}),
     /** @param hadSizes the API keeps prices by size that a request leaves out */
     read(hadSizes) {
       const stated = facts.read();
       const {pricePence = 0, pricesByVariant = hadSizes ? {} : undefined} = whole.read();
       const halfPrice = half.hidden || half.read().pricePence === undefined ? undefined : half.read();
       const notWith = lacking.read();
-      return stated && {...choice, ...stated, name: name.input.value.trim(), kitchenName: kitchenName.read(), pricePence, pricesByVariant,
+      return stated && {...choice, ...stated, name: name.input.value.trim(), kitchenName: kitchenName.read(), max: limit.read(), pricePence, pricesByVariant,
         rules: stated.rules || halfPrice || notWith.length > 0 ? {...stated.rules, halfPrice, notWith} : undefined};
     },
   });

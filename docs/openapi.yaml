@@ -7585,6 +7585,12 @@ components:
         choices: {type: array, items: {$ref: '#/components/schemas/Choice'}}
         variants: {type: boolean, description: 'True if the choices are the variants of the dish. On the menu, each has its diets and allergens in full'}
         repeatable: {type: boolean, description: True if a choice can be taken several times. A dish of a meal deal always can}
+        free:
+          description: >-
+            How many choices cost nothing. The dearest ones are free, whatever their order in the request. Each repetition counts as one, and so does
+            a choice on one half. Absent if none are free
+          type: integer
+          minimum: 1
         half: {$ref: '#/components/schemas/HalfPricing'}
     HalfPricing:
       description: >-
@@ -7610,6 +7616,7 @@ components:
         soldOut: {$ref: '#/components/schemas/SoldOut'}
         rules: {$ref: '#/components/schemas/ChoiceRules'}
         kitchenName: {$ref: '#/components/schemas/KitchenName'}
+        max: {type: integer, minimum: 1, description: 'How often a choice that can be repeated can be taken, on all sides together. Absent if only its option limits it'}
     ChoiceRules:
       description: How a choice is offered. Needs feature level 9
       type: object
@@ -7869,8 +7876,8 @@ components:
       items: {$ref: '#/components/schemas/OptionRequest'}
     OptionRequest:
       description: >-
-        If an option or choice has the id of an existing one, an absent `variants`, `repeatable`, `half`, `pricesByVariant`, `dish`, `rules` or
-        `kitchenName` keeps its value, and so does the collection price of a variant without `fullPrice`.
+        If an option or choice has the id of an existing one, an absent `variants`, `repeatable`, `half`, `free`, `pricesByVariant`, `dish`, `rules` or
+        `kitchenName` keeps its value. So do the `max` of a choice, and the collection price of a variant without `fullPrice`.
       type: object
       additionalProperties: false
       required: [name, choices]
@@ -7882,6 +7889,7 @@ components:
         variants: {type: [boolean, 'null'], description: 'True if the choices are the variants of the dish. Allowed for one option of a dish, and not for a shared group'}
         repeatable: {type: [boolean, 'null'], description: 'True if a choice can be taken several times. The default of `max` is then at least 30. Needs feature level 9'}
         half: {anyOf: [{$ref: '#/components/schemas/HalfPricing'}, {type: 'null'}], description: 'Not allowed for a shared group'}
+        free: {type: [integer, 'null'], minimum: 0, maximum: 30, description: 'How many choices cost nothing; 0 for none. Not allowed for variants or a half. Needs feature level 10'}
         choices:
           type: array
           minItems: 1
@@ -7902,6 +7910,7 @@ components:
               dish: {anyOf: [{$ref: '#/components/schemas/DishReference'}, {type: 'null'}]}
               rules: {anyOf: [{$ref: '#/components/schemas/ChoiceRules'}, {type: 'null'}], description: 'Send `{}` to remove them'}
               kitchenName: {$ref: '#/components/schemas/KitchenName'}
+              max: {type: [integer, 'null'], minimum: 0, maximum: 30, description: 'How often the choice can be taken; 0 removes the limit. Needs feature level 10'}
               soldOut: {$ref: '#/components/schemas/SoldOut', description: 'Ignored, so that you can send back what you have read'}
     FullPrice:
       description: What the dish costs as this variant

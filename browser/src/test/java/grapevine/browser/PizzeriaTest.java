@@ -176,7 +176,7 @@ class PizzeriaTest {
     browser.awaitText("dialog .actions", "£8.00");
     browser.click(ROW.formatted("Truffle") + "/label");
 
-    browser.awaitText(ROW.formatted("Ranch"), "1 free, then +£1.00");
+    browser.awaitText("dialog .choice-line", "1 free, then +£1.00");
     browser.awaitText("dialog .actions", "£9.00");
     browser.picture("free-choices-used");
     assertThat(browser.complaints()).isEmpty();

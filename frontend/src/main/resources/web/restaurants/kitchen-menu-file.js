@@ -197,6 +197,7 @@ const REFUSED = {
   PRICES_AMBIGUOUS: t('All the prices in the file are whole numbers with no unit. Check the price of one dish, then choose.'),
   NO_PRICE_COLUMN: t('The file has no prices that we could find. Add a column with the heading “Price”, or choose the column below.'),
   NAME_COLUMN_UNCLEAR: t('We cannot tell which column has the names of the dishes. Choose it below.'),
+  PRICE_COLUMN_UNCLEAR: t('We cannot tell which column has the prices. Choose it below.'),
   NOT_A_MENU: t('This does not look like a menu. Choose a table with a dish in each row, or a menu that another service has exported.'),
   OTHER_CURRENCY: t('The prices are not in {{currency}}, and we do not convert currencies. Enter them in {{currency}}, with {{symbol}}, and choose the file again.', {currency: MAJOR, symbol}),
   PRICES_WITHOUT_TAX: t('The prices are marked as without tax. Enter the prices that customers pay and choose the file again, or choose their column below.'),

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -20,6 +21,11 @@ final class Allergens {
 
   /** Wheat counts as gluten where the region lists gluten. Gluten never counts as wheat. */
   private static final MenuWords GROUPS = new MenuWords("allergenGroups");
+
+  /**
+   * "Shellfish" may mean several allergens. It counts as all, so that none is said to be absent.
+   */
+  private static final MenuWords WIDER = new MenuWords("widerAllergens");
 
   private static final Pattern AND = Pattern.compile(" " + MenuWords.PHRASES.pattern("and") + " ");
   private static final Pattern CONTAINS =
@@ -56,8 +62,18 @@ final class Allergens {
 
   /** Of the field that a dish or a choice has in JSON. */
   static List<String> read(JsonNode list, ImportCollector findings, String owner) {
-    return read(
-        LenientJson.joined(list), findings, findings.text("Allergens of {{dish}}", owner), null);
+    return read(joined(list), findings, findings.text("Allergens of {{dish}}", owner), null);
+  }
+
+  /** A member without a name, such as a bare id, stays in the list as a word that nobody knows. */
+  static String joined(JsonNode list) {
+    return LenientJson.list(list).stream()
+        .map(
+            member ->
+                member.isContainerNode() && LenientJson.text(member, "name") == null
+                    ? "?"
+                    : LenientJson.joined(member))
+        .collect(Collectors.joining(","));
   }
 
   /** Of a list that {@link #read} does not understand. */
@@ -83,8 +99,10 @@ final class Allergens {
     String word = CONTAINS.matcher(written).replaceAll("").strip();
     String otherNumber = word.endsWith("s") ? word.substring(0, word.length() - 1) : word + "s";
     return Stream.of(word, otherNumber)
-        .map(form -> WORDS.has(form) ? form : WORDS.meaning(form))
+        .flatMap(
+            form -> Stream.of(WORDS.has(form) ? form : WORDS.meaning(form), WIDER.meaning(form)))
         .filter(Objects::nonNull)
+        .flatMap(allergens -> Stream.of(allergens.split(" ", -1)))
         .flatMap(allergen -> Stream.of(allergen, GROUPS.meaning(allergen)))
         .filter(allergen -> allergen != null && region.conventions().allergens().contains(allergen))
         .distinct()

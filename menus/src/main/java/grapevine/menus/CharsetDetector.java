@@ -89,7 +89,8 @@ final class CharsetDetector {
   private static boolean isBinary(byte[] file) {
     int controls = 0;
     for (byte b : file) {
-      controls += b >= 0 && b < ' ' && b != '\n' && b != '\r' && b != '\t' ? 1 : 0;
+      // A terminal's colours and links are written with the escape and the bell.
+      controls += b >= 0 && b < ' ' && "\n\r\t\033\007".indexOf(b) < 0 ? 1 : 0;
     }
     return controls > file.length / 50;
   }

@@ -1,5 +1,6 @@
 package grapevine.menus;
 
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -60,6 +61,9 @@ final class ColumnRoleGuesser {
 
   private static final int LONG_NAME = 30;
   private static final int LONG_NAME_WORDS = 3;
+
+  /** So many prices in a row do not each exceed the one before. */
+  private static final int LONG_SERIES = 10;
 
   /** Enough rows to tell. */
   private static final int SAMPLE_ROWS = 500;
@@ -255,6 +259,38 @@ final class ColumnRoleGuesser {
 
   boolean holdsMoney(int column) {
     return count(column, cell -> ParsedPrice.read(cell, currencies).isMoney()) > 0;
+  }
+
+  /** Whether its numbers are all 0, or count up as article numbers do. */
+  boolean holdsNoPrices(int column) {
+    List<String> cells =
+        rows.stream()
+            .filter(row -> ParsedPrice.read(row.cell(column), currencies).isNumber())
+            .map(row -> row.text(column))
+            .toList();
+    return !cells.isEmpty()
+        && (cells.stream().allMatch(this::isZero)
+            || (cells.stream().allMatch(cell -> cell.matches("[0-9]{1,18}"))
+                && countUp(cells.stream().map(Long::valueOf).toList())));
+  }
+
+  private boolean isZero(String cell) {
+    BigDecimal value = ParsedPrice.read(cell, currencies).value();
+    return value != null && value.signum() == 0;
+  }
+
+  /**
+   * Ids never repeat. They have gaps where items were deleted, and a list may be sorted by name.
+   */
+  private static boolean countUp(List<Long> numbers) {
+    List<Long> sorted = numbers.stream().distinct().sorted().toList();
+    long steps =
+        IntStream.range(1, sorted.size())
+            .filter(i -> sorted.get(i) - sorted.get(i - 1) == 1)
+            .count();
+    return sorted.size() == numbers.size()
+        && ((steps > 1 && 2 * steps >= sorted.size())
+            || (sorted.size() >= LONG_SERIES && sorted.equals(numbers)));
   }
 
   /** Whether most of its cells are as long as descriptions are. */

@@ -154,9 +154,18 @@ final class Columns {
 
   /** Leaves this use without a column, if its column was only guessed. */
   void withdrawGuess(ColumnRole use) {
-    if (guessed.remove(of(use))) {
-      byUse.remove(use).forEach(uses::remove);
+    if (all(use).stream().anyMatch(this::isGuessed)) {
+      withdraw(use);
     }
+  }
+
+  /** Leaves this use without a column, for the owner to choose one. */
+  void withdraw(ColumnRole use) {
+    for (int column : all(use)) {
+      uses.remove(column);
+      guessed.remove(column);
+    }
+    byUse.remove(use);
   }
 
   boolean isGuessed(int column) {

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -52,6 +53,8 @@ final class DietAndAllergenReader {
       Pattern.compile(
           "\\b(v|vg|ve)\\b\\)? ?(?:[=:–-]|is|means)? ?(?:suitable for )?(vegan|vegetarian)|(vegan|vegetarian) ?[(=] ?(v|vg|ve)\\b");
 
+  private static final MenuWords OTHER_MARKS = new MenuWords("besideAllergens");
+
   /** Fewer columns that are named like allergens may be anything, such as kinds of fish. */
   private static final int FEWEST_ALLERGEN_COLUMNS = 3;
 
@@ -64,6 +67,10 @@ final class DietAndAllergenReader {
 
   private final Map<Integer, List<String>> allergenMarks = new TreeMap<>();
   private final int mayContain;
+  private final List<TableRow> rows;
+
+  /** Found at the first dish, when the other columns have their uses. */
+  private Set<Integer> unknownAmongMarks;
 
   /** Beside ticks under the diets, an x is a cross. */
   private final boolean hasTicks;
@@ -74,6 +81,7 @@ final class DietAndAllergenReader {
   DietAndAllergenReader(
       Columns columns, List<TableRow> above, List<TableRow> rows, ImportCollector findings) {
     this.columns = columns;
+    this.rows = rows;
     this.findings = findings;
     above.forEach(row -> readKey(String.join(" ", row.cells())));
     columns.names().stream()
@@ -130,6 +138,10 @@ final class DietAndAllergenReader {
 
   static boolean isNameOfList(ColumnName name) {
     return isList(name, DIET_LIST) || isList(name, ALLERGEN_LIST);
+  }
+
+  static boolean isNameOfAllergens(ColumnName name) {
+    return isList(name, ALLERGEN_LIST);
   }
 
   /** "Allergens (free from)" and "Contains alcohol" list something else. */
@@ -232,6 +244,12 @@ final class DietAndAllergenReader {
           stated.isEmpty()
               && (columns.name(column).written() != null || columns.isChosen(ColumnRole.ALLERGENS));
     }
+    for (int column : unknownAmongMarks()) {
+      if (!allergens.isEmpty() && AvailabilityParser.isYes(row.cell(column))) {
+        unreadAllergens(dish, row, column, columns.name(column).written());
+        return null;
+      }
+    }
     String traces = row.text(mayContain);
     boolean isFree =
         saysNone
@@ -239,6 +257,35 @@ final class DietAndAllergenReader {
                 || AvailabilityParser.isNo(traces)
                 || MenuWords.PHRASES.means(traces, "none"));
     return allergens.isEmpty() && !isFree ? null : List.copyOf(allergens);
+  }
+
+  /**
+   * The unused columns in one block with the allergens' marks. A tick under "Crustations" must not
+   * leave a list that says that there are none.
+   */
+  private Set<Integer> unknownAmongMarks() {
+    if (unknownAmongMarks == null) {
+      unknownAmongMarks = new TreeSet<>();
+      for (int marked : columns.all(ColumnRole.ALLERGENS)) {
+        for (int step : allergenMarks.containsKey(marked) ? List.of(-1, 1) : List.<Integer>of()) {
+          for (int column = marked + step; holdsOtherMarks(column); column += step) {
+            unknownAmongMarks.add(column);
+          }
+        }
+      }
+      unknownAmongMarks.removeIf(
+          column ->
+              OTHER_MARKS.means(columns.name(column).key(), "other")
+                  || TURNED_ROUND.matcher(columns.name(column).key()).find());
+    }
+    return unknownAmongMarks;
+  }
+
+  private boolean holdsOtherMarks(int column) {
+    return columns.name(column).written() != null
+        && !columns.isTaken(column)
+        && !allergenMarks.containsKey(column)
+        && rows.stream().noneMatch(row -> row.cell(column).matches("[0-9.,]{2,}|[2-9]"));
   }
 
   /**

@@ -8,6 +8,8 @@ public enum FileRejectionReason {
   NO_PRICE_COLUMN,
   /** Either of two columns may hold the dishes' names. The owner must choose one. */
   NAME_COLUMN_UNCLEAR,
+  /** A guessed column may hold no prices, or a second one may. The owner must choose one. */
+  PRICE_COLUMN_UNCLEAR,
   /** Nothing that could be a dish, or a form that we do not know. */
   NOT_A_MENU,
   /**

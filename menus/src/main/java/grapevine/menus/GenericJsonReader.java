@@ -28,7 +28,12 @@ final class GenericJsonReader {
           "(menu|food)?(menus?|items|dishes|products|entries|data|results?|list|records|rows|sections|categories|subcategories|groups|courses|children|restaurant)");
 
   private static final Pattern NO_DISH =
-      Pattern.compile("lat|latitude|version|rating|vat|tax|.*fee|delivery");
+      Pattern.compile(
+          "lat|latitude|version|ratings?|reviews?|score|stats|statistics|vat|tax|(.* |delivery|service)?fees?|delivery");
+
+  /** Such as "reviewCount" and "min_order", which a program has named. */
+  private static final Pattern IDENTIFIER = Pattern.compile("[a-z][a-z0-9]*+[A-Z_]\\w*");
+
   private static final List<String> TITLES =
       List.of(
           "name",
@@ -64,6 +69,9 @@ final class GenericJsonReader {
    */
   private boolean hasPrices = true;
 
+  /** Whether some list has dishes. Beside it, numbers under lower-case names are other data. */
+  private boolean hasLists;
+
   /**
    * The values that a dish inherits from the JSON objects that enclose it. The heading and currency
    * are null if none of them sets one.
@@ -77,6 +85,7 @@ final class GenericJsonReader {
   /** The first row has the names of the fields. Empty if there is no list. */
   static List<TableRow> rows(JsonNode tree, ImportCollector findings) {
     GenericJsonReader reader = new GenericJsonReader(findings);
+    reader.hasLists = reader.holdsList(tree);
     reader.hasPrices = reader.holdsDishes(tree);
     reader.search(
         tree,
@@ -124,7 +133,8 @@ final class GenericJsonReader {
     }
     boolean isOff = around.isOff || (isInList && !LenientJson.isOnMenu(node));
     for (Map.Entry<String, JsonNode> field : node.properties()) {
-      if (hasPrices ? holdsDishes(field.getValue()) : field.getValue().isContainerNode()) {
+      if (!isOtherData(field)
+          && (hasPrices ? holdsDishes(field.getValue()) : field.getValue().isContainerNode())) {
         boolean isHolder = HOLDER.matcher(name(field.getKey()).key()).matches();
         String heading = title != null ? title : isHolder ? around.heading : field.getKey();
         search(
@@ -145,17 +155,47 @@ final class GenericJsonReader {
                         && !name(field.getKey()).is("categories"));
   }
 
+  private boolean holdsList(JsonNode node) {
+    for (JsonNode part : node) {
+      if ((node.isArray() && isDish(part)) || holdsList(part)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   private boolean holdsDishes(JsonNode node) {
     if (!node.isContainerNode() || holders.contains(node)) {
       return node.isContainerNode();
     }
-    for (JsonNode part : node) {
-      if ((node.isArray() && isDish(part)) || holdsDishes(part)) {
+    for (JsonNode member : node.isArray() ? node : List.<JsonNode>of()) {
+      if (isDish(member) || holdsDishes(member)) {
+        holders.add(node);
+        return true;
+      }
+    }
+    for (Map.Entry<String, JsonNode> field : node.properties()) {
+      if (!isOtherData(field) && holdsDishes(field.getValue())) {
         holders.add(node);
         return true;
       }
     }
     return isDishesByName(node);
+  }
+
+  /** As in "rating": {"Food": 4.5}. A menu may stand under "delivery". */
+  private boolean isOtherData(Map.Entry<String, JsonNode> field) {
+    return field.getValue().isContainerNode()
+        && isNoDish(field.getKey())
+        && !name(field.getKey()).is("delivery");
+  }
+
+  private boolean isNoDish(String key) {
+    return NO_DISH.matcher(String.join(" ", name(key).words())).matches();
+  }
+
+  private boolean mayNameDish(String key) {
+    return !IDENTIFIER.matcher(key).matches() && !(hasLists && key.matches("[a-z0-9]+"));
   }
 
   /** As in {"Soup": 4.50, "Pie": {"price": 9}}. Whole numbers alone may count anything. */
@@ -164,8 +204,10 @@ final class GenericJsonReader {
     for (Map.Entry<String, JsonNode> field : node.properties()) {
       JsonNode value = field.getValue();
       if (isPrice(field.getKey())
-          || NO_DISH.matcher(name(field.getKey()).key()).matches()
-          || !(isDish(value) || LenientJson.amount(value, findings.currencies).isNumber())) {
+          || isNoDish(field.getKey())
+          || !(isDish(value)
+              || (mayNameDish(field.getKey())
+                  && LenientJson.amount(value, findings.currencies).isNumber()))) {
         return false;
       }
       hasMoney |= value.isObject() || LenientJson.amount(value, findings.currencies).isMoney();
@@ -274,7 +316,9 @@ final class GenericJsonReader {
 
   /** An object gives a column for each field: "name.en", "price.currency". */
   private void addCells(Map<String, String> cells, String name, JsonNode value) {
-    if (!value.isObject()) {
+    if (value.isArray() && DietAndAllergenReader.isNameOfAllergens(name(name))) {
+      cells.put(name, Allergens.joined(value));
+    } else if (!value.isObject()) {
       cells.put(name, value.isArray() ? LenientJson.joined(value) : text(value));
     } else if (value.properties().stream().allMatch(field -> field.getValue().isBoolean())) {
       cells.put(

@@ -25,6 +25,7 @@ final class HandMadeTableReader {
   private final PriceUnit unit;
   private final boolean isSectionInFirstRows;
   private final ChoiceColumns choices;
+  private final SizePrices ofSizes;
 
   /** Rows with one text, until the next row tells what they are. */
   private final List<TableRow> alone = new ArrayList<>();
@@ -38,7 +39,9 @@ final class HandMadeTableReader {
   /** The last dish of each heading and name: a list may have all small sizes before the large. */
   private final Map<List<String>, ImportedDishBuilder> byName = new HashMap<>();
 
-  private HandMadeTableReader(MenuTable table, TableRow names, PriceUnit answer, boolean isGrid) {
+  private HandMadeTableReader(
+      MenuTable table, TableRow names, PriceUnit answer, boolean isGrid, SizePrices ofSizes) {
+    this.ofSizes = ofSizes;
     this.table = table;
     this.isGrid = isGrid;
     this.columns = table.columns;
@@ -110,7 +113,14 @@ final class HandMadeTableReader {
       columns.withdrawGuess(ColumnRole.DESCRIPTION);
       return FileRejectionReason.NAME_COLUMN_UNCLEAR;
     }
-    HandMadeTableReader reader = new HandMadeTableReader(table, names, answer, isGrid);
+    SizePrices ofSizes = new SizePrices(table);
+    if (ofSizes.areInDoubt()
+        || columns.all(ColumnRole.PRICE).stream()
+            .anyMatch(column -> columns.isGuessed(column) && cells.holdsNoPrices(column))) {
+      columns.withdraw(ColumnRole.PRICE);
+      return FileRejectionReason.PRICE_COLUMN_UNCLEAR;
+    }
+    HandMadeTableReader reader = new HandMadeTableReader(table, names, answer, isGrid, ofSizes);
     if (reader.unit == PriceUnit.UNKNOWN) {
       return FileRejectionReason.PRICES_AMBIGUOUS;
     }
@@ -313,7 +323,7 @@ final class HandMadeTableReader {
     }
     int priced = 0;
     for (PriceColumn price : prices) {
-      ParsedPrice amount = table.priceIn(row, price.column());
+      ParsedPrice amount = ofSizes.of(dish, row, table.priceIn(row, price.column()), unit);
       // A dash among several prices only says that the dish does not come in this size.
       if (prices.size() == 1 || amount.kind() != ParsedPrice.Kind.MISSING) {
         dish.addSize(row.number(), sizeName(size, price.size()), amount, details);

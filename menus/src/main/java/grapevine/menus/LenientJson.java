@@ -79,6 +79,14 @@ final class LenientJson {
     return ParsedPrice.read(raw(value), currencies);
   }
 
+  /** In the minor unit. Uber Eats counts in hundredths of any currency, even of the yen. */
+  static ParsedPrice hundredths(JsonNode value, Currencies currencies) {
+    ParsedPrice amount = amount(value, currencies);
+    return amount.kind() == ParsedPrice.Kind.BARE && currencies.digits() != 2
+        ? ParsedPrice.of(amount.value().scaleByPowerOfTen(currencies.digits() - 2), currencies)
+        : amount;
+  }
+
   /** The members of a list; a single value counts as a list of one. */
   static List<JsonNode> list(JsonNode value) {
     List<JsonNode> members = new ArrayList<>();

@@ -111,22 +111,26 @@ final class MarketplaceReader {
     served.forEach(
         (id, times) -> {
           if (times.size() < mealtimes.size()) {
-            hours.put(id, hours(times));
+            hours.put(
+                id,
+                hours(
+                    times.stream()
+                        .map(one -> either(one, "service_availability", "schedule"))
+                        .toList()));
           }
         });
     return hours;
   }
 
-  /** Null if one of the mealtimes has no schedule, and so lasts all day. */
-  private static String hours(List<JsonNode> mealtimes) {
+  /** Null if one of the schedules is empty, and so lasts all day. */
+  private static String hours(List<JsonNode> schedules) {
     Map<String, Set<String>> byDay = new LinkedHashMap<>();
     int periods = 0;
-    for (JsonNode mealtime : mealtimes) {
-      JsonNode schedule = either(mealtime, "service_availability", "schedule");
+    for (JsonNode schedule : schedules) {
       if (schedule.isEmpty()) {
         return null;
       }
-      for (JsonNode day : schedule) {
+      for (JsonNode day : LenientJson.list(schedule)) {
         JsonNode stated = day.path("day_of_week");
         String name =
             stated.isInt() ? DAYS.get(Math.floorMod(stated.asInt(), DAYS.size())) : stated.asText();
@@ -190,17 +194,59 @@ final class MarketplaceReader {
             findings,
             findings.text("Diet of {{dish}}", dish.name),
             null);
-    dish.allergens = Allergens.read(either(item, "allergies", "allergens"), findings, dish.name);
-    dish.addSize(
-        null, null, LenientJson.amount(item.path("price_info").path("price"), findings.currencies));
+    dish.allergens = Allergens.read(allergens(item), findings, dish.name);
+    dish.addSize(null, null, amount(item, item.path("price_info")));
+    for (JsonNode override : LenientJson.list(item.path("price_info").path("overrides"))) {
+      if (override.path("context_type").asText().equals("MENU")) {
+        findings.unused(
+            Kind.VALUE,
+            findings.text("{{dish}}: another price at some times of day", dish.name),
+            null);
+      }
+    }
     JsonNode alcohol =
         item.has("contains_alcohol")
             ? item.path("contains_alcohol")
             : info.path("classifications").path("alcoholic_items");
     dish.terms =
-        new ImportedTerms(null, null, null, alcohol.asBoolean() ? true : null, hours, null);
+        new ImportedTerms(
+            ownHours(item, dish), null, null, alcohol.asBoolean() ? true : null, hours, null);
     dish.options = options(item);
     return dish;
+  }
+
+  /** Takes the dish off the menu if it has a limit that weekly hours cannot express. */
+  private String ownHours(JsonNode item, ImportedDishBuilder dish) {
+    JsonNode visibility = item.path("visibility_info");
+    List<JsonNode> periods = LenientJson.list(visibility.path("hours"));
+    String hours = hours(periods.stream().map(one -> one.path("hours_of_week")).toList());
+    boolean hasDates =
+        periods.stream()
+            .anyMatch(
+                one ->
+                    LenientJson.text(one, "start_date") != null
+                        || LenientJson.text(one, "end_date") != null);
+    if (dish.onMenu && (hasDates || (hours == null && !periods.isEmpty()))) {
+      dish.onMenu = false;
+      findings.unused(
+          Kind.VALUE,
+          findings.text(
+              "{{dish}} stays off the menu, because its selling times cannot be read.", dish.name),
+          null);
+    }
+    return hours;
+  }
+
+  private static JsonNode allergens(JsonNode item) {
+    JsonNode own = either(item, "allergies", "allergens");
+    return own.isMissingNode() ? item.path("nutritional_info").path("allergens") : own;
+  }
+
+  /** Only the items of Uber Eats have a title. */
+  private ParsedPrice amount(JsonNode item, JsonNode priced) {
+    return item.has("title")
+        ? LenientJson.hundredths(priced.path("price"), findings.currencies)
+        : LenientJson.amount(priced.path("price"), findings.currencies);
   }
 
   private List<ImportedOption> options(JsonNode item) {
@@ -253,8 +299,11 @@ final class MarketplaceReader {
           new ImportedChoice(name, pence)
               .preselectedIf(amounts.path("default_quantity").asInt() > 0)
               .soldOutIf(isSuspended(choice)));
-      if (!(LenientJson.joined(either(choice, "allergies", "allergens"))
-                  + LenientJson.joined(choice.path("diets")))
+      if (!choice.path("visibility_info").isEmpty()) {
+        findings.unused(
+            Kind.VALUE, findings.text("The hours of the choice {{choice}}", name), null);
+      }
+      if (!(Allergens.joined(allergens(choice)) + LenientJson.joined(choice.path("diets")))
               .isEmpty()
           || choice.has("dish_info")) {
         findings.unused(
@@ -288,11 +337,10 @@ final class MarketplaceReader {
     for (JsonNode override : LenientJson.list(info.path("overrides"))) {
       String context = LenientJson.raw(either(override, "context_value", "id"));
       if (context != null && (context.equals(groupId) || context.equals(bundle))) {
-        return LenientJson.amount(override.path("price"), findings.currencies);
+        return amount(choice, override);
       }
     }
-    return ParsedPrice.of(BigDecimal.ZERO, findings.currencies)
-        .plus(LenientJson.amount(info.path("price"), findings.currencies));
+    return ParsedPrice.of(BigDecimal.ZERO, findings.currencies).plus(amount(choice, info));
   }
 
   private static boolean isSuspended(JsonNode item) {

@@ -88,7 +88,11 @@ public final class MenuFileReader {
       // The lines of broken JSON would pass for rows with commas.
       return JSON_START.matcher(text).lookingAt()
           ? MenuImportResult.refused(FileRejectionReason.NOT_A_MENU)
-          : new TableFormatDetector(DelimitedTextReader.rows(table), prices, corrections, findings)
+          : new TableFormatDetector(
+                  DelimitedTextReader.rows(MenuTextCleaner.withoutTerminalCodes(table)),
+                  prices,
+                  corrections,
+                  findings)
               .read();
     }
     if (readKnownJson(tree, parts, findings)) {
@@ -117,6 +121,9 @@ public final class MenuFileReader {
     } else if (MarketplaceReader.wrote(tree)) {
       findings.form(findings.ownerTranslator.anyOf(List.of("Uber Eats", "Deliveroo")));
       MarketplaceReader.read(tree, findings);
+    } else if (UberStorePageReader.wrote(tree)) {
+      findings.form("Uber Eats");
+      UberStorePageReader.read(tree, findings);
     } else {
       findings.form("schema.org");
       SchemaOrgReader.read(List.of(tree), findings);

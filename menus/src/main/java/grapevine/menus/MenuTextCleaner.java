@@ -2,9 +2,14 @@ package grapevine.menus;
 
 import java.text.Normalizer;
 import java.util.Locale;
+import java.util.regex.Pattern;
 
 /** Cleans up text from an imported file for display on a menu. */
 final class MenuTextCleaner {
+  /** Colours and links, which come along when text is copied from a terminal (ECMA-48). */
+  private static final Pattern TERMINAL_CODE =
+      Pattern.compile("\\e(?:\\[[0-?]*+[ -/]*+[@-~]|\\][^\\a\\e]*+(?:\\a|\\e\\\\)|\\([0-~])");
+
   private MenuTextCleaner() {}
 
   /** One line without HTML; null when nothing is left. */
@@ -13,7 +18,7 @@ final class MenuTextCleaner {
       return null;
     }
     ImportLimits.atMost(ImportLimits.TEXT_CHARS, raw.length());
-    String folded = folded(HtmlText.read(raw));
+    String folded = folded(HtmlText.read(withoutTerminalCodes(raw)));
     return folded.isEmpty() ? null : Normalizer.normalize(folded, Normalizer.Form.NFC);
   }
 
@@ -26,6 +31,10 @@ final class MenuTextCleaner {
     }
     String key = Normalizer.normalize(name, Normalizer.Form.NFKC).toLowerCase(Locale.ROOT);
     return key.endsWith(".") ? key.substring(0, key.length() - 1) : key;
+  }
+
+  static String withoutTerminalCodes(String text) {
+    return text.indexOf(0x1b) < 0 ? text : TERMINAL_CODE.matcher(text).replaceAll("");
   }
 
   /** Cut to a length that a preview can show; null stays null. */

@@ -69,6 +69,10 @@ record ParsedPrice(
     return of(Kind.BARE, number, hasFraction(number), currencies);
   }
 
+  static ParsedPrice ofPence(long pence, Currencies currencies) {
+    return of(Kind.MINOR, BigDecimal.valueOf(pence), false, currencies);
+  }
+
   private static ParsedPrice of(
       Kind kind, BigDecimal number, boolean saysMajor, Currencies currencies) {
     if (currencies.digits() > 0) {

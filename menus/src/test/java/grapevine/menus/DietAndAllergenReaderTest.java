@@ -2,6 +2,7 @@ package grapevine.menus;
 
 import static grapevine.menus.TestImports.json;
 import static grapevine.menus.TestImports.read;
+import static grapevine.menus.TestImports.unused;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.Json;
@@ -245,5 +246,42 @@ class DietAndAllergenReaderTest {
 
   private static List<String> diets(String file) {
     return read(file).dishes().stream().map(dish -> dish.diet().toString()).toList();
+  }
+
+  @Test
+  void shellfish_counts_as_every_allergen_that_it_may_mean() {
+    MenuImportResult menu =
+        json(gloriaFood("{'name': 'Milk'}, {'name': 'Shellfish'}, {'name': 'Peanuts'}"));
+
+    assertThat(menu.dishes().get(0).allergens())
+        .containsExactly("milk", "crustaceans", "molluscs", "peanuts");
+    assertThat(Allergens.read("Shellfish", Region.of("US", "America/New_York")))
+        .containsExactly("crustaceans");
+    assertThat(Allergens.read("seafood", Region.byDefault()))
+        .containsExactly("fish", "crustaceans", "molluscs");
+  }
+
+  @Test
+  void no_allergen_is_said_to_be_absent_because_an_entry_was_not_understood() {
+    for (MenuImportResult menu :
+        List.of(
+            json(gloriaFood("{'name': 'Milk'}, {'id': 7}")),
+            json("[{'name': 'Pie', 'price': 9.5, 'allergens': ['milk', {'code': 'B'}]}]"),
+            read("Dish,Price,Milk,Crustations,Eggs,Fish\nPie,9.50,x,x,,"),
+            read("Dish,Price,Milk,Eggs,Fish,Spicy,Crustations\nPie,9.50,x,,,,x"))) {
+      assertThat(menu.dishes().get(0).allergens()).isNull();
+      assertThat(unused(menu)).anyMatch(text -> text.contains("is not one of the 14 allergens"));
+    }
+    assertThat(
+            read("Dish,Price,Milk,Eggs,Fish,Spicy,Crustations\nPie,9.50,x,,,x,")
+                .dishes()
+                .get(0)
+                .allergens())
+        .containsExactly("milk");
+  }
+
+  private static String gloriaFood(String allergens) {
+    return "{'categories': [{'groups': [], 'items': [{'name': 'Pie', 'price': 9.5, 'extras': {'menu_item_allergens_values': [%s]}}]}]}"
+        .formatted(allergens);
   }
 }

@@ -30,6 +30,9 @@ public final class MenuFileText {
               "NAME_COLUMN_UNCLEAR",
               "It is unclear which column has the names of the dishes. Select it, as in --column name=B."),
           Map.entry(
+              "PRICE_COLUMN_UNCLEAR",
+              "It is unclear which column has the prices. Select it, as in --column price=C."),
+          Map.entry(
               "NOT_A_MENU",
               "No dishes were found in the file. Use a table with the columns Name and Price, or select the columns, as in --column name=A."),
           Map.entry(

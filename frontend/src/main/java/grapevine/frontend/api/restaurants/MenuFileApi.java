@@ -387,6 +387,8 @@ final class MenuFileApi {
           "The file has no prices that could be found. Add a column Price, or choose the column, like column=price=C.";
       case NAME_COLUMN_UNCLEAR ->
           "It is unclear which column has the names of the dishes. Choose the columns, like column=name=B and column=heading=A.";
+      case PRICE_COLUMN_UNCLEAR ->
+          "It is unclear which column has the prices. Choose the column, like column=price=C.";
       case NOT_A_MENU ->
           "No dishes were found in this file. Upload a table with the columns Name and Price, or choose the columns, like column=name=A.";
       case OTHER_CURRENCY ->

@@ -9,6 +9,7 @@ import grapevine.ordering.Bounds;
 import grapevine.ordering.OpeningHours;
 import grapevine.ordering.restaurants.MenuSorting;
 import grapevine.ordering.restaurants.RestaurantConfiguration;
+import grapevine.ordering.text.FoldedText;
 import grapevine.ordering.text.WeeklyHoursParser;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -21,6 +22,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Reads the hours of a menu file, which the file's reader passes on as text. Hours in a heading's
@@ -43,6 +45,28 @@ final class ImportedHours {
   private static final Pattern AFTER_BRACKET = Pattern.compile("\\p{Pe}.*");
 
   private static final int STARTS_MAX = 12;
+
+  /** The first number of a heading, unless it counts people, as in "Dinner for 4-6". */
+  private static final Pattern FIRST_HOUR =
+      Pattern.compile(
+          "(?iu)\\D*+(?<!\\b(?:for|für|voor|pour|para|per) )([0-9]{1,2})(?:[:.][0-9]{2})?");
+
+  /** A meal, in folded words, and the hours of the day in which it can start. */
+  private record Meal(Pattern words, int earliest, int latest) {
+    Meal(String words, int earliest, int latest) {
+      this(Pattern.compile("\\b(?:" + words + ")"), earliest, latest);
+    }
+  }
+
+  private static final List<Meal> MEALS =
+      List.of(
+          new Meal(
+              "breakfast|brunch|morning|desayuno|petits?.dej|fruhstuck|ontbijt|colazion|pequeno.almoco|cafe da manha",
+              5,
+              11),
+          new Meal("lunch|almuerzo|comida|dejeuner|mittag|pranzo|almoco", 10, 15),
+          new Meal("afternoon|merienda|gouter|nachmittag|merenda", 13, 18),
+          new Meal("dinner|supper|evening|cenas?\\b|diner|souper|soir|abend|avond|jantar", 16, 23));
 
   /** Hours that the owner can accept for a heading. */
   record Proposal(String section, String hours) {}
@@ -177,8 +201,36 @@ final class ImportedHours {
         .flatMap(ImportedHours::inName);
   }
 
-  /** The longest end of the name, or of its brackets, that has a digit and reads as hours. */
   private static Optional<Proposal> inName(String heading) {
+    return hoursIn(heading)
+        .or(() -> withHalfOfDay(heading).flatMap(ImportedHours::hoursIn))
+        .map(hours -> new Proposal(heading, hours));
+  }
+
+  /** "8-11" alone may be in the morning or at night, but not if the heading names the meal. */
+  private static Optional<String> withHalfOfDay(String heading) {
+    Matcher first = FIRST_HOUR.matcher(heading);
+    if (!first.lookingAt()) {
+      return Optional.empty();
+    }
+    int hour = Integer.parseInt(first.group(1));
+    String folded = FoldedText.of(heading);
+    return MEALS.stream()
+        .filter(meal -> meal.words.matcher(folded).find())
+        .limit(1)
+        .flatMap(
+            meal ->
+                Stream.of(hour, hour + 12).filter(it -> it >= meal.earliest && it <= meal.latest))
+        .findFirst()
+        .map(
+            meant ->
+                heading.substring(0, first.end())
+                    + (meant < 12 ? "am" : "pm")
+                    + heading.substring(first.end()));
+  }
+
+  /** The longest end of the name, or of its brackets, that has a digit and reads as hours. */
+  private static Optional<String> hoursIn(String heading) {
     ImportedHours hours = new ImportedHours(Language.english());
     Matcher starts = START.matcher(heading);
     for (int tried = 0; tried < STARTS_MAX && starts.find(); tried++) {
@@ -186,7 +238,7 @@ final class ImportedHours {
       for (String text : List.of(end, AFTER_BRACKET.matcher(end).replaceFirst(""))) {
         String line = text.chars().anyMatch(Character::isDigit) ? hours.line(text) : null;
         if (line != null) {
-          return Optional.of(new Proposal(heading, line));
+          return Optional.of(line);
         }
       }
     }

@@ -50,6 +50,13 @@ class ImportedHoursTest {
           午市套餐（星期一至五 11:30至14:30）|Mon-Fri 11:30-14:30
           점심 (평일 11시부터 14시까지)|Mon-Fri 11:00-14:00
           الغداء (من ١٢ ظهرا إلى ٣ مساء)|Mon-Sun 12:00-15:00
+          DESAYUNOS (8 a 11)|Mon-Sun 08:00-11:00
+          Breakfast 7.30-11|Mon-Sun 07:30-11:00
+          Frühstück (Mo-Fr 9 bis 11)|Mon-Fri 09:00-11:00
+          Petit-déjeuner (7 à 10)|Mon-Sun 07:00-10:00
+          Comidas (de 1 a 4)|Mon-Sun 13:00-16:00
+          CENAS (8 a 11)|Mon-Sun 20:00-23:00
+          Dinner (5-10)|Mon-Sun 17:00-22:00
           Sub 12-3|Mon-Sun 12:00-15:00
           """)
   void hours_in_a_heading_are_proposed_in_each_language(String heading, String hours) {
@@ -65,6 +72,8 @@ class ImportedHoursTest {
         "Bambini (dai 3 ai 12 anni)",
         "Tapas (de 2 a 4)",
         "Formule midi - 14",
+        "Dinner for 4-6",
+        "Breakfast (2-4)",
         "Sonntag",
         "套餐 10至12人"
       })

@@ -109,7 +109,7 @@ class MenuFileCommandsTest extends ClientTestBase {
         {"dishes":[{"section":"Lunch (12-2)","name":"Bhuna","pricePence":760,"allergens":[],
           "terms":{"services":["COLLECTION"],"adultsOnly":true},"options":[
           {"name":"Size","kind":"VARIANTS","choices":[{"name":"Prawn","pricePence":380,"allergens":["crustaceans"]}]},
-          {"name":"Extras","kind":"SHARED","choices":[{"name":"Egg","pricePence":50,"pricesByVariant":{"Prawn":70}}]}]}],
+          {"name":"Extras","kind":"SHARED","free":2,"choices":[{"name":"Egg","max":1,"pricePence":50,"pricesByVariant":{"Prawn":70}}]}]}],
          "left":[],"proposedHours":[{"section":"Tea (3-5pm)","hours":"Mon-Sun 15:00-17:00"}]}
         """);
 
@@ -118,6 +118,7 @@ class MenuFileCommandsTest extends ClientTestBase {
 
     assertThat(client.out)
         .contains("Prawn £11.40", "Prawn: contains crustaceans", "collection only", "adults only")
+        .contains("Extras: 2 free", "Egg: at most 1")
         .contains("shared option: Extras", "Egg: Prawn +£0.70", "Tea (3-5pm): Mon-Sun 15:00-17:00")
         .doesNotContain("no allergens");
     assertThat(client.first.takeRequest().getTarget()).contains("acceptHours=Lunch");

@@ -327,12 +327,13 @@ function variantLine(dish, {name, kitchenName, pricePence, collectionPricePence,
     ' ', claims);
 }
 
-const choices = (option, label) => h('p', {class: 'small'}, label, option.choices.map(priced).join(', '));
+const choices = (option, label) => h('p', {class: 'small'}, label, option.choices.map(priced).join(', '),
+  tag(option.free && labelled(t('Free choices'), String(option.free))));
 
-function priced({name, kitchenName, rules = {}, ...prices}) {
+function priced({name, kitchenName, max, rules = {}, ...prices}) {
   const added = ({pricePence, pricesByVariant = {}}) =>
     Object.entries(pricesByVariant).map(([variant, pence]) => `${variant} + ${money(pence)}`).join(', ') || (pricePence ? `+ ${money(pricePence)}` : '');
-  const notes = [added(prices), rules.halfPrice && labelled(t('On one half'), added(rules.halfPrice) || money(0)),
+  const notes = [added(prices), max && t('Up to {{max}}', {max}), rules.halfPrice && labelled(t('On one half'), added(rules.halfPrice) || money(0)),
     rules.notWith && labelled(t('Not available with'), rules.notWith.join(', ')), rules.preselected && t('Selected at first'), forCooks(kitchenName)].filter(Boolean);
   return notes.length > 0 ? `${name} (${notes.join('; ')})` : name;
 }
@@ -345,7 +346,7 @@ function leftOut(left) {
 
 const why = (reason, currency) => currency ? t('its price is in {{currency}}, not in {{expected}}', {currency, expected: MAJOR}) : LEFT[reason] ?? t('it could not be read');
 
-const TAX_COLUMN = /\b(vat|gst|tax|btw|mwst|ust|tva|iva)\b|steuer|税率|消費税/i;
+const TAX_COLUMN = /\b(vat|[ghpq]st|tps|tvq|tax|impuesto|btw|mwst|ust|tva|iva)\b|steuer|税率|消費税/i;
 
 /** The paths of JSON fields mean nothing to an owner, so they are only counted. */
 function shownNames(kind, names) {

@@ -137,7 +137,8 @@ final class GrapevineJsonReader {
                       : new ImportedChoice.Part(part, text(choice.path("part"), "variant")),
                   rules,
                   null,
-                  text(choice, "kitchenName"))
+                  text(choice, "kitchenName"),
+                  choice.path("max").asInt())
               .soldOutIf(choice.path("soldOut").asBoolean()));
     }
     ImportLimits.atMost(ImportLimits.CHOICES_AN_OPTION, choices.size());
@@ -149,7 +150,8 @@ final class GrapevineJsonReader {
         option.path("max").asInt(choices.size()),
         List.copyOf(choices),
         ImportedOption.Kind.read(text(option, "kind"), findings, null),
-        option.path("repeatable").asBoolean());
+        option.path("repeatable").asBoolean(),
+        option.path("free").asInt());
   }
 
   /** Null if a price for a half is unclear. */

@@ -58,7 +58,9 @@ final class GrapevineTableFormat {
           "Half adds by variant",
           "Number",
           "Kitchen name",
-          "Choice kitchen name");
+          "Choice kitchen name",
+          "Free choices",
+          "Choice at most");
 
   /** The columns of a menu that has only what the first releases knew. */
   private static final int FIRST_COLUMNS = COLUMNS.indexOf("Hours");
@@ -68,6 +70,9 @@ final class GrapevineTableFormat {
 
   /** The columns of a menu that has no numbers or kitchen names. */
   private static final int NINTH_COLUMNS = COLUMNS.indexOf("Number");
+
+  /** The columns of a menu that has no free choices, and no limits of single choices. */
+  private static final int UNLIMITED_COLUMNS = COLUMNS.indexOf("Free choices");
 
   private static final Map<String, ColumnRole> LATER_DISH_USES =
       Map.of(
@@ -149,7 +154,7 @@ final class GrapevineTableFormat {
       fill(rows.get(first), NINTH_COLUMNS, dish.number(), dish.kitchenName());
     }
     int width =
-        IntStream.of(FIRST_COLUMNS, SEVENTH_COLUMNS, NINTH_COLUMNS)
+        IntStream.of(FIRST_COLUMNS, SEVENTH_COLUMNS, NINTH_COLUMNS, UNLIMITED_COLUMNS)
             .filter(
                 kept ->
                     rows.stream().flatMap(row -> row.stream().skip(kept)).allMatch(String::isEmpty))
@@ -192,6 +197,7 @@ final class GrapevineTableFormat {
           half == null ? null : currencies.written(half.pricePence()),
           half == null ? null : VariantPricesCell.written(half.pricesByVariant(), currencies));
       fill(row, COLUMNS.indexOf("Choice kitchen name"), choice.kitchenName());
+      fill(row, COLUMNS.indexOf("Choice at most"), Objects.toString(choice.max(), null));
       rows.add(row);
     }
     if (rows.size() == first) {
@@ -209,6 +215,7 @@ final class GrapevineTableFormat {
         COLUMNS.indexOf("Option kind"),
         lower(Objects.toString(option.kind(), null)));
     fill(rows.get(first), COLUMNS.indexOf("Repeatable"), yesOrNo(option.repeatable()));
+    fill(rows.get(first), COLUMNS.indexOf("Free choices"), Objects.toString(option.free(), null));
   }
 
   private static List<String> emptyRow() {
@@ -322,7 +329,8 @@ final class GrapevineTableFormat {
             part == null ? null : new ImportedChoice.Part(part, text(row, "Choice is variant")),
             rules(row),
             null,
-            text(row, "Choice kitchen name")));
+            text(row, "Choice kitchen name"),
+            count(row, "Choice at most")));
     ImportLimits.atMost(ImportLimits.CHOICES_AN_OPTION, choices.size());
   }
 
@@ -351,6 +359,16 @@ final class GrapevineTableFormat {
     return AvailabilityParser.isYes(cell);
   }
 
+  /** 0 if the cell has none. */
+  private int count(TableRow row, String column) {
+    String cell = cell(row, column);
+    int count = number(cell, -1);
+    if (count < 0 && !cell.isBlank()) {
+      findings.unused(Kind.VALUE, findings.labelled(column, cell), row.number());
+    }
+    return Math.max(0, count);
+  }
+
   private void endOption() {
     if (optionRow != null) {
       String name = text(optionRow, "Option");
@@ -367,7 +385,8 @@ final class GrapevineTableFormat {
               number(cell(optionRow, "Choose at most"), isVariants ? 1 : all),
               List.copyOf(choices),
               kind,
-              isRepeatable));
+              isRepeatable,
+              count(optionRow, "Free choices")));
       ImportLimits.atMost(ImportLimits.OPTIONS_A_DISH, options.size());
     }
     optionRow = null;

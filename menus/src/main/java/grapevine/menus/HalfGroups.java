@@ -76,7 +76,9 @@ final class HalfGroups {
                     it.min() == 0
                         && it.hasNoLimit()
                         && Objects.equals(it.repeatable(), whole.repeatable())
-                        && it.choices().stream().allMatch(choice -> choice.part() == null))
+                        && it.free() == null
+                        && it.choices().stream()
+                            .allMatch(choice -> choice.part() == null && choice.max() == null))
         && prices(left).equals(prices(right))
         && whole.choicesByKey().keySet().containsAll(left.choicesByKey().keySet());
   }

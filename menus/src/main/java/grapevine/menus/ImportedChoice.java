@@ -16,6 +16,7 @@ import java.util.Map;
  * @param part the dish that this choice of a meal deal stands for
  * @param soldOut true if the choice has run out; else null
  * @param kitchenName what the cooks call the choice
+ * @param max how often the choice can be taken at most
  */
 @JsonInclude(Include.NON_NULL)
 public record ImportedChoice(
@@ -29,7 +30,8 @@ public record ImportedChoice(
     Part part,
     Rules rules,
     Boolean soldOut,
-    String kitchenName) {
+    String kitchenName,
+    Integer max) {
 
   /**
    * How the choice is offered.
@@ -66,6 +68,7 @@ public record ImportedChoice(
 
   public ImportedChoice {
     rules = Rules.NONE.equals(rules) ? null : rules;
+    max = max == null || max <= 0 || max > ImportedOption.LINE_CHOICES_MAX ? null : max;
   }
 
   public ImportedChoice(
@@ -88,6 +91,7 @@ public record ImportedChoice(
         part,
         null,
         null,
+        null,
         null);
   }
 
@@ -105,7 +109,7 @@ public record ImportedChoice(
   }
 
   public ImportedChoice with(Rules others) {
-    return with(others, soldOut, kitchenName);
+    return with(others, soldOut, kitchenName, max);
   }
 
   ImportedChoice preselectedIf(boolean isDefault) {
@@ -113,14 +117,19 @@ public record ImportedChoice(
   }
 
   ImportedChoice soldOutIf(boolean isSoldOut) {
-    return with(rules, isSoldOut ? true : null, kitchenName);
+    return with(rules, isSoldOut ? true : null, kitchenName, max);
   }
 
   public ImportedChoice withKitchenName(String other) {
-    return with(rules, soldOut, other);
+    return with(rules, soldOut, other, max);
   }
 
-  private ImportedChoice with(Rules others, Boolean isSoldOut, String newKitchenName) {
+  public ImportedChoice withMax(Integer times) {
+    return with(rules, soldOut, kitchenName, times);
+  }
+
+  private ImportedChoice with(
+      Rules others, Boolean isSoldOut, String newKitchenName, Integer times) {
     return new ImportedChoice(
         name,
         pricePence,
@@ -132,6 +141,7 @@ public record ImportedChoice(
         part,
         others,
         isSoldOut,
-        newKitchenName);
+        newKitchenName,
+        times);
   }
 }

@@ -17,6 +17,7 @@ import java.util.regex.Pattern;
  * @param max how many choices a customer may select
  * @param kind null for an ordinary option of this dish alone
  * @param repeatable true if a choice can be taken several times; else null
+ * @param free how many choices cost nothing; null if the file states none
  */
 public record ImportedOption(
     @JsonInclude(Include.NON_NULL) String id,
@@ -25,10 +26,10 @@ public record ImportedOption(
     int max,
     List<ImportedChoice> choices,
     @JsonInclude(Include.NON_NULL) Kind kind,
-    @JsonInclude(Include.NON_NULL) Boolean repeatable) {
-
+    @JsonInclude(Include.NON_NULL) Boolean repeatable,
+    @JsonInclude(Include.NON_NULL) Integer free) {
   /** An order line has at most so many choices, so a higher maximum limits nothing. */
-  private static final int LINE_CHOICES_MAX = 30;
+  static final int LINE_CHOICES_MAX = 30;
 
   private static final Pattern SPELLING = Pattern.compile("[ -]|(?<=\\p{L}{3})(es|s|e)$");
 
@@ -63,11 +64,12 @@ public record ImportedOption(
 
   public ImportedOption {
     repeatable = Boolean.TRUE.equals(repeatable) ? true : null;
+    free = free == null || free <= 0 ? null : Integer.valueOf(Math.min(free, LINE_CHOICES_MAX));
   }
 
   public ImportedOption(
       String id, String name, int min, int max, List<ImportedChoice> choices, Kind kind) {
-    this(id, name, min, max, choices, kind, null);
+    this(id, name, min, max, choices, kind, null, null);
   }
 
   public ImportedOption(String id, String name, int min, int max, List<ImportedChoice> choices) {
@@ -85,12 +87,16 @@ public record ImportedOption(
   }
 
   ImportedOption as(Kind other) {
-    return new ImportedOption(id, name, min, max, choices, other, repeatable);
+    return new ImportedOption(id, name, min, max, choices, other, repeatable, free);
+  }
+
+  public ImportedOption withFree(Integer count) {
+    return new ImportedOption(id, name, min, max, choices, kind, repeatable, count);
   }
 
   ImportedOption mapChoices(UnaryOperator<ImportedChoice> change) {
     return new ImportedOption(
-        id, name, min, max, choices.stream().map(change).toList(), kind, repeatable);
+        id, name, min, max, choices.stream().map(change).toList(), kind, repeatable, free);
   }
 
   /** The maximum of an option that states none. */

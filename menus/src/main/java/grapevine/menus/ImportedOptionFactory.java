@@ -28,7 +28,9 @@ final class ImportedOptionFactory {
     ImportLimits.atMost(ImportLimits.CHOICES_AN_OPTION, choices.size());
     int all = ImportedOption.unlimitedMax(choices.size(), isRepeatable);
     int atMost = max <= 0 ? all : max;
-    int atLeast = Math.max(0, Math.min(min, atMost));
+    long offered = choices.stream().mapToLong(it -> it.max() == null ? atMost : it.max()).sum();
+    int atLeast =
+        (int) Math.max(0, Math.min(min, choices.isEmpty() ? atMost : Math.min(atMost, offered)));
     return new ImportedOption(
         null,
         name == null ? translator.text("Options") : name,
@@ -36,7 +38,8 @@ final class ImportedOptionFactory {
         atMost,
         List.copyOf(choices),
         null,
-        isRepeatable && atMost > 1);
+        isRepeatable && atMost > 1,
+        null);
   }
 
   /** A name from which words were removed, without the brackets and dashes that held them. */

@@ -1,6 +1,7 @@
 package grapevine.menus;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import grapevine.menus.ImportReport.Kind;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -10,9 +11,12 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Reads the JSON menus of Uber Eats and Deliveroo, which differ only in field names. Uber Eats and
@@ -28,6 +32,9 @@ final class MarketplaceReader {
   private final Map<String, JsonNode> groups;
 
   /** Groups without price changes for a single dish are the same for all dishes. */
+  private final Map<String, ImportedOption> common = new HashMap<>();
+
+  /** Each group as its first dish has it. */
   private final Map<String, ImportedOption> options = new HashMap<>();
 
   /** The items that are a dish or a choice. */
@@ -36,13 +43,19 @@ final class MarketplaceReader {
   /** The items that a category lists, and that can therefore be part of a meal deal. */
   private final Set<String> dishIds = new HashSet<>();
 
+  /** The ids of the dishes and groups in which some price or quantity is another. */
+  private final Set<String> contexts = new HashSet<>();
+
   private final ImportCollector findings;
-  private int bundleChoices;
+  private int choicesOfOneDish;
 
   private MarketplaceReader(JsonNode menu, ImportCollector findings) {
     this.findings = findings;
     items = byId(menu.path("items"));
     groups = byId(either(menu, "modifier_groups", "modifiers"));
+    for (JsonNode overrides : menu.findValues("overrides")) {
+      overrides.forEach(override -> contexts.add(context(override)));
+    }
     LenientJson.list(menu.path("categories"))
         .forEach(category -> dishIds.addAll(ids(either(category, "entities", "item_ids"))));
   }
@@ -254,13 +267,14 @@ final class MarketplaceReader {
     for (String id : ids(either(item, "modifier_group_ids", "modifier_ids"))) {
       JsonNode group = groups.get(id);
       ImportedOption option = null;
-      if (group != null && item.path("type").asText().equals("BUNDLE")) {
-        option = option(id, group, LenientJson.raw(item.path("id")));
+      if (group != null && (isBundle(item) || contexts.contains(idOf(item)))) {
+        option = option(id, group, item);
         options.putIfAbsent(id, option);
-        bundleChoices += 1 + either(group, "modifier_options", "item_ids").size();
-        ImportLimits.atMost(ImportLimits.CHOICES, bundleChoices);
+        choicesOfOneDish += 1 + either(group, "modifier_options", "item_ids").size();
+        ImportLimits.atMost(ImportLimits.CHOICES, choicesOfOneDish);
       } else if (group != null) {
-        option = options.computeIfAbsent(id, key -> option(key, group, null));
+        option = common.computeIfAbsent(id, key -> option(key, group, MissingNode.getInstance()));
+        options.putIfAbsent(id, option);
       }
       if (option != null && !option.choices().isEmpty()) {
         found.add(option);
@@ -273,30 +287,43 @@ final class MarketplaceReader {
   }
 
   /**
-   * @param bundle the id of the meal deal whose part the group is, or null
+   * @param dish a missing node if the group is the same for all dishes
    */
-  private ImportedOption option(String id, JsonNode group, String bundle) {
+  private ImportedOption option(String id, JsonNode group, JsonNode dish) {
     List<ImportedChoice> choices = new ArrayList<>();
     boolean isRepeatable = group.path("repeatable").asBoolean();
-    for (String choiceId : ids(either(group, "modifier_options", "item_ids"))) {
+    JsonNode quantity = quantityInside(id, dish, group);
+    int free = quantity.path("charge_above").asInt();
+    reportUnkept(
+        quantity, name(group), "refund_under", "min_permitted_unique", "max_permitted_unique");
+    List<String> choiceIds = ids(either(group, "modifier_options", "item_ids"));
+    for (String choiceId : choiceIds) {
       JsonNode choice = items.get(choiceId);
       String name = choice == null ? null : name(choice);
-      Integer pence = name == null ? null : priceInside(id, bundle, choice).pence(PriceUnit.PENCE);
+      Integer pence = name == null ? null : priceInside(id, dish, choice).pence(PriceUnit.PENCE);
       placed.add(choiceId);
       if (pence == null) {
         findings.unused(
             Kind.OPTION, findings.labelled(name(group), name == null ? choiceId : name), null);
         continue;
       }
-      if (bundle != null && dishIds.contains(choiceId)) {
+      if (isBundle(dish) && dishIds.contains(choiceId)) {
         ImportedChoice.Part part = new ImportedChoice.Part(name, null);
         choices.add(new ImportedChoice(name, pence, null, null, null, null, null, part));
         continue;
       }
-      JsonNode amounts = quantityInside(id, choice);
+      JsonNode amounts = quantityInside(id, dish, choice);
+      String label = findings.labelled(name(group), name);
+      reportUnkept(amounts, label, "refund_under", "min_permitted");
+      if (choiceIds.size() == 1) {
+        free = Math.max(free, amounts.path("charge_above").asInt());
+      } else {
+        reportUnkept(amounts, label, "charge_above");
+      }
       isRepeatable |= amounts.path("max_permitted").asInt() > 1;
       choices.add(
           new ImportedChoice(name, pence)
+              .withMax(amounts.path("max_permitted").asInt())
               .preselectedIf(amounts.path("default_quantity").asInt() > 0)
               .soldOutIf(isSuspended(choice)));
       if (!choice.path("visibility_info").isEmpty()) {
@@ -310,35 +337,68 @@ final class MarketplaceReader {
             Kind.VALUE, findings.text("Diets and allergens of the choice {{choice}}", name), null);
       }
     }
-    JsonNode quantity = group.path("quantity_info").path("quantity");
     int min =
         either(group, "min_selection", "min_permitted")
             .asInt(quantity.path("min_permitted").asInt(0));
     int max =
         either(group, "max_selection", "max_permitted")
             .asInt(quantity.path("max_permitted").asInt(0));
-    return ImportedOptionFactory.of(
-        name(group), min, max, isRepeatable, choices, findings.translator);
+    ImportedOption option =
+        ImportedOptionFactory.of(name(group), min, max, isRepeatable, choices, findings.translator);
+    // A limit that the option has anyway is none of the choice's own.
+    int most = option.repeatable() == null ? 1 : option.max();
+    return option
+        .withFree(free)
+        .mapChoices(it -> it.max() != null && it.max() >= most ? it.withMax(null) : it);
   }
 
-  /** Uber Eats states for each choice how often it can be taken. */
-  private static JsonNode quantityInside(String groupId, JsonNode choice) {
-    JsonNode info = choice.path("quantity_info");
-    for (JsonNode override : LenientJson.list(info.path("overrides"))) {
-      if (groupId.equals(LenientJson.raw(override.path("context_value")))) {
-        return override.path("quantity");
+  /** Rules that change what can be ordered or what it costs, and that a menu here cannot have. */
+  private void reportUnkept(JsonNode quantity, String where, String... rules) {
+    for (String rule : rules) {
+      if (quantity.path(rule).asInt() > 0) {
+        findings.explain(
+            Kind.VALUE,
+            findings.text(
+                "{{where}}: the rule on quantities \"{{rule}}\" was not imported.",
+                MenuTextCleaner.shown(where),
+                rule + " " + quantity.path(rule).asInt()),
+            null);
       }
     }
-    return info.path("quantity");
   }
 
-  private ParsedPrice priceInside(String groupId, String bundle, JsonNode choice) {
+  /** Uber Eats states for each group and each choice how often it can be taken. */
+  private static JsonNode quantityInside(String groupId, JsonNode dish, JsonNode owner) {
+    JsonNode info = owner.path("quantity_info");
+    return overrideIn(info, groupId, dish).orElse(info).path("quantity");
+  }
+
+  /** That for the dish, or else that for the group. */
+  private static Optional<JsonNode> overrideIn(JsonNode info, String groupId, JsonNode dish) {
+    List<JsonNode> overrides = LenientJson.list(info.path("overrides"));
+    return Stream.of(idOf(dish), groupId)
+        .filter(Objects::nonNull)
+        .flatMap(id -> overrides.stream().filter(one -> id.equals(context(one))))
+        .findFirst();
+  }
+
+  private static String context(JsonNode override) {
+    return LenientJson.raw(either(override, "context_value", "id"));
+  }
+
+  private static String idOf(JsonNode item) {
+    return LenientJson.raw(item.path("id"));
+  }
+
+  private static boolean isBundle(JsonNode item) {
+    return item.path("type").asText().equals("BUNDLE");
+  }
+
+  private ParsedPrice priceInside(String groupId, JsonNode dish, JsonNode choice) {
     JsonNode info = choice.path("price_info");
-    for (JsonNode override : LenientJson.list(info.path("overrides"))) {
-      String context = LenientJson.raw(either(override, "context_value", "id"));
-      if (context != null && (context.equals(groupId) || context.equals(bundle))) {
-        return amount(choice, override);
-      }
+    Optional<JsonNode> override = overrideIn(info, groupId, dish);
+    if (override.isPresent()) {
+      return amount(choice, override.get());
     }
     return ParsedPrice.of(BigDecimal.ZERO, findings.currencies).plus(amount(choice, info));
   }

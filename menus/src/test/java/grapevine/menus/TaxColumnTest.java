@@ -64,6 +64,12 @@ class TaxColumnTest {
         .containsExactly("VALUE 3 VAT rate: standard", "VALUE 5 VAT rate: 0.14");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"GST,PST", "TPS,TVQ", "Tax rate,City tax", "Tax 1,Tax 2"})
+  void one_of_two_taxes_is_not_taken_for_the_whole(String names) {
+    assertThat(rates(read("Dish,Price," + names + "\nBeer,7.50,5%,10%"))).containsExactly("null");
+  }
+
   private static List<String> rates(MenuImportResult menu) {
     return menu.dishes().stream().map(dish -> String.valueOf(dish.taxPercent())).toList();
   }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.region.Region;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 
@@ -15,6 +16,20 @@ import org.junit.jupiter.api.Test;
 class UberEatsTest {
   private static final String MORNINGS =
       "'hours_of_week': [{'day_of_week': 'monday', 'time_periods': [{'start_time': '09:00', 'end_time': '13:00'}]}]";
+
+  private static final String EXTRAS =
+      """
+      {'categories': [{'id': 'm', 'title': 'Mains', 'entities': [{'id': 'b'}, {'id': 'w'}]}],
+       'modifier_groups': [{'id': 'g', 'title': 'Extras', 'modifier_options': [{'id': 'p'}, {'id': 'e'}, {'id': 'd'}],
+         'quantity_info': {'quantity': {'max_permitted': 3, 'charge_above': 2},
+           'overrides': [{'context_type': 'ITEM', 'context_value': 'w', 'quantity': {'max_permitted': 3}}]}}],
+       'items': [{'id': 'b', 'title': 'Burger', 'price_info': {'price': 800}, 'modifier_group_ids': {'ids': ['g']}},
+         {'id': 'w', 'title': 'Wrap', 'price_info': {'price': 700}, 'modifier_group_ids': {'ids': ['g']}},
+         {'id': 'p', 'title': 'Patty', 'quantity_info': {'quantity': {'max_permitted': 2}},
+          'price_info': {'price': 200, 'overrides': [{'context_type': 'ITEM', 'context_value': 'w', 'price': 250}]}},
+         {'id': 'e', 'title': 'Egg', 'price_info': {'price': 100}, 'quantity_info': {'quantity': {'max_permitted': 1}}},
+         {'id': 'd', 'title': 'Dip', 'price_info': {'price': 100}, 'quantity_info': {'quantity': {'max_permitted': 3, 'charge_above': 1}}}]}
+      """;
 
   @Test
   void a_stores_page_gives_its_dishes_under_their_heading() {
@@ -73,6 +88,40 @@ class UberEatsTest {
 
     assertThat(dishes(MenuFileReader.read(file, Region.of("JP", "Asia/Tokyo"), PriceUnit.UNKNOWN)))
         .containsExactly("Mains: Wings 8");
+  }
+
+  @Test
+  void a_choice_keeps_its_limit_and_a_group_its_free_choices_also_in_every_export() {
+    MenuImportResult menu = json(EXTRAS);
+    ImportedOption extras = menu.dishes().get(0).options().get(0);
+
+    assertThat(List.of(extras.max(), extras.free())).containsExactly(3, 2);
+    assertThat(extras.choices()).extracting(ImportedChoice::max).containsExactly(2, 1, null);
+    Region region = Region.byDefault();
+    for (byte[] file :
+        List.of(
+            MenuExport.csv(menu.dishes(), region, CsvDialect.of(false)),
+            MenuExport.json(menu.dishes(), region),
+            MenuExport.xlsx(menu.dishes(), region))) {
+      assertThat(MenuFileReader.read(file, region, PriceUnit.UNKNOWN).dishes().get(0).options())
+          .containsExactly(extras);
+    }
+  }
+
+  @Test
+  void a_rule_that_a_menu_cannot_have_is_named() {
+    assertThat(unused(json(EXTRAS)))
+        .contains("VALUE Extras: Dip: the rule on quantities \"charge_above 1\" was not imported.");
+  }
+
+  @Test
+  void a_dish_can_have_its_own_prices_and_quantities_in_a_group() {
+    ImportedOption extras = json(EXTRAS).dishes().get(1).options().get(0);
+
+    assertThat(extras.free()).isNull();
+    assertThat(extras.choices())
+        .extracting(ImportedChoice::pricePence)
+        .containsExactly(250, 100, 100);
   }
 
   private static String wings(String fields) {

@@ -22,17 +22,21 @@ public record MenuFileDish(
     String kitchenName,
     BigDecimal taxPercent) {
 
-  /** {@code kind} is VARIANTS, SHARED or empty. */
-  public record Option(String name, String kind, List<Choice> choices) {}
+  /** {@code kind} is VARIANTS, SHARED or empty. {@code free} is 0 if no choice is free. */
+  public record Option(String name, String kind, List<Choice> choices, int free) {}
 
-  /** {@code diet} and {@code allergens} are null if the file does not declare them. */
+  /**
+   * {@code diet} and {@code allergens} are null if the file does not declare them. {@code max} is 0
+   * if the choice has no limit of its own.
+   */
   public record Choice(
       String name,
       long pricePence,
       @JsonSetter(nulls = Nulls.SET) List<String> diet,
       @JsonSetter(nulls = Nulls.SET) List<String> allergens,
       Long collectionPricePence,
-      Map<String, Long> pricesByVariant) {}
+      Map<String, Long> pricesByVariant,
+      int max) {}
 
   /** When, how and to whom the dish is sold. */
   public record Terms(

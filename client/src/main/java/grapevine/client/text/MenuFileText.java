@@ -275,7 +275,13 @@ public final class MenuFileText {
       if (option.kind().equals("SHARED")) {
         lines.add("shared option: " + option.name());
       }
+      if (option.free() > 0) {
+        lines.add(option.name() + ": " + option.free() + " free");
+      }
       for (MenuFileDish.Choice choice : option.choices()) {
+        if (choice.max() > 0) {
+          lines.add(choice.name() + ": at most " + choice.max());
+        }
         if (choice.collectionPricePence() != null) {
           lines.add(
               choice.name()

@@ -207,7 +207,8 @@ final class MenuFileApi {
     }
     read =
         call.level() < FeatureLevel.TENTH
-            ? PlainDishes.withoutKitchenWords(read, language)
+            ? PlainDishes.withoutFreeChoicesAndLimits(
+                PlainDishes.withoutKitchenWords(read, language), language)
             : ImportedKitchenWords.checked(read, language);
     if (call.level() < FeatureLevel.NINTH) {
       read = PlainDishes.withoutRules(read, language);

@@ -116,7 +116,14 @@ final class MenuToFile {
             .map(this::choice)
             .toList();
     return new ImportedOption(
-        option.id(), option.name(), option.min(), option.max(), choices, kind, option.repeatable());
+        option.id(),
+        option.name(),
+        option.min(),
+        option.max(),
+        choices,
+        kind,
+        option.repeatable(),
+        option.free());
   }
 
   private ImportedChoice choice(MenuChoice choice) {
@@ -141,7 +148,8 @@ final class MenuToFile {
                 : new ImportedChoice.HalfPrice(
                     pence(half.pricePence()), prices(half.pricesByVariant()))),
         null,
-        choice.kitchenName());
+        choice.kitchenName(),
+        choice.max());
   }
 
   /** Null if there are none. */

@@ -143,7 +143,8 @@ final class OptionMerge {
             choices(dish, option, before, false, newId),
             null,
             isRepeatable(dish, option, before),
-            null));
+            null,
+            free(dish, option, before)));
     return Optional.of(id);
   }
 
@@ -181,7 +182,8 @@ final class OptionMerge {
               choices,
               isVariants,
               !isVariants && isRepeatable(dish, option, before),
-              half(option));
+              half(option),
+              free(dish, option, before));
       all.put(id, saysVariants ? merged : DishSizeDetector.withoutAnyMadeUpClaims(merged));
     }
     List<String> named = List.copyOf(all.keySet());
@@ -213,6 +215,13 @@ final class OptionMerge {
       ImportedDish dish, ImportedOption option, Optional<Menu.Option> before) {
     return option.repeatable() != null
         || (!MenuMerge.isWhole(dish) && before.map(Menu.Option::repeatable).isPresent());
+  }
+
+  private static Integer free(
+      ImportedDish dish, ImportedOption option, Optional<Menu.Option> before) {
+    return option.free() != null || MenuMerge.isWhole(dish)
+        ? option.free()
+        : before.map(Menu.Option::free).orElse(null);
   }
 
   /** Toppings and orders name a variant, so sizes of one name stay ordinary choices. */
@@ -255,6 +264,7 @@ final class OptionMerge {
       choices.add(
           merged
               .withKitchenName(kitchenName)
+              .withMax(choice.max() == null ? kept.map(MenuChoice::max).orElse(null) : choice.max())
               .withRules(
                   choice.rules() == null
                       ? kept.map(MenuChoice::rules).orElse(null)

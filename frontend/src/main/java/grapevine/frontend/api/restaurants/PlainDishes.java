@@ -25,6 +25,9 @@ final class PlainDishes {
   private static final String KITCHEN_WORDS_LOST =
       "Numbers and kitchen names have to wait until the upgrade of all servers is finished. Import the file again afterwards.";
 
+  private static final String LIMITS_LOST =
+      "{{option}}: free choices and the limits of single choices have to wait until the upgrade of all servers is finished. Import the file again afterwards.";
+
   private PlainDishes() {}
 
   /** For a level below 10. */
@@ -38,6 +41,31 @@ final class PlainDishes {
     return dishes.equals(file.dishes())
         ? file
         : file.with(dishes, List.of(language.text(KITCHEN_WORDS_LOST, Map.of())));
+  }
+
+  /** For a level below 10. */
+  static MenuImportResult withoutFreeChoicesAndLimits(MenuImportResult file, Language language) {
+    List<String> lost =
+        file.dishes().stream()
+            .flatMap(dish -> dish.options().stream())
+            .filter(
+                option ->
+                    option.free() != null
+                        || option.choices().stream().anyMatch(it -> it.max() != null))
+            .map(ImportedOption::name)
+            .distinct()
+            .map(name -> language.text(LIMITS_LOST, Map.of("option", name)))
+            .toList();
+    List<ImportedDish> dishes =
+        file.dishes().stream()
+            .map(
+                dish ->
+                    dish.with(
+                            dish.options().stream().map(it -> it.withFree(null)).toList(),
+                            dish.terms())
+                        .mapChoices(it -> it.withMax(null)))
+            .toList();
+    return file.with(dishes, lost);
   }
 
   /** For a level below 9. A choice that some variants lack is left out for all of them. */

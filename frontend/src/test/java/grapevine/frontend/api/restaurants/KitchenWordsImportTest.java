@@ -105,6 +105,26 @@ class KitchenWordsImportTest {
     assertThat(stored("name")).containsOnlyOnce("Curry").doesNotContain("18. Curry", "19. Satay");
   }
 
+  @Test
+  void free_choices_and_limits_wait_for_the_upgrade_and_then_survive_an_export()
+      throws IOException {
+    String wings =
+        """
+        {"dishes":[{"name":"Wings","pricePence":800,"options":[{"name":"Dips","max":3,"free":2,
+          "repeatable":true,"choices":[{"name":"Ranch","pricePence":100,"max":2}]}]}]}""";
+    frontEnd.cluster().hasLevel(FeatureLevel.NINTH);
+    assertThat(importing(wings).path("reading").toString()).contains("Dips: free choices and");
+    assertThat(stored("free")).isEmpty();
+
+    frontEnd.cluster().hasLevel(FeatureLevel.TENTH);
+    importing(wings);
+    Person owner = Person.account(frontEnd, "owner", Role.RESTAURANT);
+    importing(owner.download("/v1/restaurants/" + shop.id() + "/menu/export?format=csv"));
+
+    assertThat(stored("free")).containsExactly("2");
+    assertThat(stored("max")).containsExactlyInAnyOrder("3", "2");
+  }
+
   private List<String> stored(String field) {
     return shop.get("/menu/items").findValuesAsText(field);
   }

@@ -7820,6 +7820,7 @@ components:
                   properties:
                     kind: {enum: [VARIANTS, SHARED, HALF_HIGHER, HALF_AVERAGE]}
                     repeatable: {type: boolean}
+                    free: {type: integer, minimum: 1, maximum: 30, description: How many choices cost nothing}
                     choices:
                       type: array
                       items:
@@ -7827,6 +7828,7 @@ components:
                         additionalProperties: true
                         properties:
                           kitchenName: {type: string}
+                          max: {type: integer, minimum: 1, maximum: 30, description: How often the choice can be taken}
                           pricePence: {type: integer, description: What the choice adds to the price of the dish}
                           collectionPricePence: {type: integer, description: The full price of a variant for collection}
                           pricesByVariant: {type: object, additionalProperties: {type: integer}}

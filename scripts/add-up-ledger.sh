@@ -21,7 +21,7 @@ case ${1:-} in
   '') usage >&2 && exit 2 ;;
 esac
 
-# Amounts are whole minor units, and rates are hundredths of a percent, so all sums are exact.
+# Amounts are whole minor units, and rates are thousandths of a percent, so all sums are exact.
 LC_ALL=C exec awk '
 function complain(text) {
   print "add-up-ledger.sh: " text | "cat >&2"
@@ -54,10 +54,10 @@ function cell(heading) {
   return cells[columns[heading]]
 }
 
-function hundredths(heading,    text) {
+function thousandths(heading,    text) {
   text = cell(heading)
-  if (text !~ /^(-?[0-9]+(\.[0-9][0-9]?)?)?$/) complain(FILENAME ", row " FNR ": " heading " is not a number: " text)
-  return int(text * 100 + (text ~ /^-/ ? -0.5 : 0.5))
+  if (text !~ /^(-?[0-9]+(\.[0-9][0-9]?[0-9]?)?)?$/) complain(FILENAME ", row " FNR ": " heading " is not a number: " text)
+  return int(text * 1000 + (text ~ /^-/ ? -0.5 : 0.5))
 }
 
 # The decimals come from the currency, because a spreadsheet may drop zeros at the end.
@@ -92,8 +92,10 @@ function addSale(part,    rate, gross, net, vat) {
   total += gross
   if (part == "UNRATED") unrated += gross
   else if (part == "TIP") tips += gross
+  else if (part == "ROUNDING") rounding += gross
+  else if (part == "ADDED_TAX") addTax()
   else if (part == "RATED") {
-    rate = hundredths("VAT rate")
+    rate = thousandths("VAT rate")
     net = units("Net")
     vat = units("VAT")
     if (gross != net + vat) complain(FILENAME ", row " FNR ": net and VAT do not add up to gross")
@@ -103,6 +105,16 @@ function addSale(part,    rate, gross, net, vat) {
     orderGross[cell("Order id"), rate] += gross
     orderVat[cell("Order id"), rate] += vat
   } else if (part != "NOTHING") complain(FILENAME ", row " FNR ": unknown part " part)
+}
+
+function addTax(    tax) {
+  tax = cell("Added tax name") " at " cell("Added tax rate") "%"
+  rateOf[tax] = thousandths("Added tax rate")
+  taxable[tax] += units("Taxable")
+  added[tax] += units("Added tax")
+  orderTaxable[cell("Order id"), tax] += units("Taxable")
+  orderAdded[cell("Order id"), tax] += units("Added tax")
+  addsTax[cell("Order id")] = 1
 }
 
 function addPayment(    method, pence, driver) {
@@ -119,9 +131,16 @@ function addPayment(    method, pence, driver) {
 function checkOrders(    key, parts, due) {
   for (key in orderGross) {
     split(key, parts, SUBSEP)
-    due = int((2 * orderGross[key] * parts[2] + 10000 + parts[2]) / (2 * (10000 + parts[2])))
-    if (parts[1] in sold && due != orderVat[key])
-      complain("order " parts[1] " has " amount(orderVat[key]) " of VAT at " parts[2] / 100 "%, but " amount(due) " is due")
+    due = int((2 * orderGross[key] * parts[2] + 100000 + parts[2]) / (2 * (100000 + parts[2])))
+    if (parts[1] in sold && !(parts[1] in addsTax) && due != orderVat[key])
+      complain("order " parts[1] " has " amount(orderVat[key]) " of VAT at " parts[2] / 1000 "%, but " amount(due) " is due")
+  }
+  # A refund returns its share of an added tax, so each can leave a minor unit more or less.
+  for (key in orderAdded) {
+    split(key, parts, SUBSEP)
+    due = int((orderTaxable[key] * rateOf[parts[2]] + 50000) / 100000)
+    if (parts[1] in sold && (due - orderAdded[key]) ^ 2 > refunds[parts[1]] ^ 2)
+      complain("order " parts[1] " has " amount(orderAdded[key]) " of " parts[2] ", but " amount(due) " is due")
   }
 }
 
@@ -150,6 +169,7 @@ FNR == 1 {
     sold[cell("Order id")] = 1
     sales++
   }
+  if (!(entry in fileOf) && cell("Kind") ~ /^REFUND(_CANCELLED)?$/) refunds[cell("Order id")]++
   fileOf[entry] = files
   if (currency != "" && currency != cell("Currency")) complain(FILENAME ", row " FNR ": a second currency")
   currency = cell("Currency")
@@ -166,10 +186,13 @@ END {
   show(currency, "Gross", "Net", "VAT")
   n = sortKeys(grossAt, 1)
   for (i = 1; i <= n; i++)
-    show("At " keys[i] / 100 "%", amount(grossAt[keys[i]]), amount(grossAt[keys[i]] - vatAt[keys[i]]), amount(vatAt[keys[i]]))
+    show("At " keys[i] / 1000 "%", amount(grossAt[keys[i]]), amount(grossAt[keys[i]] - vatAt[keys[i]]), amount(vatAt[keys[i]]))
   show("No stated rate", amount(unrated))
   show("Tips", amount(tips))
+  if (rounding != 0) show("Cash rounding", amount(rounding))
   show("Total", amount(total), "", amount(totalVat))
+  n = sortKeys(added, 0)
+  for (i = 1; i <= n; i++) show("Added " keys[i], "", amount(taxable[keys[i]]), amount(added[keys[i]]))
   n = sortKeys(paidBy, 0)
   for (i = 1; i <= n; i++) show("Paid " keys[i], amount(paidBy[keys[i]]))
   show("Outstanding", amount(total - paid))

@@ -3,6 +3,7 @@ package grapevine.database;
 import grapevine.database.OperationKinds.Generator;
 import grapevine.ordering.OpeningHours;
 import grapevine.ordering.Operation;
+import grapevine.ordering.Tax;
 import grapevine.ordering.TaxRate;
 import grapevine.ordering.offers.Offer;
 import grapevine.ordering.offers.Reward;
@@ -125,20 +126,7 @@ final class KitchenKinds {
                   id, some.text(), null, reward, null, null, some.chance(0.5), false, true, null);
           return new SetOffer(restaurant(some), id, some.chance(0.2) ? null : offer, Universe.NOW);
         });
-    all.put(
-        SetVat.class,
-        (some, call) ->
-            new SetVat(
-                restaurant(some),
-                new Vat(
-                    "GB123456789",
-                    some.text(),
-                    null,
-                    null,
-                    Map.of(
-                        some.pick(Universe.DISHES),
-                        TaxRate.ofPercent(some.pick(List.of(20, 5, 0))))),
-                some.millis()));
+    all.put(SetVat.class, (some, call) -> new SetVat(restaurant(some), vat(some), some.millis()));
     all.put(
         SetFavourite.class,
         (some, call) ->
@@ -148,6 +136,25 @@ final class KitchenKinds {
                 some.chance(0.6),
                 some.millis(),
                 some.chance(0.3) ? true : null));
+  }
+
+  private static Vat vat(Universe some) {
+    TaxRate rate = TaxRate.ofPercent(some.pick(List.of(20, 5, 0)));
+    TaxRate two =
+        TaxRate.of(List.of(new Tax("GST", rate), new Tax("QST", new TaxRate(9975, List.of()))));
+    Map<String, TaxRate> rates = Map.of(some.pick(Universe.DISHES), some.chance(0.5) ? rate : two);
+    Vat.Change ahead = new Vat.Change("2099-01-01", Vat.Subject.DELIVERY, null, null, rate, "GST");
+    return new Vat(
+        "GB123456789",
+        some.text(),
+        null,
+        null,
+        rates,
+        null,
+        null,
+        some.chance(0.3) ? List.of(ahead) : null,
+        null,
+        some.chance(0.5));
   }
 
   private static void addMenuParts(Map<Class<? extends Operation>, Generator> all) {

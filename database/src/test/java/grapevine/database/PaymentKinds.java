@@ -7,6 +7,8 @@ import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.IndexKeys;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Query;
+import grapevine.ordering.TaxAmount;
+import grapevine.ordering.TaxRate;
 import grapevine.ordering.books.Credit;
 import grapevine.ordering.books.Entry;
 import grapevine.ordering.books.EntryKind;
@@ -202,11 +204,17 @@ final class PaymentKinds {
     ReportedPaymentMethod payment = some.pick(WAYS);
     Transfer back =
         Transfer.returning(payment, some.chance(0.7) ? payment : ReportedPaymentMethod.CASH, pence);
+    TaxRate gst = TaxRate.ofPercent(5);
+    Sale sale =
+        some.chance(0.5)
+            ? new Sale(0, null, false, -pence, 0, List.of())
+            : new Sale(
+                0, gst, false, -pence, -5, List.of(new TaxAmount("GST", gst, 5 - pence, -5)));
     Entry entry =
         new Entry(
             new Entry.Cause("5000" + version, atMillis, id),
             EntryKind.REFUND,
-            List.of(new Sale(0, null, false, -pence, 0)),
+            List.of(sale),
             List.of(back),
             new Credit(version + 1, pence, List.of(), List.of(), null));
     return new RefundOrder(

@@ -118,7 +118,8 @@ class AnswerJsonTest {
                 OpeningHours.always(),
                 PaymentTerms.NONE,
                 true,
-                null),
+                null,
+                true),
             new RestaurantQuery.FoundMenu(menu()),
             new OrderQuery.Quoted(
                 QUOTE, new PaymentTerms(List.of(PaymentMethod.CASH), "acct_1", true, null), null),

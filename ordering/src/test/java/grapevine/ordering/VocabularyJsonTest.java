@@ -464,7 +464,7 @@ class VocabularyJsonTest {
 
   @Test
   void postings_are_written_in_a_fixed_order() {
-    Sale cola = new Sale(1, TaxRate.ofPercent(21), false, -300, -52);
+    Sale cola = new Sale(1, TaxRate.ofPercent(21), false, -300, -52, List.of());
     Entry entry =
         new Entry(
             new Entry.Cause("50002", 5L, "f"),
@@ -672,7 +672,8 @@ class VocabularyJsonTest {
             0,
             List.of(new LedgerAmounts.Paid(ReportedPaymentMethod.CASH, "d", 120)),
             0,
-            null);
+            null,
+            List.of());
     assertReadsBack(
         new CashUpDay("r", "2027-01-11", new CashUp(sold, List.of(), 7L, 5)),
         Operation.class,

@@ -2,6 +2,8 @@ package grapevine.client.json;
 
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import grapevine.common.region.Region;
+import grapevine.common.region.Translator;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,6 +27,9 @@ public sealed interface Bill permits Quote, Order {
 
   /** The total by VAT rate; empty if nothing has a rate. */
   List<VatShare> vat();
+
+  /** Null if the prices include tax. */
+  AddedTax addedTax();
 
   /** Null for couriers, and from earlier releases. */
   Breakdown breakdown();
@@ -101,6 +106,19 @@ public sealed interface Bill permits Quote, Order {
    */
   record VatShare(
       @JsonSetter(nulls = Nulls.SET) BigDecimal percent, long grossPence, long vatPence) {}
+
+  record AddedTax(List<TaxAmount> taxes) {}
+
+  /**
+   * @param name empty if the owner has given none
+   */
+  record TaxAmount(String name, BigDecimal percent, long taxPence) {
+    /** Such as "GST 5%". */
+    public String label(Region region) {
+      String usual = Translator.capitalised(region.conventions().taxName());
+      return (name.isEmpty() ? usual : name) + " " + percent.toPlainString() + "%";
+    }
+  }
 
   record Breakdown(List<Discount> offers) {}
 

@@ -30,6 +30,7 @@ public record Order(
     long tipPence,
     long totalPence,
     List<VatShare> vat,
+    Bill.AddedTax addedTax,
     Bill.Breakdown breakdown,
     Bill.Arrival arrival,
     Recipient deliverTo,

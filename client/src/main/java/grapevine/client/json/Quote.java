@@ -13,6 +13,7 @@ public record Quote(
     long tipPence,
     long totalPence,
     List<VatShare> vat,
+    Bill.AddedTax addedTax,
     Bill.Breakdown breakdown,
     Bill.Arrival arrival,
     boolean orderable,

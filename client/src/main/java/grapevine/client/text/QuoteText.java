@@ -47,6 +47,9 @@ public final class QuoteText {
     }
     addAmount(lines, screen, "Delivery", quote.deliveryFeePence());
     addAmount(lines, screen, "Service", quote.serviceFeePence());
+    for (Bill.TaxAmount tax : addedTaxes(quote)) {
+      addAmount(lines, screen, tax.label(screen.formats().region()), tax.taxPence());
+    }
     addAmount(lines, screen, "Tip", quote.tipPence());
     lines.add(screen.bold(screen.bill("Total", screen.money(quote.totalPence()))));
     vat(screen.formats().region(), quote)
@@ -54,11 +57,15 @@ public final class QuoteText {
     return lines;
   }
 
+  public static List<Bill.TaxAmount> addedTaxes(Bill bill) {
+    return bill.addedTax() == null ? List.of() : bill.addedTax().taxes();
+  }
+
   /** The VAT that the total includes, by labels such as "Includes VAT at 20%". */
   public static Map<String, Long> vat(Region region, Bill bill) {
     Map<String, Long> rows = new LinkedHashMap<>();
     for (Bill.VatShare share : bill.vat()) {
-      if (share.percent() != null) {
+      if (share.percent() != null && bill.addedTax() == null) {
         rows.put(
             "Includes "
                 + region.conventions().taxName()

@@ -24,6 +24,7 @@ public final class TakingsText {
       long deliveryFeePence,
       Long serviceFeePence,
       long discountPence,
+      long addedTaxPence,
       int open,
       int lost,
       List<ByService> services,
@@ -35,7 +36,12 @@ public final class TakingsText {
   private record Ledger(Totals totals, long cashInTillPence, List<Debt> drivers, List<Day> days) {}
 
   private record Totals(
-      long grossPence, long taxPence, List<ByRate> rates, long unratedPence, long tipPence) {}
+      long grossPence,
+      long taxPence,
+      List<ByRate> rates,
+      long unratedPence,
+      long tipPence,
+      List<Bill.TaxAmount> taxes) {}
 
   private record ByRate(String rate, long grossPence, long netPence, long taxPence) {}
 
@@ -129,7 +135,8 @@ public final class TakingsText {
     long service = hasFees ? takings.serviceFeePence() : 0;
     long tips = takings.tipPence();
     long vouchers = takings.discountPence();
-    long dishes = takings.totalPence() + vouchers - delivery - service - tips;
+    long dishes =
+        takings.totalPence() + vouchers - delivery - service - tips - takings.addedTaxPence();
 
     List<String> lines = new ArrayList<>();
     lines.add("Breakdown:");
@@ -138,6 +145,7 @@ public final class TakingsText {
     if (service > 0) {
       lines.add(screen.bill("Service fees", screen.money(service)));
     }
+    QuoteText.addAmount(lines, screen, "Added " + taxName(screen), takings.addedTaxPence());
     lines.add(screen.bill("Tips", screen.money(tips)));
     String label = takings.offers().isEmpty() ? "Vouchers" : "Offers and vouchers";
     lines.add(screen.bill(label, screen.money(-vouchers)));
@@ -170,6 +178,10 @@ public final class TakingsText {
     QuoteText.addAmount(lines, screen, "No stated rate", totals.unratedPence());
     QuoteText.addAmount(lines, screen, "Tips, outside " + taxName(screen), totals.tipPence());
     lines.add(screen.bill("Total " + taxName(screen), screen.money(totals.taxPence())));
+    for (Bill.TaxAmount tax : totals.taxes()) {
+      QuoteText.addAmount(
+          lines, screen, "of which " + tax.label(screen.formats().region()), tax.taxPence());
+    }
     return lines;
   }
 

@@ -147,6 +147,9 @@ public final class TicketRenderer {
     amount(paper, "Discount", -order.discountPence());
     amount(paper, "Delivery", order.deliveryFeePence());
     amount(paper, "Service", order.serviceFeePence());
+    for (Bill.TaxAmount tax : QuoteText.addedTaxes(order)) {
+      amount(paper, tax.label(region.get()), tax.taxPence());
+    }
     amount(paper, "Tip", order.tipPence());
     paper.line(Size.TALL, bill("Total", order.totalPence()));
     QuoteText.vat(region.get(), order)

@@ -59,7 +59,8 @@ public record Entry(
    * @param pence what was paid beyond the price
    */
   static Entry rounding(Cause cause, long pence) {
-    List<Sale> sales = pence == 0 ? List.of() : List.of(new Sale(null, null, false, pence, 0));
+    List<Sale> sales =
+        pence == 0 ? List.of() : List.of(new Sale(null, null, false, pence, 0, List.of()));
     return new Entry(cause.and("rounding"), EntryKind.CASH_ROUNDING, sales, List.of(), null);
   }
 

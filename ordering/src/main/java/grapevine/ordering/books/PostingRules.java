@@ -130,9 +130,12 @@ public final class PostingRules {
     }
     goods = next;
     SaleParts change = unrefunded().minus(before);
+    // Added tax is rounded anew, which alone must not make a cent due.
+    long morePence =
+        change.pricesPence() > 0 ? change.totalPence() : Math.min(0, change.totalPence());
     // Beyond what is due, a removal lowers the sale only if the rest of the order is worth less.
     long duePence = Math.max(0, standing().totalPence() - paidPence());
-    long pence = standing().totalPence() + Math.max(change.totalPence(), -duePence);
+    long pence = standing().totalPence() + Math.max(morePence, -duePence);
     // An added dish can move a fee between the rates, which must leave the dishes' prices alone.
     SaleParts wanted = standing().plus(change.totalPence() > 0 ? change : change.positive());
     SaleParts sold = wanted.positive().within(unrefunded(), pence);
@@ -409,8 +412,6 @@ public final class PostingRules {
   }
 
   private static List<Sale> negated(List<Sale> sales) {
-    return sales.stream()
-        .map(it -> new Sale(it.line(), it.rate(), it.tip(), -it.grossPence(), -it.taxPence()))
-        .toList();
+    return sales.stream().map(Sale::negated).toList();
   }
 }

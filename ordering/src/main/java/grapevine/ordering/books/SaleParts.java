@@ -1,6 +1,8 @@
 package grapevine.ordering.books;
 
 import grapevine.ordering.Money;
+import grapevine.ordering.Tax;
+import grapevine.ordering.TaxAmount;
 import grapevine.ordering.TaxRate;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -13,7 +15,8 @@ import java.util.function.ToLongBiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gross amounts for the parts of one order.
+ * What the customer pays for the parts of one order. A tax that is added to a price is a part of
+ * its own, so it is shared and returned like any other amount.
  *
  * @param pence in the sequence in which the parts were sold
  */
@@ -25,18 +28,29 @@ public record SaleParts(Map<Part, Long> pence) {
 
   /**
    * @param line counts the order's lines as they were posted; null for the service fee and the tip
-   * @param rate null if none is stated
+   * @param rate null if none is stated. It lists its taxes if they are added
+   * @param tax one of those taxes; null for the price
    */
-  public record Part(@Nullable Integer line, @Nullable TaxRate rate, boolean isTip) {
+  public record Part(
+      @Nullable Integer line, @Nullable TaxRate rate, boolean isTip, @Nullable Tax tax) {
     private Part withoutLine() {
-      return new Part(null, rate, isTip);
+      return new Part(null, rate, isTip, tax);
+    }
+
+    private Part with(@Nullable Tax other) {
+      return new Part(line, rate, isTip, other);
     }
   }
 
-  static SaleParts of(List<Sale> sales) {
+  public static SaleParts of(List<Sale> sales) {
     Map<Part, Long> parts = new LinkedHashMap<>();
     for (Sale sale : sales) {
-      parts.merge(new Part(sale.line(), sale.rate(), sale.tip()), sale.grossPence(), Long::sum);
+      Part price =
+          new Part(sale.line(), TaxAmount.rateOf(sale.taxes(), sale.rate()), sale.tip(), null);
+      parts.merge(price, sale.grossPence() - TaxAmount.totalPence(sale.taxes()), Long::sum);
+      for (TaxAmount added : sale.taxes()) {
+        parts.merge(price.with(added.tax()), added.taxPence(), Long::sum);
+      }
     }
     return new SaleParts(parts);
   }
@@ -47,6 +61,11 @@ public record SaleParts(Map<Part, Long> pence) {
       total += amount;
     }
     return total;
+  }
+
+  /** The total without added taxes. */
+  long pricesPence() {
+    return only(part -> part.tax == null).totalPence();
   }
 
   SaleParts plus(SaleParts other) {
@@ -129,22 +148,39 @@ public record SaleParts(Map<Part, Long> pence) {
 
   /**
    * The postings that add this change to these parts. Each has the change that it makes to the tax
-   * of its rate, so no series of them can leave a penny of tax behind, or take back one too many.
+   * of its rate, or its added taxes, so no series of them can leave a penny of tax behind, or take
+   * back one too many.
    */
   List<Sale> postings(SaleParts change) {
     Map<@Nullable TaxRate, Long> ofRates = new HashMap<>();
     pence.forEach((part, amount) -> ofRates.merge(part.rate, amount, Long::sum));
     List<Sale> sales = new ArrayList<>();
-    change.pence.forEach(
-        (part, amount) -> {
-          long after = ofRates.merge(part.rate, amount, Long::sum);
-          long tax =
-              part.rate == null ? 0 : part.rate.taxIn(after) - part.rate.taxIn(after - amount);
-          if (amount != 0) {
-            sales.add(new Sale(part.line, part.rate, part.isTip, amount, tax));
-          }
-        });
+    for (Part price : change.pence.keySet().stream().map(it -> it.with(null)).distinct().toList()) {
+      long amount = change.pence.getOrDefault(price, 0L);
+      long after = ofRates.merge(price.rate, amount, Long::sum);
+      TaxRate rate = price.rate;
+      List<TaxAmount> added = change.taxesOn(price);
+      long addedPence = TaxAmount.totalPence(added);
+      long tax =
+          rate == null || !added.isEmpty()
+              ? addedPence
+              : rate.taxIn(after) - rate.taxIn(after - amount);
+      if (amount != 0 || added.stream().anyMatch(it -> it.taxPence() != 0)) {
+        sales.add(
+            new Sale(price.line, TaxRate.sum(rate), price.isTip, amount + addedPence, tax, added));
+      }
+    }
     return sales;
+  }
+
+  private List<TaxAmount> taxesOn(Part price) {
+    List<TaxAmount> added = new ArrayList<>(0);
+    for (Tax tax : price.rate == null ? List.<Tax>of() : price.rate.taxes()) {
+      added.add(
+          TaxAmount.of(
+              tax, pence.getOrDefault(price, 0L), pence.getOrDefault(price.with(tax), 0L)));
+    }
+    return added;
   }
 
   private SaleParts map(ToLongBiFunction<Part, Long> change) {

@@ -1,6 +1,7 @@
 package grapevine.ordering.mail;
 
 import grapevine.common.region.Translator;
+import grapevine.ordering.TaxAmount;
 import grapevine.ordering.cluster.Settings;
 import grapevine.ordering.notifications.Notification;
 import grapevine.ordering.notifications.NotificationType;
@@ -264,10 +265,13 @@ record MailComposer(
     addIfAny(rows, translator.text("Delivery_fee"), receipt.deliveryFeePence());
     rows.addAll(offDelivery);
     addIfAny(rows, translator.text("Service fee"), receipt.serviceFeePence());
+    if (receipt.addedTax() != null) {
+      receipt.addedTax().taxes().forEach(added -> rows.add(row(label(added), added.taxPence())));
+    }
     addIfAny(rows, translator.text("Tip"), receipt.tipPence());
     rows.add(row(translator.text("Total"), receipt.totalPence()));
     for (VatShare share : receipt.vat()) {
-      if (share.percent() != null) {
+      if (share.percent() != null && receipt.addedTax() == null) {
         String label =
             translator.text(
                 "Includes {{tax}} at {{rate}} on {{amount}}",
@@ -282,6 +286,11 @@ record MailComposer(
     rows.add(
         translator.text("Once the order is completed, you can print the receipt from its page."));
     return String.join("\n", rows);
+  }
+
+  private String label(TaxAmount added) {
+    String name = added.tax().nameOr(Translator.capitalised(translator.taxName()));
+    return TextCleaner.plain(name) + " " + translator.percent(added.percent().percent());
   }
 
   private static String dish(Receipt.Line line) {

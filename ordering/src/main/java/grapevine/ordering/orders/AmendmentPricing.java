@@ -117,8 +117,7 @@ record AmendmentPricing(BasketQueryHandler baskets) {
     long subtotal = order.subtotalPence() + added.subtotalPence();
     long forMillis = Objects.requireNonNullElse(basket.wantedAtMillis(), prepare.atMillis());
     Vat stated = Vat.of(restaurant.id(), baskets.facts());
-    Vat vat =
-        stated.number() == null ? Vat.NONE : stated.on(BusinessDay.at(forMillis, region.zone()));
+    Vat vat = stated.applies() ? stated.on(BusinessDay.at(forMillis, region.zone())) : Vat.NONE;
     Integer metres = restaurant.metresTo(baskets.placeOf(basket, region, prepare.atMillis()));
     return new Fulfilment(
         FulfilmentType.DELIVERY,

@@ -22,6 +22,7 @@ import java.util.Map;
  * @param feesFollowFood whether a fee without a rate is split between the food's rates
  * @param isFreeDelivery for an order that lists no offers: whether its discount is for the delivery
  *     fee, and not for the food
+ * @param isAdded whether tax is added to the prices
  */
 record AppliedRates(
     Map<Integer, TaxRate> dishes,
@@ -30,9 +31,10 @@ record AppliedRates(
     TaxRate delivery,
     TaxRate service,
     boolean feesFollowFood,
-    boolean isFreeDelivery) {
+    boolean isFreeDelivery,
+    boolean isAdded) {
   static final AppliedRates NONE =
-      new AppliedRates(Map.of(), List.of(), Map.of(), null, null, false, false);
+      new AppliedRates(Map.of(), List.of(), Map.of(), null, null, false, false, false);
 
   /**
    * The only voucher for free delivery that levels 1 to 6 had. Their orders kept only its code. A
@@ -44,7 +46,7 @@ record AppliedRates(
   record Option(int line, String name, long unitPence, TaxRate rate) {}
 
   /**
-   * The rates of a new order. Without a VAT number, nothing has a rate.
+   * The rates of a new order.
    *
    * @param choices what was chosen for each line
    * @param day the business day that the order is for
@@ -54,9 +56,7 @@ record AppliedRates(
     Map<String, Long> ordered = new HashMap<>();
     lines.forEach(line -> line.addPortionsTo(ordered));
     Vat vat =
-        settings.number() == null
-            ? Vat.NONE
-            : settings.only(ordered.keySet(), (a, b) -> true).on(day);
+        settings.applies() ? settings.only(ordered.keySet(), (a, b) -> true).on(day) : Vat.NONE;
     List<Option> options = new ArrayList<>();
     Map<Integer, List<TaxRate>> parts = new HashMap<>();
     for (int i = 0; i < lines.size(); i++) {
@@ -79,7 +79,8 @@ record AppliedRates(
         vat.deliveryPercent(),
         vat.servicePercent(),
         true,
-        false);
+        false,
+        settings.added());
   }
 
   /** The rates of an order that was placed below level 7. Its fees never follow the food. */
@@ -95,7 +96,7 @@ record AppliedRates(
     Vat stated = vat == null ? Vat.NONE : vat;
     Map<Integer, TaxRate> dishes = dishRates(stated, order.lines());
     return new AppliedRates(
-        dishes, List.of(), Map.of(), stated.deliveryPercent(), null, false, isFreeDelivery);
+        dishes, List.of(), Map.of(), stated.deliveryPercent(), null, false, isFreeDelivery, false);
   }
 
   /** The rates from which a breakdown was calculated for these order lines. */
@@ -110,20 +111,27 @@ record AppliedRates(
       if (line.followsFood() != null) {
         feesFollowFood = true;
       } else if (line.kind() == Kind.DISH && line.rate() != null) {
-        dishes.put(line.line(), line.rate());
+        dishes.put(line.line(), line.appliedRate());
       } else if (line.kind() == Kind.OPTION) {
         long unitPence = line.amountPence() / ordered.get(line.line()).quantity();
-        options.add(new Option(line.line(), line.name(), unitPence, line.rate()));
+        options.add(new Option(line.line(), line.name(), unitPence, line.appliedRate()));
       } else if (line.kind() == Kind.PART) {
-        parts.computeIfAbsent(line.line(), any -> new ArrayList<>()).add(line.rate());
+        parts.computeIfAbsent(line.line(), any -> new ArrayList<>()).add(line.appliedRate());
       } else if (line.kind() == Kind.DELIVERY_FEE) {
-        delivery = line.rate();
+        delivery = line.appliedRate();
       } else if (line.kind() == Kind.SERVICE_FEE) {
-        service = line.rate();
+        service = line.appliedRate();
       }
     }
     return new AppliedRates(
-        dishes, options, parts, delivery, service, feesFollowFood, breakdown.hasFreeDelivery());
+        dishes,
+        options,
+        parts,
+        delivery,
+        service,
+        feesFollowFood,
+        breakdown.hasFreeDelivery(),
+        breakdown.taxAdded());
   }
 
   /** These rates, and those of the lines that are added from this place on. */
@@ -136,13 +144,41 @@ record AppliedRates(
     added.options.forEach(
         it -> allOptions.add(new Option(firstLine + it.line, it.name, it.unitPence, it.rate)));
     return new AppliedRates(
-        allDishes, allOptions, allParts, delivery, service, feesFollowFood, isFreeDelivery);
+        allDishes,
+        allOptions,
+        allParts,
+        delivery,
+        service,
+        feesFollowFood,
+        isFreeDelivery,
+        isAdded);
+  }
+
+  /** The same rates, for prices that include them. */
+  AppliedRates included() {
+    return new AppliedRates(
+        dishes, options, parts, delivery, service, feesFollowFood, isFreeDelivery, false);
   }
 
   /** These rates with those of new fees. */
   AppliedRates with(Fulfilment fees) {
     return new AppliedRates(
-        dishes, options, parts, fees.deliveryRate(), fees.serviceRate(), true, isFreeDelivery);
+        dishes,
+        options,
+        parts,
+        fees.deliveryRate(),
+        fees.serviceRate(),
+        true,
+        isFreeDelivery,
+        isAdded);
+  }
+
+  /**
+   * A rate on this order's terms, also if it comes from settings that have changed since. It lists
+   * its taxes exactly if they are added.
+   */
+  TaxRate applied(TaxRate stated) {
+    return isAdded && stated != null ? stated.itemised() : TaxRate.sum(stated);
   }
 
   /** Null if no rate is stated. */

@@ -1,6 +1,7 @@
 package grapevine.ordering.orders;
 
 import grapevine.ordering.Money;
+import grapevine.ordering.Tax;
 import grapevine.ordering.TaxRate;
 import grapevine.ordering.offers.AppliedOffer;
 import java.util.ArrayList;
@@ -15,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Prices an order as its device has charged it. Allergens and tax rates come from the menu, as far
- * as it still has the dishes. The result depends only on the arguments, and is never a refusal.
+ * as it still has the dishes, but taxes that the device has added come from the device. The result
+ * depends only on the arguments, and is never a refusal.
  */
 @NullMarked
 public final class LateSalePricing {
@@ -48,6 +50,9 @@ public final class LateSalePricing {
               it.code() == QuoteIssue.Code.ITEM_UNKNOWN
                   && it.pointer().startsWith(pointer + "/"))) {
         addOffMenu(line, null);
+        List<Tax> taxes = charged.lines().get(line).taxes();
+        // The menu has no rate for it any more that could differ from the device's.
+        dishRates.compute(line, (same, none) -> TaxRate.of(taxes));
         continue;
       }
       if (menuRates.dishes().containsKey(quoted)) {
@@ -67,14 +72,24 @@ public final class LateSalePricing {
         charged.discountPence() == 0 ? 0 : charged.discountPence() - menu.discountPence();
   }
 
+  /** Added tax counts as far as it differs from what today's rates add to the charged prices. */
   public DeviceSale sale(DeviceSale.@Nullable Sequence sequence) {
-    return new DeviceSale(sequence, overMenuPence, offMenuPence);
+    long taxPence = quote(0).totalPence() - priced(lines, ratesOfMenu(), 0).totalPence();
+    return new DeviceSale(sequence, overMenuPence + taxPence, offMenuPence);
   }
 
   public Quote quote(long atMillis) {
+    if (!charged.taxAdded()) {
+      return priced(lines, ratesOfMenu().included(), atMillis);
+    }
+    ChargedTaxes taxes = new ChargedTaxes(charged, lines);
+    return priced(taxes.lines(), taxes.rates(), atMillis);
+  }
+
+  private Quote priced(List<QuotedLine> sold, AppliedRates rates, long atMillis) {
     Quote quote =
         new Quote(
-            lines,
+            sold,
             charged.subtotalPence(basket),
             charged.discountPence(),
             charged.deliveryFeePence(),
@@ -88,18 +103,21 @@ public final class LateSalePricing {
             null,
             null,
             null);
-    AppliedRates rates =
-        new AppliedRates(
-            dishRates,
-            optionRates,
-            partRates,
-            menuRates.delivery(),
-            menuRates.service(),
-            true,
-            false);
     String currency = PriceBreakdown.currencyOf(menu.breakdown());
     return quote.with(
         PriceBreakdownCalculator.calculate(currency, quote, rates, offers()).compact(), List.of());
+  }
+
+  private AppliedRates ratesOfMenu() {
+    return new AppliedRates(
+        dishRates,
+        optionRates,
+        partRates,
+        menuRates.delivery(),
+        menuRates.service(),
+        true,
+        false,
+        menuRates.isAdded());
   }
 
   /** A discount is named after the menu's offers only if they explain it. */

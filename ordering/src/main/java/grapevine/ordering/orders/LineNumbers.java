@@ -1,9 +1,11 @@
 package grapevine.ordering.orders;
 
 import grapevine.ordering.books.PostingRules;
+import grapevine.ordering.books.Sale;
 import grapevine.ordering.books.SaleParts;
+import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
@@ -27,7 +29,7 @@ final class LineNumbers {
         addedLines += amendment.lines().size();
       }
     }
-    Map<SaleParts.Part, Long> prices = new LinkedHashMap<>();
+    List<Sale> sales = new ArrayList<>();
     for (PriceBreakdown.Line line : contents.breakdown().lines()) {
       Integer place =
           line.kind() == PriceBreakdown.Kind.DELIVERY_FEE
@@ -35,7 +37,8 @@ final class LineNumbers {
               : line.line();
       Integer number = place == null ? null : Integer.valueOf(numberOf(place, contents));
       boolean isTip = line.kind() == PriceBreakdown.Kind.TIP;
-      prices.merge(new SaleParts.Part(number, line.rate(), isTip), line.grossPence(), Long::sum);
+      sales.add(
+          new Sale(number, line.rate(), isTip, line.grossPence(), line.taxPence(), line.taxes()));
     }
     Map<Integer, Integer> portions = new HashMap<>();
     for (int place = 0; place < contents.lines().size(); place++) {
@@ -44,7 +47,7 @@ final class LineNumbers {
     if (contents.deliveryFeePence() > 0) {
       portions.put(SaleParts.DELIVERY_FEE, 1);
     }
-    return new PostingRules.Goods(new SaleParts(prices), portions);
+    return new PostingRules.Goods(SaleParts.of(sales), portions);
   }
 
   int numberOf(int place, OrderContents contents) {

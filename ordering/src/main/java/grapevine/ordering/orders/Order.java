@@ -437,16 +437,19 @@ public record Order(
   /**
    * The same order without rates and taxes; see {@link OrderFieldVisibility}. The price after a
    * failed ID check depends on the rewards, so such an order keeps them, without names and codes.
+   * Added taxes stay, because they are a part of what is collected.
    */
   Order withoutBreakdown() {
     Copy copy = new Copy();
     String currency = PriceBreakdown.currencyOf(compactBreakdown);
     List<AppliedOffer> kept =
         hasAdultsOnly() ? offers().stream().map(AppliedOffer::unnamed).toList() : List.of();
-    copy.compactBreakdown =
-        kept.isEmpty() && currency.equals(Region.byDefault().currency())
-            ? null
-            : new PriceBreakdown(currency, List.of(), kept);
+    if (compactBreakdown != null && compactBreakdown.taxAdded()) {
+      copy.compactBreakdown = new PriceBreakdown(currency, compactBreakdown.lines(), kept, true);
+    } else {
+      boolean saysNothing = kept.isEmpty() && currency.equals(Region.byDefault().currency());
+      copy.compactBreakdown = saysNothing ? null : new PriceBreakdown(currency, kept);
+    }
     return compactBreakdown == null ? this : copy.order();
   }
 

@@ -99,6 +99,10 @@ public record OrderContents(
     return PriceBreakdown.expanded(compactBreakdown, this);
   }
 
+  public long addedTaxPence() {
+    return compactBreakdown == null ? 0 : compactBreakdown.addedTaxPence();
+  }
+
   /** What the discount consists of. Empty for an order below level 7. */
   public List<AppliedOffer> offers() {
     return compactBreakdown == null ? List.of() : compactBreakdown.offers();
@@ -238,15 +242,15 @@ public record OrderContents(
     return with(
         keepsLines
             ? PriceBreakdownCalculator.calculate(currency, this, rates, offers)
-            : new PriceBreakdown(currency, List.of(), offers));
+            : new PriceBreakdown(currency, offers));
   }
 
   private OrderContents with(PriceBreakdown compact) {
-    return of(this, subtotalPence, totalPence, compact, amendments);
+    return of(this, subtotalPence, compact.totalOr(totalPence), compact, amendments);
   }
 
   private boolean hasStoredLines() {
-    return compactBreakdown != null && !compactBreakdown.lines().isEmpty();
+    return compactBreakdown != null && compactBreakdown.isComplete();
   }
 
   private AppliedRates rates() {

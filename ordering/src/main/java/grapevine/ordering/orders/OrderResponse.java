@@ -15,7 +15,7 @@ import java.util.List;
  * @param mentionsAllergy whether a note, for the order or for a dish, may speak of an allergy
  * @param byTelephone true if the restaurant has entered it for a caller; else null, and not written
  * @param checkId null, and then not written, if nothing that is left is for adults only
- * @param vat as in {@link Quote}
+ * @param vat this and the added tax as in {@link Quote}
  * @param payments this and the rest as in {@link Order}
  */
 public record OrderResponse(
@@ -27,6 +27,7 @@ public record OrderResponse(
     @JsonInclude(JsonInclude.Include.NON_NULL) Boolean byTelephone,
     @JsonInclude(JsonInclude.Include.NON_NULL) IdCheck checkId,
     @JsonInclude(JsonInclude.Include.NON_NULL) List<VatShare> vat,
+    @JsonInclude(JsonInclude.Include.NON_NULL) AddedTax addedTax,
     List<PaymentPart> payments,
     long toCollectPence,
     boolean paid,
@@ -63,6 +64,7 @@ public record OrderResponse(
         order.channel() == Channel.TELEPHONE ? true : null,
         order.hasAdultsOnly() ? IdCheck.of(order) : null,
         VatShare.ifRated(order.compactBreakdown()),
+        AddedTax.of(order.compactBreakdown()),
         order.payments(),
         order.toCollectPence(),
         order.isPaid(),

@@ -213,7 +213,8 @@ public record PlaceOrder(
 
   @Override
   public int level() {
-    if (deviceSale() != null || statesDeadline()) {
+    boolean addsTax = hasStoredBreakdown() && billing.breakdown().taxAdded();
+    if (deviceSale() != null || statesDeadline() || addsTax) {
       return FeatureLevel.TENTH;
     }
     int ofLines = lines.stream().mapToInt(QuotedLine::level).max().orElse(FeatureLevel.FIRST);

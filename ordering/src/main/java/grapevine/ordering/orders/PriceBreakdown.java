@@ -2,7 +2,10 @@ package grapevine.ordering.orders;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import grapevine.common.region.Region;
+import grapevine.ordering.TaxAmount;
 import grapevine.ordering.TaxRate;
 import grapevine.ordering.offers.AppliedOffer;
 import java.util.Comparator;
@@ -12,19 +15,28 @@ import java.util.TreeMap;
 
 /**
  * Every penny of an order's total, each on a line with its share of the discount, its tax rate and
- * its tax. {@link PriceBreakdownCalculator} makes all breakdowns. Prices include tax.
+ * its tax. {@link PriceBreakdownCalculator} makes all breakdowns.
  *
  * @param currency the ISO 4217 code
  * @param lines empty in the compact form of most orders without rates; see {@link #compact}
  * @param offers what the discount consists of; empty for an order below level 7
+ * @param taxAdded true if tax is added to the prices; false, and then not written, if they include
+ *     it
  */
 public record PriceBreakdown(
     String currency,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Line> lines,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<AppliedOffer> offers) {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<AppliedOffer> offers,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        boolean taxAdded) {
   public PriceBreakdown {
     lines = lines == null ? List.of() : List.copyOf(lines);
     offers = offers == null ? List.of() : List.copyOf(offers);
+  }
+
+  /** The compact form without lines. */
+  public PriceBreakdown(String currency, List<AppliedOffer> offers) {
+    this(currency, List.of(), offers, false);
   }
 
   public enum Kind {
@@ -48,6 +60,8 @@ public record PriceBreakdown(
    * @param amountPence for the whole quantity, before the discount
    * @param rate null if no rate is stated, and for the tip
    * @param followsFood true for a fee that is split between the food's rates; else null
+   * @param taxes those that are added to the amount; {@code rate} and {@code taxPence} are their
+   *     sums
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record Line(
@@ -58,11 +72,20 @@ public record PriceBreakdown(
       long discountPence,
       TaxRate rate,
       long taxPence,
-      Boolean followsFood) {
+      Boolean followsFood,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<TaxAmount> taxes) {
+    public Line {
+      taxes = taxes == null ? List.of() : List.copyOf(taxes);
+    }
 
     /** What the customer pays for this line. */
     public long grossPence() {
-      return amountPence - discountPence;
+      return amountPence - discountPence + TaxAmount.totalPence(taxes);
+    }
+
+    /** Its rate with the added taxes that it consists of. */
+    TaxRate appliedRate() {
+      return TaxAmount.rateOf(taxes, rate);
     }
 
     @JsonIgnore
@@ -109,8 +132,18 @@ public record PriceBreakdown(
     return lines.stream().mapToLong(Line::taxPence).sum();
   }
 
+  /** The part of the total that comes on top of the prices. */
+  public long addedTaxPence() {
+    return taxAdded ? taxPence() : 0;
+  }
+
   public long totalPence() {
     return lines.stream().mapToLong(Line::grossPence).sum();
+  }
+
+  /** What the customer pays, given the sum of the order's amounts, which lacks any added tax. */
+  long totalOr(long pricesPence) {
+    return taxAdded ? totalPence() : pricesPence;
   }
 
   public boolean hasRates() {
@@ -128,14 +161,19 @@ public record PriceBreakdown(
    * order's amounts and offers, so the lines are not kept.
    */
   PriceBreakdown compact() {
-    return hasRates() || hasFreeDelivery() || AppliedOffer.deliveryPence(offers) > 0
+    return taxAdded || hasRates() || hasFreeDelivery() || AppliedOffer.deliveryPence(offers) > 0
         ? this
-        : new PriceBreakdown(currency, List.of(), offers);
+        : new PriceBreakdown(currency, offers);
+  }
+
+  /** False for a compact form that has left out its lines. */
+  boolean isComplete() {
+    return taxAdded || !lines.isEmpty();
   }
 
   /** The breakdown with all its lines, given its compact form, or null for an order without one. */
   static PriceBreakdown expanded(PriceBreakdown compact, Prices prices) {
-    if (compact != null && !compact.lines.isEmpty()) {
+    if (compact != null && compact.isComplete()) {
       return compact;
     }
     return PriceBreakdownCalculator.calculate(

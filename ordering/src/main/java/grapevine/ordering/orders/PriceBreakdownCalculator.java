@@ -1,6 +1,8 @@
 package grapevine.ordering.orders;
 
 import grapevine.ordering.Money;
+import grapevine.ordering.Tax;
+import grapevine.ordering.TaxAmount;
 import grapevine.ordering.TaxRate;
 import grapevine.ordering.offers.AppliedOffer;
 import grapevine.ordering.orders.PriceBreakdown.Kind;
@@ -51,8 +53,13 @@ final class PriceBreakdownCalculator {
     if (prices.tipPence() > 0) {
       all.add(new Draft(Kind.TIP, null, null, prices.tipPence(), null));
     }
-    byRate(all).forEach(PriceBreakdownCalculator::tax);
-    return new PriceBreakdown(currency, all.stream().map(Draft::toLine).toList(), offers);
+    if (rates.isAdded()) {
+      addTaxes(all, placedLines);
+    } else {
+      byRate(all).forEach(PriceBreakdownCalculator::tax);
+    }
+    return new PriceBreakdown(
+        currency, all.stream().map(Draft::toLine).toList(), offers, rates.isAdded());
   }
 
   /**
@@ -70,19 +77,20 @@ final class PriceBreakdownCalculator {
       if (line.quantity() == 0) {
         continue;
       }
-      Draft dish = new Draft(Kind.DISH, i, null, line.linePence(), rates.dishes().get(i));
+      Draft dish =
+          new Draft(Kind.DISH, i, null, line.linePence(), rates.applied(rates.dishes().get(i)));
       food.add(dish);
       for (int p = 0; p < line.parts().size(); p++) {
         QuotedLine.Part part = line.parts().get(p);
         long pence = Money.times(part.sharePence(), line.quantity());
         dish.amountPence -= pence;
-        food.add(new Draft(Kind.PART, i, part.label(), pence, rates.ofPart(i, p)));
+        food.add(new Draft(Kind.PART, i, part.label(), pence, rates.applied(rates.ofPart(i, p))));
       }
       for (AppliedRates.Option option : rates.options()) {
         if (option.line() == i) {
           long pence = Money.times(option.unitPence(), line.quantity());
           dish.amountPence -= pence;
-          food.add(new Draft(Kind.OPTION, i, option.name(), pence, option.rate()));
+          food.add(new Draft(Kind.OPTION, i, option.name(), pence, rates.applied(option.rate())));
         }
       }
     }
@@ -97,7 +105,7 @@ final class PriceBreakdownCalculator {
     }
     boolean isFoodRated = food.stream().anyMatch(line -> line.rate != null && line.amountPence > 0);
     if (ownRate != null || !rates.feesFollowFood() || !isFoodRated) {
-      return List.of(new Draft(kind, null, null, pence, ownRate));
+      return List.of(new Draft(kind, null, null, pence, rates.applied(ownRate)));
     }
     List<List<Draft>> groups = byRate(food);
     long[] shares = split(pence, groups, PriceBreakdownCalculator::amount);
@@ -134,10 +142,10 @@ final class PriceBreakdownCalculator {
       return;
     }
     List<List<Draft>> groups = byRate(lines);
-    long[] ofGroups = split(pence, groups, PriceBreakdownCalculator::gross);
+    long[] ofGroups = split(pence, groups, PriceBreakdownCalculator::discounted);
     for (int g = 0; g < ofGroups.length; g++) {
       List<Draft> group = groups.get(g);
-      long[] shares = split(ofGroups[g], group, Draft::grossPence);
+      long[] shares = split(ofGroups[g], group, Draft::discountedPence);
       for (int i = 0; i < shares.length; i++) {
         group.get(i).discountPence += shares[i];
       }
@@ -150,10 +158,29 @@ final class PriceBreakdownCalculator {
     if (rate == null) {
       return;
     }
-    long taxPence = rate.taxIn(gross(group));
-    long[] shares = split(taxPence, group, Draft::grossPence);
+    long taxPence = rate.taxIn(discounted(group));
+    long[] shares = split(taxPence, group, Draft::discountedPence);
     for (int i = 0; i < shares.length; i++) {
       group.get(i).taxPence = shares[i];
+    }
+  }
+
+  /**
+   * Each tax is rounded once for the order: a line gets the change that it makes to that tax. Added
+   * dishes come last, so that they leave the cents of all earlier lines alone.
+   */
+  private static void addTaxes(List<Draft> all, int placedLines) {
+    List<Draft> rated = new ArrayList<>(all.stream().filter(draft -> draft.rate != null).toList());
+    rated.sort(Comparator.comparing(draft -> draft.line != null && draft.line >= placedLines));
+    Map<Tax, Long> taxed = new TreeMap<>();
+    for (Draft draft : rated) {
+      long pence = draft.discountedPence();
+      for (Tax tax : draft.rate.taxes()) {
+        long after = taxed.merge(tax, pence, Long::sum);
+        long taxPence = tax.percent().taxOn(after) - tax.percent().taxOn(after - pence);
+        draft.taxes.add(TaxAmount.of(tax, pence, taxPence));
+        draft.taxPence += taxPence;
+      }
     }
   }
 
@@ -171,8 +198,8 @@ final class PriceBreakdownCalculator {
     return lines.stream().mapToLong(line -> line.amountPence).sum();
   }
 
-  private static long gross(Collection<Draft> lines) {
-    return lines.stream().mapToLong(Draft::grossPence).sum();
+  private static long discounted(Collection<Draft> lines) {
+    return lines.stream().mapToLong(Draft::discountedPence).sum();
   }
 
   /** A line whose shares are still being calculated. */
@@ -181,6 +208,7 @@ final class PriceBreakdownCalculator {
     final Integer line;
     final String name;
     final TaxRate rate;
+    final List<TaxAmount> taxes = new ArrayList<>();
     long amountPence;
     long discountPence;
     long taxPence;
@@ -194,13 +222,21 @@ final class PriceBreakdownCalculator {
       this.rate = rate;
     }
 
-    long grossPence() {
+    long discountedPence() {
       return amountPence - discountPence;
     }
 
     PriceBreakdown.Line toLine() {
       return new PriceBreakdown.Line(
-          kind, line, name, amountPence, discountPence, rate, taxPence, followsFood);
+          kind,
+          line,
+          name,
+          amountPence,
+          discountPence,
+          TaxRate.sum(rate),
+          taxPence,
+          followsFood,
+          taxes);
     }
   }
 }

@@ -2,7 +2,7 @@ package grapevine.ordering.orders;
 
 import java.util.List;
 
-/** The amounts that a quote and an order have in common. All amounts include tax. */
+/** The amounts that a quote and an order have in common. They are before any {@link AddedTax}. */
 public interface Prices {
   List<QuotedLine> lines();
 

@@ -133,9 +133,8 @@ public final class Pricing {
     if (vat == null) {
       return new Priced(quote, offers);
     }
-    if (vat.number() == null && AppliedOffer.deliveryPence(offers.applied()) == 0) {
-      PriceBreakdown unrated =
-          new PriceBreakdown(translator.region().currency(), List.of(), offers.applied());
+    if (!vat.applies() && AppliedOffer.deliveryPence(offers.applied()) == 0) {
+      PriceBreakdown unrated = new PriceBreakdown(translator.region().currency(), offers.applied());
       return new Priced(quote.with(unrated, offers.hints()), offers);
     }
     BusinessDay day = BusinessDay.at(occasion.forMillis(), occasion.zone());

@@ -104,6 +104,13 @@ public record Quote(
     return with(issues, paymentMethods, compact, VatShare.ifRated(compact), hints);
   }
 
+  /** Null, and then not written, if the prices include tax. */
+  @JsonProperty(access = JsonProperty.Access.READ_ONLY)
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  public AddedTax addedTax() {
+    return AddedTax.of(breakdown);
+  }
+
   /** Whether the basket has food or drink for adults only. The field is written only if so. */
   @JsonProperty(access = JsonProperty.Access.READ_ONLY)
   @JsonInclude(JsonInclude.Include.NON_DEFAULT)
@@ -135,7 +142,7 @@ public record Quote(
         deliveryFeePence,
         serviceFeePence,
         tipPence,
-        totalPence,
+        compact == null ? totalPence : compact.totalOr(totalPence),
         all.isEmpty(),
         all,
         arrival,

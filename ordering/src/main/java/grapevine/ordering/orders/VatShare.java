@@ -6,10 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The part of a total that is taxed at one VAT rate, as API v1 shows it. Prices include VAT.
+ * The part of a total that is taxed at one VAT rate, as API v1 shows it.
  *
  * @param percent null, like the VAT, for the tip together with all that has no stated rate
- * @param grossPence after its share of the discount
+ * @param grossPence after its share of the discount, and with its VAT
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record VatShare(TaxRate percent, long grossPence, Long vatPence) {

@@ -61,7 +61,9 @@ public sealed interface RestaurantQuery<A extends Answer> extends Query<A> {
       @JsonView(FeatureLevel.Sixth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
           Boolean feeByDistance,
       @JsonView(FeatureLevel.Tenth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
-          Boolean pausedItself)
+          Boolean pausedItself,
+      @JsonView(FeatureLevel.Tenth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
+          Boolean taxAdded)
       implements Answer {}
 
   /** Needs feature level 8. */

@@ -189,7 +189,8 @@ public record RestaurantQueryHandler(
             run.get().restaurant().hours(),
             PaymentTerms.of(get.restaurantId(), facts),
             run.get().restaurant().hasFeeByPlace(),
-            run.get().restaurant().hasPausedItself(get.atMillis()) ? true : null);
+            run.get().restaurant().hasPausedItself(get.atMillis()) ? true : null,
+            Vat.of(get.restaurantId(), facts).added() ? true : null);
   }
 
   private Answer outagePolicy(RestaurantQuery.GetOutagePolicy get) throws CommittedState.Outdated {

@@ -1,10 +1,13 @@
 package grapevine.ordering.restaurants;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import grapevine.common.region.Region;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.BusinessDay;
+import grapevine.ordering.Tax;
 import grapevine.ordering.TaxRate;
 import grapevine.ordering.accounts.FactReader;
 import grapevine.ordering.state.CommittedState;
@@ -15,11 +18,13 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A restaurant's VAT settings. VAT rates are stored separately from the dishes, so that no menu
@@ -35,6 +40,7 @@ import java.util.regex.Pattern;
  * @param options the rates that options have of their own, by the ids of the dish and the choice
  * @param tablePercents the rates that dishes have in place of those when they are eaten at a table
  * @param changes what was entered ahead, the earliest first; {@link #on} applies it
+ * @param added true if tax is added to the prices; false, and then not written, if they include it
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Vat(
@@ -46,7 +52,9 @@ public record Vat(
     TaxRate servicePercent,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Map<String, TaxRate>> options,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Change> changes,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, TaxRate> tablePercents) {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, TaxRate> tablePercents,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        boolean added) {
   /**
    * A name after the last comma is the town, unless only a number precedes it: "12, Rue Oberkampf".
    */
@@ -84,7 +92,7 @@ public record Vat(
       String address,
       TaxRate deliveryPercent,
       Map<String, TaxRate> percents) {
-    this(number, name, address, deliveryPercent, percents, null, null, null, null);
+    this(number, name, address, deliveryPercent, percents, null, null, null, null, false);
   }
 
   /** What can have a rate. */
@@ -103,9 +111,11 @@ public record Vat(
    * @param which the dish's id; null for a fee
    * @param option the choice's id; null unless the rate is for an option
    * @param percent null takes the statement back
+   * @param name that of the one tax that changes; null if the rate replaces all taxes
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
-  public record Change(String firstDay, Subject of, String which, String option, TaxRate percent) {
+  public record Change(
+      String firstDay, Subject of, String which, String option, TaxRate percent, String name) {
     public Change {
       Bounds.required("firstDay", firstDay, Bounds.ID_CHARS);
       Bounds.present("of", of);
@@ -115,6 +125,11 @@ public record Vat(
       if (of == Subject.OPTION) {
         Bounds.required("option", option, Bounds.ID_CHARS);
       }
+      Bounds.optional("name", name, Tax.NAME_CHARS);
+    }
+
+    private TaxRate after(TaxRate before) {
+      return name == null ? percent : TaxRate.withTax(before, name, percent);
     }
   }
 
@@ -124,6 +139,11 @@ public record Vat(
             SetVat.class, SetVat.KIND, SetVat::restaurantId, restaurantId, facts.committed())
         .map(SetVat::vat)
         .orElse(NONE);
+  }
+
+  /** Whether orders get the rates. Prices include tax only if the seller has a number. */
+  public boolean applies() {
+    return added || number != null;
   }
 
   /** The settings on this day: changes up to the day are applied, and later ones still wait. */
@@ -141,17 +161,18 @@ public record Vat(
         continue;
       }
       switch (change.of) {
-        case DELIVERY -> delivery = change.percent;
-        case SERVICE_FEE -> service = change.percent;
-        case DISH -> dishes.compute(change.which, (id, before) -> change.percent);
-        case DISH_AT_TABLE -> atTable.compute(change.which, (id, before) -> change.percent);
+        case DELIVERY -> delivery = change.after(delivery);
+        case SERVICE_FEE -> service = change.after(service);
+        case DISH -> dishes.compute(change.which, (id, before) -> change.after(before));
+        case DISH_AT_TABLE -> atTable.compute(change.which, (id, before) -> change.after(before));
         case OPTION ->
             choices
                 .computeIfAbsent(change.which, id -> new TreeMap<>())
-                .compute(change.option, (id, before) -> change.percent);
+                .compute(change.option, (id, before) -> change.after(before));
       }
     }
-    return new Vat(number, name, address, delivery, dishes, service, choices, later, atTable);
+    return new Vat(
+        number, name, address, delivery, dishes, service, choices, later, atTable, added);
   }
 
   /** The settings for an order at a table. Apply the day's changes first. */
@@ -159,7 +180,7 @@ public record Vat(
     Map<String, TaxRate> dishes = new TreeMap<>(percents);
     dishes.putAll(tablePercents);
     return new Vat(
-        number, name, address, deliveryPercent, dishes, servicePercent, options, null, null);
+        number, name, address, deliveryPercent, dishes, servicePercent, options, null, null, added);
   }
 
   /** The settings without the rates of other dishes, and of choices that fail the test. */
@@ -179,7 +200,16 @@ public record Vat(
             .filter(it -> it.option == null || isChoiceOfDish.test(it.which, it.option))
             .toList();
     return new Vat(
-        number, name, address, deliveryPercent, dishes, servicePercent, choices, kept, atTable);
+        number,
+        name,
+        address,
+        deliveryPercent,
+        dishes,
+        servicePercent,
+        choices,
+        kept,
+        atTable,
+        added);
   }
 
   /**
@@ -207,6 +237,11 @@ public record Vat(
 
   /** The feature level that processes need to read these settings. */
   public int level() {
+    if (added
+        || changes.stream().anyMatch(it -> it.name != null)
+        || rates().anyMatch(TaxRate::needsTenthLevel)) {
+      return FeatureLevel.TENTH;
+    }
     if (!tablePercents.isEmpty()
         || changes.stream().anyMatch(it -> it.of == Subject.DISH_AT_TABLE)) {
       return FeatureLevel.EIGHTH;
@@ -218,6 +253,17 @@ public record Vat(
             && (deliveryPercent == null || deliveryPercent.isWhole())
             && percents.values().stream().allMatch(TaxRate::isWhole);
     return isSixth ? FeatureLevel.SIXTH : FeatureLevel.SEVENTH;
+  }
+
+  private Stream<TaxRate> rates() {
+    return Stream.of(
+            Stream.of(deliveryPercent, servicePercent),
+            percents.values().stream(),
+            tablePercents.values().stream(),
+            options.values().stream().flatMap(rates -> rates.values().stream()),
+            changes.stream().map(Change::percent))
+        .flatMap(rates -> rates)
+        .filter(Objects::nonNull);
   }
 
   /** A sorted deep copy, without the dishes whose options have no rates. */

@@ -3,6 +3,7 @@ package grapevine.ordering.takings;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.ordering.BusinessDay;
 import grapevine.ordering.Rfc3339;
+import grapevine.ordering.TaxAmount;
 import grapevine.ordering.books.Credit;
 import grapevine.ordering.books.Entry;
 import grapevine.ordering.books.EntryKind;
@@ -30,6 +31,7 @@ import java.util.Optional;
  * @param reason null if the refund was made at the provider, and without a refund
  * @param lines empty for a refund by amount
  * @param overpaidPence the part that returns money which was never due, and so has no tax
+ * @param taxes as in {@link LedgerAmounts}
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record CreditNote(
@@ -48,7 +50,11 @@ public record CreditNote(
     List<LedgerAmounts.Rate> rates,
     long unratedPence,
     long tipPence,
-    long overpaidPence) {
+    long overpaidPence,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<TaxAmount> taxes) {
+  public CreditNote {
+    taxes = taxes == null ? List.of() : List.copyOf(taxes);
+  }
 
   /**
    * @param line the line's place in the order, from 0
@@ -98,7 +104,8 @@ public record CreditNote(
               amounts.rates(),
               amounts.unratedPence(),
               amounts.tipPence(),
-              credit.pence() - amounts.grossPence()));
+              credit.pence() - amounts.grossPence(),
+              amounts.taxes()));
     }
     return notes;
   }

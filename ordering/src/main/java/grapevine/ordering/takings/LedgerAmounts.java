@@ -1,6 +1,7 @@
 package grapevine.ordering.takings;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.ordering.TaxAmount;
 import grapevine.ordering.TaxRate;
 import grapevine.ordering.books.Entry;
 import grapevine.ordering.books.EntryKind;
@@ -15,6 +16,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * The signed amounts of a ledger entry, or a sum of entries. The amounts balance: {@code
@@ -28,6 +30,7 @@ import java.util.TreeSet;
  * @param outstandingPence positive if the restaurant lacks money, negative if it owes money
  * @param roundingPence the part of {@code unratedPence} that comes from rounding cash. Null, and
  *     then not written, if there is none, as below feature level 8
+ * @param taxes the part of {@code taxPence} that was added to prices, by name; not written if empty
  */
 public record LedgerAmounts(
     long grossPence,
@@ -37,12 +40,14 @@ public record LedgerAmounts(
     long tipPence,
     List<Paid> payments,
     long outstandingPence,
-    @JsonInclude(JsonInclude.Include.NON_NULL) Long roundingPence) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) Long roundingPence,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<TaxAmount> taxes) {
   public static final LedgerAmounts ZERO = new Sum().amounts();
 
   public LedgerAmounts {
     rates = List.copyOf(rates);
     payments = List.copyOf(payments);
+    taxes = taxes == null ? List.of() : List.copyOf(taxes);
   }
 
   /** The part that is taxed at one rate. */
@@ -110,7 +115,8 @@ public record LedgerAmounts(
         tipPence,
         merged,
         outstandingPence,
-        roundingPence);
+        roundingPence,
+        taxes);
   }
 
   /** Adds up amounts. Not thread-safe. */
@@ -127,6 +133,7 @@ public record LedgerAmounts(
     private final Map<TaxRate, long[]> rates = new TreeMap<>(Comparator.reverseOrder());
     private final Map<Holder, Long> payments = new TreeMap<>(BY_METHOD);
     private final Set<String> drivers = new TreeSet<>();
+    private List<TaxAmount> taxes = List.of();
     private long unratedPence;
     private long tipPence;
     private long roundingPence;
@@ -136,6 +143,7 @@ public record LedgerAmounts(
      */
     public Sum add(LedgerAmounts other, int sign) {
       other.rates.forEach(part -> sell(part.rate, sign * part.grossPence, sign * part.taxPence));
+      addTaxes(other.taxes, sign);
       other.payments.forEach(paid -> pay(paid.way, paid.driverId, sign * paid.pence));
       return sellUntaxed(sign * other.unratedSalesPence(), sign * other.tipPence)
           .round(sign * (other.unratedPence - other.unratedSalesPence()));
@@ -150,6 +158,7 @@ public record LedgerAmounts(
       for (Sale sale : sales) {
         if (sale.rate() != null) {
           sell(sale.rate(), sale.grossPence(), sale.taxPence());
+          addTaxes(sale.taxes(), 1);
         } else {
           sellUntaxed(sale.tip() ? 0 : sale.grossPence(), sale.tip() ? sale.grossPence() : 0);
         }
@@ -162,6 +171,13 @@ public record LedgerAmounts(
       sum[0] += grossPence;
       sum[1] += taxPence;
       return this;
+    }
+
+    private void addTaxes(List<TaxAmount> more, int sign) {
+      if (!more.isEmpty()) {
+        taxes =
+            TaxAmount.sums(Stream.concat(taxes.stream(), more.stream().map(it -> it.times(sign))));
+      }
     }
 
     Sum sellUntaxed(long unrated, long tip) {
@@ -207,7 +223,8 @@ public record LedgerAmounts(
           tipPence,
           paid,
           outstandingPence,
-          roundingPence == 0 ? null : roundingPence);
+          roundingPence == 0 ? null : roundingPence,
+          taxes);
     }
   }
 }

@@ -7,6 +7,7 @@ import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.TaxRate;
 import grapevine.ordering.books.ReportedPaymentMethod;
 import grapevine.ordering.offers.AppliedOffer;
+import grapevine.ordering.orders.AddedTax;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderNumber;
 import grapevine.ordering.orders.OrderPayment;
@@ -25,7 +26,8 @@ import java.util.Optional;
  *
  * @param suppliedAt when the order was completed, or else paid at the counter; null before that
  * @param offers empty, and then not written, if the order lists none
- * @param vat empty if the seller had no VAT number when the order was placed
+ * @param vat empty if the seller had no VAT number when the order was placed, and added no tax
+ * @param addedTax null if the prices include tax
  * @param paid before refunds; empty until money is collected or taken
  * @param refunds those that were made or are owed
  * @param notes what a reader must know about this paper, in whole sentences
@@ -49,6 +51,7 @@ public record Receipt(
     @JsonView(FeatureLevel.Seventh.class) @JsonInclude(JsonInclude.Include.NON_EMPTY)
         List<AppliedOffer> offers,
     List<VatShare> vat,
+    AddedTax addedTax,
     List<Paid> paid,
     List<OrderPayment.Refunded> refunds,
     List<String> notes) {
@@ -107,12 +110,15 @@ public record Receipt(
   static Receipt of(Order order, Seller seller, Translator translator) {
     PriceBreakdown breakdown = order.breakdown();
     List<Line> lines = lines(order, breakdown);
-    List<VatShare> shares = seller.vatNumber == null ? List.of() : VatShare.of(breakdown);
+    boolean showsTax = seller.vatNumber != null || breakdown.taxAdded();
+    List<VatShare> shares = showsTax ? VatShare.of(breakdown) : List.of();
     List<OrderPayment.Refunded> refunds = refunds(order);
     Optional<String> noReceipt = whyNoReceipt(order, translator);
     Optional<String> noInvoice = whyNoInvoice(order, seller, lines, breakdown, translator);
     List<String> notes = new ArrayList<>();
-    noReceipt.or(() -> noInvoice).ifPresent(notes::add);
+    // Where tax is added, many sellers have no number to state, and customers expect none.
+    boolean expectsInvoice = seller.vatNumber != null || !breakdown.taxAdded();
+    noReceipt.or(() -> noInvoice.filter(any -> expectsInvoice)).ifPresent(notes::add);
     if (order.balance().overpaidPence() > 0) {
       notes.add(
           translator.text(
@@ -127,7 +133,7 @@ public record Receipt(
               "Payments in cash are rounded to {{amount}}.",
               Map.of("amount", translator.money(order.payment().cashStepPence()))));
     }
-    if (seller.vatNumber != null) {
+    if (showsTax) {
       explainVat(order, breakdown, notes, translator);
     }
     return new Receipt(
@@ -149,6 +155,7 @@ public record Receipt(
         order.totalPence(),
         order.offers(),
         shares,
+        AddedTax.of(breakdown),
         paid(order),
         refunds,
         notes);
@@ -274,9 +281,13 @@ public record Receipt(
   private static void explainVat(
       Order order, PriceBreakdown breakdown, List<String> notes, Translator translator) {
     notes.add(
-        translator.text(
-            "Prices include {{tax}} at the rates that the restaurant has stated.",
-            tax(translator)));
+        breakdown.taxAdded()
+            ? translator.text(
+                "Prices do not include {{tax}}. It is added at the rates that the restaurant has stated.",
+                tax(translator))
+            : translator.text(
+                "Prices include {{tax}} at the rates that the restaurant has stated.",
+                tax(translator)));
     if (order.offers().size() > 1
         || order.offers().stream().anyMatch(it -> it.linePence() != null)) {
       notes.add(

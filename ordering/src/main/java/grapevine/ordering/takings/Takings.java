@@ -1,7 +1,9 @@
 package grapevine.ordering.takings;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.JsonView;
+import com.fasterxml.jackson.annotation.Nulls;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.books.Entry;
@@ -35,6 +37,7 @@ import java.util.function.LongPredicate;
  * @param ledger null, and then not written, below feature level 7
  * @param channels one entry for each channel with completed orders; none below feature level 8
  * @param offers the dearest first; empty, and then not written, below feature level 7
+ * @param addedTaxPence the part of the total that was added to prices; not written if it is 0
  */
 public record Takings(
     int orders,
@@ -55,7 +58,9 @@ public record Takings(
     @JsonView(FeatureLevel.Seventh.class) @JsonInclude(JsonInclude.Include.NON_EMPTY)
         List<OfferCost> offers,
     @JsonView(FeatureLevel.Eighth.class) @JsonInclude(JsonInclude.Include.NON_EMPTY)
-        List<ChannelTotal> channels) {
+        List<ChannelTotal> channels,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        long addedTaxPence) {
   /** Menus can change every day, so their number is limited. */
   public static final int DISHES_MAX = 2_000;
 
@@ -77,7 +82,8 @@ public record Takings(
           MoneyReceivedReport.NONE,
           LedgerReport.NONE,
           List.of(),
-          List.of());
+          List.of(),
+          0);
 
   private static final Comparator<Dish> MOST_SOLD =
       Comparator.comparingLong(Dish::portions).reversed().thenComparing(Dish::name);
@@ -189,7 +195,8 @@ public record Takings(
         newMoney,
         newLedger,
         offers,
-        channels);
+        channels,
+        addedTaxPence);
   }
 
   /**
@@ -210,6 +217,7 @@ public record Takings(
     private long deliveryFeePence;
     private Long serviceFeePence = 0L;
     private long discountPence;
+    private long addedTaxPence;
     private int open;
     private int lost;
 
@@ -263,6 +271,7 @@ public record Takings(
       deliveryFeePence += other.deliveryFeePence;
       addServiceFees(other.serviceFees());
       discountPence += other.discountPence;
+      addedTaxPence += other.addedTaxPence;
       other.services.forEach(one -> count(one.service, one.orders, one.totalPence));
       other.dishes.forEach(this::count);
       other.offers.forEach(this::count);
@@ -287,6 +296,7 @@ public record Takings(
       deliveryFeePence += order.deliveryFeePence();
       addServiceFees(order.serviceFeePence());
       discountPence += order.discountPence();
+      addedTaxPence += order.addedTaxPence();
       countOffers(order, account.placed().voucher());
       count(account.service(), 1, order.totalPence());
       count(new ChannelTotal(account.placed().channel(), 1, order.totalPence()));
@@ -355,7 +365,8 @@ public record Takings(
               .sorted(Comparator.comparingLong(OfferCost::discountPence).reversed())
               .limit(OFFERS_MAX)
               .toList(),
-          List.copyOf(channels.values()));
+          List.copyOf(channels.values()),
+          addedTaxPence);
     }
   }
 }

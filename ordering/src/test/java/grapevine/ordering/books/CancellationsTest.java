@@ -71,9 +71,9 @@ class CancellationsTest {
   private static PostingRules.Goods goods(int teas) {
     List<Sale> sales =
         List.of(
-            new Sale(0, null, false, 400, 0),
-            new Sale(1, null, false, 20, 0),
-            new Sale(2, null, false, 133L * teas, 0));
+            new Sale(0, null, false, 400, 0, List.of()),
+            new Sale(1, null, false, 20, 0, List.of()),
+            new Sale(2, null, false, 133L * teas, 0, List.of()));
     return new PostingRules.Goods(
         SaleParts.of(sales), teas == 0 ? Map.of(0, 1, 1, 1) : Map.of(0, 1, 1, 1, 2, teas));
   }

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 /** The laws of a breakdown, on seeded random orders. */
 class PriceBreakdownTest {
   private static final int SEEDS = 1_000;
-  private static final int[] BASIS_POINTS = {2000, 2000, 1350, 500, 0, 1, 10_000};
+  private static final int[] THOUSANDTHS = {20_000, 20_000, 13_500, 8875, 5000, 0, 1, 100_000};
 
   private record Amounts(
       List<QuotedLine> lines,
@@ -203,14 +203,15 @@ class PriceBreakdownTest {
   /** Erasure rewrites an order as a tree, in which a decimal is a double. */
   @Test
   void every_rate_is_written_and_read_exactly() {
-    for (int basisPoints = 0; basisPoints <= 10_000; basisPoints++) {
-      TaxRate rate = new TaxRate(basisPoints);
+    for (int thousandths = 0; thousandths <= 100_000; thousandths++) {
+      TaxRate rate = new TaxRate(thousandths, List.of());
       String text = Json.text(rate);
 
       assertThat(Json.read(text, TaxRate.class)).isEqualTo(rate);
       assertThat(Json.text(Json.read(text, JsonNode.class))).isEqualTo(text);
     }
-    assertThat(Json.text(List.of(new TaxRate(2000), new TaxRate(1350)))).isEqualTo("[20,13.5]");
+    assertThat(Json.text(List.of(TaxRate.ofPercent(20), new TaxRate(13_500, List.of()))))
+        .isEqualTo("[20,13.5]");
   }
 
   @Test
@@ -412,11 +413,11 @@ class PriceBreakdownTest {
     }
     TaxRate delivery = random.nextBoolean() ? null : rate(random);
     TaxRate service = random.nextBoolean() ? null : rate(random);
-    return new AppliedRates(dishes, options, parts, delivery, service, true, isFreeDelivery);
+    return new AppliedRates(dishes, options, parts, delivery, service, true, isFreeDelivery, false);
   }
 
   private static TaxRate rate(Random random) {
-    return new TaxRate(BASIS_POINTS[random.nextInt(BASIS_POINTS.length)]);
+    return new TaxRate(THOUSANDTHS[random.nextInt(THOUSANDTHS.length)], List.of());
   }
 
   private static TaxRate whole(Random random) {

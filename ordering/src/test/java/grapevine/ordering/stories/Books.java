@@ -1,6 +1,8 @@
 package grapevine.ordering.stories;
 
+
 import grapevine.common.region.Translator;
+import grapevine.ordering.TaxAmount;
 import grapevine.ordering.TaxRate;
 import grapevine.ordering.books.Balance;
 import grapevine.ordering.books.ReportedPaymentMethod;
@@ -16,6 +18,7 @@ import grapevine.ordering.takings.Receipt;
 import grapevine.ordering.takings.ReceiptReader;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /** What the product shows of an order's money, and how that differs from the facts. */
@@ -84,7 +87,14 @@ record Books(
     } else {
       between(all, "overpaid", balance.overpaidPence(), overpaid - slack, overpaid + slack);
     }
-    checkRates(all, facts, soldPence);
+    if (facts.start().taxing() == Taxing.INCLUDED) {
+      checkRates(all, facts, soldPence);
+    } else {
+      checkAddedTaxes(all, facts, soldPence);
+    }
+    long tip = soldPence == 0 ? 0 : facts.food().tipPence();
+    between(all, "tip", takings.tipPence(), Math.max(0, tip - facts.food().goodwillPence()), tip);
+    same(all, "sold without a rate", takings.unratedSalesPence(), 0);
     return all;
   }
 
@@ -113,10 +123,22 @@ record Books(
 
   /**
    * Once all is repaid, the receipt less its credit notes equals the takings. Its VAT can be a cent
-   * off for each note that is older than the receipt, because each paper rounds its own.
+   * off for each note that is older than the receipt, because each paper rounds its own. Added tax
+   * is exact.
    */
   List<Difference> againstReceipt(Receipt given, int olderNotes) {
     List<Difference> all = new ArrayList<>();
+    if (given.addedTax() != null) {
+      Stream<TaxAmount> credited =
+          notes.stream().flatMap(note -> note.taxes().stream()).map(it -> it.times(-1));
+      List<TaxAmount> left =
+          TaxAmount.sums(Stream.concat(given.addedTax().taxes().stream(), credited));
+      return left.equals(takings.taxes())
+          ? all
+          : List.of(
+              new Difference(
+                  "added tax of receipt less notes", left + " instead of " + takings.taxes()));
+    }
     for (int percent : VAT_PERCENTS) {
       TaxRate rate = StoryShop.rate(percent);
       long gross = 0;
@@ -142,16 +164,47 @@ record Books(
     long ratedFee = facts.start().hasFeeRate() ? food.feePence() : 0;
     for (int percent : VAT_PERCENTS) {
       LedgerAmounts.Rate sold = at(takings.rates(), percent);
-      long full = food.penceAt(percent) + (percent == 21 ? ratedFee : 0);
+      long full =
+          food.chargedPence(dish -> dish.vatPercent == percent) + (percent == 21 ? ratedFee : 0);
       long least = soldPence == 0 ? 0 : Math.max(0, full - food.goodwillPence());
       long most = soldPence == 0 ? 0 : full + food.feePence() - ratedFee;
       between(all, "sold at " + percent + " %", sold.grossPence(), least, most);
       long tax = Math.round(sold.grossPence() * percent / (100.0 + percent));
       same(all, "VAT at " + percent + " %", sold.taxPence(), tax);
     }
-    long tip = soldPence == 0 ? 0 : food.tipPence();
-    between(all, "tip", takings.tipPence(), Math.max(0, tip - food.goodwillPence()), tip);
-    same(all, "sold without a rate", takings.unratedSalesPence(), 0);
+  }
+
+  /** A refund returns its share of each tax, so each can leave a cent more or less. */
+  private void checkAddedTaxes(List<Difference> all, Facts facts, long soldPence) {
+    Food food = facts.food();
+    Taxing taxing = facts.start().taxing();
+    long slack = notes.stream().filter(note -> note.totalPence() != 0).count();
+    for (Taxing.Added tax : taxing.all()) {
+      TaxAmount sold = at(takings.taxes(), tax);
+      long refunded = food.refundedPence(dish -> taxing.on(dish).contains(tax));
+      long full = soldPence == 0 ? 0 : food.taxablePence(tax) - refunded;
+      between(
+          all,
+          "taxed by " + tax,
+          sold.netPence(),
+          Math.max(0, full - food.goodwillPence() - slack),
+          full + slack);
+      long due = tax.on(sold.netPence());
+      between(
+          all,
+          tax.name(),
+          sold.taxPence(),
+          Math.max(0, due - slack),
+          soldPence == 0 ? 0 : due + slack);
+    }
+    same(all, "all tax is added", TaxAmount.totalPence(takings.taxes()), takings.taxPence());
+  }
+
+  private static TaxAmount at(List<TaxAmount> taxes, Taxing.Added tax) {
+    return taxes.stream()
+        .filter(it -> it.tax().equals(StoryShop.tax(tax)))
+        .findFirst()
+        .orElse(TaxAmount.of(StoryShop.tax(tax), 0, 0));
   }
 
   private long roundingPence() {
@@ -195,7 +248,8 @@ record Books(
         it.rates(),
         it.unratedPence(),
         it.tipPence(),
-        it.overpaidPence());
+        it.overpaidPence(),
+        it.taxes());
   }
 
   private static void same(List<Difference> all, String rule, long shown, long right) {

@@ -2,7 +2,10 @@ package grapevine.ordering.stories;
 
 import org.jspecify.annotations.NullMarked;
 
-/** The menu of the Dutch shop in which the stories happen. Prices include VAT. */
+/**
+ * The menu of the Dutch shop in which the stories happen. Prices include VAT, unless the {@link
+ * Taxing} adds tax.
+ */
 @NullMarked
 enum Dish {
   BURGER(700, 9),
@@ -17,5 +20,9 @@ enum Dish {
   Dish(long pence, int vatPercent) {
     this.pence = pence;
     this.vatPercent = vatPercent;
+  }
+
+  boolean isDrink() {
+    return this == COLA || this == JUICE;
   }
 }

@@ -34,8 +34,7 @@ record Facts(
   }
 
   static Facts of(Start start) {
-    long fee = start.isDelivery() ? Start.DELIVERY_FEE_PENCE : 0;
-    Food food = new Food(Start.BASKET, List.of(), fee, 0, 0);
+    Food food = Food.of(start);
     long total = food.pence();
     Money none = Money.none(start.coinPence());
     Money money =
@@ -273,15 +272,16 @@ record Facts(
     if (!food.has(dish)) {
       return Verdict.IMPOSSIBLE;
     }
-    long leastPence = dish.pence - food.goodwillPence();
-    if (!food.charged().contains(dish)
+    long pence = food.portionPence(dish);
+    long leastPence = pence - food.goodwillPence();
+    if (!food.charges(dish)
         || stage == Stage.CANCELLED
         || overpaidPence() > 0
         || money.keptPence() < Math.max(1, leastPence)) {
       return Verdict.REFUSED;
     }
     boolean mayBeUnpaid = duePence() > 0 && dish == start.extra();
-    boolean isSure = leastPence > 0 && dish.pence <= money.keptPence() && !mayBeUnpaid;
+    boolean isSure = leastPence > 0 && pence <= money.keptPence() && !mayBeUnpaid;
     return isSure ? Verdict.ALLOWED : Verdict.OPEN;
   }
 

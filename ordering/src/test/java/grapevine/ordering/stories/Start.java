@@ -14,7 +14,8 @@ import org.jspecify.annotations.NullMarked;
  * coinPence}, and {@code extra} is the dish that the customer may add.
  */
 @NullMarked
-record Start(Channel channel, boolean isDelivery, Paying paying, long coinPence, Dish extra) {
+record Start(
+    Channel channel, boolean isDelivery, Paying paying, long coinPence, Dish extra, Taxing taxing) {
   enum Channel {
     COUNTER,
     TABLE,
@@ -54,7 +55,15 @@ record Start(Channel channel, boolean isDelivery, Paying paying, long coinPence,
           new Start(Channel.WEBSITE, false, Paying.CARD_HOLD, 5, ROAST),
           new Start(Channel.WEBSITE, true, Paying.CARD_HOLD, 1, JUICE),
           new Start(Channel.WEBSITE, false, Paying.IDEAL, 1, JUICE),
-          new Start(Channel.WEBSITE, true, Paying.IDEAL, 5, ROAST));
+          new Start(Channel.WEBSITE, true, Paying.IDEAL, 5, ROAST),
+          new Start(Channel.COUNTER, false, Paying.CASH_AT_ONCE, 5, JUICE, Taxing.ONE_ADDED),
+          new Start(Channel.WEBSITE, true, Paying.CARD_HOLD, 1, ROAST, Taxing.ONE_ADDED),
+          new Start(Channel.COUNTER, false, Paying.PARTS_AT_ONCE, 1, JUICE, Taxing.TWO_ADDED),
+          new Start(Channel.WEBSITE, true, Paying.IDEAL, 5, ROAST, Taxing.TWO_ADDED));
+
+  Start(Channel channel, boolean isDelivery, Paying paying, long coinPence, Dish extra) {
+    this(channel, isDelivery, paying, coinPence, extra, Taxing.INCLUDED);
+  }
 
   boolean isAtCounter() {
     return channel == Channel.COUNTER || channel == Channel.TABLE;
@@ -64,18 +73,21 @@ record Start(Channel channel, boolean isDelivery, Paying paying, long coinPence,
     return paying.name().endsWith("AT_ONCE");
   }
 
-  /** Whether the delivery fee has 21 % VAT. Otherwise it is split between the food's rates. */
+  /**
+   * Whether the delivery fee is taxed like a drink. Otherwise it is split between the food's rates.
+   */
   boolean hasFeeRate() {
     return extra == JUICE;
   }
 
   @Override
   public String toString() {
-    return "%s %s, %s%s"
+    return "%s %s, %s%s, tax %s"
         .formatted(
             channel,
             isDelivery ? "delivery" : "collection",
             paying,
-            coinPence > 1 ? ", cash rounded" : "");
+            coinPence > 1 ? ", cash rounded" : "",
+            taxing);
   }
 }

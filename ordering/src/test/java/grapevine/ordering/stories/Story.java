@@ -5,6 +5,7 @@ import grapevine.ordering.takings.Receipt;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -110,7 +111,10 @@ record Story(
     if (step == Step.VOID || (mayWriteOff && facts.duePence() > 0)) {
       return null;
     }
-    boolean isNew = facts.isOpen() && !now.receipt().vat().equals(books.receipt().vat());
+    boolean isNew =
+        facts.isOpen()
+            && !(now.receipt().vat().equals(books.receipt().vat())
+                && Objects.equals(now.receipt().addedTax(), books.receipt().addedTax()));
     return isNew ? new Given(now.receipt(), books.notes().size()) : receipt;
   }
 

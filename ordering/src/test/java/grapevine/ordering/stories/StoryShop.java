@@ -11,6 +11,7 @@ import grapevine.ordering.DerivedIds;
 import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.OpeningHours;
 import grapevine.ordering.Rfc3339;
+import grapevine.ordering.Tax;
 import grapevine.ordering.TaxRate;
 import grapevine.ordering.cluster.ChangeSettings;
 import grapevine.ordering.cluster.RaiseFeatureLevel;
@@ -109,15 +110,37 @@ final class StoryShop {
               null,
               null);
       menu.add(new RestaurantEdit.MenuDish(dish.name(), details));
-      rates.put(dish.name(), rate(dish.vatPercent));
+      rates.put(dish.name(), rate(start.taxing(), dish));
     }
     replica.make(new RestaurantEdit.SetMenu(RESTAURANT, menu, NOW, List.of(), List.of()));
-    Vat vat = new Vat("NL123456789B01", "Oak", "Here", start.hasFeeRate() ? rate(21) : null, rates);
+    TaxRate fee = start.hasFeeRate() ? rate(start.taxing(), Dish.COLA) : null;
+    Vat vat =
+        new Vat(
+            "NL123456789B01",
+            "Oak",
+            "Here",
+            fee,
+            rates,
+            null,
+            null,
+            null,
+            null,
+            start.taxing() != Taxing.INCLUDED);
     replica.make(new SetVat(RESTAURANT, vat, NOW));
   }
 
+  static TaxRate rate(Taxing taxing, Dish dish) {
+    return taxing == Taxing.INCLUDED
+        ? rate(dish.vatPercent)
+        : TaxRate.of(taxing.on(dish).stream().map(StoryShop::tax).toList());
+  }
+
+  static Tax tax(Taxing.Added added) {
+    return new Tax(added.name(), new TaxRate(added.thousandths, List.of()));
+  }
+
   static TaxRate rate(int percent) {
-    return new TaxRate(100 * percent);
+    return TaxRate.ofPercent(percent);
   }
 
   /** As a front end makes it from the replica manager's quote. */

@@ -27,7 +27,8 @@ class TakingsSumTest {
         null,
         null,
         null,
-        null);
+        null,
+        0);
   }
 
   private static Long serviceFees(Takings one, Takings other) {

@@ -4,6 +4,8 @@ import grapevine.common.Hash128;
 import grapevine.common.region.Region;
 import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.GeoPoint;
+import grapevine.ordering.Tax;
+import grapevine.ordering.TaxAmount;
 import grapevine.ordering.TaxRate;
 import grapevine.ordering.offers.AppliedOffer;
 import grapevine.ordering.offers.OfferClaims;
@@ -18,6 +20,7 @@ import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.restaurants.DriverPolicy;
 import grapevine.ordering.restaurants.Vat;
 import grapevine.ordering.vouchers.VoucherUsageLimit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -99,7 +102,7 @@ public record Basket(
             null,
             null,
             null,
-            new PriceBreakdown(Region.byDefault().currency(), List.of(), List.of(applied)),
+            new PriceBreakdown(Region.byDefault().currency(), List.of(applied)),
             new OfferClaims(new TreeMap<>(Map.of(id, new VoucherUsageLimit(1, 1))), null, null),
             null,
             null,
@@ -119,7 +122,8 @@ public record Basket(
       Hash128 hash,
       long atMillis,
       boolean isAnnounced,
-      boolean hasLocalMethods) {
+      boolean hasLocalMethods,
+      boolean addsTax) {
     // With two rates, a refund by amount has to be shared, and each share's tax rounded.
     Map<String, TaxRate> rates =
         Map.of(
@@ -135,7 +139,7 @@ public record Basket(
             "",
             "https://shop.invalid/",
             vat,
-            null,
+            addsTax ? withAddedTax() : null,
             null,
             null,
             null,
@@ -158,6 +162,8 @@ public record Basket(
       OrderBillingTerms billing,
       Boolean announced) {
     long subtotal = lines.stream().mapToLong(QuotedLine::linePence).sum();
+    long taxPence =
+        billing == null || billing.breakdown() == null ? 0 : billing.breakdown().addedTaxPence();
     return new PlaceOrder(
         orderId,
         customer,
@@ -173,7 +179,7 @@ public record Basket(
         deliveryPence,
         0,
         0,
-        subtotal + deliveryPence - extras.discountPence,
+        subtotal + deliveryPence - extras.discountPence + taxPence,
         extras.voucher,
         null,
         extras.note,
@@ -185,5 +191,35 @@ public record Basket(
         extras.byTelephone,
         billing,
         announced);
+  }
+
+  /** The first line has two taxes, and all else has one of them. */
+  private PriceBreakdown withAddedTax() {
+    List<PriceBreakdown.Line> parts = new ArrayList<>();
+    Map<Tax, Long> taxed = new TreeMap<>();
+    for (int i = 0; i < lines.size() + (deliveryPence > 0 ? 1 : 0); i++) {
+      boolean isDish = i < lines.size();
+      long pence = isDish ? lines.get(i).linePence() : deliveryPence;
+      TaxRate rate = PieShop.rate(true, i > 0);
+      List<TaxAmount> taxes = new ArrayList<>();
+      for (Tax tax : rate.taxes()) {
+        long after = taxed.merge(tax, pence, Long::sum);
+        taxes.add(
+            TaxAmount.of(
+                tax, pence, tax.percent().taxOn(after) - tax.percent().taxOn(after - pence)));
+      }
+      parts.add(
+          new PriceBreakdown.Line(
+              isDish ? PriceBreakdown.Kind.DISH : PriceBreakdown.Kind.DELIVERY_FEE,
+              isDish ? Integer.valueOf(i) : null,
+              null,
+              pence,
+              0,
+              TaxRate.sum(rate),
+              TaxAmount.totalPence(taxes),
+              null,
+              taxes));
+    }
+    return new PriceBreakdown(Region.byDefault().currency(), parts, List.of(), true);
   }
 }

@@ -6,6 +6,7 @@ import grapevine.ordering.DerivedIds;
 import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Rfc3339;
+import grapevine.ordering.TaxRate;
 import grapevine.ordering.orders.BasketLine;
 import grapevine.ordering.orders.ChargedPrices;
 import grapevine.ordering.orders.Correction;
@@ -78,7 +79,7 @@ final class CounterStaff {
 
   void open() {
     Workload.inTurn(
-        PieShop.opening(workload.nowMillis()),
+        PieShop.opening(workload.addsTax(), workload.nowMillis()),
         (edit, then) -> till.update(request(edit.getClass().getSimpleName(), edit), then, () -> {}),
         () -> {
           for (int i = 0; i < SALES_MAX; i++) {
@@ -128,6 +129,7 @@ final class CounterStaff {
                 new BasketLine(PieShop.PIE, 1, List.of())),
             null,
             0);
+    TaxRate rate = PieShop.rate(workload.addsTax(), isAtTable);
     Counter place = new Counter(isAtTable ? "7" : null);
     String id = DerivedIds.orderId(DerivedIds.callId(till.name, key));
     staff.check(
@@ -135,19 +137,13 @@ final class CounterStaff {
             id, till.name, basket, now, false, true, null, place.channel().inPerson()),
         answer -> {
           if (answer instanceof OrderQuery.PreparedOrder prepared && !workload.isOver) {
-            LateSalePricing late = random.chance(0.3) ? late(basket, prepared.quote()) : null;
+            LateSalePricing late = random.chance(0.3) ? late(basket, rate, prepared.quote()) : null;
             Quote quote = late == null ? prepared.quote() : late.quote(now);
             workload.placing(id);
-            sales.put(
-                id,
-                new ObservedSale(
-                    isAtTable ? PieShop.AT_TABLE : PieShop.TO_TAKE_AWAY,
-                    CASH_STEP,
-                    quote.lines(),
-                    PieShop.TEA_PENCE));
+            sales.put(id, new ObservedSale(rate, CASH_STEP, quote.lines(), PieShop.TEA_PENCE));
             long piePence = PieShop.PIE_PENCE + (late == null ? 0 : OLD_PRICE_MORE_PENCE);
             List<PaymentPart> payments =
-                split(random, teas * PieShop.TEA_PENCE + piePence, CASH_STEP);
+                split(random, sale(id).withTax(teas * PieShop.TEA_PENCE + piePence), CASH_STEP);
             Counter counter = new Counter(place.table(), payments, null, till.name);
             sell(
                 staff,
@@ -163,12 +159,20 @@ final class CounterStaff {
   }
 
   /** A sale from a tablet that was offline, and had an older price for the pie. */
-  private static LateSalePricing late(QuoteRequest basket, Quote menu) {
+  private static LateSalePricing late(QuoteRequest basket, TaxRate rate, Quote menu) {
     List<ChargedPrices.Line> lines =
         List.of(
-            new ChargedPrices.Line("Tea", List.of(), PieShop.TEA_PENCE),
-            new ChargedPrices.Line("Pie", List.of(), PieShop.PIE_PENCE + OLD_PRICE_MORE_PENCE));
-    return new LateSalePricing(basket, new ChargedPrices(lines, 0, 0, 0, CASH_STEP), menu);
+            new ChargedPrices.Line("Tea", List.of(), PieShop.TEA_PENCE, rate.taxes(), List.of()),
+            new ChargedPrices.Line(
+                "Pie",
+                List.of(),
+                PieShop.PIE_PENCE + OLD_PRICE_MORE_PENCE,
+                rate.taxes(),
+                List.of()));
+    return new LateSalePricing(
+        basket,
+        new ChargedPrices(lines, 0, 0, 0, CASH_STEP, !rate.taxes().isEmpty(), List.of(), List.of()),
+        menu);
   }
 
   private void sell(

@@ -41,6 +41,7 @@ final class PayingCustomer {
   private final Habit habit;
   private final boolean isAnnounced;
   private final boolean hasLocalMethods;
+  private final boolean addsTax;
   private final long deliveryPence;
   private final Set<String> pages = new TreeSet<>();
 
@@ -67,6 +68,7 @@ final class PayingCustomer {
     this.purchase = new ObservedPurchase(DerivedIds.orderId(hash), name);
     this.habit = random.chance(0.35) ? Habit.PAYS : random.pick(List.of(Habit.values()));
     this.hasLocalMethods = workload.isAtNinthLevel();
+    this.addsTax = workload.addsTax();
     this.deliveryPence = random.chance(0.25) ? DELIVERY_PENCE : 0;
   }
 
@@ -118,7 +120,8 @@ final class PayingCustomer {
                 hash,
                 workload.nowMillis(),
                 isAnnounced,
-                hasLocalMethods);
+                hasLocalMethods,
+                addsTax);
     purchase.offered(order.totalPence());
     return order;
   }

@@ -78,6 +78,7 @@ public final class PaymentWorkload extends Workload {
   private final LedgerChecker ledger = new LedgerChecker();
   private final Bookkeeper bookkeeper;
   private final CounterStaff counter = new CounterStaff(this);
+  private boolean addsTax;
   private int clients;
   private int level = FeatureLevel.FIRST;
   private boolean isClosed;
@@ -405,8 +406,14 @@ public final class PaymentWorkload extends Workload {
     }
   }
 
+  /** Whether the shop adds tax to its prices. It decides when it opens its counter. */
+  boolean addsTax() {
+    return addsTax;
+  }
+
   private void openCounter() {
     if (isAtNinthLevel()) {
+      addsTax = level() >= FeatureLevel.TENTH && random.fork("tax").chance(0.4);
       counter.open();
     } else if (!isOver) {
       world.after(WEBHOOK_MICROS, this::openCounter);

@@ -3,6 +3,7 @@ package grapevine.simulator.client;
 import grapevine.common.Hash128;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Operation;
+import grapevine.ordering.Tax;
 import grapevine.ordering.TaxRate;
 import grapevine.ordering.orders.AmendmentRequest;
 import grapevine.ordering.orders.BasketLine;
@@ -29,31 +30,41 @@ final class PieShop {
   /** No multiple of the smallest coin, so cash is rounded. */
   static final long TEA_PENCE = 133;
 
-  static final TaxRate AT_TABLE = TaxRate.ofPercent(20);
-  static final TaxRate TO_TAKE_AWAY = TaxRate.ofPercent(9);
+  static final Tax GST = new Tax("GST", TaxRate.ofPercent(5));
+  static final Tax QST = new Tax("QST", new TaxRate(9975, List.of()));
 
   private PieShop() {}
 
   /** The updates that give the restaurant its profile, its menu and its rates. */
-  static List<Operation> opening(long atMillis) {
+  static List<Operation> opening(boolean addsTax, long atMillis) {
     String id = PaymentWorkload.RESTAURANT;
     RestaurantProfile profile = StorefrontWorkload.serving("DH1");
     List<RestaurantEdit.MenuDish> menu = List.of(dish(PIE, PIE_PENCE), dish(TEA, TEA_PENCE));
+    TaxRate toTakeAway = rate(addsTax, false);
+    TaxRate atTable = rate(addsTax, true);
     Vat vat =
         new Vat(
             "GB123456789",
             null,
             null,
             null,
-            Map.of(PIE, TO_TAKE_AWAY, TEA, TO_TAKE_AWAY),
+            Map.of(PIE, toTakeAway, TEA, toTakeAway),
             null,
             null,
             null,
-            Map.of(PIE, AT_TABLE, TEA, AT_TABLE));
+            Map.of(PIE, atTable, TEA, atTable),
+            addsTax);
     return List.of(
         new RestaurantEdit.SetProfile(id, profile, atMillis),
         new RestaurantEdit.SetMenu(id, menu, atMillis),
         new SetVat(id, vat, atMillis));
+  }
+
+  /** The rate of all dishes. It lists its taxes if they are added. */
+  static TaxRate rate(boolean addsTax, boolean isAtTable) {
+    return addsTax
+        ? TaxRate.of(isAtTable ? List.of(GST) : List.of(GST, QST))
+        : TaxRate.ofPercent(isAtTable ? 20 : 9);
   }
 
   static List<BasketLine> portions(String dish, int quantity) {

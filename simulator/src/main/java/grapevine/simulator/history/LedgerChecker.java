@@ -3,6 +3,8 @@ package grapevine.simulator.history;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.common.Json;
+import grapevine.ordering.Tax;
+import grapevine.ordering.TaxAmount;
 import grapevine.ordering.TaxRate;
 import grapevine.ordering.books.EntryKind;
 import grapevine.ordering.books.Transfer;
@@ -50,6 +52,7 @@ public final class LedgerChecker {
 
   private static final String GROSS = "gross";
   private static final String TAX = "tax";
+  private static final String NET = "net";
   private static final String TIP = "tip";
   private static final String PAID = "paid";
   private static final String ONLINE = "ONLINE";
@@ -235,9 +238,13 @@ public final class LedgerChecker {
         what,
         "has rounded too much");
     long soldPence = of(left, GROSS + sale.rate());
+    long taxSlackPence = (long) refunds.size() * sale.rate().taxes().size();
     long leastPence =
-        sale.pricePence(order, List.of()) - (of(paid, PAID) - of(left, PAID)) - slackPence;
-    long mostPence = sale.pricePence(order, refunds);
+        sale.pricePence(order, List.of())
+            - (of(paid, PAID) - of(left, PAID))
+            - slackPence
+            - taxSlackPence;
+    long mostPence = sale.pricePence(order, refunds) + taxSlackPence;
     require(
         Math.max(0, leastPence) <= soldPence && soldPence <= mostPence,
         WRONG_SALE,
@@ -250,7 +257,11 @@ public final class LedgerChecker {
         WRONG_SALE,
         what,
         "has sold something without its rate");
-    checkTax(left, sale.rate(), what);
+    if (sale.rate().taxes().isEmpty()) {
+      checkTax(left, sale.rate(), what);
+    } else {
+      checkAddedTaxes(left, List.of(sale.rate()), refunds.size(), what);
+    }
     require(
         own.stream()
             .noneMatch(it -> it.kind() == EntryKind.SALE && sale.isBookedLate(it.atMillis())),
@@ -380,7 +391,7 @@ public final class LedgerChecker {
     require(isRight, WRONG_SALE, what, "is still sold");
   }
 
-  /** No rate has more than the order, and each has exactly the tax that its gross includes. */
+  /** No rate has more than the order, and each has the tax that is due on it. */
   private static void checkSale(Map<String, Long> left, Order order, String what) {
     long restPence = of(left, GROSS);
     long refundedPence =
@@ -394,8 +405,19 @@ public final class LedgerChecker {
           WRONG_SALE,
           what,
           "exceeds " + whole);
-      checkTax(left, whole.rate(), what);
+      if (!order.breakdown().taxAdded()) {
+        checkTax(left, whole.rate(), what);
+      }
       restPence -= grossPence;
+    }
+    if (order.breakdown().taxAdded()) {
+      List<TaxRate> rates =
+          order.breakdown().lines().stream()
+              .filter(line -> !line.taxes().isEmpty())
+              .map(line -> TaxRate.of(line.taxes().stream().map(TaxAmount::tax).toList()))
+              .distinct()
+              .toList();
+      checkAddedTaxes(left, rates, order.refunds().size(), what);
     }
     long tipPence = of(left, TIP);
     require(
@@ -406,10 +428,37 @@ public final class LedgerChecker {
   }
 
   private static void checkTax(Map<String, Long> left, TaxRate rate, String what) {
-    long points = rate.basisPoints();
+    long points = rate.thousandths();
     long taxPence =
-        (2 * of(left, GROSS + rate) * points + 10_000 + points) / (2 * (10_000 + points));
+        (2 * of(left, GROSS + rate) * points + 100_000 + points) / (2 * (100_000 + points));
     require(of(left, TAX + rate) == taxPence, WRONG_TAX, what, "owes " + taxPence + "p at " + rate);
+  }
+
+  /**
+   * Each tax is on all sales whose rate has it, and is rounded once. A refund returns its share of
+   * the tax, so each can leave a penny more or less.
+   */
+  private static void checkAddedTaxes(
+      Map<String, Long> left, List<TaxRate> rates, int refunds, String what) {
+    Map<Tax, Long> taxable = new TreeMap<>();
+    for (TaxRate rate : rates) {
+      long netPence = of(left, GROSS + rate) - of(left, TAX + rate);
+      rate.taxes().forEach(tax -> taxable.merge(tax, netPence, Long::sum));
+    }
+    taxable.forEach(
+        (tax, netPence) -> {
+          long duePence = added(tax, netPence);
+          boolean isRight =
+              of(left, NET + tax) == netPence
+                  && Math.abs(of(left, TAX + tax) - duePence) <= refunds;
+          require(isRight, WRONG_TAX, what, "owes " + duePence + "p of " + tax);
+        });
+    long namedPence = taxable.keySet().stream().mapToLong(tax -> of(left, TAX + tax)).sum();
+    require(namedPence == of(left, TAX), WRONG_TAX, what, "has a tax that was not added");
+  }
+
+  static long added(Tax tax, long netPence) {
+    return (netPence * tax.percent().thousandths() + 50_000) / 100_000;
   }
 
   private void checkHandIns(List<LedgerEntry> entries) {
@@ -466,6 +515,10 @@ public final class LedgerChecker {
       for (LedgerAmounts.Rate rate : amounts.rates()) {
         accounts.merge(GROSS + rate.rate(), rate.grossPence(), Long::sum);
         accounts.merge(TAX + rate.rate(), rate.taxPence(), Long::sum);
+      }
+      for (TaxAmount added : amounts.taxes()) {
+        accounts.merge(NET + added.tax(), added.netPence(), Long::sum);
+        accounts.merge(TAX + added.tax(), added.taxPence(), Long::sum);
       }
       amounts
           .payments()

@@ -1,5 +1,6 @@
 package grapevine.simulator.history;
 
+
 import grapevine.ordering.TaxRate;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.PaymentPart;
@@ -28,7 +29,7 @@ public final class ObservedSale {
   private long handedOverMillis = Long.MAX_VALUE;
 
   /**
-   * @param rate that of all its dishes
+   * @param rate that of all its dishes. It lists its taxes if they are added
    * @param addedPence what each amendment costs
    */
   public ObservedSale(TaxRate rate, int cashStep, List<QuotedLine> placed, long addedPence) {
@@ -36,6 +37,11 @@ public final class ObservedSale {
     this.cashStep = cashStep;
     this.placed = placed;
     this.addedPence = addedPence;
+  }
+
+  /** What the customer pays for these prices. */
+  public long withTax(long pence) {
+    return pence + rate.taxes().stream().mapToLong(tax -> LedgerChecker.added(tax, pence)).sum();
   }
 
   public ObservedAmendments amendments() {
@@ -96,7 +102,7 @@ public final class ObservedSale {
       int left = quantity - less.stream().mapToInt(it -> it.portionsOf(line)).sum();
       pence += isRemoved ? 0 : placed.get(line).linePence() * left / quantity;
     }
-    return order.isSold() ? pence : 0;
+    return order.isSold() ? withTax(pence) : 0;
   }
 
   long tipPence() {

@@ -144,7 +144,7 @@ class LedgerCheckerTest {
   private static CreditNote note(Refund.State state, long taxPence) {
     return new CreditNote(
         "1-C1", "order", "a", state, null, DAY, DAY, "Cold", null, List.of(), 300, taxPence,
-        List.of(), 0, 0, 0);
+        List.of(), 0, 0, 0, List.of());
   }
 
   private static void checkAllRefunded(PaymentMethod method, long atDoorPence, long soldPence) {
@@ -179,7 +179,7 @@ class LedgerCheckerTest {
 
   private static LedgerAmounts sale(long pence, long paidPence) {
     LedgerAmounts.Paid paid = new LedgerAmounts.Paid(ReportedPaymentMethod.CASH, null, paidPence);
-    return new LedgerAmounts(pence, 0, List.of(), pence, 0, List.of(paid), 0, null);
+    return new LedgerAmounts(pence, 0, List.of(), pence, 0, List.of(paid), 0, null, List.of());
   }
 
   private static LedgerEntry entry(LedgerAmounts amounts) {

@@ -14,6 +14,7 @@ import grapevine.ordering.orders.LateSalePricing;
 import grapevine.ordering.orders.OrderQuery.PreparedOrder;
 import grapevine.ordering.orders.OrderRequest;
 import grapevine.ordering.orders.Quote;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.NullMarked;
@@ -58,9 +59,12 @@ record DeviceOrderApi(PlaceOrderApi placing) {
     }
     LateSalePricing late = new LateSalePricing(placement.basket(), charged, prepared.quote());
     DeviceSale sale = late.sale(request.sequence());
-    OrderToPlace recorded = placement.recording(sale, charged.cashStepPence());
     Quote asCharged = late.quote(placement.atMillis());
-    if (!prepared.quote().orderable() || !asCharged.lines().equals(prepared.quote().lines())) {
+    OrderToPlace recorded =
+        placement.recording(sale, charged.cashStepPence(), asCharged.totalPence());
+    if (!prepared.quote().orderable()
+        || !asCharged.lines().equals(prepared.quote().lines())
+        || !Objects.equals(asCharged.addedTax(), prepared.quote().addedTax())) {
       return PlaceOrderApi.update(call, recorded, prepared.at(asCharged));
     }
     return CompletableFuture.completedFuture(seen)

@@ -141,11 +141,11 @@ record OrderToPlace(
         request.atMillis(call.nowMillis()));
   }
 
-  OrderToPlace recording(DeviceSale sale, int cashStepPence) {
+  OrderToPlace recording(DeviceSale sale, int cashStepPence, long totalPence) {
     return new OrderToPlace(
         customerId,
         isLoggedIn,
-        request,
+        request.asCharged(totalPence, region),
         basket,
         callId,
         requestHash,

@@ -35,7 +35,7 @@ final class QuoteCache {
       return nowMillis >= atMillis
           && nowMillis - atMillis < AGE_MILLIS_MAX
           // Other VAT rates may apply from the start of a business day.
-          && (prepared.vat() == null
+          && ((prepared.vat() == null && prepared.quote().addedTax() == null)
               || BusinessDay.at(nowMillis, call.zone())
                   .equals(BusinessDay.at(atMillis, call.zone())));
     }

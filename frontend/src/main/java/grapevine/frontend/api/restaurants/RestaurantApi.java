@@ -97,6 +97,7 @@ record RestaurantApi(ClusterEndpointWrapper calls, OpenDataQueries openData) {
       @JsonInclude(JsonInclude.Include.NON_EMPTY) List<PaymentMethod> paymentMethods,
       @JsonInclude(JsonInclude.Include.NON_NULL) Boolean feeByDistance,
       @JsonInclude(JsonInclude.Include.NON_NULL) Boolean pausedItself,
+      @JsonInclude(JsonInclude.Include.NON_NULL) Boolean taxAdded,
       @JsonInclude(JsonInclude.Include.NON_NULL) Partition partition) {
     static Shown of(
         RestaurantQuery.FoundRestaurant found,
@@ -110,6 +111,7 @@ record RestaurantApi(ClusterEndpointWrapper calls, OpenDataQueries openData) {
           found.payment() == null ? List.of() : found.payment().usable(isPlayground),
           found.feeByDistance(),
           found.pausedItself(),
+          found.taxAdded(),
           partition);
     }
   }

@@ -9,6 +9,7 @@ import grapevine.frontend.api.ClusterEndpointWrapper;
 import grapevine.frontend.api.PathIds;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
+import grapevine.ordering.Tax;
 import grapevine.ordering.TaxRate;
 import grapevine.ordering.accounts.Permission;
 import grapevine.ordering.restaurants.Menu;
@@ -42,12 +43,15 @@ record VatApi(ClusterEndpointWrapper calls) {
   @JsonInclude(JsonInclude.Include.NON_NULL)
   private record Shown(
       String restaurantId,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean added,
       String number,
       String name,
       String address,
       String profileAddress,
       TaxRate deliveryPercent,
+      List<Tax> deliveryTaxes,
       TaxRate servicePercent,
+      List<Tax> serviceTaxes,
       List<Dish> dishes,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Vat.Change> changes) {}
 
@@ -57,12 +61,14 @@ record VatApi(ClusterEndpointWrapper calls) {
       String category,
       String name,
       TaxRate percent,
+      List<Tax> taxes,
       TaxRate tablePercent,
+      List<Tax> tableTaxes,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Option> options) {}
 
   /** A choice that adds to the price of its dish. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
-  private record Option(String id, String group, String name, TaxRate percent) {}
+  private record Option(String id, String group, String name, TaxRate percent, List<Tax> taxes) {}
 
   /**
    * @param vat as it is today
@@ -82,12 +88,15 @@ record VatApi(ClusterEndpointWrapper calls) {
           200,
           new Shown(
               kitchen.restaurantId(),
+              vat.added(),
               vat.number(),
               vat.name(),
               vat.address(),
               Vat.addressIn(kitchen.profile(), region),
-              vat.deliveryPercent(),
-              vat.servicePercent(),
+              TaxRate.sum(vat.deliveryPercent()),
+              named(vat.deliveryPercent()),
+              TaxRate.sum(vat.servicePercent()),
+              named(vat.servicePercent()),
               dishes,
               vat.changes()));
     }
@@ -99,7 +108,12 @@ record VatApi(ClusterEndpointWrapper calls) {
         for (MenuChoice choice : group.choices()) {
           if (choice.hasPrice() && choice.dish() == null) {
             options.add(
-                new Option(choice.id(), group.name(), choice.name(), rates.get(choice.id())));
+                new Option(
+                    choice.id(),
+                    group.name(),
+                    choice.name(),
+                    TaxRate.sum(rates.get(choice.id())),
+                    named(rates.get(choice.id()))));
           }
         }
       }
@@ -107,19 +121,27 @@ record VatApi(ClusterEndpointWrapper calls) {
           dish.id(),
           dish.category(),
           dish.name(),
-          vat.percents().get(dish.id()),
-          vat.tablePercents().get(dish.id()),
+          TaxRate.sum(vat.percents().get(dish.id())),
+          named(vat.percents().get(dish.id())),
+          TaxRate.sum(vat.tablePercents().get(dish.id())),
+          named(vat.tablePercents().get(dish.id())),
           options);
     }
   }
 
+  /** Null unless the rate consists of named taxes. */
+  private static List<Tax> named(TaxRate rate) {
+    return rate == null || rate.taxes().isEmpty() ? null : rate.taxes();
+  }
+
+  /** Cooks read the rates too, because the counter adds tax without a connection. */
   private static CompletableFuture<Reply> show(ApiCallContext call) {
-    return stated(call).thenApply(VatSettings::reply);
+    return stated(call, Permission.COOK).thenApply(VatSettings::reply);
   }
 
   private static CompletableFuture<Reply> change(ApiCallContext call) {
     VatRequest body = call.body(VatRequest.class);
-    return stated(call)
+    return stated(call, Permission.MANAGE)
         .thenCompose(
             now -> {
               Vat vat = body.onto(now.vat, now.kitchen, call.today(), call.region().conventions());
@@ -133,9 +155,9 @@ record VatApi(ClusterEndpointWrapper calls) {
             });
   }
 
-  private static CompletableFuture<VatSettings> stated(ApiCallContext call) {
+  private static CompletableFuture<VatSettings> stated(ApiCallContext call, Permission needed) {
     String id = PathIds.restaurant(call.request());
-    return CallerPermissions.require(call, Permission.MANAGE, id)
+    return CallerPermissions.require(call, needed, id)
         .thenCompose(allowed -> call.whenOn(FeatureLevel.SIXTH))
         .thenCompose(ready -> RestaurantSettingsApi.kitchen(call, id))
         .thenCompose(

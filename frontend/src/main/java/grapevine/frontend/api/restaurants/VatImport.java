@@ -52,12 +52,17 @@ final class VatImport {
   }
 
   private CompletableFuture<?> set(ApiCallContext call, Hash128 requestHash, Vat today) {
-    if (today.percents().entrySet().containsAll(rates.entrySet())) {
+    // A file has only the sum of a dish's taxes, so the same sum leaves their names alone.
+    Map<String, TaxRate> changed = new TreeMap<>(rates);
+    changed
+        .entrySet()
+        .removeIf(it -> it.getValue().equals(TaxRate.sum(today.percents().get(it.getKey()))));
+    if (changed.isEmpty()) {
       return CompletableFuture.completedFuture(null);
     }
     Vat kept = today.only(itemIds, (dish, choice) -> true);
     Map<String, TaxRate> percents = new TreeMap<>(kept.percents());
-    percents.putAll(rates);
+    percents.putAll(changed);
     Vat vat =
         new Vat(
             kept.number(),
@@ -68,7 +73,8 @@ final class VatImport {
             kept.servicePercent(),
             kept.options(),
             kept.changes(),
-            kept.tablePercents());
+            kept.tablePercents(),
+            kept.added());
     return call.update(
         call.callIdOfStep("tax rates"),
         requestHash,

@@ -7,12 +7,14 @@ import grapevine.common.region.Phrase;
 import grapevine.common.region.TaxNumberFormat;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.BusinessDay;
+import grapevine.ordering.Tax;
 import grapevine.ordering.TaxRate;
 import grapevine.ordering.restaurants.MenuChoice;
 import grapevine.ordering.restaurants.MenuSorting;
 import grapevine.ordering.restaurants.RestaurantConfiguration;
 import grapevine.ordering.restaurants.StaffDishView;
 import grapevine.ordering.restaurants.Vat;
+import grapevine.ordering.text.TextCleaner;
 import grapevine.ordering.text.VatNumberParser;
 import java.math.BigDecimal;
 import java.time.LocalDate;
@@ -35,17 +37,23 @@ import java.util.stream.Collectors;
  *
  * @param rates applied in order, so that a later rate can override an earlier one
  * @param cancelChanges the first days of planned changes that are withdrawn, before any are added
+ * @param added whether tax is added to the prices
  */
 record VatRequest(
     String number,
     String name,
     String address,
     List<Rate> rates,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> cancelChanges) {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> cancelChanges,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Boolean added) {
   private static final int YEARS_AHEAD_MAX = 5;
 
+  /** Enough to clear the rate of every dish, and to set each of its taxes. */
+  private static final int RATES_MAX =
+      (1 + TaxRate.TAXES_MAX) * (Bounds.MENU_DISHES + Bounds.DISHES_ADDED + 1);
+
   VatRequest {
-    rates = Bounds.list("rates", rates, Bounds.MENU_DISHES + Bounds.DISHES_ADDED + 1);
+    rates = Bounds.list("rates", rates, RATES_MAX);
     cancelChanges = Bounds.list("cancelChanges", cancelChanges, Vat.RATES_MAX);
   }
 
@@ -64,6 +72,7 @@ record VatRequest(
    * @param option the id of one of the dish's choices
    * @param firstDay null for today
    * @param atTable true if the rate is for dishes that are eaten at a table
+   * @param name as in {@link Vat.Change}
    */
   record Rate(
       Target of,
@@ -71,12 +80,16 @@ record VatRequest(
       BigDecimal percent,
       @JsonInclude(JsonInclude.Include.NON_NULL) String option,
       @JsonInclude(JsonInclude.Include.NON_NULL) String firstDay,
-      @JsonInclude(JsonInclude.Include.NON_NULL) Boolean atTable) {
+      @JsonInclude(JsonInclude.Include.NON_NULL) Boolean atTable,
+      @JsonInclude(JsonInclude.Include.NON_NULL) String name) {
     Rate {
       Bounds.present("of", of);
       Bounds.optional("which", which, Bounds.NAME_CHARS);
       Bounds.optional("option", option, Bounds.ID_CHARS);
       Bounds.optional("firstDay", firstDay, Bounds.ID_CHARS);
+      name =
+          name == null || TextCleaner.line(name).isBlank() ? null : TextCleaner.line(name).strip();
+      Bounds.optional("name", name, Tax.NAME_CHARS);
     }
 
     private boolean isAtTable() {
@@ -115,20 +128,26 @@ record VatRequest(
     MenuIds menu = MenuIds.of(kitchen);
     Vat now = before.only(menu.choices.keySet(), menu::hasChoice);
     List<Vat.Change> changes = changes(now.changes(), menu, today);
-    Vat vat =
+    Vat planned =
         new Vat(
-                number == null ? now.number() : typedNumber(country.taxNumber()),
-                RestaurantEditErrors.text(
-                    "/name", name, Optional.ofNullable(now.name()), Bounds.NAME_CHARS),
-                RestaurantEditErrors.text(
-                    "/address", address, Optional.ofNullable(now.address()), Bounds.NOTE_CHARS),
-                now.deliveryPercent(),
-                now.percents(),
-                now.servicePercent(),
-                now.options(),
-                changes,
-                now.tablePercents())
-            .on(today);
+            number == null ? now.number() : typedNumber(country.taxNumber()),
+            RestaurantEditErrors.text(
+                "/name", name, Optional.ofNullable(now.name()), Bounds.NAME_CHARS),
+            RestaurantEditErrors.text(
+                "/address", address, Optional.ofNullable(now.address()), Bounds.NOTE_CHARS),
+            now.deliveryPercent(),
+            now.percents(),
+            now.servicePercent(),
+            now.options(),
+            changes,
+            now.tablePercents(),
+            added == null ? now.added() : added);
+    RestaurantEditErrors.unless(
+        fitsOnEveryDay(planned, today),
+        "/rates",
+        "At most {{max}} taxes can apply to one price, and together they must not exceed 100%.",
+        Map.of("max", TaxRate.TAXES_MAX));
+    Vat vat = planned.on(today);
     RestaurantEditErrors.unless(
         vat.number() == null || vat.address() != null || kitchen.profile().address() != null,
         "/address",
@@ -149,22 +168,36 @@ record VatRequest(
     return vat;
   }
 
+  private static boolean fitsOnEveryDay(Vat planned, BusinessDay today) {
+    try {
+      planned.on(new BusinessDay(today.date().plusYears(YEARS_AHEAD_MAX), today.zone()));
+      return true;
+    } catch (IllegalArgumentException tooMuch) {
+      return false;
+    }
+  }
+
   /** The planned changes and those of this request, the earliest first. */
   private List<Vat.Change> changes(List<Vat.Change> planned, MenuIds menu, BusinessDay today) {
     Set<String> cancelled = new HashSet<>();
     for (int i = 0; i < cancelChanges.size(); i++) {
       cancelled.add(day(cancelChanges.get(i), today, "/cancelChanges/" + i));
     }
-    // The last rate for the same thing and day replaces earlier ones.
+    // The last rate for the same thing, tax and day replaces earlier ones, and takes effect last.
     Map<Vat.Change, Vat.Change> last = new LinkedHashMap<>();
     Consumer<Vat.Change> add =
-        it -> last.put(new Vat.Change(it.firstDay(), it.of(), it.which(), it.option(), null), it);
+        it -> {
+          Vat.Change key =
+              new Vat.Change(it.firstDay(), it.of(), it.which(), it.option(), null, it.name());
+          last.remove(key);
+          last.put(key, it);
+        };
     planned.stream().filter(change -> !cancelled.contains(change.firstDay())).forEach(add);
     for (int i = 0; i < rates.size(); i++) {
       changes(rates.get(i), menu, today, "/rates/" + i).forEach(add);
       // Stops a request early that would expand to millions of rates. Today's are not planned ones.
       RestaurantEditErrors.unless(
-          last.size() <= 3 * Vat.RATES_MAX,
+          last.size() <= 3 * Vat.RATES_MAX + RATES_MAX,
           "/rates",
           "This request changes too many rates at once.");
     }
@@ -181,7 +214,7 @@ record VatRequest(
     TaxRate percent = rate.percent == null ? null : TaxRate.ofPercent(rate.percent).orElseThrow();
     if (rate.of == Target.DELIVERY || rate.of == Target.SERVICE_FEE) {
       Vat.Subject fee = rate.of == Target.DELIVERY ? Vat.Subject.DELIVERY : Vat.Subject.SERVICE_FEE;
-      return List.of(new Vat.Change(day, fee, null, null, percent));
+      return List.of(new Vat.Change(day, fee, null, null, percent, rate.name));
     }
     Collection<String> dishes =
         dishes(rate, menu.headings, menu.choices.keySet(), pointer + "/which");
@@ -191,14 +224,16 @@ record VatRequest(
         "The dish has no choice with this id that adds to its price.");
     Vat.Subject ofDish = rate.isAtTable() ? Vat.Subject.DISH_AT_TABLE : Vat.Subject.DISH;
     Vat.Subject of = rate.option == null ? ofDish : Vat.Subject.OPTION;
-    return dishes.stream().map(id -> new Vat.Change(day, of, id, rate.option, percent)).toList();
+    return dishes.stream()
+        .map(id -> new Vat.Change(day, of, id, rate.option, percent, rate.name))
+        .toList();
   }
 
   private static void check(Rate rate, String pointer) {
     RestaurantEditErrors.unless(
         rate != null && (rate.percent == null || TaxRate.ofPercent(rate.percent).isPresent()),
         pointer + "/percent",
-        "The rate must be from 0 to 100, with at most two decimals, such as 20 or 13.5.");
+        "The rate must be from 0 to 100, with at most three decimals, such as 20 or 8.875.");
     RestaurantEditErrors.unless(
         (rate.which != null)
             == Set.of(Target.HEADING, Target.DISH, Target.OPTION).contains(rate.of),

@@ -2,6 +2,7 @@ package grapevine.frontend.api.takings;
 
 import grapevine.common.region.Region;
 import grapevine.ordering.Rfc3339;
+import grapevine.ordering.TaxAmount;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
@@ -34,5 +35,9 @@ record CsvCells(Region region) {
 
   String taxName() {
     return region.conventions().taxName();
+  }
+
+  String nameOf(TaxAmount added) {
+    return added.tax().nameOr(taxName());
   }
 }

@@ -3,12 +3,14 @@ package grapevine.frontend.api.takings;
 import grapevine.common.region.Region;
 import grapevine.menus.CsvDialect;
 import grapevine.menus.CsvFileWriter;
+import grapevine.ordering.TaxAmount;
 import grapevine.ordering.takings.LedgerAmounts;
 import grapevine.ordering.takings.LedgerEntry;
 import grapevine.ordering.takings.LedgerReport;
 import grapevine.ordering.takings.Takings;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,13 +34,32 @@ final class LedgerCsv {
           "Order id",
           "Refund id",
           "Credit note");
+  private static final List<String> ADDED_TAX =
+      List.of("Added tax name", "Added tax rate", "Taxable", "Added tax");
 
   /**
-   * The cells of one row under {@link #AMOUNTS}.
+   * The cells of one row under {@link #AMOUNTS} and {@link #ADDED_TAX}.
    *
    * @param driverId null unless the row is a payment that a driver holds
    */
-  private record Part(List<Object> cells, String driverId) {
+  private record Part(List<Object> cells, String driverId, List<Object> addedTax) {
+    Part(List<Object> cells, String driverId) {
+      this(cells, driverId, Collections.nCopies(ADDED_TAX.size(), null));
+    }
+
+    /** The rated rows contain this tax too, so it has columns of its own. */
+    static Part added(CsvCells format, TaxAmount tax) {
+      return new Part(
+          Arrays.asList(
+              format.region().currency(), "ADDED_TAX", null, null, null, null, null, null),
+          null,
+          Arrays.asList(
+              format.nameOf(tax),
+              tax.percent().percent(),
+              format.amount(tax.netPence()),
+              format.amount(tax.taxPence())));
+    }
+
     static Part sold(CsvCells format, String name, Number percent, long grossPence, Long taxPence) {
       Object net = taxPence == null ? null : format.amount(grossPence - taxPence);
       Object tax = taxPence == null ? null : format.amount(taxPence);
@@ -80,16 +101,19 @@ final class LedgerCsv {
   LedgerCsv(Region region, Takings takings, CsvDialect dialect) {
     format = new CsvCells(region);
     file =
-        new CsvFileWriter(format.headings(joined(BEFORE_AMOUNTS, AMOUNTS, AFTER_AMOUNTS)), dialect);
+        new CsvFileWriter(
+            format.headings(joined(BEFORE_AMOUNTS, AMOUNTS, AFTER_AMOUNTS, ADDED_TAX)), dialect);
     takings.money().drivers().forEach(driver -> driverNames.put(driver.id(), driver.name()));
     takings.ledger().drivers().forEach(driver -> driverNames.put(driver.id(), driver.name()));
   }
 
   static byte[] ofDays(Region region, List<LedgerReport.Day> days, CsvDialect dialect) {
-    CsvFileWriter file = new CsvFileWriter(joined(List.of("Day"), AMOUNTS, List.of()), dialect);
+    CsvFileWriter file =
+        new CsvFileWriter(joined(List.of("Day"), AMOUNTS, List.of(), ADDED_TAX), dialect);
     for (LedgerReport.Day day : days) {
       parts(new CsvCells(region), day.totals())
-          .forEach(part -> file.add(joined(List.of(day.day()), part.cells, List.of())));
+          .forEach(
+              part -> file.add(joined(List.of(day.day()), part.cells, List.of(), part.addedTax)));
     }
     return file.bytes();
   }
@@ -107,7 +131,7 @@ final class LedgerCsv {
               entry.orderId(),
               entry.refundId(),
               String.join(", ", entry.creditNotes()));
-      file.add(joined(before, part.cells, after));
+      file.add(joined(before, part.cells, after, part.addedTax));
     }
   }
 
@@ -121,6 +145,7 @@ final class LedgerCsv {
       parts.add(
           Part.sold(format, "RATED", rate.rate().percent(), rate.grossPence(), rate.taxPence()));
     }
+    amounts.taxes().forEach(tax -> parts.add(Part.added(format, tax)));
     if (amounts.unratedSalesPence() != 0) {
       // Without a stated rate, the tax is unknown and not zero.
       parts.add(Part.sold(format, "UNRATED", null, amounts.unratedSalesPence(), null));
@@ -136,7 +161,7 @@ final class LedgerCsv {
     return parts.isEmpty() ? List.of(Part.sold(format, "NOTHING", null, 0, 0L)) : parts;
   }
 
-  private static <T> List<T> joined(List<T> first, List<T> second, List<T> third) {
-    return Stream.of(first, second, third).flatMap(List::stream).toList();
+  private static <T> List<T> joined(List<T> first, List<T> second, List<T> third, List<T> fourth) {
+    return Stream.of(first, second, third, fourth).flatMap(List::stream).toList();
   }
 }

@@ -5,7 +5,9 @@ import grapevine.frontend.api.PhoneNumbers;
 import grapevine.menus.CsvDialect;
 import grapevine.menus.CsvFileWriter;
 import grapevine.ordering.FulfilmentType;
+import grapevine.ordering.TaxAmount;
 import grapevine.ordering.books.ReportedPaymentMethod;
+import grapevine.ordering.orders.AddedTax;
 import grapevine.ordering.orders.Channel;
 import grapevine.ordering.orders.DeliverTo;
 import grapevine.ordering.orders.Order;
@@ -60,7 +62,9 @@ final class OrdersCsv {
           "No stated rate ({symbol})",
           "VAT by rate before refunds",
           "Channel",
-          "Table");
+          "Table",
+          "Added tax ({symbol})",
+          "Added taxes before refunds");
 
   private static final int AREA_DIGITS = 5;
 
@@ -110,6 +114,12 @@ final class OrdersCsv {
     addTax(order.breakdown(), cells);
     cells.add(order.channel());
     cells.add(order.table());
+    AddedTax added = AddedTax.of(order.compactBreakdown());
+    cells.add(added == null ? null : format.amount(added.pence()));
+    cells.add(
+        added == null
+            ? null
+            : added.taxes().stream().map(this::tax).collect(Collectors.joining("; ")));
     file.add(cells);
   }
 
@@ -148,6 +158,14 @@ final class OrdersCsv {
             .map(this::rate)
             .map(dialect::decimals)
             .collect(Collectors.joining("; ")));
+  }
+
+  private String tax(TaxAmount added) {
+    String amounts =
+        "%s: %s on %s"
+            .formatted(
+                added.percent(), format.amount(added.taxPence()), format.amount(added.netPence()));
+    return format.nameOf(added) + " " + dialect.decimals(amounts);
   }
 
   private String rate(PriceBreakdown.RateTotal total) {

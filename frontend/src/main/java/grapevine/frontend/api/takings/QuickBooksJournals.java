@@ -3,6 +3,7 @@ package grapevine.frontend.api.takings;
 import grapevine.common.region.Phrase;
 import grapevine.common.region.Region;
 import grapevine.frontend.http.QueryParameters;
+import grapevine.ordering.TaxAmount;
 import grapevine.ordering.books.ReportedPaymentMethod;
 import grapevine.ordering.takings.LedgerAmounts;
 import grapevine.ordering.takings.LedgerReport;
@@ -101,7 +102,19 @@ final class QuickBooksJournals {
     lines.add(new Line(Account.OUTSTANDING, totals.outstandingPence()));
     for (LedgerAmounts.Rate part : totals.rates()) {
       lines.add(new Line(Account.SALES, "net sales at " + part.rate(), -part.netPence()));
-      lines.add(new Line(Account.VAT, format.taxName() + " at " + part.rate(), -part.taxPence()));
+      if (totals.taxes().isEmpty()) {
+        lines.add(new Line(Account.VAT, format.taxName() + " at " + part.rate(), -part.taxPence()));
+      }
+    }
+    if (!totals.taxes().isEmpty()) {
+      // Added taxes go to different authorities, so they are listed by name and not by rate.
+      for (TaxAmount added : totals.taxes()) {
+        lines.add(
+            new Line(
+                Account.VAT, format.nameOf(added) + " at " + added.percent(), -added.taxPence()));
+      }
+      long includedPence = totals.taxPence() - TaxAmount.totalPence(totals.taxes());
+      lines.add(new Line(Account.VAT, format.taxName() + " included in prices", -includedPence));
     }
     lines.add(
         new Line(

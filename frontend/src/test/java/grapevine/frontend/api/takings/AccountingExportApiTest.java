@@ -62,14 +62,14 @@ class AccountingExportApiTest {
 
     assertThat(owner().download(path("/takings/export" + WEEK)).lines())
         .containsExactly(
-            "\uFEFFDay,Currency,Part,VAT rate,Gross,Net,VAT,Payment method,Paid",
-            "2027-01-11,GBP,RATED,20,12.00,10.00,2.00,,",
-            "2027-01-11,GBP,RATED,0,3.10,3.10,0.00,,",
-            "2027-01-11,GBP,UNRATED,,0.30,,,,",
-            "2027-01-11,GBP,TIP,,0.50,0.50,0.00,,",
-            "2027-01-11,GBP,PAYMENT,,,,,CASH,15.90",
-            "2027-01-15,GBP,RATED,20,-12.00,-10.00,-2.00,,",
-            "2027-01-15,GBP,PAYMENT,,,,,CASH,-12.00");
+            "\uFEFFDay,Currency,Part,VAT rate,Gross,Net,VAT,Payment method,Paid,Added tax name,Added tax rate,Taxable,Added tax",
+            "2027-01-11,GBP,RATED,20,12.00,10.00,2.00,,,,,,",
+            "2027-01-11,GBP,RATED,0,3.10,3.10,0.00,,,,,,",
+            "2027-01-11,GBP,UNRATED,,0.30,,,,,,,,",
+            "2027-01-11,GBP,TIP,,0.50,0.50,0.00,,,,,,",
+            "2027-01-11,GBP,PAYMENT,,,,,CASH,15.90,,,,",
+            "2027-01-15,GBP,RATED,20,-12.00,-10.00,-2.00,,,,,,",
+            "2027-01-15,GBP,PAYMENT,,,,,CASH,-12.00,,,,");
     assertThat(
             cells(
                 "/ledger/export?from=2027-01-01&to=2027-12-31",
@@ -175,7 +175,7 @@ class AccountingExportApiTest {
     String file = "/takings/xero" + WEEK;
 
     assertThat(refusal(file)).contains("taxRate=13.5=NAME", "unratedTaxRate", "tipsAccount");
-    for (String wrong : List.of("13.5", "13.5%3D", "101%3DHigh", "13.555%3DOdd", "Low%3D5")) {
+    for (String wrong : List.of("13.5", "13.5%3D", "101%3DHigh", "13.5555%3DOdd", "Low%3D5")) {
       assertThat(refusal(file + "&taxRate=" + wrong)).contains("like 13.5=Reduced rate");
     }
     String stated =

@@ -1,0 +1,134 @@
+package grapevine.frontend.api.takings;
+
+import static grapevine.frontend.fake.Shop.done;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import grapevine.common.region.Region;
+import grapevine.common.release.FeatureLevel;
+import grapevine.frontend.fake.HttpAnswer;
+import grapevine.frontend.fake.Person;
+import grapevine.frontend.fake.RunningFrontEnd;
+import grapevine.frontend.fake.Shop;
+import grapevine.ordering.accounts.Role;
+import java.io.IOException;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** A Canadian shop adds tax to its prices. The stories of the money model cover corrections. */
+@NullMarked
+class AddedTaxApiTest {
+  private static final String GST_AND_PST =
+      "{'of':'ALL_DISHES','name':'GST','percent':5},{'of':'HEADING','which':'Drinks','name':'PST','percent':10}";
+
+  @RegisterExtension final RunningFrontEnd frontEnd = new RunningFrontEnd();
+
+  private Shop shop;
+  private String pizza;
+  private String wine;
+
+  @BeforeEach
+  void open() {
+    frontEnd.cluster().beginIn(Region.of("CA", "America/Vancouver"));
+    frontEnd.cluster().reportAllChanges();
+    shop = new Shop(frontEnd, "V6B 1A1");
+    shop.setClock("2027-01-11T20:00:00Z");
+    pizza = shop.addDish("Food", "Pizza", 2000);
+    wine = shop.addDish("Drinks", "Wine", 750);
+    shop.put("/payments", "{'methods':['CASH','CARD_AT_DOOR']}");
+  }
+
+  @Test
+  void a_tax_is_rounded_once_for_the_order_and_is_never_on_a_tip() {
+    String[] dishes = {shop.addDish("Food", "Soup", 1000), shop.addDish("Food", "Pie", 1265)};
+    add("{'of':'ALL_DISHES','percent':8.875}");
+
+    JsonNode quote =
+        shop.quote("ann", shop.basket(dishes).put("postcode", "V6B 1A1").put("tipPence", 300));
+
+    assertThat(quote.at("/addedTax/pence").asInt()).isEqualTo(201);
+    assertThat(quote.path("totalPence").asInt()).isEqualTo(2466 + 300);
+  }
+
+  @Test
+  void two_taxes_keep_their_names_in_the_order_the_receipt_and_the_files() throws IOException {
+    add(GST_AND_PST);
+
+    JsonNode order = sell("CARD_AT_DOOR", pizza, wine);
+
+    assertThat(order.path("totalPence").asInt()).isEqualTo(2963);
+    assertThat(order.at("/addedTax/taxes").toString().replace('"', '\''))
+        .isEqualTo(
+            "[{'name':'GST','percent':5,'netPence':2750,'taxPence':138},{'name':'PST','percent':10,'netPence':750,'taxPence':75}]");
+    assertThat(done(owner().get(of(order) + "/receipt")).path("addedTax"))
+        .isEqualTo(order.path("addedTax"));
+    assertThat(shop.get("/takings").at("/ledger/totals/taxes"))
+        .isEqualTo(order.at("/addedTax/taxes"));
+    assertThat(shop.get("").path("taxAdded").asBoolean()).isTrue();
+    String files = "/v1/restaurants/" + shop.id() + "/takings/";
+    assertThat(owner().download(files + "export").lines())
+        .contains("2027-01-11,CAD,ADDED_TAX,,,,,,,PST,10,7.50,0.75");
+    assertThat(
+            owner()
+                .download(files + "quickbooks?salesAccount=S&vatAccount=T&cardAccount=C")
+                .lines())
+        .anyMatch(line -> line.endsWith(",T,,1.38,Takings: GST at 5%,CAD"));
+  }
+
+  @Test
+  void cash_is_rounded_after_the_tax() {
+    String soup = shop.addDish("Food", "Soup", 1420);
+    add("{'of':'ALL_DISHES','name':'HST','percent':14}");
+
+    assertThat(sell("CASH", soup).path("totalPence").asInt()).isEqualTo(1619);
+    assertThat(shop.get("/takings").at("/ledger/cashInTillPence").asInt()).isEqualTo(1620);
+  }
+
+  @Test
+  void a_late_sale_has_the_taxes_that_its_device_has_charged() {
+    add(GST_AND_PST);
+    String body =
+        "{'counter':{'restaurantId':'%s','lines':%s,'paymentMethod':'CARD_AT_DOOR'},'charged':{'taxAdded':true,'lines':[{'name':'Pizza','unitPricePence':2000,'taxes':[{'name':'HST','percent':13}]}],'discountPence':0,'deliveryFeePence':0,'serviceFeePence':0,'cashStepPence':5}}";
+
+    JsonNode order =
+        done(
+            post("/v1/device-orders", body.formatted(shop.id(), shop.basket(pizza).path("lines"))));
+
+    assertThat(order.path("totalPence").asInt()).isEqualTo(2260);
+    assertThat(shop.get("/takings").at("/ledger/till/items/0/pence").asInt()).isEqualTo(160);
+  }
+
+  @Test
+  void added_tax_waits_for_level_10() {
+    frontEnd.cluster().hasLevel(FeatureLevel.NINTH);
+
+    assertThat(owner().put("/v1/restaurants/" + shop.id() + "/vat", "{'added':true}").refusal())
+        .isEqualTo("503 UPGRADE_UNDER_WAY");
+  }
+
+  private void add(String rates) {
+    shop.put("/vat", "{'added':true,'rates':[" + rates + "]}");
+  }
+
+  private JsonNode sell(String method, String... dishes) {
+    String body = "{'restaurantId':'%s','lines':%s,'paymentMethod':'%s'}";
+    return done(
+        post(
+            "/v1/counter-orders",
+            body.formatted(shop.id(), shop.basket(dishes).path("lines"), method)));
+  }
+
+  private HttpAnswer post(String path, String body) {
+    return shop.post(path, body.replace('\'', '"'), shop.owner());
+  }
+
+  private static String of(JsonNode order) {
+    return "/v1/orders/" + order.path("id").asText();
+  }
+
+  private Person owner() {
+    return Person.account(frontEnd, "owner", Role.RESTAURANT);
+  }
+}

@@ -4,6 +4,8 @@ import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.GeoPoint;
 import grapevine.ordering.IndexKeys;
 import grapevine.ordering.Operation;
+import grapevine.ordering.Tax;
+import grapevine.ordering.TaxAmount;
 import grapevine.ordering.deliveries.ClaimDelivery;
 import grapevine.ordering.orders.AdjustReservation;
 import grapevine.ordering.orders.AmendOrder;
@@ -14,6 +16,7 @@ import grapevine.ordering.orders.OrderCommandKind;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.orders.PayAtDoor;
 import grapevine.ordering.orders.PlaceOrder;
+import grapevine.ordering.orders.PriceBreakdown;
 import grapevine.ordering.orders.QuotedLine;
 import grapevine.ordering.orders.RefundOrder;
 import grapevine.ordering.orders.RemoveOrderItems;
@@ -142,10 +145,15 @@ public record OrderReferenceModel(Row placed, List<Row> events, Claim claim, Boo
     for (Row event : events) {
       if (event.operation instanceof RefundOrder refund && refund.byLine() != null) {
         for (RefundedLine line : refund.byLine().lines()) {
-          pence +=
+          long price =
               line.equals(RefundedLine.DELIVERY_FEE)
                   ? facts().deliveryFeePence()
                   : line.quantity() * facts().lines().get(line.line()).unitPricePence();
+          pence += price;
+          for (TaxAmount tax : taxesOn(line.line())) {
+            // A line's share of a tax can be a penny more than its own.
+            pence += tax.percent().taxOn(price) + 1;
+          }
         }
       }
     }
@@ -157,10 +165,15 @@ public record OrderReferenceModel(Row placed, List<Row> events, Claim claim, Boo
     Map<String, QuotedLine> lines = new TreeMap<>();
     int placedLines = facts().lines().size();
     IntStream.range(0, placedLines).forEach(i -> lines.put("line " + i, facts().lines().get(i)));
+    Map<String, List<TaxAmount>> taxes = new TreeMap<>();
+    IntStream.range(0, placedLines).forEach(i -> taxes.put("line " + i, taxesOn(i)));
     Map<String, Integer> left = new TreeMap<>();
     for (Row event : events) {
       if (event.operation instanceof AmendOrder amend) {
         lines.put(amend.id(), amend.lines().get(0));
+        if (addsTax()) {
+          taxes.put(amend.id(), amend.rates().lines().get(0).taxes());
+        }
       } else if (event.operation instanceof RemoveOrderItems shorten) {
         for (RemoveOrderItems.RemainingQuantity line : shorten.lines()) {
           int added = line.line() - placedLines;
@@ -174,7 +187,33 @@ public record OrderReferenceModel(Row placed, List<Row> events, Claim claim, Boo
         lines.keySet().stream()
             .mapToLong(key -> left.get(key) * lines.get(key).unitPricePence())
             .sum();
-    return pence == 0 ? 0 : pence + facts().deliveryFeePence();
+    Map<Tax, Long> taxable = new TreeMap<>();
+    taxesOn(-1).forEach(tax -> taxable.put(tax.tax(), facts().deliveryFeePence()));
+    taxes.forEach(
+        (key, ofLine) -> {
+          long price = left.get(key) * lines.get(key).unitPricePence();
+          ofLine.forEach(tax -> taxable.merge(tax.tax(), price, Long::sum));
+        });
+    long taxPence =
+        taxable.keySet().stream().mapToLong(tax -> tax.percent().taxOn(taxable.get(tax))).sum();
+    return pence == 0 ? 0 : pence + facts().deliveryFeePence() + taxPence;
+  }
+
+  private boolean addsTax() {
+    return facts().hasStoredBreakdown() && facts().billing().breakdown().taxAdded();
+  }
+
+  /** The taxes that are added to a placed line, or to the delivery fee if there is no such line. */
+  private List<TaxAmount> taxesOn(int line) {
+    if (!addsTax()) {
+      return List.of();
+    }
+    boolean isDish = line >= 0 && line < facts().lines().size();
+    List<PriceBreakdown.Line> parts = facts().billing().breakdown().lines();
+    return parts.stream()
+        .filter(part -> isDish ? Integer.valueOf(line).equals(part.line()) : part.line() == null)
+        .flatMap(part -> part.taxes().stream())
+        .toList();
   }
 
   public boolean isForLater() {

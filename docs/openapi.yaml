@@ -412,8 +412,8 @@ paths:
     get:
       operationId: getVat
       tags: [kitchen]
-      summary: Get a restaurant's VAT settings (owner, managers, operators)
-      x-roles: [its-owner, its-manager, OPERATOR]
+      summary: Get a restaurant's VAT settings (owner, managers, cooks, operators)
+      x-roles: [its-owner, its-manager, its-cook, OPERATOR]
       security: [{session: []}]
       responses:
         '200':
@@ -434,7 +434,7 @@ paths:
       summary: Set a restaurant's VAT number and rates (owner, managers, operators)
       x-roles: [its-owner, its-manager, OPERATOR]
       description: The change applies to orders that are placed from now on. This request does not need a majority of the replica managers.
-        Decimals, first days, and rates for options and the service fee need feature level 7.
+        Decimals, first days, and rates for options and the service fee need feature level 7. Added tax, names and a third decimal need level 10.
       security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
       requestBody:
@@ -653,9 +653,11 @@ paths:
       tags: [kitchen]
       summary: Export gross, net and VAT by day and rate for up to 366 days (owner, managers, operators)
       description: >-
-        The columns are `Day`, `Currency`, `Part`, `VAT rate` (in percent), `Gross`, `Net`, `VAT`, `Payment method` and `Paid`. `Part` is RATED for
+        The columns are `Day`, `Currency`, `Part`, `VAT rate` (in percent), `Gross`, `Net`, `VAT`, `Payment method`, `Paid`,
+        `Added tax name`, `Added tax rate`, `Taxable` and `Added tax`. `Part` is RATED for
         the sales at one rate, UNRATED for sales with no stated rate (their `Net` and `VAT` are empty), ROUNDING for cash, TIP, PAYMENT for the money that came in by
-        one method, or NOTHING if all amounts are zero. Each amount is in one row, and is negative if it was taken back, so every column can be
+        one method, ADDED_TAX for the part of `VAT` that one tax has added to prices (only such rows fill the last four columns),
+        or NOTHING if all amounts are zero. Each amount is in one row, and is negative if it was taken back, so every column can be
         added up. The sum of `Gross` less the sum of `Paid` is outstanding. Later releases add columns only at the end.
       x-roles: [its-owner, its-manager, OPERATOR]
       security: [{session: []}]
@@ -7416,6 +7418,7 @@ components:
             cover: {$ref: '#/components/schemas/Picture'}
         paymentMethods: {$ref: '#/components/schemas/PaymentMethods',
           description: 'Absent in lists, and if the restaurant has not set its payment methods'}
+        taxAdded: {const: true, description: 'Present if tax is added to the prices of the menu. Absent in lists'}
         pausedItself: {type: boolean,
           description: 'True if it takes no orders for now only because its kitchen does not answer. Otherwise absent, as in lists and below feature level 10'}
         feeByDistance: {type: boolean,
@@ -8424,6 +8427,25 @@ components:
                   name: {type: string, maxLength: 500}
                   choices: {type: [array, 'null'], maxItems: 30, items: {type: string, maxLength: 1000}, description: Their labels}
                   unitPricePence: {$ref: '#/components/schemas/Pence'}
+                  taxes: {$ref: '#/components/schemas/Taxes', description: 'Those on what `parts` leave of the price'}
+                  parts:
+                    type: [array, 'null']
+                    maxItems: 30
+                    description: "The shares of `unitPricePence` that have taxes of their own: each dish of a meal deal, and options"
+                    items:
+                      type: object
+                      additionalProperties: false
+                      required: [name, unitPence]
+                      properties:
+                        name: {type: string, maxLength: 1000}
+                        itemId: {type: [string, 'null'], maxLength: 100, description: That of a dish in a meal deal}
+                        unitPence: {$ref: '#/components/schemas/Pence'}
+                        taxes: {$ref: '#/components/schemas/Taxes'}
+            taxAdded: {type: boolean,
+              description: "True if the device has added tax. The order then gets the taxes that are listed here, whatever the restaurant states today.
+                Otherwise none can be listed, and the prices include today's rates. Needs feature level 10"}
+            deliveryTaxes: {$ref: '#/components/schemas/Taxes', description: 'Without any, the fee follows the food'}
+            serviceTaxes: {$ref: '#/components/schemas/Taxes', description: 'Without any, the fee follows the food'}
             discountPence: {$ref: '#/components/schemas/Pence'}
             deliveryFeePence: {$ref: '#/components/schemas/Pence'}
             serviceFeePence: {$ref: '#/components/schemas/Pence'}
@@ -8514,6 +8536,7 @@ components:
         totalPence: {$ref: '#/components/schemas/Pence'}
         breakdown: {$ref: '#/components/schemas/PriceBreakdown', description: What an order of this basket would keep. Absent below feature level 7}
         vat: {$ref: '#/components/schemas/VatShares', description: Absent if no line of the breakdown has a rate}
+        addedTax: {$ref: '#/components/schemas/AddedTax'}
         orderable: {type: boolean, description: 'True if there are no issues'}
         ageConfirmationRequired: {const: true, description: 'Present if something is for adults only. The order then needs `ageConfirmed`'}
         paymentMethods: {$ref: '#/components/schemas/PaymentMethods',
@@ -8681,6 +8704,7 @@ components:
           description: 'The amount that the customer pays at the door; for a completed order, the amount that was collected there. 0 if the order
             awaits online payment, or ended without being completed'}
         vat: {$ref: '#/components/schemas/VatShares', description: Absent if no line of the breakdown has a rate}
+        addedTax: {$ref: '#/components/schemas/AddedTax'}
         breakdown: {$ref: '#/components/schemas/PriceBreakdown',
           description: 'Couriers see only unnamed `offers`, and only before an ID check. Most orders from before feature level 7 have none'}
         amendments: {type: array, items: {$ref: '#/components/schemas/Amendment'}, description: 'The oldest first. Absent if there are none'}
@@ -8788,7 +8812,34 @@ components:
               cardPence: {type: integer}
               notStatedPence: {type: integer}
     VatPercent: {type: number, minimum: 0, maximum: 100,
-      description: 'The VAT rate, with at most two decimals. A whole rate is written as an integer. Absent if the restaurant has not set one'}
+      description: 'The VAT rate, with at most three decimals; of several taxes, their sum. A whole rate is written as an integer. Absent if the restaurant has not set one'}
+    Taxes:
+      type: [array, 'null']
+      maxItems: 4
+      description: The taxes of one price
+      items:
+        type: object
+        additionalProperties: false
+        required: [percent]
+        properties: {name: {type: [string, 'null'], maxLength: 20}, percent: {$ref: '#/components/schemas/VatPercent'}}
+    TaxAmounts:
+      type: array
+      description: The taxes that were added to prices, by name and rate
+      items:
+        type: object
+        additionalProperties: false
+        required: [percent, netPence, taxPence]
+        properties:
+          name: {type: string, description: Absent if the restaurant has given none}
+          percent: {$ref: '#/components/schemas/VatPercent'}
+          netPence: {type: integer, description: 'The prices on which it is calculated, after discounts'}
+          taxPence: {type: integer}
+    AddedTax:
+      type: object
+      additionalProperties: false
+      description: Present if tax is added to the prices. `totalPence` and `vat` contain it; the lines, the discount and the fees do not.
+      required: [pence, taxes]
+      properties: {pence: {$ref: '#/components/schemas/Pence'}, taxes: {$ref: '#/components/schemas/TaxAmounts'}}
     VatShares:
       type: array
       description: The total, split by VAT rate, the highest first. The share without a rate has the tip and all that has no stated rate
@@ -8803,14 +8854,15 @@ components:
     PriceBreakdown:
       type: object
       additionalProperties: false
-      description: The total, divided into lines. All amounts include tax. A later change of the menu or of a rate does not change an order.
+      description: The total, divided into lines. All amounts include tax, unless `taxAdded` is present. A later change of the menu or of a rate does not change an order.
       required: [currency]
       properties:
         currency: {type: string, description: 'The ISO 4217 code, such as GBP'}
         offers: {$ref: '#/components/schemas/AppliedOffers'}
+        taxAdded: {const: true, description: "Present if each line's `taxPence` comes on top of its amount"}
         lines:
           type: array
-          description: 'The amounts, less the discounts, add up to the total. May be absent if nothing has a rate and the discount is not for the
+          description: 'The amounts, less the discounts and with any added tax, add up to the total. May be absent if nothing has a rate and the discount is not for the
             delivery fee. Tax is rounded once for each rate, and then shared among the lines of that rate'
           items:
             type: object
@@ -8826,18 +8878,20 @@ components:
               discountPence: {$ref: '#/components/schemas/Pence', description: "The line's share of the discount, by selling price"}
               rate: {$ref: '#/components/schemas/VatPercent'}
               taxPence: {$ref: '#/components/schemas/Pence'}
+              taxes: {$ref: '#/components/schemas/TaxAmounts'}
               followsFood: {const: true, description: "Present if a fee is split between the food's rates, by selling price"}
     VatRequest:
       type: object
       additionalProperties: false
       description: Fields that are left out keep their value. An empty string removes a field's value.
       properties:
-        number: {type: string, description: 'The VAT number in any usual format, such as GB 123 4567 89. Without a VAT number, receipts show no VAT'}
+        number: {type: string, description: 'The VAT number in any usual format, such as GB 123 4567 89. Without a VAT number, prices include no VAT'}
+        added: {type: boolean, description: 'Whether tax is added to the prices. That needs no VAT number'}
         name: {type: string, maxLength: 100, description: "The seller's name, if it differs from the restaurant's name"}
         address: {type: string, maxLength: 500, description: "Required with a VAT number, unless the restaurant's profile has an address"}
         rates:
           type: array
-          maxItems: 1301
+          maxItems: 6505
           description: The rates are applied in this order, to the dishes that are on the menu now
           items:
             type: object
@@ -8849,6 +8903,9 @@ components:
               option: {type: string, maxLength: 100, description: "For OPTION: the id of one of the dish's choices. The rate applies to the price that it adds"}
               percent: {$ref: '#/components/schemas/VatPercent',
                 description: "Without a rate, a dish has none, an option has its dish's rate, and a fee is split between the food's rates"}
+              name: {type: string, maxLength: 20,
+                description: 'Such as GST. The rate then sets or removes only this tax, and other named ones stay: at most 4, and 100 % together.
+                  A rate without a name replaces all taxes'}
               atTable: {type: boolean, description: 'For ALL_DISHES, HEADING and DISH: the rate is for orders at a table. Needs feature level 8'}
               firstDay: {type: string, maxLength: 100,
                 description: 'The first business day of the rate, such as 2027-04-01, from today to five years ahead. The default is today. An order gets
@@ -8865,6 +8922,9 @@ components:
         name: {type: string}
         address: {type: string}
         profileAddress: {type: string, description: The address that receipts show if `address` is not set}
+        added: {const: true, description: Present if tax is added to the prices}
+        deliveryTaxes: {$ref: '#/components/schemas/Taxes', description: 'Absent unless the taxes have names'}
+        serviceTaxes: {$ref: '#/components/schemas/Taxes', description: 'Absent unless the taxes have names'}
         deliveryPercent: {$ref: '#/components/schemas/VatPercent', description: Absent if the fee follows the food}
         servicePercent: {$ref: '#/components/schemas/VatPercent', description: Absent if the fee follows the food}
         changes:
@@ -8879,6 +8939,7 @@ components:
               of: {enum: [DISH, OPTION, DELIVERY, SERVICE_FEE, DISH_AT_TABLE]}
               which: {$ref: '#/components/schemas/Id'}
               option: {type: string}
+              name: {type: string, description: That of the one tax that changes}
               percent: {$ref: '#/components/schemas/VatPercent'}
         dishes:
           type: array
@@ -8892,6 +8953,8 @@ components:
               name: {type: string}
               percent: {$ref: '#/components/schemas/VatPercent'}
               tablePercent: {$ref: '#/components/schemas/VatPercent', description: Replaces `percent` in an order for a table}
+              taxes: {$ref: '#/components/schemas/Taxes', description: 'Absent unless the taxes have names'}
+              tableTaxes: {$ref: '#/components/schemas/Taxes', description: 'Absent unless the taxes have names'}
               options:
                 type: array
                 description: The dish's choices that add to its price
@@ -8899,7 +8962,8 @@ components:
                   type: object
                   additionalProperties: false
                   required: [id, group, name]
-                  properties: {id: {type: string}, group: {type: string}, name: {type: string}, percent: {$ref: '#/components/schemas/VatPercent'}}
+                  properties: {id: {type: string}, group: {type: string}, name: {type: string}, percent: {$ref: '#/components/schemas/VatPercent'},
+                    taxes: {$ref: '#/components/schemas/Taxes', description: 'Absent unless the taxes have names'}}
     Receipt:
       type: object
       additionalProperties: false
@@ -8947,7 +9011,8 @@ components:
         tipPence: {$ref: '#/components/schemas/Pence'}
         totalPence: {$ref: '#/components/schemas/Pence'}
         offers: {$ref: '#/components/schemas/AppliedOffers'}
-        vat: {$ref: '#/components/schemas/VatShares', description: Empty if the seller had no VAT number when the order was placed}
+        vat: {$ref: '#/components/schemas/VatShares', description: 'Empty if the seller had no VAT number when the order was placed, and added no tax'}
+        addedTax: {$ref: '#/components/schemas/AddedTax'}
         paid:
           type: array
           items:
@@ -8971,6 +9036,7 @@ components:
         tipPence: {type: integer, minimum: 0}
         deliveryFeePence: {type: integer, minimum: 0}
         serviceFeePence: {type: integer, minimum: 0, description: 'Below feature level 6, absent if 2,000 or more different dishes were sold'}
+        addedTaxPence: {type: integer, minimum: 1, description: 'The part of `totalPence` that was added to prices as tax. Absent if it is 0'}
         discountPence: {type: integer, minimum: 0}
         offers:
           type: array
@@ -9077,6 +9143,7 @@ components:
         taxPence: {type: integer}
         rates: {type: array, items: {$ref: '#/components/schemas/LedgerRate'}, description: The highest rate comes first}
         unratedPence: {type: integer, description: 'Food and fees that have no stated rate, and `roundingPence`'}
+        taxes: {$ref: '#/components/schemas/TaxAmounts', description: 'They are part of `taxPence`. Absent if there are none'}
         roundingPence: {type: integer, description: What was gained or lost because cash is rounded. Absent if it is 0}
         tipPence: {type: integer, description: Tips are outside tax}
         payments: {type: array, items: {$ref: '#/components/schemas/LedgerPayment'}}
@@ -9302,6 +9369,7 @@ components:
         unratedPence: {type: integer}
         tipPence: {type: integer}
         overpaidPence: {type: integer, description: 'Money that was never due, and so has no tax'}
+        taxes: {$ref: '#/components/schemas/TaxAmounts', description: 'They are part of `taxPence`. Absent if there are none'}
     RefundRequest:
       type: object
       additionalProperties: false

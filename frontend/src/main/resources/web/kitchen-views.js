@@ -1,6 +1,7 @@
 // @ts-check
 // The kitchen's views that serving customers does not need. They are half of its scripts, so the page starts without them.
 
+export {mailingListView} from './contacts/kitchen-mailing-list.js';
 export {offersView} from './offers/kitchen-offers.js';
 export {offerView} from './offers/offer-form.js';
 export {talkView} from './orders/talk-view.js';
@@ -20,6 +21,7 @@ export {staffView} from './restaurants/kitchen-staff.js';
 export {termsView} from './restaurants/kitchen-terms.js';
 export {vatView} from './restaurants/kitchen-vat.js';
 export {shopView} from './shops/kitchen-shop.js';
+export {movingView, toChecklist} from './shops/moving.js';
 export {historyView} from './takings/history.js';
 export {moneyView} from './takings/money.js';
 export {webhooksView} from './webhooks/webhooks.js';

@@ -70,8 +70,10 @@ const VIEWS = new Map([
   ['terms', {place: 'Settings', tab: t('Delivery'), needs: 'MANAGE', show: async context => (await views()).termsView(context, (await views()).driversChoice(context))}],
   ['printer', {place: 'Settings', tab: t('Printer'), needs: 'COOK', show: printerView}],
   ['shop', {place: 'Settings', tab: t('Shop'), needs: 'MANAGE', show: later('shopView')}],
+  ['moving', {partOf: 'shop', needs: 'MANAGE', show: later('movingView')}],
   ['profile', {place: 'Settings', tab: t('Profile'), needs: 'MANAGE', show: profileView}],
   ['staff', {place: 'Settings', tab: t('Staff'), needs: 'OWN', show: later('staffView')}],
+  ['mailing-list', {place: 'Settings', tab: t('Mailing list'), needs: 'OWN', show: later('mailingListView')}],
   ['webhooks', {place: 'Settings', tab: t('Webhooks'), needs: 'OWN', show: later('webhooksView')}],
 ]);
 
@@ -195,7 +197,7 @@ function notPermitted({id, hasWorked}, {again}) {
 
 /** The week and the dates that differ from it. The owner of a new restaurant reads what comes next. */
 async function allHours(context) {
-  const {datesView, hoursView, pauseView} = await views();
+  const {datesView, hoursView, pauseView, toChecklist} = await views();
   if (!may('MANAGE', context.argument)) {
     return pauseView(context);
   }
@@ -205,7 +207,7 @@ async function allHours(context) {
     payments: h('a', {href: address('payments', context.argument)}, t('how customers pay')),
   }), ' ',
   tParts('If you are {{tax}} registered, {{link}}.', {tax, link: h('a', {href: address('vat', context.argument)}, t('enter your {{tax}} number and rates', {tax}))}), ' ',
-  tParts('{{shop}} has the link to share with customers.', {shop: h('a', {href: address('shop', context.argument)}, t('Your shop'))}))), week, dates];
+  tParts('{{shop}} has the link to share with customers.', {shop: h('a', {href: address('shop', context.argument)}, t('Your shop'))})), toChecklist(context.argument)), week, dates];
 }
 
 speakToTheKitchen();

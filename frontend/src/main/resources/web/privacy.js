@@ -1,6 +1,7 @@
 // The entry script of /privacy: the privacy notice, and the views in which users see or erase their own data.
 
 import {loginForm} from './accounts/login.js';
+import {ownConsents} from './contacts/consent.js';
 import {eraseView} from './erasure/erase.js';
 import {EXPORT_MILLIS, personalData} from './erasure/personal-data.js';
 import {progressView} from './erasure/progress.js';
@@ -21,6 +22,7 @@ async function statementView({leaving}) {
     h('section', {class: 'panel'}, h('h2', {}, t('Manage your data')), whoseData(''),
       h('p', {class: 'actions'}, h('a', {href: address('data'), class: 'button main', id: 'see'}, t('View my data')),
         h('a', {href: address('erase'), class: 'button', id: 'erase'}, t('Erase my data')))),
+    ownConsents(leaving),
     statement(await get('/v1/privacy', {signal: leaving}), await onlyShop),
   ];
 }

@@ -2,17 +2,23 @@ package grapevine.database;
 
 import grapevine.ordering.Operation;
 import grapevine.ordering.Query;
+import grapevine.ordering.accounts.Role;
+import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.contacts.DropSubscription;
 import grapevine.ordering.contacts.GetContacts;
 import grapevine.ordering.contacts.PushSubscription;
 import grapevine.ordering.contacts.SavedAddress;
 import grapevine.ordering.contacts.SetAddress;
+import grapevine.ordering.contacts.SetConsent;
+import grapevine.ordering.contacts.SetConsentBox;
 import grapevine.ordering.contacts.SetEmail;
 import grapevine.ordering.contacts.SetSubscription;
+import grapevine.ordering.mail.ConsentQuery;
 import grapevine.ordering.notifications.Notification;
 import grapevine.ordering.notifications.NotificationType;
 import grapevine.ordering.notifications.QueueNotifications;
 import grapevine.ordering.notifications.SaveSendCursor;
+import grapevine.ordering.office.RecordConsentExport;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.orders.StartNotifications;
 import grapevine.ordering.outbox.Action;
@@ -20,6 +26,7 @@ import grapevine.ordering.places.Postcode;
 import grapevine.ordering.webhooks.EventType;
 import grapevine.ordering.webhooks.QueueWebhookEvents;
 import grapevine.ordering.webhooks.WebhookEvent;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -44,6 +51,16 @@ final class ContactKinds {
         DropSubscription.class,
         (some, call) -> new DropSubscription(PERSON, some.pick(IDS), Universe.NOW));
     all.put(SetAddress.class, (some, call) -> address(some));
+    all.put(SetConsent.class, (some, call) -> consent(some));
+    all.put(
+        SetConsentBox.class,
+        (some, call) ->
+            new SetConsentBox(some.pick(Universe.RESTAURANTS), some.chance(0.5), some.millis()));
+    all.put(
+        RecordConsentExport.class,
+        (some, call) ->
+            new RecordConsentExport(
+                "list" + some.below(3), "a0", some.below(100), some.pick(Universe.RESTAURANTS), 1));
     all.put(
         StartNotifications.class,
         (some, call) -> new StartNotifications(some.order(), OrderStatus.PLACED, some.millis()));
@@ -52,7 +69,27 @@ final class ContactKinds {
   }
 
   static List<Query<?>> queries() {
-    return Universe.CUSTOMERS.stream().<Query<?>>map(GetContacts::new).toList();
+    List<Query<?>> all = new ArrayList<>();
+    for (String person : Universe.CUSTOMERS) {
+      all.add(new GetContacts(person));
+      all.add(new ConsentQuery.ListOwnConsents(Viewer.guest(person)));
+    }
+    for (String restaurant : Universe.RESTAURANTS) {
+      all.add(new ConsentQuery.GetConsentBox(restaurant));
+      all.add(
+          new ConsentQuery.ListSubscribers(
+              new Viewer("a0", "a0", Role.OPERATOR), restaurant, null));
+    }
+    return all;
+  }
+
+  private static Operation consent(Universe some) {
+    return new SetConsent(
+        some.pick(Universe.CUSTOMERS),
+        some.pick(Universe.RESTAURANTS),
+        some.pick(IDS) + "@example.com",
+        some.chance(0.7) ? new SetConsent.Agreement(some.pick(Universe.NAMES), "Yes") : null,
+        some.millis());
   }
 
   private static Operation subscription(Universe some) {

@@ -31,6 +31,7 @@ const keptBack = ({email, keptBack: last}) => last && notice('warn',
 export function emailField(leaving) {
   const email = field(t('Email (optional)'), {id: 'email', ...ADDRESS}, t('We will email your confirmation and any changes to your order.'));
   const element = h('div', {hidden: true}, email);
+  element.field = email;
   let saved = '';
   own(leaving).then(found => {
     element.hidden = !found;

@@ -84,6 +84,9 @@ function parts({order, restaurant}) {
     names: [t('Registered names'), t('no registered names'), text],
     addresses: [t('Saved addresses'), t('no saved addresses'), labelled({...RECIPIENT, at: dated(t('Saved'))})],
     emails: [t('Email addresses'), t('no email addresses'), item => facts({...item, email: item.email ?? t('The address was removed.')}, {email: t('Address'), at})],
+    consents: [t('Mailing lists'), t('no mailing lists'), item => facts({...item, agreed: item.agreed ? t('Added') : t('Removed')}, {
+      restaurantId: [t('Restaurant'), restaurant], agreed: t('Change_noun'), email: t('Email address'), name: t('Name'), wording: t('You agreed to'), at,
+    })],
     orders: [t('Orders'), t('no orders'), orderFacts],
     deliveries: [t('Deliveries as a courier'), t('no deliveries as a courier'), orderFacts],
     messages: [t('Messages'), t('no messages'), item => facts({...item, written: item.written ? t('Sent') : t('Received')}, {

@@ -14,6 +14,7 @@ export const statement = (facts, onlyShop) => [
     t('The language in which you order, so that we can write to you in it.'),
     t('Your messages, reviews and favourites.'),
     facts.mail && t('Your email address, if you give one, and which emails were sent to it.'),
+    t('If you tick the box for a restaurant’s news: your name and email address, the time, and the words that you agreed to.'),
     facts.push && t('If you turn notifications on: the address at which your browser receives them.'),
     t('If you have an account: your username, role, saved addresses and a hash of your password.'),
     t('For couriers and staff: where they work, and which orders they have delivered.')),
@@ -35,11 +36,13 @@ export const statement = (facts, onlyShop) => [
     facts.webhooks && t('Any till or other software that the restaurant or the operators have connected. It receives the same order details as the restaurant.'),
     facts.postcodeLookups && t('The postcodes.io service receives postcodes entered on this site, without any names.'),
     facts.openData && t('OpenStreetMap and the Food Standards Agency receive searches for restaurants in an area, without any names.'),
+    t('If you agree to a restaurant’s news, its owner can download your name and email address for a mailing service. To withdraw, unsubscribe on this page, or tell the restaurant your email address.'),
     t('A map app receives your address if your driver opens it in that app.')),
   section('how-long', t('How long we keep your data'),
     facts.retentionMonths
       ? [t('The name, address, phone number, notes and messages of an order are erased when the order is {{count}} months old.', {count: facts.retentionMonths}), ' ',
-        t('So are the email address and notifications of a guest who has not ordered or changed them for that long.')]
+        t('So are the email address and notifications of a guest who has not ordered or changed them for that long.'), ' ',
+        t('That guest also leaves all mailing lists.')]
       : t('The operators have not set a retention period for orders.'),
     facts.retentionMonths ? t('Everything else is kept until you erase it.') : t('All your data is kept until you erase it.')),
   whatStays(),

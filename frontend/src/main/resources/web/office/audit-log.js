@@ -46,6 +46,8 @@ const KINDS = {
   EXPORT: [t('Personal data viewed'), (who, {account, order}) => account ? tParts('{{who}} viewed the data of {{person}}.', {who, person: person(account)})
     : order ? tParts('{{who}} viewed the data of the customer of {{order}}.', {who, order: orderLink(order)})
       : tParts('{{who}} viewed the data of several orders.', {who})],
+  CUSTOMERS_DOWNLOADED: [t('Mailing lists downloaded'), (who, {details, restaurant}) =>
+    tParts('{{who}} downloaded the mailing list of {{restaurant}} (addresses: {{number}}).', {who, restaurant: place(restaurant), number: details.customers})],
   ERASURE: [t('Erasures'), (who, {account, order}) => account ? tParts('{{who}} asked to erase the data of {{person}}.', {who, person: person(account)})
     : order ? tParts('{{who}} asked to erase the data of the customer of {{order}}.', {who, order: orderLink(order)})
       : tParts('{{who}} asked to erase the data of several orders.', {who})],

@@ -16,6 +16,7 @@ import {t, tParts} from '../shared/i18n.js';
 import {openingOf} from '../shared/opening.js';
 import {address, go} from '../shared/router.js';
 import {tax, TAX_TITLE} from '../shared/tax-name.js';
+import {movingChecklist} from '../shops/moving.js';
 import {BACKUPS, destinationForm, introduction, isSettled, kitPanel} from './backups.js';
 import {stored} from './connections.js';
 import {ownerInvitation} from './invite.js';
@@ -205,6 +206,6 @@ async function firstOrder({id}, signal) {
     h('p', {}, tParts('{{shop}} has the link and QR code to share with customers. Add your logo and a cover photo there.', {shop: inKitchen('shop', t('Your shop'))})),
     h('p', {}, tParts('{{add}}, so that you are told when an order waits and no kitchen is open.',
       {add: h('a', {href: '/#/account', target: '_blank', id: 'to-account'}, t('Add your email address'))}))),
-    connections(), await machinesNotice(signal),
+    await movingChecklist(id, signal), connections(), await machinesNotice(signal),
     h('p', {}, h('a', {class: 'button', href: '#/'}, t('Go to the office')))];
 }

@@ -1,6 +1,7 @@
 // The checkout: address, price, and the button that places the order.
 
 import {saveAddressOf, savedAddresses} from '../contacts/addresses.js';
+import {withConsentBox} from '../contacts/consent.js';
 import {emailField} from '../contacts/email.js';
 import {hoursOfLines} from '../dishes/dish-terms.js';
 import {methodChoice} from '../payments/methods.js';
@@ -96,7 +97,7 @@ class Checkout {
       this.keep({paymentMethod});
       this.showButton();
     });
-    this.email = emailField(leaving);
+    this.email = withConsentBox(emailField(leaving), this.restaurantId, leaving);
     this.isAdult = checkbox(t('I am {{age}} or over, and will show photo ID', {age: region.adultAge}), {id: 'adult', required: true, disabled: true});
     this.age = h('fieldset', {class: 'panel', hidden: true}, h('legend', {}, t('Your order has items for adults only')), this.isAdult);
     this.eta = h('span', {id: 'eta', class: 'small'});

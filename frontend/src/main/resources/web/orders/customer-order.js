@@ -1,5 +1,6 @@
 // The customer's order tracking page: live status, actions and messages.
 
+import {consentOutcome} from '../contacts/consent.js';
 import {mailTrouble} from '../contacts/email.js';
 import {customerPush} from '../contacts/push.js';
 import {customerTalk} from '../messages/talk.js';
@@ -121,7 +122,7 @@ export async function orderView({argument: id, query, leaving, again}) {
     h('div', {class: 'order'},
       h('div', {},
         h('section', {class: 'panel tracker', 'aria-label': t('Progress')}, h('h2', {class: 'unseen'}, t('Progress')), status, awaiting, waiting.element, state, basket, push, mailTrouble(first, leaving),
-          contact(phone), history, live, actions),
+          consentOutcome(first), contact(phone), history, live, actions),
         review, talk),
       what),
   ];

@@ -1,6 +1,7 @@
 // Places an order exactly once. The idempotency key is created when the checkout opens, and is stored with the request until
 // the response arrives. So a second click, a second tab, a lost response or a reload repeats the same request.
 
+import {tieConsentTo} from '../contacts/consent.js';
 import {call, caller, newKey, Problem} from '../shared/api.js';
 import {t} from '../shared/i18n.js';
 import {forget, read, write} from '../shared/store.js';
@@ -117,6 +118,7 @@ function ended(mine, order) {
     if (order.status === 'AWAITING_PAYMENT') {
       setAside(order.id);
     }
+    tieConsentTo(order.id);
     ['placing', 'checkout', 'missing', 'note', 'doorNote'].forEach(forget);
     empty();
   }

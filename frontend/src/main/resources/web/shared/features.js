@@ -16,7 +16,6 @@ const LEVELS = {
   kitchenNames: 10,
   testOfConnectedAccounts: 10,
   addedTax: 10,
-  marketingConsent: 10,
   freeChoices: 10,
 };
 

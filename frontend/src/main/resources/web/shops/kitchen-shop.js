@@ -7,6 +7,7 @@ import {checkbox, field, fill, h, notice} from '../shared/dom.js';
 import {t} from '../shared/i18n.js';
 import {copying, isThisMachine} from '../shared/link-box.js';
 import {printButtons, qrCode, qrPath} from './kitchen-leaflet.js';
+import {toChecklist} from './moving.js';
 
 /** What the colour chooser shows until the owner has chosen: the colour of the pages. */
 const usualColour = () => getComputedStyle(document.documentElement).getPropertyValue('--accent').trim();
@@ -30,7 +31,7 @@ export async function shopView({argument: id, leaving}) {
     onChange: picture => change({[part]: picture ?? ''}),
   });
   return [
-    h('h1', {}, t('Shop')), link,
+    h('h1', {}, t('Shop')), toChecklist(id), link,
     h('section', {class: 'panel editor', id: 'shop-pictures'}, h('h2', {}, t('Pictures')),
       photo('logo', t('Logo'), t('A square picture works best. It is saved as soon as you choose it.')),
       h('div', {id: 'cover'}, photo('cover', t('Cover photo'),

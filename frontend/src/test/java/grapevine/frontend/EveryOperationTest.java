@@ -461,7 +461,18 @@ class EveryOperationTest {
     delete(webhook, OPERATOR);
   }
 
-  private void mail() {
+  private void joinAndLeave(String order, String address, String[] customer) throws IOException {
+    String[] boss = {"Authorization", frontEnd.bearer("boss", Role.OPERATOR)};
+    put(RESTAURANT + "/consent-box", "{\"on\":true}", boss);
+    done(frontEnd.get(RESTAURANT + "/consent-box"));
+    put("/v1/orders/" + order + "/consent", address, customer);
+    done(frontEnd.get("/v1/consents", customer));
+    frontEnd.stream(RESTAURANT + "/consents/export", boss).close();
+    post("/v1/consents/withdraw", address.replace("{", "{\"restaurantId\":\"vine\","), customer);
+    post(RESTAURANT + "/consents/remove", address, boss);
+  }
+
+  private void mail() throws IOException {
     put(
         "/v1/settings",
         "{\"publicUrl\":\"shop.example\",\"mailFrom\":\"a@shop.example\"}",
@@ -473,6 +484,7 @@ class EveryOperationTest {
     post("/v1/email/confirmation", address, eve);
     MailTokensAndHashes mail = new MailTokensAndHashes(RunningFrontEnd.KEY);
     String order = post("/v1/orders", Basket.order(), eve).text("id");
+    joinAndLeave(order, address, eve);
     done(
         frontEnd.post(
             "/v1/mail-links/order", "{\"secret\":\"%s\"}".formatted(mail.orderSecret(order))));

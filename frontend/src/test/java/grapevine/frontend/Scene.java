@@ -23,6 +23,7 @@ import grapevine.ordering.accounts.SessionSigner;
 import grapevine.ordering.accounts.SetStaffRole;
 import grapevine.ordering.accounts.StaffRole;
 import grapevine.ordering.cluster.ChangeSettings;
+import grapevine.ordering.contacts.SetConsentBox;
 import grapevine.ordering.contacts.SetEmail;
 import grapevine.ordering.erasure.ErasureScope;
 import grapevine.ordering.erasure.RequestErasure;
@@ -119,6 +120,7 @@ final class Scene {
     ACCOUNTS.keySet().forEach(account -> signUp(frontEnd, account, account));
     frontEnd.cluster().give(FakeCluster.RESTAURANT, OWNER);
     frontEnd.cluster().give("another", OTHER_OWNER);
+    frontEnd.cluster().make(new SetConsentBox(FakeCluster.RESTAURANT, true, 1));
   }
 
   /** Creates an account with the role, the job and the approval of one that is in all scenes. */

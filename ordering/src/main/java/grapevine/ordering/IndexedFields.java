@@ -34,6 +34,7 @@ public final class IndexedFields {
   private String postcode;
   private String provider;
   private String person;
+  private String email;
   private Long placedAtMillis;
   private Long atMillis;
   private Long dueAtMillis;
@@ -72,6 +73,7 @@ public final class IndexedFields {
       case "tile" -> tile = text(parser);
       case "postcode" -> postcode = text(parser);
       case "person" -> person = text(parser);
+      case "email" -> email = text(parser);
       case "provider" -> provider = text(parser);
       case "placedAtMillis" -> placedAtMillis = parser.getLongValue();
       case "atMillis" -> atMillis = parser.getLongValue();
@@ -202,6 +204,10 @@ public final class IndexedFields {
 
   public String person() {
     return person;
+  }
+
+  public String email() {
+    return email;
   }
 
   public Long placedAtMillis() {

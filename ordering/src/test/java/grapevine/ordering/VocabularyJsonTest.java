@@ -39,6 +39,8 @@ import grapevine.ordering.contacts.DropSubscription;
 import grapevine.ordering.contacts.PushSubscription;
 import grapevine.ordering.contacts.SavedAddress;
 import grapevine.ordering.contacts.SetAddress;
+import grapevine.ordering.contacts.SetConsent;
+import grapevine.ordering.contacts.SetConsentBox;
 import grapevine.ordering.contacts.SetEmail;
 import grapevine.ordering.contacts.SetSubscription;
 import grapevine.ordering.deliveries.ClaimDelivery;
@@ -71,6 +73,7 @@ import grapevine.ordering.offers.SetOffer;
 import grapevine.ordering.office.AuditEntry;
 import grapevine.ordering.office.AuditedAction;
 import grapevine.ordering.office.OfficeQuery;
+import grapevine.ordering.office.RecordConsentExport;
 import grapevine.ordering.office.RecordDataExport;
 import grapevine.ordering.office.RecordKitDownload;
 import grapevine.ordering.office.StuckReason;
@@ -889,6 +892,21 @@ class VocabularyJsonTest {
                 + "'atMillis':6},'announcedBefore':1,'status':'READY','messages':[{'person':'p',"
                 + "'subscriptionId':'sub','orderId':'o','occasion':'READY','atMillis':5}]}");
     assertThat(Notification.in(telling.task())).isEqualTo(telling);
+  }
+
+  @Test
+  void consents_need_level_ten() {
+    assertNeedsLevelTen(
+        new SetConsent("p", "r", "a@b", new SetConsent.Agreement("A", "Yes"), 5),
+        "{\"op\":\"set-consent\",\"person\":\"p\",\"restaurantId\":\"r\",\"email\":\"a@b\","
+            + "\"agreement\":{\"name\":\"A\",\"wording\":\"Yes\"},\"atMillis\":5}");
+    assertNeedsLevelTen(
+        new SetConsentBox("r", true, 5),
+        "{\"op\":\"set-consent-box\",\"restaurantId\":\"r\",\"on\":true,\"atMillis\":5}");
+    assertNeedsLevelTen(
+        new RecordConsentExport("e", "a", 5, "r", 2),
+        "{\"op\":\"note-consent-export\",\"entryId\":\"e\",\"by\":\"a\",\"atMillis\":5,\"restaurantId\":\"r\","
+            + "\"customers\":2}");
   }
 
   @Test

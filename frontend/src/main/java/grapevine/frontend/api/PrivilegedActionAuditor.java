@@ -11,6 +11,7 @@ import grapevine.ordering.Operation;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.audit.AuditedActions;
 import grapevine.ordering.audit.AuditedOperation;
+import grapevine.ordering.office.RecordConsentExport;
 import grapevine.ordering.office.RecordDataExport;
 import java.util.Arrays;
 import java.util.List;
@@ -45,7 +46,21 @@ public final class PrivilegedActionAuditor {
     List<Object> parts =
         Arrays.asList(by(call), accountId, orderId, TimeUnit.MILLISECONDS.toMinutes(now));
     Hash128 id = Hash128.of("grapevine/export/1", Json.bytes(parts));
-    return call.force(id, id, new RecordDataExport(id.hex(), by(call), now, accountId, orderId))
+    return noteRead(call, id, new RecordDataExport(id.hex(), by(call), now, accountId, orderId));
+  }
+
+  /** The same, before an account gets a restaurant's mailing list. */
+  public static CompletableFuture<Void> noteConsentExport(
+      ApiCallContext call, String restaurantId, int customers) {
+    long now = call.nowMillis();
+    String by = CallerPermissions.requireAccount(call);
+    List<Object> parts = List.of(by, restaurantId, customers, TimeUnit.MILLISECONDS.toMinutes(now));
+    Hash128 id = Hash128.of("grapevine/consent-export/1", Json.bytes(parts));
+    return noteRead(call, id, new RecordConsentExport(id.hex(), by, now, restaurantId, customers));
+  }
+
+  private static CompletableFuture<Void> noteRead(ApiCallContext call, Hash128 id, Operation note) {
+    return call.force(id, id, note)
         .exceptionally(PrivilegedActionAuditor::refuseRead)
         .thenAccept(ruled -> ForcedCall.requireDone(ruled.result()));
   }

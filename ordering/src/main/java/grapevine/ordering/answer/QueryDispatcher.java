@@ -17,6 +17,8 @@ import grapevine.ordering.deliveries.DeliveryQueryHandler;
 import grapevine.ordering.deliveries.OfferAreaReader;
 import grapevine.ordering.erasure.ErasureQuery;
 import grapevine.ordering.erasure.ErasureReader;
+import grapevine.ordering.mail.ConsentQuery;
+import grapevine.ordering.mail.ConsentReader;
 import grapevine.ordering.mail.MailQuery;
 import grapevine.ordering.mail.MailReader;
 import grapevine.ordering.messages.MessageQuery;
@@ -198,6 +200,9 @@ record QueryDispatcher(
     }
     if (query instanceof GetContacts asked) {
       return new ContactReader(facts).answer(asked);
+    }
+    if (query instanceof ConsentQuery<?> asked) {
+      return new ConsentReader(facts, restaurants).answer(asked);
     }
     if (query instanceof Settings.GetSettings) {
       return new Settings.FoundSettings(facts.settings());

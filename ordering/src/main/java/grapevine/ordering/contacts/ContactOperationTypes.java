@@ -4,14 +4,18 @@ import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.OperationType;
 import java.util.List;
 
-/** Lists the operation types for email addresses, push subscriptions and saved addresses. */
+/**
+ * Lists the operation types for email addresses, push subscriptions, saved addresses and consents.
+ */
 public final class ContactOperationTypes {
   public static final List<OperationType> TYPES =
       List.of(
           SetEmail.TYPE,
           SetSubscription.TYPE,
           new OperationType("drop-subscription", DropSubscription.class).since(FeatureLevel.SIXTH),
-          SetAddress.TYPE);
+          SetAddress.TYPE,
+          SetConsent.TYPE,
+          SetConsentBox.TYPE);
 
   private ContactOperationTypes() {}
 }

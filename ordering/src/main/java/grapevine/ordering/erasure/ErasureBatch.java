@@ -86,6 +86,17 @@ public final class ErasureBatch {
     return isTaken;
   }
 
+  /** Adds a row as soon as all the rows that have to go before it are taken. */
+  void addAfter(List<OperationRow> first, OperationRow row) {
+    boolean isAll = true;
+    for (OperationRow each : first) {
+      isAll &= add(each);
+    }
+    if (isAll) {
+      add(row);
+    }
+  }
+
   boolean addFact(String key) throws CommittedState.Outdated {
     Optional<OperationRow> row = state.operation(Fact.callId(key));
     return row.isEmpty() || add(row.get());

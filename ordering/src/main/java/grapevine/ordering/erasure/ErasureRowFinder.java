@@ -10,6 +10,7 @@ import grapevine.ordering.IndexKeys;
 import grapevine.ordering.Operation;
 import grapevine.ordering.OperationKind;
 import grapevine.ordering.contacts.ContactKeys;
+import grapevine.ordering.contacts.SetConsent;
 import grapevine.ordering.contacts.SetEmail;
 import grapevine.ordering.contacts.SetSubscription;
 import grapevine.ordering.messages.PostMessage;
@@ -59,6 +60,7 @@ public final class ErasureRowFinder {
           PostMessage.KIND,
           SetEmail.KIND,
           SetSubscription.KIND,
+          SetConsent.KIND,
           OperationKind.FACT);
 
   /**
@@ -188,6 +190,9 @@ public final class ErasureRowFinder {
       if (operation instanceof SetEmail email) {
         return contactOf(email.person());
       }
+      if (operation instanceof SetConsent consent) {
+        return contactOf(consent.person());
+      }
       return operation instanceof SetSubscription push ? contactOf(push.person()) : NEVER;
     }
 
@@ -242,6 +247,7 @@ public final class ErasureRowFinder {
       for (OperationKind kind : List.of(SetEmail.KIND, SetSubscription.KIND)) {
         rows.addAll(state.ofSubject(ContactKeys.ofPerson(person), kind));
       }
+      ConsentRowFinder.of(person, state).visit(ListCursor.START, rows::add);
       for (OperationRow row : rows) {
         lastMillis =
             Math.max(
@@ -269,7 +275,9 @@ public final class ErasureRowFinder {
         PersonalRowFinder.each(
             List.of(mails, PersonalRowFinder.factsOf(person, state)), batch::add);
         rows.sort(Comparator.comparingLong(OperationRow::lamport));
-        rows.forEach(batch::add);
+        for (OperationRow row : rows) {
+          batch.addAfter(ConsentRowFinder.endedBy(row, state), row);
+        }
       }
       return lastMillis;
     }

@@ -17,6 +17,7 @@ import grapevine.ordering.accounts.StaffRole;
 import grapevine.ordering.contacts.PushSubscription;
 import grapevine.ordering.contacts.SavedAddress;
 import grapevine.ordering.contacts.SetAddress;
+import grapevine.ordering.contacts.SetConsent;
 import grapevine.ordering.contacts.SetEmail;
 import grapevine.ordering.contacts.SetSubscription;
 import grapevine.ordering.erasure.PersonalDataPage.Item;
@@ -77,6 +78,13 @@ final class ExportItemMapper {
       String at) {}
 
   private record Address(@JsonUnwrapped SavedAddress address, String at) {}
+
+  private record Consent(
+      String restaurantId,
+      String email,
+      boolean agreed,
+      @JsonUnwrapped SetConsent.Agreement agreement,
+      String at) {}
 
   private record SentMail(String about, Action.State state, String at) {}
 
@@ -154,6 +162,14 @@ final class ExportItemMapper {
     }
     if (operation instanceof SetEmail set) {
       return item(Part.EMAILS, id, new Email(set.email(), at(set.atMillis())));
+    }
+    if (operation instanceof SetConsent set) {
+      SetConsent.Agreement agreement = set.agreement();
+      return item(
+          Part.CONSENTS,
+          id,
+          new Consent(
+              set.restaurantId(), set.email(), agreement != null, agreement, at(set.atMillis())));
     }
     if (operation instanceof SetAddress set && set.address() != null) {
       return item(Part.ADDRESSES, id, new Address(set.address(), at(set.atMillis())));

@@ -27,7 +27,8 @@ public record PersonalDataPage(List<Item> items, Cursor next) {
     EMAILS("emails"),
     DEVICES("devices"),
     ADDRESSES("addresses"),
-    MAILS("mails");
+    MAILS("mails"),
+    CONSENTS("consents");
 
     private final String field;
 

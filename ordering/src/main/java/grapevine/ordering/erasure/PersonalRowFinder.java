@@ -1,5 +1,6 @@
 package grapevine.ordering.erasure;
 
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.ErasedValues;
 import grapevine.ordering.ForcedStorageSchema;
@@ -129,6 +130,10 @@ public record PersonalRowFinder(ErasureScope scope, CommittedState state) {
                       SetFavourite.class,
                       set -> isOwn(id, set.customerId(), set.byAccount() != null))));
       lists.add(factsOf(id, state));
+      // An export's cursor counts the lists, and members of earlier releases lack this one.
+      if (state.level() >= FeatureLevel.TENTH) {
+        lists.add(ConsentRowFinder.of(id, state));
+      }
     }
     for (String orderId : scope.orderIds()) {
       long order = IndexKeys.ofOrder(DerivedIds.callIdOf(orderId).orElseThrow());
@@ -171,14 +176,10 @@ public record PersonalRowFinder(ErasureScope scope, CommittedState state) {
 
   /** The rows that are found through this one go first. */
   private void add(OperationRow row, ErasureBatch remains) throws CommittedState.Outdated {
-    boolean isAll = true;
-    for (OperationRow behind :
-        isName(row) || isAccount(row) ? LegacyForcedResultFinder.of(row, state) : answersTo(row)) {
-      isAll &= remains.add(behind);
-    }
-    if (isAll) {
-      remains.add(row);
-    }
+    List<OperationRow> first = new ArrayList<>(ConsentRowFinder.endedBy(row, state));
+    first.addAll(
+        isName(row) || isAccount(row) ? LegacyForcedResultFinder.of(row, state) : answersTo(row));
+    remains.addAfter(first, row);
   }
 
   private static boolean isAccount(OperationRow row) {

@@ -7,6 +7,7 @@ import grapevine.ordering.OperationKind;
 import grapevine.ordering.accounts.AccountStorageSchema;
 import grapevine.ordering.accounts.PostAuthor;
 import grapevine.ordering.contacts.SetAddress;
+import grapevine.ordering.contacts.SetConsent;
 import grapevine.ordering.contacts.SetEmail;
 import grapevine.ordering.contacts.SetSubscription;
 import grapevine.ordering.messages.PostMessage;
@@ -91,6 +92,9 @@ public final class ResubmittedUpdateRedactor {
         return coversPerson(set.customerId(), set.byAccount() != null);
       }
       if (operation instanceof SetEmail set) {
+        return coversPerson(set.person(), false);
+      }
+      if (operation instanceof SetConsent set) {
         return coversPerson(set.person(), false);
       }
       if (operation instanceof SetAddress set) {

@@ -6,6 +6,8 @@ import grapevine.ordering.IndexKeys;
 import grapevine.ordering.OperationKind;
 import grapevine.ordering.accounts.AccountStorageSchema;
 import grapevine.ordering.accounts.NameKind;
+import grapevine.ordering.contacts.ContactKeys;
+import grapevine.ordering.contacts.SetConsent;
 import grapevine.ordering.mail.AccountMailKind;
 import grapevine.ordering.messages.PostMessage;
 import grapevine.ordering.messages.PostNotice;
@@ -31,7 +33,7 @@ import java.util.stream.Stream;
 public final class RowsByPerson {
   /** The kinds of operations that have an author. */
   public static final List<OperationKind> KINDS =
-      List.of(PostNotice.KIND, PostMessage.KIND, WriteReview.KIND);
+      List.of(PostNotice.KIND, PostMessage.KIND, WriteReview.KIND, SetConsent.KIND);
 
   private static final String ACCOUNT_NAME = AccountStorageSchema.nameKey(NameKind.ACCOUNT, "");
 
@@ -48,6 +50,11 @@ public final class RowsByPerson {
   /** Empty for a row that has no author. */
   public static List<WorkListEntry> listingsOf(OperationRow row) {
     ListCursor place = new ListCursor(row.indexEntry().atMillis(), row.callId());
+    if (row.indexEntry().kind() == SetConsent.KIND) {
+      // A list of their own, so that a customer's page need not read all the customer's messages.
+      String person = Json.readOwn(row.body().bytes(), JsonNode.class).path("person").asText();
+      return List.of(new WorkListEntry(ContactKeys.consentsOf(person), place, 0, null));
+    }
     Stream<String> ids =
         row.indexEntry().kind() == OperationKind.FACT ? idsIn(row) : authorOf(row).stream();
     return ids.map(id -> new WorkListEntry(by(id), place, 0, null)).toList();

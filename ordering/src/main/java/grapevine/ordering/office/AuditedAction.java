@@ -45,12 +45,14 @@ public record AuditedAction(
     KIT_REVOKED,
     PAYMENTS_CORRECTED,
     SALE_VOIDED,
+    CUSTOMERS_DOWNLOADED,
     /** The cluster does this by itself. */
     RETENTION;
 
     /** The feature level from which all replica managers know this kind. */
     public int level() {
       return switch (this) {
+        case CUSTOMERS_DOWNLOADED -> FeatureLevel.TENTH;
         case KIT_DOWNLOADED, KIT_REVOKED, PAYMENTS_CORRECTED, SALE_VOIDED -> FeatureLevel.NINTH;
         case INVITATION_WITHDRAWN, DAY_CASHED_UP -> FeatureLevel.SEVENTH;
         default -> FeatureLevel.SIXTH;

@@ -19,6 +19,7 @@ import grapevine.ordering.messages.MessageOperationTypes;
 import grapevine.ordering.notifications.QueueNotifications;
 import grapevine.ordering.notifications.SaveSendCursor;
 import grapevine.ordering.offers.SetOffer;
+import grapevine.ordering.office.RecordConsentExport;
 import grapevine.ordering.office.RecordDataExport;
 import grapevine.ordering.office.RecordKitDownload;
 import grapevine.ordering.orders.OrderOperationTypes;
@@ -61,7 +62,8 @@ public final class AllOperations implements OperationTypes.Provider {
                 new OperationType("save-cursor", SaveSendCursor.class).since(FeatureLevel.SEVENTH)),
             List.of(
                 new OperationType("recorded", AuditedOperation.class),
-                new OperationType("note-export", RecordDataExport.class).since(FeatureLevel.SIXTH)),
+                new OperationType("note-export", RecordDataExport.class).since(FeatureLevel.SIXTH),
+                RecordConsentExport.TYPE),
             MailOperationTypes.TYPES,
             MessageOperationTypes.TYPES,
             ErasureOperationTypes.TYPES,

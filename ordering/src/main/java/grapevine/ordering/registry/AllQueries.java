@@ -7,6 +7,7 @@ import grapevine.ordering.connections.Connections;
 import grapevine.ordering.contacts.GetContacts;
 import grapevine.ordering.deliveries.DeliveryQuery;
 import grapevine.ordering.erasure.ErasureQuery;
+import grapevine.ordering.mail.ConsentQuery;
 import grapevine.ordering.mail.MailQuery;
 import grapevine.ordering.messages.MessageQuery;
 import grapevine.ordering.offers.ListRestaurantOffers;
@@ -47,6 +48,7 @@ public final class AllQueries implements Query.Declarations {
         GetReceipt.class,
         LedgerQuery.class,
         MailQuery.class,
+        ConsentQuery.class,
         Settings.class,
         Connections.class,
         WebhookQuery.class,

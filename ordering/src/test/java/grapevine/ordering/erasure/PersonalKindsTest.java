@@ -27,7 +27,7 @@ class PersonalKindsTest {
       """
       place-order order-command shorten-order refund-order post-message post-notice mark-read
       write-review answer-review set-favourite set-email set-subscription set-address
-      amend-order correct-payments
+      amend-order correct-payments set-consent
       """;
 
   /** Their decisions are found by {@link ForcedOperation#person}. */
@@ -59,7 +59,7 @@ class PersonalKindsTest {
       area-wanted area-loaded ratings-wanted ratings-loaded postcode-wanted postcode-resolved
       restaurant-found provider-silenced
       add-dish edit-dish switch-dish set-dish-photo set-drivers set-hours set-listed set-look
-      set-auto-pause set-outage-policy
+      set-auto-pause set-outage-policy set-consent-box note-consent-export
       set-menu set-pause set-payment-methods set-profile set-quarter-limit set-shop-address
       set-option-group switch-choice set-heading-rules
       set-stock set-stripe-account set-terms set-vat set-offer

@@ -19,6 +19,8 @@ public final class MailRoutes {
     EmailApi email = new EmailApi(calls, keys);
     email.addTo(router);
     new MailLinkApi(calls, passwords, keys).addTo(router);
+    new ConsentApi(calls).addTo(router);
+    new MailingListApi(calls, keys).addTo(router);
     new PasswordResetApi(calls, keys).addTo(router);
     new SentMailApi(calls, operators, email).addTo(router);
   }

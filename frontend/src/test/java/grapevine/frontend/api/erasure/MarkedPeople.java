@@ -91,6 +91,7 @@ final class MarkedPeople {
         operator);
     offerDiscounts();
     hireDriver();
+    done("PUT", VINE + "/consent-box", "{'on':true}", cook);
     String[] before = guest("g-before");
     orderAndReview(before, "");
     customer = signUp(mark, "CUSTOMER", before);
@@ -104,6 +105,7 @@ final class MarkedPeople {
     done("POST", "/v1/names", "{'kind':'ACCOUNT','name':'Guest @MARK'}", guest);
     done("PUT", "/v1/favourites/vine", "{}", guest);
     orderAndReview(guest, "");
+    done("POST", VINE + "/consents/remove", "{'email':'news-@MARK@example.org'}", cook);
 
     for (String more : List.of(",'voucher':'ONCE'", ",'voucher':'OWN'")) {
       callersOrder = done("POST", "/v1/telephone-orders", order(more), cook).text("id");
@@ -171,6 +173,7 @@ final class MarkedPeople {
   private void orderAndReview(String[] who, String more) {
     String path = done("POST", "/v1/orders", order(more), who).header("Location");
     runJob(outbox::run);
+    done("PUT", path + "/consent", "{'email':'news-@MARK@example.org'}", who);
     done("POST", path + "/messages", "{'text':'Asks @MARK'}", who);
     done("POST", path + "/messages", "{'text':'Dear @MARK'}", cook);
     done("POST", path + "/accept", "{}", cook);

@@ -121,6 +121,9 @@ class NothingIsLeftTest {
     assertThat(export.path("messages")).hasSize(6);
     assertThat(export.path("messages").findValuesAsText("written")).contains("true", "false");
     assertThat(export.path("favourites")).hasSize(1);
+    assertThat(export.path("consents").findValuesAsText("email"))
+        .containsExactly("news-zzyzx@example.org", "news-zzyzx@example.org");
+    assertThat(export.at("/consents/0/wording").asText()).startsWith("Email me news");
   }
 
   @Test

@@ -90,7 +90,7 @@ tags:
   - {name: talk, description: 'Messages, notices and reviews'}
   - {name: accounts, description: 'Accounts, sessions, staff and links'}
   - {name: webhooks, description: 'Notifying tills and delivery fleets of order events'}
-  - {name: mail, description: 'Email addresses, and the links in emails'}
+  - {name: mail, description: 'Email addresses, the links in emails, and mailing lists'}
   - {name: privacy, description: 'Exporting and erasing personal data'}
   - {name: office, description: 'Cluster-wide searches and reports for operators'}
   - {name: operation, description: 'For operators, scripts and load balancers'}
@@ -5255,6 +5255,210 @@ paths:
         '504': {$ref: '#/components/responses/Unknown'}
         '507': {$ref: '#/components/responses/DiskFull'}
         default: {$ref: '#/components/responses/AnyRequest'}
+  '/v1/restaurants/{restaurantId}/consent-box':
+    parameters: [{$ref: '#/components/parameters/RestaurantId'},
+      {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    get:
+      operationId: getConsentBox
+      tags: [mail]
+      summary: Get whether the checkout asks customers to join the restaurant's mailing list
+      x-roles: [anybody]
+      description: >-
+        Show `wording` beside a box that is not ticked. Below feature level 10, the box is off.
+      responses:
+        '200':
+          description: The setting.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/ConsentBox'}}}
+        '400': {$ref: '#/components/responses/BadRead'}
+        '401': {$ref: '#/components/responses/NoSession'}
+        '404': {$ref: '#/components/responses/NoSuchRestaurant'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+    put:
+      operationId: setConsentBox
+      tags: [mail]
+      summary: Turn the checkout's box for the mailing list on or off (owner, operators)
+      x-roles: [its-owner, OPERATOR]
+      description: >-
+        Turning the box off leaves the list as it is. Needs feature level 10.
+      security: [{session: []}]
+      parameters: [{$ref: '#/components/parameters/OptionalKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/ConsentBoxRequest'}
+            example: {'on': true}
+      responses:
+        '200':
+          description: The new setting.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/ConsentBox'}}}
+        '400': {$ref: '#/components/responses/BadPut'}
+        '401': {$ref: '#/components/responses/NoAccount'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoSuchRestaurant'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  '/v1/orders/{orderId}/consent':
+    parameters: [{$ref: '#/components/parameters/OrderId'},
+      {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    put:
+      operationId: giveConsent
+      tags: [mail]
+      summary: Join the mailing list of an order's restaurant (customer)
+      x-roles: [its-customer]
+      description: >-
+        The restaurant's box must be on. The agreement keeps the time, the order's name, and the box's wording in the language of this request. An
+        order takes one agreement. Repeating it changes nothing, even after a withdrawal, and another address is refused with 422. Needs feature level
+        10.
+      parameters: [{$ref: '#/components/parameters/OptionalKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/EmailEdit'}
+            example: {email: ann@example.org}
+      responses:
+        '200':
+          description: The lists that you are on.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/OwnConsents'}}}
+        '400': {$ref: '#/components/responses/BadPut'}
+        '401': {$ref: '#/components/responses/NoSession'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoSuchOrder'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  /v1/consents:
+    parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    get:
+      operationId: listOwnConsents
+      tags: [mail]
+      summary: List the mailing lists that you are on
+      x-roles: [anybody]
+      description: >-
+        An account also has the agreements of the guest from which it was made.
+      responses:
+        '200':
+          description: Your agreements, newest first.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/OwnConsents'}}}
+        '400': {$ref: '#/components/responses/BadRead'}
+        '401': {$ref: '#/components/responses/NoSession'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  /v1/consents/withdraw:
+    parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    post:
+      operationId: withdrawConsent
+      tags: [mail]
+      summary: Take an address that you have entered off a restaurant's mailing list
+      x-roles: [anybody]
+      description: >-
+        This also ends the agreements that other browsers have given for the address at this restaurant. An address that you have not entered stays.
+        Needs feature level 10.
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/WithdrawalRequest'}
+            example: {restaurantId: vine, email: ann@example.org}
+      responses:
+        '200':
+          description: The lists that you are still on.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/OwnConsents'}}}
+        '400': {$ref: '#/components/responses/BadWrite'}
+        '401': {$ref: '#/components/responses/NoSession'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  '/v1/restaurants/{restaurantId}/consents/remove':
+    parameters: [{$ref: '#/components/parameters/RestaurantId'},
+      {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    post:
+      operationId: removeFromMailingList
+      tags: [mail]
+      summary: Take any address off a restaurant's mailing list (owner, operators)
+      x-roles: [its-owner, OPERATOR]
+      description: >-
+        Needs feature level 10.
+      security: [{session: []}]
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/EmailEdit'}
+            example: {email: ann@example.org}
+      responses:
+        '200':
+          description: The address is not on the list.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Withdrawal'}}}
+        '400': {$ref: '#/components/responses/BadWrite'}
+        '401': {$ref: '#/components/responses/NoAccount'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  '/v1/restaurants/{restaurantId}/consents/export':
+    parameters: [{$ref: '#/components/parameters/RestaurantId'},
+      {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    get:
+      operationId: exportMailingList
+      tags: [mail]
+      summary: Export up to 200,000 customers who agreed to hear from the restaurant (owner, operators)
+      x-roles: [its-owner, OPERATOR]
+      description: >-
+        Each address has one row, with its latest agreement, newest first. The columns are `Email`, `Name`, `Email confirmed` (yes or no), `Agreed at`
+        (RFC 3339) and `Wording`. Later releases add columns only at the end. An entry is added to the audit log, so the request needs a majority of
+        the replica managers. Needs feature level 10.
+      security: [{session: []}]
+      parameters: [{$ref: '#/components/parameters/DecimalComma'}]
+      responses:
+        '200': {$ref: '#/components/responses/CsvFile'}
+        '400': {$ref: '#/components/responses/BadRead'}
+        '401': {$ref: '#/components/responses/NoAccount'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '409': {$ref: '#/components/responses/ExportTooLarge'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
   /v1/mail-links/order:
     parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     post:
@@ -6872,7 +7076,7 @@ components:
       content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
         {properties: {code: {enum: [ERASURE_BLOCKED]}}}]}}}
     ExportTooLarge:
-      description: The export would be larger than 32 MiB.
+      description: The export would be larger than 32 MiB, or a mailing list has more than 200,000 addresses.
       headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
         Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
       content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
@@ -10143,7 +10347,7 @@ components:
     DeedKind:
       enum: [COURIER_APPROVED, APPROVAL_WITHDRAWN, REFUND, REFUND_REPAID, DAY_CASHED_UP, ORDER_CANCELLED, ORDER_SHORTENED, RESET_LINK, INVITATION,
         INVITATION_WITHDRAWN, ACCOUNT_CREATED, ACCOUNT_DELETED, RESTAURANT_GIVEN, OWNER_REMOVED, SETTINGS, EXPORT, ERASURE, RETENTION,
-        KIT_DOWNLOADED, KIT_REVOKED, PAYMENTS_CORRECTED, SALE_VOIDED]
+        KIT_DOWNLOADED, KIT_REVOKED, PAYMENTS_CORRECTED, SALE_VOIDED, CUSTOMERS_DOWNLOADED]
       description: ORDER_CANCELLED and ORDER_SHORTENED are an operator's corrections of a completed order
     NamedInRecord:
       type: object
@@ -10191,6 +10395,7 @@ components:
             payments: {$ref: '#/components/schemas/RecordedPayments'}
             erasureId: {$ref: '#/components/schemas/Id'}
             months: {type: integer, minimum: 1, description: The retention period}
+            customers: {type: integer, minimum: 0, description: How many addresses the downloaded mailing list had}
             changes:
               type: array
               description: >-
@@ -10310,6 +10515,20 @@ components:
             properties:
               restaurantId: {$ref: '#/components/schemas/Id'}
               'on': {type: boolean}
+              at: {$ref: '#/components/schemas/Time'}
+        consents:
+          type: array
+          description: Every agreement to a restaurant's news, and every withdrawal
+          items:
+            type: object
+            additionalProperties: false
+            required: [restaurantId, email, agreed, at]
+            properties:
+              restaurantId: {$ref: '#/components/schemas/Id'}
+              email: {type: string}
+              agreed: {type: boolean}
+              name: {type: [string, 'null']}
+              wording: {type: string}
               at: {$ref: '#/components/schemas/Time'}
         emails:
           type: array
@@ -10630,6 +10849,48 @@ components:
       required: [email]
       properties:
         email: {type: string, minLength: 1, description: 'An email address. A display name or the prefix mailto: is allowed'}
+    ConsentBoxRequest:
+      type: object
+      additionalProperties: false
+      required: ['on']
+      properties:
+        'on': {type: boolean}
+    ConsentBox:
+      type: object
+      additionalProperties: false
+      required: ['on', wording]
+      properties:
+        'on': {type: boolean}
+        wording: {type: [string, 'null'], description: 'The words beside the box, in the language of the request. Null below feature level 10'}
+    OwnConsents:
+      type: object
+      additionalProperties: false
+      required: [items]
+      properties:
+        items:
+          type: array
+          items:
+            type: object
+            additionalProperties: false
+            required: [restaurantId, restaurantName, email, at]
+            properties:
+              restaurantId: {$ref: '#/components/schemas/Id'}
+              restaurantName: {type: string}
+              email: {type: string}
+              at: {$ref: '#/components/schemas/Time'}
+    WithdrawalRequest:
+      type: object
+      additionalProperties: false
+      required: [restaurantId, email]
+      properties:
+        restaurantId: {$ref: '#/components/schemas/Id'}
+        email: {type: string, minLength: 1}
+    Withdrawal:
+      type: object
+      additionalProperties: false
+      required: [wasListed]
+      properties:
+        wasListed: {type: boolean, description: Whether the address was on the list before this request}
     MailSecret:
       type: object
       additionalProperties: false

@@ -3,10 +3,11 @@
 
 /** @type {(restaurantId: string, count: number) => Promise<{compared: Record<string, number>, differences: string[]}>} */
 export async function compareBaskets(restaurantId, count) {
-  const [terms, {addUp}, {described}, {kitchenNamesIn}, {linesOf}, {inCash}, {identityOf}, {ask, get, newKey, post}] = await Promise.all(
-    ['dishes/dish-terms', 'orders/staff-price', 'orders/staff-line', 'orders/staff-kitchen-names', 'orders/basket', 'payments/in-person', 'offline/order-id', 'shared/api']
+  const [terms, {addUp}, {withTax}, {chargedOf}, {described}, {kitchenNamesIn}, {linesOf}, {inCash}, {identityOf}, {ask, get, newKey, post}] = await Promise.all(
+    ['dishes/dish-terms', 'orders/staff-price', 'orders/staff-tax', 'offline/device-orders', 'orders/staff-line', 'orders/staff-kitchen-names',
+      'orders/basket', 'payments/in-person', 'offline/order-id', 'shared/api']
       .map(file => import(`/assets/${file}.js`)));
-  const [menu, {cashStepPence}, ofStaff] = await Promise.all(['menu', 'payments', 'menu/items'].map(part => get(`/v1/restaurants/${restaurantId}/${part}`)));
+  const [menu, {cashStepPence}, ofStaff, settings] = await Promise.all(['menu', 'payments', 'menu/items', 'vat'].map(part => get(`/v1/restaurants/${restaurantId}/${part}`)));
   let state = 1;
   /** @param {number} bound */
   const random = bound => Math.floor((state = (Math.imul(state, 1_664_525) + 1_013_904_223) >>> 0) / 2 ** 32 * bound);
@@ -38,21 +39,28 @@ export async function compareBaskets(restaurantId, count) {
     const lines = picked.map(({dish, choices}) => terms.lineOf(dish, choices, 1 + random(3)));
     const service = oneOf(['COLLECTION', 'DELIVERY']);
     const request = {restaurantId, lines: linesOf({lines})};
-    const {quote} = await ask('/v1/telephone-orders/quotes', {...request, service, postcode: 'DH1 3LE'});
+    const table = settings.added && service === 'COLLECTION' ? oneOf([undefined, '7']) : undefined;
+    const {quote} = await (table ? ask('/v1/counter-orders/quotes', {...request, table}) : ask('/v1/telephone-orders/quotes', {...request, service, postcode: 'DH1 3LE'}));
     // The dish dialog prevents some combinations that this picks, and a dish can be limited to other hours.
     if (!quote.orderable) {
       continue;
     }
     // Offline, staff type in the fees of a delivery.
-    const own = addUp(lines.map(line => described(line, menu, kitchenNamesIn(ofStaff))), service, service === 'DELIVERY' ? quote.deliveryFeePence + quote.serviceFeePence : 0);
+    const listed = addUp(lines.map(line => described(line, menu, kitchenNamesIn(ofStaff))), service, service === 'DELIVERY' ? quote.deliveryFeePence + quote.serviceFeePence : 0);
+    const own = settings.added ? withTax(listed, lines, {menu, settings}, {service, table}) : listed;
     /** @type {(prices: any) => unknown[]} */
-    const amounts = prices => [prices.totalPence, ...prices.lines.map((/** @type {any} */ line) => line.unitPricePence)];
-    const [here, there] = [own, quote].map(prices => [...amounts(prices), ...prices.lines.map(wordsOf)]);
+    const amounts = prices => [prices.totalPence, prices.addedTax, ...prices.lines.map((/** @type {any} */ line) => line.unitPricePence)];
+    // The tax on one typed fee can be a cent from that on the quote's two, so it is compared with what the server books for it.
+    const booked = settings.added && service === 'DELIVERY' && await post('/v1/device-orders', {charged: {...chargedOf(own), cashStepPence},
+      telephone: {...request, service, postcode: 'DH1 3LE', deliverTo: {name: 'Ada', line1: '1 North Road', phone: '0191 496 0000'}, paymentMethod: 'CASH'}}, {key: newKey()});
+    const [here, there] = [own, booked || quote].map(prices => [...amounts(prices), ...prices.lines.map(wordsOf)]);
     if (service === 'COLLECTION') {
       const key = newKey();
-      const sale = await post('/v1/device-orders', {counter: {...request, paymentMethod: 'CASH', handedOver: true}}, {key});
-      here.push(inCash(own.totalPence, cashStepPence), identityOf(restaurantId, key));
-      there.push(sale.payment.collectedPence, {id: sale.id, number: sale.number});
+      // A device charges its own prices without a connection, and the quote's with one.
+      const charged = settings.added ? {...chargedOf(oneOf([own, quote])), cashStepPence} : undefined;
+      const sale = await post('/v1/device-orders', {counter: {...request, table, paymentMethod: 'CASH', handedOver: true}, charged}, {key});
+      here.push(inCash(own.totalPence, cashStepPence), identityOf(restaurantId, key), own.addedTax);
+      there.push(sale.payment.collectedPence, {id: sale.id, number: sale.number}, sale.addedTax);
       here.push(own.lines.map(wordsOf));
       there.push(sale.lines.map(wordsOf));
     }

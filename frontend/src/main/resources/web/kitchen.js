@@ -21,7 +21,7 @@ import {getOrCopy} from './shared/copies.js';
 import {speakToTheKitchen} from './shared/dish-facts.js';
 import {button, field, h, notice, submitted} from './shared/dom.js';
 import {isOffline} from './shared/frontends.js';
-import {t, tParts} from './shared/i18n.js';
+import {region, t, tParts} from './shared/i18n.js';
 import {openingOf} from './shared/opening.js';
 import {runsOneRestaurant, showPlaces} from './shared/places.js';
 import {reloadOnce} from './shared/reload-once.js';
@@ -206,7 +206,8 @@ async function allHours(context) {
     dishes: h('a', {href: address('menu', context.argument), id: 'next'}, t('add your dishes')),
     payments: h('a', {href: address('payments', context.argument)}, t('how customers pay')),
   }), ' ',
-  tParts('If you are {{tax}} registered, {{link}}.', {tax, link: h('a', {href: address('vat', context.argument)}, t('enter your {{tax}} number and rates', {tax}))}), ' ',
+  region.addsTax ? tParts('If you add {{tax}} to your prices, {{link}} before you take orders.', {tax, link: h('a', {href: address('vat', context.argument)}, t('turn that on and enter your rates'))})
+    : tParts('If you are {{tax}} registered, {{link}}.', {tax, link: h('a', {href: address('vat', context.argument)}, t('enter your {{tax}} number and rates', {tax}))}), ' ',
   tParts('{{shop}} has the link to share with customers.', {shop: h('a', {href: address('shop', context.argument)}, t('Your shop'))})), toChecklist(context.argument)), week, dates];
 }
 

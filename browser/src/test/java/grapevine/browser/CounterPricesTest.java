@@ -19,8 +19,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The counter adds up and words its lines as the server does, for seeded prices and baskets. With
- * {@code -Dgrapevine.menu=FILE}, the dishes of that menu file are among them.
+ * The counter adds up, taxes and words its lines as the server does, for seeded prices and baskets.
+ * With {@code -Dgrapevine.menu=FILE}, the dishes of that menu file are among them.
  */
 @NullMarked
 class CounterPricesTest {
@@ -49,6 +49,14 @@ class CounterPricesTest {
         {'name':'Pizzas','min':2,'max':2,'free':1,'choices':[{'id':'one','name':'One','dish':{'itemId':'%s','variantId':'s'}},
           {'id':'other','name':'Other','pricePence':~,'dish':{'itemId':'%s','variantId':'l'}},
           {'id':'halves','name':'Halves','kitchenName':'双拼','pricePence':~,'dish':{'itemId':'%s','variantId':'l'}}]}]}""";
+
+  /** The water has no rate, and the two pizzas' different taxes have the same sum. */
+  private static final String TAXES =
+      """
+      {'added':true,'rates':[{'of':'HEADING','which':'Pizza','name':'GST','percent':5},{'of':'HEADING','which':'Deals','percent':8.875},
+        {'of':'DISH','which':'%1$s','name':'PST','percent':9.975},{'of':'DISH','which':'%2$s','name':'City','percent':9.975},
+        {'of':'DISH','which':'%2$s','atTable':true,'name':'HST','percent':13},
+        {'of':'OPTION','which':'%1$s','option':'%3$s','percent':0},{'of':'OPTION','which':'%2$s','option':'ham','name':'PST','percent':7}]}""";
 
   @TempDir static Path folder;
 
@@ -94,15 +102,30 @@ class CounterPricesTest {
     add(DEAL.formatted(one, other, halves), nina);
     Workers.logIn(browser, home + "/kitchen", "Nina");
 
+    int baskets = Integer.getInteger("grapevine.baskets", 150);
+    compare(baskets);
+
+    String dearerSize =
+        Customer.send("GET", shop + "/vat", "", nina)
+            .path("dishes")
+            .valueStream()
+            .filter(dish -> dish.path("id").asText().equals(one))
+            .map(dish -> dish.at("/options/0/id").asText())
+            .findFirst()
+            .orElseThrow();
+    String taxes = TAXES.formatted(one, other, dearerSize).replace('\'', '"');
+    Customer.send("PUT", shop + "/vat", taxes, nina);
+    compare(baskets / 2);
+  }
+
+  private void compare(int baskets) throws IOException {
     String script =
         Files.readString(Path.of("src/test/resources/offline/baskets.js")).replace("export ", "");
     browser.driver().manage().timeouts().scriptTimeout(Duration.ofMinutes(5));
     Map<?, ?> result =
         (Map<?, ?>)
             browser.run(
-                script + "return compareBaskets(...arguments);",
-                Customer.RESTAURANT,
-                Integer.getInteger("grapevine.baskets", 150));
+                script + "return compareBaskets(...arguments);", Customer.RESTAURANT, baskets);
 
     System.out.println("Lines compared: " + result.get("compared"));
     assertThat((List<?>) result.get("differences")).isEmpty();

@@ -38,7 +38,7 @@ class RegionPageTest {
     browser.awaitText("#region-facts", "not a certified till");
     assertThat(browser.isShown("#time-zone")).isFalse();
     choose("US");
-    browser.awaitText("#region-facts", "cannot add tax");
+    browser.awaitText("#region-facts", "US Dollar (USD)");
     browser.click("#save-region");
     browser.find("#time-zone:invalid");
     Workers.look(browser, "region");

@@ -212,7 +212,7 @@ export function hoursOfLines(menu, lines) {
 
 /** Such as "Mon–Fri 12:00–14:00 · Collection only"; empty without limits. Daily hours name no days, because the restaurant may close on some. */
 export const limitText = ({line, services} = {}) =>
-  [line && withDayNames(line.replace(/^Mon-Sun /, '')).replaceAll('00:00-00:00', t('all day')).replaceAll('-', '–'), services && (services.includes('DELIVERY') ? t('Delivery only') : t('Collection only'))].filter(Boolean).join(' · ');
+  [line && withDayNames(line.replace(/^Mon-Sun /, '')).replaceAll('-', '–'), services && (services.includes('DELIVERY') ? t('Delivery only') : t('Collection only'))].filter(Boolean).join(' · ');
 
 /** The limits of a dish, and whether it is for adults only. */
 export const rulesText = (dish, limits) => [...limits.map(limitText), dish.rules?.adultsOnly && t('{{age}}+ only', {age: region.adultAge})].filter(Boolean).join(' · ');

@@ -4,7 +4,7 @@ import {changesOf} from '../orders/amendments.js';
 import {METHOD_LABELS} from '../payments/methods.js';
 import {refundState} from '../payments/refunds.js';
 import {h} from '../shared/dom.js';
-import {capital, dishName, ERASED, fullDate, money, statusOf, typed, vatRows, word} from '../shared/format.js';
+import {addedTaxRows, capital, dishName, ERASED, fullDate, money, statusOf, typed, vatRows, word} from '../shared/format.js';
 import {labelled, locale, t, taxName, tParts} from '../shared/i18n.js';
 import {reasonText} from '../shared/reasons.js';
 import {facts, list, oneOf, role, text} from './facts.js';
@@ -42,7 +42,7 @@ const LABELS = {
   serviceFeePence: amount(t('Service fee')),
   tipPence: amount(t('Tip')),
   totalPence: [t('Total'), money],
-  vat: [capital(taxName()), (_, order) => list(vatRows(order), ([label, pence]) => labelled(label, money(pence)))],
+  vat: [capital(taxName()), (_, order) => list([...vatRows(order), ...addedTaxRows(order)], ([label, pence]) => labelled(label, money(pence)))],
   method: [t('Payment method'), oneOf(METHOD_LABELS)],
   amendments: [t('Order changed'), (_, order) => list(changesOf(order), text)],
   payments: [t('Payments'), payments => list(payments, ({method, pence}) => [METHOD_LABELS[method], money(pence)].filter(Boolean).join(': '))],
@@ -72,5 +72,5 @@ export const orderName = order => tParts('Order {{number}} at {{restaurant}}', {
 
 export const orderFacts = order => [
   h('h3', {}, orderName(order)),
-  facts({...order.deliverTo, ...order.payment, ...order}, LABELS, ['number', 'restaurantName', 'deliverTo', 'payment', 'door', 'chargedAtOnce', 'balance', 'breakdown', ...TECHNICAL]),
+  facts({...order.deliverTo, ...order.payment, ...order}, LABELS, ['number', 'restaurantName', 'deliverTo', 'payment', 'door', 'chargedAtOnce', 'balance', 'breakdown', 'addedTax', ...TECHNICAL]),
 ];

@@ -7,7 +7,6 @@ import {field, fill, h, notice} from '../shared/dom.js';
 import {language, region, t, tParts} from '../shared/i18n.js';
 
 const UNSUPPORTED = {
-  TAX_ADDED_TO_PRICES: t('Sales tax is usually added at the checkout in this country. Grapevine cannot add tax: customers pay the menu’s prices, which must include it.'),
   CERTIFIED_TILLS: t('This country has rules for tills, which can require certification. Grapevine is not a certified till. Ask your tax adviser whether you also have to record its orders in one.'),
 };
 

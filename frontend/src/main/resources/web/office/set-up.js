@@ -12,7 +12,7 @@ import {amountInput, penceOf, withSymbol} from '../shared/amounts.js';
 import {account, get, put} from '../shared/api.js';
 import {button, field, h, notice} from '../shared/dom.js';
 import {capital, typed} from '../shared/format.js';
-import {t, tParts} from '../shared/i18n.js';
+import {region, t, tParts} from '../shared/i18n.js';
 import {openingOf} from '../shared/opening.js';
 import {address, go} from '../shared/router.js';
 import {tax, TAX_TITLE} from '../shared/tax-name.js';
@@ -191,7 +191,9 @@ async function firstOrder({id}, signal) {
       tParts('Until then, customers can only order for later. You can {{change}}.', {change: inKitchen('hours', t('change the hours'))}))),
     unrated.length > 0 && notice('warn', h('p', {}, t('Your dishes need {{tax}} rates before you take orders.', {tax}), ' ',
       inKitchen('vat', t('Set {{tax}} rates', {tax})))),
-    !vat.number && h('div', {class: 'panel editor'}, h('h2', {}, t('Are you {{tax}} registered?', {tax})),
+    region.addsTax && !vat.added && h('div', {class: 'panel editor'}, h('h2', {}, TAX_TITLE),
+      h('p', {}, tParts('If you add {{tax}} to your prices, {{link}} before you take orders.', {tax, link: inKitchen('vat', t('turn that on and enter your rates'))}))),
+    !region.addsTax && !vat.number && h('div', {class: 'panel editor'}, h('h2', {}, t('Are you {{tax}} registered?', {tax})),
       h('p', {}, tParts('If you are, {{enter}} before you take orders. Orders placed before that get no {{tax}} receipt.',
         {tax, enter: inKitchen('vat', t('enter your {{tax}} number and rates', {tax}))}))),
     h('div', {class: 'panel editor'}, h('h2', {}, t('Try it out')), h('p', {}, t('Place a first order. Each link opens a new tab.')), h('ol', {},

@@ -13,7 +13,8 @@ import {added, answered, changeLane, database, keyOfLane, lanes, loaded, sendUns
 /**
  * @typedef {Api<'Order'>} Order
  * @typedef {import('./queue-rules.js').Lane} Lane
- * @typedef {Pick<Api<'Quote'>, 'lines' | 'subtotalPence' | 'discountPence' | 'deliveryFeePence' | 'serviceFeePence' | 'tipPence' | 'totalPence' | 'arrival'>} Prices
+ * @typedef {Pick<Api<'Quote'>, 'lines' | 'subtotalPence' | 'discountPence' | 'deliveryFeePence' | 'serviceFeePence' | 'tipPence' | 'totalPence' | 'arrival' | 'addedTax'>
+ *   & {breakdown?: {lines?: import('../orders/staff-tax.js').Piece[]}}} Prices
  *
  * @typedef {object} Entry what staff have entered
  * @property {Api<'Restaurant'>} restaurant
@@ -76,9 +77,7 @@ export async function takeCheckedOrder(entry) {
 /** @type {(entry: Entry, holdMillis: number) => Promise<{order: Order, key: string}>} */
 async function store(entry, holdMillis) {
   const {restaurant, request, isInPerson, prices, cashStepPence, basketId} = entry;
-  const {lines, discountPence, deliveryFeePence, serviceFeePence} = prices;
-  const charged = {lines: lines.map(({name, choices, unitPricePence}) => ({name, choices, unitPricePence})), discountPence, deliveryFeePence, serviceFeePence, cashStepPence};
-  const tap = tapOf(PLACE, {[isInPerson ? 'counter' : 'telephone']: request, charged}, holdMillis);
+  const tap = tapOf(PLACE, {[isInPerson ? 'counter' : 'telephone']: request, charged: {...chargedOf(prices), cashStepPence}}, holdMillis);
   const order = orderOf(entry, identityOf(restaurant.id, tap.key), tap.at);
   /** @type {(body: object) => Lane} */
   const laneWith = body => ({id: order.id, number: order.number, restaurantId: restaurant.id, order, taps: [{...tap, body}]});
@@ -89,6 +88,23 @@ async function store(entry, holdMillis) {
     return [laneWith({...tap.body, ...(isNumbered && {sequence: {device: next.device, number: next.number}})}), next, [...baskets, basketId].slice(-BASKETS_MAX), undefined];
   }).then(([lane]) => added(lane), () => sendUnstored(laneWith(tap.body)));
   return {order, key: tap.key};
+}
+
+/** @param {Prices} prices with added tax, the server takes the rates from here too, so that its total is what the customer has paid */
+export function chargedOf({lines, discountPence, deliveryFeePence, serviceFeePence, addedTax, breakdown}) {
+  const pieces = breakdown?.lines ?? [];
+  /** @param {typeof pieces[number]} [piece] */
+  const taxesOn = piece => piece?.taxes?.map(({name, percent}) => ({name, percent}));
+  /** @param {string} kind */
+  const ofFee = kind => taxesOn(pieces.find(piece => piece.kind === kind && !piece.followsFood));
+  /** @param {number} index */
+  const ofLine = index => {
+    const [dish, parts, options] = ['DISH', 'PART', 'OPTION'].map(kind => pieces.filter(piece => piece.line === index && piece.kind === kind));
+    return {taxes: taxesOn(dish[0]), parts: [...parts, ...options].map((piece, place) =>
+      ({name: piece.name, itemId: place < parts.length ? lines[index].parts?.[place]?.itemId : undefined, unitPence: piece.amountPence / lines[index].quantity, taxes: taxesOn(piece)}))};
+  };
+  return {lines: lines.map(({name, choices, unitPricePence}, index) => ({name, choices, unitPricePence, ...(addedTax && ofLine(index))})), discountPence, deliveryFeePence, serviceFeePence,
+    ...(addedTax && {taxAdded: true, deliveryTaxes: ofFee('DELIVERY_FEE'), serviceTaxes: ofFee('SERVICE_FEE')})};
 }
 
 /** @type {(entry: Entry, identity: {id: string, number: string}, at: number) => Order} As far as pages read it. */

@@ -1,9 +1,10 @@
 // Offers for customers: the row of offers in a shop, and what the basket says about savings, near misses and stamp cards.
 
 import {basketNow, basketPence, linesOf, serviceOf} from './basket.js';
+import {byTax} from '../restaurants/tax-rates.js';
 import {ask} from '../shared/api.js';
 import {answerOf, fill, h} from '../shared/dom.js';
-import {discountRows, money, typed} from '../shared/format.js';
+import {discountRows, money, taxLabel, typed} from '../shared/format.js';
 import {t} from '../shared/i18n.js';
 import {read} from '../shared/store.js';
 import {EITHER, offerTerms} from '../shared/offer-terms.js';
@@ -100,9 +101,14 @@ const notes = now => [tipsOf(now).map(note), cardsOf(now).map(stampCard)];
 /** For the checkout, whose sums have the savings. */
 export const offerNotes = () => following(notes);
 
+/** The fees are not known before the checkout, so these are the taxes on the food alone. */
+const foodTaxes = ({breakdown, subtotalPence}) => breakdown?.taxAdded && subtotalPence === basketPence(basketNow())
+  && byTax(breakdown.lines.filter(piece => piece.line !== undefined && piece.amountPence > 0)).map(same => h('p', {class: 'row small added-tax'},
+    h('span', {}, taxLabel(same[0])), h('span', {}, money(same.reduce((sum, tax) => sum + tax.taxPence, 0)))));
+
 /** For the basket beside the menu. */
 export const savingsAndNotes = () => following(now => [
-  discountRows(now.quote).map(([label, pence]) => h('p', {class: 'saved'}, h('span', {}, label), h('span', {}, `−${money(pence)}`))), notes(now)]);
+  discountRows(now.quote).map(([label, pence]) => h('p', {class: 'saved'}, h('span', {}, label), h('span', {}, `−${money(pence)}`))), foodTaxes(now.quote), notes(now)]);
 
 /** What the basket's dishes cost after their discounts. A quote of the basket as it was before takes nothing off. */
 export function foodPrice(basket) {

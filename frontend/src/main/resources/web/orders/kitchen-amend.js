@@ -7,7 +7,7 @@ import {get} from '../shared/api.js';
 import {answerOf, button, collapsible, complaint, field, fill, h, select, submitted, unlessBusy} from '../shared/dom.js';
 import {isAvailable} from '../shared/features.js';
 import {clock24, money, TIME_ZONE_NAME} from '../shared/format.js';
-import {t} from '../shared/i18n.js';
+import {t, taxName} from '../shared/i18n.js';
 import {hasConnection} from '../shared/needs-connection.js';
 import {dateOf} from '../shared/opening.js';
 import {addLine, linePence, linesOf} from './basket.js';
@@ -46,7 +46,8 @@ async function chooseDishes(order, restaurant, menu, changed) {
     fill(chosen, lines.map((line, index) => button(`${line.quantity} × ${line.name} ✕`, () => (lines.splice(index, 1), show()),
       {class: 'chip', 'aria-label': t('Remove {{dish}}', {dish: line.name})})));
     save.disabled = lines.length === 0;
-    fill(save, t('Add to the order: {{amount}}', {amount: money(lines.reduce((sum, line) => sum + line.quantity * linePence(line, order.service), 0))}));
+    const amount = money(lines.reduce((sum, line) => sum + line.quantity * linePence(line, order.service), 0));
+    fill(save, t('Add to the order: {{amount}}', {amount: order.addedTax ? t('{{amount}} plus {{tax}}', {amount, tax: taxName()}) : amount}));
   };
   const grid = dishGrid(restaurant, menu, () => order.service, leaving.signal, line => addLine(lines, line) ? (show(), '') : t('Not added: the order has too many items.'));
   const dialog = h('dialog', {class: 'adding', 'aria-labelledby': 'adding'}, h('h2', {id: 'adding'}, t('Add dishes to {{number}}', {number: order.number})), grid, chosen, said,

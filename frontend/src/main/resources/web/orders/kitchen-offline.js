@@ -11,7 +11,7 @@ import {onOrders} from './kitchen-watch.js';
 const REFRESH_MILLIS = 5 * 60_000;
 
 /** @param {string} id of the restaurant */
-export const counterPaths = id => ['', '/menu', '/payments', '/profile', '/menu/items'].map(part => `/v1/restaurants/${encodeURIComponent(id)}${part}`);
+export const counterPaths = id => ['', '/menu', '/payments', '/profile', '/menu/items', '/vat'].map(part => `/v1/restaurants/${encodeURIComponent(id)}${part}`);
 
 export function offlineNotice() {
   const element = h('p', {id: 'offline', hidden: true});

@@ -157,6 +157,7 @@ function prices(order, below) {
     ...linesLeft(order).flatMap((/** @type {Line} */ line, /** @type {number} */ index) => [
       ...row(dishName(line), 'normal', {quantity: line.quantity, right: money(line.linePence), hasRule: index === 0}),
       ...choiceRows(kitchenDish({...line, kitchen: undefined}).choices, 'small', 'small'), ...below(line)]),
+    ...order.addedTax ? row(t('Subtotal'), 'small', {right: money(order.subtotalPence), hasRule: true}) : [],
     ...chargeRows(order).flatMap(amount),
     ...row(t('Total'), 'bold', {right: money(order.totalPence), hasRule: true}),
     ...vatRows(/** @type {any} */ (order)).flatMap(amount),

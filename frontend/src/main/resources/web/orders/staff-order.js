@@ -31,9 +31,10 @@ export async function staffOrderView({name, argument: id, leaving, again}, moveC
   const redraw = () => leaving.aborted || again();
   // The customer waits for the number of the order that was just taken.
   const isUrgent = hasOutcome();
-  const [restaurantPath, menuPath, paymentsPath, profilePath] = counterPaths(id);
+  const [restaurantPath, menuPath, paymentsPath, profilePath, vatPath] = counterPaths(id);
   const [restaurant, menu, {cashStepPence = 1, methods}] = await Promise.all([getOrCopy(restaurantPath, {isUrgent}),
     (isUrgent && await copyOf(menuPath)) || getOrCopy(menuPath), getOrCopy(paymentsPath, {isUrgent})]);
+  const settings = restaurant.taxAdded ? await getOrCopy(vatPath, {isUrgent}) : null;
   if (basketNow()?.id && await wasSold(basketNow().id)) {
     forgetOrder();
   }
@@ -51,23 +52,24 @@ export async function staffOrderView({name, argument: id, leaving, again}, moveC
     getOrCopy(profilePath).then(({outcodes}) => customer.offerAreas(outcodes ?? []), () => {});
   }
   return [h('h1', {class: 'unseen'}, t('New order')),
-    h('div', {class: 'staff-order'}, dishes, orderForm({restaurant, cashStepPence, dishes}, customer, told, leaving, redraw, moveCash))];
+    h('div', {class: 'staff-order'}, dishes, orderForm({restaurant, cashStepPence, dishes, settings}, customer, told, leaving, redraw, moveCash))];
 }
 
 /**
- * @param {{restaurant: Api<'Restaurant'>, cashStepPence: number, dishes: ReturnType<typeof dishGrid>}} shop
+ * @param {{restaurant: Api<'Restaurant'>, cashStepPence: number, dishes: ReturnType<typeof dishGrid>, settings: Api<'VatSetting'> | null}} shop with its tax settings if it adds tax
  * @param {ReturnType<typeof callerForm>} customer
  * @param {HTMLElement | null} told what has become of the last order
  * @param {AbortSignal} leaving
  * @param {() => void} redraw
  * @param {TillButton} moveCash
  */
-function orderForm({restaurant, cashStepPence, dishes}, customer, told, leaving, redraw, moveCash) {
+function orderForm({restaurant, cashStepPence, dishes, settings}, customer, told, leaving, redraw, moveCash) {
   const restaurantId = restaurant.id;
   const lines = h('section', {class: 'panel basket'});
   const said = h('div', {id: 'said'});
   const basket = () => basketNow()?.restaurantId === restaurantId ? basketNow() : {lines: []};
-  const price = new StaffPrice(restaurantId, customer, () => basket().lines.map((/** @type {any} */ line) => described(line, dishes.menu(), dishes.kitchenNames)), leaving);
+  const price = new StaffPrice(restaurantId, customer, () => basket().lines.map((/** @type {any} */ line) => described(line, dishes.menu(), dishes.kitchenNames)),
+    () => settings && {menu: dishes.menu(), settings}, leaving);
   /** @param {import('./staff-sending.js').Refusal} problem */
   const refuse = problem => {
     fill(said, refusal(problem));

@@ -1,5 +1,5 @@
 // @ts-check
-// The price of the order that staff are entering. The page adds it up at once. The server's quote follows, with offers, fees and tax.
+// The price of the order that staff are entering. The page adds it up at once. The server's quote follows, with offers and fees.
 
 import {hasNamedAreas} from '../places/address.js';
 import {amountInput, penceOf, withSymbol} from '../shared/amounts.js';
@@ -11,6 +11,7 @@ import {t} from '../shared/i18n.js';
 import {forgetFacts, learnFacts} from './basket-lines.js';
 import {linePence, linesOf} from './basket.js';
 import {named, sums} from './checkout.js';
+import {withTax} from './staff-tax.js';
 
 /**
  * @typedef {import('../offline/device-orders.js').Prices} Prices
@@ -45,6 +46,7 @@ export class StaffPrice {
   #restaurantId;
   #customer;
   #lines;
+  #taxed;
   #asking = new AbortController();
   /** @type {Promise<unknown>} Ends with the quote, or when that is late. */
   #quoting = Promise.resolve();
@@ -55,12 +57,14 @@ export class StaffPrice {
    * @param {string} restaurantId
    * @param {Customer} customer
    * @param {() => any[]} lines of the basket
+   * @param {() => Parameters<typeof withTax>[2] | null} taxed null if prices include tax
    * @param {AbortSignal} leaving
    */
-  constructor(restaurantId, customer, lines, leaving) {
+  constructor(restaurantId, customer, lines, taxed, leaving) {
     this.#restaurantId = restaurantId;
     this.#customer = customer;
     this.#lines = lines;
+    this.#taxed = taxed;
     this.fee.input.addEventListener('input', () => this.#showOwn(true));
     leaving.addEventListener('abort', () => this.#asking.abort());
     // A quote that was given stays good.
@@ -96,7 +100,9 @@ export class StaffPrice {
     const needsFee = service === 'DELIVERY';
     this.fee.hidden = this.fee.input.disabled = !(needsFee && isFinal);
     const feePence = !needsFee ? 0 : isFinal ? penceOf(this.fee) : null;
-    const prices = this.#lines().length > 0 && feePence !== null ? addUp(this.#lines(), service, feePence) : undefined;
+    const [lines, shop] = [this.#lines(), this.#taxed()];
+    const listed = lines.length > 0 && feePence !== null ? addUp(lines, service, feePence) : undefined;
+    const prices = listed && shop ? withTax(listed, lines, shop, {...this.#customer.priced(), service}) : listed;
     isFinal && forgetFacts();
     this.total.textContent = prices ? money(prices.totalPence) : '';
     this.offersOff.hidden = !isFinal;

@@ -9,7 +9,7 @@ import {offerRow} from '../orders/customer-offers.js';
 import {allergensOf, dishFactsText} from '../shared/dish-facts.js';
 import {h} from '../shared/dom.js';
 import {areaList, money, ownHours, rating, word} from '../shared/format.js';
-import {locale, t} from '../shared/i18n.js';
+import {locale, t, taxName} from '../shared/i18n.js';
 import {openingOf} from '../shared/opening.js';
 import {picture, pictureUrl} from '../shared/picture.js';
 
@@ -46,7 +46,8 @@ export const areaOf = ({delivery, outcodes, radiusMetres}) =>
 
 function head(restaurant, profile, {cover, logo}) {
   const until = restaurant.openNow && restaurant.opening?.until;
-  const reach = [until && t('Open until {{time}}', {time: ownHours(until)}), areaOf(profile)].filter(Boolean).join(' · ');
+  const reach = [until && t('Open until {{time}}', {time: ownHours(until)}), areaOf(profile), restaurant.taxAdded && t('Prices do not include {{tax}}', {tax: taxName()})]
+    .filter(Boolean).join(' · ');
   return h('div', {class: 'shop-head'},
     cover ? h('picture', {class: 'shop-cover'}, h('source', {media: '(min-width: 45rem)', srcset: pictureUrl(cover, 'large')}), picture(cover, 'medium'))
       : h('div', {class: 'shop-cover plain'}),

@@ -1,15 +1,18 @@
-// A restaurant's VAT settings: its VAT number, the rates of its dishes, options and fees, and changes that are entered ahead.
+// A restaurant's VAT settings: its VAT number, whether tax is added to prices, the rates of its dishes, options and fees, and changes that are entered ahead.
 
 import {isOnlyParts} from '../dishes/dish-terms.js';
 import {briefPercent} from '../shared/amounts.js';
 import {get, put} from '../shared/api.js';
-import {button, checkbox, field, fill, h, notice, select} from '../shared/dom.js';
-import {capital, typed} from '../shared/format.js';
+import {checkbox, field, fill, h, notice, select} from '../shared/dom.js';
+import {isAvailable} from '../shared/features.js';
+import {capital, taxLabel, typed} from '../shared/format.js';
 import {dateFormat, labelled, region, t} from '../shared/i18n.js';
 import {address as addressOf} from '../shared/router.js';
 import {tax, TAX_TITLE} from '../shared/tax-name.js';
 import {saving} from './kitchen-form.js';
 import {servicesOffered, staffMenu} from './kitchen-menu-parts.js';
+import {newRateFields} from './kitchen-new-rate.js';
+import {keyOf, onDay, taxesOf} from './tax-rates.js';
 
 const NONE = '';
 const MIXED = 'mixed';
@@ -20,8 +23,11 @@ const WITHOUT_RATE = {DISH: t('Not set'), DISH_AT_TABLE: t('Same as the dish'), 
 const NAMES_MAX = 5;
 const DAY = dateFormat({dateStyle: 'long', timeZone: 'UTC'});
 
-const valueOf = percent => String(percent ?? NONE);
-const keyOf = ({of, which, option}) => JSON.stringify([of, which, option]);
+// A list's value stands for all the taxes on one price.
+const valueOf = taxes => taxes[0]?.name ? JSON.stringify(taxes.map(({name, percent}) => ({name, percent}))) : String(taxes[0]?.percent ?? NONE);
+const taxesIn = value => value.startsWith('[') ? JSON.parse(value) : taxesOf(value === NONE ? undefined : Number(value));
+const sumOf = value => taxesIn(value).reduce((sum, {percent}) => sum + percent, 0);
+const rateText = value => taxesIn(value).map(each => each.name ? taxLabel(each) : briefPercent(each.percent)).join(' + ');
 const dayText = day => DAY.format(new Date(day));
 
 function someOf(all) {
@@ -41,7 +47,7 @@ export async function vatView({argument: id, leaving}) {
   const now = withoutDeals(stated, menu);
   const number = field(capital(t('{{tax}} number', {tax})), {id: 'vat-number', value: now.number ?? '', autocomplete: 'off'},
     [region.taxNumber && t('For example, {{example}}.', {example: region.taxNumber.example}),
-      t('Leave blank if you are not {{tax}} registered, and receipts will show no {{tax}}.', {tax})].filter(Boolean).join(' '));
+      mayAdd(now) ? t('It is printed on receipts. Tax that is added to prices needs no number.') : t('Leave blank if you are not {{tax}} registered, and receipts will show no {{tax}}.', {tax})].filter(Boolean).join(' '));
   const name = field(t('Name on receipts'), {id: 'vat-name', value: now.name ?? '', maxlength: 100},
     t('Only needed if your registered name differs from the restaurant name.'));
   const address = field(t('Address on receipts'), {id: 'vat-address', value: now.address ?? '', maxlength: 500},
@@ -77,7 +83,9 @@ function withoutDeals(settings, {items}) {
   return {...settings, dishes: settings.dishes.filter(dish => !needsNone(dish)).map(dish => ({...dish, isDeal: isDeal(dish)}))};
 }
 
-const unrated = ({number, dishes}) => number ? dishes.filter(dish => dish.percent === undefined) : [];
+const mayAdd = ({added}) => added || (region.addsTax && isAvailable('addedTax'));
+
+const unrated = ({number, added, dishes}) => number || added ? dishes.filter(dish => dish.percent === undefined) : [];
 
 /** The dishes that need a rate and have none. */
 export const unratedDishes = async (id, settings, signal) => unrated(settings).length === 0 ? [] : unrated(withoutDeals(settings, await staffMenu(id, signal)));
@@ -85,41 +93,49 @@ export const unratedDishes = async (id, settings, signal) => unrated(settings).l
 /** Warns other views of dishes without a rate. It stays empty if the settings cannot be read, so that it holds up no view. */
 export function unratedNotice(id, signal) {
   const element = h('div', {id: 'unrated'});
-  get(`/v1/restaurants/${encodeURIComponent(id)}/vat`, {signal}).then(settings => unratedDishes(id, settings, signal)).catch(() => []).then(dishes => fill(element, dishes.length > 0
+  get(`/v1/restaurants/${encodeURIComponent(id)}/vat`, {signal}).then(async settings => [await unratedDishes(id, settings, signal), settings.added]).catch(() => [[]]).then(([dishes, isAdded]) => fill(element, dishes.length > 0
     && notice('warn', h('p', {}, t('No {{tax}} rate is set for {{names}}.', {tax, names: someOf(dishes.map(dish => dish.name))}), ' ',
-      t('No {{tax}} is counted for such a dish, and its order gets no {{tax}} receipt.', {tax}), ' ',
+      isAdded ? t('No {{tax}} is added to such a dish.', {tax}) : t('No {{tax}} is counted for such a dish, and its order gets no {{tax}} receipt.', {tax}), ' ',
       dishes.some(dish => dish.isDeal) && [t('A meal deal needs its own rate if it can cost more than its dishes do on their own, for example with a paid extra.'), ' '],
       h('a', {href: addressOf('vat', id)}, t('Set {{tax}} rates', {tax}))))));
   return element;
 }
 
 /** One row for each thing that can have a rate. */
-const rowsOf = ({dishes, deliveryPercent, servicePercent}) => [
-  ...dishes.flatMap(({id, category, name, percent, tablePercent, options = []}) => [
-    {of: 'DISH', which: id, category, name, percent},
-    {of: 'DISH_AT_TABLE', which: id, category, name, percent: tablePercent},
-    ...options.map(option => ({of: 'OPTION', which: id, option: option.id, name: labelled(option.group, option.name), percent: option.percent})),
+const rowsOf = ({dishes, deliveryPercent, deliveryTaxes, servicePercent, serviceTaxes}) => [
+  ...dishes.flatMap(({id, category, name, percent, taxes, tablePercent, tableTaxes, options = []}) => [
+    {of: 'DISH', which: id, category, name, taxes: taxesOf(percent, taxes)},
+    {of: 'DISH_AT_TABLE', which: id, category, name, taxes: taxesOf(tablePercent, tableTaxes)},
+    ...options.map(option => ({of: 'OPTION', which: id, option: option.id, name: labelled(option.group, option.name), taxes: taxesOf(option.percent, option.taxes)})),
   ]),
-  {of: 'DELIVERY', name: t('Delivery fee'), percent: deliveryPercent},
-  {of: 'SERVICE_FEE', name: t('Service fee'), percent: servicePercent},
-].map(row => ({...row, value: valueOf(row.percent), isEdited: false}));
+  {of: 'DELIVERY', name: t('Delivery fee'), taxes: taxesOf(deliveryPercent, deliveryTaxes)},
+  {of: 'SERVICE_FEE', name: t('Service fee'), taxes: taxesOf(servicePercent, serviceTaxes)},
+].map(row => ({...row, value: valueOf(row.taxes), isEdited: false}));
 
 /** The rates as they are on the chosen first day. Only edits are sent, so that a colleague's changes stay. */
 class RatesForm {
   constructor(settings, delivers) {
     this.rows = rowsOf(settings);
     this.planned = settings.changes ?? [];
-    this.offered = new Set([...USUAL_RATES, ...[...this.rows, ...this.planned].map(row => valueOf(row.percent))]);
+    this.cancelled = new Set();
+    const days = new Set(['', ...this.planned.map(change => change.firstDay)]);
+    this.offered = new Set([...USUAL_RATES, ...[...days].flatMap(day => [...this.savedValues(day).values()])]);
     this.offered.delete(NONE);
     this.lists = [];
-    this.cancelled = new Set();
+    this.added = mayAdd(settings) ? checkbox(t('Add {{tax}} to my prices', {tax}), {id: 'tax-added', checked: Boolean(settings.added)}) : null;
+    this.wasAdded = Boolean(settings.added);
     this.firstDay = field(t('First day of these rates'), {id: 'vat-first-day', type: 'date', onchange: () => this.showDay()},
       t('Leave blank to apply your changes now. To enter a change ahead, choose its first day. A day begins at 04:00, and an order gets the rates of the day that it is for.'));
     const missing = unrated(settings).map(dish => dish.name);
     const ofKind = kind => this.rows.filter(row => row.of === kind);
     this.element = h('div', {}, h('h2', {}, t('Rates')),
-      missing.length > 0 && notice('warn', h('p', {id: 'vat-missing'}, t('No rate is set for {{names}}. An order with such a dish gets no {{tax}} receipt.', {names: someOf(missing), tax}))),
-      h('p', {class: 'hint'}, t('Your prices include {{tax}}. A dish that you add later has no rate until you set one here. A meal deal has the rates of its dishes, and needs its own only for what it costs beyond them.', {tax})),
+      this.added && [this.added, h('p', {class: 'hint'},
+        t('Your menu then shows prices before tax, and each tax is added to the order. Otherwise your prices include it. This choice applies as soon as you save.'), ' ',
+        t('Rates cannot depend on the customer’s address. Grapevine is not certified billing software, which Quebec requires of restaurants.'))],
+      missing.length > 0 && notice('warn', h('p', {id: 'vat-missing'}, settings.added ? [t('No {{tax}} rate is set for {{names}}.', {names: someOf(missing), tax}), ' ', t('No {{tax}} is added to such a dish.', {tax})]
+        : t('No rate is set for {{names}}. An order with such a dish gets no {{tax}} receipt.', {names: someOf(missing), tax}))),
+      h('p', {class: 'hint'}, !this.added && [t('Your prices include {{tax}}.', {tax}), ' '],
+        t('A dish that you add later has no rate until you set one here. A meal deal has the rates of its dishes, and needs its own only for what it costs beyond them.')),
       this.otherRate(), this.dishes(ofKind('DISH')), this.tableRates(ofKind('DISH_AT_TABLE')), this.options(ofKind('OPTION')),
       h('fieldset', {}, h('legend', {}, t('Fees')),
         h('p', {class: 'hint'}, t('A fee that follows the food is split between the rates of the ordered food, in proportion to its prices. Tips have no {{tax}}.', {tax})),
@@ -140,15 +156,20 @@ class RatesForm {
     const firstDay = this.firstDay.input.value || undefined;
     const rates = this.rows.map(row => row.of === 'DISH_AT_TABLE' && !this.atTable.input.checked ? {...row, value: NONE} : row)
       .filter(row => row.value !== before.get(keyOf(row)))
-      .map(({of, which, option, value}) => ({...of === 'DISH_AT_TABLE' ? {of: 'DISH', atTable: true} : {of},
-        which, option, percent: value === NONE ? undefined : Number(value), firstDay}));
-    return {rates, cancelChanges: [...this.cancelled]};
+      .flatMap(({of, which, option, value}) => {
+        const taxes = taxesIn(value);
+        // A named tax joins the others, so those are cleared first.
+        return [...taxes.length === 0 || taxes[0].name ? [{}] : [], ...taxes]
+          .map(each => ({...of === 'DISH_AT_TABLE' ? {of: 'DISH', atTable: true} : {of}, which, option, ...each, firstDay}));
+      });
+    const added = this.added?.input.checked ?? this.wasAdded;
+    return {rates, cancelChanges: [...this.cancelled], ...(added !== this.wasAdded && {added})};
   }
 
-  /** The saved rates on the first day, by the keys of the rows. */
-  savedValues() {
-    const due = this.planned.filter(({firstDay}) => firstDay <= this.firstDay.input.value && !this.cancelled.has(firstDay));
-    return new Map([...this.rows, ...due].map(rate => [keyOf(rate), valueOf(rate.percent)]));
+  /** The saved rates on a day, by the keys of the rows. */
+  savedValues(day = this.firstDay.input.value) {
+    const current = onDay(this.planned.filter(({firstDay}) => !this.cancelled.has(firstDay)), day);
+    return new Map(this.rows.map(row => [keyOf(row), valueOf(current(row, row.taxes))]));
   }
 
   showDay() {
@@ -158,9 +179,9 @@ class RatesForm {
   }
 
   showChoices() {
-    const rates = [...this.offered].sort((a, b) => b - a);
+    const rates = [...this.offered].sort((a, b) => sumOf(b) - sumOf(a));
     this.lists.forEach(({input, rows}) => fill(input, h('option', {value: NONE}, WITHOUT_RATE[rows[0].of]),
-      rates.map(value => h('option', {value}, briefPercent(value))), rows.length > 1 && h('option', {value: MIXED, disabled: true}, t('Mixed rates'))));
+      rates.map(value => h('option', {value}, rateText(value))), rows.length > 1 && h('option', {value: MIXED, disabled: true}, t('Mixed rates'))));
     this.showValues();
   }
 
@@ -179,30 +200,14 @@ class RatesForm {
   }
 
   otherRate() {
-    const rate = field(t('Rate in percent'), {id: 'vat-other', inputmode: 'decimal', autocomplete: 'off'}, t('Only if the lists below lack your rate.'));
-    const said = h('p', {'aria-live': 'polite', id: 'vat-other-said'});
-    const add = () => {
-      const text = rate.input.value.normalize('NFKC').replace(/\s*%?\s*$/, '').trim().replace(',', '.');
-      // 0.2 is far more likely to mean 20% than 0.2%.
-      const isFraction = Number(text) > 0 && Number(text) < 1;
-      const isRate = !isFraction && /^\d{1,3}(\.\d{1,2})?$/.test(text) && Number(text) <= 100;
-      rate.say(isRate ? '' : isFraction ? t('Enter the rate in percent, such as 20 for 20%.') : t('Enter a number from 0 to 100, with at most two decimals.'));
-      fill(said, isRate && t('You can now choose {{rate}} in the lists below.', {rate: briefPercent(Number(text))}));
-      if (isRate) {
-        this.offered.add(String(Number(text)));
-        this.showChoices();
-      }
-    };
-    rate.input.addEventListener('keydown', event => {
-      if (event.key === 'Enter') {
-        event.preventDefault();
-        add();
-      }
+    const fields = newRateFields(Boolean(this.added), taxes => {
+      this.offered.add(valueOf(taxes));
+      this.showChoices();
+      return t('You can now choose {{rate}} in the lists below.', {rate: rateText(valueOf(taxes))});
     });
     const usual = USUAL_RATES.map(briefPercent).reduce((first, last, index) =>
       index === 0 ? last : index < USUAL_RATES.length - 1 ? `${first}, ${last}` : t('{{first}} or {{last}}', {first, last}), '');
-    return h('details', {id: 'vat-another', open: this.offered.size === 0}, h('summary', {}, usual ? t('Use a rate other than {{rates}}', {rates: usual}) : t('Add the rates that apply to you')), rate,
-      h('p', {class: 'actions'}, button(t('Add this rate'), add, {class: 'quiet', id: 'vat-other-add'})), said);
+    return h('details', {id: 'vat-another', open: this.offered.size === 0}, h('summary', {}, usual ? t('Use a rate other than {{rates}}', {rates: usual}) : t('Add the rates that apply to you')), fields);
   }
 
   /** @param prefix keeps the ids and attributes of a second set of lists apart */
@@ -241,7 +246,11 @@ class RatesForm {
 
   plannedChanges() {
     const names = new Map(this.rows.map(row => [keyOf(row), row.of === 'DISH_AT_TABLE' ? t('{{name}} (at a table)', {name: row.name}) : row.name]));
-    const rateOf = change => change.percent === undefined ? WITHOUT_RATE[change.of] : briefPercent(change.percent);
+    const describe = (day, changes) => {
+      const values = this.savedValues(day);
+      return grouped(changes, change => rateText(values.get(keyOf(change))) || WITHOUT_RATE[change.of])
+        .map(([rate, some]) => h('p', {}, labelled(rate, someOf([...new Set(some.map(change => names.get(keyOf(change))))]))));
+    };
     const cancel = (day, isChecked) => {
       this.cancelled[isChecked ? 'add' : 'delete'](day);
       this.showDay();
@@ -249,7 +258,7 @@ class RatesForm {
     const shown = this.planned.filter(change => names.has(keyOf(change)));
     return shown.length > 0 && h('div', {id: 'vat-planned'}, h('h2', {}, t('Planned changes')),
       grouped(shown, change => change.firstDay).map(([day, changes]) => h('fieldset', {}, h('legend', {}, t('From {{date}}', {date: dayText(day)})),
-        grouped(changes, rateOf).map(([rate, some]) => h('p', {}, labelled(rate, someOf([...new Set(some.map(change => names.get(keyOf(change))))])))),
+        describe(day, changes),
         checkbox(t('Cancel this change when I save'), {onchange: event => cancel(day, event.target.checked)}))));
   }
 }

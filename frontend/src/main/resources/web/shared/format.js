@@ -170,8 +170,14 @@ export const endedUnpaid = ({status, payment}) => isOver(status) && Boolean(paym
 export const statusOf = (order, status = order.status) => status === 'EXPIRED' && endedUnpaid(order) ? t('Expired: not paid in time') : statusText(status);
 
 /** The VAT that the total of a quote or an order includes, as [label, pence] for each rate. */
-export const vatRows = ({vat = []}) => vat.filter(share => share.percent !== undefined)
+export const vatRows = ({vat = [], addedTax}) => vat.filter(share => share.percent !== undefined && !addedTax)
   .map(share => [t('Includes {{tax}} at {{percent}}', {tax: taxName(), percent: percent(share.percent)}), share.vatPence]);
+
+/** Such as "GST 5%". */
+export const taxLabel = ({name, percent: rate}) => `${name ? typed(name) : capital(taxName())} ${percent(rate)}`;
+
+/** The taxes that were added to the prices of a quote, an order or a receipt, as [label, pence]. */
+export const addedTaxRows = ({addedTax}) => (addedTax?.taxes ?? []).map(tax => [taxLabel(tax), tax.taxPence]);
 
 /** The discounts of a quote, an order or a receipt, as [label, pence, type]. Orders from before feature level 7 do not name theirs. */
 export function discountRows({discountPence, breakdown, offers = breakdown?.offers}) {
@@ -185,5 +191,5 @@ export function discountRows({discountPence, breakdown, offers = breakdown?.offe
 export function chargeRows(priced, showsDelivery = priced.deliveryFeePence !== 0) {
   const off = isDelivery => discountRows(priced).filter(([, , type]) => (type === 'FREE_DELIVERY') === isDelivery).map(([label, pence]) => [label, -pence]);
   return [...off(false), showsDelivery && [t('Delivery_fee'), priced.deliveryFeePence], ...off(true),
-    priced.serviceFeePence > 0 && [t('Service fee'), priced.serviceFeePence], priced.tipPence > 0 && [t('Tip'), priced.tipPence]].filter(Boolean);
+    priced.serviceFeePence > 0 && [t('Service fee'), priced.serviceFeePence], ...addedTaxRows(priced), priced.tipPence > 0 && [t('Tip'), priced.tipPence]].filter(Boolean);
 }

@@ -18,7 +18,7 @@ import {adjustmentRows, adjustmentsNotice, allEntries, entriesPanel, kindsLabel}
 import {ordersOf} from './history.js';
 import {METHOD_LABELS, paidBy} from './methods.js';
 import {faultOf, periodChooser, periodIn, periodName, plusDays, shortDay} from './periods.js';
-import {amount, tableHead, tableRow, vatTable} from './tables.js';
+import {addedTaxTable, amount, tableHead, tableRow, vatTable} from './tables.js';
 import {tillPanel} from './till.js';
 
 const MONTH_DAYS = 31;
@@ -131,7 +131,7 @@ function vatPanel(totals) {
   const netPence = totals.rates.reduce((pence, rate) => pence + rate.netPence, 0);
   const isAllRated = totals.unratedPence === 0 && totals.tipPence === 0;
   const rated = tableRow(isAllRated ? t('Total') : t('Total with a rate'), [netPence, totals.taxPence, netPence + totals.taxPence], TOTAL);
-  return panel(capital(t('{{tax}} by rate', {tax})),
+  return panel(capital(t('{{tax}} by rate', {tax})), addedTaxTable(totals.taxes),
     vatTable({...totals, unratedPence, roundingPence, tipLabel: t('Tips after refunds, outside {{tax}}', {tax})},
       (isAllRated || totals.rates.length > 1) && rated, !isAllRated && tableRow(t('Total'), ['', '', totals.grossPence], TOTAL)),
     unratedPence !== 0 && h('p', {class: 'hint'}, t('Some sales had no {{tax}} rate when they were ordered, so no {{tax}} is counted for them.', {tax})));
@@ -154,12 +154,12 @@ const receivedPanel = ({ways, toCardsPence, byHandPence, leftPence}) => panel(t(
 
 function completedPanel(sum) {
   // The list of dishes has only those that were sold most.
-  const dishesPence = sum.totalPence + sum.discountPence - sum.deliveryFeePence - (sum.serviceFeePence ?? 0) - sum.tipPence;
+  const dishesPence = sum.totalPence + sum.discountPence - sum.deliveryFeePence - (sum.serviceFeePence ?? 0) - sum.tipPence - (sum.addedTaxPence ?? 0);
   return panel(t('Completed orders'), h('table', {},
     h('tbody', {}, sum.services.map(each => tableRow(`${SERVICES[each.service]} (${each.orders})`, [each.totalPence])), tableRow(t('Total before refunds'), [sum.totalPence], TOTAL)),
     group('parts', t('Breakdown'), tableRow('serviceFeePence' in sum ? t('Dishes') : t('Dishes and service fees'), [dishesPence]),
       tableRow(t('Delivery fees'), [sum.deliveryFeePence]), Boolean(sum.serviceFeePence) && tableRow(t('Service fees'), [sum.serviceFeePence]),
-      tableRow(t('Tips'), [sum.tipPence]), tableRow(t('Offers and vouchers'), [-sum.discountPence]))),
+      Boolean(sum.addedTaxPence) && tableRow(TAX_TITLE, [sum.addedTaxPence]), tableRow(t('Tips'), [sum.tipPence]), tableRow(t('Offers and vouchers'), [-sum.discountPence]))),
   sum.lost > 0 && h('p', {class: 'hint'}, t('{{count}} other orders expired, or were rejected, cancelled or not delivered.', {count: sum.lost})));
 }
 

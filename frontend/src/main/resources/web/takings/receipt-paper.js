@@ -5,7 +5,7 @@ import {capital, chargeRows, dishName, fullDate, money, percent, statusText, typ
 import {t, taxName, tParts} from '../shared/i18n.js';
 import {reasonText} from '../shared/reasons.js';
 import {METHOD_LABELS} from './methods.js';
-import {vatTable} from './tables.js';
+import {addedTaxTable, vatTable} from './tables.js';
 
 const TAX = {tax: taxName()};
 const TITLES = {ORDER_SUMMARY: t('Order summary'), RECEIPT: t('Receipt'), VAT_RECEIPT: capital(t('{{tax}} receipt', TAX))};
@@ -37,7 +37,7 @@ export function receiptPaper(receipt, heading = 'h1') {
   document.documentElement.classList.toggle('long', receipt.lines.flatMap(rowsOf).length + receipt.refunds.length > ROWS_IN_LARGE_PRINT);
   return h('article', {class: 'receipt'},
     h(heading, {}, TITLES[receipt.kind]), head(receipt), goods(receipt),
-    h('div', {class: 'closing'}, sums(receipt), h('div', {}, vat(receipt), paid(receipt))),
+    h('div', {class: 'closing'}, sums(receipt), h('div', {}, receipt.addedTax ? addedTaxTable(receipt.addedTax.taxes) : vat(receipt), paid(receipt))),
     h('div', {id: 'notes', class: 'small'}, receipt.notes.map(note => h('p', {}, note))),
     actions());
 }
@@ -51,7 +51,7 @@ export function creditNotePaper(note, receipt, back, heading = 'h1') {
     note.reason && h('p', {class: 'typed'}, tParts('Reason: {{reason}}', {reason: h('bdi', {}, reasonText(note.reason))})),
     note.lines.length > 0 && h('table', {id: 'goods'}, h('thead', {}, h('tr', {}, h('th', {}, t('Items refunded')))),
       h('tbody', {}, note.lines.map(line => h('tr', {}, h('td', {}, dishText(line)))))),
-    note.rates.length > 0 && vatTable(note),
+    note.rates.length > 0 && vatTable(note), addedTaxTable(note.taxes),
     h('table', {id: 'sums'}, h('tbody', {}, note.overpaidPence !== 0 && sum(t('Overpayment returned, outside {{tax}}', TAX), note.overpaidPence),
       sum(t('Total credited'), note.totalPence, {class: 'total'}))),
     h('p', {}, outcome(note)), actions(back));
@@ -74,8 +74,8 @@ const head = ({seller, number, orderId, placedAt, suppliedAt, status}) => h('div
   h('div', {}, h('p', {}, t('Order {{number}}', {number})), h('p', {class: 'soft small'}, orderId), h('p', {}, t('Placed {{time}}', {time: fullDate(placedAt)})),
     h('p', {}, suppliedAt ? t('Supplied {{time}}', {time: fullDate(suppliedAt)}) : statusText(status))));
 
-function goods({lines, seller}) {
-  const hasVat = Boolean(seller.vatNumber);
+function goods({lines, seller, addedTax}) {
+  const hasVat = Boolean(seller.vatNumber || addedTax);
   return h('table', {id: 'goods'},
     h('thead', {}, h('tr', {}, h('th', {}, t('Dish')), hasVat && figure(capital(t('{{tax}} rate', TAX)), 'th'), figure(t('Price'), 'th'))),
     h('tbody', {}, lines.flatMap(rowsOf).map(row => h('tr', {}, h('td', {}, row.name), hasVat && figure(row.isHeading ? '' : rate(row.vatPercent)),

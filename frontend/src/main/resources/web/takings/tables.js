@@ -1,7 +1,7 @@
 // Tables of amounts, for the Money view, receipts and credit notes.
 
 import {h} from '../shared/dom.js';
-import {capital, money, percent} from '../shared/format.js';
+import {capital, money, percent, taxLabel} from '../shared/format.js';
 import {t, taxName} from '../shared/i18n.js';
 
 /** Adding zero turns -0, which would be shown with a minus sign, into 0. */
@@ -13,6 +13,11 @@ export const tableRow = (label, figures, attributes) => h('tr', attributes, h('t
 
 export const tableHead = (first, ...others) =>
   h('thead', {}, h('tr', {}, h('th', {}, first), others.map(title => h('th', {class: 'figure'}, title))));
+
+/** Each tax that was added to prices, with the amount on which it was calculated. Null without any. */
+export const addedTaxTable = (taxes = []) => taxes.length === 0 ? null : h('table', {id: 'added-tax'},
+  tableHead(capital(taxName()), t('Taxed amount'), t('Amount')),
+  h('tbody', {}, taxes.map(tax => tableRow(taxLabel(tax), [tax.netPence, tax.taxPence]))));
 
 /** Gross, net and VAT for each rate. A tip is outside VAT, which differs from having no stated rate. */
 export const vatTable = ({rates, unratedPence, tipPence, roundingPence = 0, tipLabel = t('Tips, outside {{tax}}', {tax: taxName()})},

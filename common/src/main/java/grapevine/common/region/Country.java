@@ -29,6 +29,7 @@ import java.util.Map;
  * @param allergens those that owners state and customers filter by.
  * @param addedAllergens those of them that were added to a released list. An owner may have stated
  *     a dish's allergens before that, so nothing may claim that a dish is free of them
+ * @param addsTax true if tax is usually added to prices there, so that the pages offer it
  * @param taxRates the rates that owners are offered, in percent; null without a source for them
  * @param taxNumber null if any plausible number is accepted
  * @param simplifiedInvoiceMaxPence above this, the law asks for more than a receipt has; null if no
@@ -56,6 +57,7 @@ public record Country(
     List<Unsupported> unsupported,
     List<String> allergens,
     List<String> addedAllergens,
+    Boolean addsTax,
     List<BigDecimal> taxRates,
     TaxNumberFormat taxNumber,
     Long simplifiedInvoiceMaxPence,
@@ -80,7 +82,6 @@ public record Country(
 
   /** A need of a country's restaurants that Grapevine does not meet. */
   public enum Unsupported {
-    TAX_ADDED_TO_PRICES,
     CERTIFIED_TILLS
   }
 

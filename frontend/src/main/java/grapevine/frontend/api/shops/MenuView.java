@@ -21,7 +21,7 @@ import java.util.Optional;
  * <p>The browser cannot fetch the rendered menu from a different front end, because the Trusted
  * Types policy forbids inserting fetched HTML.
  *
- * @param reach the closing time and the delivery area
+ * @param reach the closing time, the delivery area, and whether tax is added
  * @param closed the notice shown while the restaurant is closed
  * @param unstated says for how many dishes the allergens are not stated
  */
@@ -79,7 +79,11 @@ record MenuView(
         stated(
             PageFormats.dotted(
                 until(content, translator),
-                content.profile().map(it -> area(it, translator)).orElse(""))),
+                content.profile().map(it -> area(it, translator)).orElse(""),
+                Boolean.TRUE.equals(content.found().taxAdded())
+                    ? translator.text(
+                        "Prices do not include {{tax}}", Map.of("tax", translator.taxName()))
+                    : "")),
         restaurant.openNow() ? null : closed(content, translator),
         content.menu().demo(),
         unstated(content.menu(), translator),

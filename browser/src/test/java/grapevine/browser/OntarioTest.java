@@ -1,0 +1,132 @@
+package grapevine.browser;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import grapevine.client.endtoend.RunningCluster;
+import grapevine.common.region.Region;
+import java.nio.file.Path;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.Keys;
+
+/** A shop that adds tax to its prices, and has North American words, times and tips. */
+@NullMarked
+class OntarioTest {
+  /** On a pizza at 20.00 and a beer at 7.50. The levy is invented. */
+  private static final String TAXES = "HST 13% $3.58 Levy 0.875% $0.07";
+
+  /** Of the sale that waits on the device. */
+  private static final String PAPER_RECEIPT =
+      """
+      const [{lanes}, {rowsOf}] = await Promise.all(['offline/queue', 'orders/paper-tickets'].map(file => import(`/assets/${file}.js`)));
+      return rowsOf({kind: 'receipt', order: lanes()[0].order}, {}).flatMap(row => [row.text, row.right]).filter(Boolean).join(' ');
+      """;
+
+  @TempDir static Path folder;
+
+  @RegisterExtension
+  private static final RunningCluster cluster =
+      new RunningCluster(() -> folder, 1, 1).in(Region.of("CA", "America/Toronto"));
+
+  private final String home = cluster.frontEnd(1);
+  @AutoClose private final Browser browser = Browser.open(Browser.DESK);
+  private String id = "";
+
+  @Test
+  void the_owner_s_taxes_reach_the_checkout_the_offline_counter_and_the_papers() {
+    Workers.account(home, "Olga", "RESTAURANT");
+    String profile =
+        "{'name':'Maple Pizza','postcode':'M5V 2T6','outcodes':['M5V'],'collection':true}";
+    id = send("POST", "", profile).path("restaurantId").asText();
+    send("PUT", id + "/hours", "{'hours':'24/7'}");
+    String pizza = addDish("Pizza", 2000);
+    String beer = addDish("Beer", 750);
+    Workers.logIn(browser, home + "/kitchen", "Olga");
+
+    statesTheTaxes();
+    sellsWithoutAConnection(pizza, beer);
+    ordersForPickup(pizza, beer);
+
+    browser.visit(home + "/kitchen#/hours/" + id);
+    browser.type("#hours-line", "daily 11am-9:30pm");
+    browser.awaitText("#hours-read", "Monday 11am to 9:30pm");
+    assertThat(browser.complaints()).allMatch(it -> it.contains("ERR_INTERNET_DISCONNECTED"));
+  }
+
+  private void statesTheTaxes() {
+    browser.visit(home + "/kitchen#/vat/" + id);
+    browser.awaitText("h1", "Sales tax");
+    browser.click("#tax-added");
+    browser.type("#vat-other-name", "HST");
+    browser.type("#vat-other", "13", Keys.ENTER);
+    browser.click("//select[@id='vat-all']/option[.='HST 13%']", "#vat-other-more");
+    browser.type("#vat-other-1", "0.875", Keys.ENTER);
+    browser.awaitText("#vat-another", "Give each tax a name");
+    browser.type("#vat-other-1-name", "Levy", Keys.ENTER);
+    browser.click("//select[@data-heading='Beer']/option[.='HST 13% + Levy 0.875%']");
+    Workers.look(browser, "tax");
+    browser.picture("ontario-tax");
+    browser.click("#save-vat");
+    browser.awaitText("#vat-said", "Saved.");
+  }
+
+  private void sellsWithoutAConnection(String pizza, String beer) {
+    browser.visit(home + "/kitchen#/new/" + id);
+    browser.find("#pay-cash");
+    browser.offline(true);
+    browser.click("[data-dish='" + pizza + "']", "[data-dish='" + beer + "']");
+    browser.awaitText("#offers-off", "Without a connection");
+    browser.awaitText("#price", TAXES + " Total $31.15");
+    browser.picture("ontario-counter");
+    browser.click("#handed-over", "#pay-cash", "#cash-exact");
+    String sale = Workers.placed(browser);
+    assertThat(String.valueOf(browser.run(PAPER_RECEIPT)))
+        .contains("Subtotal $27.50 " + TAXES + " Total $31.15")
+        .containsPattern("[0-9]:[0-9]{2}[ap]m");
+    browser.offline(false);
+    browser.awaitTrue("!document.querySelector('a[href^=\"/receipt\"]').hidden");
+
+    browser.visit(home + "/receipt#" + sale);
+    browser.awaitText("#sums", TAXES + " Total $31.15");
+    browser.picture("ontario-receipt");
+    browser.visit(home + "/kitchen#/money/" + id);
+    browser.awaitText("#added-tax", "HST 13% $27.50 $3.58 Levy 0.875% $7.50 $0.07");
+    browser.awaitText("#parts", "Dishes $27.50");
+    browser.picture("ontario-takings");
+  }
+
+  private void ordersForPickup(String pizza, String beer) {
+    browser.visit(home + "/#/menu/" + id);
+    browser.awaitText("#reach", "Prices do not include sales tax");
+    browser.click(
+        "[data-do=add][data-on='" + pizza + "']", "[data-do=add][data-on='" + beer + "']");
+    browser.awaitText(".basket", TAXES);
+    browser.picture("ontario-menu");
+    browser.resize(Browser.PHONE);
+    browser.click(".to-basket .button", "//label[normalize-space()='Pickup']/input");
+    browser.awaitText(".sums", TAXES + " Total $31.15");
+    browser.click("#tip-15-percent");
+    browser.awaitText(".sums", TAXES + " Tip $4.13 Total $35.28");
+    browser.type("#deliver-name", "Ada King");
+    browser.type("#deliver-phone", "416 555 0123");
+    browser.picture("ontario-checkout");
+    browser.click("#place");
+    Customer.placed(browser);
+    browser.awaitText(".sums", TAXES + " Tip $4.13 Total $35.28");
+    browser.picture("ontario-order");
+  }
+
+  private String addDish(String name, int pence) {
+    String dish = "{'name':'%1$s','category':'%1$s','pricePence':%2$d}".formatted(name, pence);
+    return send("POST", id + "/menu/items", dish).path("id").asText();
+  }
+
+  private JsonNode send(String method, String path, String json) {
+    String url = home + "/v1/restaurants" + (path.isEmpty() ? "" : "/" + path);
+    return Customer.send(method, url, json.replace('\'', '"'), Workers.session(home, "Olga"));
+  }
+}

@@ -3,7 +3,7 @@
 
 import {money, partLabel} from '../shared/format.js';
 import {region, t} from '../shared/i18n.js';
-import {withDayNames} from '../shared/opening.js';
+import {localHours} from '../shared/opening.js';
 import {wordsOf} from '../shared/search-words.js';
 
 const SERVICES = ['DELIVERY', 'COLLECTION'];
@@ -212,7 +212,7 @@ export function hoursOfLines(menu, lines) {
 
 /** Such as "Mon–Fri 12:00–14:00 · Collection only"; empty without limits. Daily hours name no days, because the restaurant may close on some. */
 export const limitText = ({line, services} = {}) =>
-  [line && withDayNames(line.replace(/^Mon-Sun /, '')).replaceAll('-', '–'), services && (services.includes('DELIVERY') ? t('Delivery only') : t('Collection only'))].filter(Boolean).join(' · ');
+  [line && localHours(line.replace(/^Mon-Sun /, '')).replaceAll('-', '–'), services && (services.includes('DELIVERY') ? t('Delivery only') : t('Collection only'))].filter(Boolean).join(' · ');
 
 /** The limits of a dish, and whether it is for adults only. */
 export const rulesText = (dish, limits) => [...limits.map(limitText), dish.rules?.adultsOnly && t('{{age}}+ only', {age: region.adultAge})].filter(Boolean).join(' · ');

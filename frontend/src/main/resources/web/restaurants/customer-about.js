@@ -6,7 +6,7 @@ import {get} from '../shared/api.js';
 import {call} from '../shared/dish-facts.js';
 import {fill, h} from '../shared/dom.js';
 import {t} from '../shared/i18n.js';
-import {hoursText, withDayNames} from '../shared/opening.js';
+import {hoursText, localHours} from '../shared/opening.js';
 import {failed} from '../shared/states.js';
 import {tags} from './customer-restaurants.js';
 import {areaOf} from './customer-shop.js';
@@ -27,7 +27,7 @@ export function about(restaurant, profile, leaving) {
 
 /** The week, and the dates that differ from it among those for which orders are taken. */
 function hours({opening}) {
-  const written = spans => withDayNames(spans.map(span => span.join('-')).join(', ')) || t('closed');
+  const written = spans => localHours(spans.map(span => span.join('-')).join(', ')) || t('closed');
   return opening && h('p', {id: 'hours', 'data-icon': 'clock'}, hoursText(opening,
     orderDays().filter(([date]) => opening.dates[date]).map(([date, name]) => `${name} ${written(opening.dates[date])}`)));
 }

@@ -7,7 +7,7 @@ import {allergenName, ALLERGENS, facts, factsText, warned} from '../shared/dish-
 import {button, checkbox, complaint, field, fill, h, notice, radio, saveAs, select, trying} from '../shared/dom.js';
 import {capital, money, percent} from '../shared/format.js';
 import {labelled, language, region, t} from '../shared/i18n.js';
-import {withDayNames} from '../shared/opening.js';
+import {localHours} from '../shared/opening.js';
 import {address, progress} from '../shared/router.js';
 import {TAX_TITLE} from '../shared/tax-name.js';
 import {gloriaFoodKey} from './gloriafood-key.js';
@@ -290,7 +290,7 @@ function menuTable(dishes) {
 }
 
 const tag = text => text && [' ', h('span', {class: 'tag'}, text)];
-const limits = (hours, services) => [tag(hours && withDayNames(hours).replaceAll('00:00-00:00', t('all day'))), tag(services?.length === 1 && ONLY[services[0]])];
+const limits = (hours, services) => [tag(hours && localHours(hours)), tag(services?.length === 1 && ONLY[services[0]])];
 const forCollection = (pence, collection) => collection !== undefined && collection !== pence && t('{{amount}} for collection', {amount: money(collection)});
 
 const forCooks = kitchenName => kitchenName && labelled(t('Kitchen name'), kitchenName);

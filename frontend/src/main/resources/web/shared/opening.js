@@ -67,9 +67,9 @@ export function appliesAt({week}, millis) {
 }
 
 /** Hours as the API writes them, such as "Mon-Fri 12:00-14:00", with the reader's days and clock. */
-export const withDayNames = line => ownHours(line.replaceAll('00:00-00:00', t('all day')))
+export const localHours = line => ownHours(line.replaceAll('00:00-00:00', t('all day')))
   .replace(/\b(Mon|Tue|Wed|Thu|Fri|Sat|Sun)\b/g, day => WEEKDAY.format(A_SUNDAY + WEEK.indexOf(day.toLowerCase()) * DAY_MILLIS));
 
 /** A line for each run of days with the same hours, and then the other lines. A browser does not break them inside "17:00–22:30". */
-export const hoursText = ({line}, others = []) => [...(line === 'closed' ? t('closed') : withDayNames(line)).split('; '), ...others].join('\n')
+export const hoursText = ({line}, others = []) => [...(line === 'closed' ? t('closed') : localHours(line)).split('; '), ...others].join('\n')
   .replace(/(\d|[ap]m)-(\d)/g, '$1\u2060–\u2060$2');

@@ -1,7 +1,7 @@
 // Offers for customers: the row of offers in a shop, and what the basket says about savings, near misses and stamp cards.
 
 import {basketNow, basketPence, linesOf, serviceOf} from './basket.js';
-import {byTax} from '../restaurants/tax-rates.js';
+import {byTax} from '../dishes/tax-rates.js';
 import {ask} from '../shared/api.js';
 import {answerOf, fill, h} from '../shared/dom.js';
 import {discountRows, money, taxLabel, typed} from '../shared/format.js';

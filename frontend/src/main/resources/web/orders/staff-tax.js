@@ -3,12 +3,12 @@
 // server, and CounterPricesTest compares the two.
 
 import {basePence, charged, chosenOf, entryOf, unitPence, variantIn} from '../dishes/dish-terms.js';
-import {byName, byTax, onDay, taxesOf, thousandths} from '../restaurants/tax-rates.js';
+import {byName, byTax, onDay, taxesOf, thousandths} from '../dishes/tax-rates.js';
 import {today} from '../shared/opening.js';
 
 /**
  * @typedef {import('../offline/device-orders.js').Prices} Prices
- * @typedef {import('../restaurants/tax-rates.js').Tax} Tax
+ * @typedef {import('../dishes/tax-rates.js').Tax} Tax
  * @typedef {{kind: string, line?: number, name?: string, amountPence: number, taxes?: Tax[], followsFood?: boolean}} Piece A line of a breakdown.
  * @typedef {ReturnType<typeof ratesFor>} Rates
  */

@@ -1,11 +1,11 @@
 // @ts-check
 // The fields in which an owner types a tax rate that the lists do not offer yet. A rate can consist of several named taxes.
 
+import {byName, thousandths} from '../dishes/tax-rates.js';
 import {button, field, fill, h} from '../shared/dom.js';
 import {t} from '../shared/i18n.js';
-import {byName, thousandths} from './tax-rates.js';
 
-/** @typedef {import('./tax-rates.js').Tax} Tax */
+/** @typedef {import('../dishes/tax-rates.js').Tax} Tax */
 
 const TAXES_MAX = 4;
 const NAME_CHARS_MAX = 20;

@@ -1,6 +1,7 @@
 // A restaurant's VAT settings: its VAT number, whether tax is added to prices, the rates of its dishes, options and fees, and changes that are entered ahead.
 
 import {isOnlyParts} from '../dishes/dish-terms.js';
+import {keyOf, onDay, taxesOf} from '../dishes/tax-rates.js';
 import {briefPercent} from '../shared/amounts.js';
 import {get, put} from '../shared/api.js';
 import {checkbox, field, fill, h, notice, select} from '../shared/dom.js';
@@ -12,7 +13,6 @@ import {tax, TAX_TITLE} from '../shared/tax-name.js';
 import {saving} from './kitchen-form.js';
 import {servicesOffered, staffMenu} from './kitchen-menu-parts.js';
 import {newRateFields} from './kitchen-new-rate.js';
-import {keyOf, onDay, taxesOf} from './tax-rates.js';
 
 const NONE = '';
 const MIXED = 'mixed';

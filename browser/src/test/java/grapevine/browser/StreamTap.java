@@ -5,7 +5,8 @@ final class StreamTap {
   /**
    * For {@link Browser#beforePages}. It makes {@code tap}: {@code asked} has the requests, {@code
    * open()} those that the page has not ended, and {@code passed} all text that the page got. While
-   * {@code held} is a list, text collects there instead, and {@code pass(text)} hands some on.
+   * {@code held} is a list, events collect there instead, and {@code pass(text)} hands some on. The
+   * reports of a side are never held, or the page would turn to other front ends after two seconds.
    * {@code refuse(url)} may return a response that replaces the front end's.
    */
   static final String SCRIPT =
@@ -14,6 +15,9 @@ final class StreamTap {
         const real = window.fetch;
         window.tap = {asked: [], passed: '', held: null, refuse: () => null};
         tap.open = () => tap.asked.filter(each => !each.signal.aborted);
+        const streams = [];
+        const hand = (out, text) => ((tap.passed += text), out.enqueue(text));
+        tap.pass = text => streams.filter(({signal}) => !signal.aborted).forEach(({out}) => hand(out, text));
         tap.problem = (status, problem, headers) => new Response(JSON.stringify(problem), {status, headers});
         window.fetch = async (url, options) => {
           if (!String(url).includes('/v1/events?')) {
@@ -24,9 +28,16 @@ final class StreamTap {
           if (!answer.ok) {
             return answer;
           }
+          let rest = '';
           const gate = new TransformStream({
-            start: out => (tap.pass = text => ((tap.passed += text), out.enqueue(text))),
-            transform: text => tap.held ? tap.held.push(text) : tap.pass(text),
+            start: out => streams.push({out, signal: options.signal}),
+            transform: (text, out) => {
+              const events = (rest + text).split('\\n\\n');
+              rest = events.pop();
+              for (const event of events.map(each => `${each}\\n\\n`)) {
+                tap.held && !/^event: side$/m.test(event) ? tap.held.push(event) : hand(out, event);
+              }
+            },
           });
           return new Response(answer.body.pipeThrough(new TextDecoderStream()).pipeThrough(gate)
             .pipeThrough(new TextEncoderStream()), answer);

@@ -11,7 +11,10 @@ import {onOrders} from './kitchen-watch.js';
 const REFRESH_MILLIS = 5 * 60_000;
 
 /** @param {string} id of the restaurant */
-export const counterPaths = id => ['', '/menu', '/payments', '/profile', '/menu/items', '/vat'].map(part => `/v1/restaurants/${encodeURIComponent(id)}${part}`);
+export function counterPaths(id) {
+  const at = `/v1/restaurants/${encodeURIComponent(id)}`;
+  return {restaurant: at, menu: `${at}/menu`, payments: `${at}/payments`, profile: `${at}/profile`, kitchenNames: `${at}/menu/items`, tax: `${at}/vat`};
+}
 
 export function offlineNotice() {
   const element = h('p', {id: 'offline', hidden: true});
@@ -20,7 +23,7 @@ export function offlineNotice() {
     if (now?.state === 'live' && (prepared.id !== now.id || Math.abs(Date.now() - prepared.at) > REFRESH_MILLIS)) {
       prepared = {id: now.id, at: Date.now()};
       // If one of these fails, the older copy stays, and the next try is soon.
-      Promise.allSettled([keepThisPage(), ...counterPaths(now.id).map(path => getAndCopy(path, {patience: 0}))]);
+      Promise.allSettled([keepThisPage(), ...Object.values(counterPaths(now.id)).map(path => getAndCopy(path, {patience: 0}))]);
     }
     const text = now?.state !== 'waiting' ? '' : [now.at && t('Last update of online orders: {{time}}.', {time: when(new Date(now.at).toISOString())}),
       t('You can go on selling and cooking. To see and accept new online orders, open this page on a phone with mobile data.')].filter(Boolean).join(' ');

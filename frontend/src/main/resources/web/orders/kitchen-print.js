@@ -120,7 +120,7 @@ export const printOrder = (order, isForBag) => printTicket(order, isForBag ? 'ba
 /** @type {(order: Order, kind: Kind) => boolean} Whether this device's ticket says something else, and no new one is on its way. */
 export function isOutdatedOnPaper(order, kind) {
   const facts = spooler.entries.get(order.id)?.printed[kind];
-  return facts !== undefined && !isOver(order.status) && !printerSettings().kinds.includes(kind) && differs(facts, order);
+  return facts !== undefined && !isOver(order.status) && differs(facts, order) && !printerSettings().kinds.includes(kind);
 }
 
 /** @param {Order} order */
@@ -129,9 +129,10 @@ export function outdatedMark(order) {
   return text ? h('strong', {class: 'mark warn outdated'}, text) : null;
 }
 
-/** @type {(order: Order, isDue: boolean) => Promise<void>} Stores an order only when it has changed, because the lists come again and again. */
-async function see(order, isDue) {
-  const kinds = printerSettings().kinds.filter(kind => kind !== 'receipt');
+const automaticKinds = () => printerSettings().kinds.filter(kind => kind !== 'receipt');
+
+/** @type {(order: Order, isDue: boolean, kinds?: Kind[]) => Promise<void>} Stores an order only when it has changed, because the lists come again and again. */
+async function see(order, isDue, kinds = automaticKinds()) {
   const noted = JSON.stringify([order.status, order.events.length, factsOf(order), isDue, kinds]);
   const isNews = sights.get(order.id)?.noted !== noted;
   sights.set(order.id, {order, noted});
@@ -148,9 +149,10 @@ function look() {
     return;
   }
   const {orders, later, state} = lists;
+  const kinds = automaticKinds();
   // An order of this device waits for the server's answer, if that comes soon, because only a server finds an allergy in a note.
-  [...orders].reverse().forEach(order => see(order, order.events.length > 0 || isStalled(order.id)));
-  later.forEach(order => see(order, order.status !== 'ACCEPTED' || (state === 'waiting' && isDueByClock(order))));
+  [...orders].reverse().forEach(order => see(order, order.events.length > 0 || isStalled(order.id), kinds));
+  later.forEach(order => see(order, order.status !== 'ACCEPTED' || (state === 'waiting' && isDueByClock(order)), kinds));
   const listed = new Set([...orders, ...later].map(({id}) => id));
   [...spooler.entries.values()].filter(({id, isOpen}) => isOpen && !listed.has(id) && !asking.has(id)).forEach(({id}) => findOut(id));
   [...sights.keys()].filter(id => !listed.has(id) && !spooler.entries.get(id)?.isOpen).forEach(id => sights.delete(id));

@@ -3,7 +3,7 @@
 
 import {dueText} from '../payments/due.js';
 import {paymentsText} from '../payments/in-person.js';
-import {differs} from '../printing/print-rules.js';
+import {differs, factsOf} from '../printing/print-rules.js';
 import {lineFacts} from '../shared/dish-facts.js';
 import {addressLines, chargeRows, clock, dishName, ERASED, fullDate, money, restaurantLines, statusText, typed, vatRows, withClock} from '../shared/format.js';
 import {region, t} from '../shared/i18n.js';
@@ -22,7 +22,6 @@ import {kitchenDish, kitchenText} from './kitchen-lines.js';
 
 // Always with the date: nobody knows when paper is read.
 const dated = withClock({weekday: 'short', day: 'numeric', month: 'short'});
-const CALLED_OFF = ['CANCELLED', 'REJECTED', 'EXPIRED'];
 
 /** @type {(text: unknown, style?: Row['style'], more?: Partial<Row>) => Row[]} No row without a text. */
 const row = (text, style = 'normal', more = {}) => text ? [{text: String(text), style, ...more}] : [];
@@ -34,7 +33,7 @@ export function rowsOf(ticket, seller) {
   if (kind === 'receipt') {
     return [...copy, ...receipt(order, seller)];
   }
-  const isAboutChanges = kind === 'kitchen' && before !== undefined && !isWhole && !before.isCalledOff && !CALLED_OFF.includes(order.status)
+  const isAboutChanges = kind === 'kitchen' && before !== undefined && !isWhole && !before.isCalledOff && !factsOf(order).isCalledOff
     && before.mentionsAllergy === Boolean(order.mentionsAllergy) && differs(before, order);
   return [...copy, ...row(headline(ticket, isAboutChanges), 'banner'), ...row(kind === 'bag' && typed(order.restaurantName), 'bold'), ...head(order),
     ...kind === 'bag' ? bag(order) : [...notes(order), ...isAboutChanges ? changes(order, before) : dishes(order)]];
@@ -42,7 +41,7 @@ export function rowsOf(ticket, seller) {
 
 /** @type {(ticket: Ticket, isAboutChanges: boolean) => string | false} Whatever keeps the cook from cooking an order twice, or in vain. */
 function headline({kind, order, status, before}, isAboutChanges) {
-  if (CALLED_OFF.includes(order.status)) {
+  if (factsOf(order).isCalledOff) {
     return t('CANCELLED_ticket');
   }
   if (!before) {
@@ -81,7 +80,7 @@ const notes = order => [
 const doorNote = order => Boolean(order.doorNote) && t('Delivery instructions: {{note}}', {note: typed(order.doorNote)});
 
 /** @type {(order: Order) => Row[]} */
-const dishes = order => [...linesLeft(order).flatMap((/** @type {Line} */ line) => dish(order, line, line.quantity, CALLED_OFF.includes(order.status))), ...row(takenOff(order, kitchenText), 'boxed')];
+const dishes = order => [...linesLeft(order).flatMap((/** @type {Line} */ line) => dish(order, line, line.quantity, factsOf(order).isCalledOff)), ...row(takenOff(order, kitchenText), 'boxed')];
 
 /** @type {(order: Order, before: Facts) => Row[]} Without the dishes that are being cooked already, so that nobody cooks them twice. */
 function changes(order, before) {
@@ -94,7 +93,7 @@ function changes(order, before) {
     });
     return rows.length > 0 ? [...row(heading, 'banner'), ...rows] : [];
   };
-  const hasLostParts = order.lines.flatMap(line => line.parts ?? []).filter(part => part.removed).length > before.removedParts;
+  const hasLostParts = factsOf(order).removedParts > before.removedParts;
   return [...changesOf(order, amendments).flatMap(text => row(text, 'bold')), ...section(1, `+ ${t('ADD')}`), ...section(-1, `− ${t('LEAVE OUT')}`), ...row(hasLostParts && takenOff(order, kitchenText), 'boxed')];
 }
 

@@ -9,7 +9,7 @@ import {money} from '../shared/format.js';
 import {t} from '../shared/i18n.js';
 import {finds, wordsOf} from '../shared/search-words.js';
 import {add, areLeft, headingOf, limitBy, linePence, mayFill} from './basket.js';
-import {followKitchenNames} from './staff-kitchen-names.js';
+import {readKitchenNames} from './staff-kitchen-names.js';
 import {oftenSold} from './staff-often-sold.js';
 
 /** @typedef {Api<'Menu'>['categories'][number]} Category */
@@ -51,7 +51,7 @@ export function dishGrid(restaurant, firstMenu, service, leaving, take) {
     }
   };
   every(MINUTE_MILLIS, refresh, leaving);
-  const kitchenNames = followKitchenNames(restaurant.id, leaving, () => search.input.value && show());
+  const kitchenNames = readKitchenNames(restaurant.id, () => search.input.value && show());
   /** @type {(listed: Dish, rules: unknown, isAsked: boolean) => Promise<void>} */
   const choose = async (listed, rules, isAsked) => {
     // The cook is about to read the choices out to the customer.

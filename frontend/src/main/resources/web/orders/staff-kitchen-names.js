@@ -2,15 +2,10 @@
 // The kitchen's names for dishes and choices. The menu that the counter sells from is public, so it lacks them.
 
 import {copyOf, getAndCopy} from '../shared/copies.js';
-import {every} from '../shared/dom.js';
 import {isAvailable} from '../shared/features.js';
+import {counterPaths} from './kitchen-offline.js';
 
 /** @typedef {(itemId: string, choiceId?: string) => string | undefined} KitchenNames The name of a dish, or of one of its choices. */
-
-const REFRESH_MILLIS = 60_000;
-
-/** The counter is drawn anew after each sale, which is no reason to read them again. */
-let readAt = 0;
 
 /** @type {(dishes: Pick<Api<'KitchenDishes'>, 'items' | 'optionGroups'>) => KitchenNames} */
 export function kitchenNamesIn({items, optionGroups = []}) {
@@ -24,26 +19,19 @@ export function kitchenNamesIn({items, optionGroups = []}) {
 }
 
 /**
- * No sale waits for the names. Until they arrive, the cook gets the menu's own.
+ * Reads the names from the copy that the kitchen's page keeps up to date. No sale waits for them: until they arrive, the cook gets the
+ * menu's own.
  *
  * @param {string} restaurantId
- * @param {AbortSignal} leaving
- * @param {() => void} changed
+ * @param {() => void} arrived
  * @return {KitchenNames}
  */
-export function followKitchenNames(restaurantId, leaving, changed) {
-  const path = `/v1/restaurants/${encodeURIComponent(restaurantId)}/menu/items`;
+export function readKitchenNames(restaurantId, arrived) {
+  const path = counterPaths(restaurantId).kitchenNames;
   let names = kitchenNamesIn({items: []});
-  /** @param {Api<'KitchenDishes'>} dishes */
-  const learn = dishes => {
+  isAvailable('kitchenNames') && copyOf(path).then(copy => copy ?? getAndCopy(path, {patience: 0})).then(dishes => {
     names = kitchenNamesIn(dishes);
-    changed();
-  };
-  const read = () => isAvailable('kitchenNames') && getAndCopy(path, {patience: 0}).then(dishes => ((readAt = Date.now()), learn(dishes)), () => {});
-  copyOf(path).then(copy => {
-    copy && learn(copy);
-    (!copy || Math.abs(Date.now() - readAt) > REFRESH_MILLIS) && read();
-  });
-  every(REFRESH_MILLIS, read, leaving);
+    arrived();
+  }, () => {});
   return (itemId, choiceId) => names(itemId, choiceId);
 }

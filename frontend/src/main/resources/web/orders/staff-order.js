@@ -31,10 +31,10 @@ export async function staffOrderView({name, argument: id, leaving, again}, moveC
   const redraw = () => leaving.aborted || again();
   // The customer waits for the number of the order that was just taken.
   const isUrgent = hasOutcome();
-  const [restaurantPath, menuPath, paymentsPath, profilePath, vatPath] = counterPaths(id);
-  const [restaurant, menu, {cashStepPence = 1, methods}] = await Promise.all([getOrCopy(restaurantPath, {isUrgent}),
-    (isUrgent && await copyOf(menuPath)) || getOrCopy(menuPath), getOrCopy(paymentsPath, {isUrgent})]);
-  const settings = restaurant.taxAdded ? await getOrCopy(vatPath, {isUrgent}) : null;
+  const paths = counterPaths(id);
+  const [restaurant, menu, {cashStepPence = 1, methods}] = await Promise.all([getOrCopy(paths.restaurant, {isUrgent}),
+    (isUrgent && await copyOf(paths.menu)) || getOrCopy(paths.menu), getOrCopy(paths.payments, {isUrgent})]);
+  const settings = restaurant.taxAdded ? await getOrCopy(paths.tax, {isUrgent}) : null;
   if (basketNow()?.id && await wasSold(basketNow().id)) {
     forgetOrder();
   }
@@ -49,7 +49,7 @@ export async function staffOrderView({name, argument: id, leaving, again}, moveC
   customer.offerMethods(methods);
   customer.fieldOf('name').after(regularOf(restaurant, customer, dishes.menu, leaving));
   if (hasNamedAreas) {
-    getOrCopy(profilePath).then(({outcodes}) => customer.offerAreas(outcodes ?? []), () => {});
+    getOrCopy(paths.profile).then(({outcodes}) => customer.offerAreas(outcodes ?? []), () => {});
   }
   return [h('h1', {class: 'unseen'}, t('New order')),
     h('div', {class: 'staff-order'}, dishes, orderForm({restaurant, cashStepPence, dishes, settings}, customer, told, leaving, redraw, moveCash))];

@@ -7989,7 +7989,7 @@ components:
         required: [section, hours]
         properties: {section: {type: string, example: Lunch (12-2)}, hours: {type: string, example: 'Mon-Sun 12:00-14:00'}}
     FileRefusal: {enum: [PRICES_AMBIGUOUS, NO_PRICE_COLUMN, NOT_A_MENU, ENCODING_UNKNOWN, TOO_LARGE, TOO_MANY_DISHES, OTHER_CURRENCY,
-      PRICES_WITHOUT_TAX, NO_SUCH_SHEET, NO_SUCH_COLUMN, NAME_COLUMN_UNCLEAR, PRICE_COLUMN_UNCLEAR]}
+      PRICES_WITHOUT_TAX, NO_SUCH_SHEET, NO_SUCH_COLUMN, NAME_COLUMN_UNCLEAR, PRICE_COLUMN_UNCLEAR, PRICES_WITH_TAX]}
     MenuFile:
       description: The dishes in a menu file, or the reason why the file was refused
       type: object

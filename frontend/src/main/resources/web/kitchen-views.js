@@ -1,7 +1,7 @@
 // @ts-check
 // The kitchen's views that serving customers does not need. They are half of its scripts, so the page starts without them.
 
-export {mailingListView} from './contacts/kitchen-mailing-list.js';
+export {mailingListView} from './shops/kitchen-mailing-list.js';
 export {offersView} from './offers/kitchen-offers.js';
 export {offerView} from './offers/offer-form.js';
 export {talkView} from './orders/talk-view.js';

@@ -9,7 +9,7 @@ import {capital, money, percent} from '../shared/format.js';
 import {labelled, language, region, t} from '../shared/i18n.js';
 import {localHours} from '../shared/opening.js';
 import {address, progress} from '../shared/router.js';
-import {TAX_TITLE} from '../shared/tax-name.js';
+import {tax, TAX_TITLE} from '../shared/tax-name.js';
 import {gloriaFoodKey} from './gloriafood-key.js';
 import {saving} from './kitchen-form.js';
 
@@ -200,7 +200,9 @@ const REFUSED = {
   PRICE_COLUMN_UNCLEAR: t('We cannot tell which column has the prices. Choose it below.'),
   NOT_A_MENU: t('This does not look like a menu. Choose a table with a dish in each row, or a menu that another service has exported.'),
   OTHER_CURRENCY: t('The prices are not in {{currency}}, and we do not convert currencies. Enter them in {{currency}}, with {{symbol}}, and choose the file again.', {currency: MAJOR, symbol}),
-  PRICES_WITHOUT_TAX: t('The prices are marked as without tax. Enter the prices that customers pay and choose the file again, or choose their column below.'),
+  PRICES_WITHOUT_TAX: [t('The prices are marked as without tax. Enter the prices that customers pay and choose the file again, or choose their column below.'),
+    region.addsTax && t('If tax is added at the checkout, first turn that on in the {{tax}} settings.', {tax})].filter(Boolean).join(' '),
+  PRICES_WITH_TAX: t('The prices are marked as with tax, but you add tax to your prices. Enter the prices before tax and choose the file again, or choose their column below.'),
   NO_SUCH_SHEET: t('The sheet that you chose is not in the file.'),
   NO_SUCH_COLUMN: t('The column that you chose is not in the file.'),
   ENCODING_UNKNOWN: t('Some characters in the file cannot be read. Save it as UTF-8 or for Excel, and choose it again.'),

@@ -39,14 +39,14 @@ async function checkedItems(id, signal) {
   const total = dishes.length;
   // The demo's drawings are no photos.
   const number = dishes.filter(dish => shop.pictures[dish.id]?.startsWith('/photos/')).length;
-  const hasRates = total > 0 && Boolean(vat.number) && (await unratedDishes(id, vat, signal)).length === 0;
+  const hasRates = total > 0 && Boolean(vat.number || vat.added) && (await unratedDishes(id, vat, signal)).length === 0;
   return [
     {name: 'menu', label: t('Import your menu'), href: inKitchen('file', id), isDone: total > 0,
       text: t('Dishes so far: {{total}}. Compare them and their prices with your old menu.', {total})},
     {name: 'photos', label: t('Add your photos'), href: inKitchen('photos', id), isDone: total > 0 && number === total,
       text: t('Dishes with a photo: {{number}} of {{total}}. An import brings no photos.', {number, total})},
     {name: 'tax', label: t('Set {{tax}} rates', {tax}), href: inKitchen('vat', id), isDone: hasRates,
-      text: hasRates ? t('Every dish has a rate.') : t('If you charge {{tax}}, enter your number and a rate for every dish before the first order.', {tax})},
+      text: hasRates ? t('Every dish has a rate.') : t('If you charge {{tax}}, set it up for every dish before the first order.', {tax})},
     {name: 'printer', label: t('Connect your printer'), href: inKitchen('printer', id), isDone: printerSettings().way !== 'none',
       text: t('Do this on the device that prints, and print a test. Only that device shows the tick.')},
   ];

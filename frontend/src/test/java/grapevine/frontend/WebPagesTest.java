@@ -84,7 +84,7 @@ class WebPagesTest {
           Map.entry(
               "deliveries",
               Set.of("accounts", "places", "orders", "payments", "contacts", "offline")),
-          Map.entry("shops", Set.of("orders", "photos", "printing", "restaurants")),
+          Map.entry("shops", Set.of("contacts", "orders", "photos", "printing", "restaurants")),
           Map.entry("vouchers", Set.of("restaurants")),
           Map.entry("webhooks", Set.of("restaurants")),
           Map.entry("takings", Set.of("orders", "payments", "restaurants", "offline")),

@@ -164,6 +164,15 @@ record ColumnName(
             || ParsedPrice.saysWithoutTax(String.join(" ", words)));
   }
 
+  /** Whether it says that its prices treat tax as those of the shop do. */
+  boolean hasRightTax(Currencies currencies) {
+    return currencies.isTaxAdded ? isWithoutTax() : isWithTax();
+  }
+
+  boolean hasWrongTax(Currencies currencies) {
+    return currencies.isTaxAdded ? isWithTax() : isWithoutTax();
+  }
+
   /** The name without "excl. VAT". */
   ColumnName withoutTaxMark() {
     return of(

@@ -181,8 +181,8 @@ record ColumnSynonyms(Columns columns) {
     List<PriceColumn> usable =
         all.stream()
             .filter(price -> columns.name(price.column()).currency(columns.currencies) == null)
-            .filter(price -> !columns.name(price.column()).isWithoutTax())
-            .filter(price -> !hasTwinWithTax(price, all))
+            .filter(price -> !columns.name(price.column()).hasWrongTax(columns.currencies))
+            .filter(price -> !hasTwinWithRightTax(price, all))
             .toList();
     List<PriceColumn> prices = usable.isEmpty() ? all : usable;
     List<PriceColumn> plain = prices.stream().filter(price -> price.size() == null).toList();
@@ -200,11 +200,11 @@ record ColumnSynonyms(Columns columns) {
     guessIfLacking(MAYBE_PRICE, ColumnRole.PRICE);
   }
 
-  /** Beside "Price with tax", a plain "Price" is without it. */
-  private boolean hasTwinWithTax(PriceColumn price, List<PriceColumn> all) {
-    return !columns.name(price.column()).isWithTax()
+  /** Beside "Price with tax", a plain "Price" is without it, and the other way round. */
+  private boolean hasTwinWithRightTax(PriceColumn price, List<PriceColumn> all) {
+    return !columns.name(price.column()).hasRightTax(columns.currencies)
         && all.stream()
-            .filter(other -> columns.name(other.column()).isWithTax())
+            .filter(other -> columns.name(other.column()).hasRightTax(columns.currencies))
             .filter(other -> columns.name(other.column()).currency(columns.currencies) == null)
             .anyMatch(other -> Objects.equals(other.size(), price.size()));
   }

@@ -61,7 +61,15 @@ final class Currencies {
   /** The marks that can only separate thousands here, if three digits follow them. */
   final String thousandsMarks;
 
+  /** Whether the shop adds tax to its prices, so that a price with tax is of no use to it. */
+  final boolean isTaxAdded;
+
   Currencies(Region region) {
+    this(region, false);
+  }
+
+  Currencies(Region region, boolean isTaxAdded) {
+    this.isTaxAdded = isTaxAdded;
     this.region = region;
     Currency currency = Currency.getInstance(region.currency());
     words = CurrencyWords.of(region);

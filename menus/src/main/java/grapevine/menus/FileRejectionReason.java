@@ -24,6 +24,8 @@ public enum FileRejectionReason {
   OTHER_CURRENCY,
   /** No dish has a price that includes tax, and some have one that is marked as without. */
   PRICES_WITHOUT_TAX,
+  /** The shop adds tax, no dish has a price before tax, and some have one with tax. */
+  PRICES_WITH_TAX,
   /** The owner chose a sheet that the file does not have. */
   NO_SUCH_SHEET,
   /** The owner chose a column that the file does not have, or one column for two uses. */

@@ -41,7 +41,7 @@ final class ImportCollector {
   private final List<String> notes = new ArrayList<>();
   private int choices;
   private long pricesBySize;
-  private boolean hasPriceWithoutTax;
+  private boolean hasWrongTax;
   private String form;
   private String sheet;
   private List<String> sheets = List.of();
@@ -101,7 +101,7 @@ final class ImportCollector {
   /** For a price that gives no amount. */
   void left(Integer row, String name, ParsedPrice price) {
     left(new SkippedRow(row, name, price.reason(), price.currency()));
-    hasPriceWithoutTax |= price.kind() == ParsedPrice.Kind.WITHOUT_TAX;
+    hasWrongTax |= price.kind() == ParsedPrice.Kind.WRONG_TAX;
     if (price.doubt() != null) {
       String doubt = price.doubt().in(ownerTranslator.language());
       String text = labelled(MenuTextCleaner.shown(name), doubt + ".");
@@ -179,8 +179,11 @@ final class ImportCollector {
     if (dishes.isEmpty() && left.stream().anyMatch(one -> one.currency() != null)) {
       return refused(FileRejectionReason.OTHER_CURRENCY);
     }
-    if (dishes.isEmpty() && hasPriceWithoutTax) {
-      return refused(FileRejectionReason.PRICES_WITHOUT_TAX);
+    if (dishes.isEmpty() && hasWrongTax) {
+      return refused(
+          currencies.isTaxAdded
+              ? FileRejectionReason.PRICES_WITH_TAX
+              : FileRejectionReason.PRICES_WITHOUT_TAX);
     }
     dishes.sort(Comparator.comparingInt(DishAtRow::row));
     left.sort(Comparator.comparingInt(item -> item.row() == null ? 0 : item.row()));

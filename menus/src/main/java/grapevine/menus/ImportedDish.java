@@ -134,6 +134,23 @@ public record ImportedDish(
         taxPercent);
   }
 
+  public ImportedDish withoutTaxRate() {
+    return new ImportedDish(
+        id,
+        section,
+        name,
+        description,
+        pricePence,
+        onMenu,
+        diet,
+        allergens,
+        options,
+        terms,
+        number,
+        kitchenName,
+        null);
+  }
+
   public ImportedDish mapChoices(UnaryOperator<ImportedChoice> change) {
     return with(options.stream().map(option -> option.mapChoices(change)).toList(), terms);
   }

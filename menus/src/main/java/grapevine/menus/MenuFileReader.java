@@ -44,7 +44,18 @@ public final class MenuFileReader {
       PriceUnit prices,
       ImportOverrides corrections,
       Language language) {
-    Currencies currencies = new Currencies(region);
+    return read(file, region, prices, corrections, language, false);
+  }
+
+  /** The same, for a shop that may add tax to its prices. */
+  public static MenuImportResult read(
+      byte[] file,
+      Region region,
+      PriceUnit prices,
+      ImportOverrides corrections,
+      Language language,
+      boolean isTaxAdded) {
+    Currencies currencies = new Currencies(region, isTaxAdded);
     try {
       ImportLimits.atMost(ImportLimits.FILE_BYTES, file.length);
       if (XlsxReader.isOne(file)) {

@@ -32,7 +32,8 @@ record ParsedPrice(
   enum Kind {
     MISSING,
     UNCLEAR,
-    WITHOUT_TAX,
+    /** Without tax where prices include it, or with tax where it is added. */
+    WRONG_TAX,
     BARE,
     MAJOR,
     MINOR
@@ -40,15 +41,6 @@ record ParsedPrice(
 
   static final ParsedPrice MISSING = new ParsedPrice(Kind.MISSING, null, 0, 0, false, null, null);
   static final ParsedPrice UNCLEAR = unclear(false, null);
-  static final ParsedPrice WITHOUT_TAX =
-      new ParsedPrice(
-          Kind.WITHOUT_TAX,
-          null,
-          0,
-          0,
-          true,
-          null,
-          Phrase.of("the price is marked as without tax. Write the price that customers pay"));
 
   private static final MenuWords TAX = new MenuWords("tax");
   private static final Pattern TAX_INCLUDED =
@@ -95,6 +87,14 @@ record ParsedPrice(
         doubt);
   }
 
+  static ParsedPrice wrongTax(Currencies currencies) {
+    Phrase doubt =
+        currencies.isTaxAdded
+            ? Phrase.of("the price is marked as with tax. Write the price before tax")
+            : Phrase.of("the price is marked as without tax. Write the price that customers pay");
+    return new ParsedPrice(Kind.WRONG_TAX, null, 0, 0, true, null, doubt);
+  }
+
   private static ParsedPrice unclear(boolean saysMajor, Phrase doubt) {
     return new ParsedPrice(Kind.UNCLEAR, null, 0, 0, saysMajor, null, doubt);
   }
@@ -108,11 +108,15 @@ record ParsedPrice(
       return UNCLEAR;
     }
     String lower = PriceNumberParser.plain(MenuWords.narrow(text));
-    if (saysWithoutTax(lower)) {
-      String amount = TAX_EXCLUDED.matcher(lower).replaceAll(" ").replaceAll("[()]", " ");
-      return readAmount(amount, currencies).isNumber() ? WITHOUT_TAX : UNCLEAR;
+    String bare =
+        saysWithoutTax(lower)
+            ? TAX_EXCLUDED.matcher(lower).replaceAll(" ").replaceAll("[()]", " ")
+            : TAX_INCLUDED.matcher(lower).replaceAll(" ");
+    ParsedPrice amount = readAmount(bare, currencies);
+    if (!bare.equals(lower) && saysWrongTax(lower, currencies)) {
+      return amount.isNumber() ? wrongTax(currencies) : UNCLEAR;
     }
-    return readAmount(TAX_INCLUDED.matcher(lower).replaceAll(" "), currencies);
+    return amount;
   }
 
   private static ParsedPrice readAmount(String text, Currencies currencies) {
@@ -158,7 +162,11 @@ record ParsedPrice(
     return text != null && TAX_EXCLUDED.matcher(MenuWords.narrow(text)).find();
   }
 
-  /** Of a column's name. */
+  /** Whether a price or a note treats tax otherwise than the shop's prices do. */
+  static boolean saysWrongTax(String text, Currencies currencies) {
+    return currencies.isTaxAdded ? saysWithTax(text) : saysWithoutTax(text);
+  }
+
   static boolean saysWithTax(String name) {
     return TAX_INCLUDED.matcher(MenuWords.narrow(name)).find() && !saysWithoutTax(name);
   }
@@ -178,7 +186,7 @@ record ParsedPrice(
 
   /** Whether it is one number, in whatever currency. */
   boolean isNumber() {
-    return value != null || currency != null || kind == Kind.WITHOUT_TAX;
+    return value != null || currency != null || kind == Kind.WRONG_TAX;
   }
 
   /** Whether a sign or its decimals show that it is money, and no count. */

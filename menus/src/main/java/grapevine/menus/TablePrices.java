@@ -25,10 +25,10 @@ final class TablePrices {
   private final PriceUnit answer;
 
   private final Map<Integer, ColumnCurrency> ofColumns = new HashMap<>();
-  private final Set<Integer> withoutTax = new HashSet<>();
+  private final Set<Integer> wrongTax = new HashSet<>();
   private String noted;
   private boolean isOwnNoted;
-  private boolean isWithoutTaxNoted;
+  private boolean isWrongTaxNoted;
 
   TablePrices(Columns columns, List<TableRow> above, List<TableRow> rows, PriceUnit answer) {
     this.columns = columns;
@@ -36,8 +36,8 @@ final class TablePrices {
     this.rows = rows;
     this.answer = answer;
     for (int column = 0, width = TableRow.width(rows); column < width; column++) {
-      if (columns.name(column).isWithoutTax()) {
-        withoutTax.add(column);
+      if (columns.name(column).hasWrongTax(currencies)) {
+        wrongTax.add(column);
       }
       if (Currencies.isNameOfField(columns.name(column).bare())) {
         columns.take(column, ColumnRole.CURRENCY);
@@ -70,8 +70,9 @@ final class TablePrices {
   private void note(String text) {
     noted = noted == null ? currencies.inNote(text) : noted;
     isOwnNoted |= currencies.showsOwn(text);
-    isWithoutTaxNoted |=
-        ParsedPrice.saysWithoutTax(text) && ABOUT_PRICES.matcher(MenuWords.narrow(text)).find();
+    isWrongTaxNoted |=
+        ParsedPrice.saysWrongTax(text, currencies)
+            && ABOUT_PRICES.matcher(MenuWords.narrow(text)).find();
   }
 
   ParsedPrice read(TableRow row, int column) {
@@ -83,8 +84,8 @@ final class TablePrices {
       return ParsedPrice.UNCLEAR;
     }
     // An owner who chooses the column has seen what it holds.
-    if ((isWithoutTaxNoted || withoutTax.contains(column)) && !columns.isChosen(ColumnRole.PRICE)) {
-      return ParsedPrice.WITHOUT_TAX;
+    if ((isWrongTaxNoted || wrongTax.contains(column)) && !columns.isChosen(ColumnRole.PRICE)) {
+      return ParsedPrice.wrongTax(currencies);
     }
     for (int stated : columns.all(ColumnRole.CURRENCY)) {
       if (row.text(stated) != null) {

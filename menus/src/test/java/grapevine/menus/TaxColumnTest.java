@@ -4,8 +4,10 @@ import static grapevine.menus.TestImports.read;
 import static grapevine.menus.TestImports.unused;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import grapevine.common.region.Language;
 import grapevine.common.region.Region;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
@@ -68,6 +70,49 @@ class TaxColumnTest {
   @ValueSource(strings = {"GST,PST", "TPS,TVQ", "Tax rate,City tax", "Tax 1,Tax 2"})
   void one_of_two_taxes_is_not_taken_for_the_whole(String names) {
     assertThat(rates(read("Dish,Price," + names + "\nBeer,7.50,5%,10%"))).containsExactly("null");
+  }
+
+  @Test
+  void a_rate_can_have_three_decimals() throws IOException {
+    byte[] file = TestImports.workbook("0.000%", "Menu\nDish,Price,Sales tax\nCurry,£8.50,0.08875");
+
+    assertThat(rates(MenuFileReader.read(file, Region.byDefault(), PriceUnit.UNKNOWN)))
+        .containsExactly("8.875");
+    assertThat(rates(read("Dish,Price,Sales tax\nCurry,8.50,8.875%"))).containsExactly("8.875");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "Dish,Price,Price with tax\nPie,10.00,11.30",
+        "Dish,Price,Price before tax\nPie,11.30,10.00",
+        "Dish,Price incl. HST,Price excl. HST\nPie,11.30,10.00",
+        "Prices do not include tax\nDish,Price\nPie,10.00",
+        "Dish,Price\nPie,$10.00 + tax"
+      })
+  void a_shop_that_adds_tax_gets_the_prices_before_tax(String file) {
+    assertThat(TestImports.dishes(withAddedTax(file))).containsExactly("Pie 1000");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "Dish,Price with tax\nPie,11.30",
+        "All prices include tax\nDish,Price\nPie,11.30",
+        "Dish,Price\nPie,11.30 incl. tax"
+      })
+  void a_shop_that_adds_tax_never_gets_prices_that_include_it(String file) {
+    assertThat(withAddedTax(file).refused()).isEqualTo(FileRejectionReason.PRICES_WITH_TAX);
+  }
+
+  private static MenuImportResult withAddedTax(String file) {
+    return MenuFileReader.read(
+        file.getBytes(StandardCharsets.UTF_8),
+        Region.of("CA", "America/Toronto"),
+        PriceUnit.UNKNOWN,
+        ImportOverrides.NONE,
+        Language.english(),
+        true);
   }
 
   private static List<String> rates(MenuImportResult menu) {

@@ -41,6 +41,9 @@ public final class MenuFileText {
           Map.entry(
               "PRICES_WITHOUT_TAX",
               "The prices are marked as without tax. Write the prices that customers pay, or select their column, as in --column price=C."),
+          Map.entry(
+              "PRICES_WITH_TAX",
+              "The prices are marked as with tax, but this shop adds tax to its prices. Write the prices before tax, or select their column, as in --column price=C."),
           Map.entry("NO_SUCH_SHEET", "The file has no such sheet. --dry-run lists its sheets."),
           Map.entry(
               "NO_SUCH_COLUMN",

@@ -231,6 +231,10 @@ public record Vat(
         ordered.percents);
   }
 
+  public boolean hasNamedTaxes() {
+    return rates().anyMatch(rate -> !rate.taxes().isEmpty());
+  }
+
   public int optionCount() {
     return options.values().stream().mapToInt(Map::size).sum();
   }

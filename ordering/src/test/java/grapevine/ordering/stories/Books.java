@@ -1,6 +1,5 @@
 package grapevine.ordering.stories;
 
-
 import grapevine.common.region.Translator;
 import grapevine.ordering.TaxAmount;
 import grapevine.ordering.TaxRate;

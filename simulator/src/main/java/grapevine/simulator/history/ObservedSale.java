@@ -1,6 +1,5 @@
 package grapevine.simulator.history;
 
-
 import grapevine.ordering.TaxRate;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.PaymentPart;

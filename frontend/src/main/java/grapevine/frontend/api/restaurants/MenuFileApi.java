@@ -37,6 +37,8 @@ import grapevine.ordering.DerivedIds;
 import grapevine.ordering.accounts.Permission;
 import grapevine.ordering.restaurants.RestaurantConfiguration;
 import grapevine.ordering.restaurants.RestaurantEdit;
+import grapevine.ordering.restaurants.RestaurantQuery;
+import grapevine.ordering.restaurants.Vat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -180,8 +182,14 @@ final class MenuFileApi {
       byte[] body,
       ImportOptions wanted,
       boolean isDryRun) {
-    return reader
-        .run(() -> preview(call, body, wanted, kitchen, isDryRun))
+    // Only added tax and named taxes change how a file is read.
+    CompletableFuture<Vat> settings =
+        call.level() < FeatureLevel.TENTH
+            ? CompletableFuture.completedFuture(Vat.NONE)
+            : call.ask(new RestaurantQuery.GetVat(kitchen.restaurantId()))
+                .thenApply(seen -> seen.answer().vat());
+    return settings
+        .thenCompose(vat -> reader.run(() -> preview(call, body, wanted, kitchen, vat, isDryRun)))
         .thenCompose(
             file ->
                 isDryRun
@@ -198,13 +206,16 @@ final class MenuFileApi {
       byte[] body,
       ImportOptions wanted,
       RestaurantConfiguration kitchen,
+      Vat vat,
       boolean isDryRun) {
     Language language = call.request().language();
     MenuImportResult read =
-        MenuFileReader.read(body, call.region(), wanted.prices, wanted.corrections, language);
+        MenuFileReader.read(
+            body, call.region(), wanted.prices, wanted.corrections, language, vat.added());
     if (read.refused() != null) {
       return new Preview(read, List.of());
     }
+    read = VatImport.checked(read, vat, call.level(), language);
     read =
         call.level() < FeatureLevel.TENTH
             ? PlainDishes.withoutFreeChoicesAndLimits(
@@ -397,6 +408,8 @@ final class MenuFileApi {
               .formatted(currency.major(), currency.sign());
       case PRICES_WITHOUT_TAX ->
           "The prices are marked as without tax. Write the prices that customers pay, or choose their column, like column=price=C.";
+      case PRICES_WITH_TAX ->
+          "The prices are marked as with tax, but this shop adds tax to its prices. Write the prices before tax, or choose their column, like column=price=C.";
       case NO_SUCH_SHEET -> "The file has no such sheet. A dry run lists its sheets.";
       case NO_SUCH_COLUMN ->
           "A column that you chose is not in the file, or was chosen twice. A dry run lists its columns.";

@@ -1,9 +1,12 @@
 package grapevine.frontend.api.restaurants;
 
 import grapevine.common.Hash128;
+import grapevine.common.region.Language;
+import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.ApiCallContext;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.menus.ImportedDish;
+import grapevine.menus.MenuImportResult;
 import grapevine.ordering.TaxRate;
 import grapevine.ordering.restaurants.RestaurantEdit.MenuDish;
 import grapevine.ordering.restaurants.RestaurantQuery;
@@ -12,6 +15,7 @@ import grapevine.ordering.restaurants.Vat;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -24,6 +28,12 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class VatImport {
+  private static final String NAMED_TAXES =
+      "The file’s tax rates were not imported, because this shop’s taxes have names and a file has only one rate for each dish. Check the taxes of new dishes after saving.";
+
+  private static final String THIRD_DECIMAL =
+      "Tax rates with three decimals have to wait until the upgrade of all servers is finished. Import the file again afterwards.";
+
   private final String restaurantId;
   private final Set<String> itemIds;
   private final Map<String, TaxRate> rates = new TreeMap<>();
@@ -39,6 +49,29 @@ final class VatImport {
     }
   }
 
+  /**
+   * The file without the rates that the restaurant cannot take, and with a warning that says so.
+   */
+  static MenuImportResult checked(MenuImportResult file, Vat vat, int level, Language language) {
+    List<TaxRate> stated =
+        file.dishes().stream()
+            .map(ImportedDish::taxPercent)
+            .filter(Objects::nonNull)
+            .map(it -> TaxRate.ofPercent(it).orElseThrow())
+            .toList();
+    String warning;
+    if (!stated.isEmpty() && vat.hasNamedTaxes()) {
+      warning = NAMED_TAXES;
+    } else if (level < FeatureLevel.TENTH && stated.stream().anyMatch(TaxRate::needsTenthLevel)) {
+      warning = THIRD_DECIMAL;
+    } else {
+      return file;
+    }
+    return file.with(
+        file.dishes().stream().map(ImportedDish::withoutTaxRate).toList(),
+        List.of(language.text(warning, Map.of())));
+  }
+
   /** Call this after the menu is saved. */
   CompletableFuture<?> send(ApiCallContext call, Hash128 requestHash) {
     if (rates.isEmpty()) {
@@ -52,17 +85,12 @@ final class VatImport {
   }
 
   private CompletableFuture<?> set(ApiCallContext call, Hash128 requestHash, Vat today) {
-    // A file has only the sum of a dish's taxes, so the same sum leaves their names alone.
-    Map<String, TaxRate> changed = new TreeMap<>(rates);
-    changed
-        .entrySet()
-        .removeIf(it -> it.getValue().equals(TaxRate.sum(today.percents().get(it.getKey()))));
-    if (changed.isEmpty()) {
+    if (today.percents().entrySet().containsAll(rates.entrySet())) {
       return CompletableFuture.completedFuture(null);
     }
     Vat kept = today.only(itemIds, (dish, choice) -> true);
     Map<String, TaxRate> percents = new TreeMap<>(kept.percents());
-    percents.putAll(changed);
+    percents.putAll(rates);
     Vat vat =
         new Vat(
             kept.number(),

@@ -125,6 +125,30 @@ class KitchenWordsImportTest {
     assertThat(stored("max")).containsExactlyInAnyOrder("3", "2");
   }
 
+  @Test
+  void a_shop_that_adds_named_taxes_gets_the_prices_before_tax_and_keeps_its_taxes() {
+    importing("Dish,Price\nPie,9.00");
+    shop.put("/vat", "{'added':true,'rates':[{'of':'ALL_DISHES','name':'HST','percent':13}]}");
+
+    JsonNode done = importing("Dish,Price,Price with tax,Tax rate\nPie,10.00,10.50,5%");
+
+    assertThat(stored("pricePence")).containsExactly("1000");
+    assertThat(shop.get("/vat").at("/dishes/0/taxes/0/percent").asInt()).isEqualTo(13);
+    assertThat(done.path("reading").toString()).contains("tax rates were not imported");
+  }
+
+  @Test
+  void a_rate_with_three_decimals_waits_for_the_upgrade() {
+    String sheet = "Dish,Price,Tax rate\nPie,10.00,8.875%";
+    frontEnd.cluster().hasLevel(FeatureLevel.NINTH);
+    assertThat(importing(sheet).path("reading").toString()).contains("three decimals have to wait");
+    assertThat(shop.get("/vat").findValuesAsText("percent")).isEmpty();
+
+    frontEnd.cluster().hasLevel(FeatureLevel.TENTH);
+    importing(sheet);
+    assertThat(shop.get("/vat").findValuesAsText("percent")).containsExactly("8.875");
+  }
+
   private List<String> stored(String field) {
     return shop.get("/menu/items").findValuesAsText(field);
   }

@@ -1,12 +1,12 @@
 // @ts-check
 // The owner's view of the mailing list: the checkout's box, the download, and the removal of an address.
 
+import {ADDRESS} from '../contacts/email.js';
 import {saving} from '../restaurants/kitchen-form.js';
 import {hasDecimalComma} from '../shared/amounts.js';
 import {get, post, put} from '../shared/api.js';
 import {button, checkbox, field, fill, h, notice, saveAs, trying} from '../shared/dom.js';
 import {t} from '../shared/i18n.js';
-import {ADDRESS} from './email.js';
 
 const FILE_MILLIS = 120_000;
 

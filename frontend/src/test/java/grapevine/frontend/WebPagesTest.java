@@ -98,6 +98,7 @@ class WebPagesTest {
                   "erasure",
                   "contacts",
                   "orders",
+                  "shops",
                   "restaurants",
                   "printing",
                   "payments")),

@@ -6,6 +6,7 @@
  * @typedef {Tax & {netPence: number, taxPence: number}} TaxAmount
  * @typedef {{of: string, which?: string, option?: string}} Rated A dish, an option or a fee.
  * @typedef {Rated & {firstDay: string, name?: string, percent?: number}} Change
+ * @typedef {{kind: string, line?: number, name?: string, amountPence: number, taxes?: Tax[], followsFood?: boolean}} Piece A line of a breakdown.
  */
 
 /** @param {Rated} rated */

@@ -14,7 +14,7 @@ import {added, answered, changeLane, database, keyOfLane, lanes, loaded, sendUns
  * @typedef {Api<'Order'>} Order
  * @typedef {import('./queue-rules.js').Lane} Lane
  * @typedef {Pick<Api<'Quote'>, 'lines' | 'subtotalPence' | 'discountPence' | 'deliveryFeePence' | 'serviceFeePence' | 'tipPence' | 'totalPence' | 'arrival' | 'addedTax'>
- *   & {breakdown?: {lines?: import('../orders/staff-tax.js').Piece[]}}} Prices
+ *   & {breakdown?: {lines?: import('../dishes/tax-rates.js').Piece[]}}} Prices
  *
  * @typedef {object} Entry what staff have entered
  * @property {Api<'Restaurant'>} restaurant

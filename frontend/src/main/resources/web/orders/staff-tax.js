@@ -9,7 +9,7 @@ import {today} from '../shared/opening.js';
 /**
  * @typedef {import('../offline/device-orders.js').Prices} Prices
  * @typedef {import('../dishes/tax-rates.js').Tax} Tax
- * @typedef {{kind: string, line?: number, name?: string, amountPence: number, taxes?: Tax[], followsFood?: boolean}} Piece A line of a breakdown.
+ * @typedef {import('../dishes/tax-rates.js').Piece} Piece
  * @typedef {ReturnType<typeof ratesFor>} Rates
  */
 

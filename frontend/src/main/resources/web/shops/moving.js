@@ -59,7 +59,7 @@ const uncheckedItems = id => [
   {name: 'google', label: t('Change your link on Google'), href: 'https://business.google.com/',
     text: t('In your Business Profile, add your shop link for food orders, and remove your old provider.')},
   {name: 'export', label: t('Save your data from GloriaFood'), href: 'https://www.gloriafood.com/',
-    text: t('GloriaFood is said to close on 30 April 2027. Before then, export your clients and orders, save your photos, and note your hours, delivery zones and promotions.')},
+    text: t('GloriaFood is said to be closing. While you can, export your clients and orders, save your photos, and note your hours, delivery zones and promotions.')},
 ];
 
 /** @param {Item} item */

@@ -67,7 +67,7 @@ class WebPagesTest {
           Map.entry("payments", Set.of()),
           Map.entry("dishes", Set.of()),
           Map.entry("printing", Set.of()),
-          Map.entry("offline", Set.of("payments")),
+          Map.entry("offline", Set.of("dishes", "payments")),
           Map.entry(
               "orders",
               Set.of(

@@ -113,6 +113,11 @@ class SimulationTest {
   }
 
   @Test
+  void a_cent_that_staff_record_as_unpaid_stays_sold_after_a_full_refund() {
+    assertThat(new SeedCheck.Payments().apply(9801867L)).isNull();
+  }
+
+  @Test
   void a_credit_note_with_a_total_of_0_keeps_its_number() {
     assertThat(new SeedCheck.Payments().apply(9701052L)).isNull();
   }

@@ -244,7 +244,15 @@ public final class LedgerChecker {
             - (of(paid, PAID) - of(left, PAID))
             - slackPence
             - taxSlackPence;
-    long mostPence = sale.pricePence(order, refunds) + taxSlackPence;
+    // Below level 10, a correction after a refund starts from the rounded cash, so staff can record
+    // a few cents too little. No refund takes those off the sale.
+    long shortPence = sale.pricePence(order, List.of()) - of(paid, PAID) + roundedPence;
+    boolean isShort =
+        !notes.containsKey(order.id())
+            && !refunds.isEmpty()
+            && 0 < shortPence
+            && shortPence < sale.cashStep();
+    long mostPence = sale.pricePence(order, refunds) + taxSlackPence + (isShort ? shortPence : 0);
     require(
         Math.max(0, leastPence) <= soldPence && soldPence <= mostPence,
         WRONG_SALE,

@@ -74,11 +74,13 @@ final class ContactKinds {
       all.add(new GetContacts(person));
       all.add(new ConsentQuery.ListOwnConsents(Viewer.guest(person)));
     }
+    Viewer operator = new Viewer("a0", "a0", Role.OPERATOR);
     for (String restaurant : Universe.RESTAURANTS) {
       all.add(new ConsentQuery.GetConsentBox(restaurant));
+      all.add(new ConsentQuery.ListSubscribers(operator, restaurant, null));
       all.add(
-          new ConsentQuery.ListSubscribers(
-              new Viewer("a0", "a0", Role.OPERATOR), restaurant, null));
+          new ConsentQuery.PrepareWithdrawal(
+              operator, true, restaurant, IDS.get(0) + "@example.com", Universe.NOW));
     }
     return all;
   }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.ordering.Bounds;
 import grapevine.ordering.Query;
+import grapevine.ordering.TaxRate;
 import grapevine.ordering.text.EmailParser;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -94,7 +95,9 @@ class ContractBoundsTest {
     assertLimit(Bounds.FAVOURITES, "Favourites.items");
     assertLimit(Bounds.CUISINES, "ProfileEdit.cuisines");
     assertLimit(Bounds.ADDRESSES, "PostcodePlace.addresses");
-    assertLimit(Bounds.MENU_DISHES + Bounds.DISHES_ADDED + 1, "VatRequest.rates");
+    assertLimit(
+        (1 + TaxRate.TAXES_MAX) * (Bounds.MENU_DISHES + Bounds.DISHES_ADDED + 1),
+        "VatRequest.rates");
   }
 
   /** A place is a schema, a field such as {@code Schema.field}, or {@code ?Parameter}. */

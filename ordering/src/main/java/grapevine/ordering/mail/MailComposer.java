@@ -266,7 +266,10 @@ record MailComposer(
     rows.addAll(offDelivery);
     addIfAny(rows, translator.text("Service fee"), receipt.serviceFeePence());
     if (receipt.addedTax() != null) {
-      receipt.addedTax().taxes().forEach(added -> rows.add(row(label(added), added.taxPence())));
+      receipt
+          .addedTax()
+          .taxes()
+          .forEach(added -> rows.add(row(label(added, quotes), added.taxPence())));
     }
     addIfAny(rows, translator.text("Tip"), receipt.tipPence());
     rows.add(row(translator.text("Total"), receipt.totalPence()));
@@ -288,8 +291,10 @@ record MailComposer(
     return String.join("\n", rows);
   }
 
-  private String label(TaxAmount added) {
-    String name = added.tax().nameOr(Translator.capitalised(translator.taxName()));
+  /** The name of a tax is one of the restaurant's own words. */
+  private String label(TaxAmount added, boolean quotes) {
+    String usual = Translator.capitalised(translator.taxName());
+    String name = quotes ? added.tax().nameOr(usual) : usual;
     return TextCleaner.plain(name) + " " + translator.percent(added.percent().percent());
   }
 

@@ -101,6 +101,22 @@ class MailComposerTest {
   }
 
   @Test
+  void added_taxes_stand_above_the_total_and_have_their_names_only_in_a_mail_that_may_quote() {
+    Order order = order(NotificationType.PLACED, FulfilmentType.DELIVERY, null, null);
+    String added =
+        """
+        {"pence":149,"taxes":[{"name":"Visit me","percent":13.5,"netPence":1101,"taxPence":149}]}""";
+    Translator english = Translator.english(Region.byDefault());
+
+    assertThat(mail(NotificationType.PLACED, order, english, true, added).text())
+        .contains("Visit me 13.5%: £1.49\nTip: £1.00\nTotal: £12.50")
+        .doesNotContain("Includes");
+    assertThat(mail(NotificationType.PLACED, order, english, false, added).text())
+        .contains("VAT 13.5%: £1.49")
+        .doesNotContain("Visit me");
+  }
+
+  @Test
   void a_preset_reason_is_translated_and_a_typed_one_never() {
     assertThat(cancelledFor("No proof of age was shown")).contains("geen leeftijdsbewijs getoond");
     assertThat(cancelledFor("Dishes")).contains("Opgegeven reden: Dishes");
@@ -121,14 +137,23 @@ class MailComposerTest {
 
   private static Mail mail(
       NotificationType occasion, Order order, Translator translator, boolean quotes) {
+    return mail(occasion, order, translator, quotes, "null");
+  }
+
+  private static Mail mail(
+      NotificationType occasion,
+      Order order,
+      Translator translator,
+      boolean quotes,
+      String addedTax) {
     String receipt =
         """
         {"kind":"RECEIPT","orderId":"%s","number":"7","status":"%s",
         "seller":{"name":"%s","vatNumber":"123"},"lines":[],"subtotalPence":1000,"discountPence":50,
-        "deliveryFeePence":100,"serviceFeePence":100,"tipPence":100,"totalPence":1250,
+        "deliveryFeePence":100,"serviceFeePence":100,"tipPence":100,"totalPence":1250,"addedTax":%s,
         "vat":[{"percent":13.5,"grossPence":1250,"vatPence":149}],"paid":[],"refunds":[],"notes":[]}
         """
-            .formatted(ID, order.status(), NAME);
+            .formatted(ID, order.status(), NAME, addedTax);
     OrderStatusText news =
         OrderStatusText.of(order, read(receipt, Receipt.class), null, "0123", translator);
     return composer(translator).ofOrder(notification(occasion), order, news, quotes, null);

@@ -42,7 +42,14 @@ record AmendmentPricing(BasketQueryHandler baskets) {
     Translator translator = Translator.of(baskets.facts().region(), prepare.language());
     Quote quote =
         baskets
-            .shownBasket(restaurant.get(), basket, channel, limits, prepare.atMillis(), translator)
+            .shownBasket(
+                restaurant.get(),
+                basket,
+                channel,
+                limits,
+                vatFor(order),
+                prepare.atMillis(),
+                translator)
             .quote();
     Answer prepared =
         new OrderQuery.PreparedAmendment(
@@ -116,7 +123,7 @@ record AmendmentPricing(BasketQueryHandler baskets) {
     Region region = baskets.facts().region();
     long subtotal = order.subtotalPence() + added.subtotalPence();
     long forMillis = Objects.requireNonNullElse(basket.wantedAtMillis(), prepare.atMillis());
-    Vat stated = Vat.of(restaurant.id(), baskets.facts());
+    Vat stated = vatFor(order);
     Vat vat = stated.applies() ? stated.on(BusinessDay.at(forMillis, region.zone())) : Vat.NONE;
     Integer metres = restaurant.metresTo(baskets.placeOf(basket, region, prepare.atMillis()));
     return new Fulfilment(
@@ -130,5 +137,10 @@ record AmendmentPricing(BasketQueryHandler baskets) {
         isNewService
             ? DriverPolicy.of(restaurant.id(), baskets.facts())
             : Objects.requireNonNullElse(order.drivers(), DriverPolicy.PUBLIC));
+  }
+
+  /** Today's rates. Whether they are added stays as it was when the order was placed. */
+  private Vat vatFor(Order order) throws CommittedState.Outdated {
+    return Vat.of(order.restaurantId(), baskets.facts()).withAdded(order.breakdown().taxAdded());
   }
 }

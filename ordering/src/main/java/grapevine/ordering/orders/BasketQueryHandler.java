@@ -348,7 +348,7 @@ public record BasketQueryHandler(
         left.quote.with(BasketAvailability.voucherUsedUp(translator)), left.offers, limits);
   }
 
-  PricedBasket shownBasket(
+  private PricedBasket shownBasket(
       Restaurant restaurant,
       QuoteRequest request,
       Channel channel,
@@ -356,8 +356,20 @@ public record BasketQueryHandler(
       long atMillis,
       Translator translator)
       throws CommittedState.Outdated {
-    Optional<PostcodePositionEstimate> place = placeOf(request, translator.region(), atMillis);
     Vat stated = committed.level() < FeatureLevel.SEVENTH ? null : Vat.of(restaurant.id(), facts);
+    return shownBasket(restaurant, request, channel, limits, stated, atMillis, translator);
+  }
+
+  PricedBasket shownBasket(
+      Restaurant restaurant,
+      QuoteRequest request,
+      Channel channel,
+      BasketAvailability limits,
+      Vat stated,
+      long atMillis,
+      Translator translator)
+      throws CommittedState.Outdated {
+    Optional<PostcodePositionEstimate> place = placeOf(request, translator.region(), atMillis);
     Vat vat =
         stated != null && channel == Channel.TABLE
             ? stated.on(BusinessDay.at(atMillis, translator.region().zone())).atTable()

@@ -146,6 +146,21 @@ public record Vat(
     return added || number != null;
   }
 
+  /** The same rates, either added to the prices or included in them. */
+  public Vat withAdded(boolean isAdded) {
+    return new Vat(
+        number,
+        name,
+        address,
+        deliveryPercent,
+        percents,
+        servicePercent,
+        options,
+        changes,
+        tablePercents,
+        isAdded);
+  }
+
   /** The settings on this day: changes up to the day are applied, and later ones still wait. */
   public Vat on(BusinessDay day) {
     String date = day.date().toString();

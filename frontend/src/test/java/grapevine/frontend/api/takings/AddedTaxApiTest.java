@@ -75,6 +75,8 @@ class AddedTaxApiTest {
                 .download(files + "quickbooks?salesAccount=S&vatAccount=T&cardAccount=C")
                 .lines())
         .anyMatch(line -> line.endsWith(",T,,1.38,Takings: GST at 5%,CAD"));
+    assertThat(owner().download(files + "xero?salesAccount=S&taxRate=5=Low&taxRate=15=Both"))
+        .contains(",1,8.63,,S,Both,1.13,", ",1,21.00,,S,Low,1.00,");
   }
 
   @Test
@@ -101,6 +103,31 @@ class AddedTaxApiTest {
   }
 
   @Test
+  void a_failed_id_check_takes_off_the_drink_with_its_taxes_as_the_order_has_announced() {
+    add(GST_AND_PST);
+    shop.put("/menu/items/" + wine, "{'rules':{'adultsOnly':true}}");
+    JsonNode order = order(pizza, wine);
+    assertThat(order.at("/checkId/restToCollectPence").asInt()).isEqualTo(2100);
+
+    shop.work(order.path("id").asText(), "accept", "prepare", "ready", "fail-id-check");
+
+    assertThat(done(owner().get(of(order))).path("toCollectPence").asInt()).isEqualTo(2100);
+  }
+
+  @Test
+  void an_order_without_tax_gets_none_on_a_new_dish_after_added_tax_is_turned_on() {
+    JsonNode order = order(pizza);
+    shop.work(order.path("id").asText(), "accept");
+    add(GST_AND_PST);
+
+    JsonNode amended =
+        done(post(of(order) + "/amend", "{'lines':" + shop.basket(wine).path("lines") + "}"));
+
+    assertThat(amended.path("totalPence").asInt()).isEqualTo(2750);
+    assertThat(amended.findValues("taxPence")).isEmpty();
+  }
+
+  @Test
   void added_tax_waits_for_level_10() {
     frontEnd.cluster().hasLevel(FeatureLevel.NINTH);
 
@@ -118,6 +145,16 @@ class AddedTaxApiTest {
         post(
             "/v1/counter-orders",
             body.formatted(shop.id(), shop.basket(dishes).path("lines"), method)));
+  }
+
+  private JsonNode order(String... dishes) {
+    return done(
+        shop.order(
+            "ann",
+            shop.basket(dishes)
+                .put("postcode", "V6B 1A1")
+                .put("paymentMethod", "CARD_AT_DOOR")
+                .put("ageConfirmed", true)));
   }
 
   private HttpAnswer post(String path, String body) {

@@ -52,6 +52,11 @@ public final class Order extends Document {
     return number("totalPence");
   }
 
+  /** The tax on top of the menu's prices, in pence, which the total includes; else 0. */
+  public long addedTaxPence() {
+    return at("addedTax").path("pence").asLong();
+  }
+
   /** How the customer pays; empty if payment is at the door and no method was chosen. */
   public Optional<PaymentMethod> paymentMethod() {
     return PaymentMethod.of(at("payment").path("method").asText());

@@ -23,6 +23,11 @@ public final class Quote extends Document {
     return number("totalPence");
   }
 
+  /** The tax on top of the menu's prices, in pence, which the total includes; else 0. */
+  public long addedTaxPence() {
+    return at("addedTax").path("pence").asLong();
+  }
+
   /** The fee for the delivery, in pence, which the total includes. */
   public long deliveryFeePence() {
     return number("deliveryFeePence");

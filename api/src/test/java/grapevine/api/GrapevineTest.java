@@ -57,6 +57,19 @@ class GrapevineTest {
   }
 
   @Test
+  void added_tax_is_0_unless_the_answer_has_it() throws Exception {
+    assertThat(cluster.quoted().addedTaxPence()).isZero();
+
+    String taxed = "{\"addedTax\":{\"pence\":213,\"taxes\":[]}}";
+    cluster.first.enqueue(json(200, taxed).build());
+    Quote quote = cluster.user.quote(Basket.forCollection("vine"));
+    cluster.first.enqueue(json(201, taxed).build());
+
+    assertThat(quote.addedTaxPence()).isEqualTo(213);
+    assertThat(cluster.user.place(quote).addedTaxPence()).isEqualTo(213);
+  }
+
+  @Test
   void the_way_of_payment_goes_with_the_order_and_not_with_its_quote() throws Exception {
     cluster.first.enqueue(
         json(200, "{\"paymentMethods\":[\"ONLINE\",\"LATER_WAY\"]}")

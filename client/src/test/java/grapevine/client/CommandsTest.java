@@ -5,6 +5,7 @@ import static grapevine.client.ClientFixture.problem;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.release.FeatureLevel;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -205,6 +206,23 @@ class CommandsTest extends ClientTestBase {
     client.respond(ApiBodies.QUOTE_REFUSED);
     assertThat(client.runFirst("quote", "r-1", "--postcode", "DH1 3LE", "--item", "i-1")).isZero();
     assertThat(client.out).contains("! Add 5.75", "BELOW_MINIMUM", "cannot be ordered");
+  }
+
+  @Test
+  void a_quote_and_an_order_show_added_tax_above_the_total() {
+    String taxed =
+        """
+        "vat":[{"percent":10,"grossPence":3287,"vatPence":299}],"totalPence":3287,\
+        "addedTax":{"pence":299,"taxes":[{"name":"HST","percent":10,"netPence":2988,"taxPence":299}]}""";
+    for (String body : List.of(ApiBodies.QUOTE, ApiBodies.ORDER)) {
+      client.respond(body.replace("\"totalPence\":2988", taxed));
+    }
+    String rows = "HST 10%[ .]+\u00a32.99\\s+Total[ .]+\u00a332.87";
+
+    client.runFirst("quote", "r-1", "--collection", "--item", "i-3");
+    assertThat(client.out).containsPattern(rows).doesNotContain("Includes");
+    client.runFirst("show", "o-77");
+    assertThat(client.out).containsPattern(rows).doesNotContain("Includes");
   }
 
   @Test

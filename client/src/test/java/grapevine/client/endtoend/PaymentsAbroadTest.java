@@ -27,9 +27,14 @@ class PaymentsAbroadTest {
   @AutoClose private StripeShop stripe;
 
   @ParameterizedTest
-  @CsvSource({"JP, 150-0001, jpy, 917", "NL, 1012 AB, eur, 9.17"})
+  @CsvSource({
+    "JP, 150-0001, jpy, false, 1250, 917",
+    "NL, 1012 AB, eur, false, 1250, 9.17",
+    "IE, D02 X285, eur, true, 1363, 10.30"
+  })
   void an_order_is_paid_refunded_and_booked_in_the_region_s_currency(
-      String country, String postcode, String currency, String kept) throws Exception {
+      String country, String postcode, String currency, boolean addsTax, long charged, String kept)
+      throws Exception {
     frontEnd.cluster().beginIn(Region.of(country, null));
     frontEnd.cluster().reportAllChanges();
     stripe = new StripeShop(frontEnd);
@@ -41,6 +46,7 @@ class PaymentsAbroadTest {
     shop.put(
         "/vat",
         "{'number':'1234567890123','address':'Here','rates':[{'of':'HEADING','which':'Hot','percent':9}]}");
+    shop.put("/vat", "{'added':" + addsTax + "}");
 
     String id =
         done(shop.order(
@@ -58,7 +64,7 @@ class PaymentsAbroadTest {
 
     Payment payment = stripe.payment(id);
     assertThat(payment.terms().currency()).isEqualTo(currency);
-    assertThat(payment.capturedPence()).isEqualTo(1250);
+    assertThat(payment.capturedPence()).isEqualTo(charged);
     assertThat(payment.refundedPence()).isEqualTo(333);
     Path ledger = folder.resolve("ledger.csv");
     Files.writeString(

@@ -3,6 +3,7 @@ package grapevine.client.ticket;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.ibm.icu.util.ULocale;
 import grapevine.client.json.Dish;
@@ -105,6 +106,19 @@ class TicketRendererTest {
     assertThat(text(forBag(tickets, order)))
         .filteredOn(line -> line.contains("VAT") || line.contains("Bun"))
         .containsExactly("Includes VAT at 13.5%: \u00a32.02");
+  }
+
+  @Test
+  void a_bag_has_added_taxes_above_the_total_and_includes_none() {
+    ObjectNode order = (ObjectNode) order("Ada", "", line(2, "Pie"));
+    order.withArray("vat").addObject().put("percent", 14.975).put("vatPence", 255);
+    ArrayNode taxes = order.putObject("addedTax").putArray("taxes");
+    taxes.addObject().put("percent", 5).put("taxPence", 85);
+    taxes.addObject().put("name", "QST").put("percent", 9.975).put("taxPence", 170);
+
+    assertThat(text(forBag(tickets, order)))
+        .containsSequence("VAT 5%: \u00a30.85", "QST 9.975%: \u00a31.70", "Total: \u00a317.50")
+        .noneMatch(line -> line.startsWith("Includes"));
   }
 
   @ParameterizedTest

@@ -81,6 +81,11 @@ final class GeneratedRecords {
         records.add(next(operation, true, Samples.callId("erasure" + forced)));
       }
     }
+    if (universe.chance(0.2)) {
+      for (Operation operation : KitchenKinds.dishWithOption(universe)) {
+        records.add(next(operation, false, Samples.callId("option" + causal)));
+      }
+    }
     for (int i = 0; i < count; i++) {
       records.add(next(universe.pick(USUAL)));
     }

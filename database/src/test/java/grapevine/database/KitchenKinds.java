@@ -8,6 +8,7 @@ import grapevine.ordering.TaxRate;
 import grapevine.ordering.offers.Offer;
 import grapevine.ordering.offers.Reward;
 import grapevine.ordering.offers.SetOffer;
+import grapevine.ordering.orders.BasketLine;
 import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.restaurants.AutoPause;
 import grapevine.ordering.restaurants.Availability;
@@ -38,6 +39,10 @@ final class KitchenKinds {
           OpeningHours.always(),
           OpeningHours.ofTemplate(Map.of("mon-sun", List.of(OFTEN))),
           OpeningHours.ofTemplate(Map.of()));
+
+  /** Its choice is free if the option's group says so. */
+  static final BasketLine WITH_CHOICE =
+      new BasketLine(Universe.DISHES.get(0), 1, List.of(GROUP + "_hot"));
 
   private KitchenKinds() {}
 
@@ -178,6 +183,15 @@ final class KitchenKinds {
                 some.millis()));
   }
 
+  /** Chance would seldom give one dish an option. With these, {@link #WITH_CHOICE} has a price. */
+  static List<Operation> dishWithOption(Universe some) {
+    String id = Universe.RESTAURANTS.get(0);
+    return List.of(
+        new RestaurantEdit.SetOptionGroup(id, GROUP, group(some), Universe.NOW),
+        new RestaurantEdit.EditDish(
+            id, WITH_CHOICE.itemId(), dish(some, List.of(GROUP)), Universe.NOW));
+  }
+
   private static Menu.Option group(Universe some) {
     return new Menu.Option(
             GROUP,
@@ -242,6 +256,10 @@ final class KitchenKinds {
   }
 
   private static DishDetails dish(Universe some) {
+    return dish(some, some.chance(0.5) ? List.of(GROUP) : List.of());
+  }
+
+  private static DishDetails dish(Universe some, List<String> groups) {
     return new DishDetails(
         "Sides",
         some.text(),
@@ -252,7 +270,7 @@ final class KitchenKinds {
         null,
         null,
         null,
-        some.chance(0.5) ? List.of(GROUP) : List.of(),
+        groups,
         null,
         some.chance(0.5) ? "18" : null,
         some.chance(0.5) ? "咖喱鸡" : null);

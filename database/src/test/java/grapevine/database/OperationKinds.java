@@ -35,6 +35,7 @@ import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.orders.OrderTiming;
 import grapevine.ordering.orders.OrderTransition;
 import grapevine.ordering.orders.PlaceOrder;
+import grapevine.ordering.orders.PriceBreakdown;
 import grapevine.ordering.orders.QuarterHour;
 import grapevine.ordering.orders.QuotedLine;
 import grapevine.ordering.orders.RefundOrder;
@@ -210,6 +211,9 @@ final class OperationKinds {
     long price = 400L + some.below(2);
     String voucher = some.chance(0.5) ? some.pick(Universe.VOUCHERS) : null;
     long discount = voucher == null ? 0 : 100;
+    QuotedLine line =
+        new QuotedLine(item, item, quantity, price, quantity * price, TaxedLines.CHOICES);
+    PriceBreakdown taxed = some.chance(0.3) ? TaxedLines.breakdown(line, discount) : null;
     return new PlaceOrder(
         Universe.orderId(call),
         some.pick(Universe.CUSTOMERS),
@@ -219,13 +223,13 @@ final class OperationKinds {
         "The Bun",
         some.chance(0.7) ? FulfilmentType.DELIVERY : FulfilmentType.COLLECTION,
         null,
-        List.of(new QuotedLine(item, item, quantity, price, quantity * price, List.of())),
+        List.of(line),
         quantity * price,
         discount,
         0,
         0,
         0,
-        quantity * price - discount,
+        quantity * price - discount + (taxed == null ? 0 : taxed.taxPence()),
         voucher,
         null,
         some.text(),
@@ -240,7 +244,7 @@ final class OperationKinds {
                 some.chance(0.5) ? some.text() : null,
                 some.pick(List.of(DriverPolicy.values()))),
         some.chance(0.2) ? true : null,
-        PaymentKinds.billing(some),
+        PaymentKinds.billing(some, taxed),
         some.chance(0.5) ? true : null);
   }
 

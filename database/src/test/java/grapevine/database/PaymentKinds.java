@@ -29,6 +29,7 @@ import grapevine.ordering.orders.PayAtDoor;
 import grapevine.ordering.orders.PaymentPart;
 import grapevine.ordering.orders.PlaceOrder;
 import grapevine.ordering.orders.Postings;
+import grapevine.ordering.orders.PriceBreakdown;
 import grapevine.ordering.orders.QuotedLine;
 import grapevine.ordering.orders.RefundOrder;
 import grapevine.ordering.orders.RemoveOrderItems;
@@ -164,14 +165,16 @@ final class PaymentKinds {
   }
 
   private static Operation amendment(Universe some, CallId call) {
-    QuotedLine tea = new QuotedLine(some.pick(Universe.ITEMS), "Tea", 1, 150, 150, List.of());
+    QuotedLine tea =
+        new QuotedLine(some.pick(Universe.ITEMS), "Tea", 1, 150, 150, TaxedLines.CHOICES);
+    boolean addsTea = some.chance(0.7);
     return new AmendOrder(
         order(some),
         RESTAURANT,
         Hash128.of(call).hex(),
         1 + some.below(2),
-        some.chance(0.7) ? List.of(tea) : List.of(),
-        null,
+        addsTea ? List.of(tea) : List.of(),
+        addsTea && some.chance(0.5) ? TaxedLines.breakdown(tea, 0) : null,
         some.chance(0.3) ? new DeliverTo(some.pick(Universe.NAMES), some.text(), null, null) : null,
         null,
         null,
@@ -186,7 +189,8 @@ final class PaymentKinds {
   private static Fulfilment fulfilment(Universe some) {
     FulfilmentType service = some.pick(List.of(FulfilmentType.values()));
     long feePence = service == FulfilmentType.DELIVERY ? 200L + some.below(2) : 0;
-    return new Fulfilment(service, feePence, 0, null, null, null, null, DriverPolicy.PUBLIC);
+    TaxRate rate = some.chance(0.5) ? TaxedLines.TWO_TAXES : null;
+    return new Fulfilment(service, feePence, 0, rate, null, null, null, DriverPolicy.PUBLIC);
   }
 
   /** The closing of a hand-over at feature level 10. */
@@ -280,13 +284,28 @@ final class PaymentKinds {
                 some.millis()));
   }
 
-  static OrderBillingTerms billing(Universe some) {
-    if (some.chance(0.7)) {
+  /**
+   * @param taxed null if no tax is added
+   */
+  static OrderBillingTerms billing(Universe some, PriceBreakdown taxed) {
+    if (taxed == null && some.chance(0.7)) {
       return null;
     }
-    return some.chance(0.5)
-        ? online()
-        : new OrderBillingTerms(some.pick(AT_DOOR), null, null, null);
+    OrderBillingTerms terms =
+        some.chance(0.5) ? online() : new OrderBillingTerms(some.pick(AT_DOOR), null, null, null);
+    return new OrderBillingTerms(
+        terms.method(),
+        terms.account(),
+        terms.returnUrl(),
+        null,
+        taxed,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null);
   }
 
   /** An online order. With {@link #paidBook}, it has a past that chance would seldom give it. */

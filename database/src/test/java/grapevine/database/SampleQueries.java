@@ -153,7 +153,7 @@ final class SampleQueries {
         Universe.RESTAURANTS.get(0),
         FulfilmentType.COLLECTION,
         null,
-        List.of(new BasketLine(Universe.ITEMS.get(0), 1, List.of())),
+        List.of(new BasketLine(Universe.ITEMS.get(0), 1, List.of()), KitchenKinds.WITH_CHOICE),
         Universe.VOUCHERS.get(0),
         0);
   }

@@ -21,6 +21,7 @@ final class LoyverseReader {
   private static final String[] NAME = {"name", "item"};
   private static final Pattern OPTION =
       Pattern.compile("op[ctzç]|vari|опци|вариант|オプション|选项|選項|옵션");
+  private static final Pattern VALUE = Pattern.compile("val(u|or|eur)|wert|waarde");
 
   private LoyverseReader() {}
 
@@ -56,7 +57,10 @@ final class LoyverseReader {
     dishes.values().forEach(dish -> dish.addTo(table.findings, PriceUnit.POUNDS));
   }
 
-  /** In any language, an option's columns have its number, and the name is before the value. */
+  /**
+   * In any language, an option's columns have its number. If neither is known as the value, the
+   * last one is.
+   */
   private static List<Pair> properties(Columns columns) {
     List<Pair> pairs = new ArrayList<>();
     for (String number : List.of("1", "2", "3")) {
@@ -67,8 +71,11 @@ final class LoyverseReader {
               .boxed()
               .toList();
       if (!numbered.isEmpty()) {
-        int value = columns.place("option " + number + " value");
-        int last = value >= 0 ? value : numbered.get(numbered.size() - 1);
+        int last =
+            numbered.stream()
+                .filter(column -> VALUE.matcher(columns.name(column).bare()).find())
+                .findFirst()
+                .orElse(numbered.get(numbered.size() - 1));
         pairs.add(
             new Pair(numbered.stream().filter(one -> one != last).findFirst().orElse(-1), last));
       }

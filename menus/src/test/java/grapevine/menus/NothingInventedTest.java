@@ -36,6 +36,15 @@ class NothingInventedTest {
     assertThat(columns(menu)).noneMatch(column -> column.endsWith("?"));
   }
 
+  @Test
+  void a_loyverse_export_keeps_its_sizes_when_its_columns_are_moved() {
+    MenuImportResult menu =
+        read(
+            "Handle,Nombre,Opción 1 valor,Opción 1 nombre,Precio [shop]\npizza,Pizza,Small,Size,8\npizza,,Large,,12");
+
+    assertThat(options(menu.dishes().get(0))).containsExactly("VARIANTS Size: Small 0, Large 400");
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {

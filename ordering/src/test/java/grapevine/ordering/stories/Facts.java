@@ -155,8 +155,9 @@ record Facts(
     if (a == Step.VOID && b.isHandOver()) {
       return List.of(ab, ab.at(Stage.HANDED_OVER));
     }
-    Facts ba = after(b, bLinePence, this).after(a, aLinePence, this).refundOnlineExcess();
-    return needsMajority(a) ? List.of(ab) : List.of(ab, ba);
+    return needsMajority(a)
+        ? List.of(ab)
+        : List.of(ab, after(b, bLinePence, this).after(a, aLinePence, this).refundOnlineExcess());
   }
 
   boolean needsMajority(Step step) {

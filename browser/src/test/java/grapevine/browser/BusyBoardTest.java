@@ -40,25 +40,12 @@ class BusyBoardTest {
   private static final RunningCluster cluster = new RunningCluster(() -> folder, 1, 1);
 
   private static final Map<Integer, JsonNode> menu = new HashMap<>();
-  private static String home;
-  private static String id;
-  private static String[] owner;
+  private static DurhamShop shop;
   @AutoClose private final Browser browser = Browser.open(Browser.TABLET);
 
   @BeforeAll
   static void openTheShop() {
-    home = cluster.frontEnd(1);
-    Workers.account(home, "Mei", "RESTAURANT");
-    owner = Workers.session(home, "Mei");
-    String profile = "{'name':'Golden Lotus','postcode':'DH1 3LE','outcodes':['DH1']}";
-    id = send("POST", "/v1/restaurants", profile).path("restaurantId").asText();
-    atShop("PUT", "/hours", "{'hours':'24/7'}");
-    atShop("PUT", "/drivers", "{'drivers':'OWN'}");
-    atShop("PUT", "/payments", "{'methods':['CASH','CARD_AT_DOOR']}");
-    atShop(
-        "PUT",
-        "/terms",
-        "{'minimumOrderPence':0,'bands':[{'minimumAmountPence':0,'feePence':200}]}");
+    shop = new DurhamShop(cluster.frontEnd(1), "Golden Lotus", "Mei");
     addDish(4, "Spring Rolls", "春卷", 420, "");
     addDish(13, "Chicken & Sweetcorn Soup", "鸡粟米汤", 380, "");
     addDish(18, "Chicken Curry", "咖喱鸡", 950, RICE);
@@ -80,11 +67,11 @@ class BusyBoardTest {
 
   @BeforeEach
   void openTheBoard() {
-    Workers.clearBoard(home, id, owner);
+    Workers.clearBoard(shop.home, shop.id, shop.owner);
     // A headless browser may lose its wake lock, and the warning would move cards.
     browser.beforePages(
         "Object.defineProperty(navigator, 'wakeLock', {value: {request: async () => ({released: false, release() {}})}})");
-    Workers.logIn(browser, home + "/kitchen", "Mei");
+    Workers.logIn(browser, shop.home + "/kitchen", "Mei");
     browser.click("#restaurants a");
     browser.click("#alarm .answers .quiet");
     browser.awaitText("#live", "Live");
@@ -151,7 +138,8 @@ class BusyBoardTest {
         "window.realNow = performance.now; const at = performance.now(); performance.now = () => at");
     browser.click(".cooking h2");
 
-    send("POST", "/v1/orders/" + orders.get(0) + "/amend", "{'lines':[%s]}".formatted(line(1, 4)));
+    shop.send(
+        "POST", "/v1/orders/" + orders.get(0) + "/amend", "{'lines':[%s]}".formatted(line(1, 4)));
     browser.awaitText(first + ".cut", "Added: 1 × 春卷 #4");
     assertThat(browser.find(below).getRect()).isEqualTo(before);
 
@@ -171,7 +159,7 @@ class BusyBoardTest {
     Workers.look(browser, "reasons");
     browser.click("//button[.='A dish has sold out.']");
     browser.awaitText("[data-opened] .stands", "Declined");
-    assertThat(Workers.seen(home, rejected, owner).findValuesAsText("reason"))
+    assertThat(Workers.seen(shop.home, rejected, shop.owner).findValuesAsText("reason"))
         .containsExactly("A dish has sold out.");
     browser.click(Workers.pressOpened(rejected, "close"));
 
@@ -211,7 +199,7 @@ class BusyBoardTest {
   }
 
   private static void voidSale(String sale) {
-    send("POST", "/v1/orders/" + sale + "/void", "{'reason':'Undone at once'}");
+    shop.send("POST", "/v1/orders/" + sale + "/void", "{'reason':'Undone at once'}");
   }
 
   private static void addDish(
@@ -220,7 +208,7 @@ class BusyBoardTest {
         "{'category':'Menu','number':'%d','name':'%s','kitchenName':'%s','pricePence':%d,'allergens':['gluten'],'options':[%s]}";
     menu.put(
         number,
-        atShop("POST", "/menu/items", dish.formatted(number, name, inKitchen, pence, options)));
+        shop.at("POST", "/menu/items", dish.formatted(number, name, inKitchen, pence, options)));
   }
 
   private static JsonNode dish(int number) {
@@ -263,27 +251,20 @@ class BusyBoardTest {
         """
         {'restaurantId':'%s','service':'%s','postcode':'DH1 3LE','paymentMethod':'CASH','note':'%s','lines':%s,
         'deliverTo':{'name':'%s','line1':'1 North Road','phone':'0191 496 0000'}}""";
-    return send("POST", "/v1/orders", order.formatted(id, service, note, List.of(lines), name))
+    return shop.send(
+            "POST", "/v1/orders", order.formatted(shop.id, service, note, List.of(lines), name))
         .path("id")
         .asText();
   }
 
   private static String sell(String... lines) {
     String sale = "{'restaurantId':'%s','paymentMethod':'CASH','lines':%s}";
-    return send("POST", "/v1/counter-orders", sale.formatted(id, List.of(lines)))
+    return shop.send("POST", "/v1/counter-orders", sale.formatted(shop.id, List.of(lines)))
         .path("id")
         .asText();
   }
 
   private static void work(String order, String... commands) {
-    Stream.of(commands).forEach(command -> Workers.move(home, order, command, owner));
-  }
-
-  private static JsonNode atShop(String method, String path, String json) {
-    return send(method, "/v1/restaurants/" + id + path, json);
-  }
-
-  private static JsonNode send(String method, String path, String json) {
-    return Customer.send(method, home + path, json.replace('\'', '"'), owner);
+    Stream.of(commands).forEach(command -> Workers.move(shop.home, order, command, shop.owner));
   }
 }

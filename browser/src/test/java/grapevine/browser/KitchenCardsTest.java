@@ -41,31 +41,18 @@ class KitchenCardsTest {
   private static final RunningCluster cluster = new RunningCluster(() -> folder, 1, 1);
 
   private static final Map<String, JsonNode> menu = new HashMap<>();
-  private static String home;
-  private static String id;
-  private static String[] owner;
+  private static DurhamShop shop;
   @AutoClose private final Browser browser = Browser.open(Browser.TABLET);
 
   @BeforeAll
   static void openTheShop() {
-    home = cluster.frontEnd(1);
-    Workers.account(home, "Mo", "RESTAURANT");
-    owner = Workers.session(home, "Mo");
-    String profile = "{'name':'Forno Rosso','postcode':'DH1 3LE','outcodes':['DH1']}";
-    id = send("POST", "/v1/restaurants", profile).path("restaurantId").asText();
-    atShop("PUT", "/hours", "{'hours':'24/7'}");
-    atShop("PUT", "/drivers", "{'drivers':'OWN'}");
-    atShop("PUT", "/payments", "{'methods':['CASH','CARD_AT_DOOR']}");
-    atShop(
-        "PUT",
-        "/terms",
-        "{'minimumOrderPence':0,'bands':[{'minimumAmountPence':0,'feePence':200}]}");
+    shop = new DurhamShop(cluster.frontEnd(1), "Forno Rosso", "Mo");
     DISHES.forEach(KitchenCardsTest::addDish);
     String sauce =
         "{'name':'Sauce','min':1,'max':1,'choices':[{'name':'Chilli'},{'name':'Garlic'}]}";
     addDish(
         "{'category':'Kebabs','name':'Lamb Doner','pricePence':750,'optionGroupIds':[%s]}"
-            .formatted(atShop("POST", "/menu/option-groups", sauce).path("id")));
+            .formatted(shop.at("POST", "/menu/option-groups", sauce).path("id")));
     addDish(
         """
         {'category':'Deals','name':'Match Night','pricePence':800,'options':[
@@ -73,14 +60,14 @@ class KitchenCardsTest {
             {'name':'Chips','dish':{'itemId':%s}},{'name':'Garlic Bread','dish':{'itemId':%s}}]},
           {'name':'Drink','min':1,'max':1,'choices':[{'name':'Lager','dish':{'itemId':%s}}]}]}"""
             .formatted(idOf("Chips"), idOf("Garlic Bread"), idOf("Lager")));
-    for (JsonNode dishes : atShop("GET", "/menu", "").findValues("items")) {
+    for (JsonNode dishes : shop.at("GET", "/menu", "").findValues("items")) {
       dishes.forEach(dish -> menu.put(dish.path("name").asText(), dish));
     }
   }
 
   @BeforeEach
   void openTheBoard() {
-    Workers.logIn(browser, home + "/kitchen", "Mo");
+    Workers.logIn(browser, shop.home + "/kitchen", "Mo");
     browser.click("#restaurants a");
     browser.click("//button[.='Turn sound on']");
     browser.awaitText("#live", "Live");
@@ -93,17 +80,17 @@ class KitchenCardsTest {
             + "'deliverTo':{'name':'Tom','line1':'1 North Road'}}";
     String chips = line(1, "Chips", "");
     Instant wanted = TestClock.now().plus(Duration.ofHours(5)).truncatedTo(ChronoUnit.HOURS);
-    String later = unstated.formatted(id, "DELIVERY", chips, "'wantedAt':'" + wanted + "',");
-    String early = send("POST", "/v1/telephone-orders", later).path("id").asText();
+    String later = unstated.formatted(shop.id, "DELIVERY", chips, "'wantedAt':'" + wanted + "',");
+    String early = shop.send("POST", "/v1/telephone-orders", later).path("id").asText();
     work(early, "prepare", "ready");
     browser.awaitText(
         "[data-column=Ready] " + Workers.card(early), "Drivers will see this order from");
     browser.picture("cards-early");
     work(early, "cancel");
 
-    String now = unstated.formatted(id, "COLLECTION", chips, "");
+    String now = unstated.formatted(shop.id, "COLLECTION", chips, "");
     work(
-        send("POST", "/v1/telephone-orders", now).path("id").asText(),
+        shop.send("POST", "/v1/telephone-orders", now).path("id").asText(),
         "prepare",
         "ready",
         "collect");
@@ -175,8 +162,8 @@ class KitchenCardsTest {
     browser.click(Workers.pressOpened(order, "close"));
 
     browser.awaitText(Workers.card(other) + " .sold-out", "Sold out: Garlic Bread");
-    assertThat(atShop("GET", bread, "").path("inStock").asBoolean()).isFalse();
-    atShop("PUT", bread + "/availability", "{'inStock':true}");
+    assertThat(shop.at("GET", bread, "").path("inStock").asBoolean()).isFalse();
+    shop.at("PUT", bread + "/availability", "{'inStock':true}");
     work(other, "cancel");
     work(order, "prepare", "ready", "collect");
     Workers.open(browser, "Orders", "History");
@@ -187,9 +174,9 @@ class KitchenCardsTest {
 
   @Test
   void a_restaurant_for_collection_only_sees_nothing_of_deliveries() {
-    Workers.clearBoard(home, id, owner);
+    Workers.clearBoard(shop.home, shop.id, shop.owner);
     String profile = "{'name':'Forno Rosso','postcode':'DH1 3LE','outcodes':['DH1'],'delivery':%b}";
-    atShop("PUT", "/profile", profile.formatted(false));
+    shop.at("PUT", "/profile", profile.formatted(false));
     try {
       Workers.open(browser, "Settings", "Delivery");
       browser.awaitText("#main", "You offer collection only.");
@@ -198,7 +185,7 @@ class KitchenCardsTest {
       browser.awaitText("#live", "Live");
       assertThat(browser.text(".lanes")).contains("Ready").doesNotContain("On the way");
     } finally {
-      atShop("PUT", "/profile", profile.formatted(true));
+      shop.at("PUT", "/profile", profile.formatted(true));
     }
   }
 
@@ -210,7 +197,8 @@ class KitchenCardsTest {
     browser.click(Workers.press(collection, "collect"));
     browser.awaitText("dialog", "£2.50 in cash");
     browser.click("dialog > .actions:last-child .quiet");
-    assertThat(Workers.seen(home, collection, owner).path("status").asText()).isEqualTo("READY");
+    assertThat(Workers.seen(shop.home, collection, shop.owner).path("status").asText())
+        .isEqualTo("READY");
     browser.click(Workers.press(collection, "collect"));
     browser.click("dialog .main");
     browser.awaitGone(Workers.card(collection));
@@ -242,7 +230,7 @@ class KitchenCardsTest {
     browser.click(Workers.press(order, "fail-id-check"));
     browser.awaitText(card + " .what", "2 × Chips Removed, do not pack: Lager");
     assertThat(browser.text(card)).doesNotContain("Check ID", "18+");
-    long pence = Workers.seen(home, order, owner).path("totalPence").asLong();
+    long pence = Workers.seen(shop.home, order, shop.owner).path("totalPence").asLong();
     assertThat(pence).isLessThan(800);
     browser.click(Workers.press(order, "collect"));
     browser.awaitText("dialog", PayOnlineTest.pounds(pence) + " in cash");
@@ -253,7 +241,7 @@ class KitchenCardsTest {
 
   @Test
   void a_caller_orders_a_variant_a_shared_choice_and_a_deal_with_a_code() {
-    atShop(
+    shop.at(
         "POST",
         "/offers",
         "{'name':'Leaflet','code':'RING10','reward':{'type':'PERCENT','percent':10}}");
@@ -262,10 +250,10 @@ class KitchenCardsTest {
     browser.awaitText(forCaller("Pepperoni"), "from £8.50");
     // Another screen marks a dish as sold out while this page is open.
     String lager = "/menu/items/" + idOf("Lager").asText() + "/availability";
-    atShop("PUT", lager, "{'inStock':false}");
+    shop.at("PUT", lager, "{'inStock':false}");
     addForCaller("Pepperoni", "12 inch", "Extra cheese");
     browser.awaitText(forCaller("Lager"), "Sold out");
-    atShop("PUT", lager, "{'inStock':true}");
+    shop.at("PUT", lager, "{'inStock':true}");
     addForCaller("Lamb Doner", "Chilli");
     addForCaller("Match Night", "Chips", "Garlic Bread");
     browser.type("#caller-name", "Tom");
@@ -325,7 +313,7 @@ class KitchenCardsTest {
   }
 
   private static void addDish(String json) {
-    JsonNode dish = atShop("POST", "/menu/items", json);
+    JsonNode dish = shop.at("POST", "/menu/items", json);
     menu.put(dish.path("name").asText(), dish);
   }
 
@@ -353,20 +341,12 @@ class KitchenCardsTest {
         """
         {'restaurantId':'%s','service':'%s','postcode':'DH1 3LE','paymentMethod':'CASH','ageConfirmed':true,
         'note':'%s','lines':%s,'deliverTo':{'name':'Ada King','line1':'1 North Road','phone':'0191 496 0000'}}""";
-    return send("POST", "/v1/orders", order.formatted(id, service, note, List.of(lines)))
+    return shop.send("POST", "/v1/orders", order.formatted(shop.id, service, note, List.of(lines)))
         .path("id")
         .asText();
   }
 
   private static void work(String order, String... commands) {
-    Stream.of(commands).forEach(command -> Workers.move(home, order, command, owner));
-  }
-
-  private static JsonNode atShop(String method, String path, String json) {
-    return send(method, "/v1/restaurants/" + id + path, json);
-  }
-
-  private static JsonNode send(String method, String path, String json) {
-    return Customer.send(method, home + path, json.replace('\'', '"'), owner);
+    Stream.of(commands).forEach(command -> Workers.move(shop.home, order, command, shop.owner));
   }
 }

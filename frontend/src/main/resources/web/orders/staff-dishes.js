@@ -17,9 +17,12 @@ import {oftenSold} from './staff-often-sold.js';
 
 const MINUTE_MILLIS = 60_000;
 
+/** As in DishNumberParser.java, and with leading zeros. */
+const AROUND_NUMBER = /^\(?(#|n°|(no|nr|n[uú]m|number)(?=[.: #\d]))?[.: #]*(0+(?=\d))?|[.:)、。 ]+$/g;
+
 /** @type {(typed: string) => string} The same for "18a", "No. 18 A", "#018a." and "１８ａ", and for Arabic digits. */
-const numberKey = typed => typed.normalize('NFKC').toLowerCase().replace(/[\u0660-\u0669\u06f0-\u06f9]/g, digit => String(digit.charCodeAt(0) % 16))
-  .replace(/^\s*(#|n[or]\.?(?=[ \d]))?\s*(0+(?=\d))?|[.。\s]+$/g, '').replace(/(\d) (?=\p{L})|(\p{L}) (?=\d)/gu, '$1$2');
+const numberKey = typed => typed.normalize('NFKC').trim().toLowerCase().replace(/[\u0660-\u0669\u06f0-\u06f9]/g, digit => String(digit.charCodeAt(0) % 16))
+  .replace(AROUND_NUMBER, '').replace(/(\d) (?=\p{L})|(\p{L}) (?=\d)/gu, '$1$2');
 
 /** @param {Dish} dish */
 const isGone = dish => !dish.inStock || dish.portionsLeft === 0;

@@ -2,8 +2,8 @@
 // Asks for the money of an order at the counter, before the order is placed.
 
 import {askPayments, inCash} from '../payments/in-person.js';
-import {amountInput, brief, penceIn} from '../shared/amounts.js';
-import {answerOf, button, confirmed, field, h, setText, submitted} from '../shared/dom.js';
+import {amountInput, brief, penceIn, scaled} from '../shared/amounts.js';
+import {answerOf, button, field, h, setText, submitted} from '../shared/dom.js';
 import {money} from '../shared/format.js';
 import {region, t} from '../shared/i18n.js';
 
@@ -50,13 +50,27 @@ export async function takeCash(totalPence, step) {
 }
 
 /**
- * Grapevine does not talk to the terminal, so staff say whether it has taken the card.
+ * Grapevine does not talk to the terminal, so staff say whether it has taken the card, and whether the customer has added a tip there.
  *
  * @param {number} totalPence
- * @return {Promise<boolean>}
+ * @return {Promise<number | null>} the tip; null if the customer has not paid
  */
-export const takeCard = totalPence => confirmed(t('To pay: {{amount}}', {amount: money(totalPence)}),
-  t('Enter this amount on your card terminal, and wait until it has accepted the card.'), t('The card was accepted'), t('Back'));
+export async function takeCard(totalPence) {
+  // The limit catches a tip that was typed without its decimal point.
+  const maxPence = Math.min(scaled(10_000), Math.max(totalPence, scaled(1_000)));
+  const tip = field(t('Tip added on the terminal (optional)'), {id: 'card-tip', ...amountInput(undefined, {maxPence}), required: false});
+  /** @type {() => number} */
+  const tipPence = () => (tip.input.validity.valid && penceIn(tip.input.value)) || 0;
+  const all = h('p', {class: 'stands', role: 'status'}, '\u00a0');
+  tip.input.addEventListener('input', () => setText(all, tipPence() > 0 ? t('With the tip: {{amount}}', {amount: money(totalPence + tipPence())}) : '\u00a0'));
+  const dialog = h('dialog', {'aria-labelledby': 'card-due'},
+    h('h2', {id: 'card-due'}, t('To pay: {{amount}}', {amount: money(totalPence)})),
+    h('p', {}, t('Enter this amount on your card terminal, and wait until it has accepted the card.')),
+    h('form', {onsubmit: submitted(() => dialog.close('paid'))}, tip, all,
+      // With the focus in the field, a tablet would show its keyboard at every sale.
+      h('p', {class: 'actions'}, h('button', {type: 'submit', class: 'main', autofocus: true}, t('The card was accepted')), button(t('Back'), () => dialog.close(), {class: 'quiet'}))));
+  return await answerOf(dialog) === 'paid' ? tipPence() : null;
+}
 
 /** @type {(totalPence: number, step: number) => ReturnType<typeof askPayments>} */
 export const takeBoth = (totalPence, step) => askPayments({title: t('To pay: {{amount}}', {amount: money(totalPence)}),

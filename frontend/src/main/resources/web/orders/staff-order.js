@@ -114,9 +114,12 @@ function orderForm({restaurant, cashStepPence, dishes, settings}, customer, told
     if (entry) {
       const {totalPence} = entry.prices;
       const payments = paymentMethod ? undefined : await takeBoth(totalPence, cashStepPence);
-      const changePence = paymentMethod === 'CASH' ? await takeCash(totalPence, cashStepPence) : (paymentMethod ? await takeCard(totalPence) : payments) ? 0 : null;
-      const paid = {...(paymentMethod ? {paymentMethod} : {payments}), ...(handedOver.input.checked && {handedOver: true})};
-      changePence === null || await place({...entry, request: {...entry.request, ...paid}}, false, changePence);
+      const changePence = paymentMethod === 'CASH' ? await takeCash(totalPence, cashStepPence) : 0;
+      const tipPence = paymentMethod === 'CARD_AT_DOOR' ? await takeCard(totalPence) : 0;
+      if (payments !== null && changePence !== null && tipPence !== null) {
+        const paid = {...(paymentMethod ? {paymentMethod} : {payments}), ...(tipPence > 0 && {tipPence}), ...(handedOver.input.checked && {handedOver: true})};
+        await place({...entry, request: {...entry.request, ...paid}, prices: {...entry.prices, tipPence, totalPence: totalPence + tipPence}}, false, changePence);
+      }
     }
   };
   const clear = async () => {

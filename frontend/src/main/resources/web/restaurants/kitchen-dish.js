@@ -15,6 +15,7 @@ import {tax} from '../shared/tax-name.js';
 import {allergenQuestion, dietQuestion, NO_EXTRA_ALLERGENS} from './kitchen-allergens.js';
 import {availabilityFields, headingAvailability} from './kitchen-availability.js';
 import {stepEditor} from './kitchen-deal.js';
+import {dishTaxField} from './kitchen-dish-tax.js';
 import {complete, fieldsOfRows, fold, growing, saving} from './kitchen-form.js';
 import {halvesEditor} from './kitchen-halves.js';
 import {distinct, isDeal, isPizza, isStep, keyOf, menuPath, servicesOffered, staffMenu} from './kitchen-menu-parts.js';
@@ -27,20 +28,20 @@ const NEW = {name: '', description: '', diet: [], allergens: [], allergensStated
 /** The query names the `dish` to edit, one to `copy`, or the `category` of a new one; `deal` starts a meal deal, and `halves` a half-and-half pizza. */
 export async function dishView({argument: id, query, leaving}) {
   const [wanted, copied] = [query.get('dish'), query.get('copy')];
-  const [menu, {delivery, collection}, pictures, known] = await Promise.all([staffMenu(id, leaving), servicesOffered(id, leaving), wanted && picturesOf(id, leaving),
-    (wanted ?? copied) && get(menuPath(id, 'items', wanted ?? copied), {signal: leaving})]);
+  const [menu, {delivery, collection}, pictures, known, taxes] = await Promise.all([staffMenu(id, leaving), servicesOffered(id, leaving), wanted && picturesOf(id, leaving),
+    (wanted ?? copied) && get(menuPath(id, 'items', wanted ?? copied), {signal: leaving}), wanted ? null : dishTaxField(id, copied, leaving)]);
   const asDeal = known ? isDeal(known) : query.has('deal');
   const asHalves = known ? Boolean(halfPricing(known)) : query.has('halves');
   const category = query.get('category') ?? (asDeal ? menu.items.find(isDeal) : asHalves ? menu.items.find(isPizza) : menu.items[menu.items.length - 1])?.category ?? '';
   const dish = wanted ? known : {...NEW, category, ...known, id: undefined, name: '', number: undefined, kitchenName: undefined};
   const before = wanted ? photoOrNull(pictures.get(wanted)) : null;
   const photo = photoField({restaurantId: id, label: t('Photo (optional)'), picture: before});
-  // Known after the first save, so that a second one, for the photo's sake, adds no second dish.
+  // Known after the first save, so that a second one, for the sake of the taxes or the photo, adds no second dish.
   let dishId = wanted;
   let pressed = null;
   const andCopy = h('button', {type: 'submit', 'data-do': 'save-and-copy'}, t('Save and copy'));
   const beside = [menu.roomLeft > (wanted ? 0 : 1) && andCopy, h('a', {class: 'button quiet', href: address('menu', id, {at: known?.id})}, t('Cancel'))];
-  const element = form({menu, dish, asDeal, asHalves, photo, beside, hasBothServices: delivery && collection}, async (edited, key) => {
+  const element = form({menu, dish, asDeal, asHalves, taxes, photo, beside, hasBothServices: delivery && collection}, async (edited, key) => {
     if (!await photo.settled) {
       photo.settled = Promise.resolve(true);
       throw new Error(t('The photo failed to upload, so nothing was saved. Choose a different one, or save again without it.'));
@@ -50,6 +51,7 @@ export async function dishView({argument: id, query, leaving}) {
     } else {
       dishId = (await post(menuPath(id, 'items'), edited, {key})).id;
     }
+    await taxes?.save(dishId);
     if (photo.picture !== before) {
       await setDishPhoto(id, dishId, photo.picture);
     }
@@ -71,7 +73,7 @@ export async function dishView({argument: id, query, leaving}) {
   ];
 }
 
-function form({menu, dish, asDeal, asHalves, photo, beside, hasBothServices}, save) {
+function form({menu, dish, asDeal, asHalves, taxes, photo, beside, hasBothServices}, save) {
   const name = field(t('Name'), {id: 'dish-name', value: dish.name, required: true, autocomplete: 'off'});
   const heading = field(t('Menu category'), {id: 'dish-heading', value: dish.category, required: true, list: 'headings', autocomplete: 'off'},
     t('A section of your menu, such as Starters or Pizza.'));
@@ -110,7 +112,7 @@ function form({menu, dish, asDeal, asHalves, photo, beside, hasBothServices}, sa
         rules: Object.values(conditions).some(value => value !== null) || dish.rules ? conditions : undefined,
       };
     },
-  }, name, h('div', {class: 'pair'}, heading, price), known, description, words,
+  }, name, h('div', {class: 'pair'}, heading, price), known, taxes, description, words,
   halves || [asDeal ? deal : variants, facts], rules.adults, photo, options, !halves && (asDeal ? variants : deal), rules.folds);
   const refresh = () => {
     [price, rules.collection].forEach(each => (each.hidden = each.input.disabled = hasVariants() || asHalves));
@@ -119,6 +121,7 @@ function form({menu, dish, asDeal, asHalves, photo, beside, hasBothServices}, sa
     const limits = limitText(headingAvailability(menu, heading.input.value));
     setText(rules.inherited, limits && t('The limits of the category also apply: {{limits}}', {limits}));
     options.refresh();
+    taxes?.follow(heading.input.value.trim());
   };
   element.addEventListener('change', refresh);
   refresh();

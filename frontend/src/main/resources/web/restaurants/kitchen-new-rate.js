@@ -36,7 +36,7 @@ export function newRateFields(hasNames, add) {
 function taxRow(hasName, index) {
   const id = index === 0 ? 'vat-other' : `vat-other-${index}`;
   const name = field(t('Name of the tax'), {id: `${id}-name`, maxlength: NAME_CHARS_MAX, autocomplete: 'off'}, index === 0 ? t('Customers see it, such as HST.') : undefined);
-  const rate = field(t('Rate in percent'), {id, inputmode: 'decimal', autocomplete: 'off'}, index === 0 ? t('Only if the lists below lack your rate.') : undefined);
+  const rate = field(t('Rate in percent'), {id, inputmode: 'decimal', autocomplete: 'off'}, !hasName ? t('Only if the lists below lack your rate.') : undefined);
   /** @type {() => string} */
   const typedName = () => name.input.value.trim();
   return {

@@ -135,7 +135,8 @@ class RatesForm {
       missing.length > 0 && notice('warn', h('p', {id: 'vat-missing'}, settings.added ? [t('No {{tax}} rate is set for {{names}}.', {names: someOf(missing), tax}), ' ', t('No {{tax}} is added to such a dish.', {tax})]
         : t('No rate is set for {{names}}. An order with such a dish gets no {{tax}} receipt.', {names: someOf(missing), tax}))),
       h('p', {class: 'hint'}, !this.added && [t('Your prices include {{tax}}.', {tax}), ' '],
-        t('A dish that you add later has no rate until you set one here. A meal deal has the rates of its dishes, and needs its own only for what it costs beyond them.')),
+        settings.added ? t('The form for a new dish asks for its taxes. A dish that you import has no rate until you set one here.') : t('A dish that you add later has no rate until you set one here.'), ' ',
+        t('A meal deal has the rates of its dishes, and needs its own only for what it costs beyond them.')),
       this.otherRate(), this.dishes(ofKind('DISH')), this.tableRates(ofKind('DISH_AT_TABLE')), this.options(ofKind('OPTION')),
       h('fieldset', {}, h('legend', {}, t('Fees')),
         h('p', {class: 'hint'}, t('A fee that follows the food is split between the rates of the ordered food, in proportion to its prices. Tips have no {{tax}}.', {tax})),

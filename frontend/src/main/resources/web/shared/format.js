@@ -173,7 +173,7 @@ export const statusOf = (order, status = order.status) => status === 'EXPIRED' &
 export const vatRows = ({vat = [], addedTax}) => vat.filter(share => share.percent !== undefined && !addedTax)
   .map(share => [t('Includes {{tax}} at {{percent}}', {tax: taxName(), percent: percent(share.percent)}), share.vatPence]);
 
-/** Such as "GST 5%". */
+/** @type {(tax: {name?: string, percent: number}) => string} Such as "GST 5%". */
 export const taxLabel = ({name, percent: rate}) => `${name ? typed(name) : capital(taxName())} ${percent(rate)}`;
 
 /** The taxes that were added to the prices of a quote, an order or a receipt, as [label, pence]. */

@@ -50,6 +50,8 @@ class OntarioTest {
     statesTheTaxes();
     sellsWithoutAConnection(pizza, beer);
     ordersForPickup(pizza, beer);
+    sellsANewDishByCardWithATip();
+    creditsRoundedCash(pizza);
 
     browser.visit(home + "/kitchen#/hours/" + id);
     browser.type("#hours-line", "daily 11am-9:30pm");
@@ -118,6 +120,53 @@ class OntarioTest {
     Customer.placed(browser);
     browser.awaitText(".sums", TAXES + " Tip $4.13 Total $35.28");
     browser.picture("ontario-order");
+  }
+
+  private void sellsANewDishByCardWithATip() {
+    browser.resize(Browser.TABLET);
+    browser.visit(home + "/kitchen#/dish/" + id + "?category=Beer");
+    browser.type("#dish-name", "Cider");
+    browser.type("#dish-price", "8");
+    browser.awaitTrue(
+        "document.querySelector('#dish-tax').selectedOptions[0].text.includes('Levy')");
+    browser.picture("ontario-new-dish");
+    browser.click("#save-dish");
+    browser.awaitText("h1", "Menu");
+
+    browser.visit(home + "/kitchen#/new/" + id);
+    browser.click("//*[@data-dish][contains(., 'Cider')]");
+    browser.awaitText("#price", "HST 13% $1.04 Levy 0.875% $0.07 Total $9.11");
+    browser.click("#pay-card");
+    browser.type("#card-tip", "1.50");
+    browser.awaitText("dialog", "With the tip: $10.61");
+    browser.picture("ontario-card-tip");
+    browser.click("dialog .main");
+    String sale = Workers.placed(browser);
+    browser.awaitTrue("!document.querySelector('a[href^=\"/receipt\"]').hidden");
+    browser.visit(home + "/receipt#" + sale);
+    browser.awaitText("#sums", "Tip $1.50 Total $10.61");
+    browser.awaitText(".closing", "Paid by card in person $10.61");
+  }
+
+  private void creditsRoundedCash(String pizza) {
+    String soup = addDish("Soup", 402);
+    String[] owner = Workers.session(home, "Olga");
+    String sale =
+        "{'restaurantId':'%s','paymentMethod':'CASH','handedOver':true,'lines':[{'itemId':'%s','quantity':1},{'itemId':'%s','quantity':1}]}";
+    String order =
+        Customer.send(
+                "POST",
+                home + "/v1/counter-orders",
+                sale.formatted(id, soup, pizza).replace('\'', '"'),
+                owner)
+            .path("id")
+            .asText();
+    String refund = "{'reason':'Cold','lines':[{'line':0,'quantity':1}]}".replace('\'', '"');
+    Customer.send("POST", home + "/v1/orders/" + order + "/refunds", refund, owner);
+
+    browser.visit(home + "/receipt#" + order);
+    browser.click("#credit-notes a");
+    browser.awaitText("#sums", "Cash rounding -$0.02 Total credited $4.00");
   }
 
   private String addDish(String name, int pence) {

@@ -21,7 +21,7 @@ export const movingView = async ({argument: id, leaving}) => [h('h1', {}, t('Mov
 export async function movingChecklist(id, signal) {
   const items = [...await checkedItems(id, signal), ...uncheckedItems(id)];
   return h('section', {class: 'panel editor', id: 'moving'}, h('h2', {}, t('Checklist for moving')),
-    h('p', {class: 'soft'}, t('Grapevine ticks what it can see. It cannot check the last three steps.')),
+    h('p', {class: 'soft'}, t('Grapevine marks a step as done when it can see that. It cannot see the last three.')),
     h('ol', {}, items.map(row)));
 }
 
@@ -48,7 +48,7 @@ async function checkedItems(id, signal) {
     {name: 'tax', label: t('Set {{tax}} rates', {tax}), href: inKitchen('vat', id), isDone: hasRates,
       text: hasRates ? t('Every dish has a rate.') : t('If you charge {{tax}}, set it up for every dish before the first order.', {tax})},
     {name: 'printer', label: t('Connect your printer'), href: inKitchen('printer', id), isDone: printerSettings().way !== 'none',
-      text: t('Do this on the device that prints, and print a test. Only that device shows the tick.')},
+      text: t('Do this on the device that prints, and print a test. Only that device shows this step as done.')},
   ];
 }
 

@@ -7829,7 +7829,7 @@ components:
       type: object
       additionalProperties: false
       properties:
-        preselected: {type: boolean, description: True if a page should select the choice at first. A quote never adds it}
+        preselected: {type: boolean, description: True if a page should select the choice by default. A quote never adds it}
         notWith: {type: array, maxItems: 100, items: {type: string},
           description: 'The names of the variants that lack this choice, in any case. If a variant lacks all choices of an option, that option is not required'}
         halfOf: {$ref: '#/components/schemas/Id', description: 'On the menu, the dish that this choice is half of. Ignored in requests'}
@@ -11090,7 +11090,7 @@ components:
         accessKeyId: {type: string, description: For S3}
         secret: {type: string, description: "S3's secret key, or the SFTP password. Leave it out to keep the one of the same destination"}
         region: {type: string, description: 'For S3, if the provider needs it'}
-        keepDays: {type: integer, minimum: 10, maximum: 3650, description: 30 at first}
+        keepDays: {type: integer, minimum: 10, maximum: 3650, description: 30 by default}
     EmergencyKit:
       type: object
       additionalProperties: false

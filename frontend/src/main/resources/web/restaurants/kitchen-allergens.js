@@ -68,8 +68,8 @@ export function choiceFacts(choice, words) {
   const none = h('span', {}, NO_EXTRA_ALLERGENS);
   const allergens = allergenQuestion(choice.allergens ?? null, {legend: words.allergens, none, some: t('Contains:')});
   const isOn = checkbox(t('On the menu'), {checked: choice.onMenu !== false});
-  const isDefault = checkbox(t('Selected at first'), {checked: Boolean(choice.rules?.preselected), 'data-choice': 'preselected'});
-  const gist = () => [!isOn.input.checked && t('Off the menu'), isDefault.input.checked && t('Selected at first'), factsText(diet.read()),
+  const isDefault = checkbox(t('Selected by default'), {checked: Boolean(choice.rules?.preselected), 'data-choice': 'preselected'});
+  const gist = () => [!isOn.input.checked && t('Off the menu'), isDefault.input.checked && t('Selected by default'), factsText(diet.read()),
     allergens.stated()?.length === 0 ? none.textContent : factsText(null, allergens.stated())].filter(Boolean).join(' · ');
   const element = fold({title: t('Diets, allergens and more'), class: 'choice-facts', gist}, diet, allergens, isOn, isDefault);
   element.isBlank = () => allergens.stated() === null && diet.read().length === 0;

@@ -336,7 +336,7 @@ function priced({name, kitchenName, max, rules = {}, ...prices}) {
   const added = ({pricePence, pricesByVariant = {}}) =>
     Object.entries(pricesByVariant).map(([variant, pence]) => `${variant} + ${money(pence)}`).join(', ') || (pricePence ? `+ ${money(pricePence)}` : '');
   const notes = [added(prices), max && t('Up to {{max}}', {max}), rules.halfPrice && labelled(t('On one half'), added(rules.halfPrice) || money(0)),
-    rules.notWith && labelled(t('Not available with'), rules.notWith.join(', ')), rules.preselected && t('Selected at first'), forCooks(kitchenName)].filter(Boolean);
+    rules.notWith && labelled(t('Not available with'), rules.notWith.join(', ')), rules.preselected && t('Selected by default'), forCooks(kitchenName)].filter(Boolean);
   return notes.length > 0 ? `${name} (${notes.join('; ')})` : name;
 }
 

@@ -1,8 +1,7 @@
 package grapevine.menus;
 
-import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -24,7 +23,7 @@ final class SizePrices {
   private final int whole;
 
   /** The base may stand in a dish's first row only. */
-  private final Map<ImportedDishBuilder, ParsedPrice> bases = new HashMap<>();
+  private final IdentityHashMap<ImportedDishBuilder, ParsedPrice> bases = new IdentityHashMap<>();
 
   SizePrices(MenuTable table) {
     this.table = table;

@@ -77,10 +77,8 @@ final class SizePrices {
     if (added < 0 && whole < 0) {
       return stated;
     }
-    if (row.text(columns.of(ColumnRole.PRICE)) != null) {
-      bases.put(dish, stated);
-    }
-    ParsedPrice base = bases.getOrDefault(dish, stated);
+    boolean isBlank = row.text(columns.of(ColumnRole.PRICE)) == null;
+    ParsedPrice base = bases.merge(dish, stated, (before, now) -> isBlank ? before : now);
     boolean hasSupplement = !PriceGrid.isLeftEmpty(row.text(added));
     ParsedPrice sum = hasSupplement ? sum(base, amount(row, added), unit) : base;
     if (PriceGrid.isLeftEmpty(row.text(whole))) {

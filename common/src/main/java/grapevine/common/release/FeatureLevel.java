@@ -37,7 +37,8 @@ package grapevine.common.release;
  *       orders show their balance. A hand-over can have a tip, and a refund its own method. An
  *       amendment can change the service, the fee and the time slot. Dishes have numbers, dishes
  *       and choices have kitchen names, and orders record both. An option can have free choices,
- *       and a choice its own limit.
+ *       and a choice its own limit. Tax can be added to prices, and rates have names and three
+ *       decimals. Restaurants keep mailing lists.
  * </ul>
  */
 public final class FeatureLevel {

@@ -22,5 +22,7 @@ build_release() { # commit
 }
 
 has_level() { # feature level that the cluster has agreed on, at least
-  answers "$(url_of fe1)/v1/cluster" | tr -d ' \n' | sed 's/"frontEnds":.*//; s/"replicaManagers":.*//' | grep -q "\"level\":[$1-9]"
+  local cluster
+  cluster=$(answers "$(url_of fe1)/v1/cluster" | tr -d ' \n' | sed 's/"frontEnds":.*//; s/"replicaManagers":.*//')
+  [[ $cluster =~ \"level\":([0-9]+) ]] && ((BASH_REMATCH[1] >= $1))
 }

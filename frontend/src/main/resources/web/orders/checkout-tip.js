@@ -6,7 +6,7 @@ import {money, percent} from '../shared/format.js';
 import {region, t} from '../shared/i18n.js';
 
 const SMALLEST_SHARE = 0.05;
-const TIP_PENCE_MAX = scaled(10_000);
+export const TIP_PENCE_MAX = scaled(10_000);
 
 /** A round amount near a share of the basket. It suits any currency, whatever its unit is worth. */
 function stepFor(foodPence) {

@@ -6,6 +6,7 @@ import {amountInput, brief, penceIn, scaled} from '../shared/amounts.js';
 import {answerOf, button, field, h, setText, submitted} from '../shared/dom.js';
 import {money} from '../shared/format.js';
 import {region, t} from '../shared/i18n.js';
+import {TIP_PENCE_MAX} from './checkout-tip.js';
 
 /**
  * The sums that people hand over for an amount: the next multiples of the usual banknotes.
@@ -57,7 +58,7 @@ export async function takeCash(totalPence, step) {
  */
 export async function takeCard(totalPence) {
   // The limit catches a tip that was typed without its decimal point.
-  const maxPence = Math.min(scaled(10_000), Math.max(totalPence, scaled(1_000)));
+  const maxPence = Math.min(TIP_PENCE_MAX, Math.max(totalPence, scaled(1_000)));
   const tip = field(t('Tip added on the terminal (optional)'), {id: 'card-tip', ...amountInput(undefined, {maxPence}), required: false});
   /** @type {() => number} */
   const tipPence = () => (tip.input.validity.valid && penceIn(tip.input.value)) || 0;

@@ -80,7 +80,10 @@ const notes = order => [
 const doorNote = order => Boolean(order.doorNote) && t('Delivery instructions: {{note}}', {note: typed(order.doorNote)});
 
 /** @type {(order: Order) => Row[]} */
-const dishes = order => [...linesLeft(order).flatMap((/** @type {Line} */ line) => dish(order, line, line.quantity, factsOf(order).isCalledOff)), ...row(takenOff(order, kitchenText), 'boxed')];
+function dishes(order) {
+  const {isCalledOff} = factsOf(order);
+  return [...linesLeft(order).flatMap((/** @type {Line} */ line) => dish(order, line, line.quantity, isCalledOff)), ...row(takenOff(order, kitchenText), 'boxed')];
+}
 
 /** @type {(order: Order, before: Facts) => Row[]} Without the dishes that are being cooked already, so that nobody cooks them twice. */
 function changes(order, before) {

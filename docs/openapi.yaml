@@ -7734,6 +7734,7 @@ components:
         restaurantId: {$ref: '#/components/schemas/Id'}
         demo: {type: boolean, description: 'Whether the dishes are made up for the demo. If so, do not rely on their allergens.'}
         categories: {type: array, items: {$ref: '#/components/schemas/Category'}}
+        taxAdded: {const: true, description: Present if tax is added to these prices}
     Category:
       type: object
       additionalProperties: false

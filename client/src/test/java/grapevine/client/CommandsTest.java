@@ -209,6 +209,16 @@ class CommandsTest extends ClientTestBase {
   }
 
   @Test
+  void a_menu_says_if_tax_is_added() {
+    client.respond(ApiBodies.MENU);
+    client.runFirst("menu", "r-1");
+    assertThat(client.out).doesNotContain("tax");
+    client.respond(ApiBodies.MENU.replace("\"demo\":true", "\"demo\":false,\"taxAdded\":true"));
+    client.runFirst("menu", "r-1");
+    assertThat(client.out).contains("Prices do not include tax.");
+  }
+
+  @Test
   void a_quote_and_an_order_show_added_tax_above_the_total() {
     String taxed =
         """

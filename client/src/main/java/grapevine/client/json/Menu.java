@@ -3,7 +3,7 @@ package grapevine.client.json;
 import java.util.List;
 
 /** A restaurant's menu. {@code demo} means that its dishes are invented. */
-public record Menu(List<Category> categories, boolean demo) {
+public record Menu(List<Category> categories, boolean demo, boolean taxAdded) {
   public record Category(String name, List<Dish> items, Dish.Availability availability) {}
 
   /** All dishes, in the order of the menu. */

@@ -30,6 +30,10 @@ public final class MenuText {
         }
       }
     }
+    if (menu.taxAdded()) {
+      lines.add("");
+      lines.addAll(screen.wrap("Prices do not include tax. It is added to your order."));
+    }
     if (menu.demo()) {
       lines.add("");
       lines.addAll(screen.wrap("This is a sample menu: dishes and allergens are invented."));

@@ -18,10 +18,24 @@ import java.util.stream.Stream;
 /**
  * A restaurant's menu. The flag {@code demo} marks invented dishes, whose allergen information
  * nobody may rely on.
+ *
+ * @param taxAdded true in an answer for a restaurant that adds tax to these prices; else null
  */
-public record Menu(String restaurantId, boolean demo, List<Category> categories) {
+public record Menu(
+    String restaurantId,
+    boolean demo,
+    List<Category> categories,
+    @JsonView(FeatureLevel.Tenth.class) @JsonInclude(JsonInclude.Include.NON_NULL) Boolean taxAdded) {
   public Menu {
     categories = MenuIndex.of(categories);
+  }
+
+  public Menu(String restaurantId, boolean demo, List<Category> categories) {
+    this(restaurantId, demo, categories, null);
+  }
+
+  Menu withTaxAdded() {
+    return new Menu(restaurantId, demo, categories, true);
   }
 
   /** Finds a dish without reading the others. */
@@ -31,7 +45,7 @@ public record Menu(String restaurantId, boolean demo, List<Category> categories)
 
   /** The menu for quotes that waive the hours of dishes and headings. */
   Menu waivingHours() {
-    return new Menu(restaurantId, demo, MenuIndex.of(categories).waivingHours());
+    return new Menu(restaurantId, demo, MenuIndex.of(categories).waivingHours(), taxAdded);
   }
 
   /** The menu at this time: what had run out can be back, and dishes can be outside their hours. */
@@ -55,7 +69,7 @@ public record Menu(String restaurantId, boolean demo, List<Category> categories)
                   ? category
                   : new Category(category.name(), items, category.availability());
             });
-    return changed == categories ? this : new Menu(restaurantId, demo, changed);
+    return changed == categories ? this : new Menu(restaurantId, demo, changed, taxAdded);
   }
 
   /** Returns the same list if nothing changes, because most menus never do and are read often. */

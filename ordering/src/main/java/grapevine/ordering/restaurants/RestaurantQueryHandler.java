@@ -168,7 +168,7 @@ public record RestaurantQueryHandler(
       return BuiltInCatalogueSearch.restaurantUnknown();
     }
     StockFact stock = StockStorageSchema.stockOf(get.restaurantId(), facts);
-    return new RestaurantQuery.FoundMenu(
+    Menu menu =
         MealDeals.shown(
             stock.applyTo(
                 run.get()
@@ -176,7 +176,9 @@ public record RestaurantQueryHandler(
                     .menu()
                     .withoutKitchenNames()
                     .at(get.atMillis(), run.get().restaurant().region().zone())),
-            get.atMillis()));
+            get.atMillis());
+    return new RestaurantQuery.FoundMenu(
+        Vat.of(get.restaurantId(), facts).added() ? menu.withTaxAdded() : menu);
   }
 
   private Answer restaurant(RestaurantQuery.GetRestaurant get) throws CommittedState.Outdated {

@@ -80,6 +80,15 @@ class AddedTaxApiTest {
   }
 
   @Test
+  void the_menu_says_so_while_tax_is_added() {
+    assertThat(shop.get("/menu").has("taxAdded")).isFalse();
+    add(GST_AND_PST);
+    assertThat(shop.get("/menu").path("taxAdded").asBoolean()).isTrue();
+    shop.put("/vat", "{'added':false}");
+    assertThat(shop.get("/menu").has("taxAdded")).isFalse();
+  }
+
+  @Test
   void cash_is_rounded_after_the_tax() {
     String soup = shop.addDish("Food", "Soup", 1420);
     add("{'of':'ALL_DISHES','name':'HST','percent':14}");

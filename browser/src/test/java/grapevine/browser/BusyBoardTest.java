@@ -40,12 +40,12 @@ class BusyBoardTest {
   private static final RunningCluster cluster = new RunningCluster(() -> folder, 1, 1);
 
   private static final Map<Integer, JsonNode> menu = new HashMap<>();
-  private static DurhamShop shop;
+  private static OpenShop shop;
   @AutoClose private final Browser browser = Browser.open(Browser.TABLET);
 
   @BeforeAll
   static void openTheShop() {
-    shop = new DurhamShop(cluster.frontEnd(1), "Golden Lotus", "Mei");
+    shop = OpenShop.inDurham(cluster.frontEnd(1), "Golden Lotus", "Mei");
     addDish(4, "Spring Rolls", "春卷", 420, "");
     addDish(13, "Chicken & Sweetcorn Soup", "鸡粟米汤", 380, "");
     addDish(18, "Chicken Curry", "咖喱鸡", 950, RICE);

@@ -41,12 +41,12 @@ class KitchenCardsTest {
   private static final RunningCluster cluster = new RunningCluster(() -> folder, 1, 1);
 
   private static final Map<String, JsonNode> menu = new HashMap<>();
-  private static DurhamShop shop;
+  private static OpenShop shop;
   @AutoClose private final Browser browser = Browser.open(Browser.TABLET);
 
   @BeforeAll
   static void openTheShop() {
-    shop = new DurhamShop(cluster.frontEnd(1), "Forno Rosso", "Mo");
+    shop = OpenShop.inDurham(cluster.frontEnd(1), "Forno Rosso", "Mo");
     DISHES.forEach(KitchenCardsTest::addDish);
     String sauce =
         "{'name':'Sauce','min':1,'max':1,'choices':[{'name':'Chilli'},{'name':'Garlic'}]}";

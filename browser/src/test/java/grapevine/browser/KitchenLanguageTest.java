@@ -2,7 +2,6 @@ package grapevine.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.client.endtoend.RunningCluster;
 import grapevine.common.region.Language;
 import grapevine.common.region.Region;
@@ -45,6 +44,7 @@ class KitchenLanguageTest {
   @RegisterExtension
   private static final RunningCluster cluster = new RunningCluster(() -> folder, 1, 1).in(JAPAN);
 
+  private static OpenShop shop;
   private static String home;
   private static String id;
   private static String[] owner;
@@ -59,19 +59,15 @@ class KitchenLanguageTest {
   @BeforeAll
   static void openShop() {
     home = cluster.frontEnd(1);
-    Workers.account(home, "Yuki", "RESTAURANT");
     Workers.account(home, "Kenji", "COURIER");
     Workers.account(home, "Hana", "CUSTOMER");
-    owner = Workers.session(home, "Yuki");
     customer = Workers.session(home, "Hana");
     String profile = "{'name':'Sakura','postcode':'150-0001','outcodes':['150'],'collection':true}";
-    id = send("POST", "/v1/restaurants", profile, owner).path("restaurantId").asText();
-    atShop("PUT", "/hours", "{'hours':'24/7'}");
-    atShop("PUT", "/payments", "{'methods':['CASH','CARD_AT_DOOR']}");
-    atShop(
-        "PUT",
-        "/terms",
-        "{'minimumOrderPence':0,'bands':[{'minimumAmountPence':0,'feePence':300}]}");
+    shop = new OpenShop(home, "Yuki", "RESTAURANT", profile);
+    id = shop.id;
+    owner = shop.owner;
+    shop.takeCashAndCards();
+    shop.deliver(0, 300);
     sushi = addDish("'name':'" + SUSHI + "','pricePence':1200,'allergens':['eggs']");
     beer = addDish("'name':'Asahi','pricePence':500,'rules':{'adultsOnly':true}");
   }
@@ -188,7 +184,7 @@ class KitchenLanguageTest {
     String order = order("DELIVERY");
     work(order, "accept");
     Instant readyAt = TestClock.now().plusSeconds(3_600);
-    send("POST", "/v1/orders/" + order + "/delay", "{'readyAt':'" + readyAt + "'}", owner);
+    shop.send("POST", "/v1/orders/" + order + "/delay", "{'readyAt':'" + readyAt + "'}");
     String clock = readyAt.atZone(JAPAN.zone()).toLocalTime().toString().substring(0, 5);
 
     assertThat(printed(order, "print"))
@@ -251,7 +247,7 @@ class KitchenLanguageTest {
   @Test
   void a_cook_joins_and_marks_a_dish_as_sold_out() {
     String wanted = "{'purpose':'STAFF','job':'COOK','restaurantId':'" + id + "'}";
-    String secret = send("POST", "/v1/links", wanted, owner).path("secret").asText();
+    String secret = shop.send("POST", "/v1/links", wanted).path("secret").asText();
     language = Language.PSEUDO;
     browser.readIn(language);
     browser.visit(home + "/join#" + secret);
@@ -275,7 +271,7 @@ class KitchenLanguageTest {
 
   @Test
   void a_receipt_names_the_tax_in_the_readers_language_and_fits_a_phone() {
-    atShop(
+    shop.at(
         "PUT",
         "/vat",
         "{'number':'T1234567890123','address':'Jingumae','rates':[{'of':'ALL_DISHES','percent':8}]}");
@@ -329,26 +325,20 @@ class KitchenLanguageTest {
         {'restaurantId':'%s','service':'%s','postcode':'150-0001','paymentMethod':'CASH','ageConfirmed':true,
         'note':'Gluten nashi','lines':[{'itemId':'%s','quantity':2},{'itemId':'%s','quantity':1}],
         'deliverTo':{'name':'Hana','line1':'1-2-3 Jingumae','phone':'03-1234-5678'}}""";
-    return send("POST", "/v1/orders", order.formatted(id, service, sushi, beer), customer)
+    return Customer.send(
+            "POST",
+            home + "/v1/orders",
+            order.formatted(id, service, sushi, beer).replace('\'', '"'),
+            customer)
         .path("id")
         .asText();
   }
 
   private static String addDish(String fields) {
-    return atShop("POST", "/menu/items", "{'category':'Washoku'," + fields + "}")
-        .path("id")
-        .asText();
+    return shop.addDish("{'category':'Washoku'," + fields + "}");
   }
 
   private static void work(String order, String... commands) {
     Stream.of(commands).forEach(command -> Workers.move(home, order, command, owner));
-  }
-
-  private static JsonNode atShop(String method, String path, String json) {
-    return send(method, "/v1/restaurants/" + id + path, json, owner);
-  }
-
-  private static JsonNode send(String method, String path, String json, String[] by) {
-    return Customer.send(method, home + path, json.replace('\'', '"'), by);
   }
 }

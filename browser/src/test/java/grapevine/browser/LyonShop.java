@@ -10,35 +10,27 @@ import org.jspecify.annotations.NullMarked;
 
 /** A pizza and kebab shop in Lyon, opened through the API. Its owner is Karim. */
 @NullMarked
-final class LyonShop {
+final class LyonShop extends OpenShop {
   static final Region FRANCE = Region.of("FR", null);
   static final List<String> DISHES = List.of("Margherita", "Reine", "Kebab", "Frites", "Tiramisu");
 
-  final String home;
-  final String id;
-  final String[] owner;
   private final Map<String, String> dishes = new TreeMap<>();
 
   /**
    * @param role of the owner's account
    */
   LyonShop(String home, String role) {
-    this.home = home;
-    Workers.account(home, "Karim", role);
-    owner = Workers.session(home, "Karim");
-    String profile =
+    super(
+        home,
+        "Karim",
+        role,
         "{'name':'Chez Karim','cuisines':['pizza','kebab'],'address':'12 rue Paul Bert, Lyon','postcode':'69003',"
             + "'outcodes':['69003','69007','69008'],'phone':'04 78 58 12 34',"
-            + "'description':'Pizzas au feu de bois et kebab maison depuis 2009.'}";
-    id = send("POST", "/v1/restaurants", profile).path("restaurantId").asText();
+            + "'description':'Pizzas au feu de bois et kebab maison depuis 2009.'}");
     Workers.give(home, id, "Karim");
-    at("PUT", "/hours", "{'hours':'24/7'}");
     at("PUT", "/drivers", "{'drivers':'OWN'}");
-    at("PUT", "/payments", "{'methods':['CASH','CARD_AT_DOOR']}");
-    at(
-        "PUT",
-        "/terms",
-        "{'minimumOrderPence':1500,'bands':[{'minimumAmountPence':1500,'feePence':250}]}");
+    takeCashAndCards();
+    deliver(1500, 250);
     add(
         "Pizzas",
         "Margherita",
@@ -146,17 +138,9 @@ final class LyonShop {
         .asText();
   }
 
-  JsonNode at(String method, String path, String json) {
-    return send(method, "/v1/restaurants/" + id + path, json);
-  }
-
   private void add(String heading, String name, int pence, String more) {
     String dish =
         "{'category':'%s','name':'%s','pricePence':%d%s}".formatted(heading, name, pence, more);
-    dishes.put(name, at("POST", "/menu/items", dish).path("id").asText());
-  }
-
-  private JsonNode send(String method, String path, String json) {
-    return Customer.send(method, home + path, json.replace('\'', '"'), owner);
+    dishes.put(name, addDish(dish));
   }
 }

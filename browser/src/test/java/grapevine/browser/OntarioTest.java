@@ -2,7 +2,6 @@ package grapevine.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.client.endtoend.RunningCluster;
 import grapevine.common.region.Region;
 import java.nio.file.Path;
@@ -34,15 +33,16 @@ class OntarioTest {
 
   private final String home = cluster.frontEnd(1);
   @AutoClose private final Browser browser = Browser.open(Browser.DESK);
-  private String id = "";
+  private final OpenShop shop =
+      new OpenShop(
+          home,
+          "Olga",
+          "RESTAURANT",
+          "{'name':'Maple Pizza','postcode':'M5V 2T6','outcodes':['M5V'],'collection':true}");
+  private final String id = shop.id;
 
   @Test
   void the_owner_s_taxes_reach_the_checkout_the_offline_counter_and_the_papers() {
-    Workers.account(home, "Olga", "RESTAURANT");
-    String profile =
-        "{'name':'Maple Pizza','postcode':'M5V 2T6','outcodes':['M5V'],'collection':true}";
-    id = send("POST", "", profile).path("restaurantId").asText();
-    send("PUT", id + "/hours", "{'hours':'24/7'}");
     String pizza = addDish("Pizza", 2000);
     String beer = addDish("Beer", 750);
     Workers.logIn(browser, home + "/kitchen", "Olga");
@@ -150,19 +150,14 @@ class OntarioTest {
 
   private void creditsRoundedCash(String pizza) {
     String soup = addDish("Soup", 402);
-    String[] owner = Workers.session(home, "Olga");
     String sale =
         "{'restaurantId':'%s','paymentMethod':'CASH','handedOver':true,'lines':[{'itemId':'%s','quantity':1},{'itemId':'%s','quantity':1}]}";
     String order =
-        Customer.send(
-                "POST",
-                home + "/v1/counter-orders",
-                sale.formatted(id, soup, pizza).replace('\'', '"'),
-                owner)
+        shop.send("POST", "/v1/counter-orders", sale.formatted(id, soup, pizza))
             .path("id")
             .asText();
-    String refund = "{'reason':'Cold','lines':[{'line':0,'quantity':1}]}".replace('\'', '"');
-    Customer.send("POST", home + "/v1/orders/" + order + "/refunds", refund, owner);
+    String refund = "{'reason':'Cold','lines':[{'line':0,'quantity':1}]}";
+    shop.send("POST", "/v1/orders/" + order + "/refunds", refund);
 
     browser.visit(home + "/receipt#" + order);
     browser.click("#credit-notes a");
@@ -171,11 +166,6 @@ class OntarioTest {
 
   private String addDish(String name, int pence) {
     String dish = "{'name':'%1$s','category':'%1$s','pricePence':%2$d}".formatted(name, pence);
-    return send("POST", id + "/menu/items", dish).path("id").asText();
-  }
-
-  private JsonNode send(String method, String path, String json) {
-    String url = home + "/v1/restaurants" + (path.isEmpty() ? "" : "/" + path);
-    return Customer.send(method, url, json.replace('\'', '"'), Workers.session(home, "Olga"));
+    return shop.addDish(dish);
   }
 }

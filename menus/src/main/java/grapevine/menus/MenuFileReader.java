@@ -34,20 +34,12 @@ public final class MenuFileReader {
   /** The same, with the sheet and the columns that the owner chose. */
   public static MenuImportResult read(
       byte[] file, Region region, PriceUnit prices, ImportOverrides corrections) {
-    return read(file, region, prices, corrections, Language.english());
+    return read(file, region, prices, corrections, Language.english(), false);
   }
 
-  /** The same, with the report in the owner's language. The dishes do not depend on it. */
-  public static MenuImportResult read(
-      byte[] file,
-      Region region,
-      PriceUnit prices,
-      ImportOverrides corrections,
-      Language language) {
-    return read(file, region, prices, corrections, language, false);
-  }
-
-  /** The same, for a shop that may add tax to its prices. */
+  /**
+   * The same, for a shop that may add tax to its prices. Only the report depends on the language.
+   */
   public static MenuImportResult read(
       byte[] file,
       Region region,

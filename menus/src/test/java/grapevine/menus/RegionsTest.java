@@ -416,7 +416,8 @@ class RegionsTest {
             region("FR"),
             PriceUnit.UNKNOWN,
             ImportOverrides.NONE,
-            Language.find("fr").orElseThrow());
+            Language.find("fr").orElseThrow(),
+            false);
 
     assertThat(unused(inEnglish)).anyMatch(text -> text.contains("is not one of the 14 allergens"));
     assertThat(unused(inFrench)).anyMatch(text -> text.contains("ne fait pas partie des 14"));

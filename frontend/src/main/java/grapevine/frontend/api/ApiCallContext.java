@@ -373,14 +373,18 @@ public final class ApiCallContext {
                     : Optional.of(understood(query, seen)));
   }
 
-  /**
-   * Reads what this call has just written. If that fails, the client is told that the outcome is
-   * unknown: the write did happen, so any other error would be wrong.
-   */
+  /** Reads what this call has just written. */
   public <A extends Answer> CompletableFuture<QueryResult<A>> readBack(Query<A> query) {
-    return ask(query)
-        .exceptionallyCompose(
-            failure -> CompletableFuture.failedFuture(ProblemCode.OUTCOME_UNKNOWN.refused()));
+    return afterAWrite(ask(query));
+  }
+
+  /**
+   * For a step that follows a write. If it fails, the client is told that the outcome is unknown:
+   * the write did happen, so any other error would be wrong.
+   */
+  public static <T> CompletableFuture<T> afterAWrite(CompletableFuture<T> step) {
+    return step.exceptionallyCompose(
+        failure -> CompletableFuture.failedFuture(ProblemCode.OUTCOME_UNKNOWN.refused()));
   }
 
   /**

@@ -97,13 +97,7 @@ record RedeemLinkApi(
                                     call.salted(new RetryFingerprint(id, body.name())),
                                     operation)
                                 .thenRun(() -> forget(operation, found)))
-                    .thenCompose(
-                        done ->
-                            shown(call, id, found)
-                                .exceptionallyCompose(
-                                    failure ->
-                                        CompletableFuture.failedFuture(
-                                            ProblemCode.OUTCOME_UNKNOWN.refused()))));
+                    .thenCompose(done -> ApiCallContext.afterAWrite(shown(call, id, found))));
   }
 
   private CompletableFuture<RedeemLink> operation(

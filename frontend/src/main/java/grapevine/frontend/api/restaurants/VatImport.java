@@ -4,7 +4,6 @@ import grapevine.common.Hash128;
 import grapevine.common.region.Language;
 import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.ApiCallContext;
-import grapevine.frontend.http.ProblemCode;
 import grapevine.menus.ImportedDish;
 import grapevine.menus.MenuImportResult;
 import grapevine.ordering.TaxRate;
@@ -34,6 +33,9 @@ final class VatImport {
   private static final String THIRD_DECIMAL =
       "Tax rates with three decimals have to wait until the upgrade of all servers is finished. Import the file again afterwards.";
 
+  private static final String NO_RATE =
+      "This shop adds tax to its prices, but a dish that you import gets none until you set its rate. Check the taxes of new dishes after saving.";
+
   private final String restaurantId;
   private final Set<String> itemIds;
   private final Map<String, TaxRate> rates = new TreeMap<>();
@@ -50,7 +52,8 @@ final class VatImport {
   }
 
   /**
-   * The file without the rates that the restaurant cannot take, and with a warning that says so.
+   * The file without the rates that the restaurant cannot take, and with a warning if dishes may be
+   * left without a rate.
    */
   static MenuImportResult checked(MenuImportResult file, Vat vat, int level, Language language) {
     List<TaxRate> stated =
@@ -64,6 +67,8 @@ final class VatImport {
       warning = NAMED_TAXES;
     } else if (level < FeatureLevel.TENTH && stated.stream().anyMatch(TaxRate::needsTenthLevel)) {
       warning = THIRD_DECIMAL;
+    } else if (vat.added() && stated.size() < file.dishes().size()) {
+      return file.with(file.dishes(), List.of(language.text(NO_RATE, Map.of())));
     } else {
       return file;
     }
@@ -77,11 +82,9 @@ final class VatImport {
     if (rates.isEmpty()) {
       return CompletableFuture.completedFuture(null);
     }
-    return call.ask(new RestaurantQuery.GetVat(restaurantId))
-        .thenCompose(seen -> set(call, requestHash, seen.answer().vat().on(call.today())))
-        // The menu is saved, so "nothing was changed" would be wrong.
-        .exceptionallyCompose(
-            failure -> CompletableFuture.failedFuture(ProblemCode.OUTCOME_UNKNOWN.refused()));
+    return ApiCallContext.afterAWrite(
+        call.ask(new RestaurantQuery.GetVat(restaurantId))
+            .thenCompose(seen -> set(call, requestHash, seen.answer().vat().on(call.today()))));
   }
 
   private CompletableFuture<?> set(ApiCallContext call, Hash128 requestHash, Vat today) {

@@ -47,6 +47,17 @@ class MenuFileApiTest {
   }
 
   @Test
+  void an_import_warns_a_shop_that_adds_tax_of_dishes_without_a_rate() {
+    String warning = "gets none until you set its rate";
+    assertThat(importing("?dryRun=true", FILE).toString()).doesNotContain(warning);
+    frontEnd.put(menu.replace("/menu", "/vat"), "{\"added\":true}", owner);
+
+    assertThat(importing("?dryRun=true", FILE).toString()).contains(warning);
+    assertThat(importing("", FILE).toString()).contains(warning);
+    assertThat(importing("", "Dish,Price,Tax\nPie,6.50,13%\n").toString()).doesNotContain(warning);
+  }
+
+  @Test
   void the_same_file_twice_changes_nothing_and_a_changed_one_keeps_the_ids() {
     assertThat(counts(importing("", FILE))).isEqualTo("3 0 0 0");
     JsonNode first = frontEnd.get(menu).json();

@@ -8258,6 +8258,7 @@ components:
         rules: {$ref: '#/components/schemas/DishRulesRequest'}
         number: {$ref: '#/components/schemas/DishNumberRequest'}
         kitchenName: {$ref: '#/components/schemas/KitchenName'}
+        taxesLike: {$ref: '#/components/schemas/TaxesLike'}
     DishEdit:
       description: Fields that are absent or null keep their value
       type: object
@@ -8277,6 +8278,11 @@ components:
         rules: {$ref: '#/components/schemas/DishRulesRequest'}
         number: {$ref: '#/components/schemas/DishNumberRequest'}
         kitchenName: {$ref: '#/components/schemas/KitchenName'}
+        taxesLike: {$ref: '#/components/schemas/TaxesLike'}
+    TaxesLike:
+      type: [string, 'null']
+      description: The id of a dish whose tax rates this one gets, including those at a table and those entered ahead, but not those of its options.
+        They are copied once, before the dish is saved. Without this field, a new dish has no rate.
     KitchenDish:
       type: object
       additionalProperties: false

@@ -29,6 +29,26 @@ class ReceiptPageTest {
   @AutoClose private final Browser browser = Browser.open(Browser.PHONE);
 
   @Test
+  void a_new_dish_gets_its_tax_also_where_adding_tax_is_unusual() {
+    OpenShop shop = OpenShop.inDurham(cluster.frontEnd(1), "Trade Counter", "Tess");
+    shop.addDish("{'category':'Trays','name':'Sandwiches','pricePence':2400}");
+    shop.at("PUT", "/vat", "{'added':true,'rates':[{'of':'ALL_DISHES','percent':20}]}");
+    Workers.logIn(browser, shop.home + "/kitchen", "Tess");
+
+    browser.visit(shop.home + "/kitchen#/dish/" + shop.id);
+    browser.type("#dish-name", "Wraps");
+    browser.type("#dish-price", "26");
+    browser.awaitText("#dish-tax", "20% (as on Sandwiches)");
+    browser.click("#save-dish");
+    browser.awaitText("h1", "Menu");
+
+    assertThat(
+            Customer.send("GET", shop.home + "/v1/restaurants/" + shop.id + "/vat", "", shop.owner)
+                .findValuesAsText("percent"))
+        .containsExactly("20", "20");
+  }
+
+  @Test
   void the_longest_order_prints_on_one_sheet_with_the_rates_that_the_owner_has_stated() {
     String home = cluster.frontEnd(1);
     Workers.owner(home, "Olga");

@@ -35,6 +35,7 @@ class DishDetailCommandsTest extends ClientTestBase {
             + "menu/items/d-1;{'options':[{'name':'Extras','min':0,'choices':["
             + "{'name':'Cheese','pricePence':80,'diet':['vegetarian'],'allergens':['milk']},"
             + "{'name':'Chilli','allergens':[]}]}]}",
+        "dish  edit  r-1  d-1  --taxes-like  d-2;menu/items/d-1;{'taxesLike':'d-2'}",
         "dish  edit  r-1  d-1  --option  none;menu/items/d-1;{'options':[]}",
         "dish  off  r-1  d-1  --until  tomorrow;menu/items/d-1/availability;"
             + "{'inStock':false,'until':'TOMORROW'}",

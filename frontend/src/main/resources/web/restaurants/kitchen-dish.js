@@ -36,7 +36,7 @@ export async function dishView({argument: id, query, leaving}) {
   const dish = wanted ? known : {...NEW, category, ...known, id: undefined, name: '', number: undefined, kitchenName: undefined};
   const before = wanted ? photoOrNull(pictures.get(wanted)) : null;
   const photo = photoField({restaurantId: id, label: t('Photo (optional)'), picture: before});
-  // Known after the first save, so that a second one, for the sake of the taxes or the photo, adds no second dish.
+  // Known after the first save, so that a second one, for the photo's sake, adds no second dish.
   let dishId = wanted;
   let pressed = null;
   const andCopy = h('button', {type: 'submit', 'data-do': 'save-and-copy'}, t('Save and copy'));
@@ -51,7 +51,6 @@ export async function dishView({argument: id, query, leaving}) {
     } else {
       dishId = (await post(menuPath(id, 'items'), edited, {key})).id;
     }
-    await taxes?.save(dishId);
     if (photo.picture !== before) {
       await setDishPhoto(id, dishId, photo.picture);
     }
@@ -97,7 +96,7 @@ function form({menu, dish, asDeal, asHalves, taxes, photo, beside, hasBothServic
   const element = saving({
     id: 'dish', label: t('Save dish'), save, beside,
     fields: () => ({'/name': name, '/category': heading, '/pricePence': price, '/description': description, ...words.fields, ...rules.fields,
-      ...!halves && fieldsOfRows('/options', editors())}),
+      ...taxes && {'/taxesLike': taxes}, ...!halves && fieldsOfRows('/options', editors())}),
     read() {
       const stated = allergens.read();
       const first = halves ? halves.read() : [];
@@ -107,7 +106,7 @@ function form({menu, dish, asDeal, asHalves, taxes, photo, beside, hasBothServic
       return own && {
         name: name.input.value.trim(), category: heading.input.value.trim(), pricePence: hasVariants() ? undefined : halves ? halves.lowestPence() : penceOf(price),
         description: description.input.value.trim(), diet: diet.read(), allergens: stated.allergens ?? [], allergensStated: stated.allergens !== null,
-        ...words.read(), options: own.map(option => variants.option ? {variants: false, ...option} : option),
+        ...words.read(), taxesLike: taxes?.read(), options: own.map(option => variants.option ? {variants: false, ...option} : option),
         optionGroupIds: groupIds.length > 0 || dish.optionGroupIds ? groupIds : undefined,
         rules: Object.values(conditions).some(value => value !== null) || dish.rules ? conditions : undefined,
       };

@@ -2,11 +2,11 @@
 
 import {isOnlyParts} from '../dishes/dish-terms.js';
 import {keyOf, onDay, taxesOf} from '../dishes/tax-rates.js';
-import {briefPercent} from '../shared/amounts.js';
+import {briefPercent, ratesText} from '../shared/amounts.js';
 import {get, put} from '../shared/api.js';
 import {checkbox, field, fill, h, notice, select} from '../shared/dom.js';
 import {isAvailable} from '../shared/features.js';
-import {capital, taxLabel, typed} from '../shared/format.js';
+import {capital, typed} from '../shared/format.js';
 import {dateFormat, labelled, region, t} from '../shared/i18n.js';
 import {address as addressOf} from '../shared/router.js';
 import {tax, TAX_TITLE} from '../shared/tax-name.js';
@@ -27,7 +27,7 @@ const DAY = dateFormat({dateStyle: 'long', timeZone: 'UTC'});
 const valueOf = taxes => taxes[0]?.name ? JSON.stringify(taxes.map(({name, percent}) => ({name, percent}))) : String(taxes[0]?.percent ?? NONE);
 const taxesIn = value => value.startsWith('[') ? JSON.parse(value) : taxesOf(value === NONE ? undefined : Number(value));
 const sumOf = value => taxesIn(value).reduce((sum, {percent}) => sum + percent, 0);
-const rateText = value => taxesIn(value).map(each => each.name ? taxLabel(each) : briefPercent(each.percent)).join(' + ');
+const rateText = value => ratesText(taxesIn(value));
 const dayText = day => DAY.format(new Date(day));
 
 function someOf(all) {

@@ -1,7 +1,7 @@
 // Form fields for amounts of money. They are text fields, because a number field would drop the p of "60p" and read a hundred
 // times as much. As in the API, "pence" means the minor unit of the cluster's currency.
 
-import {money, percent} from './format.js';
+import {money, percent, taxLabel} from './format.js';
 import {language, locale, region, t} from './i18n.js';
 
 const {country, currency, currencyDigits: digits, amountScale} = region;
@@ -36,6 +36,9 @@ export const brief = pence => pence % 10 ** digits === 0 && digits > 0 ? money(p
 
 /** A percentage as on a poster. English has no space before the sign, whatever the country. */
 export const briefPercent = value => language === 'en' ? `${value}%` : percent(Number(value));
+
+/** @type {(taxes: {name?: string, percent: number}[]) => string} The taxes on one price, such as "20%" or "GST 5% + PST 7%". */
+export const ratesText = taxes => taxes.map(each => each.name ? taxLabel(each) : briefPercent(each.percent)).join(' + ');
 
 const plain = text => text.normalize('NFKC').trim().toLowerCase();
 

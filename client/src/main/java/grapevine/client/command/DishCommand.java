@@ -78,6 +78,12 @@ final class DishCommand {
         description = "An optional extra; repeatable. Also replaces all existing options.")
     private List<String> extras;
 
+    @Option(
+        names = "--taxes-like",
+        paramLabel = "ITEM",
+        description = "Give the dish the tax rates of this one. Otherwise a new dish has none.")
+    private String taxesLike;
+
     /** The request body for adding or editing a dish. A null field is left unchanged. */
     private record DishRequest(
         String name,
@@ -88,7 +94,8 @@ final class DishCommand {
         Boolean allergensStated,
         String description,
         List<DishOptionArgument.Option> options,
-        Boolean onMenu) {}
+        Boolean onMenu,
+        String taxesLike) {}
 
     String json(String name, Boolean onMenu, ApiCallMixin call) {
       if (isWithoutAllergens && allergens != null) {
@@ -106,7 +113,8 @@ final class DishCommand {
               options == null && extras == null
                   ? null
                   : DishOptionArgument.parse(options, extras, call.formats()),
-              onMenu));
+              onMenu,
+              taxesLike));
     }
 
     private static List<String> words(List<String> given) {

@@ -25,7 +25,8 @@ public record Menu(
     String restaurantId,
     boolean demo,
     List<Category> categories,
-    @JsonView(FeatureLevel.Tenth.class) @JsonInclude(JsonInclude.Include.NON_NULL) Boolean taxAdded) {
+    @JsonView(FeatureLevel.Tenth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
+        Boolean taxAdded) {
   public Menu {
     categories = MenuIndex.of(categories);
   }

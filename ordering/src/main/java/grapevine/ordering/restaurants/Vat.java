@@ -128,6 +128,10 @@ public record Vat(
       Bounds.optional("name", name, Tax.NAME_CHARS);
     }
 
+    private boolean isForDish(String itemId) {
+      return of != Subject.OPTION && itemId.equals(which);
+    }
+
     private TaxRate after(TaxRate before) {
       return name == null ? percent : TaxRate.withTax(before, name, percent);
     }
@@ -159,6 +163,35 @@ public record Vat(
         changes,
         tablePercents,
         isAdded);
+  }
+
+  /** The settings in which a dish has the rates of another, also at a table and on later days. */
+  public Vat withRatesLike(String itemId, String otherId) {
+    Map<String, TaxRate> dishes = new TreeMap<>(percents);
+    Map<String, TaxRate> atTable = new TreeMap<>(tablePercents);
+    dishes.compute(itemId, (any, before) -> percents.get(otherId));
+    atTable.compute(itemId, (any, before) -> tablePercents.get(otherId));
+    List<Change> planned = new ArrayList<>();
+    for (Change change : changes) {
+      if (!change.isForDish(itemId)) {
+        planned.add(change);
+      }
+      if (change.isForDish(otherId)) {
+        planned.add(
+            new Change(change.firstDay, change.of, itemId, null, change.percent, change.name));
+      }
+    }
+    return new Vat(
+        number,
+        name,
+        address,
+        deliveryPercent,
+        dishes,
+        servicePercent,
+        options,
+        planned,
+        atTable,
+        added);
   }
 
   /** The settings on this day: changes up to the day are applied, and later ones still wait. */

@@ -27,6 +27,7 @@ import java.util.Optional;
  *     region's allergens. Otherwise an empty list means that the allergens are unknown
  * @param optionGroupIds not written if it is null, like the fields after it, so that a retry has
  *     the hash that earlier releases computed
+ * @param taxesLike the id of a dish whose tax rates this one gets
  */
 public record DishRequest(
     String category,
@@ -41,7 +42,8 @@ public record DishRequest(
     @JsonInclude(JsonInclude.Include.NON_NULL) List<String> optionGroupIds,
     @JsonInclude(JsonInclude.Include.NON_NULL) Rules rules,
     @JsonInclude(JsonInclude.Include.NON_NULL) String number,
-    @JsonInclude(JsonInclude.Include.NON_NULL) String kitchenName) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) String kitchenName,
+    @JsonInclude(JsonInclude.Include.NON_NULL) String taxesLike) {
 
   /** The conditions on which a dish is sold; see {@link DishRules}. */
   record Rules(AvailabilityRequest availability, Long collectionPricePence, Boolean adultsOnly) {
@@ -148,6 +150,10 @@ public record DishRequest(
    */
   DishRequest within(RestaurantConfiguration kitchen, String itemId) {
     requireFreeNumber(kitchen, itemId);
+    RestaurantEditErrors.unless(
+        taxesLike == null || kitchen.dish(taxesLike).isPresent(),
+        "/taxesLike",
+        "The menu has no dish with this id.");
     for (int i = 0; optionGroupIds != null && i < optionGroupIds.size(); i++) {
       RestaurantEditErrors.unless(
           kitchen.optionGroup(optionGroupIds.get(i)).isPresent(),
@@ -184,7 +190,8 @@ public record DishRequest(
         optionGroupIds,
         rules,
         number,
-        kitchenName);
+        kitchenName,
+        taxesLike);
   }
 
   /**

@@ -76,8 +76,7 @@ record RestaurantSettingsApi(ClusterEndpointWrapper calls) {
                   body.within(kitchen, itemId).onto(Optional.empty(), call.region());
               RestaurantEdit edit =
                   new RestaurantEdit.AddDish(restaurantId, itemId, details, now());
-              MenuSize.check(kitchen, edit);
-              return make(call, body, edit);
+              return saveDish(call, body, kitchen, itemId, edit);
             })
         .thenApply(
             kitchen ->
@@ -95,11 +94,26 @@ record RestaurantSettingsApi(ClusterEndpointWrapper calls) {
                   body.within(kitchen, dish.id()).onto(Optional.of(dish), call.region());
               RestaurantEdit edit =
                   new RestaurantEdit.EditDish(kitchen.restaurantId(), dish.id(), details, now());
-              MenuSize.check(kitchen, edit);
-              return make(call, body, edit)
+              return saveDish(call, body, kitchen, dish.id(), edit)
                   .thenCompose(after -> renameInDeals(call, body, dish, after));
             })
         .thenApply(dish -> Reply.json(200, dish));
+  }
+
+  /** The tax rates go first, so that a new dish is never on sale without them. */
+  private static CompletableFuture<RestaurantConfiguration> saveDish(
+      ApiCallContext call,
+      DishRequest body,
+      RestaurantConfiguration kitchen,
+      String itemId,
+      RestaurantEdit edit) {
+    MenuSize.check(kitchen, edit);
+    if (body.taxesLike() == null) {
+      return make(call, body, edit);
+    }
+    return call.whenReadable(edit)
+        .thenCompose(ready -> VatApi.copyRates(call, body, kitchen, itemId))
+        .thenCompose(taxed -> ApiCallContext.afterAWrite(make(call, body, edit)));
   }
 
   /** Returns the edited dish. */
@@ -127,9 +141,7 @@ record RestaurantSettingsApi(ClusterEndpointWrapper calls) {
           done.thenCompose(
               last -> call.update(call.callIdOfStep(edit.getKey()), requestHash, edit.getValue()));
     }
-    // The main edit is made, so "nothing was changed" would be wrong.
-    return done.exceptionallyCompose(
-        failure -> CompletableFuture.failedFuture(ProblemCode.OUTCOME_UNKNOWN.refused()));
+    return ApiCallContext.afterAWrite(done);
   }
 
   private CompletableFuture<Reply> switchDish(ApiCallContext call) {
@@ -252,12 +264,7 @@ record RestaurantSettingsApi(ClusterEndpointWrapper calls) {
       ApiCallContext call, Object body, RestaurantEdit edit) {
     return call.update(body, edit)
         .thenCompose(
-            acknowledged ->
-                kitchen(call, edit.restaurantId())
-                    // The edit is written, so "nothing was changed" would be wrong.
-                    .exceptionallyCompose(
-                        failure ->
-                            CompletableFuture.failedFuture(ProblemCode.OUTCOME_UNKNOWN.refused())));
+            acknowledged -> ApiCallContext.afterAWrite(kitchen(call, edit.restaurantId())));
   }
 
   private long now() {

@@ -23,7 +23,9 @@ import grapevine.ordering.restaurants.Vat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 
 /**
  * Shows and edits a restaurant's VAT settings. Editing VAT settings is a causal update, so it works
@@ -152,6 +154,26 @@ record VatApi(ClusterEndpointWrapper calls) {
                       done -> call.readBack(new RestaurantQuery.GetVat(now.kitchen.restaurantId())))
                   .thenApply(
                       seen -> VatSettings.today(call, now.kitchen, seen.answer().vat()).reply());
+            });
+  }
+
+  /** Gives a dish, which may not exist yet, the rates of the one that the request names. */
+  static CompletableFuture<?> copyRates(
+      ApiCallContext call, DishRequest body, RestaurantConfiguration kitchen, String itemId) {
+    String id = kitchen.restaurantId();
+    Set<String> dishes =
+        kitchen.dishes().stream().map(StaffDishView::id).collect(Collectors.toSet());
+    return call.whenOn(FeatureLevel.SIXTH)
+        .thenCompose(ready -> call.ask(new RestaurantQuery.GetVat(id)))
+        .thenCompose(
+            seen -> {
+              Vat today = seen.answer().vat().on(call.today()).only(dishes, (dish, choice) -> true);
+              Vat vat = today.withRatesLike(itemId, body.taxesLike());
+              VatRequest.requireRoomForChanges(vat, "/taxesLike");
+              return call.update(
+                  call.callIdOfStep("tax rates"),
+                  call.requestHash(body),
+                  new SetVat(id, vat, call.nowMillis()));
             });
   }
 

@@ -160,12 +160,16 @@ record VatRequest(
         "/rates",
         "At most {{max}} options can have a rate of their own.",
         Map.of("max", Vat.RATES_MAX));
+    requireRoomForChanges(vat, "/rates");
+    return vat;
+  }
+
+  static void requireRoomForChanges(Vat vat, String pointer) {
     RestaurantEditErrors.unless(
         vat.changes().size() <= Vat.RATES_MAX,
-        "/rates",
+        pointer,
         "At most {{max}} rates can wait for their first day. Each dish counts as one.",
         Map.of("max", Vat.RATES_MAX));
-    return vat;
   }
 
   private static boolean fitsOnEveryDay(Vat planned, BusinessDay today) {

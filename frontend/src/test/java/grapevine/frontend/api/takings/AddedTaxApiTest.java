@@ -89,6 +89,20 @@ class AddedTaxApiTest {
   }
 
   @Test
+  void a_new_dish_has_the_taxes_of_the_dish_that_its_request_names() {
+    add(GST_AND_PST);
+    String items = "/v1/restaurants/" + shop.id() + "/menu/items";
+    String dish = "{'category':'Drinks','name':'Cider','pricePence':1000,'taxesLike':'%s'}";
+
+    assertThat(owner().post(items, dish.formatted("gone")).refusal()).isEqualTo("422 EDIT_INVALID");
+    String cider = done(owner().post(items, dish.formatted(wine))).path("id").asText();
+    assertThat(sell("CARD_AT_DOOR", cider).path("totalPence").asInt()).isEqualTo(1150);
+
+    shop.put("/menu/items/" + cider, "{'taxesLike':'" + pizza + "'}");
+    assertThat(sell("CARD_AT_DOOR", cider).path("totalPence").asInt()).isEqualTo(1050);
+  }
+
+  @Test
   void cash_is_rounded_after_the_tax() {
     String soup = shop.addDish("Food", "Soup", 1420);
     add("{'of':'ALL_DISHES','name':'HST','percent':14}");

@@ -68,7 +68,7 @@ final class VatImport {
     } else if (level < FeatureLevel.TENTH && stated.stream().anyMatch(TaxRate::needsTenthLevel)) {
       warning = THIRD_DECIMAL;
     } else if (vat.added() && stated.size() < file.dishes().size()) {
-      return file.with(file.dishes(), List.of(language.text(NO_RATE, Map.of())));
+      return file.withNote(language.text(NO_RATE, Map.of()));
     } else {
       return file;
     }

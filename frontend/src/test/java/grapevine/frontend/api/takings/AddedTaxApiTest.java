@@ -1,6 +1,7 @@
 package grapevine.frontend.api.takings;
 
 import static grapevine.frontend.fake.Shop.done;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -11,7 +12,9 @@ import grapevine.frontend.fake.Person;
 import grapevine.frontend.fake.RunningFrontEnd;
 import grapevine.frontend.fake.Shop;
 import grapevine.ordering.accounts.Role;
+import grapevine.ordering.restaurants.SetVat;
 import java.io.IOException;
+import java.util.Comparator;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -100,6 +103,24 @@ class AddedTaxApiTest {
 
     shop.put("/menu/items/" + cider, "{'taxesLike':'" + pizza + "'}");
     assertThat(sell("CARD_AT_DOOR", cider).path("totalPence").asInt()).isEqualTo(1050);
+  }
+
+  @Test
+  void a_new_dish_s_taxes_are_written_before_the_dish() {
+    add(GST_AND_PST);
+    String dish = "{'category':'Drinks','name':'Cider','pricePence':1000,'taxesLike':'%s'}";
+
+    String cider =
+        done(owner().post("/v1/restaurants/" + shop.id() + "/menu/items", dish.formatted(wine)))
+            .path("id")
+            .asText();
+
+    assertThat(
+            frontEnd.cluster().rows().stream()
+                .sorted(Comparator.comparingLong(row -> row.lamport())))
+        .filteredOn(row -> new String(row.body().bytes(), UTF_8).contains(cider))
+        .extracting(row -> SetVat.KIND.equals(row.indexEntry().kind()))
+        .containsExactly(true, false);
   }
 
   @Test

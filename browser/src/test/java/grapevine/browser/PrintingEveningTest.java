@@ -70,17 +70,15 @@ class PrintingEveningTest {
     List<String> tabs = List.of(first, browser.newTab());
     browser.visit(shop.home + "/kitchen#/inbox/" + shop.id);
     List<String> orders = new ArrayList<>();
-    List<Paper> numbers = new ArrayList<>();
+    List<Paper> notes = new ArrayList<>();
     int reloads = 0;
     for (int count = 1; count <= ORDERS; count++) {
-      String order = place();
+      // Not the order's number, because two of 200 orders share one in a quarter of all runs.
+      String note = "Bag " + count;
+      String order = place(note);
       orders.add(order);
       browser.find(Workers.card(order));
-      numbers.add(
-          Paper.row(
-              browser,
-              DOTS,
-              "{'text':'%s','style':'title'}".formatted(shop.seen(order).path("number").asText())));
+      notes.add(Paper.row(browser, DOTS, "{'text':'%s','style':'boxed'}".formatted(note)));
       shop.work(order, "accept");
       switch (count % 10) {
         case 2 -> printer.state = State.OFF;
@@ -95,15 +93,15 @@ class PrintingEveningTest {
       }
       if (count % 10 == 0 || count == ORDERS) {
         printer.state = State.READY;
-        awaitPrinted(numbers.subList(numbers.size() - orders.size(), numbers.size()));
+        awaitPrinted(notes.subList(notes.size() - orders.size(), notes.size()));
         orders.forEach(each -> shop.work(each, "prepare", "ready", "collect"));
         orders.clear();
       }
     }
 
     Paper mark = Paper.row(browser, DOTS, "{'text':'MAY BE A COPY','style':'banner'}");
-    for (Paper number : numbers) {
-      assertThat(printer.tickets.stream().filter(paper -> paper.has(number)).skip(1))
+    for (Paper note : notes) {
+      assertThat(printer.tickets.stream().filter(paper -> paper.has(note)).skip(1))
           .allMatch(paper -> paper.has(mark));
     }
     assertThat(printer.tickets).hasSizeGreaterThan(ORDERS);
@@ -122,7 +120,7 @@ class PrintingEveningTest {
   void accept_is_not_held_back_where_it_prints_the_ticket() {
     List<Long> millis = new ArrayList<>();
     for (int count = 0; count < ORDERS / 4; count++) {
-      String order = place();
+      String order = place("");
       browser.find(Workers.press(order, "accept"));
       long tappedNanos = System.nanoTime();
       browser.click(Workers.press(order, "accept"));
@@ -140,13 +138,17 @@ class PrintingEveningTest {
         millis.size(), millis.get(millis.size() / 2), millis.get(millis.size() - 1));
   }
 
-  private String place() {
-    return shop.order(
-        "COLLECTION", LyonShop.DISHES.subList(0, 1 + random.nextInt(5)).toArray(String[]::new));
+  private String place(String note) {
+    List<String> lines =
+        LyonShop.DISHES.stream()
+            .limit(1 + random.nextInt(5))
+            .map(name -> "{'itemId':'" + shop.dish(name) + "','quantity':1}")
+            .toList();
+    return shop.orderOf("COLLECTION", note, lines);
   }
 
   /** Two lost answers and a reload can use up a ticket's tries. Staff then tap "Print again". */
-  private void awaitPrinted(List<Paper> numbers) {
+  private void awaitPrinted(List<Paper> notes) {
     await("a ticket for every order")
         .pollInSameThread()
         .atMost(PRINTED_MAX)
@@ -158,9 +160,9 @@ class PrintingEveningTest {
                 askedAgain++;
               }
               assertThat(browser.run(WAITING)).as("the tickets that wait").isEqualTo("[]");
-              assertThat(numbers)
+              assertThat(notes)
                   .allMatch(
-                      number -> printer.tickets.stream().anyMatch(paper -> paper.has(number)),
+                      note -> printer.tickets.stream().anyMatch(paper -> paper.has(note)),
                       "printed");
             });
   }

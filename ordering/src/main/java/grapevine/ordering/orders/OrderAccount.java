@@ -20,7 +20,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -49,7 +48,7 @@ public final class OrderAccount {
   private final List<OrderEvent> changes = new ArrayList<>();
   private OrderContents contents;
   private OrderStatus reached;
-  private Cause cancellation = Cause.undated("4");
+  private Cause cancellation = Cause.undated(EntryIds.EXPIRY);
 
   private final Set<String> handOvers = new HashSet<>();
   private @Nullable HandOver handOver;
@@ -90,7 +89,10 @@ public final class OrderAccount {
         steps.contains(new PostingSequence.Lapse()) ? paying.lapsedPence() : paying.heldPence();
     rules =
         new PostingRules(
-            Cause.undated("0"), numbers.goodsOf(contents), placed.cashRounding(), heldPence);
+            Cause.undated(EntryIds.SALE),
+            numbers.goodsOf(contents),
+            placed.cashRounding(),
+            heldPence);
     postFirstPayments();
     if (paying.isOnline() && !paying.wasPaidInTime()) {
       rules.returnOnlinePayment();
@@ -247,13 +249,15 @@ public final class OrderAccount {
 
   /** The refund with the postings that it adds to this account. */
   RefundOrder withPostings(RefundOrder refund, List<Transfer> transfers) {
-    Cause cause = new Cause(idOf(journal.items().size()), refund.atMillis(), refund.refundId());
+    Cause cause =
+        new Cause(
+            EntryIds.ofJournalItem(journal.items().size()), refund.atMillis(), refund.refundId());
     return refund.with(postings(rules.refund(cause, transfers, linesOf(refund.lines()), false)));
   }
 
   /** The correction with the postings that it adds to this account. */
   CorrectPayments withPostings(CorrectPayments correction) {
-    Cause cause = Cause.undated("3-" + idOf(journal.items().size()));
+    Cause cause = Cause.undated(EntryIds.ofCorrectedPayments(journal.items().size()));
     return correction.with(postings(entriesOf(correction, cause)));
   }
 
@@ -269,13 +273,15 @@ public final class OrderAccount {
   private void postFirstPayments() {
     if (paying.takenPence() > 0) {
       Transfer online = Transfer.payment(ReportedPaymentMethod.ONLINE, null, paying.takenPence());
-      rules.post(PostingRules.payment(Cause.undated("2"), List.of(online), 0));
+      rules.post(PostingRules.payment(Cause.undated(EntryIds.ONLINE_PAYMENT), List.of(online), 0));
     }
     if (placed.wasPaidAtOnce()) {
       arePaymentsStated = placed.counter().payments() != null;
       rules.post(
           rules.correction(
-              Cause.undated("3"), transfers(placed.paidAtOnce()), placed.totalPence()));
+              Cause.undated(EntryIds.DOOR_PAYMENT),
+              transfers(placed.paidAtOnce()),
+              placed.totalPence()));
     }
   }
 
@@ -301,11 +307,11 @@ public final class OrderAccount {
     } else if (operation instanceof PayAtDoor) {
       rules.returnOnlinePayment();
     } else if (operation instanceof AmendOrder) {
-      change(operation, EntryKind.AMENDMENT, causeOf("1", event, null));
+      change(operation, EntryKind.AMENDMENT, causeOf(EntryIds.ofChange(event), event, null));
     } else if (operation instanceof RemoveOrderItems removal && removal.byOperator() == null) {
-      change(operation, EntryKind.SHORTENING, causeOf("1", event, null));
+      change(operation, EntryKind.SHORTENING, causeOf(EntryIds.ofChange(event), event, null));
     } else if (operation instanceof RemoveOrderItems && wasCompleted()) {
-      change(operation, EntryKind.CORRECTION, causeOf("4", event, dated));
+      change(operation, EntryKind.CORRECTION, causeOf(EntryIds.ofCorrection(event), event, dated));
     }
     follow(event, operation instanceof CorrectPayments ? null : dated);
     if (operation instanceof OrderCommand command && command.target() == OrderStatus.COMPLETED) {
@@ -333,10 +339,10 @@ public final class OrderAccount {
       // A hold is captured once its order is ready, so this has never ended a sale in the books.
       return;
     } else if (wins && !rules.isCancelled()) {
-      cancellation = causeOf("4", event, dated);
+      cancellation = causeOf(EntryIds.ofCorrection(event), event, dated);
       rules.cancel(cancellation);
     } else if (dated == null) {
-      rules.cancelInVain(causeOf("4", event, null));
+      rules.cancelInVain(causeOf(EntryIds.ofCorrection(event), event, null));
     }
     reached = reached.join(target);
   }
@@ -352,7 +358,7 @@ public final class OrderAccount {
     }
     Cause cause =
         Cause.undated(
-            command.handOver() == null ? released.idOfHandOver() : "3-" + next.fingerprint());
+            command.handOver() == null ? released.idOfHandOver() : EntryIds.ofHandOver(next));
     long overpaidBefore = Math.max(0, -rules.openPence());
     driverId = driverId == null ? released.driverOf(command, courier) : driverId;
     rules.post(PostingRules.payment(cause, transfers(next.payments()), next.roundingPence()));
@@ -363,7 +369,7 @@ public final class OrderAccount {
       List<Transfer> back = transfers(lost.payments()).stream().map(Transfer::reversed).toList();
       rules.post(
           PostingRules.payment(
-              Cause.undated("3-" + lost.fingerprint()).and("reversed"),
+              Cause.undated(EntryIds.ofHandOver(lost)).and("reversed"),
               back,
               -lost.roundingPence()));
     }
@@ -400,7 +406,9 @@ public final class OrderAccount {
 
   private void post(int index, OrderProgress.@Nullable Event event) {
     MoneyJournal.Item item = journal.items().get(index);
-    Cause cause = new Cause(idOf(index), item.atMillis(), item.isRefund() ? item.id() : null);
+    Cause cause =
+        new Cause(
+            EntryIds.ofJournalItem(index), item.atMillis(), item.isRefund() ? item.id() : null);
     if (event != null
         && event.operation() instanceof RefundOrder refund
         && refund.postings() != null) {
@@ -463,13 +471,7 @@ public final class OrderAccount {
         .toList();
   }
 
-  private static Cause causeOf(String prefix, OrderProgress.Event event, @Nullable Cause dated) {
-    return dated == null
-        ? new Cause(prefix + PostingSequence.idOf(event), null, null, event.operation().atMillis())
-        : dated;
-  }
-
-  private static String idOf(int item) {
-    return String.format(Locale.ROOT, "5%04d", item);
+  private static Cause causeOf(String id, OrderProgress.Event event, @Nullable Cause dated) {
+    return dated == null ? new Cause(id, null, null, event.operation().atMillis()) : dated;
   }
 }

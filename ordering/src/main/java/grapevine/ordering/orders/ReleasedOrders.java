@@ -17,7 +17,6 @@ import grapevine.ordering.payments.Refund;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -102,8 +101,7 @@ final class ReleasedOrders {
   }
 
   private String idOfPayment(int afterSale) {
-    int number = placed.wasPaidAtOnce() ? afterSale + 1 : afterSale;
-    return number == 0 ? "3" : String.format(Locale.ROOT, "3-%02d", number);
+    return EntryIds.ofNumberedPayment(placed.wasPaidAtOnce() ? afterSale + 1 : afterSale);
   }
 
   /**

@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 /**
  * The catalogue of one language: a file {@code locales/TAG.json} in the format i18next JSON v4. A
  * text's key is its English wording. The key of a plural form ends in the CLDR category, such as
- * {@code _one}.
+ * {@code _one}. The English file has only the texts that differ from their keys.
  */
 public final class Language {
   public static final String ENGLISH = "en";
@@ -29,6 +29,9 @@ public final class Language {
 
   /** Generated from English, for tests. */
   public static final String PSEUDO = "en-XA";
+
+  /** Its file lists the keys for English. It has the same plural forms. */
+  private static final String WITH_ALL_KEYS = "de";
 
   private static final Pattern PLURAL_FORM = Pattern.compile("_(zero|one|two|few|many|other)$");
   private static final Map<String, Language> LOADED = new ConcurrentHashMap<>();
@@ -40,7 +43,8 @@ public final class Language {
   private Language(String tag, String fullTag, UnaryOperator<String> reword) {
     this.tag = tag;
     this.fullTag = fullTag;
-    SortedMap<String, String> read = read(tag.equals(PSEUDO) ? ENGLISH : tag);
+    SortedMap<String, String> read =
+        tag.equals(ENGLISH) || tag.equals(PSEUDO) ? readEnglish() : read(tag);
     read.replaceAll((key, text) -> reword.apply(text));
     this.texts = Collections.unmodifiableSortedMap(read);
   }
@@ -130,6 +134,14 @@ public final class Language {
   private String text(String key, long count) {
     String category = PluralRules.forLocale(ULocale.forLanguageTag(tag)).select((double) count);
     return texts.getOrDefault(key + "_" + category, texts.getOrDefault(key + "_other", text(key)));
+  }
+
+  /** Dialects, the pseudo-language and {@link PhraseParser} need every text. */
+  private static SortedMap<String, String> readEnglish() {
+    SortedMap<String, String> texts = read(WITH_ALL_KEYS);
+    texts.replaceAll((key, translation) -> key);
+    texts.putAll(read(ENGLISH));
+    return texts;
   }
 
   private static SortedMap<String, String> read(String tag) {

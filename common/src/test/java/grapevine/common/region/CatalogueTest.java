@@ -2,8 +2,10 @@ package grapevine.common.region;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.ibm.icu.text.PluralRules;
 import com.ibm.icu.util.ULocale;
+import grapevine.common.Json;
 import grapevine.common.Placeholders;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +18,9 @@ import org.junit.jupiter.api.Test;
 /** The catalogues agree with each other, and with the code that uses them. */
 class CatalogueTest {
   private static final String JAVA_STRING = "\"([^\"\\\\\\n]*+(?:\\\\.[^\"\\\\\\n]*+)*+)\"";
+
+  /** As in "Open_verb". A name such as authorized_keys is followed by punctuation. */
+  private static final Pattern SUFFIX = Pattern.compile("_[a-zA-Z][\\w ]*$");
 
   private static final Set<String> KEYS =
       Language.english().texts().keySet().stream()
@@ -39,6 +44,21 @@ class CatalogueTest {
       assertThat(without(wanted, keys)).as("missing in %s", tag).isEmpty();
       assertThat(without(keys, wanted)).as("only in %s", tag).isEmpty();
     }
+  }
+
+  @Test
+  void the_english_file_repeats_no_key() {
+    assertThat(Json.resource(Language.class, "/locales/en.json", JsonNode.class).properties())
+        .filteredOn(entry -> entry.getKey().equals(entry.getValue().asText()))
+        .isEmpty();
+  }
+
+  @Test
+  void no_english_text_shows_the_plural_form_or_the_context_of_its_key() {
+    assertThat(texts(Language.ENGLISH).values())
+        .filteredOn(text -> SUFFIX.matcher(text).find())
+        .as("missing in en.json")
+        .isEmpty();
   }
 
   @Test

@@ -51,10 +51,13 @@ import grapevine.ordering.places.Postcode;
 import grapevine.ordering.restaurants.BuiltInCatalogueSearch;
 import grapevine.ordering.restaurants.RestaurantEdit;
 import grapevine.ordering.reviews.WriteReview;
+import grapevine.ordering.state.CommittedStateSource;
 import grapevine.ordering.state.OperationRow;
 import grapevine.protocol.CallId;
 import grapevine.protocol.CallOutcome;
+import grapevine.protocol.LogRecord;
 import grapevine.protocol.ReplicaReply;
+import grapevine.protocol.Update;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
@@ -535,6 +538,25 @@ public final class FakeCluster implements ReplicaLinks {
   /** All rows of the state. */
   public List<OperationRow> rows() {
     return state.rows();
+  }
+
+  /** All executed records, in sequence. */
+  public List<LogRecord> log() {
+    return state.log();
+  }
+
+  /** Executes a causal record as if gossip had brought it. */
+  public void execute(LogRecord record) {
+    state.execute(record);
+  }
+
+  /** Decides a forced update, which may be refused. */
+  public void decide(Update update) {
+    state.decide(update);
+  }
+
+  public CommittedStateSource states() {
+    return state;
   }
 
   /** An outbox with these performers. It works only when the test runs it. */

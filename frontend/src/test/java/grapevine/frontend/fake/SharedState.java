@@ -161,6 +161,11 @@ final class SharedState implements CommittedStateSource {
     return new Update(callId, Token.EMPTY, lamport + 1, payload.fingerprint(0), payload);
   }
 
+  /** All executed records, in sequence. */
+  synchronized List<LogRecord> log() {
+    return value.executedSinceCommit();
+  }
+
   /** The number of decided forced updates. */
   synchronized long forced() {
     return executed.forced();

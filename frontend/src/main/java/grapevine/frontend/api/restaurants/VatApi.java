@@ -1,6 +1,7 @@
 package grapevine.frontend.api.restaurants;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.common.Hash128;
 import grapevine.common.region.Region;
 import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.ApiCallContext;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
@@ -160,20 +162,42 @@ record VatApi(ClusterEndpointWrapper calls) {
   /** Gives a dish, which may not exist yet, the rates of the one that the request names. */
   static CompletableFuture<?> copyRates(
       ApiCallContext call, DishRequest body, RestaurantConfiguration kitchen, String itemId) {
-    String id = kitchen.restaurantId();
     Set<String> dishes =
         kitchen.dishes().stream().map(StaffDishView::id).collect(Collectors.toSet());
+    UnaryOperator<Vat> copy =
+        today -> {
+          Vat vat = today.withRatesLike(itemId, body.taxesLike());
+          VatRequest.requireRoomForChanges(vat, "/taxesLike");
+          return vat;
+        };
     return call.whenOn(FeatureLevel.SIXTH)
-        .thenCompose(ready -> call.ask(new RestaurantQuery.GetVat(id)))
+        .thenCompose(
+            ready ->
+                changeRates(call, call.requestHash(body), kitchen.restaurantId(), dishes, copy));
+  }
+
+  /**
+   * Changes the rates as a step of a menu's edit. It writes nothing if the change has no effect.
+   *
+   * @param change gets today's rates, without those of dishes that are not in {@code itemIds}
+   */
+  static CompletableFuture<?> changeRates(
+      ApiCallContext call,
+      Hash128 requestHash,
+      String restaurantId,
+      Set<String> itemIds,
+      UnaryOperator<Vat> change) {
+    return call.ask(new RestaurantQuery.GetVat(restaurantId))
         .thenCompose(
             seen -> {
-              Vat today = seen.answer().vat().on(call.today()).only(dishes, (dish, choice) -> true);
-              Vat vat = today.withRatesLike(itemId, body.taxesLike());
-              VatRequest.requireRoomForChanges(vat, "/taxesLike");
-              return call.update(
-                  call.callIdOfStep("tax rates"),
-                  call.requestHash(body),
-                  new SetVat(id, vat, call.nowMillis()));
+              Vat today =
+                  seen.answer().vat().on(call.today()).only(itemIds, (dish, choice) -> true);
+              Vat vat = change.apply(today);
+              if (vat.equals(today)) {
+                return CompletableFuture.completedFuture(null);
+              }
+              SetVat set = new SetVat(restaurantId, vat, call.nowMillis());
+              return call.update(call.callIdOfStep("tax rates"), requestHash, set);
             });
   }
 

@@ -8,8 +8,6 @@ import grapevine.menus.ImportedDish;
 import grapevine.menus.MenuImportResult;
 import grapevine.ordering.TaxRate;
 import grapevine.ordering.restaurants.RestaurantEdit.MenuDish;
-import grapevine.ordering.restaurants.RestaurantQuery;
-import grapevine.ordering.restaurants.SetVat;
 import grapevine.ordering.restaurants.Vat;
 import java.math.BigDecimal;
 import java.util.List;
@@ -83,32 +81,22 @@ final class VatImport {
       return CompletableFuture.completedFuture(null);
     }
     return ApiCallContext.afterAWrite(
-        call.ask(new RestaurantQuery.GetVat(restaurantId))
-            .thenCompose(seen -> set(call, requestHash, seen.answer().vat().on(call.today()))));
+        VatApi.changeRates(call, requestHash, restaurantId, itemIds, this::withRates));
   }
 
-  private CompletableFuture<?> set(ApiCallContext call, Hash128 requestHash, Vat today) {
-    if (today.percents().entrySet().containsAll(rates.entrySet())) {
-      return CompletableFuture.completedFuture(null);
-    }
-    Vat kept = today.only(itemIds, (dish, choice) -> true);
-    Map<String, TaxRate> percents = new TreeMap<>(kept.percents());
+  private Vat withRates(Vat today) {
+    Map<String, TaxRate> percents = new TreeMap<>(today.percents());
     percents.putAll(rates);
-    Vat vat =
-        new Vat(
-            kept.number(),
-            kept.name(),
-            kept.address(),
-            kept.deliveryPercent(),
-            percents,
-            kept.servicePercent(),
-            kept.options(),
-            kept.changes(),
-            kept.tablePercents(),
-            kept.added());
-    return call.update(
-        call.callIdOfStep("tax rates"),
-        requestHash,
-        new SetVat(restaurantId, vat, call.nowMillis()));
+    return new Vat(
+        today.number(),
+        today.name(),
+        today.address(),
+        today.deliveryPercent(),
+        percents,
+        today.servicePercent(),
+        today.options(),
+        today.changes(),
+        today.tablePercents(),
+        today.added());
   }
 }

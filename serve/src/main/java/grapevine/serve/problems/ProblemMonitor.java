@@ -102,7 +102,9 @@ public final class ProblemMonitor {
     clock = replica.scheduler().clock();
     startedNanos = clock.nanos();
     sameReleaseNanos = startedNanos;
-    services = new ServiceChecks(replica, host.settings.label());
+    services =
+        new ServiceChecks(
+            replica.services(), replica.readers().get(), clock, host.settings.label());
     clockCheck =
         new ClockCheck(
             clock, () -> host.timeUrl.map(ClockCheck::dateAt).orElse(OptionalLong.empty()));

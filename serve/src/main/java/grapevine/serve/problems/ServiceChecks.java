@@ -13,7 +13,6 @@ import grapevine.ordering.mail.MailSender;
 import grapevine.ordering.payments.PaymentProvider;
 import grapevine.ordering.payments.ProviderListPage;
 import grapevine.ordering.state.CommittedStateSource;
-import grapevine.replica.RunningReplica;
 import grapevine.replica.connections.OutsideServices;
 import grapevine.replica.connections.TestCheckout;
 import grapevine.replica.mail.SmtpSender;
@@ -66,11 +65,12 @@ final class ServiceChecks {
     }
   }
 
-  ServiceChecks(RunningReplica replica, String machine) {
+  ServiceChecks(
+      OutsideServices services, CommittedStateSource states, HostClock clock, String machine) {
+    this.services = services;
+    this.states = states;
+    this.clock = clock;
     this.machine = machine;
-    services = replica.services();
-    states = replica.readers().get();
-    clock = replica.scheduler().clock();
     mail = new Check();
     stripe = new Check();
     mailRefusal = new MailRefusal(clock);
@@ -80,10 +80,14 @@ final class ServiceChecks {
     Settings settings = states.newest(state -> new FactReader(state, false).settings());
     Connections connections = states.newest(Connections::in);
     lookAtMail(Arrays.asList(settings.mailFrom(), connections.mailServer()), settings);
+    lookAtStripe(settings, connections.stripeRevision());
+  }
+
+  void lookAtStripe(Settings settings, long keyRevision) {
     boolean isPaying = Boolean.TRUE.equals(settings.onlinePayments());
     boolean isSuspect = services.takePaymentFailure();
     stripe.look(
-        List.of(isPaying, connections.stripeRevision()),
+        List.of(isPaying, keyRevision),
         isSuspect,
         () ->
             isPaying

@@ -6720,23 +6720,25 @@ paths:
       operationId: getFeatureAsset
       tags: [operation]
       summary: Get a script or stylesheet of one feature of the web pages
+      description: The folder `bundles` has the files that the pages load, and their source maps. Their names change with their content.
       x-roles: [anybody]
       security: [{}]
       parameters: [{$ref: '#/components/parameters/IfNoneMatch'}]
       responses:
         '200':
           description: The file.
-          headers: {Cache-Control: {$ref: '#/components/headers/AskEachTime'}, ETag: {$ref: '#/components/headers/ETag'},
+          headers: {Cache-Control: {$ref: '#/components/headers/KeptIfBundle'}, ETag: {$ref: '#/components/headers/ETag'},
             Grapevine-Release: {$ref: '#/components/headers/Release'}}
           content:
             text/javascript: {schema: {type: string}}
             text/css: {schema: {type: string}}
+            application/json: {schema: {type: object, required: [version, sources, mappings]}}
             image/svg+xml: {schema: {type: string}}
             image/png: {schema: {type: string}}
             application/manifest+json: {schema: {type: object, required: [name, start_url, icons]}}
         '304':
           description: Your cached copy is still valid.
-          headers: {Cache-Control: {$ref: '#/components/headers/AskEachTime'}, ETag: {$ref: '#/components/headers/ETag'},
+          headers: {Cache-Control: {$ref: '#/components/headers/KeptIfBundle'}, ETag: {$ref: '#/components/headers/ETag'},
             Grapevine-Release: {$ref: '#/components/headers/Release'}}
         '404': {$ref: '#/components/responses/NoSuchFile'}
         default: {$ref: '#/components/responses/AnyRequest'}
@@ -6868,6 +6870,7 @@ components:
     RetryAfterPerhaps: {description: How many seconds to wait before retrying after a 429, schema: {type: string, pattern: '^[0-9]{1,4}$'}}
     Upgrade: {description: Present only with status 426, schema: {const: TLS/1.2}}
     AskEachTime: {required: true, description: Caches must revalidate their copy before each use, schema: {const: no-cache}}
+    KeptIfBundle: {required: true, description: 'Caches may keep a bundle, and must revalidate other files', schema: {enum: [no-cache, 'public, max-age=31536000, immutable']}}
     KeptOrNot: {required: true, description: 'Caches may store the HTML page, but not the JSON response with the links', schema: {enum: [no-cache, no-store]}}
     ETag: {required: true, schema: {type: string, pattern: '^"[0-9a-f]{32}"$'}}
     ETagPerhaps: {description: Present only if the response is an HTML page, schema: {type: string, pattern: '^"[0-9a-f]{32}"$'}}

@@ -60,7 +60,7 @@ open_kitchen() { # address of a machine or of the shop
   await_page '#live[data-state=live]'
   # The cook notes when each order appears and what the page says, and accepts the orders.
   in_page "window.notes = {seen: {}, states: []};
-    import('/assets/shared/frontends.js').then(({base}) => window.base = base);
+    window.base = \$modules.get('shared/frontends.js').base;
     setInterval(() => {
       document.querySelectorAll('[data-order]').forEach(card => notes.seen[card.dataset.order] ??= Date.now());
       const state = document.querySelector('#live').dataset.state;

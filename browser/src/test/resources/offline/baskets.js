@@ -6,7 +6,7 @@ export async function compareBaskets(restaurantId, count) {
   const [terms, {addUp}, {withTax}, {chargedOf}, {described}, {kitchenNamesIn}, {linesOf}, {inCash}, {identityOf}, {ask, get, newKey, post}] = await Promise.all(
     ['dishes/dish-terms', 'orders/staff-price', 'orders/staff-tax', 'offline/device-orders', 'orders/staff-line', 'orders/staff-kitchen-names',
       'orders/basket', 'payments/in-person', 'offline/order-id', 'shared/api']
-      .map(file => import(`/assets/${file}.js`)));
+      .map(file => Reflect.get(window, '$modules').load(`${file}.js`)));
   const [menu, {cashStepPence}, ofStaff, settings] = await Promise.all(['menu', 'payments', 'menu/items', 'vat'].map(part => get(`/v1/restaurants/${restaurantId}/${part}`)));
   let state = 1;
   /** @param {number} bound */

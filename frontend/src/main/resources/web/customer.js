@@ -17,7 +17,7 @@ const onlyShop = document.querySelector('header [data-only]') && {
 };
 const toOnlyShop = onlyShop && (() => go(address('menu', onlyShop.id), {replace: true}));
 
-/** The views that a shop does not wait for, so that it works sooner on a slow network. A page without a shop preloads the first three. */
+/** The views that a shop does not wait for, so that it works sooner on a slow network. A page without a shop preloads them. */
 const LATER = {
   start: async () => (await import('./places/postcode.js')).startView,
   restaurants: async () => (await import('./restaurants/customer-restaurants.js')).restaurantsView,

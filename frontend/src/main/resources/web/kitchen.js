@@ -24,7 +24,6 @@ import {isOffline} from './shared/frontends.js';
 import {region, t, tParts} from './shared/i18n.js';
 import {openingOf} from './shared/opening.js';
 import {runsOneRestaurant, showPlaces} from './shared/places.js';
-import {reloadOnce} from './shared/reload-once.js';
 import {askRights, drivesFor, jobAt, kitchens, knowRights, may, onRights} from './shared/rights.js';
 import {address, go, loaded, place, start} from './shared/router.js';
 import {tax, TAX_TITLE} from './shared/tax-name.js';
@@ -36,7 +35,7 @@ const JOBS = {MANAGER: t('Manager'), COOK: t('Cook'), DRIVER: t('Driver')};
 const PRELOAD_MILLIS = 3_000;
 /** Without a connection, these views would load in vain until their calls give up. */
 const views = async () => isOffline() ? Promise.reject(new Problem('NO_ANSWER', t('This page needs a connection. Live orders and New order work without one.')))
-  : loaded(import('./kitchen-views.js').catch(failure => (reloadOnce(), Promise.reject(failure))));
+  : loaded(import('./kitchen-views.js'));
 const later = name => async context => (await views())[name](context);
 /** The takings build on the orders, so the order form cannot import the till's button. */
 const newOrderView = context => staffOrderView(context, moveCash);

@@ -2,24 +2,20 @@
 // by the worker of a different one.
 //
 // It also keeps the shop's, the kitchen's and the courier's pages with their files, for when the host that served them is dead.
-// There is at most one cache, named after the release of the page that was loaded last, so a page never mixes two releases.
+// Each version of a page has a cache of its own, named after its path and its ETag. The workers of 0.6.0 and earlier kept all pages
+// in one cache, whose name is no path.
 
 /* global clients */
 
 /** Safari withdraws the permission if a message shows nothing, so one that cannot be read shows this. */
 const UNREADABLE = {title: 'You have an update', body: 'Tap to view.'};
 
-const RELEASE = 'Grapevine-Release';
 const KEPT_PAGE = /^\/(kitchen|courier|r\/[^/]+)?$/;
 const FILES_OF_PAGE = /(?:src|href)="(\/assets\/[^"]+)"/g;
-const FILES_OF_SCRIPT = /(?:from |import[ (])'(\.[^']+)'/g;
 /** How long a page that has a copy waits for its host. */
 const PATIENCE_MILLIS = 1_500;
 /** A marketplace has a page for each restaurant. */
 const PAGES_MAX = 20;
-
-/** The release of the page that this worker has passed on last. */
-let newest = null;
 
 self.addEventListener('fetch', event => {
   const {origin, pathname} = new URL(event.request.url);
@@ -29,7 +25,7 @@ self.addEventListener('fetch', event => {
   if (event.request.mode === 'navigate') {
     event.respondWith(loadPage(event, pathname));
   } else if (pathname.startsWith('/assets/')) {
-    event.respondWith(caches.match(pathname, {ignoreVary: true}).then(copy => copy ?? fetch(event.request)));
+    event.respondWith(copyOf(pathname).then(copy => copy ?? fetch(event.request)));
   }
 });
 // A page asks for this, because the worker does not see the first visit.
@@ -47,60 +43,55 @@ self.addEventListener('notificationclick', event => {
   event.waitUntil(openPage(new URL(event.notification.data)));
 });
 
+const copyOf = (path, cacheName) => caches.match(path, {cacheName, ignoreVary: true});
+
 async function loadPage(event, path) {
   const fresh = fetch(event.request);
-  const copy = await caches.match(path, {ignoreVary: true});
+  if (!KEPT_PAGE.test(path)) {
+    return fresh;
+  }
+  // A page that comes too late for this visit is kept too. If keeping fails, the next visit tries again.
+  event.waitUntil(fresh.then(page => keep(path, page.clone())).catch(() => {}));
+  const copy = await copyOf(path);
   const late = new Promise(done => setTimeout(done, PATIENCE_MILLIS));
   const page = await (copy ? Promise.race([fresh, late]).catch(() => null) : fresh);
-  if (copy && (!page || page.status >= 500)) {
-    return copy;
-  }
-  if (page.headers.get('Content-Type')?.startsWith('text/html')) {
-    await dropOtherReleases(page);
-    event.waitUntil(keep(path, page.clone()));
-  }
-  return page;
+  return copy && (!page || page.status >= 500) ? copy : page;
 }
 
 async function keepFirst(path) {
-  if (KEPT_PAGE.test(path) && !await caches.match(path, {ignoreVary: true})) {
-    const page = await fetch(path, {headers: {Accept: 'text/html'}});
-    await dropOtherReleases(page);
-    await keep(path, page);
+  if (KEPT_PAGE.test(path) && !await copyOf(path)) {
+    await keep(path, await fetch(path, {headers: {Accept: 'text/html'}}));
   }
 }
 
-async function dropOtherReleases(page) {
-  newest = page.headers.get(RELEASE);
-  const others = (await caches.keys()).filter(name => name !== newest);
-  await Promise.all(others.map(name => caches.delete(name)));
-}
-
-/** Stores the page after all its files. If one is missing or of another release, the next visit tries again. */
+/** Stores all files, then the page, and only then drops what it replaces. So a page that can be found is always complete. */
 async function keep(path, page) {
-  const release = page.headers.get(RELEASE);
-  if (!release || !page.ok || !KEPT_PAGE.test(path)) {
+  const name = `${path} ${page.headers.get('ETag')}`;
+  if (!page.ok || await copyOf(path, name)) {
     return;
   }
-  const files = new Map();
-  const collect = async (text, pattern, from) => Promise.all([...text.matchAll(pattern)].map(async ([, link]) => {
-    const {pathname} = new URL(link, location.origin + from);
-    if (!files.has(pathname)) {
-      files.set(pathname, null);
-      const file = await caches.match(pathname, {cacheName: release, ignoreVary: true}) ?? await fetch(pathname);
-      files.set(pathname, file);
-      await (pathname.endsWith('.js') && collect(await file.clone().text(), FILES_OF_SCRIPT, pathname));
-    }
-  }));
-  if (!await caches.match(path, {cacheName: release, ignoreVary: true})) {
-    await collect(await page.clone().text(), FILES_OF_PAGE, path);
-  }
-  if (release === newest && [...files.values()].every(file => file.ok && file.headers.get(RELEASE) === release)) {
-    const cache = await caches.open(release);
-    await Promise.all([...files].map(([name, file]) => cache.put(name, file)));
+  const files = new Set([...(await page.clone().text()).matchAll(FILES_OF_PAGE)].map(([, file]) => file));
+  // A page of 0.6.0 or earlier names only a few of its scripts.
+  if ([...files].some(file => file.startsWith('/assets/bundles/'))) {
+    const cache = await caches.open(name);
+    await cache.addAll([...files]);
     await cache.put(path, page);
-    const pages = (await cache.keys()).filter(({url}) => new URL(url).pathname.startsWith('/r/'));
-    await Promise.all(pages.slice(0, -PAGES_MAX).map(old => cache.delete(old, {ignoreVary: true})));
+    await dropOlder(path, name);
+  }
+}
+
+async function dropOlder(path, name) {
+  // The names come in the order in which the caches were made. A later one may be the next version of this page.
+  const names = await caches.keys();
+  const older = names.slice(0, Math.max(0, names.indexOf(name)));
+  const oldestShops = older.filter(each => each.startsWith('/r/')).slice(0, -PAGES_MAX);
+  await Promise.all([...older.filter(each => each.startsWith(`${path} `)), ...oldestShops].map(each => caches.delete(each)));
+  for (const each of older.filter(other => !other.startsWith('/'))) {
+    const shared = await caches.open(each);
+    await shared.delete(path, {ignoreVary: true});
+    if (!(await shared.keys()).some(({url}) => KEPT_PAGE.test(new URL(url).pathname))) {
+      await caches.delete(each);
+    }
   }
 }
 

@@ -38,12 +38,15 @@ final class Broadband implements AutoCloseable {
   }
 
   private static final long SLOW_MILLIS = 150;
-  private static final Pattern RELEASE = Pattern.compile("(?<=Grapevine-Release: )\\w{4}");
+
+  /** The start of the ETag of a page or of one of its files. */
+  private static final Pattern RELEASE =
+      Pattern.compile("(?<=ETag: \")\\w{4}(?=.*\r\n(?:.+\r\n)*Grapevine-Release)");
 
   private final ServerSocket listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
-  private final int frontEndPort;
+  private volatile int frontEndPort;
   private volatile State state = State.UP;
   private final AtomicInteger release = new AtomicInteger();
 
@@ -70,7 +73,13 @@ final class Broadband implements AutoCloseable {
     }
   }
 
-  /** The pages and their files say from now on that they are of another release. */
+  /** Another front end takes the place of the first. */
+  void leadTo(String frontEnd) {
+    frontEndPort = URI.create(frontEnd).getPort();
+    sockets.forEach(this::hangUp);
+  }
+
+  /** The pages and their files get other ETags from now on, as in another release. */
   void announceRelease() {
     release.incrementAndGet();
   }

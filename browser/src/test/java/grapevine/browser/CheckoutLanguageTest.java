@@ -134,7 +134,7 @@ class CheckoutLanguageTest {
     browser.visit(home + "/office");
     assertThat(
             browser.run(
-                "const amounts = await import('/assets/shared/amounts.js'); return amounts.written(850) + ' ' + amounts.hasDecimalComma"))
+                "const amounts = await $modules.load('shared/amounts.js'); return amounts.written(850) + ' ' + amounts.hasDecimalComma"))
         .isEqualTo("8,50 true");
     assertThat(browser.complaints()).isEmpty();
   }

@@ -75,7 +75,7 @@ class ClusterPageTest {
       Object heard =
           browser.run(
               """
-              const {isHeard} = await import('/assets/cluster/frames.js');
+              const {isHeard} = await $modules.load('cluster/frames.js');
               return [['ACTIVE', 2000], ['ACTIVE', 2001], ['OFFLINE', 1000], ['OFFLINE', 1001]]
                 .map(([status, lastHeardMillis]) => isHeard({status, lastHeardMillis}));
               """);

@@ -158,7 +158,7 @@ class CounterPageTest {
     String order = Workers.placed(browser);
     assertThat(
             browser.run(
-                "return import('/assets/offline/queue.js').then(({lanes}) => lanes()[0].order.lines[0].kitchen.name)"))
+                "return $modules.load('offline/queue.js').then(({lanes}) => lanes()[0].order.lines[0].kitchen.name)"))
         .isEqualTo("咖喱鸡");
 
     browser.offline(false);

@@ -46,14 +46,14 @@ class CounterSpeedTest {
 
   private static final String PLAIN_DISHES =
       """
-      const [{getOrCopy}, {lineOf, plainChoices}] = await Promise.all([import('/assets/shared/copies.js'), import('/assets/dishes/dish-terms.js')]);
+      const [{getOrCopy}, {lineOf, plainChoices}] = await Promise.all([$modules.load('shared/copies.js'), $modules.load('dishes/dish-terms.js')]);
       const [restaurant, menu] = await Promise.all(['', '/menu'].map(part => getOrCopy(`/v1/restaurants/${arguments[0]}${part}`)));
       const dishes = menu.categories.flatMap(({items}) => items).filter(dish => dish.inStock && dish.pricePence > 0 && plainChoices(dish));
       """;
   private static final String SELL =
       PLAIN_DISHES
           + """
-          const [{takeOrder}, {addUp}, {linesOf}] = await Promise.all(['offline/device-orders', 'orders/staff-price', 'orders/basket'].map(file => import(`/assets/${file}.js`)));
+          const [{takeOrder}, {addUp}, {linesOf}] = await Promise.all(['offline/device-orders', 'orders/staff-price', 'orders/basket'].map(file => $modules.load(`${file}.js`)));
           for (let sale = 0; sale < arguments[1]; sale++) {
             const lines = [3, 5, 7].slice(sale % 3).map(step => dishes[sale * step % dishes.length]).map(dish => lineOf(dish, plainChoices(dish), 1));
             await takeOrder({restaurant, isInPerson: true, prices: addUp(lines, 'COLLECTION'), cashStepPence: 1,

@@ -215,7 +215,7 @@ class CustomerCheckoutTest {
     Customer.fillBasket(browser, home);
     Customer.toCheckout(browser);
     String read =
-        "const {penceIn} = await import('/assets/shared/amounts.js');"
+        "const {penceIn} = await $modules.load('shared/amounts.js');"
             + " return arguments[0].split('|').map(penceIn).map(String).join(' ')";
     assertThat(
             browser.run(
@@ -250,7 +250,7 @@ class CustomerCheckoutTest {
     browser.awaitText("#zone", "UK time");
     Object evening =
         browser.run(
-            "const {clock} = await import('/assets/shared/format.js'); return clock('2026-07-01T17:30:00Z')");
+            "const {clock} = await $modules.load('shared/format.js'); return clock('2026-07-01T17:30:00Z')");
     assertThat(evening).isEqualTo("18:30");
   }
 

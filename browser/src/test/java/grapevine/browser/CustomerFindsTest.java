@@ -26,7 +26,7 @@ class CustomerFindsTest {
   private static final String OPENING =
       """
       const [opensAt, now, done] = arguments;
-      import('/assets/shared/opening.js').then(it => done(it.openingOf({opensAt}, now)), done);
+      $modules.load('shared/opening.js').then(it => done(it.openingOf({opensAt}, now)), done);
       """;
 
   @TempDir static Path folder;

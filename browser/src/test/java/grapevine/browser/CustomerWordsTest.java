@@ -262,13 +262,13 @@ class CustomerWordsTest {
     browser.visit(home + "/");
     Object lines =
         browser.run(
-            "const {addressLines} = await import('/assets/shared/format.js');"
+            "const {addressLines} = await $modules.load('shared/format.js');"
                 + " return ['2b', 'Flat 2', 'Bow Street'].map(line2 => addressLines({line1: '7 Mill Rd', line2}).join(', '))");
     assertThat(lines)
         .isEqualTo(List.of("Flat 2b, 7 Mill Rd", "7 Mill Rd, Flat 2", "7 Mill Rd, Bow Street"));
     Object closed =
         browser.run(
-            "const {isClosedOn} = await import('/assets/shared/opening.js');"
+            "const {isClosedOn} = await $modules.load('shared/opening.js');"
                 + " return ['23:00', '00:00', '01:00'].map(end => isClosedOn('2026-12-28', {week: {sun: [['17:00', end]], mon: []}, dates: {}}))");
     assertThat(closed).isEqualTo(List.of(true, true, false));
   }
@@ -304,7 +304,7 @@ class CustomerWordsTest {
     browser.visit(home + "/");
     Object days =
         browser.run(
-            "const {today} = await import('/assets/shared/opening.js');"
+            "const {today} = await $modules.load('shared/opening.js');"
                 + " return ['2026-10-25T03:59Z', '2026-10-25T04:00Z', '2026-03-29T02:59Z', '2026-03-29T03:00Z']"
                 + ".map(at => today(Date.parse(at))).join(' ')");
     assertThat(days).isEqualTo("2026-10-24 2026-10-25 2026-03-28 2026-03-29");

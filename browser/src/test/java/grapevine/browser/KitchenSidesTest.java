@@ -120,24 +120,6 @@ class KitchenSidesTest {
   }
 
   @Test
-  void a_page_of_another_release_gets_no_file_that_was_kept() {
-    openKitchen();
-    await().atMost(SEEN_MAX).until(() -> isKept("/kitchen"));
-    browser
-        .driver()
-        .executeAsyncScript(
-            """
-        caches.keys().then(names => Promise.all(names.map(name => caches.delete(name))))
-          .then(() => caches.open('older'))
-          .then(cache => cache.put('/assets/kitchen.js', new Response('window.isOld = true', {headers: {'Content-Type': 'text/javascript'}})))
-          .then(arguments[0]);
-        """);
-    browser.driver().navigate().refresh();
-    browser.await("#live[data-state=live]");
-    assertThat(browser.run("return window.isOld")).isNull();
-  }
-
-  @Test
   void an_open_checkout_orders_on_the_side_that_has_the_kitchen() {
     String[] owner = Workers.session(second, "Olga");
     Customer.fillBasket(browser, first);

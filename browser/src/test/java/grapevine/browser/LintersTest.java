@@ -91,6 +91,36 @@ class LintersTest {
   }
 
   @Test
+  void eslint_finds_what_cannot_be_bundled(@TempDir Path folder) throws Exception {
+    List<String> scripts =
+        List.of(
+            "import a from './a.js'; a();",
+            "import * as a from './a.js'; a();",
+            "import './a.js';",
+            "export default 1;",
+            "export * from './a.js';",
+            "const a = 1; export {a};",
+            "export let a = 1;",
+            "export const a = 1, b = 2;",
+            "export const {a} = window;",
+            "export function* a() { yield 1; }",
+            "import(location.hash);",
+            "$modules.load('a.js');",
+            "fetch(import.meta.url);",
+            "fetch(`a\n// b`);");
+    Path web = Files.createDirectory(folder.resolve("web"));
+    for (String script : scripts) {
+      Files.writeString(web.resolve(scripts.indexOf(script) + ".js"), script);
+    }
+
+    String found = run(folder, eslint("."), 1);
+
+    assertThat(found.lines().filter(line -> line.contains("This cannot be bundled")))
+        .as(found)
+        .hasSameSizeAs(scripts);
+  }
+
+  @Test
   void tsc_finds_nothing_in_the_typed_scripts() throws Exception {
     run(MODULE, List.of("npm", "run", "types"));
   }

@@ -145,7 +145,7 @@ class ManyTabsTest {
     browser.run(
         """
         window.states = {};
-        import('/assets/shared/stream-lists.js').then(({follow}) => arguments[0].forEach(id =>
+        $modules.load('shared/stream-lists.js').then(({follow}) => arguments[0].forEach(id =>
           follow('order:' + id, {list: ([order]) => (states[id] = order.status)})));
         """,
         orders);

@@ -187,7 +187,7 @@ class MenuFiltersTest {
             .toList();
     Object byPage =
         browser.run(
-            "const {isSameFood} = await import('/assets/dishes/customer-sizes.js');"
+            "const {isSameFood} = await $modules.load('dishes/customer-sizes.js');"
                 + " return JSON.parse(arguments[0]).map(dish => isSameFood(dish, dish.options[0], dish.options[0].choices[0]))",
             Json.mapper().writeValueAsString(dishes));
     assertThat(byQuotes).contains(true, false).isEqualTo(byPage);

@@ -56,7 +56,7 @@ class NamedAreasTest {
     browser.visit(home + "/kitchen#/inbox/" + restaurant);
     browser.click("#alarm .answers .quiet");
     browser.awaitTrue(
-        "import('/assets/shared/copies.js').then(({copyOf}) => Promise.all(['menu', 'payments', 'profile'].map(part => copyOf('/v1/restaurants/%s/' + part)))).then(all => all.every(Boolean))"
+        "$modules.load('shared/copies.js').then(({copyOf}) => Promise.all(['menu', 'payments', 'profile'].map(part => copyOf('/v1/restaurants/%s/' + part)))).then(all => all.every(Boolean))"
             .formatted(restaurant));
     browser.offline(true);
     browser.run("location.hash = '#/telephone/' + arguments[0]", restaurant);

@@ -47,7 +47,7 @@ final class OfflineEvening implements AutoCloseable {
   private static final String IS_KEPT =
       """
       const done = arguments[0];
-      caches.keys().then(async names => done(names.length === 1 && await caches.has(names[0]) && Boolean(await caches.match('/kitchen', {ignoreVary: true})) && names[0]));""";
+      caches.keys().then(async names => done(names.length === 1 && await caches.has(names[0]) && Boolean(await caches.match('/kitchen', {ignoreVary: true})) && names[0].split('"')[1]));""";
 
   private final LyonShop shop;
   private final Path profile;

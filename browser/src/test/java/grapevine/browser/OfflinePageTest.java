@@ -70,33 +70,11 @@ class OfflinePageTest {
   }
 
   @Test
-  void a_page_whose_script_does_not_arrive_reloads_once() {
-    browser.driver().get("about:blank");
-    browser.beforePages(
-        """
-        sessionStorage.loads = 1 + Number(sessionStorage.loads ?? 0);
-        addEventListener('DOMContentLoaded', () => document.querySelector('script[src$="kitchen.js"]').dispatchEvent(new Event('error')));""");
-
-    browser.visit(shop.home + "/kitchen#/inbox/" + shop.id);
-
-    browser.find("#tabs a");
-    await()
-        .pollInSameThread()
-        .ignoreExceptions()
-        .until(
-            () ->
-                "2"
-                    .equals(
-                        browser.run(
-                            "return document.readyState === 'complete' && sessionStorage.loads")));
-  }
-
-  @Test
   void an_accept_that_waits_for_a_slow_disk_is_sent_when_the_page_is_closed() {
     String order = shop.order("COLLECTION", "Reine");
     browser.run(
         """
-        return import('/assets/offline/queue.js').then(({database}) => {
+        return $modules.load('offline/queue.js').then(({database}) => {
           database.get = () => (window.isReading = true, new Promise(() => {}));
         })""");
     browser.click(Workers.press(order, "accept"));
@@ -253,7 +231,7 @@ class OfflinePageTest {
     Object remembered =
         browser.run(
             """
-            return import('/assets/shared/store.js').then(({read, write}) => {
+            return $modules.load('shared/store.js').then(({read, write}) => {
               write('note', 'older');
               Storage.prototype.setItem = () => { throw new DOMException('Full', 'QuotaExceededError'); };
               write('note', 'newer');
@@ -269,7 +247,7 @@ class OfflinePageTest {
     String sale = sell();
     browser.run(
         """
-        return import('/assets/offline/queue.js').then(async ({database, keyOfLane, laneOf}) => {
+        return $modules.load('offline/queue.js').then(async ({database, keyOfLane, laneOf}) => {
           const lane = laneOf(arguments[0]);
           const others = Array.from({length: 1999}, (_, id) => ({...lane, id: String(id), restaurantId: 'another', taps: [{...lane.taps[0], by: 'another'}]}));
           await database.change(others.map(({id}) => keyOfLane(id)), () => others);

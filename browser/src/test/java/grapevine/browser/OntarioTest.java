@@ -21,7 +21,7 @@ class OntarioTest {
   /** Of the sale that waits on the device. */
   private static final String PAPER_RECEIPT =
       """
-      const [{lanes}, {rowsOf}] = await Promise.all(['offline/queue', 'orders/paper-tickets'].map(file => import(`/assets/${file}.js`)));
+      const [{lanes}, {rowsOf}] = await Promise.all(['offline/queue', 'orders/paper-tickets'].map(file => $modules.load(`${file}.js`)));
       return rowsOf({kind: 'receipt', order: lanes()[0].order}, {}).flatMap(row => [row.text, row.right]).filter(Boolean).join(' ');
       """;
 

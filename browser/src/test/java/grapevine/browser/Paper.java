@@ -16,7 +16,7 @@ final class Paper {
   private static final String DRAW =
       """
       const [row, width] = [JSON.parse(arguments[0]), arguments[1]];
-      return import('/assets/printing/picture.js').then(({draw, rasterOf}) => btoa(String.fromCharCode(...rasterOf(draw([row], width)).bits)));""";
+      return $modules.load('printing/picture.js').then(({draw, rasterOf}) => btoa(String.fromCharCode(...rasterOf(draw([row], width)).bits)));""";
 
   final int width;
   final boolean opensDrawer;

@@ -125,7 +125,7 @@ class PayAtDoorTest {
         customer.run(
             """
             const [id, restaurantId, urls] = arguments;
-            return import('/assets/payments/awaiting.js').then(({awaitingPanel}) => urls.filter(url => {
+            return $modules.load('payments/awaiting.js').then(({awaitingPanel}) => urls.filter(url => {
               const order = {id, restaurantId, status: 'AWAITING_PAYMENT', totalPence: 1, payment: {url, payBy: 0}};
               const panel = awaitingPanel(order, {leaving: new AbortController().signal});
               panel.show(order);

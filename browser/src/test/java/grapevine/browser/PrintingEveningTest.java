@@ -29,7 +29,7 @@ class PrintingEveningTest {
   private static final Duration PRINTED_MAX = Duration.ofSeconds(90);
 
   private static final String WAITING =
-      "return import('/assets/orders/kitchen-print.js').then(({spooler}) => JSON.stringify(spooler.waiting().map(({job}) => [job.tries, job.claim])))";
+      "return $modules.load('orders/kitchen-print.js').then(({spooler}) => JSON.stringify(spooler.waiting().map(({job}) => [job.tries, job.claim])))";
 
   @TempDir static Path folder;
 

@@ -107,8 +107,8 @@ class ReceiptPageTest {
   private void showsAnOptionWithItsOwnRateInItsOwnRow(String order) {
     browser.run(
         """
-        const {get} = await import('/assets/shared/api.js');
-        const {receiptPaper} = await import('/assets/takings/receipt-paper.js');
+        const {get} = await $modules.load('shared/api.js');
+        const {receiptPaper} = await $modules.load('takings/receipt-paper.js');
         const lines = [{name: 'Box', choices: ['Can'], quantity: 1, linePence: 770, vatPercent: 0,
           options: [{name: 'Can', pence: 120, vatPercent: 20}]},
           {name: 'Deal', choices: ['Pie'], quantity: 1, linePence: 500, options: [{name: 'Pie', pence: 500, vatPercent: 0}]}];

@@ -67,8 +67,9 @@ class ShopPageTest {
         "performance.getEntriesByType('resource').filter(it => it.renderBlockingStatus === 'blocking')";
     assertThat(
             browser.run(
-                "return " + blocking + ".map(it => it.name.split('/').pop()).sort().join()"))
-        .isEqualTo("customer-first.js,customer.css,grapevine.css,menu.css");
+                "return " + blocking + ".map(it => it.name.split('.').pop()).sort().join()"))
+        .as("the styles, and customer-first.js")
+        .isEqualTo("css,js");
     // The network carries 200,000 bytes a second.
     assertThat(
             number(

@@ -74,7 +74,7 @@ class WaitingDayPageTest {
         browser.run(
             """
             let retries = 0;
-            return import('/assets/shared/api.js').then(({post}) => post(`/v1/orders/${arguments[0]}/collect`, {tipPence: 100}, {waiting: () => retries++}))
+            return $modules.load('shared/api.js').then(({post}) => post(`/v1/orders/${arguments[0]}/collect`, {tipPence: 100}, {waiting: () => retries++}))
               .catch(problem => `${retries} retries: ${problem.message}`);""",
             order);
 

@@ -2,12 +2,12 @@
 
 import {account, get, wait} from '../shared/api.js';
 import {fill, h, notice} from '../shared/dom.js';
-import {forgetIfDue, progressUrl} from '../shared/forgetting.js';
+import {forgetIfDue} from '../shared/forgetting.js';
 import {fullDate} from '../shared/format.js';
 import {t, tParts} from '../shared/i18n.js';
 import {address} from '../shared/router.js';
 
-export {progressUrl};
+export {progressUrl} from '../shared/forgetting.js';
 
 const REFRESH_MILLIS = 3_000;
 

@@ -6,6 +6,7 @@ import {dishDialog, lineFor} from '../dishes/dish-dialog.js';
 import {entryOf, rulesOf, servicesOf} from '../dishes/dish-terms.js';
 import {askFacts} from '../orders/basket-lines.js';
 import {add, areLeft, basketNow, headingOf, limitBy, mayFill, serviceOf} from '../orders/basket.js';
+import {slotsOf} from '../orders/checkout-time.js';
 import {greetRegular, offersDialog} from '../orders/customer-offers.js';
 import {readShop} from '../orders/shop-reads.js';
 import {get, withQuery} from '../shared/api.js';
@@ -60,7 +61,6 @@ async function takesOrdersForLater(restaurant, postcode, leaving) {
   if (restaurant.openNow) {
     return false;
   }
-  const {slotsOf} = await loaded(import('../orders/checkout-time.js'));
   const to = restaurant.services?.includes('COLLECTION') ? '' : postcode;
   const hasTimesOn = async date => (await slotsOf(restaurant.id, date, to, leaving))?.length > 0;
   // A restaurant that opens shortly before midnight has its first time on the next day. One whose kitchen is absent cannot say when it opens.

@@ -2,6 +2,7 @@
 
 import {onLoss, onSession} from './api.js';
 import {fill, h} from './dom.js';
+import {watchErasure} from './forgetting.js';
 import {isElsewhere, TIME_ZONE_NAME} from './format.js';
 import {onConnection, startLooking} from './frontends.js';
 import {t} from './i18n.js';
@@ -50,8 +51,7 @@ export function startBanner(element) {
   onLoss(() => say('warn', t('The service was restored from a backup. Your latest changes may be missing: check your orders.')));
   startLooking();
   // The page /privacy shows and finishes an erasure itself.
-  const watch = () => read('erasure') && !location.hash.startsWith('#/erasure/')
-    && import('./forgetting.js').then(({watchErasure}) => watchErasure(element), () => {});
+  const watch = () => read('erasure') && !location.hash.startsWith('#/erasure/') && watchErasure(element);
   onChange(['erasure'], watch);
   watch();
 }

@@ -4,6 +4,7 @@
 import {setLevel} from './features.js';
 import {timeLimit} from './old-browsers.js';
 import {read, write} from './store.js';
+import {keepThisPage} from './worker.js';
 
 /** A call that takes longer makes its front end a suspect. */
 export const SLOW_MILLIS = 1_000;
@@ -196,7 +197,7 @@ function originOf(url) {
 
 export function startLooking() {
   // With one front end, only the kitchen's page can do anything without it, and that page asks for itself.
-  refresh().then(() => otherFrontEnds().length > 0 && import('./worker.js').then(({keepThisPage}) => keepThisPage())).catch(() => {});
+  refresh().then(() => otherFrontEnds().length > 0 && keepThisPage()).catch(() => {});
   setInterval(refresh, REFRESH_MILLIS);
   window.addEventListener('online', refresh);
   window.addEventListener('offline', () => say('none'));

@@ -4,22 +4,22 @@
 const page = JSON.parse(document.getElementById('locale').textContent);
 
 /** {country, currency, currencyDigits, timeZone}, and the country's row of countries.json. */
-export const {region} = page;
+export const region = page.region;
 
 /** The tag of the page's catalogue, such as nl. */
-export const {language} = page;
+export const language = page.language;
 
 /** For the API: with the country, such as en-US, if the texts have its own words. */
-export const {fullTag} = page;
+export const fullTag = page.fullTag;
 
 /** Whether the reader's times are like 5:30pm. */
-export const {hasTwelveHourClock} = page;
+export const hasTwelveHourClock = page.hasTwelveHourClock;
 
 /** For Intl: the reader's language with the region's country, such as nl-NL. */
-export const {locale} = page;
+export const locale = page.locale;
 
 /** The words by which a size is known, in all languages: {amount, sizeWords, asking} of DishSizeDetector.java. */
-export const {sizes} = page;
+export const sizes = page.sizes;
 
 const texts = new Map(Object.entries(page.texts));
 const plurals = new Intl.PluralRules(locale);

@@ -288,6 +288,27 @@ class WebPagesTest {
   }
 
   @Test
+  void a_page_loads_a_few_bundles_which_browsers_keep() throws IOException {
+    for (String path : PAGES) {
+      List<String> code =
+          LINKED
+              .matcher(get(path, BROWSER).text())
+              .results()
+              .map(link -> link.group(1))
+              .filter(file -> file.matches(".*\\.(js|css)"))
+              .distinct()
+              .toList();
+      assertThat(code).as(path).hasSizeBetween(2, 5);
+      for (String file : code) {
+        assertThat(get(file).cache()).as(file).isEqualTo("public, max-age=31536000, immutable");
+        Got map = get(file.replaceFirst("[a-z]+$", "map"));
+        assertThat(map.type()).isEqualTo("application/json");
+        assertThat(map.cache()).isEqualTo("no-cache");
+      }
+    }
+  }
+
+  @Test
   void files_are_compressed_for_those_who_can_read_that() throws IOException {
     for (String path : List.of("/kitchen", "/assets/grapevine.css", "/assets/shared/api.js")) {
       try (Response plain = frontEnd.stream(path, "Accept-Encoding", "identity");
@@ -335,6 +356,8 @@ class WebPagesTest {
           "shared/",
           "shared/none.js",
           "gallery/index.html",
+          "bundles/kitchen-0123456789abcdef.js",
+          "bundles/none-0123456789abcdef.js",
           "a/shared/dom.js"
         }) {
       assertThat(frontEnd.get("/assets/" + file).refusal()).as(file).isEqualTo("404 NOT_FOUND");

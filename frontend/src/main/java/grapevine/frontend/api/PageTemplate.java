@@ -10,6 +10,7 @@ import grapevine.common.Json;
 import grapevine.common.region.Language;
 import grapevine.common.region.Region;
 import grapevine.common.region.Translator;
+import grapevine.frontend.bundles.BundledPage;
 import grapevine.frontend.http.ApiRequest;
 import grapevine.ordering.payments.OnlineCurrencies;
 import grapevine.ordering.restaurants.DishSizeDetector;
@@ -18,9 +19,7 @@ import java.io.StringWriter;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 import org.eclipse.jetty.http.QuotedQualityCSV;
 
 /**
@@ -35,11 +34,8 @@ public final class PageTemplate {
   /** Enough for every language, before and after the region is chosen. */
   private static final int VERSIONS_MAX = 16;
 
-  private static final Pattern SCRIPT =
-      Pattern.compile("<script type=\"module\" src=\"/assets/([^\"]+)\"");
-
   private final Template template;
-  private final Optional<String> script;
+  private final BundledPage bundled;
   private final Function<Translator, ?> usualModel;
   private final Cache<Translator, WebFile> rendered = Caches.ofSize(VERSIONS_MAX);
 
@@ -47,19 +43,16 @@ public final class PageTemplate {
   record Choice(String tag, String name, boolean isCurrent) {}
 
   /**
-   * @param name the file's path without {@code .html}
+   * @param name the file's name without {@code .html}
    * @param usualModel gives the values for {@link #render(Translator)}
    */
   public PageTemplate(String name, Function<Translator, ?> usualModel) {
-    String source = WebPages.text(name + ".html");
-    // The last script imports all that come before it.
-    this.script =
-        SCRIPT.matcher(source).results().map(found -> found.group(1)).reduce((first, last) -> last);
+    this.bundled = WebPages.bundled(name);
     this.usualModel = usualModel;
     this.template =
         Mustache.compiler()
             .withLoader(partial -> new StringReader(WebPages.text(partial + ".html")))
-            .compile(source);
+            .compile(bundled.template());
   }
 
   /** The reader's language is the one that they picked, else their browser's, else the region's. */
@@ -130,14 +123,13 @@ public final class PageTemplate {
     page.put("fullTag", translator.language().fullTag());
     page.put("hasTwelveHourClock", translator.hasTwelveHourClock());
     page.put("locale", translator.locale().toLanguageTag());
-    Set<String> scriptKeys = script.map(JavaScriptModules::textKeysOf).orElse(Set.of());
     ObjectNode texts = page.putObject("texts");
     translator
         .language()
         .texts()
         .forEach(
             (key, text) -> {
-              if (!text.equals(key) && scriptKeys.contains(Language.withoutPluralForm(key))) {
+              if (!text.equals(key) && bundled.usesText(Language.withoutPluralForm(key))) {
                 texts.put(key, text);
               }
             });

@@ -9,7 +9,7 @@ import java.util.HexFormat;
 
 /**
  * A static file for browsers, kept both plain and compressed. Browsers must revalidate a cached
- * copy before using it, so that a page never mixes files from two releases.
+ * copy before using it, unless the file is named after its content.
  */
 public final class WebFile {
   static final String HTML = "text/html; charset=utf-8";
@@ -27,9 +27,15 @@ public final class WebFile {
   private final String type;
   private final Content plain;
   private final Content compressed;
+  private final String cacheControl;
 
   WebFile(String type, byte[] bytes) {
+    this(type, bytes, "no-cache");
+  }
+
+  private WebFile(String type, byte[] bytes, String cacheControl) {
     this.type = type;
+    this.cacheControl = cacheControl;
     this.plain = new Content(bytes);
     this.compressed = new Content(Gzip.compress(bytes));
   }
@@ -46,6 +52,10 @@ public final class WebFile {
 
   static WebFile html(String text) {
     return new WebFile(HTML, text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  static WebFile immutable(String type, byte[] bytes) {
+    return new WebFile(type, bytes, "public, max-age=31536000, immutable");
   }
 
   /** In bytes, before compression. */
@@ -79,7 +89,7 @@ public final class WebFile {
     return (isKept ? Reply.empty(304) : isAble ? whole.with("Content-Encoding", "gzip") : whole)
         .with("ETag", content.tag)
         .with("Vary", "Accept-Encoding")
-        .with("Cache-Control", "no-cache")
+        .with("Cache-Control", cacheControl)
         .with(WebRelease.HEADER, WebRelease.TAG);
   }
 }

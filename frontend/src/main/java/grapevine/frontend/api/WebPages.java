@@ -3,6 +3,7 @@ package grapevine.frontend.api;
 import grapevine.common.region.PostcodeFormat;
 import grapevine.common.region.Region;
 import grapevine.common.region.Translator;
+import grapevine.frontend.bundles.BundledPage;
 import grapevine.frontend.http.ApiRequest;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
@@ -44,6 +45,8 @@ public final class WebPages {
           "text/css; charset=utf-8",
           "js",
           "text/javascript; charset=utf-8",
+          "map",
+          "application/json",
           "svg",
           "image/svg+xml",
           "png",
@@ -52,6 +55,9 @@ public final class WebPages {
           "application/manifest+json");
 
   private static final Duration OFFICE_PATIENCE = Duration.ofSeconds(1);
+
+  /** By the page's name. The jar does not change, so each page is bundled once. */
+  private static final Map<String, BundledPage> BUNDLED = new ConcurrentHashMap<>();
 
   /** Cached files by name. */
   private final Map<String, WebFile> files = new TreeMap<>();
@@ -205,7 +211,7 @@ public final class WebPages {
             "title", translator.text("The service is not available at the moment"),
             "advice", translator.text("This page will try again in a few seconds."),
             "reloads", true);
-    return template("shops/missing").render(translator, model).translatedPage(503, request);
+    return template("missing").render(translator, model).translatedPage(503, request);
   }
 
   private PageTemplate template(String name) {
@@ -222,7 +228,17 @@ public final class WebPages {
     if (type == null || !file.matches("([a-z]+/)?[a-z0-9-]+\\.[a-z]+")) {
       throw ProblemCode.NOT_FOUND.refused();
     }
-    return new WebFile(type, bytes(file));
+    Optional<String> page = BundledPage.pageOf(file);
+    if (page.isEmpty()) {
+      return new WebFile(type, bytes(file));
+    }
+    byte[] bundle = bundled(page.get()).file(file).orElseThrow(ProblemCode.NOT_FOUND::refused);
+    // A new comment changes a source map, but not its name.
+    return file.endsWith(".map") ? new WebFile(type, bundle) : WebFile.immutable(type, bundle);
+  }
+
+  static BundledPage bundled(String page) {
+    return BUNDLED.computeIfAbsent(page, name -> new BundledPage(name, WebPages::text));
   }
 
   static String text(String file) {

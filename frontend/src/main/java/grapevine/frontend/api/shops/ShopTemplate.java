@@ -3,10 +3,8 @@ package grapevine.frontend.api.shops;
 import com.github.benmanes.caffeine.cache.Cache;
 import grapevine.common.Caches;
 import grapevine.common.region.Translator;
-import grapevine.frontend.api.JavaScriptModules;
 import grapevine.frontend.api.PageTemplate;
 import grapevine.frontend.api.WebFile;
-import java.util.List;
 import java.util.Map;
 
 /** Renders the customer's page from the template web/index.html, and caches it. Thread-safe. */
@@ -14,19 +12,12 @@ final class ShopTemplate {
   /** Roughly: a page, its compressed form, and the content that it was made from. */
   private static final int BYTES_MAX = 24 << 20;
 
-  /** Those that the first calls need come first. */
-  private static final List<String> SHOP_MODULES =
-      JavaScriptModules.neededBy("orders/shop-reads.js", "customer.js");
-
-  private static final List<String> START_MODULES =
-      JavaScriptModules.neededBy("customer.js", "restaurants/customer-restaurants.js");
-
   private final PageTemplate page =
       new PageTemplate(
           "index", translator -> new Model(ShopManifestApi.Links.PLAIN, null, null, null));
   private final PageTemplate unknown =
       new PageTemplate(
-          "shops/missing",
+          "missing",
           translator ->
               Map.of(
                   "title",
@@ -36,7 +27,7 @@ final class ShopTemplate {
                       "Check the spelling of the link, or look for the restaurant by your postcode.")));
   private final PageTemplate unavailable =
       new PageTemplate(
-          "shops/missing",
+          "missing",
           translator ->
               Map.of(
                   "title", translator.text("This shop cannot be shown right now"),
@@ -48,12 +39,7 @@ final class ShopTemplate {
    * null.
    */
   private record Model(
-      ShopManifestApi.Links app, ShopPageMetadata head, MenuView menu, String searchData) {
-    @SuppressWarnings("UnusedMethod") // The template calls it.
-    List<String> modules() {
-      return menu == null ? START_MODULES : SHOP_MODULES;
-    }
-  }
+      ShopManifestApi.Links app, ShopPageMetadata head, MenuView menu, String searchData) {}
 
   private record Version(String restaurantId, Translator translator) {}
 

@@ -1,11 +1,12 @@
 package grapevine.menus;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assertions.assertTimeout;
 
 import grapevine.common.region.Region;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Collections;
@@ -116,8 +117,7 @@ class HostileFilesTest {
   void two_megabytes_of_one_thing_are_no_menu(String thing) {
     String file = thing.repeat((2 << 20) / thing.length());
 
-    assertTimeout(
-        SOON,
+    assertQuick(
         () ->
             assertThat(read(file).refused())
                 .isIn(FileRejectionReason.NOT_A_MENU, FileRejectionReason.TOO_LARGE));
@@ -142,7 +142,7 @@ class HostileFilesTest {
         "Dish\tDescription\tAllergens\tDiet\tPrice\n"
             + ("Pie" + ("\t" + cell).repeat(3) + "\t4.50\n").repeat(3);
 
-    assertTimeout(SOON, () -> assertThat(read(file).dishes()).hasSize(3));
+    assertQuick(() -> assertThat(read(file).dishes()).hasSize(3));
   }
 
   @Test
@@ -229,10 +229,17 @@ class HostileFilesTest {
   }
 
   private static void isRefused(byte[] file, FileRejectionReason reason) {
-    assertTimeout(
-        SOON,
+    assertQuick(
         () ->
             assertThat(MenuFileReader.read(file, Region.byDefault(), PriceUnit.UNKNOWN))
                 .isEqualTo(MenuImportResult.refused(reason)));
+  }
+
+  /** Counts this thread's processor time, to which other tests on the machine add nothing. */
+  private static void assertQuick(Runnable reading) {
+    ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+    long before = threads.getCurrentThreadCpuTime();
+    reading.run();
+    assertThat(Duration.ofNanos(threads.getCurrentThreadCpuTime() - before)).isLessThan(SOON);
   }
 }

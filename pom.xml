@@ -31,7 +31,7 @@
 
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
-    <test.tags>!slow</test.tags>
+    <test.tags>!slow &amp; !long</test.tags>
     <test.jvms>1</test.jvms>
     <!-- Only Linux knows the option for huge pages. -->
     <test.memory>-XX:+UseSerialGC -XX:MetaspaceSize=200m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</test.memory>
@@ -361,12 +361,17 @@
     <!-- Only the tests that are tagged "slow". It comes after dist and browser, so that it overrides their skipTests. -->
     <profile>
       <id>slow</id>
-      <properties><test.tags>slow</test.tags><skipTests>false</skipTests></properties>
+      <properties><test.tags>slow &amp; !long</test.tags><skipTests>false</skipTests></properties>
+    </profile>
+    <!-- Only the exhaustive runs, which are tagged "long". -->
+    <profile>
+      <id>long</id>
+      <properties><test.tags>long</test.tags></properties>
     </profile>
     <!-- An older name of "slow". -->
     <profile>
       <id>all-seeds</id>
-      <properties><test.tags>slow</test.tags></properties>
+      <properties><test.tags>slow &amp; !long</test.tags></properties>
     </profile>
     <!-- A test that -Dtest names runs whatever its tag is. -->
     <profile>

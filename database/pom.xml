@@ -17,7 +17,7 @@
   </dependencies>
   <profiles>
     <profile>
-      <id>slow</id>
+      <id>long</id>
       <!-- The pairs of operations ask millions of queries, so the second compiler pays off. -->
       <properties><test.compilers>${test.compilers.long}</test.compilers></properties>
     </profile>

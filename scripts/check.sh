@@ -28,10 +28,10 @@ tests=''    # other test classes, whatever their tags
 sources=''  # Java files whose format is checked
 
 main() {
-  local tags='!slow' dry_run=false since='' files=() file
+  local tags='!slow & !long' dry_run=false since='' files=() file
   while [ $# -gt 0 ]; do
     case $1 in
-      --slow) tags='' ;;
+      --slow) tags='!long' ;;
       --dry-run) dry_run=true ;;
       --since) since=$(git rev-parse --verify --quiet "${2-}^{commit}") || refuse "--since needs a commit, not '${2-}'."; shift ;;
       -h | --help) usage; return ;;
@@ -55,7 +55,7 @@ main() {
   echo "Changed${since:+ since $(git rev-parse --short "$since")}:"
   printf '  %s\n' "${files[@]}"
   echo "Java to compile, lint and check for its format: ${compiled:-none}"
-  echo "Modules to test, $([ -n "$tags" ] && echo without || echo with) their slow tests: ${changed:-none}"
+  echo "Modules to test, $([[ $tags == *slow* ]] && echo without || echo with) their slow tests: ${changed:-none}"
   echo "Other tests and linters: ${tests:-none}"
   if $dry_run; then return; fi
   run "$tags"

@@ -120,20 +120,20 @@ class ConcurrentOperationsTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("long")
   void every_pair_of_operations_commutes() {
     assertThat(differenceInPairs(OneReplica::new, Side.usual(), SEEDS_PER_PAIR)).isEmpty();
   }
 
   /** Includes causal operations that arrive as forced ones, and the reverse. */
   @Test
-  @Tag("slow")
+  @Tag("long")
   void every_pair_of_operations_commutes_however_they_arrive() {
     assertThat(differenceInPairs(OneReplica::new, Side.all(), 1)).isEmpty();
   }
 
   @Test
-  @Tag("slow")
+  @Tag("long")
   void a_value_in_which_the_first_of_a_call_id_stays_is_found_out() {
     assertThat(differenceInPairs(OneReplica.FirstStays::new, Side.usual(), SEEDS_PER_PAIR))
         .isPresent();
@@ -147,7 +147,7 @@ class ConcurrentOperationsTest {
 
   /** The tests of all pairs rely on this when they skip queries. */
   @Test
-  @Tag("slow")
+  @Tag("long")
   void a_query_whose_reads_are_unaffected_keeps_its_answer() {
     GeneratedRecords records = new GeneratedRecords(new SplittableRandom(1));
     List<LogRecord> before = records.some(BEFORE);
@@ -164,7 +164,7 @@ class ConcurrentOperationsTest {
 
   /** The tests of all pairs rely on this when they execute the earlier records only once. */
   @Test
-  @Tag("slow")
+  @Tag("long")
   void a_copy_goes_on_like_its_original() {
     for (long seed = 1; seed <= SEEDS_OF_COPIES; seed++) {
       GeneratedRecords records = new GeneratedRecords(new SplittableRandom(seed));
@@ -178,7 +178,7 @@ class ConcurrentOperationsTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("long")
   void any_order_of_many_operations_with_some_of_them_again_gives_the_same_state() {
     for (long seed = 1; seed <= INTERLEAVINGS; seed++) {
       GeneratedRecords records = new GeneratedRecords(new SplittableRandom(seed));
@@ -224,7 +224,7 @@ class ConcurrentOperationsTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("long")
   void restarts_and_snapshots_change_nothing_with_more_seeds() {
     assertSameOnDisk(QUICK_SEEDS_ON_DISK + 1, SEEDS_ON_DISK);
   }

@@ -80,7 +80,7 @@ class OrderLedgerTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("long")
   void the_same_holds_for_many_seeds() {
     requireLives(400);
   }

@@ -42,7 +42,7 @@ class OrderMemoryTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("long")
   void every_query_gets_the_answer_that_the_rows_give_with_more_seeds() {
     assertSameAnswers(2, SEEDS);
   }

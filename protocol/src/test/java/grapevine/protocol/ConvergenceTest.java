@@ -26,7 +26,7 @@ class ConvergenceTest {
   }
 
   @ParameterizedTest
-  @Tag("slow")
+  @Tag("long")
   @ValueSource(longs = {200, 300, 400, 500, 600, 700, 800, 900})
   void every_acknowledged_update_is_everywhere_once_with_more_seeds(long firstSeed) {
     every_acknowledged_update_is_everywhere_once(firstSeed);

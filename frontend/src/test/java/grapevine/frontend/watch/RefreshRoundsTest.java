@@ -233,7 +233,7 @@ class RefreshRoundsTest {
   }
 
   @ParameterizedTest
-  @Tag("slow")
+  @Tag("long")
   @ValueSource(longs = {2, 3, 4, 5})
   void every_screen_ends_up_as_a_get_shows_it_with_more_seeds(long seed) {
     every_screen_ends_up_as_a_get_shows_it(seed);

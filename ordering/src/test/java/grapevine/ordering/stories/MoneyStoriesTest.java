@@ -34,7 +34,7 @@ class MoneyStoriesTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("long")
   void longer_stories_and_later_pairs_agree_too() {
     requireAgreement(Integer.getInteger("grapevine.stories.steps", 3));
   }

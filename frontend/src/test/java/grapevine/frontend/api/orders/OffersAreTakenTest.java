@@ -163,7 +163,7 @@ class OffersAreTakenTest {
   }
 
   @ParameterizedTest
-  @Tag("slow")
+  @Tag("long")
   @ValueSource(strings = "2027-06-10")
   void every_offered_time_is_taken_with_more_seeds(String date) {
     every_offered_time_is_taken(date);

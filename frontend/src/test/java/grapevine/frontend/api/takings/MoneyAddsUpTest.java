@@ -132,7 +132,7 @@ class MoneyAddsUpTest {
   }
 
   @ParameterizedTest
-  @Tag("slow")
+  @Tag("long")
   @ValueSource(strings = {"2027-10-29", "2027-12-30"})
   void parts_give_totals_and_the_rows_of_an_export_give_the_takings_with_more_seeds(String date)
       throws IOException {

@@ -3077,7 +3077,7 @@ paths:
         '415': {$ref: '#/components/responses/NotJson'}
         '422': {$ref: '#/components/responses/KeyReused'}
         '429': {$ref: '#/components/responses/TooMany'}
-        '503': {$ref: '#/components/responses/Unavailable'}
+        '503': {$ref: '#/components/responses/Undecided'}
         '504': {$ref: '#/components/responses/Unknown'}
         '507': {$ref: '#/components/responses/DiskFull'}
         default: {$ref: '#/components/responses/AnyRequest'}
@@ -3306,7 +3306,7 @@ paths:
         '415': {$ref: '#/components/responses/NotJson'}
         '422': {$ref: '#/components/responses/KeyReused'}
         '429': {$ref: '#/components/responses/TooMany'}
-        '503': {$ref: '#/components/responses/Unavailable'}
+        '503': {$ref: '#/components/responses/Undecided'}
         '504': {$ref: '#/components/responses/Unknown'}
         '507': {$ref: '#/components/responses/DiskFull'}
         default: {$ref: '#/components/responses/AnyRequest'}

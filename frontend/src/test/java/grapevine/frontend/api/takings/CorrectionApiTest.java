@@ -155,6 +155,16 @@ class CorrectionApiTest {
     assertThat(oak.ways()).isEqualTo("CARD_AT_DOOR 1521");
   }
 
+  @Test
+  void a_tip_at_the_hand_over_waits_for_level_10() {
+    BurgerShop oak = new BurgerShop(frontEnd, FeatureLevel.NINTH);
+    String id = oak.order("COLLECTION", oak.juice);
+    oak.shop.work(id, "prepare", "ready");
+
+    String tipped = "{'payments':[{'method':'CASH','pence':400}],'tipPence':100}";
+    assertThat(oak.attempt(id, "collect", tipped).refusal()).isEqualTo("503 UPGRADE_UNDER_WAY");
+  }
+
   private BurgerShop open() {
     BurgerShop oak = new BurgerShop(frontEnd, FeatureLevel.KNOWN);
     done(

@@ -2,7 +2,6 @@ package grapevine.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.client.endtoend.RunningCluster;
 import grapevine.common.region.Language;
 import grapevine.common.region.Region;
@@ -28,8 +27,7 @@ class CheckoutLanguageTest {
       new RunningCluster(() -> folder, 1, 1).in(Region.of("NL", null));
 
   private static String home;
-  private static String[] owner;
-  private static String restaurant;
+  private static OpenShop shop;
 
   @AutoClose private final Browser browser = Browser.open(Browser.PHONE);
 
@@ -39,14 +37,10 @@ class CheckoutLanguageTest {
   @BeforeAll
   static void openShop() {
     home = cluster.frontEnd(1);
-    Workers.account(home, "Olga", "RESTAURANT");
-    owner = Workers.session(home, "Olga");
     String profile = "{'name':'De Pan','postcode':'1012 AB','outcodes':['1012'],'collection':true}";
-    restaurant = send("POST", "/v1/restaurants", profile).path("restaurantId").asText();
-    String shop = "/v1/restaurants/" + restaurant;
-    send("PUT", shop + "/hours", "{'hours':'24/7'}");
-    send("PUT", shop + "/payments", "{'methods':['CASH','CARD_AT_DOOR']}");
-    send("POST", shop + "/menu/items", "{'name':'Stamppot','category':'Warm','pricePence':1850}");
+    shop = new OpenShop(home, "Olga", "RESTAURANT", profile);
+    shop.takeCashAndCards();
+    shop.addDish("{'name':'Stamppot','category':'Warm','pricePence':1850}");
   }
 
   @AfterEach
@@ -69,7 +63,7 @@ class CheckoutLanguageTest {
     browser.find("#review");
     assertTranslated("completed");
     String refund = "{'pence':250,'reason':'Koud'}";
-    send("POST", "/v1/orders/" + order + "/refunds", refund);
+    shop.send("POST", "/v1/orders/" + order + "/refunds", refund);
     browser.visit(home + "/#/orders");
     browser.find("#orders .receipt-link");
     assertTranslated("orders");
@@ -161,7 +155,7 @@ class CheckoutLanguageTest {
 
   private void toCheckout(String language) {
     browser.readIn(language);
-    browser.visit(home + "/#/menu/" + restaurant);
+    browser.visit(home + "/#/menu/" + shop.id);
     browser.click(".dish > button");
     browser.click("#to-checkout, .to-basket .button");
     browser.click("[name=service][value=COLLECTION]");
@@ -186,10 +180,6 @@ class CheckoutLanguageTest {
 
   private static void complete(String order) {
     List.of("accept", "prepare", "ready", "collect")
-        .forEach(command -> Workers.move(home, order, command, owner));
-  }
-
-  private static JsonNode send(String method, String path, String json) {
-    return Customer.send(method, home + path, json.replace('\'', '"'), owner);
+        .forEach(command -> Workers.move(home, order, command, shop.owner));
   }
 }

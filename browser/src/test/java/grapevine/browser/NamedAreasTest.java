@@ -2,7 +2,6 @@ package grapevine.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.client.endtoend.RunningCluster;
 import grapevine.common.region.Language;
 import grapevine.common.region.Region;
@@ -23,8 +22,7 @@ class NamedAreasTest {
       new RunningCluster(() -> folder, 1, 1).in(Region.of("IE", null));
 
   private static String home;
-  private static String[] owner;
-  private static String restaurant;
+  private static OpenShop shop;
   private static String dish;
 
   @AutoClose private final Browser browser = Browser.open(Browser.PHONE);
@@ -32,34 +30,27 @@ class NamedAreasTest {
   @BeforeAll
   static void openShop() {
     home = cluster.frontEnd(1);
-    Workers.account(home, "Orla", "RESTAURANT");
-    owner = Workers.session(home, "Orla");
     String profile =
         "{'name':'The Pot','address':'2 Camden Street','outcodes':['D02, Dublin 6, K78, Rathmines']}";
-    restaurant = send("POST", "/v1/restaurants", profile).path("restaurantId").asText();
-    String shop = "/v1/restaurants/" + restaurant;
-    send("PUT", shop + "/hours", "{'hours':'24/7'}");
-    send(
+    shop = new OpenShop(home, "Orla", "RESTAURANT", profile);
+    shop.at(
         "PUT",
-        shop + "/terms",
+        "/terms",
         "{'minimumOrderPence':0,'bands':[{'minimumAmountPence':0,'feePence':200}],"
             + "'districts':[{'outcodes':['Rathmines'],'feePence':350,'minimumOrderPence':0}]}");
-    dish =
-        send("POST", shop + "/menu/items", "{'name':'Coddle','category':'Stews','pricePence':1200}")
-            .path("id")
-            .asText();
+    dish = shop.addDish("{'name':'Coddle','category':'Stews','pricePence':1200}");
   }
 
   @Test
   void a_delivery_that_is_taken_offline_offers_the_areas_and_is_recorded_without_one() {
     Workers.logIn(browser, home + "/kitchen", "Orla");
-    browser.visit(home + "/kitchen#/inbox/" + restaurant);
+    browser.visit(home + "/kitchen#/inbox/" + shop.id);
     browser.click("#alarm .answers .quiet");
     browser.awaitTrue(
         "$modules.load('shared/copies.js').then(({copyOf}) => Promise.all(['menu', 'payments', 'profile'].map(part => copyOf('/v1/restaurants/%s/' + part)))).then(all => all.every(Boolean))"
-            .formatted(restaurant));
+            .formatted(shop.id));
     browser.offline(true);
-    browser.run("location.hash = '#/telephone/' + arguments[0]", restaurant);
+    browser.run("location.hash = '#/telephone/' + arguments[0]", shop.id);
     browser.click("#caller-service option[value=DELIVERY]");
     browser.find("#caller-postcode-area option[value=Rathmines]");
     browser.click("[data-dish='" + dish + "']");
@@ -71,7 +62,7 @@ class NamedAreasTest {
 
     browser.offline(false);
 
-    assertThat(Workers.seen(home, order, owner).path("totalPence").asInt()).isEqualTo(1400);
+    assertThat(Workers.seen(home, order, shop.owner).path("totalPence").asInt()).isEqualTo(1400);
   }
 
   @Test
@@ -88,7 +79,7 @@ class NamedAreasTest {
     browser.picture("dublin-start");
     browser.type("#postcode", "rathmines", Keys.ENTER);
     browser.awaitText("h1", "Rathmines");
-    browser.click("[data-restaurant='" + restaurant + "'] h2 a");
+    browser.click("[data-restaurant='" + shop.id + "'] h2 a");
     toCheckout();
 
     browser.awaitText("#due", "15.50");
@@ -102,7 +93,7 @@ class NamedAreasTest {
     Workers.look(browser, "checkout");
     browser.click("#place");
     browser.find("#status");
-    assertThat(Workers.seen(home, Customer.orderId(browser), owner).path("postcode").asText())
+    assertThat(Workers.seen(home, Customer.orderId(browser), shop.owner).path("postcode").asText())
         .isEqualTo("Rathmines");
     browser.visit(home + "/#/account");
     browser.awaitText("#addresses-kept", "Rathmines");
@@ -111,7 +102,7 @@ class NamedAreasTest {
 
   @Test
   void an_eircode_is_enough_and_its_district_goes_before_the_area() {
-    browser.visit(home + "/#/menu/" + restaurant);
+    browser.visit(home + "/#/menu/" + shop.id);
     browser.awaitText("#reach", "Dublin 2 (D02), Dublin 6 (D06), Eircode area K78, Rathmines");
     toCheckout();
     browser.awaitText("#why-not", "Choose your area to order.");
@@ -128,7 +119,7 @@ class NamedAreasTest {
   @Test
   void the_kitchen_takes_an_order_by_area_and_is_offered_no_distances() {
     Workers.logIn(browser, home + "/kitchen", "Orla");
-    browser.visit(home + "/kitchen#/telephone/" + restaurant);
+    browser.visit(home + "/kitchen#/telephone/" + shop.id);
     browser.click("[data-dish='" + dish + "']");
     browser.click("#caller-service option[value=DELIVERY]");
     browser.click("#caller-postcode-area option[value=Rathmines]");
@@ -140,20 +131,20 @@ class NamedAreasTest {
     browser.click("#place");
     browser.awaitText("#placed", "has been accepted");
     String order = browser.find("#placed").getDomAttribute("data-order");
-    browser.visit(home + "/kitchen#/inbox/" + restaurant);
+    browser.visit(home + "/kitchen#/inbox/" + shop.id);
     browser.awaitText(".ticket .unlisted", "T12 X4P2 is outside");
     browser.picture("dublin-board");
     browser.click(Workers.press(order, "open"));
     browser.awaitText("[data-opened]", "Rathmines");
     browser.click(Workers.pressOpened(order, "close"));
 
-    browser.visit(home + "/kitchen#/profile/" + restaurant);
+    browser.visit(home + "/kitchen#/profile/" + shop.id);
     assertThat(browser.property("#districts", "value")).isEqualTo("D02, D06, K78, Rathmines");
     assertThat(browser.count("#radius")).isZero();
     browser.click("#profile button.main");
     browser.awaitText("#profile", "Saved.");
     browser.picture("dublin-profile");
-    browser.visit(home + "/kitchen#/terms/" + restaurant);
+    browser.visit(home + "/kitchen#/terms/" + shop.id);
     browser.awaitText("#terms", "Fees by area");
     assertThat(browser.count("#zones")).isZero();
     assertThat(browser.complaints()).isEmpty();
@@ -165,7 +156,7 @@ class NamedAreasTest {
     browser.visit(home + "/#/");
     browser.find("#postcode");
     PseudoLanguage.assertTranslated(browser, "D02 X285");
-    browser.visit(home + "/#/menu/" + restaurant);
+    browser.visit(home + "/#/menu/" + shop.id);
     toCheckout();
     browser.find("#needs-postcode");
     PseudoLanguage.assertTranslated(
@@ -175,9 +166,5 @@ class NamedAreasTest {
   private void toCheckout() {
     browser.click(".dish > button");
     browser.click("#to-checkout, .to-basket .button");
-  }
-
-  private static JsonNode send(String method, String path, String json) {
-    return Customer.send(method, home + path, json.replace('\'', '"'), owner);
   }
 }

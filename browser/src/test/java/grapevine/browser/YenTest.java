@@ -3,7 +3,6 @@ package grapevine.browser;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.client.command.RootCommand;
 import grapevine.client.command.UserTerminal;
 import grapevine.client.dialogue.LineSource;
@@ -34,16 +33,14 @@ class YenTest {
   private static final RunningCluster cluster = new RunningCluster(() -> folder, 1, 1).in(JAPAN);
 
   private static String home;
-  private static String restaurant;
+  private static OpenShop shop;
   private static String ramen;
 
   @BeforeAll
   static void openShop() {
     home = cluster.frontEnd(1);
-    Workers.account(home, "Olga", "RESTAURANT");
     String profile = "{'name':'Menya','postcode':'150-0001','outcodes':['150'],'collection':true}";
-    restaurant = send("POST", "/v1/restaurants", profile).path("restaurantId").asText();
-    send("PUT", "/v1/restaurants/" + restaurant + "/hours", "{'hours':'24/7'}");
+    shop = new OpenShop(home, "Olga", "RESTAURANT", profile);
     ramen = addDish("Ramen");
   }
 
@@ -52,7 +49,7 @@ class YenTest {
     String price = "[data-price='" + addDish("ギョーザ") + "']";
     try (Browser browser = Browser.open(Browser.PHONE)) {
       Workers.logIn(browser, home + "/kitchen", "Olga");
-      browser.visit(home + "/kitchen#/menu/" + restaurant);
+      browser.visit(home + "/kitchen#/menu/" + shop.id);
       browser.type(price, "１，２００円", Keys.TAB);
       assertThat(browser.property(price, "value")).isEqualTo("1200");
       browser.type(price, "12.50");
@@ -66,11 +63,11 @@ class YenTest {
       browser.type("input[type=search]", "ぎょーざ");
       assertThat(browser.isShown(price)).isTrue();
       assertThat(browser.isShown("[data-price='" + ramen + "']")).isFalse();
-      browser.visit(home + "/kitchen#/hours/" + restaurant);
+      browser.visit(home + "/kitchen#/hours/" + shop.id);
       browser.type("#per-quarter", "１２");
       assertThat(browser.property("#per-quarter", "value")).isEqualTo("12");
 
-      browser.visit(home + "/kitchen#/vat/" + restaurant);
+      browser.visit(home + "/kitchen#/vat/" + shop.id);
       browser.awaitText("h1", "Consumption tax");
       assertThat(browser.count("#vat-all option[value='20']")).isZero();
       browser.type("#vat-number", "T1234567890123");
@@ -98,19 +95,12 @@ class YenTest {
             new WaitIndicator(out, false));
     String evening = TestClock.today(JAPAN.zone()).plusDays(2) + " 18:30";
 
-    RootCommand.run(
-        terminal, "quote", restaurant, "--collection", "--item", ramen, "--at", evening);
+    RootCommand.run(terminal, "quote", shop.id, "--collection", "--item", ramen, "--at", evening);
 
     assertThat(shown.toString(UTF_8)).contains("¥980", " 18:30");
   }
 
   private static String addDish(String name) {
-    String dish = "{'name':'" + name + "','category':'Hot','pricePence':980}";
-    return send("POST", "/v1/restaurants/" + restaurant + "/menu/items", dish).path("id").asText();
-  }
-
-  private static JsonNode send(String method, String path, String json) {
-    return Customer.send(
-        method, home + path, json.replace('\'', '"'), Workers.session(home, "Olga"));
+    return shop.addDish("{'name':'" + name + "','category':'Hot','pricePence':980}");
   }
 }

@@ -49,6 +49,24 @@ class ReceiptPageTest {
   }
 
   @Test
+  void the_form_for_a_new_dish_reads_no_rates_where_prices_include_tax() {
+    OpenShop shop = OpenShop.inDurham(cluster.frontEnd(1), "Corner Cafe", "Cass");
+    // The office has the same form. The kitchen also reads the rates, for its offline copy.
+    Workers.account(shop.home, "Boss", "OPERATOR");
+    Workers.logIn(browser, shop.home + "/office", "Boss");
+    browser.run(
+        "const real = fetch; window.asked = []; fetch = (url, options) => (asked.push(url), real(url, options))");
+
+    browser.visit(shop.home + "/office#/dish/" + shop.id);
+    browser.find("#dish-name");
+
+    assertThat(browser.count("#dish-tax")).isZero();
+    assertThat((String) browser.run("return asked.join()"))
+        .contains(shop.id)
+        .doesNotContain("/vat");
+  }
+
+  @Test
   void the_longest_order_prints_on_one_sheet_with_the_rates_that_the_owner_has_stated() {
     String home = cluster.frontEnd(1);
     Workers.owner(home, "Olga");

@@ -22,8 +22,10 @@ const LATER = 'later';
  * @param {AbortSignal} signal
  */
 export async function dishTaxField(restaurantId, copiedId, signal) {
+  const path = `/v1/restaurants/${encodeURIComponent(restaurantId)}`;
+  // The tax settings list every dish, and most shops add no tax.
   /** @type {Api<'VatSetting'> | false | undefined} */
-  const settings = isAvailable('addedTax') && await get(`/v1/restaurants/${encodeURIComponent(restaurantId)}/vat`, {signal});
+  const settings = isAvailable('addedTax') && (await get(path, {signal})).taxAdded && await get(`${path}/vat`, {signal});
   if (!settings || !settings.added) {
     return null;
   }

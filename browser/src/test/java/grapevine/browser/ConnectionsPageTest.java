@@ -6,6 +6,7 @@ import com.icegreen.greenmail.util.GreenMail;
 import grapevine.client.endtoend.MailServers;
 import grapevine.client.endtoend.RunningCluster;
 import grapevine.common.time.TestClock;
+import grapevine.standin.Payment;
 import grapevine.standin.StripeStandIn;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Dimension;
+import org.openqa.selenium.Keys;
 
 /** The owner of one restaurant finds the pages for email and Stripe, and connects both. */
 @NullMarked
@@ -59,6 +61,38 @@ class ConnectionsPageTest {
     browser.awaitShown("Stripe key: removed");
     assertThat(browser.text("#record")).contains("Mail server: entered", "Mail server: changed");
     assertThat(browser.complaints()).allMatch(line -> line.matches(".*/v1/office/.* 40[09] .*"));
+  }
+
+  @Test
+  void a_restaurant_s_connect_account_is_saved_and_then_tested_at_stripe() throws Exception {
+    String home = cluster.started().frontEnd(1);
+    Workers.account(home, "Boss", "OPERATOR");
+    Workers.putAsOperator(
+        home + "/v1/settings", "{\"business\":\"MARKETPLACE\",\"publicUrl\":\"" + home + "\"}");
+    OpenShop shop = OpenShop.inDurham(home, "The Pot", "Olga");
+    Workers.logIn(browser, home + "/office", "Boss");
+    browser.visit(home + "/office#/stripe");
+    browser.type("#stripe-key", stripe.key(), Keys.ENTER);
+    browser.awaitText("#stripe-said", "Stripe is connected.");
+    stripe.faults().disconnect("acct_stranger");
+    browser.visit(home + "/office#/find?q=Pot");
+    browser.click("[data-id='" + shop.id + "'] [data-do=stripe-account]");
+
+    String payments = home + "/v1/restaurants/" + shop.id + "/payments";
+    String[] boss = Workers.session(home, "Boss");
+    browser.type("[data-account]", "acct_stranger", Keys.ENTER);
+    browser.awaitText("#restaurants", "The account is saved, but its test has failed.");
+    assertThat(browser.text("#restaurants")).contains("does not have access to account");
+    assertThat(Customer.send("GET", payments, "", boss).path("account").asText())
+        .isEqualTo("acct_stranger");
+
+    browser.type("[data-account]", "acct_pot", Keys.ENTER);
+    browser.awaitText("#restaurants", "Saved.");
+    assertThat(browser.text("#restaurants")).doesNotContain("has failed");
+    assertThat(stripe.ledger().payments())
+        .last()
+        .extracting(Payment::account)
+        .isEqualTo("acct_pot");
   }
 
   private String openShop(String home) {

@@ -119,7 +119,10 @@ class CorrectionsPageTest {
         "#pay-card",
         "dialog .main");
     String sale = Workers.placed(browser);
+    // The counter shows a sale before it has arrived, and the history is read only once.
+    shop.seen(sale);
     Workers.open(browser, "Orders", "History");
+    browser.find(Workers.press(sale, "open"));
     look("history");
     browser.click(Workers.press(sale, "open"));
     browser.click(Workers.pressOpened(sale, "correct-payment"), "#paid-other");

@@ -5,10 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.TextNode;
 import grapevine.common.time.TestClock;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -56,9 +54,6 @@ final class Browser implements AutoCloseable {
 
   /** The folder for pictures. Without one, none are taken. */
   private static final String PICTURES = System.getProperty("grapevine.pictures");
-
-  /** The rules of axe-core whose result depends on colours. */
-  private static final List<String> COLOUR_RULES = List.of("color-contrast", "link-in-text-block");
 
   /**
    * Finds the first visible match in one step. Selenium needs a request for each match, and a dozen
@@ -143,21 +138,27 @@ final class Browser implements AutoCloseable {
       }
       """;
 
-  private static final String AXE = readAxe();
-
   private final BiConsumer<ChromeDriver, Set<String>> closing;
   private final ChromeDriver driver;
 
   private final Set<String> origins = new TreeSet<>();
   private final Dimension size;
+
+  /** Whether the window keeps its size, so that only as much of a page is painted. */
+  private final boolean keepsWindow;
+
   private String shiftedDate = "";
 
   private Browser(Chromium pool, Dimension size) {
-    this(pool.borrow(), pool::giveBack, size);
+    this(pool.borrow(), pool::giveBack, size, pool == Chromium.LIGHT);
   }
 
   private Browser(
-      ChromeDriver driver, BiConsumer<ChromeDriver, Set<String>> closing, Dimension size) {
+      ChromeDriver driver,
+      BiConsumer<ChromeDriver, Set<String>> closing,
+      Dimension size,
+      boolean keepsWindow) {
+    this.keepsWindow = keepsWindow;
     this.driver = driver;
     this.closing = closing;
     this.size = size;
@@ -182,7 +183,7 @@ final class Browser implements AutoCloseable {
             "--user-data-dir=" + profile,
             "--proxy-server=127.0.0.1:" + broadband.port(),
             "--proxy-bypass-list=<-loopback>");
-    return new Browser(driver, (ended, origins) -> ended.quit(), TABLET);
+    return new Browser(driver, (ended, origins) -> ended.quit(), TABLET, false);
   }
 
   /** Ends a browser from {@link #onTablet} as a flat battery would. */
@@ -208,13 +209,38 @@ final class Browser implements AutoCloseable {
     driver.executeCdpCommand(
         "Emulation.setDeviceMetricsOverride",
         Map.of(
-            "width", page.width, "height", page.height, "deviceScaleFactor", 1, "mobile", false));
+            "width",
+            page.width,
+            "height",
+            page.height,
+            "deviceScaleFactor",
+            1,
+            "mobile",
+            false,
+            "dontSetVisibleSize",
+            keepsWindow));
   }
 
   void visit(String url) {
-    URI uri = URI.create(url.split("#", -1)[0]);
-    origins.add(uri.getScheme() + "://" + uri.getAuthority());
+    origins.add(originOf(url));
     driver.get(url);
+  }
+
+  /** Runs the script before this page, but not before later ones. */
+  void visitAfter(String script, String url) {
+    Map<String, Object> added =
+        driver.executeCdpCommand("Page.addScriptToEvaluateOnNewDocument", Map.of("source", script));
+    visit(url);
+    driver.executeCdpCommand("Page.removeScriptToEvaluateOnNewDocument", added);
+  }
+
+  boolean hasVisited(String origin) {
+    return origins.contains(origin);
+  }
+
+  static String originOf(String url) {
+    URI uri = URI.create(url.split("#", -1)[0]);
+    return uri.getScheme() + "://" + uri.getAuthority();
   }
 
   /** Opens an empty tab in front of the others, and returns its handle. */
@@ -511,43 +537,15 @@ final class Browser implements AutoCloseable {
 
   /** The findings of axe-core: each rule with its elements. */
   List<String> barriers() {
-    return barriers(Map.of());
+    return Axe.barriers(driver);
   }
 
   /** The same in the dark scheme, which changes only colours. The page is light afterwards. */
   List<String> barriersInTheDark() {
     dark(true);
-    List<String> found = barriers(Map.of("runOnly", COLOUR_RULES));
+    List<String> found = Axe.barriersOfColour(driver);
     dark(false);
     return found;
-  }
-
-  @SuppressWarnings("unchecked")
-  private List<String> barriers(Map<String, Object> options) {
-    if (run("return 'axe' in window").equals(false)) {
-      // Unlike run, this lets Chromium reuse the compiled script, which has half a megabyte.
-      driver.executeCdpCommand("Runtime.evaluate", Map.of("expression", AXE));
-    }
-    Object found =
-        driver.executeAsyncScript(
-            """
-            const [options, done] = arguments;
-            axe.run(document, {...options, resultTypes: ['violations']}).then(
-              found => done(found.violations
-                .map(it => it.id + ': ' + it.nodes.map(node =>
-                  node.html + ' ' + node.any.map(check => check.message)).join(' | '))),
-              failure => done(['axe failed: ' + failure]));
-            """,
-            options);
-    return (List<String>) found;
-  }
-
-  private static String readAxe() {
-    try (InputStream script = Browser.class.getResourceAsStream("/axe.min.js")) {
-      return new String(script.readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 
   @Override

@@ -27,7 +27,8 @@ enum Chromium {
   /**
    * Chromium's headless shell, which needs less processor time. It renders pages like the full
    * browser, but has no hidden tabs, notifications or back/forward cache, and it asks pages for
-   * reduced motion. The full browser takes its place if the shell is not installed.
+   * reduced motion. It paints only a corner of each page, so it is not for pictures. The full
+   * browser takes its place if the shell is not installed.
    */
   LIGHT;
 
@@ -69,15 +70,20 @@ enum Chromium {
         new File(
             System.getenv()
                 .getOrDefault("CHROMIUM_SHELL", "/usr/lib/chromium/chromium-headless-shell"));
-    options.setBinary(
-        this == LIGHT && shell.canExecute() ? shell : program("CHROMIUM", "/usr/bin/chromium"));
+    boolean isShell = this == LIGHT && shell.canExecute();
+    options.setBinary(isShell ? shell : program("CHROMIUM", "/usr/bin/chromium"));
     if (this == LIGHT) {
       options.addArguments("--force-prefers-reduced-motion");
     }
     // Chromium's sandbox does not work in containers, and the tests open only our own pages.
     options.addArguments(
         "--headless=new", "--no-sandbox", "--disable-dev-shm-usage", "--force-color-profile=srgb");
-    options.addArguments("--window-size=" + Browser.DESK.width + "," + Browser.DESK.height);
+    if (isShell) {
+      // These save writing to the disk, and painting. Pages are still laid out at their full size.
+      options.addArguments("--incognito", "--window-size=100,100");
+    } else {
+      options.addArguments("--window-size=" + Browser.DESK.width + "," + Browser.DESK.height);
+    }
     // The pages follow the browser's language, which would otherwise be this machine's.
     options.addArguments("--accept-lang=en-GB,en");
     // No other name resolves, so Chromium cannot call its maker's services.

@@ -220,7 +220,7 @@ class CourierPageTest {
   void both_addresses_open_a_map_and_names_do_not_move_house_numbers() {
     Workers.account(home, "Mira", "COURIER");
     try (Browser browser = Browser.open(Browser.PHONE)) {
-      Workers.logIn(browser, home + "/courier", "Mira");
+      Workers.logInByForm(browser, home + "/courier", "Mira");
       String order = Workers.order(home, customer);
       Workers.move(home, order, "accept", owner);
       browser.click("#free " + Workers.press(order, "claim"));

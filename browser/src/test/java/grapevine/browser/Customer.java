@@ -141,8 +141,16 @@ final class Customer {
     return send("POST", url, json, headers);
   }
 
-  /** Sends a request, which must succeed. Like a page, it repeats it while the cluster is slow. */
   static JsonNode send(String method, String url, String json, String... headers) {
+    try {
+      return Json.mapper().readTree(exchange(method, url, json, headers).body());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Sends a request, which must succeed. Like a page, it repeats it while the cluster is slow. */
+  static HttpResponse<String> exchange(String method, String url, String json, String... headers) {
     HttpRequest.Builder request =
         HttpRequest.newBuilder(URI.create(url))
             .header("Content-Type", "application/json")
@@ -164,10 +172,6 @@ final class Customer {
     if (answer.statusCode() >= 300) {
       throw new IllegalStateException(method + " " + url + ": " + answer.body());
     }
-    try {
-      return Json.mapper().readTree(answer.body());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return answer;
   }
 }

@@ -159,7 +159,7 @@ class ManyTabsTest {
   void tabs_with_different_identities_do_not_hear_each_other() {
     String courier = browser.driver().getWindowHandle();
     browser.beforePages(APART);
-    Workers.logIn(browser, pages + "/courier", "Cora");
+    Workers.logInByForm(browser, pages + "/courier", "Cora");
     browser.awaitText("#live", "Live");
     browser.newTab();
     Workers.logIn(browser, pages + "/kitchen", "Olga");

@@ -63,7 +63,7 @@ class OldBrowserTest {
     String[] owner = Workers.session(home, "Olga");
     String order = Workers.order(home, owner);
     browser.beforePages(AS_SAFARI_15);
-    Workers.logIn(browser, pages + "/kitchen", "Olga");
+    Workers.logInByForm(browser, pages + "/kitchen", "Olga");
     String kitchen = open("/kitchen#/inbox/" + Customer.RESTAURANT);
     browser.run(
         "new MutationObserver(() => document.hidden && localStorage.setItem('seen', document.body.innerHTML))"

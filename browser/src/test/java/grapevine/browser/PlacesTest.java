@@ -37,7 +37,7 @@ class PlacesTest {
   @Test
   void an_owner_has_five_places_and_every_old_address_opens_its_view() {
     Workers.owner(home, "Olga");
-    Workers.logIn(browser, home + "/kitchen", "Olga");
+    Workers.logInByForm(browser, home + "/kitchen", "Olga");
     for (String view : KITCHEN) {
       opens("/kitchen#/%s/" + Customer.RESTAURANT, view);
     }
@@ -56,7 +56,7 @@ class PlacesTest {
   @Test
   void every_old_address_of_the_office_opens_its_view() {
     Workers.account(home, "Boss", "OPERATOR");
-    Workers.logIn(browser, home + "/office", "Boss");
+    Workers.logInByForm(browser, home + "/office", "Boss");
     for (String view : OFFICE) {
       opens("/office#/%s", view);
     }

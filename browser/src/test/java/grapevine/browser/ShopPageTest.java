@@ -96,6 +96,17 @@ class ShopPageTest {
     assertThat(number(small + ".length")).isLessThan(LongMenu.DISHES * 2 / 3);
   }
 
+  /** Otherwise the next two tests could pass only because the browser paints so little. */
+  @Test
+  void a_move_at_the_bottom_of_the_screen_is_noticed() {
+    browser.run(WATCH + "document.body.innerHTML = '<p style=\"margin: 700px 0 0 300px\">Low</p>'");
+    browser.run("await new Promise(done => requestAnimationFrame(() => setTimeout(done)))");
+
+    browser.run("document.querySelector('p').style.marginTop = '750px'");
+
+    browser.awaitTrue("shifts.join().includes('Low')");
+  }
+
   @Test
   void nothing_moves_for_a_new_visitor() throws IOException {
     try (Broadband line = new Broadband(home)) {

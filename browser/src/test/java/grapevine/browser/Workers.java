@@ -5,8 +5,10 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.client.endtoend.RunningCluster;
+import grapevine.common.Json;
 import grapevine.common.region.Region;
 import grapevine.common.time.TestClock;
+import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.Comparator;
@@ -33,6 +35,13 @@ final class Workers {
       return [...document.querySelectorAll('body *')]
         .filter(it => right(it) > Math.max(document.documentElement.clientWidth, right(it.parentElement)))
         .slice(0, 5).map(it => it.outerHTML.slice(0, 200));
+      """;
+
+  /** Stores what a login by the form leaves behind: the session, the guest and the causal token. */
+  private static final String LOGGED_IN =
+      """
+      Object.entries({session: {...%s, renewedAt: Date.now()}, guest: '%s', tokens: %s})
+        .forEach(([name, value]) => localStorage.setItem('grapevine.' + name, JSON.stringify(value)));
       """;
 
   private Workers() {}
@@ -75,9 +84,13 @@ final class Workers {
 
   /** Logs in and returns the header with the session. */
   static String[] session(String frontEnd, String name) {
-    String login = "{\"name\":\"%s\",\"password\":\"%s\"}".formatted(name, PASSWORD);
-    JsonNode session = done(() -> Customer.post(frontEnd + "/v1/sessions", login));
+    JsonNode session = Json.read(newSession(frontEnd, name).body(), JsonNode.class);
     return new String[] {"Authorization", "Bearer " + session.path("session").asText()};
+  }
+
+  private static HttpResponse<String> newSession(String frontEnd, String name) {
+    String login = "{\"name\":\"%s\",\"password\":\"%s\"}".formatted(name, PASSWORD);
+    return done(() -> Customer.exchange("POST", frontEnd + "/v1/sessions", login));
   }
 
   /** Places an order for a dish with {@link Customer#CHOICES}, and returns its id. */
@@ -184,7 +197,7 @@ final class Workers {
   }
 
   /** Retries, because changes made at one front end may reach another one a moment later. */
-  private static JsonNode done(Callable<JsonNode> work) {
+  private static <T> T done(Callable<T> work) {
     return await()
         .pollInSameThread()
         .pollDelay(Duration.ZERO)
@@ -193,7 +206,24 @@ final class Workers {
         .until(work, answer -> true);
   }
 
+  /**
+   * Opens the page as this person. A browser that is new to the site is spared the form. One that
+   * has been there uses it, because a login changes what the site has stored.
+   */
   static void logIn(Browser browser, String page, String name) {
+    String origin = Browser.originOf(page);
+    if (browser.hasVisited(origin)) {
+      logInByForm(browser, page, name);
+      return;
+    }
+    HttpResponse<String> answer = newSession(origin.replace(Browser.PLAIN_HOST, "127.0.0.1"), name);
+    String guest = answer.headers().firstValue("Grapevine-Guest").orElseThrow();
+    String tokens = Json.text(answer.headers().allValues("Causal-Token"));
+    browser.visitAfter(LOGGED_IN.formatted(answer.body(), guest, tokens), page);
+    browser.awaitText(".who", name);
+  }
+
+  static void logInByForm(Browser browser, String page, String name) {
     browser.visit(page);
     browser.type("input[name=name]", name);
     browser.type("input[name=password]", PASSWORD);

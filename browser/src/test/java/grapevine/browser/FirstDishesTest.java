@@ -46,7 +46,7 @@ class FirstDishesTest {
     for (int visit = 0; visit < 2 * VISITS; visit++) {
       // A page in another language also carries its texts.
       String language = visit % 2 == 0 ? "en" : "nl";
-      try (Browser browser = Browser.open(Browser.PHONE)) {
+      try (Browser browser = Browser.openFull(Browser.PHONE)) {
         browser.readIn(language);
         browser.slowNetwork();
         browser.beforePages(WATCH + ShopPageTest.WATCH);

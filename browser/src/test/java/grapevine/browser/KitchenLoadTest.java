@@ -24,7 +24,9 @@ class KitchenLoadTest {
   private static final RunningCluster cluster = new RunningCluster(() -> folder, 1, 1);
 
   private final String kitchen = cluster.frontEnd(1) + "/kitchen";
-  @AutoClose private final Browser browser = Browser.open(Browser.TABLET);
+
+  /** The full browser keeps its caches on the disk, as a tablet does. */
+  @AutoClose private final Browser browser = Browser.openFull(Browser.TABLET);
 
   @BeforeAll
   static void hireTheOwner() {

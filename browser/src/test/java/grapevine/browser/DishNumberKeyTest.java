@@ -40,7 +40,7 @@ class DishNumberKeyTest {
   private static final List<String> NUMBERS =
       List.of(
           "18", "0", "007", "100", "18a", "18 A", "S1", "s 1", "S01", "A", "NOR1", "2.10", "3-1",
-          "1/2", "１８ａ", "١٨", "۱۸", "É2", "特1");
+          "1/2", "１８ａ", "١٨", "۱۸", "१९", "๑๐", "É2", "特1");
   private static final List<String> AFTER = List.of("", " ", ".", ":", ")", ".)", "．", "、", "。");
 
   @TempDir private Path folder;

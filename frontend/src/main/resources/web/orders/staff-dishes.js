@@ -20,8 +20,11 @@ const MINUTE_MILLIS = 60_000;
 /** As in DishNumberParser.java, and with leading zeros. */
 const AROUND_NUMBER = /^\(?(#|n°|(no|nr|n[uú]m|number)(?=[.: #\d]))?[.: #]*(0+(?=\d))?|[.:)、。 ]+$/g;
 
-/** @type {(typed: string) => string} The same for "18a", "No. 18 A", "#018a." and "１８ａ", and for Arabic digits. */
-const numberKey = typed => typed.normalize('NFKC').trim().toLowerCase().replace(/[\u0660-\u0669\u06f0-\u06f9]/g, digit => String(digit.charCodeAt(0) % 16))
+/** @type {(code: number) => number} Unicode has the digits of each script in a row from 0 to 9, and some rows follow each other. */
+const digitValue = code => /\p{Nd}/u.test(String.fromCodePoint(code - 1)) ? (digitValue(code - 1) + 1) % 10 : 0;
+
+/** @type {(typed: string) => string} The same for "18a", "No. 18 A", "#018a." and "１８ａ", and for the digits of any script. */
+const numberKey = typed => typed.normalize('NFKC').trim().toLowerCase().replace(/(?!\d)\p{Nd}/gu, digit => String(digitValue(digit.codePointAt(0) ?? 0)))
   .replace(AROUND_NUMBER, '').replace(/(\d) (?=\p{L})|(\p{L}) (?=\d)/gu, '$1$2');
 
 /** @param {Dish} dish */

@@ -69,10 +69,6 @@ public record HandOverRequest(
     HandOver taken =
         HandOver.of(
             paid, payments != null, tip, duePence, order.paymentMethod(), order.cashRounding());
-    List<String> amendments = order.amendmentIds();
-    int known =
-        Math.min(
-            amendments.size(), Objects.requireNonNullElse(screen.amendments(), amendments.size()));
     boolean isPaidOnline =
         shownPence == 0 && paid.isEmpty() && order.paymentMethod() == PaymentMethod.ONLINE;
     OrderCommand command =
@@ -90,7 +86,7 @@ public record HandOverRequest(
                 : null,
             isPaidOnline ? true : null,
             null,
-            new OrderCommand.Closing(amendments.subList(0, known), null, taken));
+            new OrderCommand.Closing(screen.amendmentIdsOf(order), null, taken));
     return level >= FeatureLevel.TENTH || tip > 0
         ? command
         : ReleasedOrders.command(command, order, shownPence, level);

@@ -2,6 +2,7 @@ package grapevine.ordering.orders;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.ordering.Bounds;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +34,18 @@ public record Shown(
     return (totalPence == null || totalPence == order.totalPence())
         && (toCollectPence == null || toCollectPence == order.toCollectPence())
         && (refundablePence == null || refundablePence == order.balance().refundablePence())
-        && (amendments == null || amendments == order.amendments().size());
+        && hasAllAmendmentsOf(order);
+  }
+
+  /**
+   * The order's amendments that the screen has shown for certain. A smaller count names none,
+   * because a concurrent amendment can be listed before those that the screen had.
+   */
+  List<String> amendmentIdsOf(Order order) {
+    return hasAllAmendmentsOf(order) ? order.amendmentIds() : List.of();
+  }
+
+  private boolean hasAllAmendmentsOf(Order order) {
+    return amendments == null || amendments == order.amendments().size();
   }
 }

@@ -176,6 +176,32 @@ class AmendmentApiTest {
   }
 
   @Test
+  void an_amendment_that_the_screen_did_not_show_has_crossed_even_if_it_is_listed_first() {
+    String id = accepted("COLLECTION");
+    done(dutch.addBeer(id));
+    shop.work(id, "prepare", "ready");
+    frontEnd.cluster().make(tiramisuFromTheOtherSide(id));
+
+    JsonNode order = done(dutch.send(id, "collect", "{'shown':{'amendments':1}}"));
+
+    assertThat(order.at("/amendments/0/id").asText()).isEqualTo("0");
+    assertThat(order.at("/amendments/0/crossed").asBoolean()).isTrue();
+    assertThat(dutch.ledger().at("/till/items").findValuesAsText("pence")).contains("600");
+  }
+
+  @Test
+  void no_amendment_has_crossed_a_hand_over_whose_screen_showed_them_all() {
+    String id = accepted("COLLECTION");
+    done(dutch.addBeer(id));
+    shop.work(id, "prepare", "ready");
+    frontEnd.cluster().make(tiramisuFromTheOtherSide(id));
+
+    JsonNode order = done(dutch.send(id, "collect", "{'shown':{'amendments':2}}"));
+
+    assertThat(order.findValues("crossed")).isEmpty();
+  }
+
+  @Test
   void an_amendment_that_crosses_a_cancellation_is_shown() {
     String id = accepted("COLLECTION");
     done(dutch.addBeer(id));

@@ -36,7 +36,11 @@ public final class AcknowledgedDurabilityChecker implements Probe {
 
   @Override
   public void appended(MemberId replica, LogRecord record) {
-    appendedSinceCommit.computeIfAbsent(replica, member -> new ArrayList<>()).add(record.callId());
+    appended(replica, record.callId());
+  }
+
+  void appended(MemberId replica, CallId callId) {
+    appendedSinceCommit.computeIfAbsent(replica, member -> new ArrayList<>()).add(callId);
   }
 
   /** A retry that is not forced is acknowledged with the row that its forced try has made. */

@@ -1,6 +1,7 @@
 package grapevine.simulator.check;
 
 import grapevine.common.Json;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Operation;
 import grapevine.ordering.notifications.Notification;
 import grapevine.ordering.orders.ActorRole;
@@ -24,6 +25,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
@@ -43,8 +46,11 @@ public final class SideEffectDurabilityChecker implements Probe {
   private final AcknowledgedDurabilityChecker disks = new AcknowledgedDurabilityChecker();
   private final LongSupplier latestMillis;
   private final Set<CallId> known = new LinkedHashSet<>();
+  private final Set<CallId> placings = new LinkedHashSet<>();
   // By order id.
   private final Map<String, List<Reason>> reasons = new LinkedHashMap<>();
+  // By order id and price: the id under which the disks of that variant are counted.
+  private final Map<String, SortedMap<Long, CallId>> variants = new LinkedHashMap<>();
 
   /**
    * @param isDecided whether it is a forced update, which a majority has
@@ -73,6 +79,7 @@ public final class SideEffectDurabilityChecker implements Probe {
           case REFUND ->
               !call.refund().isAutomatic()
                   || isSafe(call, SideEffectDurabilityChecker::lowersThePrice)
+                  || isReadyForLess(call)
                   || (call.checkout().localMethods() != null && mayBeOverdue(call));
         };
     if (!hasReason) {
@@ -108,9 +115,22 @@ public final class SideEffectDurabilityChecker implements Probe {
   @Override
   public void appended(MemberId replica, LogRecord record) {
     disks.appended(replica, record);
-    if (known.add(record.callId())) {
-      add(record, Json.readOwn(record.update().operation().bytes(), Operation.class), false);
+    if (!known.add(record.callId()) && !placings.contains(record.callId())) {
+      return;
     }
+    Operation operation = Json.readOwn(record.update().operation().bytes(), Operation.class);
+    if (operation instanceof PlaceOrder placed) {
+      // R10: the records of one order can differ in price, so each price has its own disks.
+      CallId variant = DerivedIds.callId(placed.orderId(), "for " + placed.totalPence()).toCallId();
+      disks.appended(replica, variant);
+      variants
+          .computeIfAbsent(placed.orderId(), any -> new TreeMap<>())
+          .put(placed.totalPence(), variant);
+      if (!placings.add(record.callId())) {
+        return;
+      }
+    }
+    add(record, operation, false);
   }
 
   @Override
@@ -146,6 +166,17 @@ public final class SideEffectDurabilityChecker implements Probe {
     return reasons.getOrDefault(orderId, List.of()).stream()
         .filter(reason -> isReason.test(reason.operation))
         .anyMatch(reason -> reason.isDecided || disks.holders(reason.callId).size() >= 2);
+  }
+
+  /** A variant that is cheaper than the payment page lowers the sale, once the order is ready. */
+  private boolean isReadyForLess(PaymentProviderCall call) {
+    return isSafe(call, SideEffectDurabilityChecker::isReady)
+        && variants
+            .getOrDefault(call.checkout().orderId(), new TreeMap<>())
+            .headMap(call.checkout().pence())
+            .values()
+            .stream()
+            .anyMatch(variant -> disks.holders(variant).size() >= 2);
   }
 
   private boolean mayBeLate(PaymentProviderCall call) {

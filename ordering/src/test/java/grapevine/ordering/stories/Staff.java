@@ -78,7 +78,7 @@ record Staff(StoryReplica replica, Facts facts, Books screen) {
       case CORRECT_PAYMENTS -> correctPayments(step);
       case VOID -> correct(new Correction.Voiding(REASON, shown()));
       case STRIPE_REFUND_FAILS -> {
-        replica.failNewestStripeRefund();
+        replica.endNewestStripeRefund(Refund.State.FAILED);
         yield true;
       }
       case REPAY_BY_TRANSFER -> repay(null);

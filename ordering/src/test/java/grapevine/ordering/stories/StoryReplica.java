@@ -193,10 +193,10 @@ final class StoryReplica implements CommittedStateSource {
             assertThat(isChargedAtOnce ? stripe.payAtOnce(id) : stripe.pay(id)).isTrue());
   }
 
-  void failNewestStripeRefund() {
+  void endNewestStripeRefund(Refund.State state) {
     List<ProviderStatus.Refunded> refunds = stripeRefunds();
     String refundId = refunds.get(refunds.size() - 1).id();
-    atStripe((stripe, id) -> stripe.endRefund(id, refundId, Refund.State.FAILED));
+    atStripe((stripe, id) -> stripe.endRefund(id, refundId, state));
   }
 
   /** Lets the payment record follow the order, and Stripe follow the payment record. */

@@ -128,7 +128,8 @@ public record MoneyChecker(ObservedPurchase purchase, List<ProviderStatus> pages
         WITHOUT_FOOD,
         keptPence + "p are kept for " + order);
     require(
-        keptPence + handed.collectedPence() <= handed.pricePence() + unseenPence(order),
+        keptPence + handed.collectedPence()
+            <= handed.pricePence() + unseenPence(order) + shownAsOverpaidPence(order),
         PAID_TWICE,
         keptPence + "p online, and " + handed);
     require(
@@ -154,6 +155,21 @@ public record MoneyChecker(ObservedPurchase purchase, List<ProviderStatus> pages
         .filter(handed -> handed.screen().isPaidOnline() || !order.amendments().isEmpty())
         .map(handed -> Math.max(0, order.totalPence() - onlinePence - handed.collectedPence()))
         .orElse(0L);
+  }
+
+  /**
+   * The cook asks again for what was refunded of a cancelled order that has reopened. If such a
+   * refund is then cancelled or stopped, the customer has paid that much twice. The order must show
+   * it as overpaid until staff have given it back.
+   */
+  private long shownAsOverpaidPence(Order order) {
+    long undonePence =
+        purchase.handedOver().orElseThrow().screen().refunds().stream()
+            .filter(seen -> !seen.automatic() && seen.state() != Refund.State.STOPPED)
+            .filter(seen -> shown(seen.id(), order) == Refund.State.STOPPED)
+            .mapToLong(OrderPayment.Refunded::pence)
+            .sum();
+    return Math.min(undonePence, order.balance().overpaidPence() + byHandPence(order, false));
   }
 
   /** The price of the added dishes that the cook did not see at the hand-over. */

@@ -1,11 +1,16 @@
 package grapevine.simulator.history;
 
 import static grapevine.ordering.books.ReportedPaymentMethod.ONLINE;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import grapevine.common.Json;
 import grapevine.ordering.books.Transfer;
 import grapevine.ordering.orders.Correction;
+import grapevine.ordering.orders.HandOverRequest;
+import grapevine.ordering.orders.Order;
+import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.payments.PaymentIssue;
 import grapevine.ordering.payments.ProviderStatus;
 import grapevine.ordering.payments.ProviderStatus.Refunded;
@@ -14,7 +19,7 @@ import grapevine.ordering.payments.Refund;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The checks that hold at all times. Mutants show that those at rest find their bugs. */
+/** Mainly the checks that hold at all times. Mutants show that those at rest find their bugs. */
 class MoneyCheckerTest {
   private final ObservedPurchase purchase = new ObservedPurchase("order", "ann");
   private final ObservedCorrection first =
@@ -87,6 +92,56 @@ class MoneyCheckerTest {
 
     assertThatThrownBy(() -> checker.checkExcessShown(List.of()))
         .hasMessageContaining("over-refund");
+  }
+
+  @Test
+  void a_refund_that_is_cancelled_after_the_cook_has_collected_it_must_show_as_overpaid() {
+    handOver(reopened("WANTED", 100, 0, 0));
+    MoneyChecker checker =
+        checker(taken(800, new Refunded("first", 100, Refund.State.CANCELLED, 1)));
+    checker.checkAtRest(reopened("STOPPED", 0, 100, 100), OrderStatus.COMPLETED);
+
+    assertThatThrownBy(
+            () -> checker.checkAtRest(reopened("STOPPED", 0, 100, 99), OrderStatus.COMPLETED))
+        .hasMessageContaining("paid-twice");
+  }
+
+  @Test
+  void a_refund_that_the_screen_showed_as_cancelled_is_no_reason_to_collect() {
+    handOver(reopened("STOPPED", 100, 0, 0));
+    MoneyChecker checker =
+        checker(taken(800, new Refunded("first", 100, Refund.State.CANCELLED, 1)));
+
+    assertThatThrownBy(
+            () -> checker.checkAtRest(reopened("STOPPED", 0, 100, 100), OrderStatus.COMPLETED))
+        .hasMessageContaining("paid-twice");
+  }
+
+  private void handOver(Order screen) {
+    purchase.handOver(
+        new ObservedPurchase.HandedOver(screen, new HandOverRequest(null, null, null)));
+  }
+
+  /** An order that was paid online, and refunded in part before its cancellation was overruled. */
+  private static Order reopened(
+      String refundState, long duePence, long collectedPence, long overpaidPence) {
+    String json =
+        """
+        {"id":"order","status":"%s","settled":true,"durability":2,"service":"COLLECTION",
+         "lines":[],"events":[],"subtotalPence":800,"discountPence":0,"deliveryFeePence":0,
+         "serviceFeePence":0,"tipPence":0,"totalPence":800,
+         "payment":{"method":"ONLINE","online":"TAKEN","onlinePence":800,"takenPence":800,
+          "refunds":[{"id":"first","pence":100,"state":"%s","automatic":false}]},
+         "balance":{"duePence":%d,"dueInCashPence":%<d,"collectedPence":%d,"payablePence":%<d,
+          "overpaidPence":%d,"refundablePence":0,"refundedPence":0,"refundingPence":0,
+          "owedPence":0,"ways":[]}}"""
+            .formatted(
+                duePence > 0 ? "READY" : "COMPLETED",
+                refundState,
+                duePence,
+                collectedPence,
+                overpaidPence);
+    return Json.read(json.getBytes(UTF_8), Order.class);
   }
 
   private MoneyChecker checker(ProviderStatus... pages) {

@@ -9575,7 +9575,11 @@ components:
             type: object
             additionalProperties: false
             required: [line, name, choices, quantity]
-            properties: {line: {type: integer}, name: {type: string}, choices: {type: array, items: {type: string}}, quantity: {type: integer, minimum: 1}}
+            properties:
+              line: {type: integer, description: "Its place in the order's `lines` when it was refunded. A concurrent amendment can move it later"}
+              name: {type: string}
+              choices: {type: array, items: {type: string}}
+              quantity: {type: integer, minimum: 1}
         totalPence: {type: integer}
         taxPence: {type: integer}
         rates: {type: array, items: {$ref: '#/components/schemas/LedgerRate'},

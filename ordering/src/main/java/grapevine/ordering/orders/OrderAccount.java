@@ -62,6 +62,9 @@ public final class OrderAccount {
   /** The newest transfer of each refund. */
   private final Map<String, Transfer> refunds = new HashMap<>();
 
+  /** What the order contained when each refund was made. */
+  private final Map<String, OrderContents> refundedFrom = new HashMap<>();
+
   private long disputedPence;
 
   /**
@@ -175,6 +178,11 @@ public final class OrderAccount {
   /** The place in the order of a line that a posting names. */
   public int placeOfLine(int number) {
     return numbers.placeOf(number, contents);
+  }
+
+  /** The same when this refund was made. A concurrent amendment may have moved the line since. */
+  public int placeOfLine(int number, String refundId) {
+    return numbers.placeOf(number, refundedFrom.getOrDefault(refundId, contents));
   }
 
   int numberOfLine(int place) {
@@ -409,6 +417,9 @@ public final class OrderAccount {
     Cause cause =
         new Cause(
             EntryIds.ofJournalItem(index), item.atMillis(), item.isRefund() ? item.id() : null);
+    if (item.isRefund()) {
+      refundedFrom.putIfAbsent(item.id(), contents);
+    }
     if (event != null
         && event.operation() instanceof RefundOrder refund
         && refund.postings() != null) {

@@ -57,7 +57,7 @@ public record CreditNote(
   }
 
   /**
-   * @param line the line's place in the order, from 0
+   * @param line the line's place in the order when it was refunded, from 0
    */
   public record Line(int line, String name, List<String> choices, int quantity) {
     private static Line of(int line, QuotedLine sold, int quantity) {
@@ -98,7 +98,7 @@ public record CreditNote(
               BusinessDay.at(atMillis, ledger.zone()).date().toString(),
               reasonOf(ledger.order(), refundId),
               receipt.seller(),
-              lines(credit, ledger.order()),
+              lines(credit, entry.cause().refundId(), ledger.order()),
               credit.pence(),
               amounts.taxPence(),
               amounts.rates(),
@@ -127,12 +127,12 @@ public record CreditNote(
         .orElse(null);
   }
 
-  private static List<Line> lines(Credit credit, OrderAccount order) {
+  private static List<Line> lines(Credit credit, String refundId, OrderAccount order) {
     List<Line> lines = new ArrayList<>();
     for (Credit.Line line : credit.lines()) {
       if (line.line() != SaleParts.DELIVERY_FEE) {
-        int place = order.placeOfLine(line.line());
-        lines.add(Line.of(place, order.contents().lines().get(place), line.quantity()));
+        QuotedLine sold = order.contents().lines().get(order.placeOfLine(line.line()));
+        lines.add(Line.of(order.placeOfLine(line.line(), refundId), sold, line.quantity()));
       }
     }
     return lines;

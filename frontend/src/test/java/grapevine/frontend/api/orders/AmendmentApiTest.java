@@ -202,6 +202,20 @@ class AmendmentApiTest {
   }
 
   @Test
+  void a_concurrent_amendment_that_moves_a_refunded_line_leaves_its_credit_note_alone() {
+    String id = accepted("COLLECTION");
+    done(dutch.addBeer(id));
+    shop.work(id, "prepare", "ready", "collect");
+    done(dutch.send(id, "refunds", "{'lines':[{'line':1,'quantity':1}],'reason':'Flat'}"));
+    JsonNode issued = dutch.read(id + "/credit-notes").path("items");
+
+    frontEnd.cluster().make(tiramisuFromTheOtherSide(id));
+
+    assertThat(issued.at("/0/lines/0/name").asText()).isEqualTo("Beer");
+    assertThat(dutch.read(id + "/credit-notes").path("items")).isEqualTo(issued);
+  }
+
+  @Test
   void an_amendment_that_crosses_a_cancellation_is_shown() {
     String id = accepted("COLLECTION");
     done(dutch.addBeer(id));

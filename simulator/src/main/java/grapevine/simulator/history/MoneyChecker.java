@@ -11,6 +11,7 @@ import grapevine.ordering.payments.ProviderStatus.Stage;
 import grapevine.ordering.payments.Refund;
 import grapevine.simulator.check.InvariantViolated;
 import java.util.List;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -162,7 +163,7 @@ public record MoneyChecker(ObservedPurchase purchase, List<ProviderStatus> pages
    * refund is then cancelled or stopped, the customer has paid that much twice. The order must show
    * it as overpaid until staff have given it back.
    */
-  private long shownAsOverpaidPence(Order order) {
+  public long shownAsOverpaidPence(Order order) {
     long undonePence =
         purchase.handedOver().orElseThrow().screen().refunds().stream()
             .filter(seen -> !seen.automatic() && seen.state() != Refund.State.STOPPED)
@@ -196,7 +197,16 @@ public record MoneyChecker(ObservedPurchase purchase, List<ProviderStatus> pages
     return order.amendments().stream()
         .filter(it -> isAmendment.test(it.id()))
         .flatMap(it -> it.lines().stream())
-        .mapToLong(line -> order.lines().get(line).linePence())
+        .mapToLong(line -> order.lines().get(line).linePence() + addedTaxPence(order, line))
+        .sum();
+  }
+
+  /** Each tax is rounded once for the whole order, so a dish can bring the next whole penny. */
+  private static long addedTaxPence(Order order, int line) {
+    return order.breakdown().lines().stream()
+        .filter(it -> Objects.equals(it.line(), line))
+        .flatMap(it -> it.taxes().stream())
+        .mapToLong(tax -> (tax.netPence() * tax.percent().thousandths() + 99_999) / 100_000)
         .sum();
   }
 

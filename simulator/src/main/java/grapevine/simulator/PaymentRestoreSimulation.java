@@ -76,7 +76,7 @@ final class PaymentRestoreSimulation {
       world.startAll();
       PaymentWorkload payments =
           new PaymentWorkload(
-              world, new WallClock(20), call -> {}, task -> {}, random.fork("people"), true);
+              world, new WallClock(20), call -> {}, task -> {}, random.fork("people"), true, false);
       payments.begin();
       world.timeline().runFor(random.between(4000, 6000) * VirtualTimeScheduler.MILLI);
       random.pick(disks).backUp(backup);

@@ -48,7 +48,18 @@ final class PaymentSimulation {
    * @throws InvariantViolated a promise was broken
    */
   static Simulation.Result run(long seed, Function<MemberId, Disk> newDisk, TraceListener trace) {
-    SeededRandom random = new SeededRandom(seed).fork("payments");
+    return run(seed, false, newDisk, trace);
+  }
+
+  /** Another run of the seed, in which people and the provider often act at the same time. */
+  static Simulation.Result runRaces(
+      long seed, Function<MemberId, Disk> newDisk, TraceListener trace) {
+    return run(seed, true, newDisk, trace);
+  }
+
+  private static Simulation.Result run(
+      long seed, boolean hasRaces, Function<MemberId, Disk> newDisk, TraceListener trace) {
+    SeededRandom random = new SeededRandom(seed).fork(hasRaces ? "races" : "payments");
     EnumSet<FaultKind> kinds = FaultInjector.draw(random.fork("fault kinds"));
     // Payments need a high feature level, and most upgrades end only after the load.
     kinds.remove(FaultKind.OTHER_RELEASE);
@@ -68,7 +79,8 @@ final class PaymentSimulation {
               reasons::require,
               reasons::requireEvent,
               random.fork("people"),
-              faults.isOneDiskEnough());
+              faults.isOneDiskEnough(),
+              hasRaces);
       waitSometimes(cluster.releases(), random.fork("waiting day"));
       world.startAll();
       payments.begin();

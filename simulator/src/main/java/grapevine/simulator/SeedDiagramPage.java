@@ -25,6 +25,15 @@ public final class SeedDiagramPage implements LongFunction<String> {
         return page(seed, paying, violation);
       }
     }
+    if (violation.isEmpty() && SeedRunner.hasRaces(seed)) {
+      DiagramTrace racing = new DiagramTrace();
+      violation =
+          SeedReplayResult.violationOf(
+              () -> PaymentSimulation.runRaces(seed, MemoryDisk::new, racing));
+      if (violation.isPresent()) {
+        return page(seed, racing, violation);
+      }
+    }
     return page(seed, trace, violation);
   }
 

@@ -56,6 +56,9 @@ record SeedReplayResult(long seed, Optional<String> violation, int steps, List<S
     if (SeedRunner.hasPayments(seed)) {
       PaymentSimulation.run(seed, MemoryDisk::new, trace);
     }
+    if (SeedRunner.hasRaces(seed)) {
+      PaymentSimulation.runRaces(seed, MemoryDisk::new, trace);
+    }
     if (SeedRunner.isRestored(seed)) {
       SeedRunner.restore(seed, trace);
     }

@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
  * Runs all simulations of one seed. Every seed is simulated with in-memory disks. Every twentieth
  * seed runs again with the real SQLite code, and must take exactly the same steps. One seed in
  * twenty also simulates restoring a cluster from a backup. Every third seed has a second run, in
- * which customers pay online.
+ * which customers pay online. One in four of those has another such run, with many races.
  */
 final class SeedRunner {
   static final int SQLITE_EVERY = 20;
@@ -28,6 +28,11 @@ final class SeedRunner {
 
   /** Which one of every twenty seeds also restores a cluster from a backup. */
   private static final int RESTORED = 10;
+
+  private static final int RACES_EVERY = 4 * PAYMENTS_EVERY;
+
+  /** Which one of every twelve seeds also has a run with races. */
+  private static final int RACING = 3 * PAYMENTS_EVERY;
 
   private SeedRunner() {}
 
@@ -54,7 +59,11 @@ final class SeedRunner {
     if (isRestored(seed)) {
       restorePayments(seed, TraceListener.OFF);
     }
-    return run(seed, PaymentSimulation::run);
+    Simulation.Result result = run(seed, PaymentSimulation::run);
+    if (hasRaces(seed)) {
+      result.marks().add(run(seed, PaymentSimulation::runRaces).marks());
+    }
+    return result;
   }
 
   /**
@@ -90,6 +99,10 @@ final class SeedRunner {
 
   static boolean hasPayments(long seed) {
     return seed % PAYMENTS_EVERY == 0;
+  }
+
+  static boolean hasRaces(long seed) {
+    return seed % RACES_EVERY == RACING;
   }
 
   static boolean isOnSqlite(long seed) {

@@ -85,14 +85,24 @@ record Corrections(PaymentWorkload workload, SequentialClient staff, Order seen)
    * @param refunds gets the request, under the id of its refund
    */
   void refund(Refundable left, double shareByLine, Map<String, ObservedCorrection> refunds) {
-    Correction.Refunding request = someRefund(left, shareByLine);
+    refund(someRefund(left, shareByLine), refunds, () -> {});
+  }
+
+  /** The same for a portion of the screen's last line. Runs {@code then} when it has ended. */
+  void refundLastLine(Map<String, ObservedCorrection> refunds, Runnable then) {
+    List<RefundedLine> last = List.of(new RefundedLine(seen.lines().size() - 1, 1));
+    refund(new Correction.Refunding(null, "Cold", last, null, null, null), refunds, then);
+  }
+
+  private void refund(
+      Correction.Refunding request, Map<String, ObservedCorrection> refunds, Runnable then) {
     ObservedCorrection observed = new ObservedCorrection(request);
     observed.showed(seen.amendmentIds());
     Hash128 hash = DerivedIds.callId(seen.id(), "refund " + refunds.size());
     refunds.put(hash.hex(), observed);
     // A double click sends the same key twice.
     for (int clicks = staff.random().chance(0.2) ? 2 : 1; clicks > 0; clicks--) {
-      make(hash, observed, () -> {});
+      make(hash, observed, clicks == 1 ? then : () -> {});
     }
   }
 

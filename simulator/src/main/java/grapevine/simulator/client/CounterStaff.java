@@ -230,7 +230,12 @@ final class CounterStaff {
       return;
     }
     if (random.chance(0.45)) {
-      PieShop.addTea(workload, staff, seen, sale(seen.id()).amendments(), PAUSE_MICROS);
+      PieShop.addTea(
+          workload,
+          staff,
+          seen,
+          sale(seen.id()).amendments(),
+          send -> workload.later(PAUSE_MICROS, send));
     }
     if (random.chance(0.25)) {
       removePie(workload.beside(staff), seen);

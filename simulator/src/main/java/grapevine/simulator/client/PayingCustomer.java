@@ -14,9 +14,11 @@ import grapevine.ordering.payments.PaymentMethod;
 import grapevine.simulator.check.CoverageMark;
 import grapevine.simulator.client.SequentialClient.Request;
 import grapevine.simulator.history.ObservedPurchase;
+import grapevine.simulator.world.FrontEndMachine;
 import grapevine.simulator.world.SeededRandom;
 import grapevine.simulator.world.SimulatedPaymentProvider;
 import grapevine.simulator.world.VirtualTimeScheduler;
+import grapevine.simulator.world.World;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -28,6 +30,7 @@ import java.util.TreeSet;
 final class PayingCustomer {
   private static final long LOOK_MICROS = 120 * VirtualTimeScheduler.MILLI;
   private static final long DITHER_MICROS = 500 * VirtualTimeScheduler.MILLI;
+  private static final long PARTITION_MICROS = 450 * VirtualTimeScheduler.MILLI;
   private static final long DELIVERY_PENCE = 150;
 
   /** Alone it costs less than the provider takes. */
@@ -66,10 +69,13 @@ final class PayingCustomer {
     this.random = client.random();
     this.hash = DerivedIds.callId(name, "pies");
     this.purchase = new ObservedPurchase(DerivedIds.orderId(hash), name);
-    this.habit = random.chance(0.35) ? Habit.PAYS : random.pick(List.of(Habit.values()));
+    this.habit =
+        random.chance(workload.hasRaces ? 0.8 : 0.35)
+            ? Habit.PAYS
+            : random.pick(List.of(Habit.values()));
     this.hasLocalMethods = workload.isAtNinthLevel();
     this.addsTax = workload.addsTax();
-    this.deliveryPence = random.chance(0.25) ? DELIVERY_PENCE : 0;
+    this.deliveryPence = random.chance(workload.hasRaces ? 0.5 : 0.25) ? DELIVERY_PENCE : 0;
   }
 
   SequentialClient client() {
@@ -94,6 +100,10 @@ final class PayingCustomer {
   }
 
   void place() {
+    if (workload.hasRaces && deliveryPence == 0 && random.chance(0.7)) {
+      placeAcrossPartition();
+      return;
+    }
     boolean isPriceChanging = random.chance(0.2);
     client.update(
         new Request(
@@ -105,6 +115,17 @@ final class PayingCustomer {
             workload.later(DITHER_MICROS, () -> waitForPage(workload.beside(client)));
           }
         });
+  }
+
+  /** The first try is stuck behind a partition, while a dearer retry opens the payment page. */
+  private void placeAcrossPartition() {
+    World world = workload.world;
+    FrontEndMachine cutOff = world.frontEnds().get(0);
+    world.after(PARTITION_MICROS, world.splitOff(random.pick(world.replicaNames()), cutOff));
+    client.sendThrough(cutOff, new Request(hash, at -> order(PieShop.PIE_PENCE - 10)));
+    Request retry = new Request(hash, at -> order(PieShop.PIE_PENCE));
+    world.after(PARTITION_MICROS / 3, () -> client.sendThrough(world.frontEnds().get(1), retry));
+    world.after(PARTITION_MICROS, () -> waitForPage(client));
   }
 
   private PlaceOrder order(long piePence) {
@@ -187,7 +208,7 @@ final class PayingCustomer {
         meanMicros,
         () -> {
           SimulatedPaymentProvider provider = workload.provider();
-          boolean isAtOnce = hasLocalMethods && random.chance(0.4);
+          boolean isAtOnce = hasLocalMethods && random.chance(workload.hasRaces ? 0.7 : 0.4);
           if (!(isAtOnce ? provider.model().payAtOnce(page) : provider.pay(page))) {
             workload.reached(CoverageMark.PAGE_WAS_CLOSED);
           } else if (random.chance(0.6)) {

@@ -66,6 +66,9 @@ public final class PaymentWorkload extends Workload {
   private static final long MINUTE_MILLIS = 60_000;
   private static final long TIP_PENCE = 50;
 
+  /** Whether people and the provider often act at the same time. */
+  final boolean hasRaces;
+
   private final WallClock clock;
   private final SimulatedPaymentProvider provider;
   private final SimulatedOutboxJobs outboxes;
@@ -93,15 +96,17 @@ public final class PaymentWorkload extends Workload {
       Consumer<PaymentProviderCall> calls,
       Consumer<Task> tries,
       SeededRandom random,
-      boolean isOneDiskEnough) {
+      boolean isOneDiskEnough,
+      boolean hasRaces) {
     this(
         world,
         clock,
-        new SimulatedPaymentProvider(clock, random.fork("provider")),
+        new SimulatedPaymentProvider(clock, random.fork("provider"), hasRaces),
         calls,
         tries,
         random,
-        isOneDiskEnough);
+        isOneDiskEnough,
+        hasRaces);
   }
 
   private PaymentWorkload(
@@ -111,8 +116,10 @@ public final class PaymentWorkload extends Workload {
       Consumer<PaymentProviderCall> calls,
       Consumer<Task> tries,
       SeededRandom random,
-      boolean isOneDiskEnough) {
+      boolean isOneDiskEnough,
+      boolean hasRaces) {
     super(world, random, isOneDiskEnough);
+    this.hasRaces = hasRaces;
     this.clock = clock;
     this.provider = provider;
     this.bookkeeper = new Bookkeeper(this, ledger);
@@ -153,7 +160,7 @@ public final class PaymentWorkload extends Workload {
   public PaymentWorkload restoredIn(World next) {
     PaymentWorkload again =
         new PaymentWorkload(
-            next, clock, provider, call -> {}, task -> {}, random.fork("restored"), true);
+            next, clock, provider, call -> {}, task -> {}, random.fork("restored"), true, hasRaces);
     again.customers.putAll(customers);
     clock.follow(next.timeline());
     if (random.chance(0.5)) {
@@ -388,7 +395,10 @@ public final class PaymentWorkload extends Workload {
     outboxes.begin();
     changeTheWeather();
     new SimulatedKitchenTablet("cook 1", this).look();
-    new SimulatedKitchenTablet("cook 2", this).look();
+    // A second cook would often finish an order in the middle of the first one's race.
+    if (!hasRaces) {
+      new SimulatedKitchenTablet("cook 2", this).look();
+    }
   }
 
   /** A replica manager that has not heard of the feature level shows no order's payment. */
@@ -541,6 +551,15 @@ public final class PaymentWorkload extends Workload {
     boolean isAtOnce = payment.chargedAtOnce() != null;
     reachedIf(isAtOnce && isCompleted, CoverageMark.CHARGED_AT_ONCE);
     reachedIf(isAtOnce && found.exactStatus().isLost(), CoverageMark.CHARGED_AT_ONCE_AND_LOST);
+    reachedIf(
+        isAtOnce
+            && isCompleted
+            && !found.order().wasShortened()
+            && payment.takenPence() > found.order().totalPence(),
+        CoverageMark.CHARGED_FOR_A_DEARER_VARIANT);
+    reachedIf(
+        isCompleted && checker(purchase).shownAsOverpaidPence(found.order()) > 0,
+        CoverageMark.COLLECTED_REFUND_UNDONE);
     for (Amendment amendment : found.order().amendments()) {
       reached(amendment.crossed() == null ? CoverageMark.AMENDED : CoverageMark.AMENDMENT_CROSSED);
     }

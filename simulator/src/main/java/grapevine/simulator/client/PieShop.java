@@ -18,6 +18,7 @@ import grapevine.simulator.client.SequentialClient.Request;
 import grapevine.simulator.history.ObservedAmendments;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 
 /** The restaurant of a {@link PaymentWorkload}: what it sells, and how its staff add a tea. */
@@ -71,13 +72,17 @@ final class PieShop {
     return List.of(new BasketLine(dish, quantity, List.of()));
   }
 
-  /** Has a tea priced, as a front end does. The update can arrive after the order has ended. */
+  /**
+   * Has a tea priced, as a front end does.
+   *
+   * @param delay decides when the update is sent. That can be after the order has ended
+   */
   static void addTea(
       PaymentWorkload workload,
       SequentialClient staff,
       Order seen,
       ObservedAmendments observed,
-      long delayMicros) {
+      Consumer<Runnable> delay) {
     Hash128 hash = DerivedIds.callId(seen.id(), "tea " + observed.nextNumber());
     SequentialClient hand = workload.beside(staff);
     hand.check(
@@ -92,8 +97,7 @@ final class PieShop {
               && prepared.issues().isEmpty()
               && !workload.isOver) {
             observed.sent(hash.hex());
-            workload.later(
-                delayMicros,
+            delay.accept(
                 () ->
                     hand.update(
                         new Request(hash, at -> prepared.amendment()),

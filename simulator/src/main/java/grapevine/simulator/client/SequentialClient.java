@@ -18,6 +18,7 @@ import grapevine.protocol.FrontEndInput;
 import grapevine.protocol.Payload;
 import grapevine.protocol.Token;
 import grapevine.simulator.check.InvariantViolated;
+import grapevine.simulator.world.FrontEndMachine;
 import grapevine.simulator.world.SeededRandom;
 import grapevine.simulator.world.VirtualTimeScheduler;
 import java.util.Optional;
@@ -92,6 +93,11 @@ final class SequentialClient {
           }
           then.run();
         });
+  }
+
+  /** Sends an update once, through this front end, and does not wait for the answer. */
+  void sendThrough(FrontEndMachine frontEnd, Request request) {
+    frontEnd.call(call -> asUpdate(call, request), outcome -> {});
   }
 
   private void update(Request request, int attempt, Consumer<Boolean> whenDone) {

@@ -16,9 +16,11 @@ import grapevine.ordering.orders.PaymentPart;
 import grapevine.ordering.orders.RemoveOrderItems;
 import grapevine.simulator.check.CoverageMark;
 import grapevine.simulator.client.SequentialClient.Request;
+import grapevine.simulator.history.ObservedAmendments;
 import grapevine.simulator.history.ObservedPurchase;
 import grapevine.simulator.world.SeededRandom;
 import grapevine.simulator.world.VirtualTimeScheduler;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -49,6 +51,8 @@ final class SimulatedKitchenTablet {
   private final SeededRandom random;
   // The ids of the orders for which a command is on its way.
   private final Set<String> busy = new TreeSet<>();
+  // By order id: sends an amendment that is stuck until the order is handed over.
+  private final Map<String, Runnable> stuckTeas = new TreeMap<>();
 
   SimulatedKitchenTablet(String name, PaymentWorkload workload) {
     this.workload = workload;
@@ -83,8 +87,8 @@ final class SimulatedKitchenTablet {
       return;
     }
     boolean fails = random.chance(0.07);
-    if (AMENDABLE.contains(order.status()) && workload.isAtNinthLevel() && random.chance(0.15)) {
-      PieShop.addTea(workload, tablet, order, purchase.amendments(), delayMicros());
+    if (AMENDABLE.contains(order.status()) && workload.isAtNinthLevel() && wantsTea(order)) {
+      addTea(order);
     }
     boolean isDelivery = order.service() == FulfilmentType.DELIVERY;
     switch (order.status()) {
@@ -105,11 +109,49 @@ final class SimulatedKitchenTablet {
       case "READY" -> {
         OrderTransition next =
             isDelivery ? OrderTransition.COURIER_PICKS_UP : OrderTransition.CUSTOMER_COLLECTS;
-        move(order, random.chance(0.2) ? OrderTransition.RESTAURANT_CANCELS : next);
+        if (isDelivery && workload.hasRaces && random.chance(0.8)) {
+          cancelBehindTheCourier(order);
+        } else {
+          move(order, random.chance(0.2) ? OrderTransition.RESTAURANT_CANCELS : next);
+        }
       }
       case "OUT_FOR_DELIVERY" -> move(order, OrderTransition.COURIER_DELIVERS);
       default -> {}
     }
+  }
+
+  /** In a run with races, some orders get much tea and the others none. */
+  private boolean wantsTea(Order seen) {
+    return workload.hasRaces
+        ? random.fork(seen.id()).chance(0.6) && random.chance(0.5)
+        : random.chance(0.15);
+  }
+
+  private void addTea(Order seen) {
+    ObservedAmendments observed = workload.purchase(seen.id()).amendments();
+    if (workload.hasRaces) {
+      // Another tablet adds one too, and neither knows of the other.
+      PieShop.addTea(
+          workload, tablet, seen, observed, send -> stuckTeas.putIfAbsent(seen.id(), send));
+    }
+    long delayMicros = delayMicros();
+    PieShop.addTea(workload, tablet, seen, observed, send -> workload.later(delayMicros, send));
+  }
+
+  /** Staff cancel and refund the order, and hear only then that the courier has left with it. */
+  private void cancelBehindTheCourier(Order seen) {
+    ObservedPurchase purchase = workload.purchase(seen.id());
+    busy.add(seen.id());
+    SequentialClient staff = workload.beside(tablet);
+    Corrections corrections = new Corrections(workload, staff, seen);
+    workload.move(
+        staff,
+        purchase,
+        OrderTransition.RESTAURANT_CANCELS,
+        () -> {
+          corrections.readNotes(left -> corrections.refund(left, 0, purchase.refunds()));
+          workload.later(LOOK_MICROS, () -> move(seen, OrderTransition.COURIER_PICKS_UP));
+        });
   }
 
   private void move(Order seen, OrderTransition move) {
@@ -117,10 +159,30 @@ final class SimulatedKitchenTablet {
     busy.add(seen.id());
     Runnable then = () -> busy.remove(seen.id());
     if (move.to() == OrderStatus.COMPLETED) {
+      letStuckTeaArrive(seen);
       handOver(purchase.handOver(take(seen)), move, then);
     } else {
       send(hand -> workload.move(hand, purchase, move, then));
     }
+  }
+
+  /** It arrives during the hand-over, or else after a refund of the tea that the cook has seen. */
+  private void letStuckTeaArrive(Order seen) {
+    Runnable send = stuckTeas.remove(seen.id());
+    if (send == null) {
+      return;
+    }
+    if (seen.service() == FulfilmentType.COLLECTION) {
+      send.run();
+      return;
+    }
+    Corrections corrections = new Corrections(workload, workload.beside(tablet), seen);
+    workload.later(
+        2 * LATE_MICROS,
+        () ->
+            corrections.refundLastLine(
+                workload.purchase(seen.id()).refunds(),
+                () -> corrections.readNotes(left -> send.run())));
   }
 
   private ObservedPurchase.HandedOver take(Order seen) {
@@ -131,7 +193,7 @@ final class SimulatedKitchenTablet {
         new HandOverRequest(
             payments.isEmpty() || random.chance(0.3) ? null : payments,
             tipPence,
-            random.chance(0.7) ? Corrections.shown(seen) : null));
+            random.chance(workload.hasRaces ? 0.9 : 0.7) ? Corrections.shown(seen) : null));
   }
 
   /** If the request says what the screen showed, the front end may read the order much later. */
@@ -144,7 +206,7 @@ final class SimulatedKitchenTablet {
               new Request(DerivedIds.callId(hand.name, move + " " + read.id()), at -> command),
               isDone -> then.run());
         };
-    if (handed.request().shown() == null || random.chance(0.6)) {
+    if (handed.request().shown() == null || random.chance(workload.hasRaces ? 0.2 : 0.6)) {
       send(hand -> record.accept(hand, screen));
       return;
     }
@@ -164,6 +226,9 @@ final class SimulatedKitchenTablet {
                   workload.reachedIf(
                       read.toCollectPence() != screen.toCollectPence(),
                       CoverageMark.STALE_HAND_OVER);
+                  workload.reachedIf(
+                      Collections.indexOfSubList(read.amendmentIds(), screen.amendmentIds()) != 0,
+                      CoverageMark.UNSEEN_AMENDMENT_LISTED_FIRST);
                   record.accept(hand, read);
                 }));
   }

@@ -94,12 +94,8 @@ public final class FaultInjector {
         .retireWrongly()
         .ifPresent(
             name -> {
-              List<String> side = List.of(name, random.pick(world.frontEnds()).name);
-              List<String> others =
-                  world.machineNames().stream().filter(other -> !side.contains(other)).toList();
-              List<Runnable> mends = side.stream().map(one -> world.isolate(one, others)).toList();
               int episode = ++lastEpisode;
-              open.put(episode, () -> mends.forEach(Runnable::run));
+              open.put(episode, world.splitOff(name, random.pick(world.frontEnds())));
               world.after(random.between(microsMax / 3, microsMax), () -> mend(episode));
             });
   }

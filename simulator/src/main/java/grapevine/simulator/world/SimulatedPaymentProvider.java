@@ -26,6 +26,7 @@ public final class SimulatedPaymentProvider {
   private final InMemoryPaymentProvider model;
   private final WallClock clock;
   private final SeededRandom random;
+  private final boolean undoesRefunds;
 
   // How often a call goes wrong in each of the possible ways.
   private double faultProbability;
@@ -45,7 +46,11 @@ public final class SimulatedPaymentProvider {
     void changed(String orderId, boolean isRetried);
   }
 
-  public SimulatedPaymentProvider(WallClock clock, SeededRandom random) {
+  /**
+   * @param undoesRefunds whether refunds often fail or are cancelled, long after they were made
+   */
+  public SimulatedPaymentProvider(WallClock clock, SeededRandom random, boolean undoesRefunds) {
+    this.undoesRefunds = undoesRefunds;
     this.model = new InMemoryPaymentProvider(clock::nowMillis);
     this.clock = clock;
     this.random = random;
@@ -177,13 +182,13 @@ public final class SimulatedPaymentProvider {
   }
 
   private void endLater(ProviderStatus taken, Refund refund) {
-    boolean fails = random.chance(0.15);
+    boolean fails = random.chance(undoesRefunds ? 0.7 : 0.15);
     Refund.State failure =
-        random.fork("cancel " + taken.checkoutId() + refund.id()).chance(0.4)
+        random.fork("cancel " + taken.checkoutId() + refund.id()).chance(undoesRefunds ? 0.8 : 0.4)
             ? Refund.State.CANCELLED
             : Refund.State.FAILED;
     after(
-        random.around(LATE_MICROS / 2),
+        random.around(undoesRefunds ? 2 * LATE_MICROS : LATE_MICROS / 2),
         () -> {
           // Nobody asks about a payment that is finished, so this event must not be lost.
           isFailingARefund = fails;

@@ -224,7 +224,15 @@ public final class World implements AutoCloseable {
     return isolate(name, machineNames().stream().filter(other -> !other.equals(name)).toList());
   }
 
-  /** The same, but only from these machines. */
+  /** Cuts these two off from all others, and returns what mends that. */
+  public Runnable splitOff(String replica, FrontEndMachine frontEnd) {
+    List<String> side = List.of(replica, frontEnd.name);
+    List<String> others = machineNames().stream().filter(other -> !side.contains(other)).toList();
+    List<Runnable> mends = side.stream().map(one -> isolate(one, others)).toList();
+    return () -> mends.forEach(Runnable::run);
+  }
+
+  /** Cuts a machine off from only these others. */
   Runnable isolate(String name, List<String> others) {
     others.forEach(other -> cut(name, other));
     others.forEach(other -> cut(other, name));

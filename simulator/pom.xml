@@ -25,7 +25,7 @@
   </build>
   <profiles>
     <profile>
-      <id>slow</id>
+      <id>long</id>
       <build>
         <plugins>
           <!-- The second compiler pays off for hundreds of seeds, but not for mutants, which each load the classes again.

@@ -17,9 +17,6 @@ class SimulationTest {
   /** Enough to reach every coverage mark. */
   private static final long SEEDS = 320;
 
-  /** For the runs of one feature. */
-  private static final long FEATURE_SEEDS = 80;
-
   /** {@link SimulatorMainTest} runs a few seeds with payments and with erasures. */
   @Test
   @Tag("slow")
@@ -35,9 +32,9 @@ class SimulationTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("long")
   void seeds_keep_every_promise() throws InterruptedException {
-    SeedCampaign.Result result = campaign(SeedCampaign.Runs.ALL, SEEDS);
+    SeedCampaign.Result result = campaign(SeedCampaign.Runs.ALL);
 
     assertThat(result.violations()).isEmpty();
     assertThat(result.belowFloor()).isEmpty();
@@ -54,30 +51,29 @@ class SimulationTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("long")
   void seeds_with_erasures_keep_every_promise() throws InterruptedException {
-    SeedCampaign.Result result = campaign(SeedCampaign.Runs.ERASURES, FEATURE_SEEDS);
+    SeedCampaign.Result result = campaign(SeedCampaign.Runs.ERASURES);
 
     assertThat(result.violations()).isEmpty();
     assertThat(result.belowFloor()).isEmpty();
-    assertThat(result.seeds()).isEqualTo(FEATURE_SEEDS);
+    assertThat(result.seeds()).isEqualTo(SEEDS);
     assertThat(result.marks().get(CoverageMark.ERASURE_COMPLETE)).isPositive();
   }
 
   @Test
-  @Tag("slow")
+  @Tag("long")
   void no_confirmed_order_goes_unseen() throws InterruptedException {
-    SeedCampaign.Result result = campaign(SeedCampaign.Runs.KITCHENS, FEATURE_SEEDS);
+    SeedCampaign.Result result = campaign(SeedCampaign.Runs.KITCHENS);
 
     assertThat(result.violations()).isEmpty();
     assertThat(result.belowFloor()).isEmpty();
     assertThat(result.marks().get(CoverageMark.SEEN_ON_ANOTHER_SIDE)).isPositive();
   }
 
-  private static SeedCampaign.Result campaign(SeedCampaign.Runs runs, long seeds)
-      throws InterruptedException {
+  private static SeedCampaign.Result campaign(SeedCampaign.Runs runs) throws InterruptedException {
     int threads = Runtime.getRuntime().availableProcessors();
-    return SeedCampaign.run(runs, 1, seeds, threads, progress -> {});
+    return SeedCampaign.run(runs, 1, SEEDS, threads, progress -> {});
   }
 
   @Test
@@ -141,6 +137,11 @@ class SimulationTest {
   @Test
   void a_dish_that_was_added_beside_a_full_refund_stays_due() {
     assertThat(new SeedCheck.Payments().apply(9607005L)).isNull();
+  }
+
+  @Test
+  void a_dish_that_crosses_a_full_refund_stays_sold_with_its_added_tax() {
+    assertThat(new SeedCheck.Payments().apply(10300449L)).isNull();
   }
 
   @Test

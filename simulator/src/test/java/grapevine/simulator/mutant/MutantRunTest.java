@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -30,12 +29,10 @@ class MutantRunTest {
     assertCaught(List.of("acknowledged-before-synced", "gaps-accepted"));
   }
 
-  /** {@code grapevine simulate --mutants} runs them all. */
   @Test
-  @Tag("slow")
-  void every_eighth_mutant_is_caught() throws InterruptedException {
-    List<String> all = Mutant.names();
-    assertCaught(IntStream.iterate(0, i -> i < all.size(), i -> i + 8).mapToObj(all::get).toList());
+  @Tag("long")
+  void every_mutant_is_caught() throws InterruptedException {
+    assertCaught(Mutant.names());
   }
 
   /** The printed table shows which seeds differ from the hints in the index. */

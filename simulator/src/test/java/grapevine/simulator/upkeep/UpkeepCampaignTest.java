@@ -33,7 +33,7 @@ class UpkeepCampaignTest {
 
   /** The seeds of the mutants are among these. */
   @Test
-  @Tag("slow")
+  @Tag("long")
   void fifty_years_have_every_event_and_no_violation() {
     UpkeepCampaign.Result result = UpkeepCampaign.run(1, 50, 1, null, years -> {});
 

@@ -40,7 +40,7 @@ class SeedCampaignTest {
   void two_thousand_seeds_notice_every_mark_and_fault_that_no_longer_occurs() {
     assertThat(SeedCampaign.belowFloor(SeedCampaign.Runs.ALL, Map.of(), 2000))
         .hasSize(
-            EnumSet.range(CoverageMark.QUERY_PARKED, CoverageMark.STALE_HAND_OVER).size()
+            EnumSet.range(CoverageMark.QUERY_PARKED, CoverageMark.COLLECTED_REFUND_UNDONE).size()
                 + FaultKind.values().length);
     assertThat(SeedCampaign.belowFloor(SeedCampaign.Runs.ALL, Map.of(), 3)).isEmpty();
   }

@@ -138,7 +138,7 @@ public enum CoverageMark {
   TIPPED_AT_THE_DOOR(40),
   STALE_HAND_OVER(8),
   CHARGED_FOR_A_DEARER_VARIANT(5),
-  UNSEEN_AMENDMENT_LISTED_FIRST(5),
+  UNSEEN_AMENDMENT_FIRST(5),
   COLLECTED_REFUND_UNDONE(5),
   // From here on, only runs with erasures reach them.
   ERASURE_RUN(500),

@@ -70,6 +70,7 @@ final class CounterStaff {
   private final Map<String, ObservedSale> sales = new LinkedHashMap<>();
   private final Map<String, List<String>> knownAtHandOver = new LinkedHashMap<>();
   private final List<String> promised = new ArrayList<>();
+  private boolean isOpen;
 
   CounterStaff(PaymentWorkload workload) {
     this.workload = workload;
@@ -82,11 +83,17 @@ final class CounterStaff {
         PieShop.opening(workload.addsTax(), workload.nowMillis()),
         (edit, then) -> till.update(request(edit.getClass().getSimpleName(), edit), then, () -> {}),
         () -> {
+          isOpen = true;
           for (int i = 0; i < SALES_MAX; i++) {
             String key = "sale " + i;
             till.after((1 + 4L * i) * PAUSE_MICROS, () -> price(workload.beside(till), key));
           }
         });
+  }
+
+  /** Whether the shop has its menu and its rates. */
+  boolean isOpen() {
+    return isOpen;
   }
 
   /**

@@ -100,7 +100,7 @@ final class PayingCustomer {
   }
 
   void place() {
-    if (workload.hasRaces && deliveryPence == 0 && random.chance(0.7)) {
+    if (workload.hasRaces && workload.hasOpened() && deliveryPence == 0 && random.chance(0.7)) {
       placeAcrossPartition();
       return;
     }

@@ -421,6 +421,11 @@ public final class PaymentWorkload extends Workload {
     return addsTax;
   }
 
+  /** Until then, a fault could leave the shop without the rates that its orders already have. */
+  boolean hasOpened() {
+    return counter.isOpen();
+  }
+
   private void openCounter() {
     if (isAtNinthLevel()) {
       addsTax = level() >= FeatureLevel.TENTH && random.fork("tax").chance(0.4);

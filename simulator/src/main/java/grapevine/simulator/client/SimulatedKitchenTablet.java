@@ -228,7 +228,7 @@ final class SimulatedKitchenTablet {
                       CoverageMark.STALE_HAND_OVER);
                   workload.reachedIf(
                       Collections.indexOfSubList(read.amendmentIds(), screen.amendmentIds()) != 0,
-                      CoverageMark.UNSEEN_AMENDMENT_LISTED_FIRST);
+                      CoverageMark.UNSEEN_AMENDMENT_FIRST);
                   record.accept(hand, read);
                 }));
   }

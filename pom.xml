@@ -300,6 +300,8 @@
     <profile>
       <id>lint</id>
       <modules><module>browser</module></modules>
+      <!-- A regular expression for the paths that Error Prone reads. -->
+      <properties><lint.files>.*</lint.files></properties>
       <build>
         <plugins>
           <!-- Maven would not compile classes again that are up to date, so Error Prone would not see them. -->
@@ -327,7 +329,7 @@
                 <arg>-Xplugin:ErrorProne
                   -Xep:NonApiType:OFF
                   -Xep:MissingSummary:OFF
-                  -XepExcludedPaths:.*/target/generated-sources/.*
+                  -XepExcludedPaths:.*/target/generated-sources/.*|(?!${lint.files}$).*
                   -Xep:NullAway:ERROR
                   -XepOpt:NullAway:OnlyNullMarked=true
                   -XepOpt:NullAway:HandleTestAssertionLibraries=true

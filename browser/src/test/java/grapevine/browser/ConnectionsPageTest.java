@@ -22,7 +22,7 @@ import org.openqa.selenium.Keys;
 class ConnectionsPageTest {
   private static final String PASSWORD = "tr0ub4dor-and-three";
 
-  @TempDir static Path folder;
+  @TempDir Path folder;
   @AutoClose private final StripeStandIn stripe = new StripeStandIn(TestClock::nowMillis);
 
   @AutoClose("stop")

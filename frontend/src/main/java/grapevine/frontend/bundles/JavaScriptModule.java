@@ -90,7 +90,7 @@ final class JavaScriptModule {
     String module = "$modules.get('" + other + "')";
     List<String> names = new ArrayList<>();
     List<String> constants = new ArrayList<>();
-    for (String specifier : from.group(2).split(",", 0)) {
+    for (String specifier : from.group(2).strip().split(",", 0)) {
       String[] words = specifier.strip().split(" as ", 2);
       String theirs = words[0];
       String ours = words[words.length - 1];

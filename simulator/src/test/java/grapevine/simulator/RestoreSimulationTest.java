@@ -9,7 +9,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("slow")
+@Tag("long")
 class RestoreSimulationTest {
   /** Without these counts, runs without a violation would prove nothing. */
   @Test

@@ -162,7 +162,7 @@ class SimulationTest {
 
   @ParameterizedTest
   @ValueSource(longs = {7, 20, 111})
-  @Tag("slow")
+  @Tag("long")
   void a_seed_run_twice_gives_the_same_trace(long seed) {
     List<String> first = new ArrayList<>();
     List<String> second = new ArrayList<>();
@@ -186,7 +186,7 @@ class SimulationTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("long")
   void no_call_takes_a_second_when_one_of_three_replica_managers_fails() {
     for (AvailabilityMeasurement.Failure failure : AvailabilityMeasurement.Failure.values()) {
       AvailabilityMeasurement.Share share = AvailabilityMeasurement.measure(3, failure, 2);

@@ -26,7 +26,7 @@ class UpkeepCampaignTest {
   /** Several machines are rolled back, or make backups on both sides of a partition. */
   @ParameterizedTest
   @ValueSource(longs = {970281, 974895, 977466, 978520, 978989})
-  @Tag("slow")
+  @Tag("long")
   void a_year_that_once_broke_a_promise_keeps_them_all(long seed) {
     assertThat(UpkeepCampaign.runYear(seed, null)).isNotEmpty();
   }

@@ -145,6 +145,12 @@ class SimulationTest {
   }
 
   @Test
+  @Tag("long")
+  void a_penny_of_added_tax_that_moves_to_a_refunded_dish_is_not_due() {
+    assertThat(new SeedCheck.Payments().apply(10301037L)).isNull();
+  }
+
+  @Test
   void a_credit_note_outlasts_a_hold_whose_charge_fails() {
     assertThat(new SeedCheck.Payments().apply(9500529L)).isNull();
   }

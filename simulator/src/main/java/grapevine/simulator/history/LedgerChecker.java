@@ -203,7 +203,7 @@ public final class LedgerChecker {
       checkSoldAtMost(0, left, what);
       return;
     }
-    checkSale(left, order, what);
+    checkSale(left, order, money.movedTaxPence(order), what);
     if (keptPence <= 0) {
       long unseenPence =
           money.missedPence(order) + MoneyChecker.reopenedPence(order) + money.excessPence();
@@ -400,12 +400,16 @@ public final class LedgerChecker {
   }
 
   /** No rate has more than the order, and each has the tax that is due on it. */
-  private static void checkSale(Map<String, Long> left, Order order, String what) {
+  private static void checkSale(
+      Map<String, Long> left, Order order, long movedTaxPence, String what) {
     long restPence = of(left, GROSS);
     long refundedPence =
         order.payment().refunds().stream().mapToLong(OrderPayment.Refunded::pence).sum();
     require(
-        restPence >= order.totalPence() - refundedPence, WRONG_SALE, what, "has sold too little");
+        restPence >= order.totalPence() - refundedPence - movedTaxPence,
+        WRONG_SALE,
+        what,
+        "has sold too little");
     for (PriceBreakdown.RateTotal whole : order.breakdown().byRate()) {
       long grossPence = of(left, GROSS + whole.rate());
       require(

@@ -140,7 +140,7 @@ public record MoneyChecker(ObservedPurchase purchase, List<ProviderStatus> pages
         DOUBLED,
         "more than the surplus of " + order + " was refunded");
     require(
-        unpaidPence(order) <= order.unpaidPence() + unrestoredPence(),
+        unpaidPence(order) <= order.unpaidPence() + unrestoredPence() + movedTaxPence(order),
         UNPAID,
         unpaidPence(order) + "p are missing for " + order);
   }
@@ -171,6 +171,22 @@ public record MoneyChecker(ObservedPurchase purchase, List<ProviderStatus> pages
             .mapToLong(OrderPayment.Refunded::pence)
             .sum();
     return Math.min(undonePence, order.balance().overpaidPence() + byHandPence(order, false));
+  }
+
+  /**
+   * A concurrent amendment can move a penny of each added tax to a dish that was refunded by its
+   * line. That dish is not sold, so the penny is not due.
+   */
+  long movedTaxPence(Order order) {
+    if (order.amendments().size() < 2) {
+      return 0;
+    }
+    int taxes =
+        order.breakdown().lines().stream().mapToInt(it -> it.taxes().size()).max().orElse(0);
+    return taxes
+        * purchase.refunds().values().stream()
+            .filter(it -> it.mayCount() && it.request().namesLines())
+            .count();
   }
 
   /** The price of the added dishes that the cook did not see at the hand-over. */

@@ -42,7 +42,7 @@
   <profiles>
     <profile>
       <id>slow</id>
-      <!-- The slow tests start processes, and share the cores with the simulator's seeds. -->
+      <!-- The slow tests start processes of their own. -->
       <properties><test.jvms>2</test.jvms></properties>
     </profile>
   </profiles>

@@ -34,7 +34,7 @@
   <profiles>
     <profile>
       <id>slow</id>
-      <!-- The slow tests often wait for their processes, and no other module runs beside them. -->
+      <!-- The slow tests often wait for their processes, so two run at a time. -->
       <properties><test.jvms>2</test.jvms></properties>
     </profile>
   </profiles>

@@ -91,13 +91,15 @@ public final class TextReport {
     notes.add(
         String.format(
             Locale.ROOT,
-            "%9s generator: %s us of CPU per request, late by p50 %s ms, p99 %s, max %s%s",
+            "%9s generator: %s us of CPU per request, late by p50 %s ms, p99 %s, max %s",
             load(step),
             step.generatorCpuMicrosPerRequest(),
             NumberFormatter.millis(step.lag().p50Micros()),
             NumberFormatter.millis(step.lag().p99Micros()),
-            NumberFormatter.millis(step.lag().maxMicros()),
-            step.lag().p99Micros() > LAG_MICROS_MAX ? " (it had too little CPU)" : ""));
+            NumberFormatter.millis(step.lag().maxMicros())));
+    if (step.lag().p99Micros() > LAG_MICROS_MAX) {
+      notes.add(String.format(Locale.ROOT, "%9s generator: it had too little CPU", load(step)));
+    }
     return notes;
   }
 

@@ -449,6 +449,12 @@ final class Browser implements AutoCloseable {
             "offline", isOffline, "latency", 0, "downloadThroughput", -1, "uploadThroughput", -1));
   }
 
+  /** Leaves the page first, because it would go on calling the server without its session. */
+  void clearStorage() {
+    visit(originOf(url()) + "/assets/icon.svg");
+    run("localStorage.clear(); sessionStorage.clear()");
+  }
+
   void emptyCache() {
     driver.executeCdpCommand("Network.clearBrowserCache", Map.of());
   }

@@ -270,9 +270,11 @@ class CustomerCheckoutTest {
     browser.find(".card");
     Customer.fillBasket(browser, home);
     Customer.toCheckout(browser);
+    // The browser fetches the tab's icon by itself, at a time of its choosing.
     Object twice =
         browser.run(
-            "const names = performance.getEntriesByType('resource').map(each => each.name)"
+            "const names = performance.getEntriesByType('resource')"
+                + ".filter(each => each.initiatorType !== 'other' || !each.name.endsWith('/icon.svg')).map(each => each.name)"
                 + ".filter(name => !name.endsWith('/v1/quotes') && !name.includes('/v1/cluster'));"
                 + " return names.filter((name, at) => names.indexOf(name) !== at)");
     assertThat((List<?>) twice).isEmpty();

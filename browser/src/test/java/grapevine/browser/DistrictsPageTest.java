@@ -75,7 +75,7 @@ class DistrictsPageTest {
     browser.visit(home + "/kitchen#/terms/" + restaurant);
     browser.awaitText("#unmeasured", "Distance fees do not apply");
     look("terms");
-    browser.run("localStorage.clear(); sessionStorage.clear()");
+    browser.clearStorage();
   }
 
   private String order() {

@@ -105,7 +105,7 @@ class LintersTest {
             "export const {a} = window;",
             "export function* a() { yield 1; }",
             "import(location.hash);",
-            "$modules.load('a.js');",
+            "import('/assets/a.js');",
             "fetch(import.meta.url);",
             "fetch(`a\n// b`);");
     Path web = Files.createDirectory(folder.resolve("web"));

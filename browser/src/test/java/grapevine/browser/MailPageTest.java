@@ -158,7 +158,7 @@ class MailPageTest {
 
   private void toAnotherDevice() {
     browser.visit(home + "/mail");
-    browser.run("localStorage.clear(); sessionStorage.clear()");
+    browser.clearStorage();
     browser.driver().manage().deleteAllCookies();
   }
 

@@ -56,7 +56,7 @@ class MoneyPageTest {
     browser.picture("office-money");
     tickOff("SECOND_PAYMENT");
 
-    browser.run("localStorage.clear(); sessionStorage.clear()");
+    browser.clearStorage();
     browser.driver().manage().deleteAllCookies();
     Workers.logIn(browser, home + "/kitchen", "Vine");
     browser.click("#restaurants a");

@@ -66,6 +66,7 @@ class NginxTest {
         new OkHttpClient.Builder()
             .sslSocketFactory(trusted.sslSocketFactory(), trusted.trustManager())
             .followRedirects(false)
+            .writeTimeout(ANSWER_MAX)
             .readTimeout(ANSWER_MAX)
             .callTimeout(ANSWER_MAX)
             .build();

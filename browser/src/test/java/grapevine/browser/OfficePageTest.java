@@ -170,8 +170,8 @@ class OfficePageTest {
   @Test
   void somebody_with_an_account_joins_by_logging_in_and_then_with_one_click() {
     Workers.account(home, "Kim", "CUSTOMER");
-    browser.click("//button[.='Log out']");
-    browser.find("form.login");
+    browser.clearStorage();
+    browser.driver().manage().deleteAllCookies();
 
     browser.visit(cooksLink("dh1-3le-mexican"));
     browser.click("#known summary");

@@ -56,7 +56,7 @@ class WebhookPageTest {
     browser.awaitText("#exceptions-said", "Saved.");
     assertThat(browser.property("#exception-lines", "value")).isEqualTo(place);
     Workers.look(browser, "the office's webhooks");
-    browser.run("localStorage.clear(); sessionStorage.clear()");
+    browser.clearStorage();
 
     Workers.logIn(browser, home + "/kitchen", "Olga");
     browser.visit(home + "/kitchen#/webhooks/" + Customer.RESTAURANT);

@@ -52,8 +52,8 @@ class ReceiptPageTest {
   void the_form_for_a_new_dish_reads_no_rates_where_prices_include_tax() {
     OpenShop shop = OpenShop.inDurham(cluster.frontEnd(1), "Corner Cafe", "Cass");
     // The office has the same form. The kitchen also reads the rates, for its offline copy.
-    Workers.account(shop.home, "Boss", "OPERATOR");
-    Workers.logIn(browser, shop.home + "/office", "Boss");
+    Workers.account(shop.home, "Opal", "OPERATOR");
+    Workers.logIn(browser, shop.home + "/office", "Opal");
     browser.run(
         "const real = fetch; window.asked = []; fetch = (url, options) => (asked.push(url), real(url, options))");
 

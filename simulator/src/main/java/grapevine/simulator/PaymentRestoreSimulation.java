@@ -4,6 +4,7 @@ import grapevine.database.ClusterRestore;
 import grapevine.protocol.MemberId;
 import grapevine.simulator.check.CompositeProbe;
 import grapevine.simulator.check.CoverageMark;
+import grapevine.simulator.client.PaymentMix;
 import grapevine.simulator.client.PaymentWorkload;
 import grapevine.simulator.disk.Disk;
 import grapevine.simulator.disk.SqliteDisk;
@@ -76,7 +77,13 @@ final class PaymentRestoreSimulation {
       world.startAll();
       PaymentWorkload payments =
           new PaymentWorkload(
-              world, new WallClock(20), call -> {}, task -> {}, random.fork("people"), true, false);
+              world,
+              new WallClock(20),
+              call -> {},
+              task -> {},
+              random.fork("people"),
+              true,
+              PaymentMix.USUAL);
       payments.begin();
       world.timeline().runFor(random.between(4000, 6000) * VirtualTimeScheduler.MILLI);
       random.pick(disks).backUp(backup);

@@ -7,6 +7,7 @@ import grapevine.protocol.MemberId;
 import grapevine.simulator.check.OrderIndexChecker;
 import grapevine.simulator.check.Probe;
 import grapevine.simulator.check.SideEffectDurabilityChecker;
+import grapevine.simulator.client.PaymentMix;
 import grapevine.simulator.client.PaymentWorkload;
 import grapevine.simulator.disk.Disk;
 import grapevine.simulator.history.HistoryChecker;
@@ -48,18 +49,18 @@ final class PaymentSimulation {
    * @throws InvariantViolated a promise was broken
    */
   static Simulation.Result run(long seed, Function<MemberId, Disk> newDisk, TraceListener trace) {
-    return run(seed, false, newDisk, trace);
+    return run(seed, PaymentMix.USUAL, newDisk, trace);
   }
 
   /** Another run of the seed, in which people and the provider often act at the same time. */
   static Simulation.Result runRaces(
       long seed, Function<MemberId, Disk> newDisk, TraceListener trace) {
-    return run(seed, true, newDisk, trace);
+    return run(seed, PaymentMix.RACES, newDisk, trace);
   }
 
   private static Simulation.Result run(
-      long seed, boolean hasRaces, Function<MemberId, Disk> newDisk, TraceListener trace) {
-    SeededRandom random = new SeededRandom(seed).fork(hasRaces ? "races" : "payments");
+      long seed, PaymentMix mix, Function<MemberId, Disk> newDisk, TraceListener trace) {
+    SeededRandom random = new SeededRandom(seed).fork(mix.stagesRaces() ? "races" : "payments");
     EnumSet<FaultKind> kinds = FaultInjector.draw(random.fork("fault kinds"));
     // Payments need a high feature level, and most upgrades end only after the load.
     kinds.remove(FaultKind.OTHER_RELEASE);
@@ -80,7 +81,7 @@ final class PaymentSimulation {
               reasons::requireEvent,
               random.fork("people"),
               faults.isOneDiskEnough(),
-              hasRaces);
+              mix);
       waitSometimes(cluster.releases(), random.fork("waiting day"));
       world.startAll();
       payments.begin();

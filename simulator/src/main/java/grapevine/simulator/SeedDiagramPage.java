@@ -17,21 +17,14 @@ public final class SeedDiagramPage implements LongFunction<String> {
     DiagramTrace trace = new DiagramTrace();
     Optional<String> violation =
         SeedReplayResult.violationOf(() -> Simulation.run(seed, MemoryDisk::new, trace));
-    if (violation.isEmpty() && SeedRunner.hasPayments(seed)) {
-      DiagramTrace paying = new DiagramTrace();
-      violation =
-          SeedReplayResult.violationOf(() -> PaymentSimulation.run(seed, MemoryDisk::new, paying));
-      if (violation.isPresent()) {
-        return page(seed, paying, violation);
-      }
-    }
-    if (violation.isEmpty() && SeedRunner.hasRaces(seed)) {
-      DiagramTrace racing = new DiagramTrace();
-      violation =
-          SeedReplayResult.violationOf(
-              () -> PaymentSimulation.runRaces(seed, MemoryDisk::new, racing));
-      if (violation.isPresent()) {
-        return page(seed, racing, violation);
+    if (violation.isEmpty()) {
+      for (SeedRunner.Run run : SeedRunner.paymentRuns(seed)) {
+        DiagramTrace paying = new DiagramTrace();
+        Optional<String> ofPayments =
+            SeedReplayResult.violationOf(() -> run.of(seed, MemoryDisk::new, paying));
+        if (ofPayments.isPresent()) {
+          return page(seed, paying, ofPayments);
+        }
       }
     }
     return page(seed, trace, violation);

@@ -53,12 +53,7 @@ record SeedReplayResult(long seed, Optional<String> violation, int steps, List<S
 
   private static void run(long seed, TextTrace trace) {
     Simulation.run(seed, MemoryDisk::new, trace);
-    if (SeedRunner.hasPayments(seed)) {
-      PaymentSimulation.run(seed, MemoryDisk::new, trace);
-    }
-    if (SeedRunner.hasRaces(seed)) {
-      PaymentSimulation.runRaces(seed, MemoryDisk::new, trace);
-    }
+    SeedRunner.paymentRuns(seed).forEach(run -> run.of(seed, MemoryDisk::new, trace));
     if (SeedRunner.isRestored(seed)) {
       SeedRunner.restore(seed, trace);
     }

@@ -12,6 +12,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
@@ -36,7 +37,7 @@ final class SeedRunner {
 
   private SeedRunner() {}
 
-  private interface Run {
+  interface Run {
     Simulation.Result of(long seed, Function<MemberId, Disk> newDisk, TraceListener trace);
   }
 
@@ -59,11 +60,18 @@ final class SeedRunner {
     if (isRestored(seed)) {
       restorePayments(seed, TraceListener.OFF);
     }
-    Simulation.Result result = run(seed, PaymentSimulation::run);
-    if (hasRaces(seed)) {
-      result.marks().add(run(seed, PaymentSimulation::runRaces).marks());
+    List<Simulation.Result> results =
+        paymentRuns(seed).stream().map(run -> run(seed, run)).toList();
+    results.stream().skip(1).forEach(later -> results.get(0).marks().add(later.marks()));
+    return results.get(0);
+  }
+
+  /** The runs with payments that follow the seed's main run, apart from a restore. */
+  static List<Run> paymentRuns(long seed) {
+    if (seed % RACES_EVERY == RACING) {
+      return List.of(PaymentSimulation::run, PaymentSimulation::runRaces);
     }
-    return result;
+    return hasPayments(seed) ? List.of(PaymentSimulation::run) : List.of();
   }
 
   /**
@@ -99,10 +107,6 @@ final class SeedRunner {
 
   static boolean hasPayments(long seed) {
     return seed % PAYMENTS_EVERY == 0;
-  }
-
-  static boolean hasRaces(long seed) {
-    return seed % RACES_EVERY == RACING;
   }
 
   static boolean isOnSqlite(long seed) {

@@ -70,12 +70,12 @@ final class PayingCustomer {
     this.hash = DerivedIds.callId(name, "pies");
     this.purchase = new ObservedPurchase(DerivedIds.orderId(hash), name);
     this.habit =
-        random.chance(workload.hasRaces ? 0.8 : 0.35)
+        random.chance(workload.mix.plainPayer())
             ? Habit.PAYS
             : random.pick(List.of(Habit.values()));
     this.hasLocalMethods = workload.isAtNinthLevel();
     this.addsTax = workload.addsTax();
-    this.deliveryPence = random.chance(workload.hasRaces ? 0.5 : 0.25) ? DELIVERY_PENCE : 0;
+    this.deliveryPence = random.chance(workload.mix.delivery()) ? DELIVERY_PENCE : 0;
   }
 
   SequentialClient client() {
@@ -100,7 +100,10 @@ final class PayingCustomer {
   }
 
   void place() {
-    if (workload.hasRaces && workload.hasOpened() && deliveryPence == 0 && random.chance(0.7)) {
+    if (workload.mix.stagesRaces()
+        && workload.hasOpened()
+        && deliveryPence == 0
+        && random.chance(0.7)) {
       placeAcrossPartition();
       return;
     }
@@ -208,7 +211,7 @@ final class PayingCustomer {
         meanMicros,
         () -> {
           SimulatedPaymentProvider provider = workload.provider();
-          boolean isAtOnce = hasLocalMethods && random.chance(workload.hasRaces ? 0.7 : 0.4);
+          boolean isAtOnce = hasLocalMethods && random.chance(workload.mix.localMethod());
           if (!(isAtOnce ? provider.model().payAtOnce(page) : provider.pay(page))) {
             workload.reached(CoverageMark.PAGE_WAS_CLOSED);
           } else if (random.chance(0.6)) {

@@ -66,8 +66,7 @@ public final class PaymentWorkload extends Workload {
   private static final long MINUTE_MILLIS = 60_000;
   private static final long TIP_PENCE = 50;
 
-  /** Whether people and the provider often act at the same time. */
-  final boolean hasRaces;
+  final PaymentMix mix;
 
   private final WallClock clock;
   private final SimulatedPaymentProvider provider;
@@ -97,16 +96,16 @@ public final class PaymentWorkload extends Workload {
       Consumer<Task> tries,
       SeededRandom random,
       boolean isOneDiskEnough,
-      boolean hasRaces) {
+      PaymentMix mix) {
     this(
         world,
         clock,
-        new SimulatedPaymentProvider(clock, random.fork("provider"), hasRaces),
+        new SimulatedPaymentProvider(clock, random.fork("provider"), mix.pendingRefunds()),
         calls,
         tries,
         random,
         isOneDiskEnough,
-        hasRaces);
+        mix);
   }
 
   private PaymentWorkload(
@@ -117,9 +116,9 @@ public final class PaymentWorkload extends Workload {
       Consumer<Task> tries,
       SeededRandom random,
       boolean isOneDiskEnough,
-      boolean hasRaces) {
+      PaymentMix mix) {
     super(world, random, isOneDiskEnough);
-    this.hasRaces = hasRaces;
+    this.mix = mix;
     this.clock = clock;
     this.provider = provider;
     this.bookkeeper = new Bookkeeper(this, ledger);
@@ -160,7 +159,7 @@ public final class PaymentWorkload extends Workload {
   public PaymentWorkload restoredIn(World next) {
     PaymentWorkload again =
         new PaymentWorkload(
-            next, clock, provider, call -> {}, task -> {}, random.fork("restored"), true, hasRaces);
+            next, clock, provider, call -> {}, task -> {}, random.fork("restored"), true, mix);
     again.customers.putAll(customers);
     clock.follow(next.timeline());
     if (random.chance(0.5)) {
@@ -396,7 +395,7 @@ public final class PaymentWorkload extends Workload {
     changeTheWeather();
     new SimulatedKitchenTablet("cook 1", this).look();
     // A second cook would often finish an order in the middle of the first one's race.
-    if (!hasRaces) {
+    if (!mix.stagesRaces()) {
       new SimulatedKitchenTablet("cook 2", this).look();
     }
   }

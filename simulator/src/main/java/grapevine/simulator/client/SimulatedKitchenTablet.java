@@ -109,7 +109,7 @@ final class SimulatedKitchenTablet {
       case "READY" -> {
         OrderTransition next =
             isDelivery ? OrderTransition.COURIER_PICKS_UP : OrderTransition.CUSTOMER_COLLECTS;
-        if (isDelivery && workload.hasRaces && random.chance(0.8)) {
+        if (isDelivery && workload.mix.stagesRaces() && random.chance(0.8)) {
           cancelBehindTheCourier(order);
         } else {
           move(order, random.chance(0.2) ? OrderTransition.RESTAURANT_CANCELS : next);
@@ -122,14 +122,14 @@ final class SimulatedKitchenTablet {
 
   /** In a run with races, some orders get much tea and the others none. */
   private boolean wantsTea(Order seen) {
-    return workload.hasRaces
+    return workload.mix.stagesRaces()
         ? random.fork(seen.id()).chance(0.6) && random.chance(0.5)
         : random.chance(0.15);
   }
 
   private void addTea(Order seen) {
     ObservedAmendments observed = workload.purchase(seen.id()).amendments();
-    if (workload.hasRaces) {
+    if (workload.mix.stagesRaces()) {
       // Another tablet adds one too, and neither knows of the other.
       PieShop.addTea(
           workload, tablet, seen, observed, send -> stuckTeas.putIfAbsent(seen.id(), send));
@@ -193,7 +193,7 @@ final class SimulatedKitchenTablet {
         new HandOverRequest(
             payments.isEmpty() || random.chance(0.3) ? null : payments,
             tipPence,
-            random.chance(workload.hasRaces ? 0.9 : 0.7) ? Corrections.shown(seen) : null));
+            random.chance(workload.mix.namedScreen()) ? Corrections.shown(seen) : null));
   }
 
   /** If the request says what the screen showed, the front end may read the order much later. */
@@ -206,7 +206,7 @@ final class SimulatedKitchenTablet {
               new Request(DerivedIds.callId(hand.name, move + " " + read.id()), at -> command),
               isDone -> then.run());
         };
-    if (handed.request().shown() == null || random.chance(workload.hasRaces ? 0.2 : 0.6)) {
+    if (handed.request().shown() == null || random.chance(workload.mix.promptRead())) {
       send(hand -> record.accept(hand, screen));
       return;
     }

@@ -26,7 +26,7 @@ public final class SimulatedPaymentProvider {
   private final InMemoryPaymentProvider model;
   private final WallClock clock;
   private final SeededRandom random;
-  private final boolean undoesRefunds;
+  private final PendingRefunds pendingRefunds;
 
   // How often a call goes wrong in each of the possible ways.
   private double faultProbability;
@@ -47,10 +47,16 @@ public final class SimulatedPaymentProvider {
   }
 
   /**
-   * @param undoesRefunds whether refunds often fail or are cancelled, long after they were made
+   * How a refund ends that is pending at first.
+   *
+   * @param undone the probability that the money is not returned
+   * @param cancelled the probability that such a refund is cancelled, and does not fail
    */
-  public SimulatedPaymentProvider(WallClock clock, SeededRandom random, boolean undoesRefunds) {
-    this.undoesRefunds = undoesRefunds;
+  public record PendingRefunds(double undone, double cancelled, long meanMicros) {}
+
+  public SimulatedPaymentProvider(
+      WallClock clock, SeededRandom random, PendingRefunds pendingRefunds) {
+    this.pendingRefunds = pendingRefunds;
     this.model = new InMemoryPaymentProvider(clock::nowMillis);
     this.clock = clock;
     this.random = random;
@@ -182,13 +188,13 @@ public final class SimulatedPaymentProvider {
   }
 
   private void endLater(ProviderStatus taken, Refund refund) {
-    boolean fails = random.chance(undoesRefunds ? 0.7 : 0.15);
+    boolean fails = random.chance(pendingRefunds.undone());
     Refund.State failure =
-        random.fork("cancel " + taken.checkoutId() + refund.id()).chance(undoesRefunds ? 0.8 : 0.4)
+        random.fork("cancel " + taken.checkoutId() + refund.id()).chance(pendingRefunds.cancelled())
             ? Refund.State.CANCELLED
             : Refund.State.FAILED;
     after(
-        random.around(undoesRefunds ? 2 * LATE_MICROS : LATE_MICROS / 2),
+        random.around(pendingRefunds.meanMicros()),
         () -> {
           // Nobody asks about a payment that is finished, so this event must not be lost.
           isFailingARefund = fails;

@@ -34,10 +34,10 @@ public final class PageTemplate {
   /** Enough for every language, before and after the region is chosen. */
   private static final int VERSIONS_MAX = 16;
 
-  private final Template template;
-  private final BundledPage bundled;
+  private final String name;
   private final Function<Translator, ?> usualModel;
   private final Cache<Translator, WebFile> rendered = Caches.ofSize(VERSIONS_MAX);
+  private Template template;
 
   /** A button of the language picker. */
   record Choice(String tag, String name, boolean isCurrent) {}
@@ -47,12 +47,19 @@ public final class PageTemplate {
    * @param usualModel gives the values for {@link #render(Translator)}
    */
   public PageTemplate(String name, Function<Translator, ?> usualModel) {
-    this.bundled = WebPages.bundled(name);
+    this.name = name;
     this.usualModel = usualModel;
-    this.template =
-        Mustache.compiler()
-            .withLoader(partial -> new StringReader(WebPages.text(partial + ".html")))
-            .compile(bundled.template());
+  }
+
+  /** It is made at its first use, because bundling would delay the front end's start. */
+  private synchronized Template template() {
+    if (template == null) {
+      template =
+          Mustache.compiler()
+              .withLoader(partial -> new StringReader(WebPages.text(partial + ".html")))
+              .compile(WebPages.bundled(name).template());
+    }
+    return template;
   }
 
   /** The reader's language is the one that they picked, else their browser's, else the region's. */
@@ -91,7 +98,7 @@ public final class PageTemplate {
             "languages", choices(translator.language()),
             "localeJson", localeJson(translator));
     StringWriter page = new StringWriter();
-    template.execute(model, shared, page);
+    template().execute(model, shared, page);
     return WebFile.html(page.toString());
   }
 
@@ -117,6 +124,7 @@ public final class PageTemplate {
 
   /** A script falls back to the key, so English needs few texts. */
   private ObjectNode catalogue(Translator translator) {
+    BundledPage bundled = WebPages.bundled(name);
     ObjectNode page = Json.mapper().createObjectNode();
     page.put("taxName", translator.taxName());
     page.put("language", translator.language().tag());

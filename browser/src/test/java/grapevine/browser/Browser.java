@@ -296,6 +296,11 @@ final class Browser implements AutoCloseable {
         () -> waitFor(expression).until(() -> Boolean.TRUE.equals(run("return " + expression))));
   }
 
+  /** Waits until the service worker has a whole copy of the page with this path. */
+  void awaitKept(String path) {
+    awaitTrue("caches.match('%s', {ignoreVary: true}).then(Boolean)".formatted(path));
+  }
+
   /** If the wait fails, this says what the page shows instead. */
   private void explained(Runnable wait) {
     try {

@@ -86,13 +86,7 @@ class CounterSpeedTest {
     browser.driver().navigate().refresh();
     browser.click("#alarm .answers .quiet");
     browser.driver().manage().timeouts().scriptTimeout(Duration.ofMinutes(5));
-    await()
-        .pollInSameThread()
-        .until(
-            () ->
-                browser
-                    .run("return caches.match('/kitchen', {ignoreVary: true}).then(Boolean)")
-                    .equals(true));
+    browser.awaitKept("/kitchen");
     browser.driver().executeCdpCommand("Emulation.setCPUThrottlingRate", Map.of("rate", 4));
 
     List<String> lines = new ArrayList<>();

@@ -64,7 +64,7 @@ class KeptPagesTest {
   void a_copy_is_dropped_only_when_its_successor_is_complete() {
     browser.visit(home + "/kitchen");
     browser.run("return $modules.get('shared/worker.js').keepThisPage()");
-    awaitKept();
+    browser.awaitKept("/kitchen");
     List<?> before = cacheNames();
     otherFiles.put(
         "/kitchen",
@@ -90,7 +90,7 @@ class KeptPagesTest {
     // The released worker handles this load, and must find all files of the new page.
     reloadFrom(home);
     browser.find(LOGIN_FORM);
-    awaitKept();
+    browser.awaitKept("/kitchen");
     updateWorker();
     reloadWithoutConnection();
     browser.find(LOGIN_FORM);
@@ -126,7 +126,7 @@ class KeptPagesTest {
     otherFiles.put("/assets/shared/dom.js", "document.body.append('The old release');");
     broadband.leadTo(otherUrl());
     browser.visit(home + "/kitchen");
-    awaitKept();
+    browser.awaitKept("/kitchen");
   }
 
   private void updateWorker() {
@@ -148,10 +148,6 @@ class KeptPagesTest {
     broadband.set(State.CUT);
     browser.emptyCache();
     browser.driver().navigate().refresh();
-  }
-
-  private void awaitKept() {
-    browser.awaitTrue("caches.match('/kitchen', {ignoreVary: true}).then(Boolean)");
   }
 
   private List<?> cacheNames() {

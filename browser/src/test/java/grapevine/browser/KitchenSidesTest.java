@@ -75,7 +75,7 @@ class KitchenSidesTest {
   void a_dead_machine_is_named_for_good_but_raises_no_lasting_alarm_and_its_page_still_loads() {
     openKitchen();
     browser.awaitTrue("navigator.serviceWorker.controller !== null");
-    await().atMost(SEEN_MAX).until(() -> isKept("/kitchen"));
+    browser.awaitKept("/kitchen");
     cluster.closeFrontEnd(1);
     cluster.close("rm1");
     browser.awaitText("#live", "A server is out of reach", SEEN_MAX);
@@ -111,7 +111,7 @@ class KitchenSidesTest {
   void a_visitor_returns_by_the_address_that_they_first_typed_while_its_machine_is_dead() {
     Customer.fillBasket(browser, first);
     browser.awaitTrue("location.pathname.startsWith('/r/')");
-    await().atMost(SEEN_MAX).until(() -> isKept("/"));
+    browser.awaitKept("/");
     cluster.closeFrontEnd(1);
 
     browser.driver().get(first + "/#/checkout");
@@ -149,15 +149,6 @@ class KitchenSidesTest {
     browser.click("#restaurants a");
     browser.await("#live[data-state=live]");
     browser.awaitTrue(Customer.KNOWS_TWO_FRONT_ENDS);
-  }
-
-  private boolean isKept(String page) {
-    return Boolean.TRUE.equals(
-        browser
-            .driver()
-            .executeAsyncScript(
-                "caches.match(arguments[0], {ignoreVary: true}).then(Boolean).then(arguments[1])",
-                page));
   }
 
   private void awaitAccepted(String frontEnd, String order) {

@@ -61,10 +61,9 @@ export const knownOffers = id => lastOffers?.restaurantId === id ? lastOffers.fo
 
 /** @param {string} id */
 async function readAll(id) {
-  const found = readRestaurant(id);
   // A menu is shown without pictures if they do not arrive.
   const pictures = get(`${pathOf(id)}/shop`, OPTIONAL).catch(() => ({}));
-  const [restaurant, menu, shop, offers, profile] = await Promise.all([found, get(`${pathOf(id)}/menu`, NEEDED), pictures, readOffers(id), found.then(profileOf)]);
+  const [restaurant, menu, shop, offers, profile] = await Promise.all([readRestaurant(id), get(`${pathOf(id)}/menu`, NEEDED), pictures, readOffers(id), readProfile(id)]);
   return {restaurant, menu, shop, offers, profile};
 }
 

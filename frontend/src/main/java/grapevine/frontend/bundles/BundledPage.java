@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,7 +36,7 @@ public final class BundledPage {
       Pattern.compile("<link rel=\"stylesheet\" href=\"/assets/([^\"]+)\">");
   private static final Pattern SHEETS = Pattern.compile(SHEET + "(?:\\s*" + SHEET + ")*");
   private static final Pattern SCRIPT =
-      Pattern.compile("<script( type=\"module\")? src=\"/assets/([^\"]+)\">");
+      Pattern.compile("<script( type=\"module\"(?: async)?)? src=\"/assets/([^\"]+)\">");
   private static final Pattern TEXT =
       Pattern.compile("\\bt(?:Parts)?\\(\\s*'([^'\\\\]*+(?:\\\\.[^'\\\\]*+)*+)'");
 
@@ -46,7 +47,9 @@ public final class BundledPage {
   private final Map<String, byte[]> files = new HashMap<>();
 
   private final Set<String> textKeys = new HashSet<>();
-  private boolean hasLoader;
+
+  /** The addresses of the module scripts' bundles, by source path, in the page's order. */
+  private final Map<String, String> entries = new LinkedHashMap<>();
 
   /**
    * @param name the template's name without {@code .html}
@@ -58,6 +61,10 @@ public final class BundledPage {
     String html = sources.apply(name + ".html");
     html = SHEETS.matcher(html).replaceAll(links -> joinSheets(links.group(), sources));
     html = SCRIPT.matcher(html).replaceAll(script -> joinScript(script, modules, sources));
+    // This also replaces the addresses of preloads.
+    for (Map.Entry<String, String> entry : entries.entrySet()) {
+      html = html.replace(ASSETS + entry.getKey(), entry.getValue());
+    }
     List<SourceLine> rest = modules.defineRest();
     if (!rest.isEmpty()) {
       // The loader and the service worker find the last bundle by this attribute.
@@ -104,11 +111,16 @@ public final class BundledPage {
     if (script.group(1) == null) {
       return "<script src=\"" + addScript(codeOf(path, sources)) + "\">";
     }
-    List<SourceLine> lines = new ArrayList<>(hasLoader ? List.of() : codeOf(LOADER, sources));
-    hasLoader = true;
+    List<SourceLine> lines =
+        new ArrayList<>(entries.isEmpty() ? codeOf(LOADER, sources) : List.of());
+    // An earlier script may be async, so the page's order alone would not make this one wait.
+    entries
+        .values()
+        .forEach(bundle -> lines.add(new SourceLine(path, 0, "import '" + bundle + "';")));
     lines.addAll(modules.define(path));
     lines.add(new SourceLine(path, 0, "$modules.get('" + path + "');"));
-    return "<script type=\"module\" src=\"" + addScript(lines) + "\">";
+    entries.put(path, addScript(lines));
+    return script.group();
   }
 
   private String addScript(List<SourceLine> lines) {

@@ -90,6 +90,22 @@ class BundledPageTest {
   }
 
   @Test
+  void a_script_waits_for_an_async_one_before_it_and_a_preload_names_the_bundle() {
+    sources.put(
+        "page.html",
+        """
+        <link rel="modulepreload" href="/assets/b.js">
+        <script type="module" async src="/assets/page.js"></script>
+        <script type="module" src="/assets/b.js"></script>""");
+    sources.put("b.js", "import {a} from './shared/a.js';");
+
+    assertThat(names()).hasSize(3);
+    assertThat(names().get(0)).isEqualTo(names().get(2));
+    assertThat(page().template()).contains("async src=\"/assets/bundles/");
+    assertThat(text(2)).startsWith("import '/assets/" + names().get(1) + "';");
+  }
+
+  @Test
   void style_sheets_are_joined_in_their_order_and_the_source_map_leads_back_to_each_line() {
     sources.put(
         "page.html",

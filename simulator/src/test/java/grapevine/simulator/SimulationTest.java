@@ -151,6 +151,12 @@ class SimulationTest {
   }
 
   @Test
+  @Tag("long")
+  void on_the_waiting_day_a_stopped_refund_of_a_reopened_order_shows_as_overpaid() {
+    assertThat(new SeedCheck.Payments().apply(10501749L)).isNull();
+  }
+
+  @Test
   void a_credit_note_outlasts_a_hold_whose_charge_fails() {
     assertThat(new SeedCheck.Payments().apply(9500529L)).isNull();
   }

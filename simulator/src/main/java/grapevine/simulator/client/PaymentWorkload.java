@@ -285,6 +285,9 @@ public final class PaymentWorkload extends Workload {
       ledger.recordsPostings(orderId);
     } else {
       reached(CoverageMark.PLACED_ON_THE_WAITING_DAY);
+      if (customers.containsKey(orderId)) {
+        purchase(orderId).placedOnTheWaitingDay();
+      }
     }
   }
 

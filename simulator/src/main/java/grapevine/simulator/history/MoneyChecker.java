@@ -161,12 +161,14 @@ public record MoneyChecker(ObservedPurchase purchase, List<ProviderStatus> pages
   /**
    * The cook asks again for what was refunded of a cancelled order that has reopened. If such a
    * refund is then cancelled or stopped, the customer has paid that much twice. The order must show
-   * it as overpaid until staff have given it back.
+   * it as overpaid until staff have given it back. From feature level 10, a stopped automatic
+   * refund is replaced instead.
    */
   public long shownAsOverpaidPence(Order order) {
     long undonePence =
         purchase.handedOver().orElseThrow().screen().refunds().stream()
-            .filter(seen -> !seen.automatic() && seen.state() != Refund.State.STOPPED)
+            .filter(seen -> !seen.automatic() || purchase.isOfTheWaitingDay())
+            .filter(seen -> seen.state() != Refund.State.STOPPED)
             .filter(seen -> shown(seen.id(), order) == Refund.State.STOPPED)
             .mapToLong(OrderPayment.Refunded::pence)
             .sum();

@@ -22,6 +22,7 @@ public final class ObservedPurchase {
   private final Map<String, Long> repaid = new TreeMap<>();
   private final ObservedAmendments amendments = new ObservedAmendments();
   private boolean hasChosenTheDoor;
+  private boolean isOfTheWaitingDay;
   private HandedOver handedOver;
 
   /**
@@ -67,6 +68,14 @@ public final class ObservedPurchase {
 
   public void choseTheDoor() {
     hasChosenTheDoor = true;
+  }
+
+  public void placedOnTheWaitingDay() {
+    isOfTheWaitingDay = true;
+  }
+
+  boolean isOfTheWaitingDay() {
+    return isOfTheWaitingDay;
   }
 
   /** Food is handed over once, however often cooks say so. Returns that one time. */

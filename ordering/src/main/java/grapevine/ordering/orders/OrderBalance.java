@@ -56,13 +56,15 @@ record OrderBalance(OrderAccount order, PostingRules rules) {
   }
 
   /**
-   * What the online payment has kept beyond the dishes that are not refunded. It is 0 unless a dish
-   * was refunded by its line, because the order's price then says the same.
+   * What the online payment has kept beyond the dishes that are not refunded. An update that names
+   * a surplus counts only for this version of the account. So it is 0 if the order's price says the
+   * same whatever is refunded meanwhile. That is not so after a refund by line, or while money from
+   * the door pays for a tip.
    */
   long onlineSurplusPence() {
     long refundedPence = rules.refundedPortionsPence();
     long worthPence = order.contents().totalPence() - order.keptAtDoorPence() - refundedPence;
-    return refundedPence == 0
+    return refundedPence == 0 && order.keptAtDoorPence() == 0
         ? 0
         : Math.max(0, rules.account().leftOf(ReportedPaymentMethod.ONLINE) - worthPence);
   }

@@ -202,11 +202,8 @@ final class StoryReplica implements CommittedStateSource {
   /** Lets the payment record follow the order, and Stripe follow the payment record. */
   void runOutbox() {
     for (int round = 0; round < ROUNDS_MAX; round++) {
-      Optional<OutboxTrigger.Step> sync =
-          isBehind()
-              ? newest(it -> new OrdersNeedingPaymentSync().find(LISTED, null, it, NOW))
-              : Optional.empty();
-      sync.ifPresent(step -> forceUnlisted(step.operation()));
+      Optional<Operation> sync = nextSync();
+      sync.ifPresent(this::forceUnlisted);
       if (payment().filter(this::needsStripe).isPresent()) {
         callStripe(stripe());
       } else if (sync.isEmpty()) {
@@ -214,6 +211,14 @@ final class StoryReplica implements CommittedStateSource {
       }
     }
     throw new AssertionError("the outbox does not come to rest");
+  }
+
+  /** The update with which the payment record would now follow the order. */
+  Optional<Operation> nextSync() {
+    return isBehind()
+        ? newest(it -> new OrdersNeedingPaymentSync().find(LISTED, null, it, NOW))
+            .map(OutboxTrigger.Step::operation)
+        : Optional.empty();
   }
 
   @Override
@@ -236,7 +241,7 @@ final class StoryReplica implements CommittedStateSource {
     return new Update(callId, Token.EMPTY, lamport + 1, 0, Payload.of(Json.bytes(operation)));
   }
 
-  private void forceUnlisted(Operation operation) {
+  void forceUnlisted(Operation operation) {
     execute(new Made(update(nextCallId().toCallId(), operation), true));
   }
 

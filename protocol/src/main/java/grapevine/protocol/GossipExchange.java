@@ -9,11 +9,13 @@ import java.util.Optional;
  * Runs gossip with all peers (R12, R13): decides which records to send to each peer and when, and
  * which incoming records to accept. At most one message is in flight to each peer. Records that are
  * logged while a message is in flight go into the next message.
+ *
+ * <p>Only what somebody waits for is sent at once: a member's own records, and pulls. What a member
+ * holds and has executed is reported in the next message that leaves anyway, or in a periodic
+ * check. If every member reported every change, an update would cost a message for each pair of
+ * members.
  */
 final class GossipExchange {
-  /** A peer that has heard everything, and has nothing new itself, gets a message this seldom. */
-  private static final int QUIET_INTERVALS = 10;
-
   /** A message that is more than an eighth full is a bulk. Smaller ones are cheap to repeat. */
   private static final int BULK_PART = 8;
 
@@ -107,6 +109,14 @@ final class GossipExchange {
     List<PeerGossipState> helpers =
         peers.stream().filter(peer -> table.canHelp(peer.name(), mine, wanted)).toList();
     (helpers.isEmpty() ? peers : helpers).forEach(PeerGossipState::wantPull);
+  }
+
+  /**
+   * Asks all peers, because a call still waits. The peer that was asked first may have failed, and
+   * the others may not have reported yet that they can help.
+   */
+  void pullFromAll() {
+    peers.forEach(PeerGossipState::wantPull);
   }
 
   /**
@@ -266,10 +276,10 @@ final class GossipExchange {
         boolean isCutShort = records.size() < log.countAbove(held);
         sends.add(gossip(peer, kind, peer.sentAll(tick, held, log.last(me), isCutShort), records));
         peer.looked(tick, log.replicaTimestamp());
-        peer.told(log.replicaTimestamp(), recordExecutor.valueTimestamp());
+        peer.told(log.replicaTimestamp());
       } else if (isDue || (hasNews && !peer.hadNewsIn(tick))) {
         // Sends only the own records, because the other origins send theirs. If one of them fails,
-        // the branch above sends its records after an interval.
+        // the branch above sends its records an interval after the next check.
         List<LogRecord> own =
             peer.isBulkUnderWay()
                 ? List.of()
@@ -277,7 +287,7 @@ final class GossipExchange {
         long sequence = peer.sentOwn(tick, held, log.last(me));
         sends.add(
             gossip(peer, Gossip.Kind.PUSH, sequence, own.stream().map(this::shortened).toList()));
-        peer.told(log.replicaTimestamp(), recordExecutor.valueTimestamp());
+        peer.told(log.replicaTimestamp());
         if (isDue) {
           peer.looked(tick, log.replicaTimestamp());
         }
@@ -310,13 +320,8 @@ final class GossipExchange {
   }
 
   private int intervalTicks(PeerGossipState peer) {
-    VectorTimestamp logged = log.replicaTimestamp();
-    VectorTimestamp executed = recordExecutor.valueTimestamp();
-    boolean isEqual =
-        peer.hasHeard(logged, executed)
-            && table.heldBy(peer.name()).equals(logged)
-            && table.executedBy(peer.member()).equals(executed);
-    return (isEqual ? QUIET_INTERVALS : 1) * settings.gossipIntervalTicks();
+    boolean mayLag = peer.isBulkUnderWay() || peer.lacksOld(table.heldBy(peer.name()));
+    return mayLag ? settings.gossipIntervalTicks() : settings.checkIntervalTicks();
   }
 
   private Effect answer(PeerGossipState peer, Gossip asked) {

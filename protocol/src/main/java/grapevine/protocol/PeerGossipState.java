@@ -29,7 +29,6 @@ final class PeerGossipState {
   private long lookedTick = NEVER;
   private VectorTimestamp mineWhenLooked = VectorTimestamp.ZERO;
   private VectorTimestamp mineWhenTold = VectorTimestamp.ZERO;
-  private VectorTimestamp executedWhenTold = VectorTimestamp.ZERO;
   private long gainedTick;
 
   PeerGossipState(MemberId member, long tick) {
@@ -125,14 +124,8 @@ final class PeerGossipState {
     return !mineWhenTold.equals(mine);
   }
 
-  void told(VectorTimestamp mine, VectorTimestamp executed) {
+  void told(VectorTimestamp mine) {
     mineWhenTold = mine;
-    executedWhenTold = executed;
-  }
-
-  /** Whether the peer has answered a message that said exactly this. */
-  boolean hasHeard(VectorTimestamp mine, VectorTimestamp executed) {
-    return !isInFlight && mineWhenTold.equals(mine) && executedWhenTold.equals(executed);
   }
 
   /** In how many ticks the next message is due. */

@@ -55,9 +55,9 @@ final class PendingForcedUpdates {
     return waiting.size() + proposedCount;
   }
 
-  /** What the calls that are not proposed yet depend on. */
-  List<Token> wanted() {
-    return waiting.stream().map(each -> each.call.update().prev()).toList();
+  /** Whether a call is not proposed yet. */
+  boolean isAnyWaiting() {
+    return !waiting.isEmpty();
   }
 
   /** Whether another request with this key was decided before. */

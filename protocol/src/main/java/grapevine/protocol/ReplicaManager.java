@@ -190,8 +190,9 @@ public final class ReplicaManager {
     forced.tick(tick, sends);
     reconfiguration.tick(tick, sends);
     if (tick % settings.gossipIntervalTicks() == 0) {
-      held.calls().forEach(waiting -> exchange.pull(prevOf(waiting.call())));
-      forced.wanted().forEach(exchange::pull);
+      if (!held.isEmpty() || forced.isAnyWaiting()) {
+        exchange.pullFromAll();
+      }
       discard();
     }
   }

@@ -6,6 +6,7 @@ import static grapevine.protocol.Examples.record;
 import static grapevine.protocol.Examples.sentTo;
 import static grapevine.protocol.Examples.timestamp;
 import static grapevine.protocol.Examples.update;
+import static grapevine.protocol.ReplicaBench.CHECK_INTERVAL_TICKS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
@@ -28,7 +29,7 @@ class CatchingUpTest {
 
   @Test
   void a_slow_peer_does_not_get_a_bulk_again() {
-    List<Gossip> pushed = sentTo("rm3", rm2.ticks(2 * TIMEOUTS_TICKS));
+    List<Gossip> pushed = sentTo("rm3", rm2.ticks(CHECK_INTERVAL_TICKS + 2 * TIMEOUTS_TICKS));
 
     assertThat(pushed).hasSizeGreaterThan(3);
     assertThat(dots(pushed)).hasSize(MANY);

@@ -232,7 +232,8 @@ class ForcedUpdateTest {
   @Test
   void r24_forced_records_are_not_gossiped() {
     bench.committed(decide(1, Token.EMPTY));
-    List<Effect.Send> sends = only(Effect.Send.class, bench.ticks(20));
+    List<Effect.Send> sends =
+        only(Effect.Send.class, bench.ticks(ReplicaBench.CHECK_INTERVAL_TICKS));
     assertThat(sends).isNotEmpty();
     for (Effect.Send send : sends) {
       assertThat(send.gossip().records()).isEmpty();

@@ -9,6 +9,8 @@ import static grapevine.protocol.Examples.sentTo;
 import static grapevine.protocol.Examples.timestamp;
 import static grapevine.protocol.Examples.token;
 import static grapevine.protocol.Examples.update;
+import static grapevine.protocol.ReplicaBench.CHECK_INTERVAL_TICKS;
+import static grapevine.protocol.ReplicaBench.GOSSIP_INTERVAL_TICKS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
@@ -103,7 +105,7 @@ class GossipTest {
   @Test
   void an_idle_interval_sends_what_we_have() {
     ReplicaBench idle = new ReplicaBench("rm1", "rm2");
-    assertThat(sentTo("rm2", idle.ticks(10))).isNotEmpty();
+    assertThat(sentTo("rm2", idle.ticks(CHECK_INTERVAL_TICKS))).isNotEmpty();
   }
 
   /** R12: two members without news talk seldom, and their processes can sleep until then. */
@@ -116,7 +118,30 @@ class GossipTest {
     assertThat(sentTo("rm2", idle.ticks(1))).hasSize(1);
   }
 
-  /** R12: what is new here is told after the usual interval, whatever was quiet before. */
+  /** R12: nobody waits to hear that a record has arrived here, except for its origin. */
+  @Test
+  void a_record_of_another_origin_is_reported_at_the_next_check() {
+    assertThat(sentTo("rm3", rm1.push("rm2", record("rm2", 1, 100, Token.EMPTY)))).isEmpty();
+    assertThat(sentTo("rm3", rm1.ticks(CHECK_INTERVAL_TICKS - 1))).isEmpty();
+
+    Gossip check = sentTo("rm3", rm1.ticks(1)).get(0);
+
+    assertThat(check.valueTimestamp()).isEqualTo(timestamp("rm2", 1));
+    assertThat(check.records()).isEmpty();
+  }
+
+  /** R7: rm3 may have the record too, and reports that only at its next check. */
+  @Test
+  void a_query_that_still_waits_asks_all_peers() {
+    rm1.receive("rm2", Gossip.Kind.PUSH, timestamp("rm2", 1));
+    assertThat(sentTo("rm3", rm1.query(token(timestamp("rm2", 1))))).isEmpty();
+
+    assertThat(sentTo("rm3", rm1.ticks(GOSSIP_INTERVAL_TICKS)))
+        .extracting(Gossip::kind)
+        .containsExactly(Gossip.Kind.PULL);
+  }
+
+  /** R12: a process does not sleep while its own record waits for a second disk. */
   @Test
   void news_ends_the_quiet() {
     ReplicaBench idle = ReplicaBench.started("rm1", "rm2");
@@ -310,6 +335,7 @@ class GossipTest {
   @Test
   void records_of_others_are_passed_on_although_own_updates_never_cease() {
     rm1.push("rm2", record("rm2", 1, 100, Token.EMPTY));
+    rm1.ticks(CHECK_INTERVAL_TICKS - 10);
     List<GossipRecord> sent = new ArrayList<>();
     for (int n = 1; n <= 20; n++) {
       List<Effect> effects = new ArrayList<>(rm1.update(update(n, Token.EMPTY)));
@@ -329,7 +355,7 @@ class GossipTest {
   void records_of_others_that_are_on_their_way_are_not_passed_on() {
     List<GossipRecord> sent = new ArrayList<>();
     rm1.receive("rm3", Gossip.Kind.PUSH, VectorTimestamp.ZERO);
-    for (int n = 1; n <= 20; n++) {
+    for (int n = 1; n <= 2 * CHECK_INTERVAL_TICKS; n++) {
       List<Effect> effects =
           new ArrayList<>(rm1.push("rm2", record("rm2", n, 100 + n, Token.EMPTY)));
       effects.addAll(rm1.ticks(1));

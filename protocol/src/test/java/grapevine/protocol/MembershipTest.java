@@ -225,7 +225,7 @@ class MembershipTest {
     // The old incarnation is ignored, and the new one counts.
     bench.report(second, timestamp("rm2", 3), VectorTimestamp.ZERO);
     bench.report(member("rm3"), timestamp("rm2", 9), VectorTimestamp.ZERO);
-    assertThat(only(Effect.Send.class, bench.ticks(20)))
+    assertThat(only(Effect.Send.class, bench.ticks(ReplicaBench.CHECK_INTERVAL_TICKS)))
         .anyMatch(send -> send.gossip().receiver().equals(second));
   }
 

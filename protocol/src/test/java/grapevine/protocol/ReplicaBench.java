@@ -9,6 +9,8 @@ import java.util.List;
  * process would.
  */
 final class ReplicaBench {
+  static final int GOSSIP_INTERVAL_TICKS = 4;
+  static final int CHECK_INTERVAL_TICKS = 40;
   static final int DEADLINE_TICKS = 20;
   static final int DEGRADED_AFTER_TICKS = 8;
   static final int START_UP_TICKS = 5;
@@ -36,7 +38,8 @@ final class ReplicaBench {
         new ReplicaSettings(
             List.of(peers),
             tolerated,
-            4,
+            GOSSIP_INTERVAL_TICKS,
+            CHECK_INTERVAL_TICKS,
             10,
             DEGRADED_AFTER_TICKS,
             START_UP_TICKS,

@@ -409,6 +409,7 @@ final class ReplicaWiring {
         standard.peers(),
         configuration.membership().fanOut() - 1,
         standard.gossipIntervalTicks(),
+        standard.checkIntervalTicks(),
         standard.gossipTimeoutTicks(),
         standard.degradedAfterTicks(),
         standard.startUpTicks(),

@@ -163,6 +163,7 @@ final class ScenarioCluster implements AutoCloseable {
         disks.keySet().stream().filter(peer -> !peer.equals(name)).toList(),
         settings.tolerated(),
         settings.gossipIntervalTicks(),
+        settings.checkIntervalTicks(),
         settings.gossipTimeoutTicks(),
         settings.degradedAfterTicks(),
         settings.startUpTicks(),

@@ -161,6 +161,7 @@ final class ScenarioRun implements AutoCloseable {
             List.of(),
             command.number("tolerated", 1),
             GOSSIP_INTERVAL_TICKS,
+            command.number("check", GOSSIP_INTERVAL_TICKS),
             command.number("timeout", 20),
             command.number("degraded", 30),
             command.number("starting", 30),

@@ -7,9 +7,10 @@
  *
  * <pre>
  * cluster rms=3 fes=2 fanout=2      the first command; also timeout, degraded, starting (ticks),
- *                                   held, batch; starts all replica managers and lets them answer
- *                                   each other, except with the word "stopped"; the word "erasing"
- *                                   gives them the real state and the feature level for erasures
+ *                                   check (ticks; one gossip interval unless given), held, batch;
+ *                                   starts all replica managers and lets them answer each other,
+ *                                   except with the word "stopped"; the word "erasing" gives them
+ *                                   the real state and the feature level for erasures
  * update KEY at=rm1 as=ann          places order KEY, or changes it, such as pizza/accept; also
  *                                   at=fe1, at=rm1,rm2, price, minute, request, lamport, deadline,
  *                                   and of=CUSTOMER

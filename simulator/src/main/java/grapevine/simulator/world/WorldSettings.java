@@ -60,6 +60,7 @@ public record WorldSettings(
         standard.peers(),
         tolerated(),
         standard.gossipIntervalTicks(),
+        standard.checkIntervalTicks(),
         standard.gossipTimeoutTicks(),
         standard.degradedAfterTicks(),
         standard.startUpTicks(),

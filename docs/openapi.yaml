@@ -6387,6 +6387,7 @@ paths:
       x-roles: [OPERATOR]
       description: >-
         With OFFLINE, the replica manager accepts no calls from front ends but still gossips. With AUTO, it sets its status according to its load.
+        A front end that runs with --playground accepts this request from anyone.
       security: [{session: []}, {clusterCredential: []}]
       requestBody:
         required: true
@@ -11453,6 +11454,7 @@ components:
         with: {description: 'The front end or replica manager at the other end of a message', type: string}
         message: {description: "The message's id, which is the same at the sender and the receiver", type: string}
         update: {type: string}
+        timestamp: {description: "With SENT and HEARD, the sender's replica timestamp", $ref: '#/components/schemas/Timestamp'}
         records:
           description: At most eight log records. With WAITING, the records that held-back calls are waiting for.
           type: array
@@ -11509,6 +11511,23 @@ components:
         before: {$ref: '#/components/schemas/Timestamp'}
         after: {$ref: '#/components/schemas/Timestamp'}
         waitedMillis: {type: integer, minimum: 0}
+        statuses:
+          description: The status of each replica manager when the request ended, as this front end saw it. Releases before 0.7.0 leave it out
+          type: object
+          additionalProperties: {enum: [ACTIVE, OVERLOADED, OFFLINE]}
+        calls:
+          description: The last eight calls that the front end made for this request. Releases before 0.7.0 leave it out
+          type: array
+          maxItems: 8
+          items:
+            type: object
+            additionalProperties: false
+            required: [kind, asked, answered, records]
+            properties:
+              kind: {enum: [QUERY, UPDATE, FORCED_UPDATE, REFUSED]}
+              asked: {type: array, items: {type: string}}
+              answered: {type: array, items: {type: string}}
+              records: {description: The log records of a causal update, type: array, items: {$ref: '#/components/schemas/RecordName'}}
     Welcome:
       type: object
       additionalProperties: false

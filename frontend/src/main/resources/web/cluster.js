@@ -90,7 +90,7 @@ function choose(name) {
 
 function drawChosen() {
   const isShown = chosen !== null && actions.mayBreak(frames.newest);
-  const shape = isShown ? JSON.stringify([chosen, frames.newest.details[chosen]?.chaos]) : '';
+  const shape = isShown ? JSON.stringify([chosen, frames.newest.details[chosen]?.chaos, frames.newest.details[chosen]?.orderedStatus]) : '';
   if ($('chosen').dataset.shape !== shape) {
     $('chosen').dataset.shape = shape;
     $('chosen').replaceChildren(...isShown ? actions.breakers(frames.newest, chosen) : []);
@@ -107,7 +107,7 @@ function showSteps(diagram, arrived) {
 async function placeOrder() {
   try {
     const order = await orders.place();
-    say($('order-result'), `${order.name} is stored by ${order.durability === 1 ? 'one replica manager' : `${order.durability} replica managers`}, after ${order.millis} ms. Its ID is ${order.id}`);
+    say($('order-result'), `${order.name} is stored by ${order.takers.length === 1 ? 'only ' : ''}${order.takers.join(' and ')}, after ${order.millis} ms. Its ID is ${order.id}`);
   } catch (refused) {
     say($('order-result'), refused.message);
   }

@@ -154,14 +154,28 @@ class ClusterStoryTest {
 
   /** In this test nothing ends the process, so the test does what the operating system would. */
   private void kill(Browser browser) {
-    browser.stopTimers(ClusterPageTest.CONFIRM_MILLIS);
     browser.click("[data-target='rm2']");
-    browser.click("#chosen .kill");
-    browser.awaitText("#chosen .kill", "Really kill rm2?");
     browser.click("#chosen .kill");
     await().atMost(SOON).until(() -> cluster.halted().contains("rm2"));
     cluster.close("rm2");
     isKilled = true;
+  }
+
+  @Test
+  void a_visitor_sets_a_status_without_a_login() {
+    try (Browser browser = open("/cluster")) {
+      browser.awaitText("#health", "all have the same state", SOON);
+      await().atMost(SOON).until(() -> browser.count("[data-target='rm1']") == 1);
+      browser.click("[data-target='rm1']");
+
+      browser.click("#chosen option[value=OFFLINE]");
+      browser.awaitText("#card-rm1", "set to OFFLINE", SOON);
+      browser.click("#place-order");
+      browser.awaitText("#order-result", "stored by rm2 and rm3", SOON);
+
+      browser.click("#chosen option[value=AUTO]");
+      browser.awaitText("#card-rm1 .state", "ACTIVE", SOON);
+    }
   }
 
   @Test
@@ -177,10 +191,16 @@ class ClusterStoryTest {
                 browser.click("#place-order");
                 return browser.count("#diagram .message") > 2;
               });
-      browser.awaitText("#order-result", "stored by 2 replica managers");
+      await()
+          .atMost(SOON)
+          .untilAsserted(
+              () ->
+                  assertThat(browser.text("#order-result"))
+                      .containsPattern("stored by rm. and rm."));
       browser.click("#diagram details summary");
       browser.awaitText("#diagram ol", "fe1 → rm", SOON);
       browser.awaitText("#diagram ol", "is on disk, as record rm", SOON);
+      browser.awaitText("#diagram ol", ", with the timestamp ", SOON);
       // Steps that arrive before their order's answer are "another update" only until the next
       // step.
       await()

@@ -63,7 +63,7 @@ class AccountCommandsTest extends ClientTestBase {
   void too_many_failed_logins_are_reported_without_a_retry() throws Exception {
     client.first.enqueue(problem(429, "TOO_MANY_ATTEMPTS"));
     assertThat(client.run(first(), "wrong\n", "login", "Ann")).isEqualTo(1);
-    assertThat(client.errText).contains("15 minutes");
+    assertThat(client.errText).contains("TOO_MANY_ATTEMPTS", "Some detail.");
     assertThat(client.first.getRequestCount()).isEqualTo(1);
   }
 

@@ -198,7 +198,7 @@ class CommandsTest extends ClientTestBase {
         json(200, ApiBodies.ORDERS).addHeader("Grapevine-Guest", "guest-1").build());
     client.first.enqueue(problem(409, "NAME_TAKEN"));
     assertThat(client.runFirst("name", "account", "Ann")).isEqualTo(5);
-    assertThat(client.err).contains("NAME_TAKEN", "Choose another name");
+    assertThat(client.err).contains("NAME_TAKEN").endsWith("Some detail.\n");
   }
 
   @Test

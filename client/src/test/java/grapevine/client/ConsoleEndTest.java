@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import mockwebserver3.Dispatcher;
 import mockwebserver3.MockResponse;
@@ -87,7 +88,9 @@ class ConsoleEndTest extends ClientTestBase {
             false,
             new AtomicReference<>(Region.byDefault()),
             new TestClock());
-    Prompt prompt = new Prompt(new ScriptedInput(new ArrayDeque<>(List.of(words))), screen);
+    Prompt prompt =
+        new Prompt(
+            new ScriptedInput(new ArrayDeque<>(List.of(words))), screen, new AtomicBoolean());
     try (Connection api = client.connect()) {
       return new CourierConsole(api, prompt, screen, Optional.empty()).run();
     }

@@ -69,6 +69,39 @@ class OrderDialogueTest extends ClientTestBase {
   }
 
   @Test
+  void a_cuisine_chooses_a_restaurant_and_a_wrong_quantity_is_explained() {
+    enqueue(ApiBodies.RESTAURANTS, ApiBodies.MENU);
+    client.run(url(client.first), "DH1 3LE\nindian\ntikka\ncheckout\ntwo\n1\n1\nq\n", "order");
+
+    assertThat(client.out)
+        .containsSubsequence("> checkout", "Type a number from 1 to 99", "Added 2 x Tikka masala");
+  }
+
+  @Test
+  void the_trace_can_be_turned_on_and_off() {
+    String trace =
+        """
+        {"asked":["rm1","rm2"],"answered":["rm2"],"before":{"rm1":3},"after":{"rm1":3,"rm2":9},\
+        "waitedMillis":20,"statuses":{"rm1":"OVERLOADED","rm2":"ACTIVE","rm3":"OFFLINE"},"calls":[\
+        {"kind":"UPDATE","asked":["rm2","rm1"],"answered":["rm2"],\
+        "records":[{"origin":"rm2","number":9}]}]}""";
+    for (String body : List.of(ApiBodies.RESTAURANTS, ApiBodies.MENU)) {
+      client.first.enqueue(json(200, body).addHeader("X-Grapevine-Trace", trace).build());
+    }
+    client.run(url(client.first), "?\ntrace on\nDH1 3LE\ntrace off\n1\nq\n", "order");
+
+    assertThat(client.out).contains("trace on shows", "Tikka masala");
+    assertThat(client.errText)
+        .containsSubsequence(
+            "GET /v1/restaurants?",
+            "statuses rm1 OVERLOADED, rm2 ACTIVE, rm3 OFFLINE",
+            "update: asked rm2, rm1; answered rm2; logged as rm2:9",
+            "timestamp before rm1:3",
+            "timestamp after rm1:3 rm2:9")
+        .doesNotContain("/menu");
+  }
+
+  @Test
   void help_back_and_quit_work_at_every_prompt() {
     enqueue(ApiBodies.RESTAURANTS, ApiBodies.MENU, ApiBodies.RESTAURANTS, ApiBodies.MENU);
     enqueue(ApiBodies.QUOTE, ApiBodies.QUOTE, ApiBodies.QUOTE);

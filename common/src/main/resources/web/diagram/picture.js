@@ -149,6 +149,7 @@ export class Picture {
       svg('title', {}, message.step.text ?? ''),
       svg('line', {class: 'touch', x1: from.x, y1: from.y, x2: goal.x, y2: goal.y}),
       svg('line', {x1: from.x, y1: from.y, x2: goal.x, y2: goal.y, 'marker-end': isLost ? false : `url(#arrowhead-${isCall ? 'call' : 'gossip'})`}),
+      message.step.stamp ? svg('text', {class: 'stamp', x: goal.x - (goal.x - from.x) / 3, y: goal.y - (goal.y - from.y) / 3 + 4, 'text-anchor': 'middle'}, message.step.stamp) : null,
       isLost && end <= view.now ? svg('text', {x: goal.x, y: goal.y + 5, 'text-anchor': 'middle'}, '✕') : null);
   }
 

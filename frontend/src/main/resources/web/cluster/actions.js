@@ -71,8 +71,10 @@ export class Actions {
     if (!faults) {
       return [frame.playground ? `${name} is not responding. ${RESTART}` : `${name} is not responding. Restart it with ./launch.sh --detach.`];
     }
+    const kill = () => this.#setChaos(name, {killed: true});
     return [
-      surely(`Kill ${name}`, `Really kill ${name}?`, () => this.#setChaos(name, {killed: true})),
+      el('label', {class: 'side-by-side'}, `Status of ${name}`, this.#statusChoice(name, frame.details[name])),
+      frame.playground ? el('button', {type: 'button', class: 'kill', onclick: kill}, `Kill ${name}`) : surely(`Kill ${name}`, `Really kill ${name}?`, kill),
       el('button', {type: 'button', onclick: () => this.#setChaos(name, {...faults, gossipPaused: !faults.gossipPaused})},
         faults.gossipPaused ? `Resume ${name}'s gossip` : `Pause ${name}'s gossip`)];
   }
@@ -85,16 +87,20 @@ export class Actions {
 
   #controls(name, details, peers) {
     const isDrained = details?.orderedStatus === 'OFFLINE';
-    const status = el('select', {'aria-label': `Status of ${name}`},
-      ['AUTO', 'ACTIVE', 'OVERLOADED', 'OFFLINE'].map(it => el('option', {value: it, selected: it === details?.orderedStatus}, it)));
-    status.addEventListener('change', () => this.#setStatus(name, status.value));
     const controls = [el('div', {class: 'side-by-side'},
       el('button', {type: 'button', class: 'drain', onclick: () => this.#setStatus(name, isDrained ? 'AUTO' : 'OFFLINE')},
-        isDrained ? `Return ${name} to service` : `Drain ${name}`), status)];
+        isDrained ? `Return ${name} to service` : `Drain ${name}`), this.#statusChoice(name, details))];
     if (details?.chaos) {
       controls.push(el('div', {class: 'chaos'}, this.#chaos(name, details.chaos, peers)));
     }
     return controls;
+  }
+
+  #statusChoice(name, details) {
+    const status = el('select', {'aria-label': `Status of ${name}`},
+      ['AUTO', 'ACTIVE', 'OVERLOADED', 'OFFLINE'].map(it => el('option', {value: it, selected: it === details?.orderedStatus}, it)));
+    status.addEventListener('change', () => this.#setStatus(name, status.value));
+    return status;
   }
 
   #chaos(name, chaos, peers) {

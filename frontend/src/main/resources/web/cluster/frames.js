@@ -84,7 +84,7 @@ export function sentence(frame) {
   }
   const drained = heard.filter(it => it.status !== 'ACTIVE').map(it => `${it.name} is ${it.status}`);
   parts.push(...drained);
-  if (frame.cluster.converged || isSame(heard)) {
+  if (isSame(heard)) {
     parts.push(heard.length > 1 ? 'all responding ones have the same state' : 'no peer to compare with');
   } else {
     const most = maxima(frame);
@@ -93,7 +93,7 @@ export function sentence(frame) {
       ? `behind: ${behind.map(([name, records]) => `${name} by ${records}`).join(', ')}`
       : 'states differ');
   }
-  if (frame.cluster.converged) {
+  if (isConverged(frame)) {
     parts[parts.length - 1] = 'all have the same state';
   }
   const held = heard.reduce((sum, it) => sum + it.heldUpdates + it.heldQueries, 0);
@@ -119,8 +119,11 @@ function isBroken(details) {
   return Boolean(chaos) && (chaos.gossipPaused || chaos.cut?.length > 0 || Object.keys(chaos.delayMillis ?? {}).length > 0);
 }
 
+/** The server compares only what is executed. The picture shows the logs, which can differ meanwhile. */
+const isConverged = frame => frame.cluster.converged && isSame(frame.cluster.replicaManagers);
+
 function isSame(heard) {
-  const states = heard.map(it => `${it.stateDigest} ${JSON.stringify(it.valueTimestamp)}`);
+  const states = heard.map(it => JSON.stringify([it.stateDigest, it.valueTimestamp, it.replicaTimestamp]));
   return new Set(states).size <= 1;
 }
 
@@ -129,5 +132,5 @@ export function mood(frame) {
   if (all.every(it => !isHeard(it)) || all.some(it => frame.details[it.name]?.diverged)) {
     return 'bad';
   }
-  return frame.cluster.converged && all.every(it => it.status === 'ACTIVE') ? 'good' : 'warn';
+  return isConverged(frame) && all.every(it => it.status === 'ACTIVE') ? 'good' : 'warn';
 }

@@ -72,7 +72,7 @@ export class LiveSteps {
     this.#events = new Map(all.map(event => [event.key, event]));
     const names = page.replicaManagers.map(it => it.name);
     const nowMicros = Date.parse(page.at) * 1000;
-    const steps = this.#stepsOf(all, nowMicros);
+    const steps = this.#stepsOf(all, names, nowMicros);
     // The first answer also has steps from before this page was opened.
     const isNew = new Set(fresh.filter(event => event.atMicros > nowMicros - NEW_MICROS).map(event => event.key));
     const arrived = steps.filter(it => it.do === 'get' && isNew.has(it.key));
@@ -80,14 +80,14 @@ export class LiveSteps {
     this.#onChange({processes: [...this.#frontEnds, ...names], steps}, this.isBusy ? [] : arrived);
   }
 
-  #stepsOf(events, nowMicros) {
+  #stepsOf(events, names, nowMicros) {
     const called = new Map();
     for (const event of events.filter(it => it.kind === 'CALLED')) {
       const call = `${event.with} ${event.message}`;
       const atMicros = Math.min(called.get(call)?.atMicros ?? Infinity, event.atMicros);
       called.set(call, {atMicros, update: event.update});
     }
-    const steps = events.flatMap(event => this.#steps(event, called));
+    const steps = events.flatMap(event => this.#steps(event, called, names));
     const got = new Set(steps.filter(it => it.do === 'get').map(it => it.m));
     for (const {m, to, key, micros, of} of steps.filter(it => it.do === 'send' && !got.has(it.m) && nowMicros - it.micros > LOST_MICROS)) {
       steps.push({do: 'lose', m, to, key, of, micros: micros + TRAVEL_MICROS});
@@ -96,13 +96,15 @@ export class LiveSteps {
   }
 
   /** One event becomes up to two steps, because only one end of a call reports it. */
-  #steps(event, called) {
+  #steps(event, called, names) {
     const {who, key, atMicros: micros} = event;
     const peer = event.with;
     const call = called.get(`${peer} ${event.message}`);
     const of = [...new Set([event.update ?? call?.update, ...event.records.map(it => it.update)].filter(Boolean).map(it => this.#nameOf(it)))];
     const what = of.length > 0 ? of.join(', ') : 'a query';
     const records = event.records.map(it => `${it.origin} ${it.number}`).join(', ');
+    const stamp = event.timestamp && names.map(name => event.timestamp[name] ?? 0).join(' ');
+    const gossip = `${what} (${records})${stamp ? `, with the timestamp ${stamp}` : ''}`;
     const base = {key, of, micros};
     switch (event.kind) {
       case 'CALLED': return [
@@ -111,8 +113,8 @@ export class LiveSteps {
       case 'ANSWERED': return [
         {...base, do: 'send', at: who, to: peer, m: key, isCall: true, text: of.length > 0 ? `${what} is on my disk` : 'the answer'},
         {...base, do: 'get', at: peer, from: who, m: key, text: 'the answer', micros: micros + TRAVEL_MICROS}];
-      case 'SENT': return [{...base, do: 'send', at: who, to: peer, m: `${who}>${peer} ${event.message}`, isCall: false, text: `${what} (${records})`}];
-      case 'HEARD': return [{...base, do: 'get', at: who, from: peer, m: `${peer}>${who} ${event.message}`, text: `${what} (${records})`}];
+      case 'SENT': return [{...base, do: 'send', at: who, to: peer, m: `${who}>${peer} ${event.message}`, isCall: false, stamp, text: gossip}];
+      case 'HEARD': return [{...base, do: 'get', at: who, from: peer, m: `${peer}>${who} ${event.message}`, text: gossip}];
       case 'LOGGED': return [{...base, do: 'event', at: who, text: `${what} is on disk, as record ${records}`}];
       case 'APPLIED': return [{...base, do: 'event', at: who, text: `has applied ${what}`}];
       default: return [event.records.length > 0

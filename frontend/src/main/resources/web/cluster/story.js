@@ -216,7 +216,7 @@ const STEPS = [{
   rule: 'R10',
 }, {
   title: 'Kill one',
-  text: () => 'Click on a circle, and then twice on Kill. The program stops immediately, as in a power cut. Then place another order.',
+  text: () => 'Click on a circle, and then on Kill. The program stops immediately, as in a power cut. Then place another order.',
   label: 'Place an order',
   breaks: true,
   act: async orders => {

@@ -10,6 +10,7 @@ const EVERY_MILLIS = 2500;
 const KEPT = 50;
 const MINE = 'tester';
 const TRACE = 'X-Grapevine-Trace';
+const TOO_SLOW = 'No replica manager confirmed the order in time. They are slow just after their start, so try again.';
 
 export class TestOrders {
   /**
@@ -93,7 +94,7 @@ export class TestOrders {
           write(MINE, {}); // The cluster has begun anew.
         }
         if (left <= 1 || answer.status < 500) {
-          throw new Refused(`${body.title}. ${body.detail}`);
+          throw new Refused(body.code === 'OUTCOME_UNKNOWN' ? TOO_SLOW : `${body.title}. ${body.detail}`);
         }
       } catch (failure) {
         if (failure instanceof Refused || left <= 1) {

@@ -182,6 +182,11 @@ class CausalTokenTest {
     assertThat(trace.path("asked").size()).isGreaterThanOrEqualTo(2);
     assertThat(trace.path("answered")).isNotEmpty();
     assertThat(trace.has("before") && trace.has("after") && trace.has("waitedMillis")).isTrue();
+    assertThat(trace.at("/statuses/rm1").asText()).isEqualTo("ACTIVE");
+    assertThat(trace.path("calls").findValuesAsText("kind")).endsWith("QUERY", "UPDATE");
+    JsonNode update = trace.path("calls").get(trace.path("calls").size() - 1);
+    assertThat(update.path("answered")).hasSize(2);
+    assertThat(update.path("records")).isNotEmpty();
     assertThat(frontEnd.get(RESTAURANTS).header("X-Grapevine-Trace")).isNull();
   }
 }

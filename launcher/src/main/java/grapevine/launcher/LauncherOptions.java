@@ -22,6 +22,7 @@ final class LauncherOptions {
 
   boolean isJson;
   boolean isFresh;
+  boolean isTraced;
 
   // Null if they are not given.
   String data;
@@ -75,6 +76,7 @@ final class LauncherOptions {
       }
       case "--json" -> isJson = true;
       case "--fresh" -> isFresh = true;
+      case "--trace", "--verbose" -> isTraced = true;
       case "--data" -> data = value(option);
       case "--release" -> release = value(option);
       case "--clients" -> clients = number(option, value(option), 0, CLIENTS_MAX);
@@ -135,7 +137,7 @@ final class LauncherOptions {
     if (release != null && !mode.equals("upgrade")) {
       throw wrong("--release needs --upgrade");
     }
-    if (!isStart() && (isFresh || clients != null || !settings.isEmpty())) {
+    if (!isStart() && (isFresh || isTraced || clients != null || !settings.isEmpty())) {
       throw wrong("--" + mode + " can only be combined with --data");
     }
   }

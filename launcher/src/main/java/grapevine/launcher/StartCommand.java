@@ -88,7 +88,7 @@ final class StartCommand {
     if (isForeground) {
       return serveThisTerminal();
     }
-    System.out.println("  order   " + TerminalClients.commandToType(cluster, 1));
+    System.out.println("  order   " + clients(1).commandToType(1));
     System.out.println("  stop    " + cluster.command("--stop"));
     return 0;
   }
@@ -218,14 +218,19 @@ final class StartCommand {
 
   private int serveThisTerminal() throws IOException {
     int clients =
-        Objects.requireNonNullElse(options.clients, cluster.settings.isPlayground() ? 0 : 1);
+        Objects.requireNonNullElse(
+            options.clients, cluster.settings.isPlayground() && !options.isTraced ? 0 : 1);
     try {
       // A client handles Ctrl-C itself.
-      return clients > 0 ? new TerminalClients(cluster, clients).run() : watchUntilSignal();
+      return clients > 0 ? clients(clients).run() : watchUntilSignal();
     } finally {
       System.err.println("Stopping " + String.join(" ", cluster.started) + " ...");
       cluster.stop(cluster.started);
     }
+  }
+
+  private TerminalClients clients(int count) {
+    return new TerminalClients(cluster, count, options.isTraced);
   }
 
   private int watchUntilSignal() throws IOException {

@@ -17,17 +17,20 @@ import java.util.stream.IntStream;
 final class TerminalClients {
   private final LocalCluster cluster;
   private final int count;
+  private final boolean isTraced;
   private List<Object> tmux = List.of("tmux");
 
-  TerminalClients(LocalCluster cluster, int count) {
+  TerminalClients(LocalCluster cluster, int count, boolean isTraced) {
     this.cluster = cluster;
     this.count = count;
+    this.isTraced = isTraced;
   }
 
-  static String commandToType(LocalCluster cluster, int number) {
+  String commandToType(int number) {
     return cluster.installation.grapevine()
         + " order --front-end "
         + cluster.settings.frontEndUrls()
+        + (isTraced ? " --trace" : "")
         + (number == 1 ? "" : " --session ~/.grapevine/client" + number + ".json");
   }
 
@@ -117,7 +120,7 @@ final class TerminalClients {
 
   private void tellHowToOpen(int number) {
     System.out.println(
-        "  to open client " + number + " in another terminal:  " + commandToType(cluster, number));
+        "  to open client " + number + " in another terminal:  " + commandToType(number));
   }
 
   private ProcessBuilder client(int number) {
@@ -126,6 +129,7 @@ final class TerminalClients {
         "order",
         "--front-end",
         cluster.settings.frontEndUrls(),
+        isTraced ? List.of("--trace") : List.of(),
         number == 1 ? List.of() : List.of("--session", session));
   }
 

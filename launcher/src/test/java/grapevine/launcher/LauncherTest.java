@@ -132,6 +132,13 @@ class LauncherTest {
   }
 
   @Test
+  void every_client_gets_the_trace_option() throws Exception {
+    assertThat(launch(StandIn.CLIENT_EXIT_CODE, "--trace", "--port", port, 1, 1, 2))
+        .containsPattern("to open client 2 .* --trace")
+        .containsPattern("started with order .* --trace");
+  }
+
+  @Test
   void a_cluster_without_clients_runs_until_a_signal() throws Exception {
     Process launcher = release.command("./launch.sh", "--port", port, 1, 1, 0).start();
     try {

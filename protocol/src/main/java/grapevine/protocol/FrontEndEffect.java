@@ -61,11 +61,21 @@ public sealed interface FrontEndEffect {
     OUTCOME_UNKNOWN
   }
 
-  /** Who was asked and who answered, for {@code X-Grapevine-Trace}. */
+  /**
+   * Who was asked and who answered, for {@code X-Grapevine-Trace}.
+   *
+   * @param records the log records that the answers to a causal update have named
+   */
   record CallTrace(
       List<String> asked,
       List<String> answered,
+      List<Dot> records,
       VectorTimestamp before,
       VectorTimestamp after,
-      long ticks) {}
+      long ticks) {
+    /** Of a call that has reached nobody. */
+    public static final CallTrace NONE =
+        new CallTrace(
+            List.of(), List.of(), List.of(), VectorTimestamp.ZERO, VectorTimestamp.ZERO, 0);
+  }
 }

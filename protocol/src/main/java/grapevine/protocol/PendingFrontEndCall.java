@@ -177,7 +177,12 @@ abstract sealed class PendingFrontEndCall {
         answered.add(asked.get(i));
       }
     }
-    return new CallTrace(List.copyOf(asked), answered, token().vector(), after, tick - startTick);
+    return new CallTrace(
+        List.copyOf(asked), answered, records(), token().vector(), after, tick - startTick);
+  }
+
+  List<Dot> records() {
+    return List.of();
   }
 
   /** A query. It ends with the first answer. */
@@ -257,6 +262,11 @@ abstract sealed class PendingFrontEndCall {
     @Override
     int answersNeeded(int fanOut) {
       return fanOut;
+    }
+
+    @Override
+    List<Dot> records() {
+      return List.copyOf(dots);
     }
 
     @Override

@@ -5,11 +5,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Formats a call's trace for --verbose. The trace shows the vector timestamp of the session's
- * causal token before and after the call.
+ * Formats a call's trace for --trace: the statuses of the replica managers, those that the front
+ * end asked, and the vector timestamp of the session's causal token before and after.
  */
 final class TraceLines {
   private static final ObjectMapper MAPPER = new ObjectMapper();
@@ -24,14 +25,17 @@ final class TraceLines {
       return List.of("trace: " + header);
     }
     List<String> lines = new ArrayList<>();
-    lines.add(
-        "  asked %s; answered %s; waited %d ms"
-            .formatted(
-                names(trace.path("asked")),
-                names(trace.path("answered")),
-                trace.path("waitedMillis").asLong()));
-    String before = timestamp(trace.path("before"));
-    String after = timestamp(trace.path("after"));
+    if (trace.has("statuses")) {
+      lines.add("  statuses " + entries(trace.path("statuses"), " ", ", "));
+    }
+    trace.path("calls").forEach(call -> lines.add(call(call)));
+    if (!trace.has("calls")) { // a front end before 0.7.0
+      lines.add(
+          "  %s; waited %d ms"
+              .formatted(askedAndAnswered(trace), trace.path("waitedMillis").asLong()));
+    }
+    String before = entries(trace.path("before"), ":", " ");
+    String after = entries(trace.path("after"), ":", " ");
     lines.add("  timestamp before " + before);
     lines.add(
         before.equals(after) ? "  timestamp after  unchanged" : "  timestamp after  " + after);
@@ -52,17 +56,31 @@ final class TraceLines {
                 answer.path("settled").asBoolean() ? "settled everywhere" : "not yet settled"));
   }
 
+  private static String call(JsonNode call) {
+    String kind = call.path("kind").asText().toLowerCase(Locale.ROOT).replace('_', ' ');
+    List<String> records = new ArrayList<>();
+    call.path("records")
+        .forEach(each -> records.add(each.path("origin").asText() + ":" + each.path("number")));
+    String logged = records.isEmpty() ? "" : "; logged as " + String.join(" and ", records);
+    return "  " + kind + ": " + askedAndAnswered(call) + logged;
+  }
+
+  private static String askedAndAnswered(JsonNode call) {
+    return "asked %s; answered %s"
+        .formatted(names(call.path("asked")), names(call.path("answered")));
+  }
+
   private static String names(JsonNode list) {
     List<String> names = new ArrayList<>();
     list.forEach(name -> names.add(name.asText()));
     return names.isEmpty() ? "none" : String.join(", ", names);
   }
 
-  private static String timestamp(JsonNode timestamp) {
+  private static String entries(JsonNode object, String afterKey, String between) {
     List<String> parts = new ArrayList<>();
-    timestamp
+    object
         .properties()
-        .forEach(entry -> parts.add(entry.getKey() + ":" + entry.getValue().asText()));
-    return parts.isEmpty() ? "none" : String.join(" ", parts);
+        .forEach(entry -> parts.add(entry.getKey() + afterKey + entry.getValue().asText()));
+    return parts.isEmpty() ? "none" : String.join(between, parts);
   }
 }

@@ -8,6 +8,8 @@ import grapevine.common.machine.MachineSettings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import picocli.CommandLine.Option;
 
@@ -39,7 +41,11 @@ final class ConnectionOptions {
       description = "How long to wait for one front end (default: ${DEFAULT-VALUE}).")
   private int timeoutSeconds;
 
-  @Option(names = "--verbose", description = "Print each request, response and retry on stderr.")
+  @Option(
+      names = {"--trace", "--verbose"},
+      description =
+          "Print each request and retry on stderr, with the replica managers that were asked, their"
+              + " statuses and the vector timestamps.")
   private boolean verbose;
 
   private String defaultFrontEnd = DEFAULT_FRONT_END;
@@ -49,6 +55,16 @@ final class ConnectionOptions {
   }
 
   Connection connect(UserTerminal terminal) {
+    return connect(terminal, verbose, () -> true);
+  }
+
+  /** For a dialogue, whose user can turn the trace on and off. The options set the switch first. */
+  Connection connect(UserTerminal terminal, AtomicBoolean isTraceShown) {
+    isTraceShown.set(verbose);
+    return connect(terminal, true, isTraceShown::get);
+  }
+
+  private Connection connect(UserTerminal terminal, boolean isTraced, BooleanSupplier isShown) {
     Screen screen = terminal.screen();
     if (timeoutSeconds < 1 || timeoutSeconds > TIMEOUT_SECONDS_MAX) {
       throw new UsageException("--timeout must be from 1 to " + TIMEOUT_SECONDS_MAX);
@@ -63,8 +79,15 @@ final class ConnectionOptions {
             .withTimeout(Duration.ofSeconds(timeoutSeconds))
             .withSessionFile(sessionPath(terminal))
             .withNotices(notice);
+    Consumer<String> trace =
+        line -> {
+          if (isShown.getAsBoolean()) {
+            terminal.waitDisplay().outputFollows();
+            screen.trace(line);
+          }
+        };
     return new Connection(
-        verbose ? settings.withTrace(notice) : settings,
+        isTraced ? settings.withTrace(trace) : settings,
         terminal.waitDisplay(),
         screen.region()::set);
   }

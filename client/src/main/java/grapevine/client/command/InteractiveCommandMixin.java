@@ -5,6 +5,7 @@ import grapevine.client.dialogue.Prompt;
 import grapevine.client.request.Connection;
 import grapevine.client.request.ExitCode;
 import grapevine.client.text.Screen;
+import java.util.concurrent.atomic.AtomicBoolean;
 import picocli.CommandLine.Mixin;
 
 /** The options of an interactive command, which needs a terminal or answers from a pipe. */
@@ -19,12 +20,13 @@ final class InteractiveCommandMixin extends CommandContext {
    * @param inScripts the command that does the same without questions, for the error message
    */
   int talk(String inScripts, InteractiveCommand dialogue) {
-    try (Connection api = connection.connect(terminal())) {
+    AtomicBoolean isTraceShown = new AtomicBoolean();
+    try (Connection api = connection.connect(terminal(), isTraceShown)) {
       LineSource input = terminal().input().get();
       if (!terminal().inputIsTerminal() && input.isAtEnd()) {
         throw new UsageException("needs a terminal or piped answers; in scripts use " + inScripts);
       }
-      return dialogue.run(api, new Prompt(input, screen()), screen()).number();
+      return dialogue.run(api, new Prompt(input, screen(), isTraceShown), screen()).number();
     }
   }
 }

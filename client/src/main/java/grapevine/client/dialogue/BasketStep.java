@@ -19,7 +19,8 @@ record BasketStep(DialogueContext conversation) {
       List.of("menu", "basket", "remove ", "change ", "options ", "note ", "checkout");
   private static final String HELP =
       """
-      To add a dish, type its number or name, then how many: 3 2 adds two of dish 3.
+      To add a dish, type its number or name, then how many: 3 2 adds two of dish 3, and so\
+       does 2x 3.
       v (or basket) shows your basket, m (or menu) shows the menu.
       r 1 (or remove 1) removes line 1 from your basket. n 1 3 (or change 1 3) changes its\
        quantity to 3. o 1 (or options 1) lets you choose its options again.\
@@ -85,18 +86,8 @@ record BasketStep(DialogueContext conversation) {
   private Optional<PromptReply> add(String text) {
     Screen screen = conversation.screen();
     List<Dish> items = conversation.draft().menu.dishes();
-    List<String> names = names();
-    String quantity = "";
-    ListSelection chosen = ListSelection.of(text, names);
-    int space = text.lastIndexOf(' ');
-    if (chosen.index().isEmpty() && space > 0) {
-      ListSelection before = ListSelection.of(text.substring(0, space).strip(), names);
-      String after = text.substring(space + 1);
-      if (DialogueContext.number(after, 1, DishQuestions.QUANTITY_MAX).isPresent()) {
-        chosen = before;
-        quantity = after;
-      }
-    }
+    TypedDish typed = TypedDish.of(text, names());
+    ListSelection chosen = typed.dish();
     OptionalInt index = chosen.index();
     if (index.isEmpty()) {
       screen.paragraph(chosen.advice("a dish", items.size()) + " Type ? for help.");
@@ -111,7 +102,7 @@ record BasketStep(DialogueContext conversation) {
       screen.paragraph("The basket is full (" + LINES_MAX + " lines). Type c to check out.");
       return Optional.empty();
     }
-    return new DishQuestions(conversation, item).add(quantity);
+    return new DishQuestions(conversation, item).add(typed.quantity());
   }
 
   private List<String> names() {

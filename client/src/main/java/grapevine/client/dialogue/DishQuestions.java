@@ -19,20 +19,23 @@ import java.util.regex.Pattern;
 record DishQuestions(DialogueContext conversation, Dish item) {
   static final int QUANTITY_MAX = 99;
 
+  private static final String QUANTITY_HELP =
+      "Type a number from 1 to 99, or press Enter for one. Type b to leave this dish out.";
   private static final Pattern ON_HALF = Pattern.compile("(.+?) ?@(left|right)");
 
   /** Returns a reply only if the user quits. */
   Optional<PromptReply> add(String quantityText) {
-    OptionalInt quantity = DialogueContext.number(quantityText, 1, QUANTITY_MAX);
+    String text = quantityText;
+    OptionalInt quantity = DialogueContext.number(text, 1, QUANTITY_MAX);
     while (quantity.isEmpty()) {
-      PromptReply reply =
-          conversation.ask(
-              "How many " + item.name() + "? [1]",
-              "Type a number from 1 to 99, or press Enter for one.");
+      if (!text.isEmpty()) {
+        conversation.say(QUANTITY_HELP);
+      }
+      PromptReply reply = conversation.ask("How many " + item.name() + "? [1]", QUANTITY_HELP);
       if (!reply.isText()) {
         return unlessBack(reply, "Not added.");
       }
-      String text = reply.text().isEmpty() ? "1" : reply.text();
+      text = reply.text().isEmpty() ? "1" : TypedDish.digits(reply.text());
       quantity = DialogueContext.number(text, 1, QUANTITY_MAX);
     }
     List<Dish.Choice> chosen = new ArrayList<>();

@@ -1,13 +1,17 @@
 package grapevine.client.dialogue;
 
+import grapevine.ordering.text.FoldedText;
+import grapevine.ordering.text.SearchWords;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.OptionalInt;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /**
- * Matches the user's input against a numbered list, by number, name or part of a name. If several
- * items match, {@code candidates} lists their names, with the numbers of items that share a name.
+ * Matches the user's input against a numbered list, by number, name, part of a name, or its words
+ * in any order. If several items match, {@code candidates} lists their names, with the numbers of
+ * items that share a name.
  */
 public record ListSelection(OptionalInt index, List<String> candidates) {
   private static final int CANDIDATES_MAX = 4;
@@ -20,22 +24,35 @@ public record ListSelection(OptionalInt index, List<String> candidates) {
     if (number.isPresent()) {
       return new ListSelection(OptionalInt.of(number.getAsInt() - 1), List.of());
     }
-    String wanted = typed.toLowerCase(Locale.ROOT);
-    List<String> lower = names.stream().map(name -> name.toLowerCase(Locale.ROOT)).toList();
-    boolean isWholeName = lower.contains(wanted);
-    List<Integer> found = new ArrayList<>();
+    String wanted = FoldedText.of(typed);
+    List<String> lower = names.stream().map(FoldedText::of).toList();
+    List<Integer> found = matching(lower, wanted::equals);
+    if (found.isEmpty()) {
+      found = matching(lower, name -> name.contains(wanted));
+    }
+    List<String> words = stems(typed);
+    if (found.isEmpty() && !words.isEmpty()) {
+      found = matching(lower, name -> stems(name).containsAll(words));
+    }
     List<String> candidates = new ArrayList<>();
-    for (int i = 0; i < names.size(); i++) {
-      String name = lower.get(i);
-      if (isWholeName ? name.equals(wanted) : name.contains(wanted)) {
-        boolean isShared = lower.indexOf(name) != lower.lastIndexOf(name);
-        found.add(i);
-        candidates.add(names.get(i) + (isShared ? " (type " + (i + 1) + ")" : ""));
-      }
+    for (int i : found) {
+      boolean isShared = lower.indexOf(lower.get(i)) != lower.lastIndexOf(lower.get(i));
+      candidates.add(names.get(i) + (isShared ? " (type " + (i + 1) + ")" : ""));
     }
     return found.size() == 1
         ? new ListSelection(OptionalInt.of(found.get(0)), List.of())
         : new ListSelection(OptionalInt.empty(), candidates);
+  }
+
+  private static List<Integer> matching(List<String> names, Predicate<String> isWanted) {
+    return IntStream.range(0, names.size())
+        .filter(i -> isWanted.test(names.get(i)))
+        .boxed()
+        .toList();
+  }
+
+  private static List<String> stems(String text) {
+    return SearchWords.of(text).words().stream().map(SearchWords.Word::stem).toList();
   }
 
   /** The message if the text does not match exactly one item. */

@@ -5,14 +5,18 @@ import grapevine.client.text.Screen;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Asks the user one question at a time. The inputs {@code b}, {@code q} and {@code ?} always mean
- * back, quit and help, and this class prints the help itself. Piped input is echoed, to keep the
- * transcript readable.
+ * back, quit and help. This class prints the help itself, and turns the trace on and off. Piped
+ * input is echoed, to keep the transcript readable.
  */
-public record Prompt(LineSource input, Screen screen) {
+public record Prompt(LineSource input, Screen screen, AtomicBoolean isTraceShown) {
   private static final int ANSWER_WIDTH = 16;
+  private static final String TRACE_HELP =
+      "trace on shows which replica managers each call asks, with their statuses and the vector"
+          + " timestamps. trace off hides that.";
 
   public PromptReply ask(Question question) {
     Question fitting = fitting(question);
@@ -38,12 +42,22 @@ public record Prompt(LineSource input, Screen screen) {
         case "q", "quit" -> {
           return new PromptReply(PromptReply.Kind.QUIT, "");
         }
-        case "?", "help" -> question.help().lines().forEach(screen::paragraph);
+        case "?", "help" -> {
+          question.help().lines().forEach(screen::paragraph);
+          screen.paragraph(TRACE_HELP);
+        }
+        case "trace on" -> showTrace(true);
+        case "trace off" -> showTrace(false);
         default -> {
           return new PromptReply(PromptReply.Kind.TEXT, text);
         }
       }
     }
+  }
+
+  private void showTrace(boolean isShown) {
+    isTraceShown.set(isShown);
+    screen.line(isShown ? "The trace is on, from the next call." : "The trace is off.");
   }
 
   /** Prints a long question on its own lines, so that a narrow window has room for the answer. */

@@ -10,7 +10,7 @@ import java.util.List;
 /** Lists the restaurants that were found and lets the user choose one. */
 record RestaurantStep(DialogueContext conversation) {
   private static final String HELP =
-      "Type a restaurant's number or name; Tab completes names. If there are more restaurants, n"
+      "Type a restaurant's number, name or cuisine; Tab completes names. If there are more restaurants, n"
           + " shows them.";
 
   DialogueStep run() {
@@ -31,12 +31,21 @@ record RestaurantStep(DialogueContext conversation) {
         continue;
       }
       ListSelection chosen = ListSelection.of(reply.text(), names);
+      if (chosen.index().isEmpty() && chosen.candidates().isEmpty()) {
+        chosen = ListSelection.of(reply.text(), namesWithCuisines());
+      }
       if (chosen.index().isPresent()) {
         draft.choose(draft.restaurants.get(chosen.index().getAsInt()));
         return DialogueStep.BASKET;
       }
       conversation.say(chosen.advice("a restaurant", draft.restaurants.size()));
     }
+  }
+
+  private List<String> namesWithCuisines() {
+    return conversation.draft().restaurants.stream()
+        .map(each -> each.name() + " (" + String.join(", ", each.cuisines()) + ")")
+        .toList();
   }
 
   private void show() {

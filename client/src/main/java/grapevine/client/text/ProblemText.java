@@ -9,53 +9,32 @@ import grapevine.common.region.Country;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Formats an API error: its title, its detail, and advice for the user. */
 public final class ProblemText {
+  /** What to do in the terminal, where the server's detail does not say it. */
   private static final Map<String, String> ADVICE =
       Map.ofEntries(
-          Map.entry(
-              "POSTCODE_UNKNOWN",
-              "Check the postcode. Without --live, a cluster knows only some towns."),
+          Map.entry("POSTCODE_UNKNOWN", "Without --live, a cluster knows only some towns."),
           Map.entry(
               "RESTAURANT_UNKNOWN", "List restaurants with: grapevine restaurants --postcode P"),
           Map.entry(
               "ORDER_UNKNOWN",
               "Give the id (o-...) that grapevine orders or grapevine inbox lists."),
-          Map.entry("PARAMETER_INVALID", "Correct the value; --help lists what is allowed."),
-          Map.entry("PRICE_CHANGED", "Check the new price, and order again if you agree."),
+          Map.entry("PARAMETER_INVALID", "--help lists what is allowed."),
+          Map.entry(
+              "PRICE_CHANGED", "Nothing was ordered. Order again if you agree to the new price."),
           Map.entry(
               "NOT_ORDERABLE",
-              "Change the basket as listed. For the ids of dishes: grapevine menu ID"),
+              "Nothing was ordered. Change the basket as listed. For the ids of dishes: grapevine menu ID"),
           Map.entry(
               "IDEMPOTENCY_KEY_REUSED",
               "This idempotency key belongs to another order; use a new one."),
           Map.entry(
-              "INSUFFICIENT_STORAGE",
-              "Nothing was changed. Grapevine cannot store anything at the moment; try again"
-                  + " later."),
-          Map.entry("OVERLOADED", "Nothing was changed. Wait a moment, then try again."),
-          Map.entry(
-              "NO_REPLICA_AVAILABLE",
-              "Nothing was changed. Grapevine is not available at the moment; try again soon."),
-          Map.entry(
-              "NOT_COVERED",
-              "Your latest change has not reached this server yet; try again in a moment."),
-          Map.entry("NAME_TAKEN", "Choose another name."),
-          Map.entry("NAME_INVALID", "Use 2 to 60 letters, digits, spaces and ' - _ . & ( ) ! , +"),
-          Map.entry("CLAIM_LOST", "Another courier was faster. Choose another delivery."),
-          Map.entry("SOLD_OUT", "Nothing was ordered. Change the basket, then order again."),
-          Map.entry(
               "QUARTER_FULL", "Nothing was ordered. Choose another time, as with --at 18:45."),
-          Map.entry("VOUCHER_USED_UP", "Nothing was ordered. Order again without the voucher."),
-          Map.entry("VOUCHER_TAKEN", "Choose another code."),
-          Map.entry("NOT_COMPLETED", "You can review the order after it has arrived."),
           Map.entry("LOGIN_REQUIRED", "You need an account for this: log in first."),
           Map.entry("ITEM_UNKNOWN", "Find the dish's id with: grapevine menu RESTAURANT"),
-          Map.entry(
-              "NO_MAJORITY",
-              "Nothing was changed. Try again later. You can still order food meanwhile."),
-          Map.entry("TOO_LATE_TO_CANCEL", "The kitchen has started; please call the restaurant."),
           Map.entry("ILLEGAL_MOVE", "Check the order's status with: grapevine show ORDER"),
           Map.entry(
               "NOT_ALLOWED",
@@ -63,9 +42,7 @@ public final class ProblemText {
           Map.entry("SESSION_INVALID", "Log in again with: grapevine login NAME"),
           Map.entry("SESSION_EXPIRED", "Log in again with: grapevine login NAME"),
           Map.entry(
-              "CREDENTIALS_WRONG", "Check the name and the password, including capital letters."),
-          Map.entry("TOO_MANY_ATTEMPTS", "Wait 15 minutes, then log in again."),
-          Map.entry("ACCOUNT_UNKNOWN", "Check the name. Operators can use: grapevine account list"),
+              "ACCOUNT_UNKNOWN", "Operators can list the accounts with: grapevine account list"),
           Map.entry(
               "UNREACHABLE",
               "Check that Grapevine is running (./launch.sh --status), or give another --front-end."),
@@ -73,6 +50,18 @@ public final class ProblemText {
               ReplicaAdmin.UNREACHABLE,
               "Check that the replica manager is running, or give a different one with --url."),
           Map.entry("NOT_AN_ANSWER", "Check the address in --front-end."));
+
+  /** The server's detail for these tells a programmer the same as the advice, in HTTP's terms. */
+  private static final Set<String> DETAIL_FOR_PROGRAMS =
+      Set.of(
+          "IDEMPOTENCY_KEY_REUSED",
+          "ITEM_UNKNOWN",
+          "NOT_ORDERABLE",
+          "PRICE_CHANGED",
+          "QUARTER_FULL",
+          "RESTAURANT_UNKNOWN",
+          "SESSION_EXPIRED",
+          "SESSION_INVALID");
 
   /**
    * The fields that only some API errors have. {@code quote} is null unless the price has changed.
@@ -103,7 +92,7 @@ public final class ProblemText {
                 + " ("
                 + TextSanitizer.clean(problem.code())
                 + ")"));
-    if (!problem.detail().isBlank()) {
+    if (!problem.detail().isBlank() && !DETAIL_FOR_PROGRAMS.contains(problem.code())) {
       lines.addAll(screen.wrap(TextSanitizer.clean(problem.detail())));
     }
     for (Quote.Issue issue : details.issues()) {

@@ -35,6 +35,14 @@ public record Screen(
     err.flush();
   }
 
+  /** A line of the trace. The bar sets it apart from the dialogue. */
+  public void trace(String text) {
+    String bar = text.startsWith(" ") ? "|   " : "| ";
+    List<String> lines = wrap(TextSanitizer.clean(text), width - bar.length());
+    err.println(bar + String.join("\n" + " ".repeat(bar.length()), lines));
+    err.flush();
+  }
+
   /** Breaks text at spaces into lines that fit the screen. */
   public List<String> wrap(String text) {
     return wrap(text, width);

@@ -546,7 +546,7 @@ public final class ApiCallContext {
   }
 
   private <T extends Completion> T done(Completion completion, Class<T> type) {
-    traces.add(completion.trace());
+    traces.add(completion);
     if (completion instanceof Refused refused) {
       if (refused.refusal() == Refusal.PAST_LOST) {
         // The refusal brings an empty token, so that even clients that do not know its code can

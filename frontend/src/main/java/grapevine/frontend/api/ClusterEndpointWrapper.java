@@ -232,7 +232,7 @@ public final class ClusterEndpointWrapper {
     return begin(() -> withRegion(call, work))
         .whenComplete((reply, failure) -> admission.leaveCustomer(customer.id()))
         .exceptionally(failure -> ExceptionMapper.toProblem(failure).toReply(request))
-        .thenApply(reply -> close(call, reply));
+        .thenCompose(reply -> withTrace(call, close(call, reply)));
   }
 
   private CompletableFuture<Reply> withRegion(ApiCallContext call, Work work) {
@@ -267,9 +267,13 @@ public final class ClusterEndpointWrapper {
     if (region.isPresent()) {
       closed = closed.with("Grapevine-Region", region.get().toHeader());
     }
+    return closed;
+  }
+
+  private CompletableFuture<Reply> withTrace(ApiCallContext call, Reply reply) {
     boolean isTraced = call.request().header(CallTraces.HEADER).filter("true"::equals).isPresent();
     return isTraced && !call.traces().isEmpty()
-        ? closed.with(CallTraces.HEADER, call.traces().toJson())
-        : closed;
+        ? loop.view().thenApply(view -> reply.with(CallTraces.HEADER, call.traces().toJson(view)))
+        : CompletableFuture.completedFuture(reply);
   }
 }

@@ -534,8 +534,7 @@ public final class FrontEndLoop implements ReplicaLinks.Listener, AutoCloseable 
   }
 
   private static Completion refused(FrontEndEffect.Refusal refusal) {
-    CallTrace nothing =
-        new CallTrace(List.of(), List.of(), VectorTimestamp.ZERO, VectorTimestamp.ZERO, 0);
+    CallTrace nothing = CallTrace.NONE;
     return new FrontEndEffect.Refused(refusal, nothing);
   }
 

@@ -288,10 +288,7 @@ class LiveStreamsRaceTest {
       VectorTimestamp zero = VectorTimestamp.ZERO;
       return CompletableFuture.completedFuture(
           new Answered(
-              Payload.of(new byte[0], STATES.get(read)),
-              tokenOf(read),
-              2,
-              new CallTrace(List.of(), List.of(), zero, zero, 0)));
+              Payload.of(new byte[0], STATES.get(read)), tokenOf(read), 2, CallTrace.NONE));
     }
   }
 

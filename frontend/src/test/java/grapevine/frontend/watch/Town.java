@@ -240,7 +240,7 @@ final class Town implements LiveStream.Host {
   private CompletableFuture<Completion> query(Optional<Token> token, Payload query) {
     queries++;
     VectorTimestamp zero = VectorTimestamp.ZERO;
-    CallTrace trace = new CallTrace(List.of(), List.of(), zero, zero, 0);
+    CallTrace trace = CallTrace.NONE;
     return CompletableFuture.completedFuture(
         token.orElse(Token.EMPTY).isCoveredBy(executed)
             ? new Answered(answer(query), new Token(executed, List.of(), made), 2, trace)

@@ -9,6 +9,8 @@ import grapevine.protocol.LogRecord;
 import grapevine.protocol.ReplicaCall;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.LongSupplier;
 
 /**
@@ -58,6 +60,7 @@ public final class DiagramStepRecorder {
    * @param with the front end or peer; null if there is none
    * @param message the number of the call or of the gossip message; both ends use the same
    * @param update the call id of the update that a call asks for; else null
+   * @param timestamp the replica timestamp in a gossip message; else null
    */
   public record Step(
       long number,
@@ -66,6 +69,7 @@ public final class DiagramStepRecorder {
       @JsonInclude(JsonInclude.Include.NON_NULL) String with,
       @JsonInclude(JsonInclude.Include.NON_NULL) String message,
       @JsonInclude(JsonInclude.Include.NON_NULL) String update,
+      @JsonInclude(JsonInclude.Include.NON_NULL) Map<String, Long> timestamp,
       List<Entry> records) {}
 
   /**
@@ -112,7 +116,9 @@ public final class DiagramStepRecorder {
       String message = gossip.kind() + " " + gossip.sequence();
       List<Entry> records =
           gossip.records().stream().limit(RECORDS_MAX).map(DiagramStepRecorder::entry).toList();
-      add(kind, peer, message, null, records);
+      Map<String, Long> timestamp = new TreeMap<>();
+      gossip.replicaTimestamp().asMap().forEach((origin, n) -> timestamp.put(origin.name(), n));
+      add(kind, peer, message, null, timestamp, records);
     }
   }
 
@@ -144,11 +150,21 @@ public final class DiagramStepRecorder {
     return new Entry(dot.origin().component(), dot.n(), record.callId().toString());
   }
 
+  private void add(Kind kind, String with, String message, String update, List<Entry> records) {
+    add(kind, with, message, update, null, records);
+  }
+
   private synchronized void add(
-      Kind kind, String with, String message, String update, List<Entry> records) {
+      Kind kind,
+      String with,
+      String message,
+      String update,
+      Map<String, Long> timestamp,
+      List<Entry> records) {
     if (newest.size() == STEPS_MAX) {
       newest.removeFirst();
     }
-    newest.addLast(new Step(++last, nowMicros.getAsLong(), kind, with, message, update, records));
+    newest.addLast(
+        new Step(++last, nowMicros.getAsLong(), kind, with, message, update, timestamp, records));
   }
 }

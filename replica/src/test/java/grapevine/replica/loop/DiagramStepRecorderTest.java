@@ -14,6 +14,7 @@ import grapevine.protocol.VectorTimestamp;
 import grapevine.replica.loop.DiagramStepRecorder.Kind;
 import grapevine.replica.loop.DiagramStepRecorder.Step;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -37,6 +38,7 @@ class DiagramStepRecorderTest {
     assertThat(steps()).extracting(Step::message).containsOnly("PUSH 4");
     assertThat(steps().get(1).with()).isEqualTo("rm2");
     assertThat(steps().get(1).records().get(0).number()).isEqualTo(5);
+    assertThat(steps()).extracting(Step::timestamp).containsOnly(Map.of("rm2", 7L));
   }
 
   @Test
@@ -58,7 +60,7 @@ class DiagramStepRecorderTest {
 
   private static Gossip gossip(List<LogRecord> records) {
     VectorTimestamp zero = VectorTimestamp.ZERO;
-    return new Gossip(Gossip.Kind.PUSH, RM2, RM1, 4, zero, zero, zero, 0, records);
+    return new Gossip(Gossip.Kind.PUSH, RM2, RM1, 4, zero.with(RM2, 7), zero, zero, 0, records);
   }
 
   private static LogRecord record(long n) {

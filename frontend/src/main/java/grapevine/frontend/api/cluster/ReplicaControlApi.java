@@ -20,8 +20,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Forwards an operator's command to one replica manager: a change of its status, or faults to
- * inject if it was started with --chaos. In playground mode, anyone may inject faults. Each command
- * is logged.
+ * inject if it was started with --chaos. In playground mode, anyone may do both. Each command is
+ * logged.
  */
 record ReplicaControlApi(
     ClusterEndpointWrapper calls, OperatorPermissions operators, LiveViewFeed feed) {
@@ -78,23 +78,20 @@ record ReplicaControlApi(
         request,
         "/admin/status",
         StatusRequest.class,
-        false,
         page -> Map.of("status", page.path("orderedStatus").asText()));
   }
 
   private CompletableFuture<Reply> setChaos(ApiRequest request) {
-    boolean isForAll = feed.isPlayground();
-    return instruct(
-        request, "/admin/chaos", ChaosRequest.class, isForAll, page -> Map.of("chaos", page));
+    return instruct(request, "/admin/chaos", ChaosRequest.class, page -> Map.of("chaos", page));
   }
 
   private <T> CompletableFuture<Reply> instruct(
       ApiRequest request,
       String path,
       Class<T> type,
-      boolean isForAll,
       Function<JsonNode, Map<String, Object>> shown) {
     String name = request.capture(0);
+    boolean isForAll = feed.isPlayground();
     return calls.answer(
         request,
         call -> {

@@ -75,22 +75,26 @@ class PlaygroundTest {
   }
 
   @Test
-  void everybody_may_inject_faults_but_not_drain() throws Exception {
+  void everybody_may_inject_faults_and_set_a_status() throws Exception {
     port.with("/admin/chaos", 200, "{\"cut\":[\"rm2\"]}");
-    String path = "/v1/cluster/replicas/rm1/";
-    // Without the check against the contract, which wants a login here: playgrounds are no
-    // business.
-    Request cut =
+    port.with("/admin/status", 200, "{\"orderedStatus\":\"OFFLINE\"}");
+
+    assertThat(instruct("chaos", "{\"cut\":[\"rm2\"]}").at("/chaos/cut/0").asText())
+        .isEqualTo("rm2");
+    assertThat(instruct("status", "{\"status\":\"OFFLINE\"}").path("status").asText())
+        .isEqualTo("OFFLINE");
+  }
+
+  /** Without the check against the contract, which wants a login: playgrounds are no business. */
+  private JsonNode instruct(String what, String body) throws IOException {
+    Request request =
         frontEnd
-            .request(path + "chaos")
-            .put(RequestBody.create("{\"cut\":[\"rm2\"]}", RunningFrontEnd.JSON))
+            .request("/v1/cluster/replicas/rm1/" + what)
+            .put(RequestBody.create(body, RunningFrontEnd.JSON))
             .build();
-    try (Response done = frontEnd.uncheckedClient().newCall(cut).execute()) {
-      assertThat(Json.read(done.body().string(), JsonNode.class).at("/chaos/cut/0").asText())
-          .isEqualTo("rm2");
+    try (Response done = frontEnd.uncheckedClient().newCall(request).execute()) {
+      return Json.read(done.body().string(), JsonNode.class);
     }
-    assertThat(frontEnd.put(path + "status", "{\"status\":\"OFFLINE\"}").code())
-        .isEqualTo("LOGIN_REQUIRED");
   }
 
   @Test

@@ -7,6 +7,7 @@ import grapevine.ordering.books.RefundAllocation;
 import grapevine.ordering.books.ReportedPaymentMethod;
 import grapevine.ordering.books.SaleParts;
 import grapevine.ordering.books.Transfer;
+import grapevine.ordering.payments.ProviderStatus;
 import grapevine.ordering.payments.Refund;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,7 +67,15 @@ record OrderBalance(OrderAccount order, PostingRules rules) {
     long worthPence = order.contents().totalPence() - order.keptAtDoorPence() - refundedPence;
     return refundedPence == 0 && order.keptAtDoorPence() == 0
         ? 0
-        : Math.max(0, rules.account().leftOf(ReportedPaymentMethod.ONLINE) - worthPence);
+        : Math.max(0, keptOnlinePence() - worthPence);
+  }
+
+  /** A capture counts once it is decided, although it is posted only when Stripe reports it. */
+  private long keptOnlinePence() {
+    PaymentState paying = order.paying();
+    return paying.isDecided() && paying.book().stage() == ProviderStatus.Stage.HELD
+        ? paying.book().coveredPence()
+        : rules.account().leftOf(ReportedPaymentMethod.ONLINE);
   }
 
   /** What goes back for an overpayment. */

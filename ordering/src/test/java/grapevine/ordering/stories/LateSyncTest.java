@@ -5,23 +5,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 import grapevine.ordering.Operation;
 import grapevine.ordering.books.Balance;
 import org.jspecify.annotations.NullMarked;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** In a story, the outbox comes to rest after each step. Here, staff overtake it. */
 @NullMarked
 class LateSyncTest {
-  private static final Start START =
-      new Start(Start.Channel.WEBSITE, false, Start.Paying.IDEAL, 1, Dish.JUICE);
 
-  private final StoryReplica replica = StoryShop.begin(START);
-
-  @Test
-  void a_refund_that_returns_the_cash_of_a_tip_lowers_an_automatic_refund_that_it_overtakes() {
-    attempt(Step.HAND_OVER_WITH_TIP);
-    replica.runOutbox();
-    attempt(Step.REMOVE_SOUP);
+  /** Stripe is called only at the end, so a card's capture is still under way. */
+  @ParameterizedTest
+  @EnumSource(names = {"IDEAL", "CARD_HOLD"})
+  void a_refund_that_returns_the_cash_of_a_tip_lowers_an_automatic_refund_that_it_overtakes(
+      Start.Paying paying) {
+    Start start = new Start(Start.Channel.WEBSITE, false, paying, 1, Dish.JUICE);
+    StoryReplica replica = StoryShop.begin(start);
+    attempt(Step.HAND_OVER_WITH_TIP, start, replica);
+    replica.forceUnlisted(replica.nextSync().orElseThrow());
+    attempt(Step.REMOVE_SOUP, start, replica);
     Operation late = replica.nextSync().orElseThrow();
-    attempt(Step.REFUND_OTHER_WAY);
+    attempt(paying == Start.Paying.IDEAL ? Step.REFUND_OTHER_WAY : Step.REFUND_ALL, start, replica);
 
     replica.forceUnlisted(late);
     replica.runOutbox();
@@ -31,7 +33,7 @@ class LateSyncTest {
     assertThat(balance.overpaidPence()).isZero();
   }
 
-  private void attempt(Step step) {
-    assertThat(new Staff(replica, Facts.of(START), Books.of(replica)).attempt(step)).isTrue();
+  private static void attempt(Step step, Start start, StoryReplica replica) {
+    assertThat(new Staff(replica, Facts.of(start), Books.of(replica)).attempt(step)).isTrue();
   }
 }

@@ -206,7 +206,7 @@ public final class LedgerChecker {
     checkSale(left, order, money.movedTaxPence(order), what);
     if (keptPence <= 0) {
       long unseenPence =
-          money.missedPence(order) + MoneyChecker.reopenedPence(order) + money.excessPence();
+          money.missedPence(order) + money.reopenedPence(order) + money.excessPence();
       checkAllRefunded(left, order.totalPence(), unseenPence, atDoorPence, order.payment(), what);
     }
   }

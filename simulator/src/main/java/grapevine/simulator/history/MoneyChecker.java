@@ -358,14 +358,19 @@ public record MoneyChecker(ObservedPurchase purchase, List<ProviderStatus> pages
 
   /**
    * What was booked as going back since a cancellation that was overruled. The customer can owe
-   * that. The cluster can hear of a refund from the dashboard at any later time.
+   * that. The cluster can hear of a refund from the dashboard at any later time. On the waiting
+   * day, a refund does not name the updates that it has seen, so its Lamport timestamp decides, and
+   * the clocks cannot tell.
    */
-  static long reopenedPence(Order order) {
+  long reopenedPence(Order order) {
     OptionalLong lost = lostAtMillis(order);
     return order.refunds().stream()
         .filter(it -> lost.isPresent() && it.state() != Refund.State.STOPPED)
         .filter(
-            it -> it.id().startsWith(BY_DASHBOARD) || Rfc3339.toMillis(it.at()) >= lost.getAsLong())
+            it ->
+                it.id().startsWith(BY_DASHBOARD)
+                    || (purchase.isOfTheWaitingDay() && !it.automatic())
+                    || Rfc3339.toMillis(it.at()) >= lost.getAsLong())
         .mapToLong(OrderPayment.Refunded::pence)
         .sum();
   }

@@ -18,7 +18,7 @@ main() {
   trap 'exit 143' TERM HUP
   "$root/grapevine" build && "$root/grapevine" bench --version >/dev/null || exit
   work=$(mktemp -d)
-  "$root/launch.sh" --detach --data "$work/data" --port "$base" 1 3 0 >&2 || exit
+  GRAPEVINE_JIT=full "$root/launch.sh" --detach --data "$work/data" --port "$base" 1 3 0 >&2 || exit
   read_pids
   say "warming up without a limit"
   bench warm --closed-loop 64 --duration 45 --warm-up 0

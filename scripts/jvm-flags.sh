@@ -96,6 +96,7 @@ part_flags() {
   echo -Xms64m -XX:NewSize=24m
   server_flags
   serial_collector_flags
+  [ "${GRAPEVINE_JIT-}" != quick ] || echo -XX:TieredStopAtLevel=1
   echo -XX:Tier4MinInvocationThreshold=1500 -XX:Tier4CompileThreshold=30000
   compiler_flags
   huge_pages_flag

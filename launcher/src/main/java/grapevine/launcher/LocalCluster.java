@@ -138,6 +138,7 @@ final class LocalCluster {
     started.add(name);
     processes.start(
         name,
+        withCompiler(),
         withArchives(),
         release.resolve("grapevine"),
         settings.arguments(name, data),
@@ -212,6 +213,17 @@ final class LocalCluster {
   private boolean hasOwnArchives() {
     return installation.isPackage()
         && System.getenv().getOrDefault("GRAPEVINE_ARCHIVES", "").isEmpty();
+  }
+
+  /**
+   * Java's second compiler, and the profiling for it, take over a third of the processor time of a
+   * start. A demo whose processes wait for the cores never earns that back.
+   */
+  private List<String> withCompiler() {
+    boolean isCrowded = settings.processes().size() > Runtime.getRuntime().availableProcessors();
+    return settings.hasDemo() && isCrowded
+        ? List.of("sh", "-c", "export GRAPEVINE_JIT=\"${GRAPEVINE_JIT:-$0}\"; exec \"$@\"", "quick")
+        : List.of();
   }
 
   private List<String> withArchives() {

@@ -98,7 +98,8 @@ final class ReadinessWaiter {
 
   /** A process that was ready once is not asked again, which leaves the processor to the others. */
   private void look() {
-    Map<String, ClusterView> views = cluster.views();
+    boolean isReplicaAwaited = awaited.keySet().stream().anyMatch(ClusterConfig::isReplica);
+    Map<String, ClusterView> views = isReplicaAwaited ? cluster.views() : Map.of();
     for (String name : List.copyOf(awaited.keySet())) {
       Optional<String> state = Optional.empty();
       if (cluster.processes.isRunning(name)) {

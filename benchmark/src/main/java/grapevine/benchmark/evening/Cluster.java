@@ -178,7 +178,10 @@ abstract class Cluster implements AutoCloseable {
   }
 
   ProcessBuilder script(String name, Object... arguments) {
-    return command(clone.resolve(name), arguments).redirectOutput(Redirect.DISCARD);
+    ProcessBuilder script = command(clone.resolve(name), arguments);
+    // The demo would give up its speed under load for a quicker start.
+    script.environment().put("GRAPEVINE_JIT", "full");
+    return script.redirectOutput(Redirect.DISCARD);
   }
 
   static ProcessBuilder command(Path program, Object... arguments) {

@@ -237,9 +237,7 @@ public final class OrderAccount {
    */
   long keptAtDoorPence() {
     long leastPence = Math.min(0, -account().roundingPence());
-    return paying.isDecided()
-        ? Math.min(tipAtDoorPence(), Math.max(leastPence, rules.paidAtDoorPence()))
-        : tipAtDoorPence();
+    return Math.min(tipAtDoorPence(), Math.max(leastPence, rules.paidAtDoorPence()));
   }
 
   /** As {@link Balance#payablePence}. */

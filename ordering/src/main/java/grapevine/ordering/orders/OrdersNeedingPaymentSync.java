@@ -42,7 +42,7 @@ public final class OrdersNeedingPaymentSync implements OutboxTrigger {
     long totalPence = found.order().totalPence() - found.account().keptAtDoorPence();
     long pence =
         found.order().amendments().isEmpty()
-            ? totalPence
+            ? Math.min(totalPence, placed.totalPence())
             : found.paying().onlinePart(totalPence, placed.totalPence());
     // A charge can be recorded while this update is on its way, and is then refunded by it.
     boolean mayRefund = state.level() >= FeatureLevel.TENTH && paymentRecord != null;

@@ -23,11 +23,33 @@ class LateSyncTest {
     replica.forceUnlisted(replica.nextSync().orElseThrow());
     attempt(Step.REMOVE_SOUP, start, replica);
     Operation late = replica.nextSync().orElseThrow();
-    attempt(paying == Start.Paying.IDEAL ? Step.REFUND_OTHER_WAY : Step.REFUND_ALL, start, replica);
+    attempt(returningTheTip(paying), start, replica);
 
     replica.forceUnlisted(late);
-    replica.runOutbox();
 
+    assertEndsEven(replica);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"IDEAL", "CARD_HOLD"})
+  void a_refund_that_returns_the_cash_of_a_tip_counts_in_a_first_decision_that_comes_after_it(
+      Start.Paying paying) {
+    Start start = new Start(Start.Channel.WEBSITE, false, paying, 1, Dish.JUICE);
+    StoryReplica replica = StoryShop.begin(start);
+    attempt(Step.HAND_OVER_WITH_TIP, start, replica);
+    attempt(Step.REMOVE_SOUP, start, replica);
+    attempt(returningTheTip(paying), start, replica);
+
+    assertEndsEven(replica);
+  }
+
+  /** A hold cannot be refunded, so all that is left is the money from the door. */
+  private static Step returningTheTip(Start.Paying paying) {
+    return paying == Start.Paying.IDEAL ? Step.REFUND_OTHER_WAY : Step.REFUND_ALL;
+  }
+
+  private static void assertEndsEven(StoryReplica replica) {
+    replica.runOutbox();
     Balance balance = replica.order().order().balance();
     assertThat(balance.duePence()).isZero();
     assertThat(balance.overpaidPence()).isZero();

@@ -165,6 +165,13 @@ public final class SimulatorMain implements Callable<Integer> {
             "Measure the share of calls that are answered within a second while one replica "
                 + "manager fails.")
     private boolean availability;
+
+    @Option(
+        names = "--gossip",
+        description =
+            "Measure the messages for each update in clusters of up to 33, and how long a replica "
+                + "manager lags behind for several intervals of gossip.")
+    private boolean gossip;
   }
 
   public static void main(String[] args) {
@@ -224,6 +231,10 @@ public final class SimulatorMain implements Callable<Integer> {
     }
     if (what.availability) {
       return measureAvailability();
+    }
+    if (what.gossip) {
+      GossipMeasurement.print(out()::println);
+      return WELL;
     }
     return what.mutants ? runMutants() : playScenarios();
   }

@@ -23,9 +23,17 @@ public record WorldSettings(
     int gossipRecordsMax,
     int callsMax,
     boolean bindsMessages,
-    boolean repeatsCalls) {
+    boolean repeatsCalls,
+    int checkIntervalTicks) {
+  private static final int CHECK_INTERVAL_TICKS =
+      ReplicaSettings.standard(List.of()).checkIntervalTicks();
+
   public static WorldSettings of(int replicas) {
-    return new WorldSettings(replicas, 2, 2, 4096, 1024, 4096, true, false);
+    return of(replicas, CHECK_INTERVAL_TICKS);
+  }
+
+  public static WorldSettings of(int replicas, int checkIntervalTicks) {
+    return new WorldSettings(replicas, 2, 2, 4096, 1024, 4096, true, false, checkIntervalTicks);
   }
 
   /**
@@ -41,7 +49,8 @@ public record WorldSettings(
         random.pick(List.of(1024, 1024, 5, 2)),
         random.pick(List.of(4096, 4096, 4096, 2)),
         random.chance(0.5),
-        random.chance(0.3));
+        random.chance(0.3),
+        CHECK_INTERVAL_TICKS);
   }
 
   List<String> replicaNames() {
@@ -60,7 +69,7 @@ public record WorldSettings(
         standard.peers(),
         tolerated(),
         standard.gossipIntervalTicks(),
-        standard.checkIntervalTicks(),
+        checkIntervalTicks,
         standard.gossipTimeoutTicks(),
         standard.degradedAfterTicks(),
         standard.startUpTicks(),

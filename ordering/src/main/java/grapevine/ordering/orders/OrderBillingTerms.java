@@ -8,7 +8,8 @@ import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.restaurants.Vat;
 
 /**
- * An order's payment and VAT terms at the time it was placed. Needs feature level 6.
+ * An order's payment and VAT terms at the time it was placed. It also carries the customer's
+ * language, and what a device has recorded of an offline sale. Needs feature level 6.
  *
  * @param method null if nobody has said how it is paid at the door
  * @param account as in {@link CheckoutParameters}; null unless it is paid online

@@ -1,2 +1,6 @@
-/** The payment ledger: the amounts authorized, captured, released and refunded for each order. */
+/**
+ * An order's online payment: what is to be held, captured, released and refunded at the provider,
+ * and what the provider has reported. The order's account, with the money from the door, is in
+ * {@code books}.
+ */
 package grapevine.ordering.payments;

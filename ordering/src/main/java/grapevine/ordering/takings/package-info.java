@@ -1,2 +1,5 @@
-/** Restaurants' books: ledger entries, takings by business day, receipts and credit notes. */
+/**
+ * What a restaurant reads from its orders' accounts: the ledger, takings and cash-ups by business
+ * day, receipts and credit notes. The accounts themselves are in {@code books}.
+ */
 package grapevine.ordering.takings;

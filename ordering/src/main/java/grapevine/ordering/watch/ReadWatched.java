@@ -31,7 +31,8 @@ public record ReadWatched(List<TargetRequest> asked, long atMillis)
   }
 
   /**
-   * @param sights of the things that were asked for first, at least one: as many as fit
+   * @param sights the results for the first targets of the query, as many as fit into one answer;
+   *     at least one
    */
   public record FoundWatched(List<WatchResult> sights, List<WatchResult.OrderBody> bodies)
       implements Answer {

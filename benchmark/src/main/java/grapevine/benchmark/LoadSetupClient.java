@@ -1,7 +1,8 @@
 package grapevine.benchmark;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
-import grapevine.common.InvalidJsonException;
 import grapevine.common.Json;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -86,13 +87,21 @@ final class LoadSetupClient implements AutoCloseable {
         throw new BenchFailure(request.url() + " answered " + summary(response));
       }
       onAnswer.accept(response);
-      return Json.read(body(response), type);
-    } catch (InvalidJsonException e) {
+      return parse(body(response), type);
+    } catch (JsonProcessingException e) {
       throw new BenchFailure(
-          request.url() + " did not answer like a Grapevine front end: " + e.getMessage());
+          request.url() + " did not answer like a Grapevine front end: " + e.getOriginalMessage());
     } catch (IOException e) {
       throw new BenchFailure("no answer from " + request.url() + ": " + e.getMessage());
     }
+  }
+
+  /** The API adds fields to what the server's own records have, such as a menu's currency. */
+  static <T> T parse(byte[] answer, Class<T> type) throws IOException {
+    return Json.mapper()
+        .readerFor(type)
+        .without(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+        .readValue(answer);
   }
 
   private static Request.Builder request(String frontEnd, String path) {

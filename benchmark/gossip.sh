@@ -3,7 +3,7 @@
 set -eu -o pipefail
 
 root=$(dirname "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")")
-readonly root base=28400 settling_seconds=4
+readonly root base=28400 settling_seconds=3 queries_a_second=150 updates_a_second=20
 sizes=1,3,5,9 seconds=10 plots='' work=''
 
 main() {
@@ -16,7 +16,10 @@ main() {
   trap 'exit 130' INT
   trap 'exit 143' TERM HUP
   echo "replicas  at-rest/s  gossip/order  kB/order  query-us  update-us" >"$work/costs"
-  for replicas in ${sizes//,/ }; do measure "$replicas" >>"$work/costs"; done
+  for replicas in ${sizes//,/ }; do
+    measure "$replicas" >>"$work/costs"
+    sed -n '1p;$p' "$work/costs" >&2
+  done
   estimate_capacity <"$work/costs" >"$work/capacity"
   say "simulating clusters of up to 33"
   "$root/grapevine" simulate --gossip >"$work/simulated"
@@ -69,22 +72,22 @@ measure() { # replicas
   # With the second compiler, its own work would be most of what is measured.
   GRAPEVINE_JIT=quick "$root/launch.sh" --detach --fresh --data "$work/data" --port $base 1 "$1" 0 >/dev/null
   "$root/grapevine" credential --metrics --cluster-key "$work/data/cluster.key" | sed 's/^/Authorization: Bearer /' >"$work/header"
-  load mixed 100 20
+  load mixed 60 15
   sleep $settling_seconds
   watch "$1" rest
   watch_load "$1" orders place 5
-  watch_load "$1" queries read 500
-  watch_load "$1" updates place 50
+  watch_load "$1" queries read $queries_a_second
+  watch_load "$1" updates place $updates_a_second
   "$root/launch.sh" --stop --data "$work/data" >/dev/null
-  paste "$work"/{rest,orders,queries,updates} | awk -v replicas="$1" '
+  paste "$work"/{rest,orders,queries,updates} | awk -v replicas="$1" -v queries=$queries_a_second -v updates=$updates_a_second '
     function larger(one, other) { return one > other ? one : other }
     { rest += $1; gossip += $4 - $1; bytes += $5 - $2; query = larger(query, $9 - $3); update = larger(update, $12 - $3) }
-    END { printf "%8d %10.0f %13.1f %9.1f %9.0f %10.0f\n", replicas, rest, gossip / 5, bytes / 5e3, query / 500e3, update / 50e3 }'
+    END { printf "%8d %10.0f %13.1f %9.1f %9.0f %10.0f\n", replicas, rest, gossip / 5, bytes / 5e3, query / queries / 1e3, update / updates / 1e3 }'
 }
 
 load() { # mix, rate, seconds
   "$root/grapevine" bench --front-end http://127.0.0.1:$base --mix "$1" --rate "$2" --duration "$3" --warm-up 0 \
-    --connections 100 --json >"$work/load.json" 2>"$work/load.err" || fail "the load generator failed: $(tail -n 1 "$work/load.err")"
+    --connections 50 --json >"$work/load.json" 2>"$work/load.err" || fail "the load generator failed: $(tail -n 1 "$work/load.err")"
 }
 
 watch_load() { # replicas, name, mix, rate

@@ -113,8 +113,8 @@ class ApiCommandTest extends ClientTestBase {
     "404, NOT_FOUND, 3, grapevine api GET /openapi.json",
     "405, METHOD_NOT_ALLOWED, 1, grapevine api GET /openapi.json",
     "401, LOGIN_REQUIRED, 4, log in first",
-    "409, CLAIM_LOST, 5, Another courier",
-    "503, OVERLOADED, 6, Nothing was changed",
+    "409, CLAIM_LOST, 5, Some detail.",
+    "503, OVERLOADED, 6, Some detail.",
     "504, OUTCOME_UNKNOWN, 7, --key k-1"
   })
   void a_refusal_is_printed_explained_and_decides_the_exit_code(

@@ -285,7 +285,6 @@ class LiveStreamsRaceTest {
     private CompletableFuture<Completion> answer() {
       int read = state;
       letOthersRun();
-      VectorTimestamp zero = VectorTimestamp.ZERO;
       return CompletableFuture.completedFuture(
           new Answered(
               Payload.of(new byte[0], STATES.get(read)), tokenOf(read), 2, CallTrace.NONE));

@@ -239,7 +239,6 @@ final class Town implements LiveStream.Host {
 
   private CompletableFuture<Completion> query(Optional<Token> token, Payload query) {
     queries++;
-    VectorTimestamp zero = VectorTimestamp.ZERO;
     CallTrace trace = CallTrace.NONE;
     return CompletableFuture.completedFuture(
         token.orElse(Token.EMPTY).isCoveredBy(executed)

@@ -13,6 +13,9 @@ import picocli.CommandLine;
 /** Checks what a user sees after a violation, with a mutant that causes one. */
 @Tag("slow")
 class ViolationOutputTest {
+  private static final String MUTANT = "queries-ignore-their-token";
+  private static final long SEED = MutantIndex.bundled().hint(MUTANT).orElseThrow();
+
   private final StringWriter out = new StringWriter();
   private final StringWriter err = new StringWriter();
 
@@ -33,21 +36,21 @@ class ViolationOutputTest {
   @Test
   void a_violation_shows_its_seed_the_last_steps_the_promise_and_how_to_repeat_it()
       throws ReflectiveOperationException {
-    int exitCode = runBroken("queries-ignore-their-token", "--seeds", "2..2");
+    int exitCode = runBroken(MUTANT, "--seeds", SEED + ".." + SEED);
 
     assertThat(exitCode).isEqualTo(1);
     // A slow run shows its progress first.
     assertThat(err.toString().replaceFirst("^1 of 1 seeds, .*\\R", ""))
-        .startsWith("VIOLATION in seed 2, the last steps before it:")
+        .startsWith("VIOLATION in seed " + SEED + ", the last steps before it:")
         .contains("\nread-your-writes: ")
-        .contains("\nSee it again: ./grapevine simulate --seed 2 --replay");
+        .contains("\nSee it again: ./grapevine simulate --seed " + SEED + " --replay");
     assertThat(err.toString().lines().filter(line -> line.startsWith("  "))).hasSize(50);
     assertThat(out.toString().lines()).last().isEqualTo("1 seeds, 1 violations");
   }
 
   @Test
   void a_replayed_violation_happens_again() throws ReflectiveOperationException {
-    int exitCode = runBroken("queries-ignore-their-token", "--seed", "2", "--replay");
+    int exitCode = runBroken(MUTANT, "--seed", "" + SEED, "--replay");
 
     assertThat(exitCode).isEqualTo(1);
     assertThat(err.toString()).contains("read-your-writes: ").doesNotContain("A second run");

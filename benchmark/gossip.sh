@@ -72,7 +72,8 @@ measure() { # replicas
   # With the second compiler, its own work would be most of what is measured.
   GRAPEVINE_JIT=quick "$root/launch.sh" --detach --fresh --data "$work/data" --port $base 1 "$1" 0 >/dev/null
   "$root/grapevine" credential --metrics --cluster-key "$work/data/cluster.key" | sed 's/^/Authorization: Bearer /' >"$work/header"
-  load mixed 60 15
+  # The first calls of many cold processes on few cores can miss their deadlines.
+  load mixed 60 15 || load mixed 60 15 || load mixed 60 15 || generator_failed
   sleep $settling_seconds
   watch "$1" rest
   watch_load "$1" orders place 5
@@ -87,8 +88,10 @@ measure() { # replicas
 
 load() { # mix, rate, seconds
   "$root/grapevine" bench --front-end http://127.0.0.1:$base --mix "$1" --rate "$2" --duration "$3" --warm-up 0 \
-    --connections 50 --json >"$work/load.json" 2>"$work/load.err" || fail "the load generator failed: $(tail -n 1 "$work/load.err")"
+    --connections 50 --json >"$work/load.json" 2>"$work/load.err"
 }
+
+generator_failed() { fail "the load generator failed: $(tail -n 1 "$work/load.err")"; }
 
 watch_load() { # replicas, name, mix, rate
   rm "$work/load.err"
@@ -97,7 +100,7 @@ watch_load() { # replicas, name, mix, rate
   until grep -qs '^sending' "$work/load.err" || ! kill -0 $generator 2>/dev/null; do sleep 0.2; done
   sleep $settling_seconds
   watch "$1" "$2"
-  wait $generator
+  wait $generator || generator_failed
   jq -e --argjson rate "$4" '.steps[0].total.goodPerSecond >= 0.97 * $rate' "$work/load.json" >/dev/null ||
     fail "$1 replica managers did not answer $4 $2 a second, so their cost is not known"
 }

@@ -96,8 +96,8 @@ class OrderDialogueTest extends ClientTestBase {
             "GET /v1/restaurants?",
             "statuses rm1 OVERLOADED, rm2 ACTIVE, rm3 OFFLINE",
             "update: asked rm2, rm1; answered rm2; logged as rm2:9",
-            "timestamp before rm1:3",
-            "timestamp after rm1:3 rm2:9")
+            "timestamp before rm1:3 rm2:0 rm3:0",
+            "timestamp after rm1:3 rm2:9 rm3:0")
         .doesNotContain("/menu");
   }
 

@@ -3,6 +3,7 @@ package grapevine.api.internal;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -34,8 +35,8 @@ final class TraceLines {
           "  %s; waited %d ms"
               .formatted(askedAndAnswered(trace), trace.path("waitedMillis").asLong()));
     }
-    String before = entries(trace.path("before"), ":", " ");
-    String after = entries(trace.path("after"), ":", " ");
+    String before = timestamp(trace, "before");
+    String after = timestamp(trace, "after");
     lines.add("  timestamp before " + before);
     lines.add(
         before.equals(after) ? "  timestamp after  unchanged" : "  timestamp after  " + after);
@@ -54,6 +55,14 @@ final class TraceLines {
                 disks,
                 disks == 1 ? "" : "s",
                 answer.path("settled").asBoolean() ? "settled everywhere" : "not yet settled"));
+  }
+
+  /** The header leaves out counters of 0. A learner should see one for each replica manager. */
+  private static String timestamp(JsonNode trace, String when) {
+    ObjectNode counters = MAPPER.createObjectNode();
+    trace.path("statuses").properties().forEach(each -> counters.put(each.getKey(), 0));
+    trace.path(when).properties().forEach(each -> counters.set(each.getKey(), each.getValue()));
+    return entries(counters, ":", " ");
   }
 
   private static String call(JsonNode call) {

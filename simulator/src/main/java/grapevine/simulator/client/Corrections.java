@@ -11,6 +11,7 @@ import grapevine.ordering.orders.CorrectionRules;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderQuery.PreparedCorrection;
+import grapevine.ordering.orders.RefundOrder;
 import grapevine.ordering.orders.Refundable;
 import grapevine.ordering.orders.Shown;
 import grapevine.ordering.payments.IssueCreditNotes;
@@ -146,6 +147,9 @@ record Corrections(PaymentWorkload workload, SequentialClient staff, Order seen)
             return;
           }
           observed.sent(prepared.transfers());
+          if (prepared.update() instanceof RefundOrder refund && refund.postings() != null) {
+            observed.follows(refund.postings().seen());
+          }
           Hash128 callId = tries == 0 ? hash : DerivedIds.callId(hash.hex(), "try " + tries);
           staff.force(
               new Request(callId, at -> prepared.update()),

@@ -1,5 +1,6 @@
 package grapevine.simulator.client;
 
+import grapevine.common.Hash128;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.IndexKeys;
@@ -7,6 +8,7 @@ import grapevine.ordering.orders.Amendment;
 import grapevine.ordering.orders.HandOverRequest;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderCommand;
+import grapevine.ordering.orders.OrderCommandKind;
 import grapevine.ordering.orders.OrderPayment;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderStatus;
@@ -344,9 +346,13 @@ public final class PaymentWorkload extends Workload {
     if (move == OrderTransition.KITCHEN_IS_DONE) {
       cooked.add(purchase);
     }
+    Hash128 hash = DerivedIds.callId(who.name, move + " " + purchase.orderId());
+    if (move.command() == OrderCommandKind.CANCEL || move.command() == OrderCommandKind.REJECT) {
+      purchase.mayBeEndedBy(hash.toCallId());
+    }
     who.update(
         new Request(
-            DerivedIds.callId(who.name, move + " " + purchase.orderId()),
+            hash,
             at ->
                 new OrderCommand(
                     purchase.orderId(),

@@ -358,9 +358,8 @@ public record MoneyChecker(ObservedPurchase purchase, List<ProviderStatus> pages
 
   /**
    * What was booked as going back since a cancellation that was overruled. The customer can owe
-   * that. The cluster can hear of a refund from the dashboard at any later time. On the waiting
-   * day, a refund does not name the updates that it has seen, so its Lamport timestamp decides, and
-   * the clocks cannot tell.
+   * that. The cluster can hear of a refund from the dashboard at any later time. The clocks of two
+   * front ends cannot order a refund and a cancellation that are close together.
    */
   long reopenedPence(Order order) {
     OptionalLong lost = lostAtMillis(order);
@@ -369,7 +368,7 @@ public record MoneyChecker(ObservedPurchase purchase, List<ProviderStatus> pages
         .filter(
             it ->
                 it.id().startsWith(BY_DASHBOARD)
-                    || (purchase.isOfTheWaitingDay() && !it.automatic())
+                    || purchase.mayFollowEnding(it.id())
                     || Rfc3339.toMillis(it.at()) >= lost.getAsLong())
         .mapToLong(OrderPayment.Refunded::pence)
         .sum();

@@ -3,8 +3,10 @@ package grapevine.simulator.history;
 import grapevine.ordering.books.ReportedPaymentMethod;
 import grapevine.ordering.books.Transfer;
 import grapevine.ordering.orders.Correction;
+import grapevine.ordering.payments.MoneyJournal;
 import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.payments.RefundedLine;
+import grapevine.protocol.CallId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -18,6 +20,7 @@ import org.jspecify.annotations.NullMarked;
 public final class ObservedCorrection {
   private final Correction request;
   private final List<List<Transfer>> sent = new ArrayList<>();
+  private final List<Long> followed = new ArrayList<>();
   private List<String> shownAmendments = List.of();
   private int unanswered;
   private boolean hasAnswer;
@@ -46,6 +49,15 @@ public final class ObservedCorrection {
   public void sent(List<Transfer> transfers) {
     sent.add(transfers);
     unanswered++;
+  }
+
+  /** The update names these events of the order, by their fingerprints, as coming before it. */
+  public void follows(List<Long> events) {
+    followed.addAll(events);
+  }
+
+  boolean hasFollowed(CallId event) {
+    return followed.contains(MoneyJournal.fingerprint(event));
   }
 
   public void answered(boolean isDone) {

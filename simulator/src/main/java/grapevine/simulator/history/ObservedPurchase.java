@@ -3,6 +3,10 @@ package grapevine.simulator.history;
 import grapevine.ordering.books.ReportedPaymentMethod;
 import grapevine.ordering.orders.HandOverRequest;
 import grapevine.ordering.orders.Order;
+import grapevine.ordering.orders.RefundOrder;
+import grapevine.protocol.CallId;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
@@ -22,6 +26,7 @@ public final class ObservedPurchase {
   private final Map<String, Long> repaid = new TreeMap<>();
   private final ObservedAmendments amendments = new ObservedAmendments();
   private boolean hasChosenTheDoor;
+  private final List<CallId> endings = new ArrayList<>();
   private boolean isOfTheWaitingDay;
   private HandedOver handedOver;
 
@@ -72,6 +77,22 @@ public final class ObservedPurchase {
 
   public void placedOnTheWaitingDay() {
     isOfTheWaitingDay = true;
+  }
+
+  /** Somebody has sent a cancellation or a rejection with this call id. */
+  public void mayBeEndedBy(CallId ending) {
+    endings.add(ending);
+  }
+
+  /**
+   * Whether the books may put this refund of staff after a cancellation. On the waiting day, a
+   * refund does not name the updates that it has seen, so its Lamport timestamp decides.
+   */
+  boolean mayFollowEnding(String refundId) {
+    return refunds.entrySet().stream()
+        .filter(asked -> RefundOrder.isPartOf(refundId, asked.getKey()))
+        .anyMatch(
+            asked -> isOfTheWaitingDay || endings.stream().anyMatch(asked.getValue()::hasFollowed));
   }
 
   boolean isOfTheWaitingDay() {

@@ -157,6 +157,18 @@ class SimulationTest {
   }
 
   @Test
+  @Tag("long")
+  void a_refund_that_has_seen_a_cancellation_follows_it_whatever_the_clocks_say() {
+    assertThat(new SeedCheck.Payments().apply(10805085L)).isNull();
+  }
+
+  @Test
+  @Tag("long")
+  void a_stopped_refund_that_is_made_and_then_cancelled_shows_as_overpaid() {
+    assertThat(new SeedCheck.Payments().apply(10805577L)).isNull();
+  }
+
+  @Test
   void a_credit_note_outlasts_a_hold_whose_charge_fails() {
     assertThat(new SeedCheck.Payments().apply(9500529L)).isNull();
   }

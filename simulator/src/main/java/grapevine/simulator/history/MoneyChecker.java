@@ -172,7 +172,24 @@ public record MoneyChecker(ObservedPurchase purchase, List<ProviderStatus> pages
             .filter(seen -> shown(seen.id(), order) == Refund.State.STOPPED)
             .mapToLong(OrderPayment.Refunded::pence)
             .sum();
-    return Math.min(undonePence, order.balance().overpaidPence() + byHandPence(order, false));
+    return Math.min(
+        undonePence + displacingPence(order),
+        order.balance().overpaidPence() + byHandPence(order, false));
+  }
+
+  /**
+   * A stopped refund that is made all the same counts as an unrecorded one, so it takes the place
+   * of that much of an automatic refund. If it is then cancelled, that much is missing once more.
+   */
+  private long displacingPence(Order order) {
+    boolean isAnyReplaced =
+        order.refunds().stream()
+            .anyMatch(it -> it.automatic() && it.state() == Refund.State.STOPPED);
+    return made()
+        .filter(it -> isAnyReplaced && !isAutomatic(it) && !isByDashboard(it))
+        .filter(it -> shown(it.id(), order) == Refund.State.STOPPED)
+        .mapToLong(Refunded::pence)
+        .sum();
   }
 
   /**

@@ -169,6 +169,12 @@ class SimulationTest {
   }
 
   @Test
+  @Tag("long")
+  void two_stopped_refunds_of_one_dish_restore_its_price_although_another_dish_is_unpaid() {
+    assertThat(new SeedCheck.Payments().apply(10810152L)).isNull();
+  }
+
+  @Test
   void a_credit_note_outlasts_a_hold_whose_charge_fails() {
     assertThat(new SeedCheck.Payments().apply(9500529L)).isNull();
   }

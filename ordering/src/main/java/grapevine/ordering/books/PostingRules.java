@@ -50,6 +50,11 @@ public final class PostingRules {
   /** What a cancellation has taken off the receipt, because nobody had paid for it. */
   private SaleParts withdrawn = SaleParts.NONE;
 
+  /**
+   * What reversed refunds could not put back, because those portions were refunded by their line.
+   */
+  private long unrestoredPence;
+
   private boolean isOnlineReturned;
 
   /** What is held on a card, and not taken yet. */
@@ -309,10 +314,16 @@ public final class PostingRules {
 
     SaleParts sold = standing().plus(back);
     // While these portions were refunded, the reversal of another refund could not restore them.
-    long soldPence = Math.max(sold.totalPence(), lines.isEmpty() ? 0 : paidPence() + pence);
+    long soldPence =
+        lines.isEmpty()
+            ? Math.max(0, sold.totalPence())
+            : Math.max(sold.totalPence() + unrestoredPence, paidPence() + pence);
+    SaleParts restored = sold.within(unrefunded(), soldPence);
+    long blockedPence = sold.within(goods.prices, soldPence).totalPence() - restored.totalPence();
+    unrestoredPence = blockedPence + (lines.isEmpty() ? unrestoredPence : 0);
     Credit credit =
         credit(-pence, lines, back.byRate().plus(repaid).negated(), refund.credit.number());
-    List<Sale> sales = account.sold().postings(restate(sold.within(unrefunded(), soldPence)));
+    List<Sale> sales = account.sold().postings(restate(restored));
     account.add(new Entry(cause, EntryKind.REFUND_CANCELLED, sales, List.of(transfer), credit));
   }
 

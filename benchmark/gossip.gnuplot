@@ -1,7 +1,7 @@
 # Draws the tables of gossip.sh. The arguments are its folder of results, and the folder for the pictures.
 set terminal svg size 560,340 font "sans-serif,12" background "white"
 set style data linespoints
-set for [i = 1:4] linetype i linewidth 2 pointtype 7 pointsize 0.5 linecolor word("#0072b2 #d55e00 #009e73 #666666", i)
+set for [i = 1:4] linetype i linewidth 2 pointtype 7 pointsize 0.5 linecolor rgb word("#0072b2 #d55e00 #009e73 #666666", i)
 set grid ytics linecolor "#dddddd" dashtype solid
 set border 3
 set tics nomirror

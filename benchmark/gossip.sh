@@ -93,16 +93,21 @@ load() { # mix, rate, seconds
 
 generator_failed() { fail "the load generator failed: $(tail -n 1 "$work/load.err")"; }
 
+# A cluster that stalls on the shared cores does less work than it is asked for, so that measurement is made again.
 watch_load() { # replicas, name, mix, rate
-  rm "$work/load.err"
-  load "$3" "$4" $((seconds + 2 * settling_seconds)) &
-  local generator=$!
-  until grep -qs '^sending' "$work/load.err" || ! kill -0 $generator 2>/dev/null; do sleep 0.2; done
-  sleep $settling_seconds
-  watch "$1" "$2"
-  wait $generator || generator_failed
-  jq -e --argjson rate "$4" '.steps[0].total.goodPerSecond >= 0.97 * $rate' "$work/load.json" >/dev/null ||
-    fail "$1 replica managers did not answer $4 $2 a second, so their cost is not known"
+  local generator
+  for _ in 1 2 3; do
+    rm "$work/load.err"
+    load "$3" "$4" $((seconds + 2 * settling_seconds)) &
+    generator=$!
+    until grep -qs '^sending' "$work/load.err" || ! kill -0 $generator 2>/dev/null; do sleep 0.2; done
+    sleep $settling_seconds
+    watch "$1" "$2"
+    wait $generator || generator_failed
+    if jq -e --argjson rate "$4" '.steps[0].total.goodPerSecond >= 0.97 * $rate' "$work/load.json" >/dev/null; then return; fi
+    say "they did not answer $4 $2 a second"
+  done
+  fail "this machine is too slow for $1 replica managers; leave them out of --replicas"
 }
 
 # Writes a line for each replica manager: its gossip messages, bytes on its links and nanoseconds of processor time, each for one second.

@@ -34,7 +34,7 @@ read_arguments() {
     case $1 in
       --help | -h) print_help; exit 0 ;;
       --replicas) [[ ${2-} =~ ^[1-9][0-9]?(,[1-9][0-9]?)*$ ]] || wrong "$1 needs numbers, such as 3,5"; sizes=$2 ;;
-      --seconds) [[ ${2-} =~ ^[1-9][0-9]{0,2}$ ]] || wrong "$1 needs a number"; seconds=$2 ;;
+      --seconds) [[ ${2-} =~ ^[1-9][0-9]{1,2}$ ]] || wrong "$1 needs a number from 10 to 999"; seconds=$2 ;;
       --plots) [ -d "${2-}" ] || wrong "$1 needs a folder that exists"; plots=$2 ;;
       *) wrong "unknown argument $1" ;;
     esac

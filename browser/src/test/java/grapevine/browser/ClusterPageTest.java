@@ -28,7 +28,7 @@ class ClusterPageTest {
       "3 of 3 replica managers responding; all have the same state; nothing held back";
 
   /** How long a button waits for the second click that confirms it. */
-  static final int CONFIRM_MILLIS = 4_000;
+  private static final int CONFIRM_MILLIS = 4_000;
 
   private static final HttpClient HTTP = HttpClient.newHttpClient();
 

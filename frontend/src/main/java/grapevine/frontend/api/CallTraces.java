@@ -33,8 +33,6 @@ final class CallTraces {
     REFUSED
   }
 
-  private record RecordName(String origin, long number) {}
-
   private record Call(
       Kind kind, List<String> asked, List<String> answered, List<RecordName> records) {}
 
@@ -90,8 +88,7 @@ final class CallTraces {
     List<Call> calls = new ArrayList<>();
     for (int i = Math.max(0, steps.size() - CALLS_MAX); i < steps.size(); i++) {
       CallTrace step = steps.get(i);
-      List<RecordName> records =
-          step.records().stream().map(dot -> new RecordName(dot.origin().name(), dot.n())).toList();
+      List<RecordName> records = step.records().stream().map(RecordName::of).toList();
       calls.add(new Call(kinds.get(i), step.asked(), step.answered(), records));
     }
     return calls;

@@ -534,8 +534,7 @@ public final class FrontEndLoop implements ReplicaLinks.Listener, AutoCloseable 
   }
 
   private static Completion refused(FrontEndEffect.Refusal refusal) {
-    CallTrace nothing = CallTrace.NONE;
-    return new FrontEndEffect.Refused(refusal, nothing);
+    return new FrontEndEffect.Refused(refusal, CallTrace.NONE);
   }
 
   private final class CoreTurns implements CombiningLoop.Loop {

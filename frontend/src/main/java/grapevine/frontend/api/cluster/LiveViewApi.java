@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.common.Hash128;
 import grapevine.frontend.api.CausalTokens;
 import grapevine.frontend.api.PathIds;
+import grapevine.frontend.api.RecordName;
 import grapevine.frontend.api.TimestampsByMemberName;
 import grapevine.frontend.http.ApiRequest;
 import grapevine.frontend.http.ProblemCode;
@@ -11,7 +12,6 @@ import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Rfc3339;
-import grapevine.protocol.Dot;
 import grapevine.protocol.Token;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,13 +41,11 @@ final class LiveViewApi {
     this.nowMillis = nowMillis;
   }
 
-  private record RecordEntry(String origin, long number) {}
-
   /** One replica manager's answer. If it does not answer, only the name is set. */
   private record ReplicaOrderState(
       String name,
       boolean answered,
-      List<RecordEntry> records,
+      List<RecordName> records,
       Boolean received,
       Boolean applied,
       Boolean knownByAll,
@@ -60,7 +58,7 @@ final class LiveViewApi {
       boolean knownEverywhere,
       List<ReplicaOrderState> replicaManagers) {}
 
-  private record TokenDocument(Map<String, Long> timestamp, List<List<RecordEntry>> pending) {}
+  private record TokenDocument(Map<String, Long> timestamp, List<List<RecordName>> pending) {}
 
   void addTo(Router router) {
     router
@@ -78,16 +76,12 @@ final class LiveViewApi {
   private CompletableFuture<Reply> token(ApiRequest request) {
     request.parameters().requireOnly(List.of());
     Token token = tokens.of(request).orElse(Token.EMPTY);
-    List<List<RecordEntry>> pending =
+    List<List<RecordName>> pending =
         token.pending().stream()
-            .map(write -> write.dots().stream().map(LiveViewApi::entry).toList())
+            .map(write -> write.dots().stream().map(RecordName::of).toList())
             .toList();
     return CompletableFuture.completedFuture(
         Reply.json(200, new TokenDocument(TimestampsByMemberName.of(token.vector()), pending)));
-  }
-
-  private static RecordEntry entry(Dot dot) {
-    return new RecordEntry(dot.origin().name(), dot.n());
   }
 
   private CompletableFuture<Reply> follow(ApiRequest request) {
@@ -107,9 +101,9 @@ final class LiveViewApi {
     if (page.isMissingNode()) {
       return new ReplicaOrderState(name, false, List.of(), null, null, null, null, null);
     }
-    List<RecordEntry> records = new ArrayList<>();
+    List<RecordName> records = new ArrayList<>();
     for (JsonNode each : page.path("records")) {
-      records.add(new RecordEntry(each.path("origin").asText(), each.path("number").asLong()));
+      records.add(new RecordName(each.path("origin").asText(), each.path("number").asLong()));
     }
     return new ReplicaOrderState(
         name,

@@ -39,6 +39,9 @@ package grapevine.common.release;
  *       and choices have kitchen names, and orders record both. An option can have free choices,
  *       and a choice its own limit. Tax can be added to prices, and rates have names and three
  *       decimals. Restaurants keep mailing lists.
+ *   <li>11: the eighth release. Restaurants pair tablets, and staff have PINs. Discrepancies are
+ *       recorded on the day on which they arrive, late cash counts in the till of its own day, and
+ *       a stock count has its time.
  * </ul>
  */
 public final class FeatureLevel {
@@ -69,8 +72,11 @@ public final class FeatureLevel {
   /** What the additions of the seventh release need. */
   public static final int TENTH = 10;
 
+  /** What the additions of the eighth release need. */
+  public static final int ELEVENTH = 11;
+
   /** The highest that this release knows. */
-  public static final int KNOWN = TENTH;
+  public static final int KNOWN = ELEVENTH;
 
   /** Sent by both ends of a link before it opens; a process of the first release sends none. */
   public static final String HEADER = "Grapevine-Level";

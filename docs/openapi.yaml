@@ -39,11 +39,17 @@ info:
     | `its-courier` | the courier assigned to the order. If that is one of the restaurant's own staff, also the owner, managers and cooks |
     | `its-owner` | the owner of the restaurant in the path, or of the order's restaurant |
     | `its-manager`, `its-cook`, `its-driver` | staff with this job at that restaurant |
+    | `its-tablet` | a paired tablet. It also counts as `its-cook`, and as `account` only for its own session |
     | `stripe` | requests that are signed with the secret of Stripe's webhook |
     | `itself` | the account in the path |
 
     A caller with a credential that is listed in `security` may also call the operation. Other callers get 401 if they are not logged in,
     and 403 if they are. However, order operations that need no account return 404 to callers who may not see the order.
+
+    **Paired tablets.** A tablet sends its session like an account. With a sale, a command for an order, or a till movement, it adds the
+    header `Grapevine-Tap`, a JSON object with these optional fields. `author` is the account id of the person who has signed in.
+    `agoMillis` is the tap's age. `atMillis` is its time by the server's clock, if the age may be wrong. `pin` is the PIN of the author, who
+    must be the owner or a manager, and allows one refund, correction or void. A wrong PIN gets 403, and five lock it.
 
     **Idempotency.** A POST that writes needs an `Idempotency-Key`, such as a new UUID. If you repeat the request with the same key, at
     any front end, it takes effect only once. Reusing a key for a different request is an error.
@@ -817,6 +823,198 @@ paths:
         '504': {$ref: '#/components/responses/Unknown'}
         '507': {$ref: '#/components/responses/DiskFull'}
         default: {$ref: '#/components/responses/AnyRequest'}
+  '/v1/restaurants/{restaurantId}/tablets':
+    parameters: [{$ref: '#/components/parameters/RestaurantId'}, {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    get:
+      operationId: listTablets
+      tags: [kitchen]
+      summary: List a restaurant's paired tablets (owner, managers, operators)
+      x-roles: [its-owner, its-manager, OPERATOR]
+      description: >-
+        The cluster stores a tablet's report every five minutes, and only the front end that it calls knows the later ones. So with several
+        front ends, ask each, and use the latest `heardAt`. Needs feature level 11.
+      security: [{session: []}]
+      responses:
+        '200':
+          description: The tablets, and the people who can sign in on them.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Tablets'}}}
+        '400': {$ref: '#/components/responses/BadRead'}
+        '401': {$ref: '#/components/responses/NoAccount'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+    post:
+      operationId: pairTablet
+      tags: [kitchen]
+      summary: Pair a tablet (owner, managers, operators)
+      x-roles: [its-owner, its-manager, OPERATOR]
+      description: >-
+        Returns a session that does not expire, with a cook's rights at this restaurant. A restaurant can have 50 tablets, each with its own
+        name. Needs feature level 11, and a majority of the replica managers.
+      security: [{session: []}]
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/TabletPairing'}
+            example: {name: Counter}
+      responses:
+        '201':
+          description: The tablet's credential.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/TabletCredential'}}}
+        '400': {$ref: '#/components/responses/BadWrite'}
+        '401': {$ref: '#/components/responses/NoAccount'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoSuchRestaurant'}
+        '409': {$ref: '#/components/responses/TabletRefused'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  '/v1/restaurants/{restaurantId}/tablets/{tabletId}':
+    parameters: [{$ref: '#/components/parameters/RestaurantId'}, {name: tabletId, in: path, required: true, schema: {$ref: '#/components/schemas/Id'}, example: tablet-1},
+      {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    delete:
+      operationId: removeTablet
+      tags: [kitchen]
+      summary: Remove a tablet (owner, managers, operators)
+      x-roles: [its-owner, its-manager, OPERATOR]
+      description: >-
+        Within five seconds, every front end refuses its session, with `tabletRemoved`. Removing an unknown tablet changes nothing.
+      security: [{session: []}]
+      parameters: [{$ref: '#/components/parameters/OptionalKey'}]
+      responses:
+        '200':
+          description: The tablets that are left.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Tablets'}}}
+        '400': {$ref: '#/components/responses/BadDelete'}
+        '401': {$ref: '#/components/responses/NoAccount'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  /v1/tablet/report:
+    parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    put:
+      operationId: reportTabletLog
+      tags: [kitchen]
+      summary: Report how far a tablet's log is answered (paired tablets)
+      x-roles: [its-tablet]
+      description: >-
+        Send the sales in `missing` again. If the answer's `through` is below the report's `after`, the cluster was restored: report again
+        from there.
+      security: [{session: []}]
+      parameters: [{$ref: '#/components/parameters/OptionalKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/TabletReport'}
+            example: {after: 0, through: 0, last: 0, sales: []}
+      responses:
+        '200':
+          description: How far the cluster has the log.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/TabletReportAnswer'}}}
+        '400': {$ref: '#/components/responses/BadPut'}
+        '401': {$ref: '#/components/responses/NoAccount'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  /v1/pin:
+    parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    put:
+      operationId: setPin
+      tags: [accounts]
+      summary: Choose your PIN for paired tablets
+      x-roles: [account]
+      description: >-
+        This also unlocks a PIN after five wrong guesses. Needs feature level 11.
+      security: [{session: []}]
+      parameters: [{$ref: '#/components/parameters/OptionalKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/PinChoice'}
+            example: {pin: '402917'}
+      responses:
+        '200':
+          description: The PIN is saved.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/PinSaved'}}}
+        '400': {$ref: '#/components/responses/BadPut'}
+        '401': {$ref: '#/components/responses/NoAccount'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoSuchAccount'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  '/v1/restaurants/{restaurantId}/discrepancies/{discrepancyId}/settlement':
+    parameters: [{$ref: '#/components/parameters/RestaurantId'}, {name: discrepancyId, in: path, required: true, schema: {$ref: '#/components/schemas/Id'}, example: aaaaaaaaaaaaaaaaaaaaaaaaaa},
+      {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    put:
+      operationId: settleDiscrepancy
+      tags: [kitchen]
+      summary: Settle an item of `ledger.till` (owner, managers, operators)
+      x-roles: [its-owner, its-manager, OPERATOR]
+      description: >-
+        The item stays in the list, as settled. A discrepancy is settled once, and a later request returns the first settlement. Needs feature
+        level 11.
+      security: [{session: []}]
+      parameters: [{$ref: '#/components/parameters/OptionalKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/Settlement'}
+            example: {}
+      responses:
+        '200':
+          description: The settlement.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Settlement'}}}
+        '400': {$ref: '#/components/responses/BadPut'}
+        '401': {$ref: '#/components/responses/NoAccount'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoSuchDiscrepancy'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
   '/v1/restaurants/{restaurantId}/till-movements':
     parameters: [{$ref: '#/components/parameters/RestaurantId'}, {$ref: '#/components/parameters/CausalToken'},
       {$ref: '#/components/parameters/Trace'}]
@@ -829,7 +1027,7 @@ paths:
         It changes today's `ledger.cashInTillPence`, but not the takings, and is listed in `ledger.till`. To take back a mistake, record the opposite
         amount. It is refused once the day is cashed up, and needs a majority of the replica managers.
       security: [{session: []}]
-      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}, {$ref: '#/components/parameters/Tap'}]
       requestBody:
         required: true
         content:
@@ -2611,7 +2809,7 @@ paths:
         payment are in the books before it is cooked. Opening hours, a pause and the limit for each 15 minutes do not apply, and it needs no majority
         unless it has a code whose uses are counted. Only vouchers and offers with `atCounter` apply. Needs feature level 8.
       security: [{session: []}]
-      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}, {$ref: '#/components/parameters/Tap'}]
       requestBody:
         required: true
         content:
@@ -2660,7 +2858,7 @@ paths:
         and the key, so any of the staff can repeat the request, and the device can compute the id. Needs feature level 9. Differences and
         `sequence` are kept from level 10 on.
       security: [{session: []}]
-      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}, {$ref: '#/components/parameters/Tap'}]
       requestBody:
         required: true
         content:
@@ -2972,7 +3170,7 @@ paths:
       description: >-
         Repeating the command returns 200 and changes nothing. The body is optional. An operator must give a reason, and can also cancel a COMPLETED
         order, which needs a majority of the replica managers.
-      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}, {$ref: '#/components/parameters/Tap'}]
       requestBody:
         content:
           application/json:
@@ -3003,7 +3201,7 @@ paths:
       x-roles: [its-owner, its-manager, its-cook]
       description: >-
         Repeating the command returns 200 and changes nothing. readyAt must be within the next four hours. The body is optional.
-      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}, {$ref: '#/components/parameters/Tap'}]
       requestBody:
         content: {application/json: {schema: {$ref: '#/components/schemas/ReadyAt'}}}
       responses:
@@ -3030,7 +3228,7 @@ paths:
       summary: Reject an order with a reason for the customer (restaurant)
       x-roles: [its-owner, its-manager, its-cook]
       description: Repeating the command returns 200 and changes nothing.
-      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}, {$ref: '#/components/parameters/Tap'}]
       requestBody:
         required: true
         content:
@@ -3063,7 +3261,7 @@ paths:
       summary: Hand an order over to the customer (restaurant)
       x-roles: [its-owner, its-manager, its-cook]
       description: Repeating the command returns 200 and changes nothing. The body is optional.
-      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}, {$ref: '#/components/parameters/Tap'}]
       requestBody:
         content: {application/json: {schema: {$ref: '#/components/schemas/HandOverPayments'}}}
       responses:
@@ -3194,7 +3392,7 @@ paths:
       description: >-
         Replaces all payments of a sale that were not made online, until its day is cashed up. The audit log keeps the old and the new ones. It needs
         a majority of the replica managers.
-      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}, {$ref: '#/components/parameters/Tap'}]
       requestBody:
         required: true
         content:
@@ -3228,7 +3426,7 @@ paths:
         Cancels an order that was paid at the counter, and records that its payments were given back. A cook can void only their own sales. That is
         possible until the day is cashed up, unless the order has a refund. The takings list all voids in `ledger.till`. It needs a majority of the
         replica managers.
-      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}, {$ref: '#/components/parameters/Tap'}]
       requestBody:
         required: true
         content:
@@ -3292,7 +3490,7 @@ paths:
       summary: Hand an order over to the customer (its courier)
       x-roles: [its-courier]
       description: Repeating the command returns 200 and changes nothing. The body is optional.
-      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}, {$ref: '#/components/parameters/Tap'}]
       requestBody:
         content: {application/json: {schema: {$ref: '#/components/schemas/HandOverPayments'}}}
       responses:
@@ -3319,7 +3517,7 @@ paths:
       summary: Mark a delivery as failed, with a reason for the customer (its courier)
       x-roles: [its-courier]
       description: Repeating the command returns 200 and changes nothing.
-      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}, {$ref: '#/components/parameters/Tap'}]
       requestBody:
         required: true
         content:
@@ -3352,7 +3550,7 @@ paths:
       description: >-
         The assignment overrides a courier's claim, and does not need a majority of the replica managers. Without a body, the delivery is assigned to
         the caller.
-      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}, {$ref: '#/components/parameters/Tap'}]
       requestBody:
         content: {application/json: {schema: {$ref: '#/components/schemas/HandOver'}}}
       responses:
@@ -3534,7 +3732,7 @@ paths:
         An online payment is refunded through Stripe. For money that was paid in person, this request records a refund that the restaurant pays
         itself. One request can return both. A retry with the same idempotency key refunds only once. This request needs a majority of the replica managers. Manual refunds are
         allowed until the order has 20 refunds. An order stays marked as `paid` after a manual refund.
-      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}, {$ref: '#/components/parameters/Tap'}]
       requestBody:
         required: true
         content:
@@ -6807,6 +7005,7 @@ components:
       description: 'A unique key for this write, such as a new UUID. Send the same key with every retry.', schema: {$ref: '#/components/schemas/Key'}}
     OptionalKey: {name: Idempotency-Key, in: header,
       description: 'An optional idempotency key for this write. Without a key, a repeated request writes again.', schema: {$ref: '#/components/schemas/Key'}}
+    Tap: {name: Grapevine-Tap, in: header, description: 'Who has given the command on a paired tablet, and when. See the introduction.', schema: {type: string}}
     WebhookId: {name: webhookId, in: path, required: true, schema: {$ref: '#/components/schemas/Id'}}
     IfNoneMatch: {name: If-None-Match, in: header, description: The ETag of your cached copy, schema: {type: string}}
     LastEventId: {name: Last-Event-ID, in: header, description: The id of the last event you have seen, schema: {type: string}}
@@ -6899,7 +7098,7 @@ components:
         Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'},
         Retry-After: {$ref: '#/components/headers/RetryAfterPerhaps'}, Upgrade: {$ref: '#/components/headers/Upgrade'}}
       content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
-        {properties: {code: {enum: [BAD_REQUEST, PARAMETER_INVALID, REQUEST_TIMEOUT, URI_TOO_LONG, HTTPS_REQUIRED, TOO_MANY_REQUESTS,
+        {properties: {code: {enum: [NOT_ALLOWED, BAD_REQUEST, PARAMETER_INVALID, REQUEST_TIMEOUT, URI_TOO_LONG, HTTPS_REQUIRED, TOO_MANY_REQUESTS,
         HEADERS_TOO_LARGE, INTERNAL_ERROR]}}}]}}}
     BadRead:
       description: The request is not valid.
@@ -7187,6 +7386,18 @@ components:
         Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
       content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
         {properties: {code: {enum: [ORDER_UNKNOWN, RESTAURANT_UNKNOWN, POSTCODE_UNKNOWN]}}}]}}}
+    NoSuchDiscrepancy:
+      description: No such discrepancy, or its order is gone.
+      headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+        Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+      content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
+        {properties: {code: {enum: [DISCREPANCY_UNKNOWN, ORDER_UNKNOWN]}}}]}}}
+    TabletRefused:
+      description: Another tablet has this name, or the restaurant has too many.
+      headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+        Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+      content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
+        {properties: {code: {enum: [NAME_TAKEN, STAFF_FULL]}}}]}}}
     NoSuchDish:
       description: No such dish.
       headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
@@ -7493,7 +7704,7 @@ components:
         summary: Next step of an order (restaurant)
         x-roles: [its-owner, its-manager, its-cook]
         description: Repeating the command returns 200 and changes nothing. The body is optional.
-        parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+        parameters: [{$ref: '#/components/parameters/IdempotencyKey'}, {$ref: '#/components/parameters/Tap'}]
         requestBody:
           content: {application/json: {schema: {$ref: '#/components/schemas/NoFields'}}}
         responses:
@@ -7519,7 +7730,7 @@ components:
         summary: Next step of a delivery (its courier)
         x-roles: [its-courier]
         description: Repeating the command returns 200 and changes nothing. The body is optional.
-        parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+        parameters: [{$ref: '#/components/parameters/IdempotencyKey'}, {$ref: '#/components/parameters/Tap'}]
         requestBody:
           content: {application/json: {schema: {$ref: '#/components/schemas/NoFields'}}}
         responses:
@@ -8625,6 +8836,7 @@ components:
         telephone: {anyOf: [{$ref: '#/components/schemas/OrderRequest'}, {type: 'null'}]}
         at: {type: [string, 'null'], format: date-time,
           description: 'When staff took the order. If it is absent, in the future or over 31 days ago, the order counts as taken now'}
+        finished: {type: [boolean, 'null'], description: 'True if staff have handed the order over or voided it since, so that no kitchen prints it'}
         charged:
           type: [object, 'null']
           additionalProperties: false
@@ -8960,6 +9172,14 @@ components:
         byTelephone: {const: true, description: Present if the restaurant entered the order for a telephone customer}
         atCounter: {const: true, description: Present if the restaurant entered the order for a customer at the counter or at a table}
         table: {type: string, description: The name of the order's table}
+        takenOffline:
+          description: Present if a device has sent the order late. It may have been cooked already
+          type: object
+          additionalProperties: false
+          required: [finished]
+          properties:
+            tablet: {type: string, description: "The paired tablet's name"}
+            finished: {type: boolean, description: 'Whether staff had handed it over or voided it by then. That command follows'}
         checkId:
           description: Present if something in the order is for adults only. Whoever hands it over must check the customer's ID
           type: object
@@ -9412,6 +9632,8 @@ components:
         cashInTillPence: {type: integer,
           description: 'Cash that was collected at the counter or handed in by drivers, less refunds in cash, plus `till.movedPence`. It
             excludes AT_DOOR and any float'}
+        lateCashPence: {type: integer, description: 'The part of `cashInTillPence` that puts cash which arrived after a cash-up into the till of its
+          own day, and takes it out of the day with its adjustment. Absent if it is 0'}
         till:
           type: object
           additionalProperties: false
@@ -9429,10 +9651,25 @@ components:
                 additionalProperties: false
                 required: [kind, at, pence]
                 properties:
-                  kind: {enum: [CASH_MOVED, VOID, CROSSED_AMENDMENT, METHOD_NOT_STATED, UNPAID, OVERPAID, OTHER_PRICE, OFF_MENU, MISSING_SALES],
+                  kind: {enum: [CASH_MOVED, VOID, CROSSED_AMENDMENT, METHOD_NOT_STATED, UNPAID, OVERPAID, OTHER_PRICE, OFF_MENU, MISSING_SALES,
+                    PAYMENT_REPLACED, OTHER_TAX, OTHER_ROUNDING, OTHER_DAY, AFTER_CASH_UP, VOID_AFTER_CASH_UP, VOID_REFUSED, SECOND_HAND_OVER],
                     description: 'From METHOD_NOT_STATED on, they need feature level 10, and name an order of the period that is in that state now.
                       OTHER_PRICE has what a device charged beyond the menu, and OFF_MENU the price of its lines that the menu lacks.
-                      MISSING_SALES names the sale after a gap in the numbers of a device'}
+                      MISSING_SALES names the sale after a gap in the numbers of a device. The kinds after it need feature level 11, and rule T6 in
+                      protocol.md explains them'}
+                  discrepancy:
+                    description: Present if a manager can settle the item. It is then listed on the day on which it arrived
+                    type: object
+                    additionalProperties: false
+                    required: [id, tappedAt, settled]
+                    properties:
+                      id: {$ref: '#/components/schemas/Id'}
+                      tablet: {type: string, description: "The paired tablet's name"}
+                      tappedAt: {$ref: '#/components/schemas/Time'}
+                      settled: {type: boolean}
+                      first: {$ref: '#/components/schemas/DoorPayments', description: 'Of a second hand-over, what was recorded before'}
+                      second: {$ref: '#/components/schemas/DoorPayments'}
+                      happened: {$ref: '#/components/schemas/Ruling'}
                   count: {type: integer, description: How many sales are missing}
                   at: {$ref: '#/components/schemas/Time'}
                   pence: {type: integer, description: "The cash that was moved, the sum that was given back, or the added dishes' price"}
@@ -9700,6 +9937,109 @@ components:
         payment: {enum: [CASH, CARD_AT_DOOR, AT_DOOR, ONLINE],
           description: 'The payment that it returns. A request that spans several payments makes one refund for each. Needs feature level 10'}
         method: {enum: [CASH, CARD_AT_DOOR, AT_DOOR, ONLINE], description: 'How the money goes back; AT_DOOR if nobody has said. Needs feature level 10'}
+    DoorPayments:
+      type: array
+      items:
+        type: object
+        additionalProperties: false
+        required: [pence]
+        properties: {method: {enum: [CASH, CARD_AT_DOOR, null]}, pence: {type: integer}}
+    Ruling: {enum: [FIRST, SECOND, BOTH], description: Which of two hand-overs the customer has paid}
+    Settlement:
+      type: object
+      additionalProperties: false
+      properties:
+        happened: {anyOf: [{$ref: '#/components/schemas/Ruling'}, {type: 'null'}], description: 'Required for a second hand-over, and not allowed otherwise'}
+    TabletPairing:
+      type: object
+      additionalProperties: false
+      required: [name]
+      properties:
+        name: {type: string, minLength: 1, maxLength: 30}
+    TabletCredential:
+      type: object
+      additionalProperties: false
+      required: [id, name, restaurantId, session, pairedAt]
+      properties:
+        id: {$ref: '#/components/schemas/Id'}
+        name: {type: string}
+        restaurantId: {$ref: '#/components/schemas/Id'}
+        session: {type: string, description: 'For `Authorization: Bearer`'}
+        pairedAt: {$ref: '#/components/schemas/Time'}
+    Tablets:
+      type: object
+      additionalProperties: false
+      required: [items, people]
+      properties:
+        items:
+          type: array
+          items:
+            type: object
+            additionalProperties: false
+            required: [id, name, pairedAt, heardAt, completeAt, mayHoldMore]
+            properties:
+              id: {$ref: '#/components/schemas/Id'}
+              name: {type: string}
+              pairedAt: {$ref: '#/components/schemas/Time'}
+              heardAt: {$ref: '#/components/schemas/Time'}
+              completeAt: {$ref: '#/components/schemas/Time', description: When it last had nothing to send}
+              mayHoldMore: {type: boolean, description: 'Whether it has reported unsent taps, or has been silent for 45 seconds'}
+        people:
+          type: array
+          items:
+            type: object
+            additionalProperties: false
+            required: [name, manages, hasPin, canApprove, locked]
+            properties: {name: {type: string}, manages: {type: boolean}, hasPin: {type: boolean}, canApprove: {type: boolean}, locked: {type: boolean}}
+    TabletReport:
+      type: object
+      additionalProperties: false
+      required: [after, through, last, sales]
+      properties:
+        after: {type: integer, minimum: 0, maximum: 2147483647, description: The `through` of the last answer}
+        through: {type: integer, minimum: 0, maximum: 2147483647, description: All taps up to this number were answered}
+        last: {type: integer, minimum: 0, maximum: 2147483647, description: The number of the newest tap}
+        sales:
+          type: array
+          maxItems: 500
+          description: The counter sales and voids among the taps after `after`, up to `through`
+          items:
+            type: object
+            additionalProperties: false
+            required: [orderId, voided]
+            properties: {orderId: {$ref: '#/components/schemas/Id'}, voided: {type: boolean}}
+    TabletReportAnswer:
+      type: object
+      additionalProperties: false
+      required: [through, missing, now, people]
+      properties:
+        through: {type: integer, description: How far the cluster has stored that it has the log}
+        missing: {type: array, items: {$ref: '#/components/schemas/Id'}, description: 'The reported orders that the cluster lacks, or has without their void'}
+        now: {$ref: '#/components/schemas/Time'}
+        people: {type: array, items: {$ref: '#/components/schemas/TabletPerson'}}
+    TabletPerson:
+      type: object
+      additionalProperties: false
+      required: [id, name, manages, canApprove, locked]
+      properties:
+        id: {$ref: '#/components/schemas/Id'}
+        name: {type: string}
+        manages: {type: boolean, description: True for the owner and for managers}
+        pinCheck: {type: integer, description: 'A number from 0 to 999 that follows from the PIN, as rule T3 in protocol.md says. Absent without a PIN'}
+        canApprove: {type: boolean, description: Whether the PIN can allow a refund or a correction}
+        locked: {type: boolean}
+    PinChoice:
+      type: object
+      additionalProperties: false
+      required: [pin]
+      properties:
+        pin: {type: string, pattern: '^[0-9]{4,12}$', description: 'Not one repeated digit, and not a run such as 1234'}
+    PinSaved:
+      type: object
+      additionalProperties: false
+      required: [longEnoughToApprove]
+      properties:
+        longEnoughToApprove: {type: boolean, description: Whether it has the six digits that a manager needs for a refund or a correction}
     RecordedPayments:
       type: array
       maxItems: 20
@@ -10362,7 +10702,7 @@ components:
     DeedKind:
       enum: [COURIER_APPROVED, APPROVAL_WITHDRAWN, REFUND, REFUND_REPAID, DAY_CASHED_UP, ORDER_CANCELLED, ORDER_SHORTENED, RESET_LINK, INVITATION,
         INVITATION_WITHDRAWN, ACCOUNT_CREATED, ACCOUNT_DELETED, RESTAURANT_GIVEN, OWNER_REMOVED, SETTINGS, EXPORT, ERASURE, RETENTION,
-        KIT_DOWNLOADED, KIT_REVOKED, PAYMENTS_CORRECTED, SALE_VOIDED, CUSTOMERS_DOWNLOADED]
+        KIT_DOWNLOADED, KIT_REVOKED, PAYMENTS_CORRECTED, SALE_VOIDED, CUSTOMERS_DOWNLOADED, TABLET_PAIRED, TABLET_REMOVED]
       description: ORDER_CANCELLED and ORDER_SHORTENED are an operator's corrections of a completed order
     NamedInRecord:
       type: object
@@ -10402,6 +10742,7 @@ components:
           properties:
             pence: {$ref: '#/components/schemas/Pence'}
             refundId: {$ref: '#/components/schemas/Id'}
+            tabletId: {$ref: '#/components/schemas/Id'}
             lines: {type: array, maxItems: 50, items: {type: object}, description: The remaining `quantity` of each `line`}
             role: {$ref: '#/components/schemas/Role'}
             job: {$ref: '#/components/schemas/Job'}
@@ -11555,6 +11896,7 @@ components:
         retryable: {type: boolean, description: 'Whether the same request can succeed later'}
         pointer: {type: string, description: 'JSON Pointer (RFC 6901) to the field that is not valid'}
         suggestion: {type: string, description: 'The postcode that was probably meant'}
+        tabletRemoved: {const: true, description: Present if the session is that of a tablet which a manager has removed}
         watch: {type: string, description: The value of the parameter `watch` that was refused}
         orderStatus: {$ref: '#/components/schemas/Status', description: 'The current status of the order'}
         issues: {type: array, minItems: 1, items: {$ref: '#/components/schemas/QuoteIssue'}}
@@ -11581,7 +11923,7 @@ components:
     ProblemCode:
       enum: [CHAOS_OFF, REPLICA_UNKNOWN, BAD_REQUEST, MALFORMED_JSON, UNKNOWN_FIELD, FIELD_INVALID, PARAMETER_INVALID, IDEMPOTENCY_KEY_REQUIRED,
         IDEMPOTENCY_KEY_INVALID, GUEST_INVALID, TOKEN_INVALID, TOKEN_EXPIRED, TOKEN_DATA_LOST, CREDENTIAL_REQUIRED, SESSION_INVALID, SESSION_EXPIRED,
-        LOGIN_REQUIRED, NOT_ALLOWED, NOT_FOUND, RESTAURANT_UNKNOWN, POSTCODE_UNKNOWN, ORDER_UNKNOWN, ITEM_UNKNOWN,
+        LOGIN_REQUIRED, NOT_ALLOWED, NOT_FOUND, RESTAURANT_UNKNOWN, POSTCODE_UNKNOWN, ORDER_UNKNOWN, ITEM_UNKNOWN, DISCREPANCY_UNKNOWN,
         METHOD_NOT_ALLOWED, REQUEST_TIMEOUT, PRICE_CHANGED, TOO_LATE_TO_CANCEL, ILLEGAL_MOVE, NOT_COMPLETED, NAME_TAKEN, CLAIM_LOST,
         PAYMENT_METHOD_REFUSED, REFUND_TOO_LARGE, REFUND_CONFLICT, ORDER_CHANGED, ALREADY_CASHED_UP, DAY_CLOSED, REFUND_UNKNOWN, SIGNATURE_INVALID, PHOTO_REFUSED, TOO_MANY_PHOTOS,
         SOLD_OUT, QUARTER_FULL, VOUCHER_USED_UP, VOUCHER_TAKEN, VOUCHER_UNKNOWN, VOUCHERS_FULL, OFFER_UNKNOWN, OFFERS_FULL, REVIEW_UNKNOWN,

@@ -46,7 +46,7 @@ export async function compareBaskets(restaurantId, count) {
       continue;
     }
     // Offline, staff type in the fees of a delivery.
-    const listed = addUp(lines.map(line => described(line, menu, kitchenNamesIn(ofStaff))), service, service === 'DELIVERY' ? quote.deliveryFeePence + quote.serviceFeePence : 0);
+    const listed = addUp(lines.map(line => described(line, menu, kitchenNamesIn(ofStaff))), service, quote.deliveryFeePence, (await get('/v1/settings')).serviceFee);
     const own = settings.added ? withTax(listed, lines, {menu, settings}, {service, table}) : listed;
     /** @type {(prices: any) => unknown[]} */
     const amounts = prices => [prices.totalPence, prices.addedTax, ...prices.lines.map((/** @type {any} */ line) => line.unitPricePence)];

@@ -72,6 +72,7 @@ class Schedule extends SeededTime {
         await pause(1_500);
         return state === 'on';
       },
+      mayRead: () => true,
       isGone: other => this.gone.has(other),
       now: () => this.now,
       changed: () => {},

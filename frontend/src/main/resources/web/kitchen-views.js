@@ -22,6 +22,7 @@ export {termsView} from './restaurants/kitchen-terms.js';
 export {vatView} from './restaurants/kitchen-vat.js';
 export {shopView} from './shops/kitchen-shop.js';
 export {movingView, toChecklist} from './shops/moving.js';
+export {tabletsView} from './tablets/tablets-view.js';
 export {historyView} from './takings/history.js';
 export {moneyView} from './takings/money.js';
 export {webhooksView} from './webhooks/webhooks.js';

@@ -13,13 +13,16 @@ import {printerWarning} from './orders/kitchen-printer-warning.js';
 import {watch} from './orders/kitchen-watch.js';
 import {staffOrderView} from './orders/staff-order.js';
 import {withCases, withCasesNotice} from './payments/kitchen-cases.js';
+import {pinPanel} from './pins/set-pin.js';
+import {signInButton} from './pins/sign-in.js';
 import {printerView} from './printing/printer-view.js';
 import {openingForm, openView, profileView} from './restaurants/kitchen-profile.js';
-import {account, onSession, Problem} from './shared/api.js';
+import {account, actsAsTablet, onSession, Problem, tablet} from './shared/api.js';
 import {startBanner} from './shared/banner.js';
 import {getOrCopy} from './shared/copies.js';
 import {speakToTheKitchen} from './shared/dish-facts.js';
 import {button, field, h, notice, submitted} from './shared/dom.js';
+import {isAvailable} from './shared/features.js';
 import {isOffline} from './shared/frontends.js';
 import {region, t, tParts} from './shared/i18n.js';
 import {openingOf} from './shared/opening.js';
@@ -27,6 +30,7 @@ import {runsOneRestaurant, showPlaces} from './shared/places.js';
 import {askRights, drivesFor, jobAt, kitchens, knowRights, may, onRights} from './shared/rights.js';
 import {address, go, loaded, place, start} from './shared/router.js';
 import {tax, TAX_TITLE} from './shared/tax-name.js';
+import {startReporting, unpairedNotice} from './tablets/reporting.js';
 import {moveCash} from './takings/till.js';
 
 const main = document.getElementById('main');
@@ -68,6 +72,7 @@ const VIEWS = new Map([
   ['hours', {place: 'Settings', tab: t('Hours'), needs: 'COOK', show: allHours}],
   ['terms', {place: 'Settings', tab: t('Delivery'), needs: 'MANAGE', show: async context => (await views()).termsView(context, (await views()).driversChoice(context))}],
   ['printer', {place: 'Settings', tab: t('Printer'), needs: 'COOK', show: printerView}],
+  ['tablets', {place: 'Settings', tab: t('Tablets'), needs: 'MANAGE', show: later('tabletsView')}],
   ['shop', {place: 'Settings', tab: t('Shop'), needs: 'MANAGE', show: later('shopView')}],
   ['moving', {partOf: 'shop', needs: 'MANAGE', show: later('movingView')}],
   ['profile', {place: 'Settings', tab: t('Profile'), needs: 'MANAGE', show: profileView}],
@@ -85,20 +90,36 @@ async function startView({name, again, leaving}) {
   const me = account();
   if (!me) {
     return [
-      h('h1', {}, t('Kitchen')),
+      h('h1', {}, t('Kitchen')), unpairedNotice(),
       h('p', {class: 'soft'}, t('To create an account, owners need an invitation link from the operator, and staff need one from the owner.')),
       loginForm({canSignUp: false, done: name === 'account' ? () => go('#/') : again}),
     ];
   }
+  if (actsAsTablet()) {
+    return tabletView(name);
+  }
   await askRights();
   const all = (await Promise.all(kitchens().map(known))).filter(Boolean);
-  const isOnlyOne = all.length === 1 && await runsOneRestaurant();
+  const isOnlyOne = all.length === 1 && (tablet() !== null || await runsOneRestaurant());
   if (isOnlyOne && name === '' && !leaving.aborted) {
     go(address('inbox', all[0].id), {replace: true});
     return null;
   }
   return [h('h1', {}, t('Kitchen')), whoIsIn(again), all.length > 0 ? restaurants(all) : none(me, again),
+    all.length > 0 && isAvailable('tablets') && pinPanel(all.some(({id}) => may('MANAGE', id))),
     me.role === 'OPERATOR' && (isOnlyOne ? h('p', {}, toOffice()) : [h('h2', {}, t('Operator access')), byId()])];
+}
+
+/** A manager can log in on a paired tablet, for what a cook may not do. */
+function tabletView(name) {
+  const orders = address('inbox', tablet().restaurantId);
+  if (name === '') {
+    go(orders, {replace: true});
+    return null;
+  }
+  return [h('h1', {}, t('Kitchen')), h('p', {}, tParts('This device is paired as {{name}}.', {name: h('strong', {}, h('bdi', {}, tablet().name))}), ' ', h('a', {href: orders}, t('View orders'))),
+    h('p', {class: 'soft'}, t('Log in to choose your PIN, or to manage the restaurant. When you log out, the tablet goes on by itself.')),
+    loginForm({canSignUp: false, done: () => go(address('account'))})];
 }
 
 const toOffice = () => h('a', {href: '/office'}, t('Go to the office'));
@@ -183,6 +204,9 @@ const permitted = ({needs, show}) => loggedIn(async context => {
 });
 
 function notPermitted({id, hasWorked}, {again}) {
+  if (actsAsTablet()) {
+    return tabletView('account');
+  }
   if (may('COOK', id)) {
     return [h('h1', {}, t('You do not have access to this page')),
       notice('warn', h('p', {}, t('Your role is {{role}}. Ask the owner if you need access.', {role: JOBS[jobAt(id)]}))),
@@ -217,6 +241,8 @@ links();
 startAlarm(document.getElementById('alarms'));
 startAccepting();
 startPrinting();
+startReporting();
+document.getElementById('account-link').before(signInButton());
 // At the bottom, where it moves no card and stays in sight.
 document.querySelector('.foot').prepend(printerWarning());
 startBanner(document.getElementById('banner'));

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** A program from the tests' resources, in a folder with the packages that it needs from npm. */
 record NodeProgram(Path folder, String script) {
@@ -33,15 +34,23 @@ record NodeProgram(Path folder, String script) {
     Path sources = Path.of("../frontend/src/main/resources/web", name);
     for (String file : scripts) {
       Files.writeString(
-          folder.resolve(file), change.apply(Files.readString(sources.resolve(file))));
+          folder.resolve(Path.of(file).getFileName()),
+          beside(change.apply(Files.readString(sources.resolve(file)))));
     }
     Path resources = Path.of("src/test/resources");
     Files.copy(resources.resolve("seeded-time.js"), folder.resolve("seeded-time.js"));
     Files.writeString(folder.resolve("package.json"), "{\"type\": \"module\"}");
-    String schedules = Files.readString(resources.resolve(name).resolve("schedules.js"));
-    Files.writeString(
-        folder.resolve("schedules.js"), schedules.replaceAll("from '[^']*/", "from './"));
+    try (Stream<Path> files = Files.list(resources.resolve(name))) {
+      for (Path file : files.toList()) {
+        Files.writeString(folder.resolve(file.getFileName()), beside(Files.readString(file)));
+      }
+    }
     return new NodeProgram(folder, "schedules.js");
+  }
+
+  /** All copies are in one folder. */
+  private static String beside(String script) {
+    return script.replaceAll("from '[^']*/", "from './");
   }
 
   /** Returns what it has printed. */

@@ -3,6 +3,7 @@ package grapevine.browser;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import grapevine.client.endtoend.RunningCluster;
+import grapevine.common.release.FeatureLevel;
 import java.nio.file.Path;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -31,7 +32,11 @@ class OfflineEveningTest {
   static Stream<Arguments> evenings() {
     return LongStream.rangeClosed(1, EVENINGS)
         .boxed()
-        .flatMap(seed -> Stream.of(Arguments.of(2 * seed, 10), Arguments.of(2 * seed + 1, 9)));
+        .flatMap(
+            seed ->
+                Stream.of(
+                    Arguments.of(2 * seed, FeatureLevel.KNOWN),
+                    Arguments.of(2 * seed + 1, FeatureLevel.KNOWN - 1)));
   }
 
   @ParameterizedTest
@@ -60,7 +65,7 @@ class OfflineEveningTest {
   @ParameterizedTest(name = "{0}")
   @MethodSource("bugs")
   void a_planted_bug_is_caught(String name, String script) {
-    assertThatThrownBy(() -> play(2, 10, script))
+    assertThatThrownBy(() -> play(2, FeatureLevel.KNOWN, script))
         .satisfies(caught -> System.out.printf("%s: %s%n", name, caught.getMessage()));
   }
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 @NullMarked
 class OfflinePageTest {
   /** All that this page keeps on the device, as text. */
-  private static final String STORED =
+  static final String STORED =
       """
       const all = async ({name}) => {
         const done = request => new Promise(end => (request.onsuccess = () => end(request.result)));
@@ -281,6 +281,25 @@ class OfflinePageTest {
     awaitStatus(order, "PREPARING");
     browser.awaitText("#to-cook", "7 × Frites");
     assertThat(stored()).doesNotContain("grapevine.pressed", "grapevine.caller-sent");
+  }
+
+  @Test
+  void an_account_of_no_restaurant_cannot_open_unsent_orders() {
+    Workers.account(shop.home, "Stranger", "CUSTOMER");
+    browser.run(
+        "const real = fetch; window.fetch = (url, init) => String(url).endsWith('/v1/device-orders') ? Promise.reject(new Error()) : real(url, init);");
+    sell();
+    browser.run("location.hash = '#/'");
+    browser.click("//button[.='Log out']", "//dialog//button[.='Log out']");
+
+    browser.type("input[name=name]", "Stranger");
+    browser.type("input[name=password]", Workers.PASSWORD);
+    browser.click("form.login button.main");
+    browser.awaitText(".who", "Stranger");
+    browser.click("#unsent .unsent-count");
+
+    browser.find("[data-unsent]");
+    assertThat(browser.count("[data-unsent] [data-do=open]")).isZero();
   }
 
   private String accepted() {

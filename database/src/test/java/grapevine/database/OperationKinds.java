@@ -190,6 +190,7 @@ final class OperationKinds {
     MailKinds.addTo(all);
     ErasureKinds.addTo(all);
     ProviderKinds.addTo(all);
+    TabletKinds.addTo(all);
     return all;
   }
 
@@ -297,7 +298,11 @@ final class OperationKinds {
 
   private static Operation setStock(Universe some) {
     Integer portions = some.chance(0.2) ? null : Integer.valueOf(some.below(5));
-    return new SetStock(some.pick(Universe.RESTAURANTS), some.pick(Universe.ITEMS), portions);
+    return new SetStock(
+        some.pick(Universe.RESTAURANTS),
+        some.pick(Universe.ITEMS),
+        portions,
+        some.chance(0.5) ? Long.valueOf(some.millis()) : null);
   }
 
   private static Operation message(Universe some) {

@@ -264,7 +264,8 @@ final class PaymentKinds {
         voids ? "a0" : null,
         voids ? some.text() : null,
         some.millis(),
-        some.chance(0.5) ? null : new Postings(version, seen(some), List.of(entry)));
+        some.chance(0.5) ? null : new Postings(version, seen(some), List.of(entry)),
+        voids && some.chance(0.3) ? true : null);
   }
 
   private static Operation correction(Universe some, CallId call) {

@@ -32,6 +32,8 @@ import grapevine.ordering.restaurants.RestaurantSort;
 import grapevine.ordering.reviews.GetReview;
 import grapevine.ordering.reviews.ListReviews;
 import grapevine.ordering.shops.ShopQuery;
+import grapevine.ordering.tablets.TabletQuery;
+import grapevine.ordering.tablets.TabletReport;
 import grapevine.ordering.takings.GetReceipt;
 import grapevine.ordering.takings.GetTakings;
 import grapevine.ordering.takings.LedgerQuery;
@@ -63,6 +65,8 @@ final class SampleQueries {
     Universe.CALLS.forEach(call -> all.add(new GetReceipt(Universe.orderId(call), OPERATOR, null)));
     all.add(new LedgerQuery.GetCreditNotes(Universe.orderId(PaymentKinds.PAID), OPERATOR));
     all.add(new OrderQuery.GetQuote(basket(), Universe.NOW));
+    all.add(new OrderQuery.GetEarlierQuote(new OrderQuery.GetQuote(basket(), Universe.NOW)));
+    all.add(new OrderQuery.GetOfferUses(Universe.orderId(PaymentKinds.PAID)));
     Universe.ACCOUNTS.forEach(account -> addOfAccount(account, all));
     for (String name : Universe.NAMES) {
       all.add(new AccountQuery.FindAccount(name));
@@ -180,6 +184,17 @@ final class SampleQueries {
           new LedgerQuery.ListLedgerEntries(
               restaurant, OPERATOR, today, 1, LIMIT, null, Universe.NOW));
       all.add(new LedgerQuery.GetCashOwed(restaurant, OPERATOR, Universe.NOW));
+      all.add(new LedgerQuery.GetCashUpTime(restaurant, Universe.NOW));
+      all.add(
+          new LedgerQuery.PrepareSettlement(
+              restaurant, Hash128.of(Universe.CALLS.get(0)), null, Universe.NOW));
+      all.add(new TabletQuery.GetTablets(restaurant));
+      all.add(
+          new TabletQuery.FindMissingSales(
+              restaurant,
+              Universe.CALLS.stream()
+                  .map(call -> new TabletReport.Sale(Universe.orderId(call), false))
+                  .toList()));
       all.add(new LedgerQuery.PrepareCashUp(restaurant, OPERATOR, today, Universe.NOW));
     }
     all.add(new DeliveryQuery.ListOffers(restaurant, LIMIT, null, Universe.NOW));

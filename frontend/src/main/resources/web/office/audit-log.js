@@ -51,6 +51,8 @@ const KINDS = {
   ERASURE: [t('Erasures'), (who, {account, order}) => account ? tParts('{{who}} asked to erase the data of {{person}}.', {who, person: person(account)})
     : order ? tParts('{{who}} asked to erase the data of the customer of {{order}}.', {who, order: orderLink(order)})
       : tParts('{{who}} asked to erase the data of several orders.', {who})],
+  TABLET_PAIRED: [t('Tablets paired'), (who, {restaurant}) => tParts('{{who}} paired a tablet with {{restaurant}}.', {who, restaurant: place(restaurant)})],
+  TABLET_REMOVED: [t('Tablets removed'), (who, {restaurant}) => tParts('{{who}} removed a tablet of {{restaurant}}.', {who, restaurant: place(restaurant)})],
   KIT_DOWNLOADED: [t('Emergency kits downloaded'), who => tParts('{{who}} downloaded the emergency kit.', {who})],
   KIT_REVOKED: [t('Emergency kits revoked'), who => tParts('{{who}} revoked the emergency kit.', {who})],
   RETENTION: [t('Retention clean-ups'), (who, {details}) =>

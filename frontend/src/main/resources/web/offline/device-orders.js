@@ -2,13 +2,16 @@
 // Puts a sale or a telephone order into the queue, with the prices that were charged and the order as the board shows it meanwhile.
 
 import {inCash} from '../payments/in-person.js';
-import {account, newKey, post} from '../shared/api.js';
+import {authorId} from '../pins/author.js';
+import {newKey, post} from '../shared/api.js';
 import {isAvailable} from '../shared/features.js';
 import {t} from '../shared/i18n.js';
 import {today} from '../shared/opening.js';
+import {EMPTY_LOG, numbered} from './log-rules.js';
 import {identityOf} from './order-id.js';
 import {nextNumber, PLACE, released, UNSENT_ORDERS_MAX} from './queue-rules.js';
-import {added, answered, changeLane, database, keyOfLane, lanes, loaded, sendUnstored, tapOf, undo} from './queue.js';
+import {added, answered, changeLane, database, lanes, loaded, sendUnstored, stamped, tabletAt, tapOf, undo} from './queue.js';
+import {keyOfLane, LOG} from './tablet-log.js';
 
 /**
  * @typedef {Api<'Order'>} Order
@@ -77,15 +80,16 @@ export async function takeCheckedOrder(entry) {
 /** @type {(entry: Entry, holdMillis: number) => Promise<{order: Order, key: string}>} */
 async function store(entry, holdMillis) {
   const {restaurant, request, isInPerson, prices, cashStepPence, basketId} = entry;
-  const tap = tapOf(PLACE, {[isInPerson ? 'counter' : 'telephone']: request, charged: {...chargedOf(prices), cashStepPence}}, holdMillis);
-  const order = orderOf(entry, identityOf(restaurant.id, tap.key), tap.at);
+  const tap = stamped(tapOf(PLACE, {[isInPerson ? 'counter' : 'telephone']: request, charged: {...chargedOf(prices), cashStepPence}}, holdMillis), restaurant.id);
+  const order = orderOf(entry, identityOf(restaurant.id, tap.key), tap.stamp?.at ?? tap.at);
   /** @type {(body: object) => Lane} */
   const laneWith = body => ({id: order.id, number: order.number, restaurantId: restaurant.id, order, taps: [{...tap, body}]});
   // Below that level the server keeps no numbers, so it would later miss the first ones.
-  const isNumbered = isInPerson && isAvailable('numberedSales');
-  await database.change([keyOfLane(order.id), `numbering ${restaurant.id}`, 'baskets', 'reserve'], ([, last, baskets = []]) => {
+  const isNumbered = isInPerson && !tabletAt(restaurant.id) && isAvailable('numberedSales');
+  await database.change([keyOfLane(order.id), LOG, `numbering ${restaurant.id}`, 'baskets', 'reserve'], ([, log = EMPTY_LOG, last, baskets = []]) => {
     const next = isNumbered ? nextNumber(last, today(tap.at), newKey()) : last;
-    return [laneWith({...tap.body, ...(isNumbered && {sequence: {device: next.device, number: next.number}})}), next, [...baskets, basketId].slice(-BASKETS_MAX), undefined];
+    const lane = laneWith({...tap.body, ...(isNumbered && {sequence: {device: next.device, number: next.number}})});
+    return [...numbered(lane, log), next, [...baskets, basketId].slice(-BASKETS_MAX), undefined];
   }).then(([lane]) => added(lane), () => sendUnstored(laneWith(tap.body)));
   return {order, key: tap.key};
 }
@@ -119,7 +123,7 @@ function orderOf({restaurant, request, isInPerson, prices, cashStepPence}, ident
     service, postcode, deliverTo, note, doorNote, wantedAt, table, placedAt: new Date(at).toISOString(), events: [],
     ...(isInPerson ? {atCounter: true} : {byTelephone: true}), payments, paid: isInPerson, toCollectPence: !isInPerson ? pence : handedOver ? collectedPence : 0,
     payment: {method: method ?? payments[0]?.method, refunds: [], ...(isInPerson && {collectedPence}),
-      door: {cashStepPence, ...(isInPerson && {soldBy: account()?.id, recorded: payments})}},
+      door: {cashStepPence, ...(isInPerson && {soldBy: authorId(), recorded: payments})}},
     balance: {duePence: isInPerson ? 0 : prices.totalPence, refundablePence: collectedPence, ways: []},
   }));
 }

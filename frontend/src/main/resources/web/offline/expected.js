@@ -24,9 +24,9 @@ export const movedTo = (order, status) => status && STEPS.includes(order.status)
 export const expected = (order, taps) => order.status === 'PLACED' ? order : taps.reduce(after, order);
 
 /** @type {(order: Order, tap: Tap) => Order} */
-function after(order, {command, body, by}) {
+function after(order, {command, body, by, stamp}) {
   if (command === 'hand-over') {
-    return {...order, courier: body.driver ?? by, courierName: body.driver, handedOver: true};
+    return {...order, courier: body.driver ?? stamp?.author ?? by, courierName: body.driver, handedOver: true};
   }
   const moved = movedTo(order, AFTER[command]);
   return command === 'void' ? {...moved, payments: [], paid: false, balance: order.balance && {...order.balance, refundablePence: 0}} : moved;

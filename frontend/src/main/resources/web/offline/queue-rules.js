@@ -13,6 +13,7 @@
  * @property {import('../payments/hand-over.js').Seen} [seen] only for a hand-over
  * @property {boolean} [isAnswered] whether somebody has chosen to send a hand-over as it was
  * @property {string} [path] only for an order that release 0.5.0 has left unsent
+ * @property {import('./clock-rules.js').Moment & {author?: string, number?: number}} [stamp] only if it is in a paired tablet's log
  * @property {string} [refusal] why the server has refused it. It then waits for a person
  *
  * @typedef {object} Lane
@@ -22,7 +23,7 @@
  * @property {Api<'Order'>} [order] only if it was taken on this device
  * @property {Tap[]} taps the oldest first
  *
- * @typedef {{accountId?: string, cooksAt: (restaurantId: string) => boolean}} Person who is logged in
+ * @typedef {{accountId?: string, cooksAt: (restaurantId: string) => boolean, sendsLogOf?: (restaurantId: string) => boolean}} Person who is logged in
  * @typedef {{message: string, code?: string, status?: number, isOpen?: boolean, retryable?: boolean}} Problem
  * @typedef {{device: string, day: string, number: number}} Numbering the last sale that this device has numbered
  */
@@ -63,14 +64,16 @@ export const undone = (lane, now) => having(lane, lane.taps.filter(tap => !isHel
 export const replaced = (lane, key, others) => having(lane, lane.taps.flatMap(tap => tap.key === key ? others : [tap]));
 
 /**
- * The tap to send now, if there is one. A driver's taps wait for that driver, and a kitchen's for anybody who works there.
+ * The tap to send now, if there is one. A driver's taps wait for that driver, and a kitchen's for anybody who works there. The log of
+ * a tablet that is no longer paired waits for a manager.
  *
  * @type {(lane: Lane, person: Person, now: number) => Tap | undefined}
  */
-export function nextIn(lane, {accountId, cooksAt}, now) {
+export function nextIn(lane, {accountId, cooksAt, sendsLogOf}, now) {
   const [tap] = waitingIn(lane);
   const lacksOrder = lane.taps.some(each => each.command === PLACE && each.refusal);
-  const maySend = tap && accountId !== undefined && (tap.by === accountId || (lane.restaurantId !== undefined && cooksAt(lane.restaurantId)));
+  const maySend = tap?.stamp ? sendsLogOf?.(lane.restaurantId ?? '')
+    : tap && accountId !== undefined && (tap.by === accountId || (lane.restaurantId !== undefined && cooksAt(lane.restaurantId)));
   return maySend && !lacksOrder && !isHeld(tap, now) ? tap : undefined;
 }
 
@@ -84,7 +87,7 @@ const movesMoney = ({command, body, seen}) => command === PLACE || command === '
  * @type {(tap: Tap, problem: Problem, person: Person) => 'retry' | 'keep' | 'drop'}
  */
 export function verdictOn(tap, {code, status, isOpen, retryable}, {accountId}) {
-  const needsAnotherLogin = status === 401 || (status === 403 && (tap.command === PLACE || tap.by !== accountId));
+  const needsAnotherLogin = status === 401 || (status === 403 && !tap.stamp && (tap.command === PLACE || tap.by !== accountId));
   // A front end of an earlier release does not know the path.
   const needsUpgrade = code === 'NOT_FOUND' || code === 'UPGRADE_UNDER_WAY';
   if (isOpen || retryable || needsAnotherLogin || needsUpgrade) {

@@ -3,13 +3,18 @@
 // shows it, and is sent exactly once, whatever happens to the page or the connection. This file connects TapQueue to the browser.
 
 import {askAgain, isOutdated} from '../payments/hand-over.js';
-import {account, get, newKey, onSession, post, Problem, wait} from '../shared/api.js';
+import {authorId, isOwnSale} from '../pins/author.js';
+import {account, get, newKey, onSession, post, Problem, tablet, wait} from '../shared/api.js';
 import {Database} from '../shared/database.js';
+import {isAvailable} from '../shared/features.js';
 import {isOffline, isSettledIn, onConnection} from '../shared/frontends.js';
 import {t} from '../shared/i18n.js';
-import {cooksAt} from '../shared/rights.js';
+import {cooksAt, may} from '../shared/rights.js';
 import {forget, onChange, read, write} from '../shared/store.js';
+import {now} from './clock.js';
 import {hasTurn, isHeld, isOverdue, PLACE, replaced, waitingIn} from './queue-rules.js';
+import {requestOf} from './requests.js';
+import {TabletLog} from './tablet-log.js';
 import {TapQueue} from './tap-queue.js';
 
 /**
@@ -17,19 +22,16 @@ import {TapQueue} from './tap-queue.js';
  * @typedef {import('./queue-rules.js').Tap} Tap
  * @typedef {import('./tap-queue.js').Outcome} Outcome
  * @typedef {import('../payments/hand-over.js').Seen} Seen
- * @typedef {Pick<Api<'Order'>, 'id' | 'number' | 'restaurantId'>} Named
+ * @typedef {Pick<Api<'Order'>, 'id' | 'number' | 'restaurantId' | 'payment'>} Named
  * @typedef {(id: string, outcome: Outcome) => void} Listener
  */
 
 const AGAIN_MILLIS = 3_000;
 const LOOK_MILLIS = 200;
 const TRY_MILLIS = 8_000;
-/** A device with a slightly wrong clock should not decide when a sale counts. */
-const FRESH_MILLIS = 10_000;
-const LANE = 'order ';
 
 export const database = new Database('grapevine-queue', 'strict');
-export const keyOfLane = (/** @type {string} */ id) => LANE + id;
+export const log = new TabletLog(database);
 
 const tab = newKey();
 /** @type {Set<Listener>} */
@@ -42,12 +44,12 @@ let pausing = new AbortController();
 
 const queue = new TapQueue({
   storage: {
-    all: () => database.all(LANE),
-    get: id => database.get(keyOfLane(id)),
-    change: async (id, change) => stored((await database.change([keyOfLane(id)], ([lane]) => [change(lane)]))[0]),
+    all: () => log.all(),
+    get: id => log.get(id),
+    change: async (id, change, answered) => stored(await log.change(id, change, answered)),
   },
   send,
-  person: () => ({accountId: account()?.id, cooksAt}),
+  person: () => ({accountId: account()?.id, cooksAt, sendsLogOf: id => tabletAt(id) !== null || may('MANAGE', id)}),
   takeTurn: () => hasTurn(read('sender'), tab, Date.now()) && takeTurn(),
   now: () => Date.now(),
   pause: () => wait(AGAIN_MILLIS, pausing.signal),
@@ -58,6 +60,9 @@ const queue = new TapQueue({
     return awaited.has(tap.key);
   },
 });
+
+/** @param {string} [restaurantId] */
+export const tabletAt = restaurantId => tablet()?.restaurantId === restaurantId ? tablet() : null;
 
 /** @type {<T>(value: T) => T} Tells the other tabs. */
 function stored(value) {
@@ -102,16 +107,22 @@ export function isStalled(id) {
 /** @type {(command: string, body: object, holdMillis?: number) => Tap} */
 export const tapOf = (command, body, holdMillis = 0) => ({key: newKey(), command, body, by: account()?.id, at: Date.now(), heldUntil: Date.now() + holdMillis});
 
+/** @type {(tap: Tap, restaurantId: string) => Tap} On a paired tablet, a tap has its author and its time. */
+export const stamped = (tap, restaurantId) => tabletAt(restaurantId) ? {...tap, stamp: {author: authorId(), ...now()}} : tap;
+
 /**
  * Returns when the tap is stored. It is sent when its hold ends and there is a connection.
  *
  * @param {Named} order
  * @param {Tap} tap
  */
-export async function press({id, number, restaurantId}, tap) {
+export async function press(order, tap) {
   takeTurn();
+  const {id, number, restaurantId} = order;
   const head = {id, number, restaurantId};
-  await queue.add(head, tap).catch(() => sendUnstored({...head, taps: [tap]}));
+  // Only a manager's own login can void another person's sale without a PIN.
+  const made = tap.command === 'void' && !isOwnSale(order) ? tap : stamped(tap, restaurantId);
+  await queue.add(head, made).catch(() => sendUnstored({...head, taps: [made]}));
 }
 
 /** @type {(lane: Lane) => Promise<void>} If the storage fails, only the server can keep the tap. Throws if that fails too. */
@@ -158,27 +169,23 @@ export const changeLane = (id, change) => queue.change(id, change);
 /** @type {(id: string, key: string, answer: Api<'Order'>) => Promise<void>} For a tap that the caller has sent itself. */
 export function answered(id, key, answer) {
   tell(id, {answer});
-  return queue.change(id, lane => replaced(lane, key, []));
+  return queue.change(id, lane => replaced(lane, key, []), key);
 }
 
 /** @type {(lane: Lane, tap: Tap) => Promise<{answer?: Api<'Order'>, instead?: Tap[]}>} */
-async function send({id, order}, tap) {
+async function send(lane, tap) {
   const {command, body, key, seen} = tap;
-  const options = {key, patience: 0, millis: TRY_MILLIS};
-  if (command === PLACE) {
-    const at = !tap.path && Math.abs(Date.now() - tap.at) > FRESH_MILLIS && {at: new Date(tap.at).toISOString()};
-    return {answer: await post(tap.path ?? '/v1/device-orders', {...body, ...at}, options)};
-  }
-  const path = `/v1/orders/${encodeURIComponent(id)}`;
   // Nobody can be asked on a hidden page, and nobody else has seen an order of this device yet.
-  const now = seen && !tap.isAnswered && !order && !document.hidden && await orderAt(path);
-  if (now && isOutdated({body, seen}, now)) {
+  const newest = seen && !tap.isAnswered && !lane.order && !document.hidden && await orderAt(`/v1/orders/${encodeURIComponent(lane.id)}`);
+  if (newest && isOutdated({body, seen}, newest)) {
     const before = {body, seen};
-    const chosen = await askAgain(before, now);
+    const chosen = await askAgain(before, newest);
     // An earlier try may have arrived, so another body needs another key.
     return {instead: chosen ? [chosen === before ? {...tap, isAnswered: true} : {...tap, ...chosen, key: newKey()}] : []};
   }
-  return {answer: await post(`${path}/${command}`, body, {...options, keepalive: true})};
+  const request = requestOf(lane, tap, {wall: Date.now(), now, knowsLateOrders: isAvailable('lateOrders')});
+  const asTablet = tap.stamp && tabletAt(lane.restaurantId);
+  return {answer: await post(request.path, request.body, {key, patience: 0, millis: TRY_MILLIS, keepalive: command !== PLACE, asTablet, tap: request.tap})};
 }
 
 /**

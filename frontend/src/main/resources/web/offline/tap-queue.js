@@ -12,7 +12,8 @@ import {isHeld, nextIn, PLACE, released, replaced, undone, verdictOn, withTap} f
  *
  * @typedef {object} Ports
  * @property {{all: () => Promise<Lane[]>, get: (id: string) => Promise<Lane | undefined>,
- *   change: (id: string, change: (lane: Lane | undefined) => Lane | undefined) => Promise<Lane | undefined>}} storage change is atomic and durable
+ *   change: (id: string, change: (lane: Lane | undefined) => Lane | undefined, answered?: string) => Promise<Lane | undefined>}} storage
+ *   change is atomic and durable. It gets the key of a tap that leaves the lane because the server has it
  * @property {(lane: Lane, tap: Tap) => Promise<{answer?: Api<'Order'>, instead?: Tap[]}>} send throws a Problem
  * @property {() => import('./queue-rules.js').Person} person
  * @property {() => boolean} takeTurn whether this tab is the one that sends
@@ -76,9 +77,9 @@ export class TapQueue {
     return wasHeld;
   }
 
-  /** @type {(id: string, change: (lane: Lane) => Lane | undefined) => Promise<void>} */
-  async change(id, change) {
-    this.note(id, await this.#ports.storage.change(id, lane => lane && change(lane)));
+  /** @type {(id: string, change: (lane: Lane) => Lane | undefined, answered?: string) => Promise<void>} */
+  async change(id, change, answered) {
+    this.note(id, await this.#ports.storage.change(id, lane => lane && change(lane), answered));
   }
 
   /**
@@ -147,10 +148,12 @@ export class TapQueue {
     }
     /** @type {Tap[]} */
     let rest;
+    let answered;
     try {
       const {answer, instead = []} = await send(lane, tap);
       answer && ended(lane, tap, {answer});
       rest = instead;
+      answered = answer && tap.key;
     } catch (thrown) {
       const problem = /** @type {Problem} */ (thrown);
       const verdict = verdictOn(tap, problem, sender);
@@ -160,7 +163,7 @@ export class TapQueue {
       const isShown = ended(lane, tap, {problem});
       rest = verdict === 'keep' && !isShown ? [{...tap, refusal: problem.message}] : [];
     }
-    await this.change(id, stored => replaced(stored, tap.key, rest));
+    await this.change(id, stored => replaced(stored, tap.key, rest), answered);
     return null;
   }
 }

@@ -3,10 +3,11 @@
 
 import {takenAt} from '../payments/hand-over.js';
 import {paymentsText} from '../payments/in-person.js';
-import {account, onSession} from '../shared/api.js';
+import {account, onSession, tablet} from '../shared/api.js';
 import {button, choiceOf, confirmed, fill, h, notice, setText} from '../shared/dom.js';
 import {dishName, money, statusText, when} from '../shared/format.js';
 import {t} from '../shared/i18n.js';
+import {may, onRights} from '../shared/rights.js';
 import {withTaps} from './board-orders.js';
 import {AFTER} from './expected.js';
 import {PLACE, replaced, waitingIn} from './queue-rules.js';
@@ -23,6 +24,12 @@ const LISTED_MAX = 200;
 
 /** The orders of which something should have been sent by now. */
 const stalled = () => lanes().filter(lane => isStalled(lane.id));
+
+/** @type {(lane: Lane) => boolean} Any account can log in on this device, but only the restaurant's staff may see its customers. */
+const mayRead = lane => Boolean(account()) && (may('COOK', lane.restaurantId) || lane.taps.some(tap => tap.by === account().id));
+
+/** @type {(lane: Lane) => boolean} */
+const needsManager = lane => !tablet() && lane.taps.some(tap => tap.stamp) && !may('MANAGE', lane.restaurantId);
 
 /** Empty if all is sent. */
 const unsentText = () => stalled().length > 0 ? t('{{count}} orders not sent yet', {count: stalled().length}) : '';
@@ -41,7 +48,7 @@ export async function unsentWarning() {
 }
 
 export async function mayLogOut() {
-  const warning = await unsentWarning();
+  const warning = !tablet() && await unsentWarning();
   return !warning || confirmed(t('Log out?'), `${warning} ${t('They stay on this device, and are sent after the next login. Logging in needs a connection.')}`,
     t('Log out'), t('Stay logged in'), {noFirst: true});
 }
@@ -67,15 +74,15 @@ export function unsentCount(open, signal) {
  */
 export function unsentStrip(open, beside) {
   const count = unsentCount(open);
-  const logIn = h('span', {}, ' ', t('Log in to send them.'));
+  const logIn = h('span');
   const line = h('p', {id: 'unsent'}, count, logIn);
   const refusals = h('div', {id: 'refused-taps'});
   let shown = '';
   const draw = () => {
     line.hidden = !unsentText();
     count.disabled = !account();
-    logIn.hidden = Boolean(account());
-    const refused = account() ? lanes().flatMap(lane => lane.taps.filter(tap => tap.refusal).map(tap => ({lane, tap}))) : [];
+    fill(logIn, ' ', lanes().some(needsManager) ? t('The owner or a manager has to log in to send them.') : !account() && t('Log in to send them.'));
+    const refused = lanes().filter(mayRead).flatMap(lane => lane.taps.filter(tap => tap.refusal).map(tap => ({lane, tap})));
     if (shown !== refused.map(({tap}) => tap.key).join()) {
       shown = refused.map(({tap}) => tap.key).join();
       fill(refusals, refused.map(({lane, tap}) => refusal(lane, tap)));
@@ -83,6 +90,9 @@ export function unsentStrip(open, beside) {
   };
   onUnsent(draw);
   onSession(draw);
+  onRights(draw);
+  // The rights of a new login are known when its first view is.
+  window.addEventListener('hashchange', draw);
   return h('div', {}, h('div', {class: 'banner warn strip', role: 'status'}, beside, line), refusals);
 }
 
@@ -94,7 +104,7 @@ async function list(open) {
     h('p', {}, t('They are saved on this device, and are sent by themselves while this page is open.')),
     h('p', {class: 'actions'}, button(t('Back'), () => choose(null), {class: 'main'})),
     h('ul', {class: 'plain unsent'}, all.slice(0, LISTED_MAX).map(lane => {
-      const order = lane.order && withTaps(lane.order);
+      const order = mayRead(lane) && lane.order ? withTaps(lane.order) : undefined;
       const commands = waitingIn(lane).map(tap => tap.command);
       const status = order?.status ?? commands.map(command => AFTER[command]).filter(Boolean).pop();
       const state = commands.includes('accept') ? t('Not accepted yet.') : status && statusText(status);

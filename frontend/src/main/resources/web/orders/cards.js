@@ -2,6 +2,7 @@
 
 import {toCollect} from '../payments/due.js';
 import {askAtHandOver, askTip, handOverOf} from '../payments/hand-over.js';
+import {approval, hasAuthor} from '../pins/sign-in.js';
 import {mapLink} from '../places/map.js';
 import {account, get, newKey, post} from '../shared/api.js';
 import {call, lineFacts} from '../shared/dish-facts.js';
@@ -20,6 +21,8 @@ const MINUTE_MILLIS = 60_000;
 const EARLY_MILLIS = 90 * MINUTE_MILLIS;
 /** OrderTiming.ANSWER_MILLIS_MAX: a scheduled order is released this long before cooking has to start. */
 const ANSWER_MINUTES = 10;
+/** On a paired tablet, these need a manager's PIN. */
+const CORRECTIONS = ['payments', 'void'];
 
 /**
  * @param make (order) => {element, show(order)}
@@ -97,6 +100,10 @@ export function commander(id, said, done = undefined) {
   const open = new Map();
   const path = `/v1/orders/${encodeURIComponent(id)}`;
   return async (command, body = {}) => {
+    const allowed = CORRECTIONS.includes(command) ? await approval() : {};
+    if (!allowed) {
+      return false;
+    }
     const isMade = typeof body === 'function';
     const which = isMade ? command : command + JSON.stringify(body);
     open.has(which) || open.set(which, {key: newKey(), body: isMade ? body() : body});
@@ -104,7 +111,7 @@ export function commander(id, said, done = undefined) {
     const unknown = isOffline() ? t('This needs a connection. Try again when it is back: it will not be done twice.')
       : t('We could not confirm that this went through. Try again: it will not be done twice.');
     try {
-      const now = await post(`${path}/${command}`, sent.body, {key: sent.key, patience: isOffline() ? 0 : undefined});
+      const now = await post(`${path}/${command}`, sent.body, {...allowed, key: sent.key, patience: isOffline() ? 0 : undefined});
       open.delete(which);
       fill(said);
       done?.(now, command);
@@ -168,6 +175,16 @@ export const dishesIn = line => [line, ...line.parts ?? []];
 export function takenOff(order, describe = withChoices) {
   const gone = order.lines.flatMap(line => line.quantity === 0 ? [describe(line)] : (line.parts ?? []).filter(part => part.removed).map(part => typed(part.choice)));
   return gone.length > 0 ? t('Removed, do not pack: {{dishes}}', {dishes: [...new Set(gone)].join(', ')}) : null;
+}
+
+/** Only a server finds an allergy in a note, and none has seen an order that is not sent yet. */
+export const mayBeAllergic = order => order.mentionsAllergy ?? Boolean(order.note || order.doorNote || order.lines.some(line => line.note));
+
+/** Keeps the cook from cooking a late order again (T7). */
+export function lateText({takenOffline, placedAt}) {
+  const values = {name: typed(takenOffline?.tablet ?? ''), time: when(placedAt)};
+  return [takenOffline?.tablet ? t('Taken offline on {{name}} at {{time}}.', values) : takenOffline ? t('Taken offline at {{time}}.', values) : t('Taken at {{time}}.', values),
+    takenOffline?.finished ? t('It is finished: do not cook it.') : t('Check whether it is cooked already.')].join(' ');
 }
 
 /** The newest event with the order's status. */
@@ -284,7 +301,7 @@ export function completion(order, command, hasRoom = false) {
   const [name, plain, withId] = LAST_STEPS[order.service];
   const noId = order.checkId && idCheckForm(order, command);
   const after = question => async () => {
-    const handOver = await question(order);
+    const handOver = (toCollect(order) === 0 || await hasAuthor()) && await question(order);
     return handOver && command(name, handOver.body, handOver.seen);
   };
   const isDue = toCollect(order) > 0;

@@ -22,6 +22,7 @@ import {choicesText} from './basket-lines.js';
 import {sums} from './checkout.js';
 import {offersAfterRemoval} from './customer-offers.js';
 import {reorder} from './customer-orders.js';
+import {reenteredNotice} from './customer-reentered.js';
 import {waitingNotice} from './customer-waiting.js';
 import {justPlaced} from './placing.js';
 import {profileOf} from './shop-reads.js';
@@ -56,6 +57,7 @@ export async function orderView({argument: id, query, leaving, again}) {
   const state = h('div');
   const awaiting = awaitingPanel(first, {isNew: placed !== null, hasReturned, changed: order => show(order), leaving});
   const waiting = waitingNotice(phone, leaving);
+  const reentered = reenteredNotice(id, leaving);
   const basket = h('div');
   // Created once, so that it stays open while the order changes.
   const events = h('ul');
@@ -69,10 +71,11 @@ export async function orderView({argument: id, query, leaving, again}) {
   let lines = '';
   const show = now => {
     setText(status, statusOf(now));
-    fill(state, now.status !== 'AWAITING_PAYMENT' && [!endedUnpaid(now) && progressOf(now), trouble(now), paymentStatus(now)]);
+    fill(state, now.status !== 'AWAITING_PAYMENT' && [reentered.element, !endedUnpaid(now) && progressOf(now), trouble(now), paymentStatus(now)]);
     status.dataset.mood = isOver(now.status) && now.status !== 'COMPLETED' ? 'bad' : '';
     awaiting.show(now);
     waiting.show(now);
+    reentered.show(now);
     if (followUnpaid(now)) {
       fill(basket, notice('info', h('p', {}, t('The items are back in your basket.'), ' ', h('a', {href: address('checkout'), id: 'to-basket'}, t('Go to checkout')))));
     }

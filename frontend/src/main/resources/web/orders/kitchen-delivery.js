@@ -1,12 +1,14 @@
 // The kitchen's delivery actions: assigning one of its drivers, delivering the order itself, or unassigning the driver.
 
-import {account, get} from '../shared/api.js';
+import {authorId} from '../pins/author.js';
+import {getOrCopy} from '../shared/copies.js';
 import {answerOf, button, complaint, confirmed, fill, h} from '../shared/dom.js';
 import {typed} from '../shared/format.js';
 import {t} from '../shared/i18n.js';
 import {may} from '../shared/rights.js';
 import {address, progress} from '../shared/router.js';
 import {completion, deliverTo, isInHouse, stepOf, withReason} from './cards.js';
+import {counterPaths} from './kitchen-offline.js';
 
 const IN_KITCHEN = ['ACCEPTED', 'PREPARING', 'READY'];
 
@@ -35,7 +37,7 @@ function steps(order, command, isOpened) {
   const main = (label, name, work = () => command(name)) => button(label, work, {class: 'main', 'data-do': name});
   const quiet = (label, name, work) => button(label, work, {class: 'quiet', 'data-do': name});
   const hand = quiet(order.courier ? t('Change driver') : t('Assign driver'), 'hand-over', () => handOver(order, command));
-  const way = !isOpened && order.courier === account()?.id && (isOut || order.status === 'READY') && deliverTo(order);
+  const way = !isOpened && order.courier === authorId() && (isOut || order.status === 'READY') && deliverTo(order);
   if (isOut) {
     const failed = withReason(`fail-${isOpened ? 'opened-' : ''}${order.id}`, t('Could not deliver'), t('What went wrong?'), reason => command('fail', {reason}));
     const done = completion(order, command, isOpened);
@@ -73,7 +75,7 @@ async function chosenDriver(order) {
   const dialog = h('dialog', {'aria-labelledby': 'who-drives'}, h('h2', {id: 'who-drives'}, t('Who is delivering {{number}}?', {number: order.number})), drivers,
     h('p', {class: 'actions'}, choice(t('Me'), {}, {'data-do': 'myself'}), choice(t('Back'), null, {class: 'quiet'})));
   // Asked each time, because somebody may have joined a minute ago.
-  get(`/v1/restaurants/${encodeURIComponent(order.restaurantId)}/staff`).then(({items}) => {
+  getOrCopy(counterPaths(order.restaurantId).staff).then(({items}) => {
     const names = items.filter(person => person.job === 'DRIVER').map(person => person.name);
     fill(drivers, names.length > 0
       ? h('p', {class: 'actions'}, names.map(name => choice(h('bdi', {}, name), {driver: name}, {class: 'main', 'data-driver': name})))

@@ -1,6 +1,7 @@
 // @ts-check
 // Tells a kitchen without a connection how old its orders are, and what it can do. While there is one, it keeps the page ready for that.
 
+import {onSession} from '../shared/api.js';
 import {getAndCopy} from '../shared/copies.js';
 import {h, setText} from '../shared/dom.js';
 import {when} from '../shared/format.js';
@@ -13,12 +14,15 @@ const REFRESH_MILLIS = 5 * 60_000;
 /** @param {string} id of the restaurant */
 export function counterPaths(id) {
   const at = `/v1/restaurants/${encodeURIComponent(id)}`;
-  return {restaurant: at, menu: `${at}/menu`, payments: `${at}/payments`, profile: `${at}/profile`, kitchenNames: `${at}/menu/items`, tax: `${at}/vat`};
+  return {restaurant: at, menu: `${at}/menu`, payments: `${at}/payments`, profile: `${at}/profile`, kitchenNames: `${at}/menu/items`, tax: `${at}/vat`, staff: `${at}/staff`,
+    settings: '/v1/settings'};
 }
 
 export function offlineNotice() {
   const element = h('p', {id: 'offline', hidden: true});
   let prepared = {id: '', at: 0};
+  // Copies belong to an account, or to a paired tablet.
+  onSession(() => (prepared = {id: '', at: 0}));
   onOrders((/** @type {{id: string, state: string, at?: number} | null} */ now) => {
     if (now?.state === 'live' && (prepared.id !== now.id || Math.abs(Date.now() - prepared.at) > REFRESH_MILLIS)) {
       prepared = {id: now.id, at: Date.now()};

@@ -8,13 +8,14 @@ import {DOTS, draw} from '../printing/picture.js';
 import {differs, factsOf} from '../printing/print-rules.js';
 import {printerOf, printerSettings} from '../printing/printer.js';
 import {Spooler} from '../printing/spooler.js';
-import {account, get, newKey} from '../shared/api.js';
+import {get, newKey} from '../shared/api.js';
 import {getOrCopy} from '../shared/copies.js';
 import {Database} from '../shared/database.js';
 import {h} from '../shared/dom.js';
 import {isOver} from '../shared/format.js';
 import {isOffline} from '../shared/frontends.js';
 import {t} from '../shared/i18n.js';
+import {may} from '../shared/rights.js';
 import {onChange, read, write} from '../shared/store.js';
 import {offeredAt} from './cards.js';
 import {onOrders} from './kitchen-watch.js';
@@ -64,12 +65,15 @@ export const spooler = new Spooler({
       return entry;
     },
   },
-  isReady: async () => Boolean(account()) && isFine(printerOf(printerSettings()).check()),
+  mayRead: order => may('COOK', order.restaurantId),
+  isReady: () => isFine(printerOf(printerSettings()).check()),
   print: send,
   isGone: other => goneTabs().includes(other),
   now: () => Date.now(),
   changed: tell,
 });
+
+export const forgetTickets = () => database.clear();
 
 function tell() {
   listeners.forEach(listener => listener());

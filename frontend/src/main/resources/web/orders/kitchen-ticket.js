@@ -9,11 +9,11 @@ import {clockLeft, dishName, dueTime, ERASED, statusText, typed, when} from '../
 import {t, tParts} from '../shared/i18n.js';
 import {cooksAt} from '../shared/rights.js';
 import {changesOf} from './amendments.js';
-import {commander, completion, courierOf, dishesIn, dueAt, linesLeft, linesOf, serviceOf, startCooking, stepOf} from './cards.js';
+import {commander, completion, courierOf, dishesIn, dueAt, lateText, linesLeft, linesOf, mayBeAllergic, serviceOf, startCooking, stepOf} from './cards.js';
 import {WARN_MILLIS} from './kitchen-alarm.js';
 import {deliverySteps} from './kitchen-delivery.js';
 import {kitchenText} from './kitchen-lines.js';
-import {outdatedMark} from './kitchen-print.js';
+import {outdatedMark, printOrder} from './kitchen-print.js';
 import {queued, undoable} from './kitchen-undo.js';
 
 const MINUTE_MILLIS = 60_000;
@@ -52,7 +52,6 @@ export function ticket(first, board) {
   const mentionsAllergy = () => Boolean(now.mentionsAllergy) || talk.mentionsAllergy;
   const mark = () => {
     element.classList.toggle('allergic', mentionsAllergy());
-    // Only a server finds an allergy in a note, and none has seen a sale that is not sent yet.
     element.classList.toggle('unchecked', now.lines.some(line => line.someAllergens));
     fill(badges, serviceBadge(now),
       mentionsAllergy() && h('strong', {class: 'mark bad'}, t('Allergy')),
@@ -62,7 +61,9 @@ export function ticket(first, board) {
       h('span', {class: 'whose'}, nameOf(now)));
     const soldOut = UNCOOKED.includes(now.status) ? linesLeft(now).flatMap(dishesIn).filter(dish => board.isSoldOut(dish.itemId)) : [];
     const unlisted = now.service === 'DELIVERY' && unlistedPostcode(now.postcode, board.areas());
-    fill(marks, changesOf(now, now.amendments, kitchenText).map(text => h('strong', {class: 'mark warn amended'}, text)), outdatedMark(now),
+    fill(marks, UNCOOKED.includes(now.status) && now.takenOffline && h('strong', {class: 'mark warn taken-offline'}, lateText(now)),
+      mayBeAllergic(now) && !mentionsAllergy() && h('strong', {class: 'mark bad unchecked-notes'}, t('Read the notes: not checked for allergies')),
+      changesOf(now, now.amendments, kitchenText).map(text => h('strong', {class: 'mark warn amended'}, text)), outdatedMark(now),
       unlisted && h('strong', {class: 'mark warn unlisted'}, t('Check the address: {{postcode}} is outside the postcodes that you list', {postcode: unlisted})),
       now.wantedAt && h('strong', {class: 'mark'}, t('For {{time}}', {time: when(now.wantedAt)})),
       soldOut.length > 0 && h('strong', {class: 'mark bad sold-out'}, t('Sold out: {{dishes}}', {dishes: [...new Set(soldOut.map(dishName))].join(', ')})),
@@ -88,7 +89,7 @@ export function ticket(first, board) {
     // A card that is about to leave its place offers nothing, so that a double tap cannot hand it over.
     const isLeaving = order !== now && !['ACCEPTED', 'PREPARING'].includes(order.status);
     const isUnanswered = now.status === 'PLACED' && isStalled(now.id);
-    fill(unsent, isUnanswered ? notAnswered(now) : isStalled(now.id) && h('strong', {class: 'mark warn unsent'}, t('Not sent yet')));
+    fill(unsent, isUnanswered ? [notAnswered(now), !pressed(now.id).includes('reject') && printAnyway(now)] : isStalled(now.id) && h('strong', {class: 'mark warn unsent'}, t('Not sent yet')));
     action.hidden = isUnanswered;
     delivery?.show(now);
     delivery?.toggleAttribute('hidden', isLeaving);
@@ -135,6 +136,9 @@ export function markCut(tickets) {
 /** The customer still reads that the order waits, and it expires as usual. */
 const notAnswered = ({id, deliverTo}) => h('p', {class: 'notice bad unsent'}, h('strong', {}, pressed(id).includes('reject') ? t('Not rejected yet.') : t('Not accepted yet.')), ' ',
   deliverTo?.phone ? tParts('The answer cannot be sent, so ring the customer: {{phone}}', {phone: call(deliverTo.phone)}) : t('The answer cannot be sent, and the customer has left no number.'));
+
+/** For a kitchen that cooks it after ringing the customer. */
+const printAnyway = order => button(t('Print kitchen ticket'), () => printOrder(order, false), {class: 'quiet', 'data-do': 'print'});
 
 const timeLeft = millis => millis <= 0 ? t('Time is up') : millis < WARN_MILLIS ? t('{{time}} left', {time: clockLeft(millis)}) : t('{{minutes}} min left', {minutes: Math.floor(millis / MINUTE_MILLIS)});
 

@@ -3,8 +3,9 @@
 
 import {AFTER, movedTo} from '../offline/expected.js';
 import {isStalled, isUndoable, onQueue, press, pressAndWait, pressed, tapOf, undo} from '../offline/queue.js';
+import {isOwnSale} from '../pins/author.js';
 import {printerSettings} from '../printing/printer.js';
-import {get} from '../shared/api.js';
+import {actsAsTablet, get} from '../shared/api.js';
 import {button, complaint, fill} from '../shared/dom.js';
 import {t} from '../shared/i18n.js';
 
@@ -29,7 +30,8 @@ const made = body => typeof body === 'function' ? body() : body;
  * @return {Command} true if the command is done or waits
  */
 export const queued = (order, atOnce, said, changed) => async (name, body = {}, seen = undefined) => {
-  if (!(name in AFTER) && name !== 'hand-over') {
+  const needsPin = name === 'void' && actsAsTablet() && !isOwnSale(order);
+  if (needsPin || (!(name in AFTER) && name !== 'hand-over')) {
     return atOnce(name, body);
   }
   try {

@@ -8,7 +8,7 @@ import {lineFacts} from '../shared/dish-facts.js';
 import {addressLines, chargeRows, clock, dishName, ERASED, fullDate, money, restaurantLines, statusText, typed, vatRows, withClock} from '../shared/format.js';
 import {region, t} from '../shared/i18n.js';
 import {changesOf} from './amendments.js';
-import {dueAt, isInHouse, linesLeft, serviceOf, takenOff} from './cards.js';
+import {dueAt, isInHouse, lateText, linesLeft, mayBeAllergic, serviceOf, takenOff} from './cards.js';
 import {kitchenDish, kitchenText} from './kitchen-lines.js';
 
 /**
@@ -28,14 +28,15 @@ const row = (text, style = 'normal', more = {}) => text ? [{text: String(text), 
 
 /** @type {(ticket: Ticket, seller: Seller) => Row[]} */
 export function rowsOf(ticket, seller) {
-  const {kind, order, before, isWhole, mayBeCopy} = ticket;
+  const {kind, order, before, isWhole, mayBeCopy, isLate} = ticket;
   const copy = row(mayBeCopy && t('MAY BE A COPY'), 'banner');
   if (kind === 'receipt') {
     return [...copy, ...receipt(order, seller)];
   }
   const isAboutChanges = kind === 'kitchen' && before !== undefined && !isWhole && !before.isCalledOff && !factsOf(order).isCalledOff
     && before.mentionsAllergy === Boolean(order.mentionsAllergy) && differs(before, order);
-  return [...copy, ...row(headline(ticket, isAboutChanges), 'banner'), ...row(kind === 'bag' && typed(order.restaurantName), 'bold'), ...head(order),
+  return [...copy, ...row(headline(ticket, isAboutChanges), 'banner'), ...row(kind === 'kitchen' && !before && isLate && lateText(order), 'banner'),
+    ...row(kind === 'bag' && typed(order.restaurantName), 'bold'), ...head(order),
     ...kind === 'bag' ? bag(order) : [...notes(order), ...isAboutChanges ? changes(order, before) : dishes(order)]];
 }
 
@@ -61,9 +62,6 @@ const head = order => [
   ...row(order.checkId && t('CHECK ID'), 'boxed'),
   ...row(order.wantedAt && t('For {{time}}', {time: dated(order.wantedAt)}), 'boxed'),
 ];
-
-/** @type {(order: Order) => boolean} Only a server finds an allergy in a note, and an order of this device prints before one has seen it. */
-const mayBeAllergic = order => order.mentionsAllergy ?? Boolean(order.note || order.doorNote || order.lines.some(line => line.note));
 
 /** @type {(order: Order) => Row[]} */
 const allergyWarning = order => row(mayBeAllergic(order) && (order.mentionsAllergy ? t('Allergy') : t('Read the notes: not checked for allergies')), 'banner');

@@ -3,6 +3,7 @@
 // and ChosenParts.java do this on the server, and CounterPricesTest compares the two.
 
 import {chosenOf, entryOf, optionFor, sidedName, variantIn} from '../dishes/dish-terms.js';
+import {allergensOf} from '../shared/dish-facts.js';
 import {partLabel} from '../shared/format.js';
 
 /** @typedef {import('./staff-kitchen-names.js').KitchenNames} KitchenNames */
@@ -22,7 +23,9 @@ export function described(line, menu, names) {
   }
   const chosen = chosenOf(menu, dish, line.choices);
   const all = [dish, ...withParts(chosen)];
-  const facts = {adultsOnly: all.some(each => each.rules?.adultsOnly) || undefined, someAllergens: [...new Set(all.flatMap(each => each.allergens ?? []))].sort()};
+  // Only the server knows what choices do to a dish's allergens and diets.
+  const known = line.choices.length === 0 ? {allergens: allergensOf(dish), diet: dish.diet} : {someAllergens: [...new Set(all.flatMap(each => each.allergens ?? []))].sort()};
+  const facts = {adultsOnly: all.some(each => each.rules?.adultsOnly) || undefined, ...known};
   const worded = wordsFor(dish, chosen, names);
   const parts = worded.flatMap(({part}) => part ?? []);
   const kitchen = orNone({number: dish.number, name: names(dish.id), choices: kitchenLabels(worded),

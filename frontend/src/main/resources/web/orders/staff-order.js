@@ -2,6 +2,7 @@
 // The view in which staff enter an order: at the counter, for a table, or for a caller.
 
 import {wasSold, whyNoRoom} from '../offline/device-orders.js';
+import {hasAuthor} from '../pins/sign-in.js';
 import {hasNamedAreas} from '../places/address.js';
 import {copyOf, getOrCopy} from '../shared/copies.js';
 import {button, checkbox, confirmed, fill, h, notice, submitted, unlessBusy} from '../shared/dom.js';
@@ -70,6 +71,7 @@ function orderForm({restaurant, cashStepPence, dishes, settings}, customer, told
   const basket = () => basketNow()?.restaurantId === restaurantId ? basketNow() : {lines: []};
   const price = new StaffPrice(restaurantId, customer, () => basket().lines.map((/** @type {any} */ line) => described(line, dishes.menu(), dishes.kitchenNames)),
     () => settings && {menu: dishes.menu(), settings}, leaving);
+  getOrCopy(counterPaths(restaurantId).settings, {isUrgent: true}).then(({serviceFee}) => (price.serviceFee = serviceFee), () => {});
   /** @param {import('./staff-sending.js').Refusal} problem */
   const refuse = problem => {
     fill(said, refusal(problem));
@@ -92,7 +94,7 @@ function orderForm({restaurant, cashStepPence, dishes, settings}, customer, told
       price.element.scrollIntoView({block: 'center'});
     }
     const request = {restaurantId, lines: linesOf(basket()), ...customer.priced(), ...(!isQuoted && {voucher: undefined}), ...customer.rest()};
-    return !noRoom && prices && form.checkValidity() ? {isQuoted, entry: {restaurant, request, isInPerson: customer.isInPerson(), prices, cashStepPence}} : null;
+    return !noRoom && prices && form.checkValidity() && await hasAuthor() ? {isQuoted, entry: {restaurant, request, isInPerson: customer.isInPerson(), prices, cashStepPence}} : null;
   };
   /** @type {typeof sendOrder} */
   const place = async (...order) => {

@@ -7,7 +7,7 @@ import {ask, wait} from '../shared/api.js';
 import {complaint, field, fill, h, notice} from '../shared/dom.js';
 import {money, timeSpan} from '../shared/format.js';
 import {isOffline, isSettledIn, onOfflineChange} from '../shared/frontends.js';
-import {t} from '../shared/i18n.js';
+import {region, t} from '../shared/i18n.js';
 import {forgetFacts, learnFacts} from './basket-lines.js';
 import {linePence, linesOf} from './basket.js';
 import {named, sums} from './checkout.js';
@@ -28,13 +28,18 @@ const ASK_AFTER_MILLIS = 100;
 /** @type {Record<string, string>} */
 const WAIVED = {BELOW_MINIMUM: t('This is below your minimum order for delivery.'), CLOSED: t('You are closed or paused for online orders at this time.')};
 
-/** @type {(lines: any[], service: string, deliveryFeePence?: number) => Prices} From the lines of a basket, without offers. */
-export function addUp(lines, service, deliveryFeePence = 0) {
+/** @type {(fee: Api<'ServiceFee'>, subtotalPence: number) => number} As ServiceFee.java, in the smallest amount that prices have. */
+const serviceFeeOn = ({percent, minPence, maxPence}, subtotalPence) =>
+  Math.floor(Math.max(minPence, Math.min(Math.floor(subtotalPence * percent / 100), maxPence)) / region.priceStep) * region.priceStep;
+
+/** @type {(lines: any[], service: string, deliveryFeePence?: number, serviceFee?: Api<'ServiceFee'>) => Prices} From the lines of a basket, without offers. */
+export function addUp(lines, service, deliveryFeePence = 0, serviceFee = undefined) {
   const priced = lines.map(line => ({itemId: line.itemId, name: line.name, quantity: line.quantity, choices: line.choiceNames, note: line.note || undefined, adultsOnly: line.adultsOnly,
     variant: line.variant, parts: line.parts, kitchen: line.kitchen,
-    someAllergens: line.someAllergens, unitPricePence: linePence(line, service), linePence: line.quantity * linePence(line, service)}));
+    someAllergens: line.someAllergens, allergens: line.allergens, diet: line.diet, unitPricePence: linePence(line, service), linePence: line.quantity * linePence(line, service)}));
   const subtotalPence = priced.reduce((sum, line) => sum + line.linePence, 0);
-  return {lines: priced, subtotalPence, discountPence: 0, deliveryFeePence, serviceFeePence: 0, tipPence: 0, totalPence: subtotalPence + deliveryFeePence};
+  const serviceFeePence = serviceFee && service === 'DELIVERY' ? serviceFeeOn(serviceFee, subtotalPence) : 0;
+  return {lines: priced, subtotalPence, discountPence: 0, deliveryFeePence, serviceFeePence, tipPence: 0, totalPence: subtotalPence + deliveryFeePence + serviceFeePence};
 }
 
 export class StaffPrice {
@@ -43,6 +48,8 @@ export class StaffPrice {
   element = h('div', {id: 'price', 'aria-live': 'polite'});
   /** Only the server knows the fee for an address. */
   fee = field(withSymbol(t('Delivery_fee')), {id: 'own-fee', ...amountInput(undefined)});
+  /** @type {Api<'ServiceFee'> | undefined} */
+  serviceFee;
   #restaurantId;
   #customer;
   #lines;
@@ -101,7 +108,7 @@ export class StaffPrice {
     this.fee.hidden = this.fee.input.disabled = !(needsFee && isFinal);
     const feePence = !needsFee ? 0 : isFinal ? penceOf(this.fee) : null;
     const [lines, shop] = [this.#lines(), this.#taxed()];
-    const listed = lines.length > 0 && feePence !== null ? addUp(lines, service, feePence) : undefined;
+    const listed = lines.length > 0 && feePence !== null ? addUp(lines, service, feePence, this.serviceFee) : undefined;
     const prices = listed && shop ? withTax(listed, lines, shop, {...this.#customer.priced(), service}) : listed;
     isFinal && forgetFacts();
     this.total.textContent = prices ? money(prices.totalPence) : '';

@@ -7,6 +7,7 @@ import {isStalled, laneOf, pressAndWait, tapOf} from '../offline/queue.js';
 import {onUnsent} from '../offline/unsent.js';
 import {paymentsText} from '../payments/in-person.js';
 import {shownOf} from '../payments/shown.js';
+import {isOwnSale} from '../pins/author.js';
 import {get, newKey} from '../shared/api.js';
 import {button, confirmed, h, notice, trying} from '../shared/dom.js';
 import {dishName, money, timeSpan} from '../shared/format.js';
@@ -115,7 +116,8 @@ function undoSale(made, basket) {
     said.closest('.notice').before(notice('warn', h('p', {id: 'undone'}, t('Order {{number}} is voided. If you have taken {{payments}}, give it back.', values))));
     keep({...basket, id: newKey()});
   };
-  const undo = button(t('Undo'), () => trying(said, () => voidAs(made)), {id: 'undo-sale'});
+  const ofAnother = () => said.replaceChildren(t('Somebody else has made this sale. Open it under History to void it.'));
+  const undo = button(t('Undo'), () => isOwnSale(made) ? trying(said, () => voidAs(made)) : ofAnother(), {id: 'undo-sale'});
   setTimeout(() => undo.remove(), UNDO_MILLIS);
   return [undo, said];
 }

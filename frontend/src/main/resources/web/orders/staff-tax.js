@@ -46,7 +46,7 @@ export function withTax(prices, lines, {menu, settings}, {service = 'COLLECTION'
     const rest = {kind: 'DISH', amountPence: unitPricePence - sum(own.map(piece => piece.amountPence)), taxes: rates.ofDish(itemId)};
     return [rest, ...own].map(piece => ({...piece, line, amountPence: piece.amountPence * quantity}));
   });
-  const pieces = [...food, ...feePieces(prices.deliveryFeePence, rates.delivery, food)];
+  const pieces = [...food, ...feePieces('DELIVERY_FEE', prices.deliveryFeePence, rates.delivery, food), ...feePieces('SERVICE_FEE', prices.serviceFeePence, rates.service, food)];
   const taxes = byTax(pieces.map(piece => ({taxes: piece.taxes?.map(tax => ({...tax, netPence: piece.amountPence}))}))).map(same => {
     const netPence = sum(same.map(each => each.netPence));
     return {...same[0], netPence, taxPence: share(netPence, thousandths(same[0]), 100_000)};
@@ -60,12 +60,13 @@ export function withTax(prices, lines, {menu, settings}, {service = 'COLLECTION'
  * @param {string} day
  * @param {boolean} isAtTable
  */
-function ratesFor({dishes, changes = [], deliveryPercent, deliveryTaxes}, day, isAtTable) {
+function ratesFor({dishes, changes = [], deliveryPercent, deliveryTaxes, servicePercent, serviceTaxes}, day, isAtTable) {
   const current = onDay(changes, day);
   /** @param {string} id */
   const stated = id => dishes.find(dish => dish.id === id);
   return {
     delivery: current({of: 'DELIVERY'}, taxesOf(deliveryPercent, deliveryTaxes)),
+    service: current({of: 'SERVICE_FEE'}, taxesOf(servicePercent, serviceTaxes)),
     /** @param {string} which */
     ofDish(which) {
       const {percent, taxes, tablePercent, tableTaxes} = stated(which) ?? {};
@@ -99,14 +100,14 @@ function ownPieces(dish, chosen, service, rates) {
   ];
 }
 
-/** @type {(pence: number, own: Tax[], food: Piece[]) => Piece[]} A fee without taxes of its own is split between those of the food. */
-function feePieces(pence, own, food) {
+/** @type {(kind: string, pence: number, own: Tax[], food: Piece[]) => Piece[]} A fee without taxes of its own is split between those of the food. */
+function feePieces(kind, pence, own, food) {
   if (pence === 0 || own.length > 0) {
-    return pence === 0 ? [] : [{kind: 'DELIVERY_FEE', amountPence: pence, taxes: own}];
+    return pence === 0 ? [] : [{kind, amountPence: pence, taxes: own}];
   }
   const lists = food.map(piece => piece.taxes ?? []).sort(highestFirst).filter((taxes, index, all) => index === 0 || highestFirst(taxes, all[index - 1]) !== 0);
   const weights = lists.map(taxes => sum(food.filter(piece => highestFirst(piece.taxes ?? [], taxes) === 0).map(piece => piece.amountPence)));
-  return split(pence, weights).map((amountPence, index) => ({kind: 'DELIVERY_FEE', amountPence, taxes: lists[index], followsFood: true})).filter(piece => piece.amountPence > 0);
+  return split(pence, weights).map((amountPence, index) => ({kind, amountPence, taxes: lists[index], followsFood: true})).filter(piece => piece.amountPence > 0);
 }
 
 /** @type {(one: Tax[], other: Tax[]) => number} The order decides which taxes get the odd cent of a fee. */

@@ -1,7 +1,8 @@
 // @ts-check
 // Corrects how an order was paid, and voids a sale at the counter.
 
-import {account} from '../shared/api.js';
+import {isOwnSale} from '../pins/author.js';
+import {actsAsTablet} from '../shared/api.js';
 import {button, collapsible, h} from '../shared/dom.js';
 import {t} from '../shared/i18n.js';
 import {may} from '../shared/rights.js';
@@ -15,10 +16,13 @@ const REASONS = [t('Entered by mistake'), t('The customer changed their mind'), 
 /** @param {Api<'Order'>} order */
 const paidInPerson = order => (order.payments ?? []).filter(({method}) => method !== 'ONLINE');
 
+/** @type {(order: Api<'Order'>) => boolean} A paired tablet asks for a manager's PIN. */
+const mayCorrect = order => actsAsTablet() || may('MANAGE', order.restaurantId);
+
 /** @param {Api<'Order'>} order */
 export function mayVoid(order) {
   const soldBy = order.payment?.door?.soldBy;
-  return Boolean(soldBy) && paidInPerson(order).length > 0 && order.payment?.refunds.length === 0 && (may('MANAGE', order.restaurantId) || soldBy === account()?.id);
+  return Boolean(soldBy) && paidInPerson(order).length > 0 && order.payment?.refunds.length === 0 && (mayCorrect(order) || isOwnSale(order));
 }
 
 /**
@@ -40,5 +44,5 @@ export function paymentCorrections(order, command) {
     h('p', {class: 'actions'}, reasons, button(t('Back'), () => turn(false), {class: 'quiet'})));
   const isVoidable = mayVoid(order);
   const {open, turn} = collapsible(t('Void sale'), 'void', form, reasons[0]);
-  return [h('p', {class: 'actions'}, stands && may('MANAGE', order.restaurantId) && button(t('Correct the payment'), correct, {class: 'quiet', 'data-do': 'correct-payment'}), isVoidable && open), isVoidable && form];
+  return [h('p', {class: 'actions'}, stands && mayCorrect(order) && button(t('Correct the payment'), correct, {class: 'quiet', 'data-do': 'correct-payment'}), isVoidable && open), isVoidable && form];
 }

@@ -1,6 +1,7 @@
 // @ts-check
 // The form with which owners and operators refund an order. The server says what a refund comes to, and by which methods it goes back.
 
+import {approval} from '../pins/sign-in.js';
 import {amountInput, penceOf, withSymbol, written} from '../shared/amounts.js';
 import {ask, get, newKey, post} from '../shared/api.js';
 import {button, collapsible, field, fill, h, notice, select, setText, submitted, unlessBusy} from '../shared/dom.js';
@@ -284,9 +285,13 @@ export class RefundForm {
 
   /** @param {Request} request */
   async #send(request) {
+    const allowed = await approval();
+    if (!allowed) {
+      return;
+    }
     this.#keep(request);
     try {
-      const order = await post(`${this.#path}/refunds`, request.body, {key: request.key, waiting: (/** @type {Problem} */ problem) => (request.isOpen ||= problem.isOpen)});
+      const order = await post(`${this.#path}/refunds`, request.body, {...allowed, key: request.key, waiting: (/** @type {Problem} */ problem) => (request.isOpen ||= problem.isOpen)});
       this.#keep(null);
       this.#why.input.value = this.#method.element.input.value = '';
       this.#items.clear();

@@ -1,6 +1,6 @@
 // An order's refunds: the list that everyone sees, and the panel in which owners and operators issue one.
 
-import {get, newKey, post} from '../shared/api.js';
+import {actsAsTablet, get, newKey, post} from '../shared/api.js';
 import {button, choiceOf, complaint, fill, h} from '../shared/dom.js';
 import {isAvailable} from '../shared/features.js';
 import {money, when} from '../shared/format.js';
@@ -78,7 +78,7 @@ export function refundPanel(orderId, changed) {
   const element = h('div', {class: 'refunding'}, list, form.element, said);
   const repaid = refund => {
     const key = newKey();
-    return refund.state === 'FAILED' && button(t('Mark as refunded manually'), async () => {
+    return refund.state === 'FAILED' && !actsAsTablet() && button(t('Mark as refunded manually'), async () => {
       const body = await askRepayment(refund);
       if (body) {
         await post(`${path}/refunds/${encodeURIComponent(refund.id)}/repaid`, body, {key}).then(order => (fill(said), changed(order)),

@@ -31,7 +31,7 @@
  * @property {Order} [order] only while there are jobs, so that the customer's details leave the device afterwards
  *
  * @typedef {{entry: Entry, kind: Kind, job: Job}} Waiting
- * @typedef {{kind: Kind, order: Order, status: Order['status'], before?: Facts, isWhole: boolean, mayBeCopy: boolean, opensDrawer: boolean}} Ticket
+ * @typedef {{kind: Kind, order: Order, status: Order['status'], before?: Facts, isWhole: boolean, mayBeCopy: boolean, isLate?: boolean, opensDrawer: boolean}} Ticket
  *   status is the order's newest, and before is what its earlier ticket says.
  */
 
@@ -45,6 +45,8 @@ const TRIES_MAX = 3;
 const CLAIM_MILLIS = 30_000;
 /** Later, nobody may be standing at the till. */
 const DRAWER_MILLIS = 30_000;
+/** By then, staff have called an order out to a kitchen that has no ticket for it. */
+const LATE_MILLIS = 120_000;
 const DAY_MILLIS = 86_400_000;
 /** An order can be printed days before it is cooked. */
 const OPEN_MILLIS_MAX = 31 * DAY_MILLIS;
@@ -60,6 +62,9 @@ export const differs = (printed, order) => JSON.stringify(printed) !== JSON.stri
 
 /** @type {(printed: Facts, order: Order) => boolean} Once the food has left, only a cancellation is news. */
 const needsAnother = (printed, order) => IN_THE_KITCHEN.includes(order.status) ? differs(printed, order) : CALLED_OFF.includes(order.status) && !printed.isCalledOff;
+
+/** @type {(order: Order) => boolean} A late order can arrive ahead of the hand-over or void that has finished it (T7). */
+const isWork = order => IN_THE_KITCHEN.includes(order.status) && !order.takenOffline?.finished;
 
 /** @type {(entry: Entry, jobs: Entry['jobs'], order?: Order) => Entry} */
 const having = (entry, jobs, order = entry.order) => ({...entry, jobs, order: KINDS.some(kind => jobs[kind]) ? order : undefined});
@@ -87,7 +92,7 @@ export function seen(entry, {order, isDue, kinds}, now) {
   }
   const needed = kinds.filter(kind => {
     const printed = entry?.printed[kind];
-    return !entry?.jobs[kind] && (kind === 'receipt' ? !printed : printed ? needsAnother(printed, order) : isDue && IN_THE_KITCHEN.includes(order.status));
+    return !entry?.jobs[kind] && (kind === 'receipt' ? !printed : printed ? needsAnother(printed, order) : isDue && isWork(order));
   });
   if (!entry && needed.length === 0) {
     return undefined;
@@ -128,6 +133,10 @@ const withJob = (entry, kind, change) => entry.jobs[kind] ? having(entry, {...en
 export const claimed = (entry, kind, tab, moment) => withJob(entry, kind, job => isClaimed(job, moment) || isGivenUp(job, moment) ? job
   : {...job, tries: job.tries + 1, sent: job.sent ?? entry.order, claim: {tab, at: moment.now}});
 
+/** @type {(order: Order, now: number) => boolean} Whether it may be cooked already, because the counter or the kitchen was cut off (T7). */
+const isLate = ({takenOffline, atCounter, byTelephone, wantedAt, placedAt}, now) =>
+  Boolean(takenOffline || ((atCounter || byTelephone) && !wantedAt && Math.abs(now - Date.parse(placedAt)) > LATE_MILLIS));
+
 /** @type {(entry: Entry | undefined, kind: Kind, tab: string) => Ticket | undefined} Undefined unless this tab has claimed the job. */
 export function ticketOf(entry, kind, tab) {
   const job = entry?.jobs[kind];
@@ -135,7 +144,7 @@ export function ticketOf(entry, kind, tab) {
     return undefined;
   }
   const mayBeCopy = job.tries > 1;
-  return {kind, order: job.sent, status: entry.order.status, before: entry.printed[kind], isWhole: job.isWhole ?? false, mayBeCopy,
+  return {kind, order: job.sent, status: entry.order.status, before: entry.printed[kind], isWhole: job.isWhole ?? false, mayBeCopy, isLate: isLate(job.sent, job.claim.at),
     opensDrawer: kind === 'receipt' && !mayBeCopy && job.claim.at - job.at < DRAWER_MILLIS};
 }
 

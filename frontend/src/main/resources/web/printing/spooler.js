@@ -12,6 +12,7 @@ import {asked, claimed, dismissed, isExpired, isGivenUp, nextIn, printed, seen, 
  * @property {string} tab
  * @property {{all: () => Promise<Entry[]>, change: (id: string, change: (entry?: Entry) => Entry | undefined) => Promise<Entry | undefined>}} storage
  *   a change is one transaction, and is on the disk when it returns
+ * @property {(order: Api<'Order'>) => boolean} mayRead whether the person at the device works for the order's restaurant
  * @property {() => Promise<boolean>} isReady asks the printer, and prints nothing
  * @property {(ticket: import('./print-rules.js').Ticket) => Promise<boolean>} print true if the printer has confirmed it
  * @property {(tab: string) => boolean} isGone whether that tab is known to be closed or reloaded
@@ -60,7 +61,7 @@ export class Spooler {
   }
 
   waiting() {
-    return waitingIn([...this.entries.values()]).map(each => ({...each, isGivenUp: isGivenUp(each.job, this.#moment())}));
+    return waitingIn(this.#readable()).map(each => ({...each, isGivenUp: isGivenUp(each.job, this.#moment())}));
   }
 
   /** Prints what waits, until the printer fails. The caller tries again later. */
@@ -81,7 +82,7 @@ export class Spooler {
   /** Asks the printer first. A browser cannot tell a printer that is off from a lost answer, and only the second makes a copy. */
   async #printNext() {
     const {tab, isReady, print, now} = this.#ports;
-    const upcoming = () => nextIn([...this.entries.values()], this.#moment());
+    const upcoming = () => nextIn(this.#readable(), this.#moment());
     const next = upcoming() && await isReady() && upcoming();
     if (!next) {
       return false;
@@ -94,6 +95,10 @@ export class Spooler {
     const isConfirmed = await print(ticket);
     await this.#change(id, entry => entry && (isConfirmed ? printed(entry, kind, ticket.order, now()) : unconfirmed(entry, kind)));
     return isConfirmed;
+  }
+
+  #readable() {
+    return [...this.entries.values()].filter(({order}) => order && this.#ports.mayRead(order));
   }
 
   #moment() {

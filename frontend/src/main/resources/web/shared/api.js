@@ -27,6 +27,8 @@ const PERSONAL = ['details', 'note', 'doorNote', 'placing', 'basket', 'checkout'
 /** The database of shared/copies.js. It has customers' details, so any page deletes it when the session ends. */
 export const COPIES = 'grapevine-copies';
 export const dropCopies = () => window.indexedDB?.deleteDatabase(COPIES);
+/** On other pages, a paired tablet is a browser like any other. */
+const IS_STAFF_PAGE = /^\/(kitchen|receipt)\b/.test(location.pathname);
 
 /** A refusal, or a missing answer. The message is shown to the user. */
 export class Problem extends Error {
@@ -50,10 +52,25 @@ export function newKey() {
   return [...bytes].map(byte => byte.toString(16).padStart(2, '0')).join('');
 }
 
-/** The account that is logged in: {id, name, role, customerId}; null for guests. */
-export function account() {
+/** @return {Api<'TabletCredential'> | null} null unless a manager has paired this browser */
+export const tablet = () => read('tablet');
+
+/** The account that somebody has logged in to with a password. */
+export function loggedIn() {
   const session = read('session');
   return session && Date.parse(session.expiresAt) > Date.now() ? session.account : null;
+}
+
+/** Whether this page calls with the tablet's credential, because nobody is logged in. */
+export const actsAsTablet = () => IS_STAFF_PAGE && tablet() !== null && !loggedIn();
+
+/** The account that is logged in, or else the paired tablet: {id, name, role, customerId}; null for guests. */
+export const account = () => actsAsTablet() ? {id: tablet().id, name: tablet().name, role: 'CUSTOMER', customerId: tablet().id} : loggedIn();
+
+/** @param {Api<'TabletCredential'> | null} credential null ends the pairing */
+export function setTablet(credential) {
+  credential ? write('tablet', credential) : forget('tablet');
+  sessionChanged('elsewhere');
 }
 
 /** Identifies the customer. A guest who signs up keeps the same identity. */
@@ -81,6 +98,7 @@ function sessionChanged(why = '') {
 
 // A renewal in another tab changes nothing that this one shows.
 onChange(['session'], () => toldId !== loggedInId() && sessionChanged('elsewhere'));
+onChange(['tablet'], () => IS_STAFF_PAGE && sessionChanged('elsewhere'));
 
 const lossListeners = new Set();
 let hasLost = false;
@@ -133,7 +151,7 @@ export function dropsUncovered(problem, tries) {
 }
 
 export function headers(extra = {}, tokens = read('tokens', [])) {
-  const session = read('session');
+  const session = actsAsTablet() ? tablet() : read('session');
   return {
     'Content-Language': fullTag,
     ...(read('guest') && {'Grapevine-Guest': read('guest')}),
@@ -170,6 +188,8 @@ async function attempt(call, signal) {
   const isFile = call.body instanceof Blob;
   const sent = headers({
     ...(call.key && {'Idempotency-Key': call.key}),
+    ...(call.asTablet && {Authorization: `Bearer ${call.asTablet.session}`}),
+    ...(call.tap && {'Grapevine-Tap': JSON.stringify(call.tap)}),
     ...(call.body !== undefined && {'Content-Type': isFile ? 'application/octet-stream' : 'application/json'}),
   }, side?.tokens);
   // A file can fill the connection, so that a health check would be slow too.
@@ -207,7 +227,7 @@ async function attempt(call, signal) {
   if (answer.ok) {
     return {status: answer.status, json: document, replayed: answer.headers.get('Idempotent-Replayed') === 'true'};
   }
-  throw problemOf(answer, document);
+  throw Object.assign(problemOf(answer, document), {isOfTablet: Boolean(call.asTablet)});
 }
 
 /** The refusal in an answer, with the time that its Retry-After asks for. */
@@ -236,7 +256,7 @@ export function mends(problem) {
     forget('guest');
     return true;
   }
-  if ((problem.code === 'SESSION_INVALID' || problem.code === 'SESSION_EXPIRED') && read('session')) {
+  if ((problem.code === 'SESSION_INVALID' || problem.code === 'SESSION_EXPIRED') && read('session') && !problem.isOfTablet) {
     forget('session');
     sessionChanged('expired');
   }
@@ -287,7 +307,7 @@ async function persist(call, {signal, patience, waiting}) {
 let identity = null;
 
 async function ensureGuest() {
-  if (!read('guest') && !read('session')) {
+  if (!read('guest') && !read('session') && !actsAsTablet()) {
     identity ??= findGuest().finally(() => (identity = null));
     await identity;
   }
@@ -312,7 +332,7 @@ const who = () => `${read('guest')} ${account()?.id}`;
 
 /** Renews the cookie, once for each visit and each change of person. The server removes it if the guest is the account's. */
 function renewCookie() {
-  if (read('guest') && inCookie !== who() && base() === location.origin) {
+  if (read('guest') && !actsAsTablet() && inCookie !== who() && base() === location.origin) {
     inCookie = who();
     // One after the other, so that the last person's answer comes last. After a failure, the next visit tries again.
     renewing = renewing.then(() => fetch('/v1/sessions', {headers: headers(), cache: 'no-store', signal: timeLimit(READ_MILLIS)})).catch(() => {});
@@ -324,7 +344,8 @@ function renewCookie() {
  * @param options key (for a write), signal, patience (milliseconds), waiting(problem, tries): called before each retry,
  *   check(): throws a Problem if the call must not be sent again; wantsFile: whether the answer is a file;
  *   millis: how long one try may take; side: where to send it, as in routeOrders; keepalive: whether it outlasts the page;
- *   isPublic: whether every guest gets the same answer, so that it need not wait for the first identity
+ *   isPublic: whether every guest gets the same answer, so that it need not wait for the first identity;
+ *   asTablet: a credential to use whoever is logged in; tap: the header Grapevine-Tap
  */
 export async function call(method, path, body, options = {}) {
   const isRead = SAFE.has(method);
@@ -332,7 +353,8 @@ export async function call(method, path, body, options = {}) {
   const full = {...options, patience};
   await (options.isPublic || ensureGuest());
   renewCookie();
-  return persist({method, path, body, isPublic: options.isPublic, key: options.key, check: options.check, side: options.side, wantsFile: options.wantsFile, keepalive: options.keepalive, millis: options.millis ?? (isRead ? READ_MILLIS : WRITE_MILLIS)}, full);
+  const {isPublic, key, check, side, wantsFile, keepalive, asTablet, tap, millis = isRead ? READ_MILLIS : WRITE_MILLIS} = options;
+  return persist({method, path, body, isPublic, key, check, side, wantsFile, keepalive, asTablet, tap, millis}, full);
 }
 
 export const get = async (path, options) => (await call('GET', path, undefined, options)).json;
@@ -349,7 +371,7 @@ export async function post(path, body, options = {}) {
   const [, orderId, command] = COMMAND.exec(path) ?? [];
   if (json.id && orderId === encodeURIComponent(json.id)) {
     // A side that does not hear of the kitchen's answer would let the order expire. If this fails, the sides merge later.
-    sidesFor(path).slice(1).forEach(side => call('POST', path, body, {key: sent.key, side, patience: 0}).catch(() => {}));
+    sidesFor(path).slice(1).forEach(side => call('POST', path, body, {key: sent.key, asTablet: sent.asTablet, tap: sent.tap, side, patience: 0}).catch(() => {}));
     commandListeners.forEach(listener => listener(json, command));
   }
   return json;
@@ -363,7 +385,7 @@ export async function logIn(name, password) {
   forget('session');
   try {
     // Logging out needs to know whether this browser's guest belongs to the account.
-    write('guestId', (await get('/v1/sessions')).customerId);
+    actsAsTablet() || write('guestId', (await get('/v1/sessions')).customerId);
     const session = await ask('/v1/sessions', {name, password});
     write('session', {...session, renewedAt: Date.now()});
   } catch (problem) {
@@ -378,7 +400,12 @@ export async function logIn(name, password) {
 /** Keeps the session alive while a page is open. The stream changes over to the new one by itself. */
 async function renewSession() {
   const before = read('session');
-  if (!account() || Math.abs(Date.now() - (before.renewedAt ?? 0)) < RENEW_MILLIS) {
+  if (before && actsAsTablet()) {
+    // No call is going to be refused, so nothing else would tell the page.
+    forget('session');
+    sessionChanged('elsewhere');
+  }
+  if (!loggedIn() || Math.abs(Date.now() - (before.renewedAt ?? 0)) < RENEW_MILLIS) {
     return;
   }
   try {

@@ -1,7 +1,8 @@
 // @ts-check
-// Keeps a copy of what the kitchen's page has read, so that it opens without a connection. Logging out deletes the copies.
+// Keeps a copy of what the kitchen's page has read, so that it opens without a connection. Logging out deletes the copies, except
+// those of a paired tablet's restaurant.
 
-import {account, COPIES, dropCopies, get} from './api.js';
+import {account, COPIES, dropCopies, get, loggedIn, tablet} from './api.js';
 import {Database} from './database.js';
 import {isSettledIn} from './frontends.js';
 
@@ -9,17 +10,27 @@ import {isSettledIn} from './frontends.js';
 const PATIENCE_MILLIS = 1_000;
 
 const copies = new Database(COPIES, 'relaxed');
+export const tabletCopies = new Database('grapevine-tablet-copies', 'relaxed');
 const [navigation] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType('navigation'));
 /** After one late answer, which can be the page itself, further reads do not wait until the server has answered again. */
 let isSilent = navigation?.responseStart > PATIENCE_MILLIS;
 
-account() || dropCopies();
+loggedIn() || dropCopies();
+
+/** @type {(name: string) => [Database, string]} A tablet's copies stay fresh while a manager is logged in on it. */
+const placeOf = name => tablet() && (name === '/v1/settings' || name.split(/[ /]/).includes(tablet()?.restaurantId ?? '')) ? [tabletCopies, name] : [copies, `${account().id} ${name}`];
 
 /** @type {(name: string) => Promise<any>} Undefined without one. */
-export const copyOf = name => account() ? copies.get(`${account().id} ${name}`).catch(() => undefined) : Promise.resolve(undefined);
+export async function copyOf(name) {
+  const [database, key] = account() ? placeOf(name) : [];
+  return database?.get(key ?? '').catch(() => undefined);
+}
 
 /** @type {(name: string, value: unknown) => void} Without room for it, the page only needs its connection to open. */
-export const keepCopy = (name, value) => account() && copies.change([`${account().id} ${name}`], () => [value]).catch(() => {});
+export function keepCopy(name, value) {
+  const [database, key] = account() ? placeOf(name) : [];
+  database?.change([key ?? ''], () => [value]).catch(() => {});
+}
 
 /** @type {(path: string, options?: object) => Promise<any>} Reads from the server, and keeps a copy. */
 export async function getAndCopy(path, options) {

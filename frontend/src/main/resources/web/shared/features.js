@@ -17,6 +17,8 @@ const LEVELS = {
   testOfConnectedAccounts: 10,
   addedTax: 10,
   freeChoices: 10,
+  tablets: 11,
+  lateOrders: 11,
 };
 
 /** Until the cluster has said its level, a page offers only what works on that day. */

@@ -9,7 +9,7 @@ import {forgetAllBut, read, write} from './store.js';
 
 const LOOK_MILLIS = 20_000;
 /** What belongs to the device and says nothing of a person. A kitchen's tablet must go on ringing and printing. */
-const OF_THE_DEVICE = ['frontEnds', 'tokens', 'alarm', 'accept', 'printer', 'seen'];
+const OF_THE_DEVICE = ['frontEnds', 'tokens', 'alarm', 'accept', 'printer', 'seen', 'tablet', 'tablet-clock', 'tablet-people'];
 const FOR_OPEN_ORDERS = ['guest', 'guestId', 'session', 'push', 'pressed'];
 
 export const progressUrl = id => `/privacy#/erasure/${encodeURIComponent(id)}`;

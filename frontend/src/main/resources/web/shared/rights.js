@@ -1,7 +1,7 @@
 // The logged-in account's current permissions, which can change during a session. Pages use them to hide actions that the API
 // would reject.
 
-import {account} from './api.js';
+import {account, actsAsTablet, tablet} from './api.js';
 import {getAndCopy, getOrCopy} from './copies.js';
 
 const NONE = {accountId: null, restaurants: [], jobs: new Map(), permissions: new Map(), deliversForAll: false};
@@ -10,13 +10,19 @@ let known = NONE;
 let asked = 0;
 let answered = 0;
 
-const mine = () => known.accountId === account()?.id ? known : NONE;
+/** A tablet's rights never change, so it needs no connection to know them (T1). */
+const ofTablet = ({restaurantId}) => ({...NONE, jobs: new Map([[restaurantId, 'COOK']]), permissions: new Map([[restaurantId, ['COOK']]])});
+
+const mine = () => actsAsTablet() ? ofTablet(tablet()) : known.accountId === account()?.id ? known : NONE;
 
 /** Asks what the account may do, and tells the listeners if that has changed. Without a connection, the last answer holds. */
 export async function askRights(read = getOrCopy) {
+  if (actsAsTablet()) {
+    return;
+  }
   const turn = ++asked;
   const me = await read('/v1/sessions');
-  if (turn < answered || !me.account) {
+  if (turn < answered || !me.account || actsAsTablet()) {
     return;
   }
   answered = turn;
@@ -51,8 +57,8 @@ const mayAsInsider = (permission, id) => mine().restaurants.includes(id) || (min
 /** @param permission COOK, MANAGE or OWN */
 export const may = (permission, id) => account()?.role === 'OPERATOR' || mayAsInsider(permission, id);
 
-/** Managers may not. */
-export const mayRefund = id => account()?.role === 'OPERATOR' || mine().restaurants.includes(id);
+/** Managers may not, except with their PIN on a paired tablet. */
+export const mayRefund = id => actsAsTablet() || account()?.role === 'OPERATOR' || mine().restaurants.includes(id);
 
 /** Whether the account answers this restaurant's orders. Operators of other restaurants only watch. */
 export const cooksAt = id => mayAsInsider('COOK', id);

@@ -5,10 +5,11 @@ import {mayBeLess, owedPence} from '../payments/cash-owed.js';
 import {saving} from '../restaurants/kitchen-form.js';
 import {amountInput, penceOf, scaled, withSymbol} from '../shared/amounts.js';
 import {newKey, post} from '../shared/api.js';
-import {button, confirmed, field, h, notice, trying} from '../shared/dom.js';
+import {button, confirmed, field, fill, h, notice, trying} from '../shared/dom.js';
 import {money, when} from '../shared/format.js';
 import {t, tParts} from '../shared/i18n.js';
 import {address} from '../shared/router.js';
+import {tabletWarnings} from './heard-tablets.js';
 import {paidBy} from './methods.js';
 import {shortDay} from './periods.js';
 import {tableRow} from './tables.js';
@@ -116,12 +117,17 @@ export function cashUpPanel({ledger, open, money: received}, day) {
   const expectedPence = ledger.cashInTillPence;
   const {cashedUpAt, countedCashPence} = ledger.days[0] ?? {};
   const isCounted = countedCashPence !== undefined;
+  const tablets = h('div', {id: 'silent-tablets'});
+  // If this fails, the question before the cash-up asks again.
+  tabletWarnings(day.path, day.day).then(texts => texts.length > 0 && fill(tablets, notice('warn', texts.map(text => h('p', {}, text)))), () => {});
   return h('section', {class: 'panel', id: 'cash-up-panel'},
     h('h2', {id: 'cash-up-title', tabindex: -1}, t('Cash up'), ' ', cashedUpAt && h('span', {class: 'tag good'}, t('Done {{time}}', {time: when(cashedUpAt)}))),
     h('table', {}, h('tbody', {}, tableRow(t('Expected in the till'), [expectedPence]), isCounted && tableRow(t('Counted'), [countedCashPence]))),
     (open > 0 || received?.overpaidPence > 0) && h('p', {class: 'hint', id: 'paid-ahead'},
       t('Cash for an order at the counter or at a table counts as soon as it is paid, even if the order is still open. If the order is cancelled, it counts until you record the refund.')),
-    noMethodHint(ledger) && h('p', {class: 'hint'}, noMethodHint(ledger)),
+    Boolean(ledger.lateCashPence) && h('p', {class: 'hint', id: 'late-cash'},
+      t('This includes {{amount}} for cash that a device reported after a cash-up. Such cash counts in the till of the day on which it was taken.', {amount: money(ledger.lateCashPence)})),
+    noMethodHint(ledger) && h('p', {class: 'hint'}, noMethodHint(ledger)), tablets,
     ordersAmiss(ledger).length > 0 && h('div', {id: 'orders-amiss'}, notice('warn', ordersAmiss(ledger).map(text => h('p', {}, text)))),
     isCounted && h('p', {class: `difference ${countedCashPence === expectedPence ? 'good' : 'bad'}`}, differenceText(countedCashPence - expectedPence)),
     cashedUpAt ? h('p', {class: 'hint'}, t('The totals of this day are final. Later changes count as adjustments on the next open day.'))
@@ -138,7 +144,7 @@ function cashUpForm(expectedPence, {path, day, read, changed}) {
     const {takings, entries} = await read();
     const owedPence = owedByDrivers(driversOf(takings, entries));
     const question = [t('The till should have {{amount}}.', {amount: money(takings.ledger.cashInTillPence)}), differs(takings.ledger.cashInTillPence) || t('You have not entered a count.'),
-      await unsentWarning(), noMethodHint(takings.ledger), ...ordersAmiss(takings.ledger).map(text => `${text}.`),
+      await unsentWarning(), ...await tabletWarnings(path, day), noMethodHint(takings.ledger), ...ordersAmiss(takings.ledger).map(text => `${text}.`),
       owedPence > 0 && t('Drivers still owe {{amount}}.', {amount: money(owedPence)}), takings.open > 0 && t('{{count}} orders are still open.', {count: takings.open}),
       t('Cashing up makes the totals of this day final, and cannot be undone. Later changes count on the next open day.')].filter(Boolean).join(' ');
     if (await confirmed(t('Cash up {{day}}?', {day: shortDay(day)}), question, t('Cash up'), t('Not yet'), {noFirst: true})) {

@@ -19,7 +19,7 @@ import {ordersOf} from './history.js';
 import {METHOD_LABELS, paidBy} from './methods.js';
 import {faultOf, periodChooser, periodIn, periodName, plusDays, shortDay} from './periods.js';
 import {addedTaxTable, amount, tableHead, tableRow, vatTable} from './tables.js';
-import {tillPanel} from './till.js';
+import {tillPanel, unsettledNotice} from './till.js';
 
 const MONTH_DAYS = 31;
 const SERVICES = {DELIVERY: t('Deliveries'), COLLECTION: t('Collections')};
@@ -91,10 +91,10 @@ function sections({takings, entries, debts}, orders, {id, path, period, leaving,
   const hours = ledger?.hours.length > 0 && hourChart(ledger);
   const vat = ledger && !isEmpty && vatPanel(ledger.totals);
   return [
-    headline(takings, period, drivers), debtsNotice(id, debts, period), takings.money && warnings(takings.money), ledger && adjustmentsNotice(ledger, entries, drivers),
+    headline(takings, period, drivers), ledger && unsettledNotice(ledger), debtsNotice(id, debts, period), takings.money && warnings(takings.money), ledger && adjustmentsNotice(ledger, entries, drivers),
     day ? [sideBySide(hours, vat), sideBySide(driversPanel(drivers, day), cashUpPanel(takings, day))]
       : [sideBySide(ledger && !isEmpty && dayChart(period, ledger.days), hours), sideBySide(vat, driversPanel(drivers, null, ledger && t('To record a hand-in, open its day.')))],
-    ledger && tillPanel(ledger), orders,
+    ledger && tillPanel(ledger, {path, changed}), orders,
     !isEmpty && sideBySide(ledger ? ledgerPanel(ledger, entries) : takings.money && receivedPanel(takings.money), completedPanel(takings), channelsPanel(takings),
       offersPanel(takings), dishesPanel(takings)),
     downloadsPanel(path, period, ledger, leaving),

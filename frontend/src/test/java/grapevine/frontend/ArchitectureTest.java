@@ -41,6 +41,7 @@ class ArchitectureTest {
           Map.entry("restaurants", List.of("orders", "places")),
           Map.entry("reviews", List.of()),
           Map.entry("shops", List.of()),
+          Map.entry("tablets", List.of()),
           Map.entry("takings", List.of("orders")),
           Map.entry("vouchers", List.of()),
           Map.entry("webhooks", List.of()));

@@ -2,6 +2,7 @@ package grapevine.frontend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import grapevine.common.Hash128;
 import grapevine.common.security.GuestIdSigner;
 import grapevine.common.security.TokenSigner;
 import grapevine.frontend.contract.Sample;
@@ -13,6 +14,7 @@ import grapevine.frontend.fake.Person;
 import grapevine.frontend.fake.Pictures;
 import grapevine.frontend.fake.RunningFrontEnd;
 import grapevine.frontend.http.ProblemCode;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Operation;
 import grapevine.ordering.accounts.ApproveCourier;
 import grapevine.ordering.accounts.IssueLink;
@@ -40,6 +42,8 @@ import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.restaurants.Menu;
 import grapevine.ordering.restaurants.MenuChoice;
 import grapevine.ordering.restaurants.RestaurantEdit;
+import grapevine.ordering.takings.RecordDiscrepancy;
+import grapevine.ordering.takings.TillLog;
 import grapevine.ordering.vouchers.IssueVoucher;
 import grapevine.protocol.Token;
 import java.nio.charset.StandardCharsets;
@@ -183,6 +187,24 @@ final class Scene {
     }
     if (path.startsWith("/v1/mail-links/") && !names.containsKey("secret")) {
       names.put("secret", mailedSecret(path));
+    }
+    if (path.contains("{discrepancyId}")) {
+      Hash128 id = Hash128.ofText("discrepancy", "of scene " + number);
+      names.put("discrepancyId", id.base32());
+      frontEnd
+          .cluster()
+          .make(
+              id.toCallId(),
+              new RecordDiscrepancy(
+                  FakeCluster.RESTAURANT,
+                  TillLog.Kind.OTHER_PRICE,
+                  DerivedIds.orderId(id),
+                  1,
+                  COOK,
+                  null,
+                  1,
+                  null,
+                  1));
     }
     if (path.contains("{webhookId}")) {
       registerWebhook(sample.operation().method().equals("DELETE") ? "own" + number : "shared");

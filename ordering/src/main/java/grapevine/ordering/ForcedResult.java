@@ -71,4 +71,7 @@ public sealed interface ForcedResult {
 
   /** Another update has changed the order's account since this one was checked against it. */
   record AccountChanged() implements ForcedResult {}
+
+  /** The PIN is wrong, or locked. */
+  record PinRefused(int guessesLeft) implements ForcedResult {}
 }

@@ -35,6 +35,7 @@ public final class IndexedFields {
   private String provider;
   private String person;
   private String email;
+  private String tabletId;
   private Long placedAtMillis;
   private Long atMillis;
   private Long dueAtMillis;
@@ -74,6 +75,7 @@ public final class IndexedFields {
       case "postcode" -> postcode = text(parser);
       case "person" -> person = text(parser);
       case "email" -> email = text(parser);
+      case "tabletId" -> tabletId = text(parser);
       case "provider" -> provider = text(parser);
       case "placedAtMillis" -> placedAtMillis = parser.getLongValue();
       case "atMillis" -> atMillis = parser.getLongValue();
@@ -208,6 +210,10 @@ public final class IndexedFields {
 
   public String email() {
     return email;
+  }
+
+  public String tabletId() {
+    return tabletId;
   }
 
   public Long placedAtMillis() {

@@ -213,6 +213,7 @@ class AnswerJsonTest {
         null,
         null,
         List.of(),
+        null,
         null);
   }
 

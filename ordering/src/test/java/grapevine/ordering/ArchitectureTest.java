@@ -36,7 +36,7 @@ class ArchitectureTest {
           List.of("books", "offers", "restaurants"),
           List.of("orders", "shops"),
           List.of("watch"),
-          List.of("deliveries", "messages", "notifications", "office", "takings"),
+          List.of("deliveries", "messages", "notifications", "office", "tablets", "takings"),
           List.of("mail"),
           List.of("erasure", "kitchens"),
           List.of("audit", "execution"),

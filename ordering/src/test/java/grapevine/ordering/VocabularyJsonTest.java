@@ -489,7 +489,8 @@ class VocabularyJsonTest {
         """);
     Postings none = new Postings(0, List.of(), List.of());
     assertNeedsLevelTen(
-        new CorrectPayments(PAID, "r", "d", 1, List.of(), List.of(), true, null, null, 5, none),
+        new CorrectPayments(
+            PAID, "r", "d", 1, List.of(), List.of(), true, null, null, 5, none, null),
         """
         {"op":"correct-payments","orderId":"PAID","restaurantId":"r","day":"d","number":1,"before":[],\
         "payments":[],"afterHandOver":true,"atMillis":5,"postings":{"version":0,"seen":[],"entries":[]}}\

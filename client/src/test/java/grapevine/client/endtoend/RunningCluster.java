@@ -318,7 +318,7 @@ public final class RunningCluster implements AutoCloseable, BeforeAllCallback, A
   }
 
   /** Downloads a backup from this replica manager into a new file. */
-  void backUp(String name, Path file) throws Exception {
+  public void backUp(String name, Path file) throws Exception {
     new BackupDownload(file, false)
         .fetch(
             URI.create(replica(name)),

@@ -20,6 +20,7 @@ public final class GuestIdSigner {
 
   public static final int TEXT_LENGTH_MAX = 128;
 
+  private static final String CALLER_PREFIX = "t-";
   private static final int ID_BYTES = 16;
   private static final int MAC_BYTES = 16;
 
@@ -55,7 +56,18 @@ public final class GuestIdSigner {
   public String callerOf(String number) {
     // Front ends that were invited earlier have no key for a new purpose. No idempotency key has a
     // space, so a client cannot get this MAC from guestOf.
-    return "t-" + HexFormat.of().formatHex(derivingKey.mac("caller " + number), 0, ID_BYTES);
+    return CALLER_PREFIX
+        + HexFormat.of().formatHex(derivingKey.mac("caller " + number), 0, ID_BYTES);
+  }
+
+  /** Whether {@link #callerOf} can have made this id. */
+  public static boolean isCaller(String customerId) {
+    return customerId.startsWith(CALLER_PREFIX);
+  }
+
+  /** What the cluster stores of a PIN. Its key is the one that outlasts a revoked kit. */
+  public String pinHashOf(String accountId, String digits) {
+    return HexFormat.of().formatHex(derivingKey.mac("pin " + accountId + " " + digits));
   }
 
   public String sign(String guestId) {

@@ -22,6 +22,8 @@ import grapevine.ordering.DerivedIds;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Query;
+import grapevine.ordering.accounts.Session;
+import grapevine.ordering.accounts.Tablet;
 import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.cluster.Settings;
 import grapevine.ordering.orders.OrderQuery;
@@ -66,6 +68,9 @@ public final class ApiCallContext {
   private Optional<Token> token;
   private Viewer viewer;
   private boolean hasShownCredential;
+
+  /** Null unless a {@link Tap} has named one. */
+  private String author;
 
   /** Null unless this call has asked for the region. */
   private Completion regionReply;
@@ -206,6 +211,20 @@ public final class ApiCallContext {
   ApiCallContext admit(Viewer checked) {
     viewer = checked;
     return this;
+  }
+
+  /** The caller's session, if the caller is a paired tablet. */
+  public Optional<Session> tablet() {
+    return customer.session().filter(session -> Tablet.isId(session.accountId()));
+  }
+
+  /** The account whose name the books get for this request. It gives no rights. */
+  public String author() {
+    return author == null ? viewer.accountId() : author;
+  }
+
+  void actFor(String accountId) {
+    author = accountId;
   }
 
   /** Whether {@link OperatorPermissions} has found the cluster's credential in the request. */
@@ -446,11 +465,6 @@ public final class ApiCallContext {
     String own = ownOrigin();
     boolean isPage = request.header("Origin").filter(own::equals).isPresent();
     return isPage ? own : loop.recentSettings().publicUrl().orElse(own);
-  }
-
-  /** Called when an answer shows that the cluster has agreed on this feature level. */
-  public void learnLevel(int level) {
-    loop.level().learn(level);
   }
 
   /**

@@ -7,13 +7,27 @@ import grapevine.ordering.accounts.Permission;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.Viewer;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
 
 /**
  * Checks that the caller has an account or a required role. The response is 401 if the caller is
  * not logged in, and 403 if the account lacks the permission.
  */
 public final class CallerPermissions {
+  /** What a kitchen's page needs. A tablet has no password, addresses, messages or orders. */
+  private static final Pattern FOR_TABLETS =
+      Pattern.compile(
+          "(?!.*\\.\\.)/v1/(restaurants/|orders/|(counter|telephone|device)-orders|tablet/|events"
+              + "|sessions|settings|cluster|postcodes|push-).*");
+
   private CallerPermissions() {}
+
+  /** Keeps a paired tablet from what only a person can do (T1). */
+  static void requireForTablets(ApiCallContext call) {
+    if (call.tablet().isPresent() && !FOR_TABLETS.matcher(call.request().path()).matches()) {
+      throw ProblemCode.NOT_ALLOWED.refused("A tablet cannot do this. Log in with your password.");
+    }
+  }
 
   /** Requires a login and returns the account's id. */
   public static String requireAccount(ApiCallContext call) {

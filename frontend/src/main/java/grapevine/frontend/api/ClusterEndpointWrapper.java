@@ -246,7 +246,13 @@ public final class ClusterEndpointWrapper {
     Optional<Session> session = call.customer().session();
     return session.isEmpty()
         ? work.on(call)
-        : sessions.check(call, session.get()).thenCompose(viewer -> work.on(call.admit(viewer)));
+        : sessions
+            .check(call, session.get())
+            .thenCompose(
+                viewer -> {
+                  CallerPermissions.requireForTablets(call);
+                  return work.on(call.admit(viewer));
+                });
   }
 
   private static <T> CompletableFuture<T> begin(Supplier<CompletableFuture<T>> work) {

@@ -76,8 +76,6 @@ public final class PrivilegedActionAuditor {
 
   /** Null if the right comes from the cluster's credential. */
   public static String by(ApiCallContext call) {
-    return call.hasShownCredential() && !call.viewer().is(Role.OPERATOR)
-        ? null
-        : call.viewer().accountId();
+    return call.hasShownCredential() && !call.viewer().is(Role.OPERATOR) ? null : call.author();
   }
 }

@@ -1,10 +1,12 @@
 package grapevine.frontend.api;
 
 import grapevine.common.LruMaps;
+import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.ordering.accounts.AccountQuery;
 import grapevine.ordering.accounts.Session;
 import grapevine.ordering.accounts.SessionSigner;
+import grapevine.ordering.accounts.Tablet;
 import grapevine.ordering.accounts.Viewer;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -98,7 +100,12 @@ public final class SessionChecks {
       AccountQuery.FoundSession found, Session session, long now, long before) {
     if (found.ended() || found.role() != session.role()) {
       valid.remove(session.id());
-      throw refusal();
+      // A tablet deletes its customers' details only if it was removed, not if a restore forgot it.
+      throw found.ended() && Tablet.isId(session.accountId())
+          ? Problem.of(ProblemCode.SESSION_INVALID, "This tablet was removed. Pair it again.")
+              .with("tabletRemoved", true)
+              .refused()
+          : refusal();
     }
     Viewer viewer = session.viewer().with(found.rights());
     valid.put(session.id(), new Check(now, before, viewer));

@@ -23,6 +23,8 @@ final class HttpsAndRateLimitFilter extends Handler.Wrapper {
   private static final Set<String> PAGES = Set.of("GET", "HEAD");
   private static final Set<String> READS = Set.of("GET", "HEAD", "OPTIONS");
 
+  private static final Set<String> ANSWERS = Set.of("accept", "reject");
+
   /** Anybody can add to these, and could fill them. */
   private static final Set<List<String>> ENTRIES =
       Set.of(
@@ -126,6 +128,9 @@ final class HttpsAndRateLimitFilter extends Handler.Wrapper {
     List<String> path = ApiHandler.segments(request);
     if (LIKE_READS.contains(path)) {
       return IpRateLimits.Kind.READ;
+    }
+    if (path.size() == 4 && path.get(1).equals("orders") && ANSWERS.contains(path.get(3))) {
+      return IpRateLimits.Kind.ANSWER;
     }
     return ENTRIES.contains(path) && request.getMethod().equals("POST")
         ? IpRateLimits.Kind.ENTRY

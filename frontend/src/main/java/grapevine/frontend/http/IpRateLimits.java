@@ -29,6 +29,8 @@ final class IpRateLimits {
      * ordering.
      */
     PHOTO(20_000, TimeUnit.SECONDS.toNanos(1) / 400),
+    /** A kitchen's answer to a new order. It must not wait behind a tablet's upload. */
+    ANSWER(300, TimeUnit.SECONDS.toNanos(1) / 10),
     READ(5_000, TimeUnit.SECONDS.toNanos(1) / 100),
     WRITE(300, TimeUnit.SECONDS.toNanos(1) / 10),
 
@@ -54,7 +56,8 @@ final class IpRateLimits {
     Map<Kind, TokenBucket> buckets =
         byAddress.computeIfAbsent(network, first -> new EnumMap<>(Kind.class));
     synchronized (buckets) {
-      Set<Kind> counted = kind == Kind.PHOTO ? EnumSet.of(kind) : EnumSet.range(Kind.READ, kind);
+      Set<Kind> counted =
+          kind.compareTo(Kind.READ) < 0 ? EnumSet.of(kind) : EnumSet.range(Kind.READ, kind);
       long early = 0;
       for (Kind each : counted) {
         TokenBucket bucket =

@@ -70,6 +70,7 @@ public enum ProblemCode {
       "Fault injection is off",
       "Start the replica manager with --chaos (./launch.sh --chaos), but never in production."),
   NOT_FOUND(404, "No such path", "GET /openapi.json lists all paths."),
+  DISCREPANCY_UNKNOWN(404, "No such discrepancy", "Use an id from ledger.till in the takings."),
   RESTAURANT_UNKNOWN(
       404, "No such restaurant", "Use a restaurant id from GET /v1/restaurants?postcode=..."),
   VOUCHER_UNKNOWN(

@@ -5,6 +5,7 @@ import grapevine.ordering.Query;
 import grapevine.ordering.accounts.AccountQuery;
 import grapevine.ordering.accounts.AccountStorageSchema;
 import grapevine.ordering.accounts.Session;
+import grapevine.ordering.accounts.Tablet;
 import grapevine.ordering.cluster.SettingsFact;
 import grapevine.ordering.deliveries.OfferArea;
 import grapevine.ordering.restaurants.CatalogueFact;
@@ -55,10 +56,12 @@ public record Watch(Form form, String name, List<WatchTarget> things, OfferArea 
   }
 
   static Watch of(Session session) {
+    String id = session.accountId();
     List<Long> keys =
         List.of(
             Session.endCallId(session.id()).high(),
-            IndexKeys.ofFact(AccountStorageSchema.accountKey(session.accountId())).high(),
+            IndexKeys.ofFact(Tablet.isId(id) ? Tablet.key(id) : AccountStorageSchema.accountKey(id))
+                .high(),
             IndexKeys.ofFact(SettingsFact.KEY).high(),
             CatalogueFact.INDEX_KEY);
     Query<?> query = new AccountQuery.GetSession(session);

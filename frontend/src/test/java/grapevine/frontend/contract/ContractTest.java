@@ -107,7 +107,13 @@ class ContractTest {
     known.addAll(List.of("anybody", "account", "itself", "its-customer", "its-courier"));
     known.addAll(
         List.of(
-            "its-owner", "its-manager", "its-cook", "its-driver", "approved-courier", "stripe"));
+            "its-owner",
+            "its-manager",
+            "its-cook",
+            "its-driver",
+            "its-tablet",
+            "approved-courier",
+            "stripe"));
     for (Operation operation : Contract.shipped().operations()) {
       assertThat(operation.part().has("x-roles")).as(operation + " has x-roles").isTrue();
       assertThat(known).as(operation.toString()).containsAll(operation.roles());

@@ -30,6 +30,13 @@ class IpRateLimitsTest {
   }
 
   @Test
+  void a_kitchens_answer_does_not_wait_behind_an_upload() {
+    admitted(Kind.WRITE);
+
+    assertThat(admitted(Kind.ANSWER)).isEqualTo(300);
+  }
+
+  @Test
   void photos_are_counted_apart_from_calls() {
     assertThat(admitted(Kind.PHOTO)).isEqualTo(20_000);
     assertThat(admitted(Kind.WRITE)).isEqualTo(300);

@@ -87,6 +87,10 @@ public record AccountReader(CommittedState committed, FactReader facts) {
       throws CommittedState.Outdated {
     AccountQuery.FoundSession found =
         session(new AccountQuery.GetSession(sessionId, accountId, passwordTurn));
+    if (Tablet.isId(accountId)) {
+      return Optional.of(new Viewer(accountId, accountId, Role.CUSTOMER, found.rights()))
+          .filter(tablet -> found.role() != null && !found.ended());
+    }
     return facts
         .account(accountId)
         .filter(account -> !account.deleted() && !found.ended())
@@ -96,6 +100,13 @@ public record AccountReader(CommittedState committed, FactReader facts) {
 
   private AccountQuery.FoundSession session(AccountQuery.GetSession get)
       throws CommittedState.Outdated {
+    if (Tablet.isId(get.accountId())) {
+      Tablet tablet = facts.tablet(get.accountId()).orElse(null);
+      return tablet == null
+          ? new AccountQuery.FoundSession(false, null, null)
+          : new AccountQuery.FoundSession(
+              tablet.removed() || isEnded(get), Role.CUSTOMER, tablet.rights());
+    }
     Optional<Account> account = facts.account(get.accountId()).filter(found -> !found.deleted());
     AccountGrants standing = account.map(Account::standingOrFirst).orElse(AccountGrants.FIRST);
     return new AccountQuery.FoundSession(

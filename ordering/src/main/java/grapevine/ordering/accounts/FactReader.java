@@ -49,6 +49,15 @@ public record FactReader(CommittedState committed, boolean isDemo) {
         .map(fact -> fact.toAccount(accountId));
   }
 
+  public Optional<Tablet> tablet(String tabletId) throws CommittedState.Outdated {
+    return remembered(Tablet.key(tabletId), Tablet.class);
+  }
+
+  /** The name of an account, or of a tablet on which nobody had signed in. */
+  public Optional<String> nameOf(String id) throws CommittedState.Outdated {
+    return Tablet.isId(id) ? tablet(id).map(Tablet::name) : account(id).map(Account::name);
+  }
+
   public Settings settings() throws CommittedState.Outdated {
     return Settings.of(SettingsFact.in(committed), isDemo);
   }

@@ -40,6 +40,7 @@ import grapevine.ordering.places.PlaceReader;
 import grapevine.ordering.restaurants.BuiltInCatalogueSearch;
 import grapevine.ordering.restaurants.CatalogueFact;
 import grapevine.ordering.restaurants.FavouriteReader;
+import grapevine.ordering.restaurants.RestaurantEdit;
 import grapevine.ordering.restaurants.RestaurantQuery;
 import grapevine.ordering.restaurants.RestaurantQueryHandler;
 import grapevine.ordering.restaurants.RestaurantReader;
@@ -50,6 +51,9 @@ import grapevine.ordering.shops.ShopQuery;
 import grapevine.ordering.shops.ShopReader;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.CursorCodec;
+import grapevine.ordering.tablets.TabletQuery;
+import grapevine.ordering.tablets.TabletReader;
+import grapevine.ordering.takings.DiscrepancyReader;
 import grapevine.ordering.takings.GetReceipt;
 import grapevine.ordering.takings.GetTakings;
 import grapevine.ordering.takings.LedgerQuery;
@@ -123,8 +127,12 @@ record QueryDispatcher(
     OrderReader reader = orders.orders();
     FactReader facts = orders.facts();
     OpenOrderLists lists = new OpenOrderLists(committed);
+    CommittedState menus =
+        query instanceof OrderQuery.GetEarlierQuote get
+            ? committed.without(row -> RestaurantEdit.isAfter(row, get.quote().atMillis()))
+            : committed;
     RestaurantReader restaurants =
-        new RestaurantReader(committed, memory.restaurants(), catalogue.catalogue());
+        new RestaurantReader(menus, memory.restaurants(), catalogue.catalogue());
     OfferAreaReader areas = new OfferAreaReader(lists, orders, restaurants);
     PlaceReader places = new PlaceReader(facts, catalogue.catalogue(), providers);
     ShopReader shops = new ShopReader(facts, restaurants, memory.restaurants().profiled());
@@ -215,6 +223,15 @@ record QueryDispatcher(
     }
     if (query instanceof MailQuery<?> asked) {
       return new MailReader(facts, new ReceiptReader(committed, orders, restaurants)).answer(asked);
+    }
+    if (query instanceof TabletQuery<?> asked) {
+      return new TabletReader(facts, reader).answer(asked);
+    }
+    if (query instanceof LedgerQuery.GetCashUpTime asked) {
+      return new DiscrepancyReader(facts, reader).answer(asked);
+    }
+    if (query instanceof LedgerQuery.PrepareSettlement asked) {
+      return new DiscrepancyReader(facts, reader).answer(asked);
     }
     if (query instanceof LedgerQuery.GetCreditNotes asked) {
       return new ReceiptReader(committed, orders, restaurants).answer(asked, facts.region());

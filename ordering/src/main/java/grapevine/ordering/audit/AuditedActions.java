@@ -11,6 +11,7 @@ import grapevine.ordering.accounts.DeleteAccount;
 import grapevine.ordering.accounts.IssueLink;
 import grapevine.ordering.accounts.OneTimeLink;
 import grapevine.ordering.accounts.SetRestaurantOwner;
+import grapevine.ordering.accounts.Tablet;
 import grapevine.ordering.accounts.WithdrawInvitation;
 import grapevine.ordering.cluster.ChangeSettings;
 import grapevine.ordering.cluster.SettingsFact;
@@ -34,6 +35,8 @@ import grapevine.ordering.orders.OrderCommandKind;
 import grapevine.ordering.orders.RefundOrder;
 import grapevine.ordering.orders.RemoveOrderItems;
 import grapevine.ordering.payments.MarkRefundRepaid;
+import grapevine.ordering.tablets.PairTablet;
+import grapevine.ordering.tablets.RemoveTablet;
 import grapevine.ordering.takings.CashUpDay;
 import grapevine.ordering.webhooks.SetAddressAllowlist;
 import grapevine.ordering.webhooks.WebhookStorageSchema;
@@ -45,7 +48,7 @@ import java.util.Set;
 
 /** Decides which operations are privileged actions, and what the audit log records for each. */
 public final class AuditedActions {
-  /** Only owners and operators can make these, and managers can cash up and correct payments. */
+  /** Only owners and operators can make these, and managers those about tills and tablets. */
   private static final Set<Class<?>> ALWAYS =
       Set.of(
           RefundOrder.class,
@@ -53,7 +56,9 @@ public final class AuditedActions {
           IssueLink.class,
           WithdrawInvitation.class,
           CashUpDay.class,
-          CorrectPayments.class);
+          CorrectPayments.class,
+          PairTablet.class,
+          RemoveTablet.class);
 
   /** Of these, others can make only some, and only for themselves. */
   private static final Set<Class<?>> BY_OPERATORS =
@@ -131,6 +136,16 @@ public final class AuditedActions {
     }
     if (operation instanceof RequestErasure ask) {
       return when(before.get(Erasure.key(ask.id())).isEmpty(), erasure(ask));
+    }
+    if (operation instanceof PairTablet pair) {
+      return when(
+          before.get(Tablet.key(pair.tabletId())).isEmpty(),
+          ofTablet(Kind.TABLET_PAIRED, pair.restaurantId(), pair.tabletId()));
+    }
+    if (operation instanceof RemoveTablet remove) {
+      return when(
+          remove.paired(before).isPresent(),
+          ofTablet(Kind.TABLET_REMOVED, remove.restaurantId(), remove.tabletId()));
     }
     if (operation instanceof CashUpDay cashUp) {
       return when(
@@ -263,6 +278,10 @@ public final class AuditedActions {
 
   private static AuditedAction ofAccount(Kind kind, String accountId) {
     return AuditedAction.of(kind, accountId, null, null);
+  }
+
+  private static AuditedAction ofTablet(Kind kind, String restaurantId, String tabletId) {
+    return AuditedAction.of(kind, null, restaurantId, null).with("tabletId", tabletId);
   }
 
   private static Optional<AuditedAction> when(boolean isDone, AuditedAction auditedAction) {

@@ -50,7 +50,7 @@ record ErasureScopeResolver(FactReader facts) {
       // All erased orders have the same customer.
       if (find.wholeCustomer() && !customer.equals(ErasedValues.CUSTOMER)) {
         Optional<String> account = accountOf(customer);
-        Set<String> persons = placed.byTelephone() == null ? guests : callers;
+        Set<String> persons = placed.isOfCaller() ? callers : guests;
         account.ifPresentOrElse(accounts::add, () -> persons.add(customer));
       }
     }

@@ -79,6 +79,6 @@ final class OrderRowFinder {
   }
 
   private static String callerOf(PlaceOrder order) {
-    return order.byTelephone() == null ? order.offerClaims().caller() : order.customerId();
+    return order.isOfCaller() ? order.customerId() : order.offerClaims().caller();
   }
 }

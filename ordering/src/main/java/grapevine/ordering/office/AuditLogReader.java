@@ -6,6 +6,7 @@ import grapevine.ordering.IndexKeys;
 import grapevine.ordering.OperationKind;
 import grapevine.ordering.accounts.Account;
 import grapevine.ordering.accounts.FactReader;
+import grapevine.ordering.accounts.Tablet;
 import grapevine.ordering.restaurants.RestaurantReader;
 import grapevine.ordering.restaurants.RestaurantSearchEntry;
 import grapevine.ordering.state.CommittedState;
@@ -64,6 +65,9 @@ record AuditLogReader(CommittedState committed, FactReader facts, RestaurantRead
   }
 
   private String nameOf(String accountId) throws CommittedState.Outdated {
+    if (Tablet.isId(accountId)) {
+      return facts.nameOf(accountId).orElse(null);
+    }
     return accountId == null
         ? null
         : facts

@@ -46,12 +46,15 @@ public record AuditedAction(
     PAYMENTS_CORRECTED,
     SALE_VOIDED,
     CUSTOMERS_DOWNLOADED,
+    TABLET_PAIRED,
+    TABLET_REMOVED,
     /** The cluster does this by itself. */
     RETENTION;
 
     /** The feature level from which all replica managers know this kind. */
     public int level() {
       return switch (this) {
+        case TABLET_PAIRED, TABLET_REMOVED -> FeatureLevel.ELEVENTH;
         case CUSTOMERS_DOWNLOADED -> FeatureLevel.TENTH;
         case KIT_DOWNLOADED, KIT_REVOKED, PAYMENTS_CORRECTED, SALE_VOIDED -> FeatureLevel.NINTH;
         case INVITATION_WITHDRAWN, DAY_CASHED_UP -> FeatureLevel.SEVENTH;

@@ -22,6 +22,8 @@ import org.jspecify.annotations.Nullable;
  * @param afterHandOver false if what is collected at the hand-over comes on top
  * @param voidedBy the account that voids the sale; null for other corrections, like the reason
  * @param postings null below feature level 10
+ * @param late true for a void that a tablet made offline. It counts even if its day is cashed up,
+ *     because the money has been given back (T6). Else null
  */
 @NullMarked
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -36,7 +38,8 @@ public record CorrectPayments(
     @Nullable String voidedBy,
     @Nullable String reason,
     long atMillis,
-    @Nullable Postings postings)
+    @Nullable Postings postings,
+    @Nullable Boolean late)
     implements ForcedOperation, OrderEvent {
   public static final String EVENT = "PAYMENTS_CORRECTED";
 
@@ -63,6 +66,7 @@ public record CorrectPayments(
         voidedBy,
         reason,
         atMillis,
+        null,
         null);
   }
 
@@ -76,6 +80,16 @@ public record CorrectPayments(
   }
 
   CorrectPayments with(Postings made) {
+    return with(made, voidedBy, late);
+  }
+
+  /** Only for a void. */
+  public CorrectPayments madeBy(String author, boolean isLate) {
+    return with(postings, author, isLate ? true : null);
+  }
+
+  private CorrectPayments with(
+      @Nullable Postings made, @Nullable String by, @Nullable Boolean isLate) {
     return new CorrectPayments(
         orderId,
         restaurantId,
@@ -84,20 +98,24 @@ public record CorrectPayments(
         before,
         payments,
         afterHandOver,
-        voidedBy,
+        by,
         reason,
         atMillis,
-        made);
+        made,
+        isLate);
   }
 
   @Override
   public int level() {
+    if (late != null) {
+      return FeatureLevel.ELEVENTH;
+    }
     return postings == null ? FeatureLevel.NINTH : FeatureLevel.TENTH;
   }
 
   @Override
   public ForcedResult decide(ForcedState state) {
-    if (state.get(OrderStorageSchema.cashUpKey(restaurantId, day)).isPresent()) {
+    if (late == null && state.get(OrderStorageSchema.cashUpKey(restaurantId, day)).isPresent()) {
       return ForcedResult.SUPERSEDED;
     }
     if (postings != null) {

@@ -10,11 +10,17 @@ import org.jspecify.annotations.Nullable;
  *
  * @param sequence null unless the order is a paid sale that its device has numbered
  * @param overMenuPence what was charged beyond the menu's prices; negative if it was less
- * @param offMenuPence the price of the lines whose dish or choices are no longer on the menu
+ * @param offMenuPence the price of the lines whose dish or choices are no longer on the menu. From
+ *     feature level 11 on, both are 0, because discrepancies have rows of their own
+ * @param offline null if the order arrived at once, and below feature level 11
  */
 @NullMarked
 @JsonInclude(JsonInclude.Include.NON_NULL)
-public record DeviceSale(@Nullable Sequence sequence, long overMenuPence, long offMenuPence) {
+public record DeviceSale(
+    @Nullable Sequence sequence,
+    long overMenuPence,
+    long offMenuPence,
+    @Nullable TakenOffline offline) {
   /** A device numbers its sales from 1 on each business day, so a gap shows a missing sale. */
   public record Sequence(String device, int number) {
     public Sequence {
@@ -24,6 +30,6 @@ public record DeviceSale(@Nullable Sequence sequence, long overMenuPence, long o
   }
 
   public boolean saysNothing() {
-    return sequence == null && overMenuPence == 0 && offMenuPence == 0;
+    return sequence == null && overMenuPence == 0 && offMenuPence == 0 && offline == null;
   }
 }

@@ -1,5 +1,7 @@
 package grapevine.ordering.orders;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.books.CashRounding;
 import grapevine.ordering.payments.PaymentMethod;
@@ -14,10 +16,25 @@ import org.jspecify.annotations.Nullable;
  * @param stated false if nobody has said how the customer paid, so that it is what was shown
  * @param tipPence the part of the payments that is a tip
  * @param roundingPence what the payments exceed their price by, because cash is rounded
+ * @param by who has recorded it on a paired tablet; else null. Needs feature level 11
+ * @param ruling null unless a manager has said that this second hand-over counts (T6)
  */
 @NullMarked
+@JsonInclude(JsonInclude.Include.NON_NULL)
 public record HandOver(
-    List<PaymentPart> payments, boolean stated, long tipPence, long roundingPence) {
+    List<PaymentPart> payments,
+    boolean stated,
+    long tipPence,
+    long roundingPence,
+    @Nullable String by,
+    @Nullable Ruling ruling) {
+  /** Which of two hand-overs has happened. */
+  public enum Ruling {
+    FIRST,
+    SECOND,
+    BOTH
+  }
+
   /** Of concurrent hand-overs, the last in this sequence counts. */
   static final Comparator<HandOver> RANK =
       Comparator.comparingLong((HandOver it) -> PaymentPart.sum(it.payments))
@@ -26,6 +43,10 @@ public record HandOver(
 
   public HandOver {
     payments = Bounds.list("payments", payments, Bounds.LINES);
+  }
+
+  public HandOver(List<PaymentPart> payments, boolean stated, long tipPence, long roundingPence) {
+    this(payments, stated, tipPence, roundingPence, null, null);
   }
 
   /**
@@ -47,12 +68,24 @@ public record HandOver(
     return new HandOver(payments, stated, tipPence, roundingPence);
   }
 
+  public HandOver madeBy(String author) {
+    return new HandOver(payments, stated, tipPence, roundingPence, author, ruling);
+  }
+
+  public HandOver ruled(Ruling happened) {
+    return new HandOver(payments, stated, tipPence, roundingPence, by, happened);
+  }
+
+  int level() {
+    return by == null && ruling == null ? FeatureLevel.TENTH : FeatureLevel.ELEVENTH;
+  }
+
   /** Equal for two tablets that have recorded the same money. */
   String fingerprint() {
     long hash = tipPence;
     for (PaymentPart part : payments) {
       hash = (31 * hash + part.pence()) * 31 + part.way().name().hashCode();
     }
-    return Long.toHexString(hash);
+    return Long.toHexString(ruling == null ? hash : 31 * hash + ruling.name().hashCode());
   }
 }

@@ -47,6 +47,13 @@ public record HandOverRequest(
             || (!payments.isEmpty() && !order.wasEverCompleted());
   }
 
+  /** Whether it would replace a payment that an earlier hand-over has recorded (T6). */
+  public boolean contradicts(Order order) {
+    return bringsMoneyTo(order)
+        && order.wasEverCompleted()
+        && order.paidAtDoor().stream().anyMatch(paid -> paid.method() != null);
+  }
+
   /**
    * The update that completes the order. It is never refused, because the food has left.
    *

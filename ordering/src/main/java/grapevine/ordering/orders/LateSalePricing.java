@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.NullMarked;
@@ -30,6 +31,8 @@ public final class LateSalePricing {
   private final Map<Integer, TaxRate> dishRates = new HashMap<>();
   private final Map<Integer, List<TaxRate>> partRates = new HashMap<>();
   private final List<AppliedRates.Option> optionRates = new ArrayList<>();
+  private boolean hasOtherPrice;
+  private boolean isOffMenu;
   private long overMenuPence;
   private long offMenuPence;
 
@@ -65,17 +68,40 @@ public final class LateSalePricing {
       }
       quoted++;
     }
-    overMenuPence += charged.deliveryFeePence() - menu.deliveryFeePence();
-    overMenuPence += charged.serviceFeePence() - menu.serviceFeePence();
+    compare(charged.deliveryFeePence(), menu.deliveryFeePence());
+    compare(charged.serviceFeePence(), menu.serviceFeePence());
     // A device without a connection gives no discount, and says so.
-    overMenuPence -=
-        charged.discountPence() == 0 ? 0 : charged.discountPence() - menu.discountPence();
+    if (charged.discountPence() != 0) {
+      compare(-charged.discountPence(), -menu.discountPence());
+    }
   }
 
-  /** Added tax counts as far as it differs from what today's rates add to the charged prices. */
+  /** What was charged beyond the menu's prices. Empty unless a price differs, so it can be 0. */
+  public OptionalLong overMenuPence() {
+    return hasOtherPrice ? OptionalLong.of(overMenuPence) : OptionalLong.empty();
+  }
+
+  /** The price of the lines whose dish or choices are not on the menu. Empty if there are none. */
+  public OptionalLong offMenuPence() {
+    return isOffMenu ? OptionalLong.of(offMenuPence) : OptionalLong.empty();
+  }
+
+  /** The tax that was charged beyond the shop's rates, or that is booked beyond them. */
+  public long overTaxPence() {
+    Quote asCharged = quote(0);
+    Quote byRates = priced(lines, ratesOfMenu(), 0);
+    return asCharged.totalPence() != byRates.totalPence()
+        ? asCharged.totalPence() - byRates.totalPence()
+        : taxPence(asCharged) - taxPence(byRates);
+  }
+
+  /**
+   * What an order stores below feature level 11. Added tax counts as far as it differs from what
+   * today's rates add to the charged prices.
+   */
   public DeviceSale sale(DeviceSale.@Nullable Sequence sequence) {
     long taxPence = quote(0).totalPence() - priced(lines, ratesOfMenu(), 0).totalPence();
-    return new DeviceSale(sequence, overMenuPence + taxPence, offMenuPence);
+    return new DeviceSale(sequence, overMenuPence + taxPence, offMenuPence, null);
   }
 
   public Quote quote(long atMillis) {
@@ -84,6 +110,15 @@ public final class LateSalePricing {
     }
     ChargedTaxes taxes = new ChargedTaxes(charged, lines);
     return priced(taxes.lines(), taxes.rates(), atMillis);
+  }
+
+  private static long taxPence(Quote quote) {
+    return PriceBreakdown.expanded(quote.breakdown(), quote).taxPence();
+  }
+
+  private void compare(long chargedPence, long menuPence) {
+    hasOtherPrice |= chargedPence != menuPence;
+    overMenuPence += chargedPence - menuPence;
   }
 
   private Quote priced(List<QuotedLine> sold, AppliedRates rates, long atMillis) {
@@ -158,6 +193,7 @@ public final class LateSalePricing {
                 null,
                 null)
             .withKitchen(words));
+    isOffMenu = true;
     offMenuPence += pence;
   }
 
@@ -183,6 +219,6 @@ public final class LateSalePricing {
       partRates.put(line, menuRates.parts().get(quoted));
     }
     lines.add(listed.pricedAt(unitPence, shares));
-    overMenuPence += lines.get(line).linePence() - listed.linePence();
+    compare(lines.get(line).linePence(), listed.linePence());
   }
 }

@@ -43,6 +43,7 @@ import java.util.stream.Stream;
  * @param compactBreakdown as in {@link PlaceOrder#compactBreakdown}; use {@link #breakdown}
  * @param amendments the oldest first; empty, and then not written, if there are none
  * @param balance the sums of its account. A cluster below feature level 10 does not send them
+ * @param takenOffline null, and then not written, unless a device has sent it late
  */
 public record Order(
     String id,
@@ -88,7 +89,8 @@ public record Order(
     @JsonView(FeatureLevel.Eighth.class) @JsonInclude(JsonInclude.Include.NON_NULL) String table,
     @JsonView(FeatureLevel.Ninth.class) @JsonInclude(JsonInclude.Include.NON_EMPTY)
         List<Amendment> amendments,
-    @JsonView(FeatureLevel.Tenth.class) Balance balance)
+    @JsonView(FeatureLevel.Tenth.class) Balance balance,
+    @JsonInclude(JsonInclude.Include.NON_NULL) TakenOffline takenOffline)
     implements Prices {
   static final String BY_CUSTOMER = "customer";
   static final String BY_RESTAURANT = "restaurant";
@@ -177,7 +179,8 @@ public record Order(
         facts.counter() == null ? null : true,
         facts.counter() == null ? null : facts.counter().table(),
         contents.amendments(),
-        account.balance());
+        account.balance(),
+        facts.takenOffline());
   }
 
   /** The lines of the order's total as it is now, with their discounts and taxes. */
@@ -511,7 +514,8 @@ public record Order(
           atCounter,
           table,
           amendments,
-          balance);
+          balance,
+          takenOffline);
     }
   }
 }

@@ -52,6 +52,9 @@ public final class OrderAccount {
 
   private final Set<String> handOvers = new HashSet<>();
   private @Nullable HandOver handOver;
+  private long handedOverAtMillis;
+  private @Nullable HandOver overruled;
+  private boolean hasRuling;
   private @Nullable String driverId;
   private boolean isHandOverFinal;
   private boolean arePaymentsStated;
@@ -225,6 +228,27 @@ public final class OrderAccount {
         : method() == PaymentMethod.CASH;
   }
 
+  /** The hand-over that counts; null if there is none. */
+  public @Nullable HandOver handOver() {
+    return handOver;
+  }
+
+  public long handedOverAtMillis() {
+    return handedOverAtMillis;
+  }
+
+  /** Whether a manager has corrected the payments since the hand-over. */
+  public boolean isHandOverFinal() {
+    return isHandOverFinal;
+  }
+
+  /** What a concurrent hand-over has reversed, until a manager has said what is right. */
+  public long overruledPence() {
+    return overruled == null || isHandOverFinal || hasRuling
+        ? 0
+        : PaymentPart.sum(overruled.payments().stream().filter(it -> it.method() != null).toList());
+  }
+
   /** The tip that was given at the hand-over. */
   long tipAtDoorPence() {
     return handOver == null ? 0 : handOver.tipPence();
@@ -353,7 +377,7 @@ public final class OrderAccount {
     reached = reached.join(target);
   }
 
-  /** Food is handed over once, so of several hand-overs all but one are reversed. */
+  /** Of several hand-overs all but one are reversed, unless the customer has paid twice. */
   private void handOver(OrderCommand command) {
     HandOver next =
         command.handOver() != null
@@ -368,10 +392,13 @@ public final class OrderAccount {
     long overpaidBefore = Math.max(0, -rules.openPence());
     driverId = driverId == null ? released.driverOf(command, courier) : driverId;
     rules.post(PostingRules.payment(cause, transfers(next.payments()), next.roundingPence()));
-    boolean wins =
-        handOver == null || (!isHandOverFinal && HandOver.RANK.compare(next, handOver) > 0);
+    boolean wins = handOver == null || (!isHandOverFinal && outranks(next, handOver));
     HandOver lost = wins ? handOver : next;
-    if (lost != null) {
+    hasRuling |= next.ruling() != null;
+    if (next.ruling() == HandOver.Ruling.BOTH) {
+      arePaymentsStated = true;
+    } else if (lost != null) {
+      overruled = lost;
       List<Transfer> back = transfers(lost.payments()).stream().map(Transfer::reversed).toList();
       rules.post(
           PostingRules.payment(
@@ -382,6 +409,7 @@ public final class OrderAccount {
     if (wins) {
       long tipBefore = tipAtDoorPence();
       handOver = next;
+      handedOverAtMillis = command.atMillis();
       arePaymentsStated |= next.stated() || (placed.wasPaidAtOnce() && !next.payments().isEmpty());
       if (next.tipPence() != tipBefore) {
         contents = contents.plusTip(next.tipPence() - tipBefore);
@@ -389,6 +417,12 @@ public final class OrderAccount {
       }
     }
     excessPence = Math.max(0, excessPence + Math.max(0, -rules.openPence()) - overpaidBefore);
+  }
+
+  private boolean outranks(HandOver next, HandOver standing) {
+    return next.ruling() == null
+        ? !hasRuling && HandOver.RANK.compare(next, standing) > 0
+        : next.ruling() == HandOver.Ruling.SECOND;
   }
 
   private void correct(CorrectPayments correction) {

@@ -112,8 +112,25 @@ public record OrderCommand(
   }
 
   /** Null unless the command completes an order from feature level 10 on. */
-  HandOver handOver() {
+  public HandOver handOver() {
     return closing == null ? null : closing.handOver;
+  }
+
+  /** Only for a command that has a hand-over. */
+  public OrderCommand with(HandOver other) {
+    return new OrderCommand(
+        orderId,
+        customerId,
+        by,
+        kind,
+        reason,
+        atMillis,
+        readyAtMillis,
+        dueAtMillis,
+        deliveredBy,
+        paidOnline,
+        collectedPence,
+        new Closing(closing.amendments, null, other));
   }
 
   boolean knows(Amendment amendment) {
@@ -123,7 +140,7 @@ public record OrderCommand(
   @Override
   public int level() {
     if (closing != null) {
-      return closing.handOver == null ? FeatureLevel.NINTH : FeatureLevel.TENTH;
+      return closing.handOver == null ? FeatureLevel.NINTH : closing.handOver.level();
     }
     if (collectedPence != null) {
       return FeatureLevel.SEVENTH;

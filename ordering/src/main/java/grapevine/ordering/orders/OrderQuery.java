@@ -142,22 +142,30 @@ public sealed interface OrderQuery<A extends Answer> extends Query<A> {
 
     /** The order at the price of its fallback, as a causal update. */
     public PreparedOrder withoutMajority() {
-      return causal(fallback);
+      return priced(fallback, null);
     }
 
     /** The order at these prices, as a causal update. Its stock and time slot are counted later. */
     public PreparedOrder at(Quote prices) {
-      return causal(new Fallback(prices, null, mustBeForced ? true : null));
+      return priced(new Fallback(prices, null, mustBeForced ? true : null), null);
     }
 
-    private PreparedOrder causal(Fallback fallback) {
+    /** The order at these prices, as a forced update that reserves these uses. */
+    public PreparedOrder using(Quote prices, FoundOfferUses uses) {
+      return priced(new Fallback(prices, uses.claims, null), uses);
+    }
+
+    /**
+     * @param uses null for a causal update
+     */
+    private PreparedOrder priced(Fallback fallback, FoundOfferUses uses) {
       return new PreparedOrder(
           existing,
           existingRequestHash,
           fallback.quote,
           restaurantName,
-          false,
-          null,
+          uses != null,
+          uses == null ? null : uses.voucherUse,
           voucher,
           pickUp,
           drivers,
@@ -167,7 +175,7 @@ public sealed interface OrderQuery<A extends Answer> extends Query<A> {
           announced,
           personal,
           fallback.claims,
-          fallback);
+          uses == null ? fallback : null);
     }
 
     /** Whether this is a causal update although it has limits. */
@@ -245,6 +253,29 @@ public sealed interface OrderQuery<A extends Answer> extends Query<A> {
       transfers = List.copyOf(transfers);
     }
   }
+
+  /** A quote from the menu as it was at the quote's time. Needs feature level 11. */
+  record GetEarlierQuote(GetQuote quote) implements OrderQuery<Quoted> {
+    public GetEarlierQuote {
+      Bounds.present("quote", quote);
+    }
+  }
+
+  /** What an order has claimed of vouchers and offers. Needs feature level 11. */
+  record GetOfferUses(String orderId) implements OrderQuery<FoundOfferUses> {
+    public GetOfferUses {
+      DerivedIds.requireOrderId(orderId);
+    }
+  }
+
+  /**
+   * The other fields are as in {@link PlaceOrder}.
+   *
+   * @param counted whether the order has reserved a use of a limited voucher or offer
+   */
+  record FoundOfferUses(
+      boolean counted, boolean byAccount, VoucherUsageLimit voucherUse, OfferClaims claims)
+      implements Answer {}
 
   /** If the viewer may not see the order, the answer is the same as for an unknown order. */
   record GetOrder(String orderId, Viewer viewer) implements OrderQuery<FoundOrder> {

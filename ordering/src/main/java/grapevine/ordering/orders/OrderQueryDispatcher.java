@@ -39,6 +39,12 @@ public record OrderQueryDispatcher(
     if (query instanceof OrderQuery.GetQuote get) {
       return baskets.quoted(get);
     }
+    if (query instanceof OrderQuery.GetEarlierQuote get) {
+      return baskets.quoted(get.quote());
+    }
+    if (query instanceof OrderQuery.GetOfferUses get) {
+      return offerUses(get.orderId());
+    }
     if (query instanceof OrderQuery.ListOrders list) {
       return orders.own(list);
     }
@@ -69,6 +75,21 @@ public record OrderQueryDispatcher(
       return baskets.slots(list);
     }
     return baskets.basket((OrderQuery.GetBasket) query);
+  }
+
+  private Answer offerUses(String orderId) throws CommittedState.Outdated {
+    PlaceOrder placed = orders.orders().account(orderId).map(OrderAccount::placed).orElse(null);
+    if (placed == null) {
+      return OrderQueryHandler.unknown();
+    }
+    return new OrderQuery.FoundOfferUses(
+        facts
+            .find(OrderStorageSchema.reservationKey(orderId), Reservation.class)
+            .filter(reserved -> !reserved.uses().isEmpty())
+            .isPresent(),
+        placed.privacyOrNone().byAccount(),
+        placed.voucherUse(),
+        placed.billing() == null ? null : placed.billing().claims());
   }
 
   private Answer correction(OrderQuery.PrepareCorrection prepare) throws CommittedState.Outdated {

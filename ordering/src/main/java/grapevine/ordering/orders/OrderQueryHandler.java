@@ -134,7 +134,7 @@ public record OrderQueryHandler(CommittedState committed, OrderReader orders, Fa
       return found;
     }
     Optional<Account> account = facts.account(courier);
-    String name = account.map(Account::name).orElse(null);
+    String name = facts.nameOf(courier).orElse(null);
     // Front ends keep an order until its version changes, and the courier's name with it.
     boolean isErased = account.filter(Account::hasLostName).isPresent();
     Order named = order.withCourier(courier, name, order.handedOver() != null);

@@ -1,9 +1,11 @@
 package grapevine.ordering.orders;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.Hash128;
 import grapevine.common.region.Region;
 import grapevine.common.release.FeatureLevel;
+import grapevine.common.security.GuestIdSigner;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.ForcedOperation;
@@ -115,6 +117,17 @@ public record PlaceOrder(
     return billing == null ? null : billing.deviceSale();
   }
 
+  /** Null unless a device has sent it late. */
+  public TakenOffline takenOffline() {
+    return deviceSale() == null ? null : deviceSale().offline();
+  }
+
+  /** False for a customer's own order, also if staff have entered it again after it expired. */
+  @JsonIgnore
+  public boolean isOfCaller() {
+    return byTelephone != null && GuestIdSigner.isCaller(customerId);
+  }
+
   /** Whether the customer has paid at the counter while the order was placed. */
   public boolean wasPaidAtOnce() {
     return counter() != null && billing.method() != null;
@@ -213,6 +226,9 @@ public record PlaceOrder(
 
   @Override
   public int level() {
+    if (takenOffline() != null) {
+      return FeatureLevel.ELEVENTH;
+    }
     boolean addsTax = hasStoredBreakdown() && billing.breakdown().taxAdded();
     if (deviceSale() != null || statesDeadline() || addsTax) {
       return FeatureLevel.TENTH;

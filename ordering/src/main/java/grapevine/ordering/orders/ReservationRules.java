@@ -45,7 +45,9 @@ final class ReservationRules {
             0,
             ReservedResources.NOTHING,
             order.restaurantId(),
-            stock.portionsOf(order.restaurantId(), order.portions()),
+            order.takenOffline() == null
+                ? stock.portionsOf(order.restaurantId(), order.portions())
+                : stock.portionsOf(order.restaurantId(), order.portions(), order.placedAtMillis()),
             vouchers
                 .voucherOf(order.voucher(), order.customerId(), order.voucherUse())
                 .orElse(null),
@@ -118,7 +120,10 @@ final class ReservationRules {
   ForcedResult adjust(AdjustReservation adjust) {
     Optional<Reservation> meant =
         find(adjust.orderId())
-            .or(() -> Optional.ofNullable(adjust.uncounted()).map(this::unreserved))
+            .or(
+                () ->
+                    Optional.ofNullable(adjust.uncounted())
+                        .map(order -> unreserved(order, adjust.atMillis())))
             .filter(found -> found.turn() == adjust.turn());
     if (meant.isEmpty()) {
       return ForcedResult.DONE;
@@ -135,13 +140,13 @@ final class ReservationRules {
     return refusal.orElse(ForcedResult.DONE);
   }
 
-  private Reservation unreserved(AdjustReservation.Uncounted order) {
+  private Reservation unreserved(AdjustReservation.Uncounted order, long placedAtMillis) {
     String restaurantId = order.restaurantId();
     return new Reservation(
         0,
         ReservedResources.NOTHING,
         restaurantId,
-        stock.portionsOf(restaurantId, order.portions()),
+        stock.portionsOf(restaurantId, order.portions(), placedAtMillis),
         null,
         quarters.isLimited(restaurantId) ? order.quarter() : null,
         null);

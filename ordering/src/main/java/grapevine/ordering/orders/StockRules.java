@@ -27,6 +27,15 @@ record StockRules(ForcedState state) {
     return portions;
   }
 
+  /** The same for a sale that arrives late. A later count has already missed its portions. */
+  List<Portions> portionsOf(String restaurantId, Map<String, Long> dishes, long soldAtMillis) {
+    return portionsOf(restaurantId, dishes).stream()
+        .filter(
+            it ->
+                !StockStorageSchema.wasCountedAfter(state, restaurantId, it.itemId(), soldAtMillis))
+        .toList();
+  }
+
   /** Empty if all portions are there. */
   Optional<ForcedResult> refusal(Reservation wanted) {
     StockFact stock = StockStorageSchema.stock(state, wanted.restaurantId());

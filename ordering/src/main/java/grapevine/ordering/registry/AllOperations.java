@@ -31,9 +31,17 @@ import grapevine.ordering.restaurants.SetCatalogue;
 import grapevine.ordering.reviews.AnswerReview;
 import grapevine.ordering.reviews.WriteReview;
 import grapevine.ordering.shops.ShopOperationTypes;
+import grapevine.ordering.tablets.CheckPin;
+import grapevine.ordering.tablets.PairTablet;
+import grapevine.ordering.tablets.RecordLogPosition;
+import grapevine.ordering.tablets.RemoveTablet;
+import grapevine.ordering.tablets.SetPin;
 import grapevine.ordering.takings.CashUpDay;
 import grapevine.ordering.takings.HandInCash;
 import grapevine.ordering.takings.MoveTillCash;
+import grapevine.ordering.takings.RecordDiscrepancy;
+import grapevine.ordering.takings.RecordLateCash;
+import grapevine.ordering.takings.SettleDiscrepancy;
 import grapevine.ordering.vouchers.EndVoucher;
 import grapevine.ordering.vouchers.IssueVoucher;
 import grapevine.ordering.webhooks.WebhookOperationTypes;
@@ -69,6 +77,13 @@ public final class AllOperations implements OperationTypes.Provider {
             ErasureOperationTypes.TYPES,
             List.of(WriteReview.TYPE, AnswerReview.TYPE),
             List.of(HandInCash.TYPE, MoveTillCash.TYPE, CashUpDay.TYPE),
+            List.of(RecordDiscrepancy.TYPE, SettleDiscrepancy.TYPE, RecordLateCash.TYPE),
+            List.of(
+                PairTablet.TYPE,
+                RemoveTablet.TYPE,
+                RecordLogPosition.TYPE,
+                SetPin.TYPE,
+                CheckPin.TYPE),
             ClusterOperationTypes.TYPES,
             List.of(
                 SetCatalogue.TYPE,

@@ -18,6 +18,7 @@ import grapevine.ordering.restaurants.RestaurantQuery;
 import grapevine.ordering.reviews.GetReview;
 import grapevine.ordering.reviews.ListReviews;
 import grapevine.ordering.shops.ShopQuery;
+import grapevine.ordering.tablets.TabletQuery;
 import grapevine.ordering.takings.GetReceipt;
 import grapevine.ordering.takings.GetTakings;
 import grapevine.ordering.takings.LedgerQuery;
@@ -47,6 +48,7 @@ public final class AllQueries implements Query.Declarations {
         GetTakings.class,
         GetReceipt.class,
         LedgerQuery.class,
+        TabletQuery.class,
         MailQuery.class,
         ConsentQuery.class,
         Settings.class,

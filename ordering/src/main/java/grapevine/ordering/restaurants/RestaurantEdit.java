@@ -12,6 +12,7 @@ import grapevine.ordering.Operation;
 import grapevine.ordering.OperationKind;
 import grapevine.ordering.OperationType;
 import grapevine.ordering.payments.PaymentMethod;
+import grapevine.ordering.state.OperationRow;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -23,6 +24,12 @@ import java.util.stream.IntStream;
  * a dish that does not exist has no effect.
  */
 public sealed interface RestaurantEdit extends Operation {
+  long atMillis();
+
+  /** Whether the row is an edit that was made after this time. */
+  static boolean isAfter(OperationRow row, long millis) {
+    return row.as(RestaurantEdit.class).filter(edit -> edit.atMillis() > millis).isPresent();
+  }
 
   String restaurantId();
 

@@ -1,5 +1,6 @@
 package grapevine.ordering.restaurants;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.ForcedOperation;
@@ -12,8 +13,13 @@ import grapevine.ordering.restaurants.StockStorageSchema.StocktakeFact;
  * Forced update: sets how many portions of a dish are left.
  *
  * @param portions null for no limit
+ * @param atMillis when they were counted; null, and then not written, below feature level 11
  */
-public record SetStock(String restaurantId, String itemId, Integer portions)
+public record SetStock(
+    String restaurantId,
+    String itemId,
+    Integer portions,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Long atMillis)
     implements ForcedOperation {
 
   public SetStock {
@@ -22,6 +28,16 @@ public record SetStock(String restaurantId, String itemId, Integer portions)
     if (portions != null && (portions < 0 || portions > Bounds.PORTIONS)) {
       throw new IllegalArgumentException("portions must be from 0 to " + Bounds.PORTIONS);
     }
+  }
+
+  /** A count without a time. */
+  public SetStock(String restaurantId, String itemId, Integer portions) {
+    this(restaurantId, itemId, portions, null);
+  }
+
+  @Override
+  public int level() {
+    return atMillis == null ? FeatureLevel.FIRST : FeatureLevel.ELEVENTH;
   }
 
   @Override
@@ -35,7 +51,8 @@ public record SetStock(String restaurantId, String itemId, Integer portions)
     if (state.level() >= FeatureLevel.SIXTH) {
       state.keep(
           StockStorageSchema.stocktakeKey(restaurantId, itemId),
-          new StocktakeFact(StockStorageSchema.stocktake(state, restaurantId, itemId) + 1));
+          new StocktakeFact(
+              StockStorageSchema.stocktake(state, restaurantId, itemId) + 1, atMillis));
     }
     return ForcedResult.DONE;
   }

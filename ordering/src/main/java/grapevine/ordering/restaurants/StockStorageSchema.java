@@ -1,6 +1,7 @@
 package grapevine.ordering.restaurants;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.ordering.ForcedState;
 import grapevine.ordering.ForcedStorageSchema;
 import grapevine.ordering.accounts.FactReader;
@@ -78,8 +79,13 @@ public final class StockStorageSchema {
     }
   }
 
-  /** How often a restaurant has set the portions of a dish. */
-  public record StocktakeFact(int number) {}
+  /**
+   * How often a restaurant has set the portions of a dish.
+   *
+   * @param atMillis as in the last {@link SetStock}
+   */
+  public record StocktakeFact(
+      int number, @JsonInclude(JsonInclude.Include.NON_NULL) Long atMillis) {}
 
   public static String stockKey(String restaurantId) {
     return ForcedStorageSchema.key("stock", restaurantId);
@@ -98,6 +104,15 @@ public final class StockStorageSchema {
         .find(stocktakeKey(restaurantId, itemId), StocktakeFact.class)
         .map(StocktakeFact::number)
         .orElse(0);
+  }
+
+  /** Whether the dish's portions are known to have been counted after this time. */
+  public static boolean wasCountedAfter(
+      ForcedState state, String restaurantId, String itemId, long millis) {
+    return state
+        .find(stocktakeKey(restaurantId, itemId), StocktakeFact.class)
+        .filter(count -> count.atMillis != null && count.atMillis > millis)
+        .isPresent();
   }
 
   public static void keepIfChanged(

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Reads the rows of one commit: first the recent ones in memory, then the tables. If the tables
@@ -31,6 +32,10 @@ public final class CommittedState {
   private final ReadView view;
   private final boolean isCaching;
   private final long generation;
+
+  /** Null unless {@link #newest} leaves rows out. */
+  private Predicate<OperationRow> hidden;
+
   private boolean isChecked;
 
   /** Null unless a value is being read for a cache. */
@@ -59,6 +64,13 @@ public final class CommittedState {
   /** The same state, but everything is computed from the rows, and nothing is cached. */
   public CommittedState uncached() {
     return new CommittedState(table, view, false, generation);
+  }
+
+  /** The same state, in which {@link #newest} finds none of these rows. Nothing is cached. */
+  public CommittedState without(Predicate<OperationRow> rows) {
+    CommittedState state = uncached();
+    state.hidden = rows;
+    return state;
   }
 
   /** The same state, for reads on which the value that is being cached does not depend. */
@@ -133,6 +145,20 @@ public final class CommittedState {
 
   /** The newest {@code limit} rows that come after {@code after}. */
   public List<OperationRow> newest(
+      RowIndex index, long key, OperationKind kind, ListCursor after, int limit) throws Outdated {
+    List<OperationRow> page = page(index, key, kind, after, limit);
+    if (hidden == null) {
+      return page;
+    }
+    List<OperationRow> rows = new ArrayList<>(page.stream().filter(hidden.negate()).toList());
+    while (rows.size() < limit && page.size() == limit) {
+      page = page(index, key, kind, ListCursor.at(page.get(limit - 1)), limit);
+      page.stream().filter(hidden.negate()).forEach(rows::add);
+    }
+    return rows.subList(0, Math.min(limit, rows.size()));
+  }
+
+  private List<OperationRow> page(
       RowIndex index, long key, OperationKind kind, ListCursor after, int limit) throws Outdated {
     List<OperationRow> rows = new ArrayList<>();
     for (OperationRow row : recent(index, key, kind)) {

@@ -1,7 +1,9 @@
 package grapevine.ordering.takings;
 
+import grapevine.common.Hash128;
 import grapevine.ordering.BusinessDay;
 import grapevine.ordering.IndexKeys;
+import grapevine.ordering.Operation;
 import grapevine.ordering.OperationKind;
 import grapevine.ordering.orders.OrderAccount;
 import grapevine.ordering.orders.OrderReader;
@@ -11,16 +13,18 @@ import grapevine.ordering.state.Fact;
 import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.state.OperationRow;
 import grapevine.ordering.state.RowIndex;
+import grapevine.protocol.CallId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * Reads one business day of a restaurant from its rows: the day's orders, the other orders whose
- * journals grew on that day, and the cash that was handed in or moved.
+ * journals grew on that day, the cash that was handed in or moved, and the discrepancies.
  */
 record DayReader(
     CommittedState committed, OrderReader orders, String restaurantId, BusinessDay day) {
@@ -33,6 +37,10 @@ record DayReader(
     void visit(OperationRow row) throws CommittedState.Outdated;
   }
 
+  private interface OperationVisitor<T> {
+    void visit(T operation, CallId callId) throws CommittedState.Outdated;
+  }
+
   /** The day's takings, without adjustments. */
   Takings takings() throws CommittedState.Outdated {
     Takings.Sum sum = new Takings.Sum();
@@ -42,17 +50,31 @@ record DayReader(
         order -> sum.add(order, millis -> from <= millis && millis < end),
         entry -> sum.add(entry, day.zone()));
     sum.addMissingSales();
-    each(
-        RowIndex.SUBJECT,
-        MoveTillCash.KIND.register(restaurantId),
+    eachOfDay(
         MoveTillCash.KIND,
-        day.startMillis(),
-        day.endMillis() - 1,
-        row ->
-            row.as(MoveTillCash.class)
-                .filter(cash -> cash.restaurantId().equals(restaurantId))
-                .ifPresent(cash -> sum.add(TillLog.of(cash))));
+        MoveTillCash.class,
+        MoveTillCash::restaurantId,
+        (cash, callId) -> sum.add(TillLog.of(cash)));
+    eachOfDay(
+        RecordDiscrepancy.KIND,
+        RecordDiscrepancy.class,
+        RecordDiscrepancy::restaurantId,
+        (found, callId) -> {
+          Hash128 id = Hash128.of(callId);
+          sum.add(TillLog.of(found, id, SettleDiscrepancy.of(id, committed)));
+        });
     return sum.takings();
+  }
+
+  /** The cash of this day that the server heard of after the cash-up. */
+  List<RecordLateCash> lateCash() throws CommittedState.Outdated {
+    List<RecordLateCash> all = new ArrayList<>();
+    eachOfDay(
+        RecordLateCash.KIND,
+        RecordLateCash.class,
+        RecordLateCash::restaurantId,
+        (cash, callId) -> all.add(cash));
+    return all;
   }
 
   /** The day's entries, without adjustments, in no particular sequence. */
@@ -81,16 +103,32 @@ record DayReader(
           .filter(order -> order.filedMillis() < from || order.filedMillis() > until)
           .ifPresent(onOrder);
     }
+    eachOfDay(
+        HandInCash.KIND,
+        HandInCash.class,
+        HandInCash::restaurantId,
+        (cash, callId) -> onHandIn.accept(cash.entry(callId, day.zone())));
+  }
+
+  /** Visits the operations that are indexed under the restaurant and a time of this day. */
+  private <T extends Operation> void eachOfDay(
+      OperationKind kind,
+      Class<T> type,
+      Function<T, String> restaurantOf,
+      OperationVisitor<T> visitor)
+      throws CommittedState.Outdated {
     each(
         RowIndex.SUBJECT,
-        HandInCash.KIND.register(restaurantId),
-        HandInCash.KIND,
-        from,
-        until,
-        row ->
-            row.as(HandInCash.class)
-                .filter(cash -> cash.restaurantId().equals(restaurantId))
-                .ifPresent(cash -> onHandIn.accept(cash.entry(row.callId(), day.zone()))));
+        kind.register(restaurantId),
+        kind,
+        day.startMillis(),
+        day.endMillis() - 1,
+        row -> {
+          Optional<T> own = row.as(type).filter(it -> restaurantOf.apply(it).equals(restaurantId));
+          if (own.isPresent()) {
+            visitor.visit(own.get(), row.callId());
+          }
+        });
   }
 
   private Set<String> changedOrders() throws CommittedState.Outdated {

@@ -2,6 +2,7 @@ package grapevine.ordering.takings;
 
 import grapevine.ordering.BusinessDay;
 import grapevine.ordering.books.EntryKind;
+import grapevine.ordering.orders.OrderReader;
 import grapevine.ordering.state.CommittedState;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -27,12 +28,15 @@ final class LateAdjustments {
   }
 
   private final CommittedState committed;
+  private final OrderReader orders;
   private final String restaurantId;
   private final OwnAmounts own;
   private final Map<BusinessDay, Optional<CashUp>> cashUps = new HashMap<>();
+  private final Map<BusinessDay, List<RecordLateCash>> lateCash = new HashMap<>();
 
-  LateAdjustments(CommittedState committed, String restaurantId, OwnAmounts own) {
-    this.committed = committed;
+  LateAdjustments(OrderReader orders, String restaurantId, OwnAmounts own) {
+    this.committed = orders.committed();
+    this.orders = orders;
     this.restaurantId = restaurantId;
     this.own = own;
   }
@@ -81,6 +85,41 @@ final class LateAdjustments {
       }
     }
     return arriving;
+  }
+
+  /**
+   * What this day's till holds beyond its entries and adjustments (T8). Late cash is added to its
+   * own day, and taken off the day that has its adjustment.
+   */
+  long lateCashPence(BusinessDay day) throws CommittedState.Outdated {
+    long pence = 0;
+    for (RecordLateCash cash : lateCashOf(day)) {
+      pence += adjustedOn(day, cash).isPresent() ? cash.pence() : 0;
+    }
+    for (int back = 1; back <= DAYS_MAX && cashUp(day.plus(-back)).isPresent(); back++) {
+      for (RecordLateCash cash : lateCashOf(day.plus(-back))) {
+        pence -= adjustedOn(day.plus(-back), cash).equals(Optional.of(day)) ? cash.pence() : 0;
+      }
+    }
+    return pence;
+  }
+
+  private List<RecordLateCash> lateCashOf(BusinessDay day) throws CommittedState.Outdated {
+    if (!lateCash.containsKey(day) && cashUp(day).isPresent()) {
+      lateCash.put(day, new DayReader(committed, orders, restaurantId, day).lateCash());
+    }
+    return lateCash.getOrDefault(day, List.of());
+  }
+
+  /** The first later day that was still open when the cash arrived. */
+  private Optional<BusinessDay> adjustedOn(BusinessDay day, RecordLateCash cash)
+      throws CommittedState.Outdated {
+    for (int ahead = 1; ahead <= DAYS_MAX; ahead++) {
+      if (cashUp(day.plus(ahead)).filter(it -> it.atMillis() < cash.arrivedAtMillis()).isEmpty()) {
+        return Optional.of(day.plus(ahead));
+      }
+    }
+    return Optional.empty();
   }
 
   private boolean hasOpenDayAfter(BusinessDay day) throws CommittedState.Outdated {

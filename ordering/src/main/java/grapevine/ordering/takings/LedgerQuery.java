@@ -1,11 +1,14 @@
 package grapevine.ordering.takings;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.common.Hash128;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.BusinessDay;
+import grapevine.ordering.Operation;
 import grapevine.ordering.Query;
 import grapevine.ordering.accounts.Viewer;
+import grapevine.ordering.orders.HandOver;
 import grapevine.ordering.orders.Refundable;
 import grapevine.ordering.payments.IssueCreditNotes;
 import java.util.List;
@@ -60,6 +63,40 @@ public sealed interface LedgerQuery<A extends Answer> extends Query<A> {
 
   /** The fields are those of {@link CashUp}. */
   record PreparedCashUp(LedgerAmounts amounts, List<CashUp.Adjustment> adjustments)
+      implements Answer {}
+
+  /** When the business day of this time was cashed up. Needs feature level 11. */
+  record GetCashUpTime(String restaurantId, long dayMillis)
+      implements LedgerQuery<FoundCashUpTime> {
+    public GetCashUpTime {
+      Bounds.required("restaurantId", restaurantId, Bounds.ID_CHARS);
+    }
+  }
+
+  /**
+   * @param atMillis null if the day is open
+   */
+  record FoundCashUpTime(Long atMillis) implements Answer {}
+
+  /**
+   * Asked before a discrepancy is settled. Needs feature level 11.
+   *
+   * @param happened as in {@link SettleDiscrepancy}
+   */
+  record PrepareSettlement(String restaurantId, Hash128 id, HandOver.Ruling happened, long atMillis)
+      implements LedgerQuery<PreparedSettlement> {
+    public PrepareSettlement {
+      Bounds.required("restaurantId", restaurantId, Bounds.ID_CHARS);
+      Bounds.present("id", id);
+    }
+  }
+
+  /**
+   * @param earlier null unless the discrepancy is settled already
+   * @param handOver null unless a second hand-over is to count
+   * @param lateCash null unless that changes the till of a day that is cashed up
+   */
+  record PreparedSettlement(SettleDiscrepancy earlier, Operation handOver, RecordLateCash lateCash)
       implements Answer {}
 
   /**

@@ -1,7 +1,9 @@
 package grapevine.ordering.takings;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.JsonView;
+import com.fasterxml.jackson.annotation.Nulls;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.BusinessDay;
 import grapevine.ordering.Rfc3339;
@@ -22,13 +24,14 @@ import java.util.TreeMap;
  * @param totals its {@code grossPence} is the net takings: the sales less what was taken back
  * @param ways the payments by method, whoever holds the money
  * @param cashInTillPence cash that was collected at the counter or handed in, less refunds in cash,
- *     with what was paid in and out
+ *     with what was paid in and out, and with the late cash
  * @param drivers those who hold money or are in an adjustment, in the order of their ids. An
  *     adjustment moves no debt, so it is not in their amounts
  * @param deliveries the completed deliveries of each known driver, in the order of their ids
  * @param days those with entries or a cash-up, the oldest first
  * @param hours the hours of the day in which something was sold or taken back, without adjustments
  * @param till null, and then not written, if it would be empty
+ * @param lateCashPence as {@link LateAdjustments#lateCashPence}; not written if it is 0
  */
 public record LedgerReport(
     LedgerAmounts totals,
@@ -39,7 +42,9 @@ public record LedgerReport(
     List<KindTotal> kinds,
     List<Day> days,
     List<Hour> hours,
-    @JsonView(FeatureLevel.Ninth.class) @JsonInclude(JsonInclude.Include.NON_NULL) TillLog till) {
+    @JsonView(FeatureLevel.Ninth.class) @JsonInclude(JsonInclude.Include.NON_NULL) TillLog till,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        long lateCashPence) {
   public static final LedgerReport NONE = new Sum().report();
 
   public LedgerReport {
@@ -123,6 +128,7 @@ public record LedgerReport(
     private final Map<String, Day> days = new TreeMap<>();
     private final Map<Integer, Hour> hours = new TreeMap<>();
     private final List<TillLog> tills = new ArrayList<>();
+    private long lateCashPence;
 
     Sum add(LedgerEntry entry, ZoneId zone) {
       return add(entry.kind(), entry.atMillis(), entry.amounts(), zone);
@@ -153,6 +159,7 @@ public record LedgerReport(
         unadjusted.pay(ReportedPaymentMethod.CASH, driver.id, driver.owesPence);
         unadjusted.pay(ReportedPaymentMethod.AT_DOOR, driver.id, driver.notStatedPence);
       }
+      lateCashPence += other.lateCashPence;
       other.deliveries.forEach(this::add);
       if (other.till != null) {
         add(other.till);
@@ -175,6 +182,10 @@ public record LedgerReport(
       tills.add(more);
     }
 
+    void addLateCash(long pence) {
+      lateCashPence += pence;
+    }
+
     Sum atLevel(int level) {
       tills.replaceAll(till -> till.atLevel(level));
       return this;
@@ -195,11 +206,15 @@ public record LedgerReport(
             new Day(
                 name,
                 amounts.withoutDrivers(),
-                amounts.heldBy(null, ReportedPaymentMethod.CASH) + till.movedPence(),
+                inTill(amounts, till),
                 cashUp.map(done -> Rfc3339.ofMillis(done.atMillis())).orElse(null),
                 cashUp.map(CashUp::countedCashPence).orElse(null)));
       }
       return this;
+    }
+
+    private long inTill(LedgerAmounts amounts, TillLog till) {
+      return amounts.heldBy(null, ReportedPaymentMethod.CASH) + till.movedPence() + lateCashPence;
     }
 
     private List<Driver> holders(LedgerAmounts amounts) {
@@ -226,7 +241,7 @@ public record LedgerReport(
       return new LedgerReport(
           amounts,
           amounts.withoutDrivers().payments(),
-          amounts.heldBy(null, ReportedPaymentMethod.CASH) + till.movedPence(),
+          inTill(amounts, till),
           List.copyOf(drivers.values()),
           deliveries.values().stream().map(it -> it.called(names.get(it.driverId))).toList(),
           List.copyOf(kinds.values()),
@@ -234,7 +249,8 @@ public record LedgerReport(
           List.copyOf(hours.values()),
           till.items().isEmpty()
               ? null
-              : new TillLog(till.movedPence(), named(till.items()), till.omitted()));
+              : new TillLog(till.movedPence(), named(till.items()), till.omitted()),
+          lateCashPence);
     }
 
     private List<TillLog.Item> named(List<TillLog.Item> items) {

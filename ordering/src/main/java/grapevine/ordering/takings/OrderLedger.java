@@ -82,9 +82,13 @@ public record OrderLedger(OrderAccount order, ZoneId zone) {
         : timing.dueAtMillis();
   }
 
+  long soldAtMillis() {
+    return Math.min(filedMillis(), order.journal().handedOverMillis());
+  }
+
   /** Nothing is dated before its sale. */
   long millisOf(Entry entry) {
-    long orderMillis = Math.min(filedMillis(), order.journal().handedOverMillis());
+    long orderMillis = soldAtMillis();
     return Math.max(orderMillis, Objects.requireNonNullElse(entry.cause().atMillis(), orderMillis));
   }
 

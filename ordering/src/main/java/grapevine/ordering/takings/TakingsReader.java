@@ -2,7 +2,6 @@ package grapevine.ordering.takings;
 
 import grapevine.ordering.Answer;
 import grapevine.ordering.BusinessDay;
-import grapevine.ordering.accounts.Account;
 import grapevine.ordering.accounts.FactReader;
 import grapevine.ordering.accounts.Permission;
 import grapevine.ordering.accounts.Role;
@@ -38,6 +37,7 @@ public record TakingsReader(
       Takings own = ofDay(get.restaurantId(), day, get.atMillis());
       LedgerReport.Sum ledger = new LedgerReport.Sum().add(own.ledger()).atLevel(committed.level());
       late.entries(day, own.ledger().totals()).forEach(entry -> ledger.add(entry, day.zone()));
+      ledger.addLateCash(late.lateCashPence(day));
       sum.add(own.with(own.dishes(), own.money(), ledger.asDay(day, late.cashUp(day)).report()));
     }
     return new GetTakings.FoundTakings(withNames(sum.takings()));
@@ -109,7 +109,7 @@ public record TakingsReader(
 
   private LateAdjustments adjustments(String restaurantId, long nowMillis) {
     return new LateAdjustments(
-        committed, restaurantId, day -> ofDay(restaurantId, day, nowMillis).ledger().totals());
+        orders, restaurantId, day -> ofDay(restaurantId, day, nowMillis).ledger().totals());
   }
 
   private List<LedgerEntry> entries(String restaurantId, BusinessDay day, LateAdjustments late)
@@ -159,7 +159,7 @@ public record TakingsReader(
   }
 
   private String nameOf(String accountId) throws CommittedState.Outdated {
-    return accountId == null ? null : facts.account(accountId).map(Account::name).orElse(null);
+    return accountId == null ? null : facts.nameOf(accountId).orElse(null);
   }
 
   /** A restaurant looks at its orders, so it may soon ask for its takings. */

@@ -1,12 +1,14 @@
 package grapevine.ordering.takings;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.common.Hash128;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.books.ReportedPaymentMethod;
 import grapevine.ordering.orders.Amendment;
 import grapevine.ordering.orders.CorrectPayments;
 import grapevine.ordering.orders.DeviceSale;
+import grapevine.ordering.orders.HandOver;
 import grapevine.ordering.orders.OrderAccount;
 import grapevine.ordering.orders.OrderEvent;
 import grapevine.ordering.orders.OrderFold;
@@ -15,6 +17,7 @@ import grapevine.ordering.orders.PaymentPart;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -46,10 +49,30 @@ public record TillLog(long movedPence, List<Item> items, int omitted) {
     /** A device has sold dishes or choices that are no longer on the menu. */
     OFF_MENU,
     /** Sales that the same device made just before this order have not arrived. */
-    MISSING_SALES;
+    MISSING_SALES,
+    /** This and all below need feature level 11. Of two concurrent hand-overs, one was reversed. */
+    PAYMENT_REPLACED,
+    /** A device has added or booked another tax than the shop's rates give. */
+    OTHER_TAX,
+    /** A device has rounded cash to another coin than the shop's. */
+    OTHER_ROUNDING,
+    /** A device dates an order to an earlier day, and nothing shows that it was offline then. */
+    OTHER_DAY,
+    /** A sale, or a payment at the hand-over, arrived after its day was cashed up. */
+    AFTER_CASH_UP,
+    VOID_AFTER_CASH_UP,
+    /** Staff have given money back offline, but the order had changed. */
+    VOID_REFUSED,
+    SECOND_HAND_OVER;
 
     boolean needsLook() {
       return compareTo(METHOD_NOT_STATED) >= 0;
+    }
+
+    private boolean isKnownAt(int level) {
+      return compareTo(PAYMENT_REPLACED) >= 0
+          ? level >= FeatureLevel.ELEVENTH
+          : level >= FeatureLevel.TENTH || !needsLook();
     }
   }
 
@@ -58,6 +81,7 @@ public record TillLog(long movedPence, List<Item> items, int omitted) {
    *     the amount that needs a look
    * @param accountName null if the account is not known
    * @param count null, except for missing sales
+   * @param discrepancy null unless a manager can settle the item
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record Item(
@@ -69,7 +93,8 @@ public record TillLog(long movedPence, List<Item> items, int omitted) {
       @Nullable String accountName,
       @Nullable String orderId,
       @Nullable String orderNumber,
-      @Nullable Integer count) {
+      @Nullable Integer count,
+      @Nullable Discrepancy discrepancy) {
     static Item missing(int count, String nextOrderId, long atMillis) {
       return new Item(
           Kind.MISSING_SALES,
@@ -80,13 +105,30 @@ public record TillLog(long movedPence, List<Item> items, int omitted) {
           null,
           nextOrderId,
           OrderNumber.of(nextOrderId),
-          count);
+          count,
+          null);
     }
 
     Item by(@Nullable String name) {
-      return new Item(kind, at, pence, reason, accountId, name, orderId, orderNumber, count);
+      return new Item(
+          kind, at, pence, reason, accountId, name, orderId, orderNumber, count, discrepancy);
     }
   }
+
+  /**
+   * What the takings show of a {@link RecordDiscrepancy}, besides its item.
+   *
+   * @param first this and the rest are null unless it is a second hand-over
+   */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  public record Discrepancy(
+      String id,
+      @Nullable String tablet,
+      String tappedAt,
+      boolean settled,
+      @Nullable List<PaymentPart> first,
+      @Nullable List<PaymentPart> second,
+      HandOver.@Nullable Ruling happened) {}
 
   public TillLog {
     items = List.copyOf(items);
@@ -96,8 +138,43 @@ public record TillLog(long movedPence, List<Item> items, int omitted) {
     String at = Rfc3339.ofMillis(moved.atMillis());
     Item item =
         new Item(
-            Kind.CASH_MOVED, at, moved.pence(), moved.reason(), moved.by(), null, null, null, null);
+            Kind.CASH_MOVED,
+            at,
+            moved.pence(),
+            moved.reason(),
+            moved.by(),
+            null,
+            null,
+            null,
+            null,
+            null);
     return new TillLog(moved.pence(), List.of(item), 0);
+  }
+
+  static TillLog of(RecordDiscrepancy found, Hash128 id, Optional<SettleDiscrepancy> settlement) {
+    RecordDiscrepancy.SecondHandOver second = found.second();
+    Discrepancy discrepancy =
+        new Discrepancy(
+            id.base32(),
+            found.tablet(),
+            Rfc3339.ofMillis(found.tappedAtMillis()),
+            settlement.isPresent(),
+            second == null ? null : second.recorded(),
+            second == null ? null : second.given().handOver().payments(),
+            settlement.map(SettleDiscrepancy::happened).orElse(null));
+    Item item =
+        new Item(
+            found.kind(),
+            Rfc3339.ofMillis(found.atMillis()),
+            found.pence(),
+            null,
+            found.by(),
+            null,
+            found.order(),
+            OrderNumber.of(found.order()),
+            null,
+            discrepancy);
+    return new TillLog(0, List.of(item), 0);
   }
 
   static TillLog of(OrderLedger ledger) {
@@ -132,16 +209,19 @@ public record TillLog(long movedPence, List<Item> items, int omitted) {
                 order));
       }
     }
+    HandOver handOver = order.handOver();
+    String takenBy = handOver == null ? null : handOver.by();
     ObjLongConsumer<Kind> name =
         (kind, pence) -> {
           if (pence != 0) {
-            items.add(item(kind, ledger.filedMillis(), pence, null, null, order));
+            items.add(item(kind, ledger.filedMillis(), pence, null, takenBy, order));
           }
         };
     name.accept(
         Kind.METHOD_NOT_STATED, Math.max(0, order.account().leftOf(ReportedPaymentMethod.AT_DOOR)));
     name.accept(Kind.UNPAID, order.unpaidPence());
     name.accept(Kind.OVERPAID, order.balance().overpaidPence());
+    name.accept(Kind.PAYMENT_REPLACED, order.overruledPence());
     DeviceSale sale = order.placed().deviceSale();
     if (sale != null) {
       name.accept(Kind.OTHER_PRICE, sale.overMenuPence());
@@ -159,15 +239,22 @@ public record TillLog(long movedPence, List<Item> items, int omitted) {
       OrderAccount order) {
     String id = order.placed().orderId();
     return new Item(
-        kind, Rfc3339.ofMillis(atMillis), pence, reason, by, null, id, OrderNumber.of(id), null);
+        kind,
+        Rfc3339.ofMillis(atMillis),
+        pence,
+        reason,
+        by,
+        null,
+        id,
+        OrderNumber.of(id),
+        null,
+        null);
   }
 
-  /** The same without the kinds that processes below feature level 10 would refuse. */
+  /** The same without the kinds that processes of this feature level would refuse. */
   TillLog atLevel(int level) {
-    List<Item> known = items.stream().filter(it -> !it.kind.needsLook()).toList();
-    return level >= FeatureLevel.TENTH || known.size() == items.size()
-        ? this
-        : new TillLog(movedPence, known, 0);
+    List<Item> known = items.stream().filter(it -> it.kind.isKnownAt(level)).toList();
+    return known.size() == items.size() ? this : new TillLog(movedPence, known, 0);
   }
 
   /** Every order of a shop may need a look, so these never push out a void or a cash movement. */

@@ -41,7 +41,7 @@ class PersonalKindsTest {
   private static final String WITHOUT_TESTABLE_HASH =
       """
       use-link hand-over change-password request-reset batch end-action admit-mail note-kept-back
-      drop-subscription tell end-reset-links save-cursor correct-sale
+      drop-subscription tell end-reset-links save-cursor correct-sale set-pin check-pin
       """;
 
   /** Ids, amounts, open data, and what businesses say of themselves. And the wish for no mail. */
@@ -63,13 +63,14 @@ class PersonalKindsTest {
       set-menu set-pause set-payment-methods set-profile set-quarter-limit set-shop-address
       set-option-group switch-choice set-heading-rules
       set-stock set-stripe-account set-terms set-vat set-offer
+      pair-tablet remove-tablet record-log-position record-discrepancy settle-discrepancy record-late-cash
       """;
 
   /** An erasure blanks or removes those of its people and orders. */
   private static final String PERSONAL_FACTS =
       """
       decision account name reservation payment uses action subscription-dropped mail-confirmed
-      mail-holder mail-kept-back mail-admitted mail-limit
+      mail-holder mail-kept-back mail-admitted mail-limit pin
       """;
 
   private static final String OTHER_FACTS =
@@ -77,7 +78,7 @@ class PersonalKindsTest {
       guest link owner owned staff claim told announced mail-stopped erasure erasure-turns
       last-erasure comparison money-cases quarters stock stocktake shop-address address-of-shop
       erasure-emptied record retention voucher vouchers vouchers-of webhook webhooks
-      delivered last-batch journal journal-day cash-up invitations
+      delivered last-batch journal journal-day cash-up invitations tablet tablets
       """;
 
   /** These keys are made in the same way, but name threads of messages. */

@@ -9,6 +9,7 @@ import grapevine.frontend.api.JsonBody;
 import grapevine.frontend.api.JsonBody.NoFields;
 import grapevine.frontend.api.PathIds;
 import grapevine.frontend.api.ReadRetry;
+import grapevine.frontend.api.Tap;
 import grapevine.frontend.api.orders.OrderApi;
 import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
@@ -164,7 +165,7 @@ record DriverApi(ClusterEndpointWrapper calls) {
   private static CompletableFuture<String> driver(
       ApiCallContext call, String restaurantId, String name) {
     if (name == null) {
-      return CompletableFuture.completedFuture(call.viewer().accountId());
+      return Tap.of(call, restaurantId).thenApply(Tap::author);
     }
     return call.ask(new AccountQuery.FindAccount(name))
         .thenApply(

@@ -59,7 +59,6 @@ record AmendmentApi(OpenDataQueries openData) {
             .refused();
       }
     }
-    call.learnLevel(amendment.level()); // Only a cluster on this level gives such an answer.
     Hash128 requestHash = call.requestHash(call.salted(request));
     CompletableFuture<?> done =
         prepared.mustBeForced()

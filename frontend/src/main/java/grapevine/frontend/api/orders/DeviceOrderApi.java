@@ -4,6 +4,7 @@ import grapevine.common.Hash128;
 import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.ApiCallContext;
 import grapevine.frontend.api.ApiCallContext.QueryResult;
+import grapevine.frontend.api.Tap;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.RequestRefused;
@@ -11,12 +12,14 @@ import grapevine.ordering.DerivedIds;
 import grapevine.ordering.orders.ChargedPrices;
 import grapevine.ordering.orders.DeviceSale;
 import grapevine.ordering.orders.LateSalePricing;
+import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderQuery.PreparedOrder;
 import grapevine.ordering.orders.OrderRequest;
 import grapevine.ordering.orders.Quote;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -35,33 +38,68 @@ record DeviceOrderApi(PlaceOrderApi placing) {
     if (request.charged() == null) {
       OrderValidation.require(call, order);
     }
-    Hash128 callId = DerivedIds.deviceCallId(order.restaurantId(), call.idempotencyKey());
     return StaffOrderApi.allowed(call, order.restaurantId(), FeatureLevel.NINTH)
+        .thenCompose(ready -> Tap.of(call, order.restaurantId()))
+        .thenApply(tap -> request.timed(tap, call.nowMillis()))
+        .thenCompose(tap -> placeOnce(call, request, tap));
+  }
+
+  /** A tablet may send a tap again without the customer's details, which makes it another body. */
+  private CompletableFuture<Reply> placeOnce(
+      ApiCallContext call, DeviceOrderRequest request, Tap tap) {
+    Hash128 callId = DerivedIds.deviceCallId(request.order().restaurantId(), call.idempotencyKey());
+    OrderToPlace placement =
+        OrderToPlace.ofDevice(call, request, callId, placing.callers(), tap.atMillis());
+    Supplier<CompletableFuture<Reply>> anew =
+        () ->
+            placing
+                .prepare(call, placement)
+                .thenCompose(seen -> place(call, placement, seen, request, tap));
+    if (!tap.isFromLog() || !tap.isLate()) {
+      return anew.get();
+    }
+    return call.askIfKnown(new OrderQuery.GetOrder(placement.orderId(), call.viewer()))
         .thenCompose(
-            ready -> {
-              OrderToPlace placement =
-                  OrderToPlace.ofDevice(call, request, callId, placing.callers());
-              return placing
-                  .prepare(call, placement)
-                  .thenCompose(seen -> place(call, placement, seen, request));
-            });
+            known ->
+                known
+                    .map(seen -> PlaceOrderApi.replayed(seen.answer().order(), seen.durability()))
+                    .map(CompletableFuture::completedFuture)
+                    .orElseGet(anew));
   }
 
   private CompletableFuture<Reply> place(
       ApiCallContext call,
       OrderToPlace placement,
       QueryResult<PreparedOrder> seen,
-      DeviceOrderRequest request) {
+      DeviceOrderRequest request,
+      Tap tap) {
     PreparedOrder prepared = seen.answer();
     ChargedPrices charged = request.charged();
     if (charged == null || prepared.existing() != null) {
       return placing.carryOut(call, placement, seen);
     }
     LateSalePricing late = new LateSalePricing(placement.basket(), charged, prepared.quote());
-    DeviceSale sale = late.sale(request.sequence());
     Quote asCharged = late.quote(placement.atMillis());
+    boolean recordsDiscrepancies = call.level() >= FeatureLevel.ELEVENTH;
+    DeviceSale sale =
+        recordsDiscrepancies
+            ? new DeviceSale(request.sequence(), 0, 0, request.takenOffline(tap))
+            : late.sale(request.sequence());
     OrderToPlace recorded =
         placement.recording(sale, charged.cashStepPence(), asCharged.totalPence());
+    return recordsDiscrepancies
+        ? new DeviceOrderCheck(call, tap, recorded, prepared, charged)
+            .run()
+            .thenCompose(checked -> record(call, recorded, seen, asCharged))
+        : record(call, recorded, seen, asCharged);
+  }
+
+  private CompletableFuture<Reply> record(
+      ApiCallContext call,
+      OrderToPlace recorded,
+      QueryResult<PreparedOrder> seen,
+      Quote asCharged) {
+    PreparedOrder prepared = seen.answer();
     if (!prepared.quote().orderable()
         || !asCharged.lines().equals(prepared.quote().lines())
         || !Objects.equals(asCharged.addedTax(), prepared.quote().addedTax())) {
@@ -77,7 +115,7 @@ record DeviceOrderApi(PlaceOrderApi placing) {
   }
 
   /** False if the cluster is only busy or out of reach, so that the device tries again. */
-  private static boolean isAboutTheOrder(Throwable failure) {
+  static boolean isAboutTheOrder(Throwable failure) {
     Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
     return cause instanceof RequestRefused refused
         && (refused.problem().code().status() < 500

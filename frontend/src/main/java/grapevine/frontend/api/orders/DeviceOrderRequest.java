@@ -1,13 +1,14 @@
 package grapevine.frontend.api.orders;
 
+import grapevine.frontend.api.Tap;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.orders.ChargedPrices;
 import grapevine.ordering.orders.DeviceSale;
 import grapevine.ordering.orders.OrderRequest;
+import grapevine.ordering.orders.TakenOffline;
 import grapevine.ordering.payments.PaymentMethod;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param at when staff took it, in RFC 3339; null for now
  * @param charged null if the order may still be refused
+ * @param finished true if staff have handed it over or voided it since
  */
 @NullMarked
 record DeviceOrderRequest(
@@ -23,9 +25,8 @@ record DeviceOrderRequest(
     @Nullable OrderRequest telephone,
     @Nullable String at,
     @Nullable ChargedPrices charged,
-    DeviceSale.@Nullable Sequence sequence) {
-  private static final long AGE_MILLIS_MAX = TimeUnit.DAYS.toMillis(31);
-
+    DeviceSale.@Nullable Sequence sequence,
+    @Nullable Boolean finished) {
   DeviceOrderRequest {
     if ((counter == null) == (telephone == null)) {
       throw new IllegalArgumentException("give either counter or telephone");
@@ -44,10 +45,14 @@ record DeviceOrderRequest(
     return orderOf(counter, telephone);
   }
 
-  /** A time that cannot be right comes from a wrong clock, and must not hide the sale. */
-  long atMillis(long nowMillis) {
-    long millis = at == null ? nowMillis : Rfc3339.toMillis(at);
-    return millis > nowMillis || millis < nowMillis - AGE_MILLIS_MAX ? nowMillis : millis;
+  /** A device that is not paired says the time in the body, by its own clock. */
+  Tap timed(Tap tap, long nowMillis) {
+    return at == null || tap.isFromLog() ? tap : tap.at(Rfc3339.toMillis(at), nowMillis);
+  }
+
+  @Nullable TakenOffline takenOffline(Tap tap) {
+    boolean isFinished = Boolean.TRUE.equals(finished);
+    return tap.isLate() || isFinished ? new TakenOffline(tap.tablet(), isFinished) : null;
   }
 
   private static OrderRequest orderOf(

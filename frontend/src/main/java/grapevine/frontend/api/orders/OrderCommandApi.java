@@ -9,6 +9,7 @@ import grapevine.frontend.api.ClusterEndpointWrapper;
 import grapevine.frontend.api.ForcedCall;
 import grapevine.frontend.api.PathIds;
 import grapevine.frontend.api.ReadRetry;
+import grapevine.frontend.api.Tap;
 import grapevine.frontend.http.Endpoint;
 import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
@@ -33,11 +34,14 @@ import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.orders.OrderTiming;
 import grapevine.ordering.orders.OrderTransition;
 import grapevine.ordering.orders.OrderTransition.Verdict;
+import grapevine.ordering.orders.PaymentPart;
 import grapevine.ordering.payments.RecordEarlySale;
+import grapevine.ordering.takings.TillLog;
 import grapevine.protocol.FrontEndEffect.Acknowledged;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,6 +54,14 @@ import org.slf4j.LoggerFactory;
  */
 record OrderCommandApi(ClusterEndpointWrapper calls) {
   private static final Logger LOG = LoggerFactory.getLogger(OrderCommandApi.class);
+
+  private static final Set<OrderCommandKind> STEPS =
+      Set.of(
+          OrderCommandKind.PREPARE,
+          OrderCommandKind.READY,
+          OrderCommandKind.PICK_UP,
+          OrderCommandKind.COLLECT,
+          OrderCommandKind.DELIVER);
 
   private record Command(String orderId, OrderCommandKind kind, CommandBody body) {}
 
@@ -162,16 +174,57 @@ record OrderCommandApi(ClusterEndpointWrapper calls) {
 
   private CompletableFuture<Reply> make(
       ApiCallContext call, Command command, OrderQuery.FoundOrder found, ActorRole by) {
-    long now = calls.nowMillis();
+    boolean isTapped =
+        call.request().header(Tap.HEADER).isPresent() || command.body.handOver() != null;
+    return isTapped && call.level() >= FeatureLevel.ELEVENTH
+        ? Tap.of(call, found.order().restaurantId())
+            .thenCompose(tap -> merge(call, command, found, by, tap))
+        : write(call, command, found, facts(call, command, found, by, calls.nowMillis()));
+  }
+
+  /** T6: a hand-over is never refused, but it replaces no payment unless a manager says so. */
+  private CompletableFuture<Reply> merge(
+      ApiCallContext call, Command command, OrderQuery.FoundOrder found, ActorRole by, Tap tap) {
+    Order order = found.order();
+    // An answer or a cancellation takes effect when it arrives. The other steps have happened.
+    long at =
+        STEPS.contains(command.kind) && tap.isLate()
+            ? Math.max(tap.atMillis(), order.placedAtMillis())
+            : calls.nowMillis();
+    OrderCommand plain = facts(call, command, found, by, at);
+    HandOverRequest request = command.body.handOver();
+    if (request == null) {
+      return write(call, command, found, plain);
+    }
+    OrderCommand facts =
+        tap.isFromLog() ? plain.with(plain.handOver().madeBy(tap.author())) : plain;
+    Discrepancies discrepancies = new Discrepancies(call, tap, order.restaurantId(), order.id());
+    if (request.contradicts(order)) {
+      return discrepancies
+          .recordSecondHandOver(order, facts)
+          .thenCompose(recorded -> OrderApi.changed(call));
+    }
+    List<PaymentPart> atCounter =
+        command.kind == OrderCommandKind.COLLECT ? facts.handOver().payments() : List.of();
+    return discrepancies
+        .recordIfCashedUp(TillLog.Kind.AFTER_CASH_UP, order.dueAtMillis(), atCounter)
+        .thenCompose(isRecorded -> write(call, command, found, facts));
+  }
+
+  private static OrderCommand facts(
+      ApiCallContext call, Command command, OrderQuery.FoundOrder found, ActorRole by, long now) {
     command.body.requireReadySoon(now, found.order().wantedAt());
     if (by == ActorRole.OPERATOR) {
       command.body.requireReason();
     }
     HandOverRequest handOver = command.body.handOver();
-    OrderCommand facts =
-        handOver == null
-            ? move(command, found, by, call.level(), now)
-            : handOver.command(found, command.kind, by, call.level(), now);
+    return handOver == null
+        ? move(command, found, by, call.level(), now)
+        : handOver.command(found, command.kind, by, call.level(), now);
+  }
+
+  private static CompletableFuture<Reply> write(
+      ApiCallContext call, Command command, OrderQuery.FoundOrder found, OrderCommand facts) {
     boolean isCorrection = command.kind == OrderCommandKind.CANCEL && isCorrection(call, found);
     return send(
             call,

@@ -110,9 +110,7 @@ record OrderToPlace(
         requestHash,
         atMillis,
         counter == null ? Channel.TELEPHONE : counter.channel(),
-        counter == null || call.level() < FeatureLevel.NINTH
-            ? counter
-            : counter.by(call.viewer().accountId()),
+        counter == null || call.level() < FeatureLevel.NINTH ? counter : counter.by(call.author()),
         null,
         call.region(),
         call.level(),
@@ -126,7 +124,11 @@ record OrderToPlace(
    * order, so only the dishes are in the hash.
    */
   static OrderToPlace ofDevice(
-      ApiCallContext call, DeviceOrderRequest request, Hash128 callId, CallerIds callers) {
+      ApiCallContext call,
+      DeviceOrderRequest request,
+      Hash128 callId,
+      CallerIds callers,
+      long atMillis) {
     OrderRequest order = request.order();
     ChargedPrices charged = request.charged();
     return ofStaff(
@@ -138,14 +140,28 @@ record OrderToPlace(
         callers,
         callId,
         call.requestHash(order.lines()),
-        request.atMillis(call.nowMillis()));
+        atMillis);
   }
 
   OrderToPlace recording(DeviceSale sale, int cashStepPence, long totalPence) {
-    return new OrderToPlace(
+    return with(
         customerId,
         isLoggedIn,
         request.asCharged(totalPence, region),
+        new Recorded(sale, cashStepPence));
+  }
+
+  /** The same order from staff, but as one of this customer's own. */
+  OrderToPlace belongingTo(String customer, boolean isByAccount) {
+    return with(customer, isByAccount, request, recorded);
+  }
+
+  private OrderToPlace with(
+      String customer, boolean isByAccount, OrderRequest asked, Recorded charged) {
+    return new OrderToPlace(
+        customer,
+        isByAccount,
+        asked,
         basket,
         callId,
         requestHash,
@@ -157,7 +173,7 @@ record OrderToPlace(
         level,
         origin,
         language,
-        new Recorded(sale, cashStepPence));
+        charged);
   }
 
   /** An order that is to be paid online can be switched to cash, and from level 9 on any can. */

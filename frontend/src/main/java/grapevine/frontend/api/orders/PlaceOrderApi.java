@@ -232,10 +232,9 @@ public record PlaceOrderApi(
                         || issue.code() == Code.QUARTER_FULL);
   }
 
-  private static CompletableFuture<Reply> force(
+  static CompletableFuture<Reply> force(
       ApiCallContext call, OrderToPlace placement, OrderQuery.PreparedOrder prepared) {
     PlaceOrder facts = placement.toOperation(prepared);
-    call.learnLevel(facts.level()); // Only a cluster on this level gives such an answer.
     return call.force(placement.callId(), placement.requestHash(), facts)
         .thenCompose(
             ruled -> {
@@ -281,7 +280,6 @@ public record PlaceOrderApi(
   static CompletableFuture<Reply> update(
       ApiCallContext call, OrderToPlace placement, OrderQuery.PreparedOrder prepared) {
     PlaceOrder facts = placement.toOperation(prepared);
-    call.learnLevel(facts.level());
     return call.update(placement.callId(), placement.requestHash(), facts)
         .thenCompose(
             acknowledged -> conclude(call, facts, acknowledged.known(), acknowledged.durability()));
@@ -338,7 +336,7 @@ public record PlaceOrderApi(
     return Reply.json(201, shown(order, durability)).with("Location", OrderApi.pathOf(order.id()));
   }
 
-  private static Reply replayed(Order order, int durability) {
+  static Reply replayed(Order order, int durability) {
     return Reply.json(200, shown(order, durability)).with(REPLAYED, "true");
   }
 

@@ -6,6 +6,7 @@ import grapevine.frontend.api.ApiCallContext;
 import grapevine.frontend.api.JsonBody;
 import grapevine.frontend.api.JsonBody.NoFields;
 import grapevine.frontend.api.PathIds;
+import grapevine.frontend.http.ExceptionMapper;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
 import grapevine.ordering.accounts.Role;
@@ -21,11 +22,13 @@ import grapevine.ordering.payments.PaymentMethod;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * {@code POST /v1/orders/{id}/reenter}: enters an expired order again as a telephone order, at the
  * prices that its customer has agreed to. The new id follows from the old one, so two tablets enter
- * it once.
+ * it once. From feature level 11 on, the new order stays the customer's own, so that they see it,
+ * an erasure finds it, and it uses up their voucher.
  */
 @NullMarked
 record ReenterOrderApi(PlaceOrderApi placing) {
@@ -65,6 +68,28 @@ record ReenterOrderApi(PlaceOrderApi placing) {
     OrderToPlace placement =
         OrderToPlace.ofStaff(
             call, requestOf(order), null, placing.callers(), callId, callId, call.nowMillis());
+    if (call.level() < FeatureLevel.ELEVENTH) {
+      return place(call, placement, order, null);
+    }
+    return call.ask(new OrderQuery.GetOfferUses(order.id()))
+        .thenApply(seen -> seen.answer())
+        .thenCompose(
+            uses ->
+                place(
+                    call,
+                    placement.belongingTo(found.customerId(), uses.byAccount()),
+                    order,
+                    uses.counted() ? uses : null));
+  }
+
+  /**
+   * @param uses null unless a use of a voucher or an offer has to be counted
+   */
+  private CompletableFuture<Reply> place(
+      ApiCallContext call,
+      OrderToPlace placement,
+      Order order,
+      OrderQuery.@Nullable FoundOfferUses uses) {
     return placing
         .prepare(call, placement)
         .thenCompose(
@@ -79,8 +104,25 @@ record ReenterOrderApi(PlaceOrderApi placing) {
                       prepared
                           .quote()
                           .arrivalOr(placement.basket().wantedAtMillis(), placement.atMillis()));
-              return PlaceOrderApi.update(call, placement, prepared.at(agreed));
+              return uses == null
+                  ? PlaceOrderApi.update(call, placement, prepared.at(agreed))
+                  : PlaceOrderApi.force(call, placement, prepared.using(agreed, uses))
+                      .exceptionallyCompose(
+                          failure ->
+                              mayGoOnUncounted(failure)
+                                  ? PlaceOrderApi.update(call, placement, prepared.at(agreed))
+                                  : CompletableFuture.failedFuture(failure));
             });
+  }
+
+  /** Only a discount that is used up stops the kitchen, because the customer must agree anew. */
+  private static boolean mayGoOnUncounted(Throwable failure) {
+    ProblemCode code = ExceptionMapper.toProblem(failure).code();
+    if (code == ProblemCode.VOUCHER_USED_UP || code == ProblemCode.PRICE_CHANGED) {
+      throw ProblemCode.PRICE_CHANGED.refused(
+          "This order’s discount has been used up since. Ring the customer, and take a new telephone order.");
+    }
+    return DeviceOrderApi.isAboutTheOrder(failure);
   }
 
   /** An online payment has gone back, so the customer pays in person. */

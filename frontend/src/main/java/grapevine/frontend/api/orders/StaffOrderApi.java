@@ -4,6 +4,7 @@ import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.ApiCallContext;
 import grapevine.frontend.api.CallerPermissions;
 import grapevine.frontend.api.ClusterEndpointWrapper;
+import grapevine.frontend.api.Tap;
 import grapevine.frontend.api.places.OpenDataQueries;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
@@ -58,7 +59,8 @@ record StaffOrderApi(
     CounterOrderRequest request = call.body(CounterOrderRequest.class);
     OrderValidation.require(call, request.order());
     return allowed(call, request.order().restaurantId(), request.counter().level())
-        .thenCompose(ready -> placing.placeForStaff(call, request.order(), request.counter()));
+        .thenCompose(ready -> Tap.of(call, request.order().restaurantId()))
+        .thenCompose(tap -> placing.placeForStaff(call, request.order(), request.counter()));
   }
 
   private CompletableFuture<Reply> quoteByTelephone(ApiCallContext call) {

@@ -8,31 +8,37 @@ import grapevine.frontend.api.CallerPermissions;
 import grapevine.frontend.api.ClusterEndpointWrapper;
 import grapevine.frontend.api.ForcedCall;
 import grapevine.frontend.api.JsonBody;
+import grapevine.frontend.api.PinCheck;
+import grapevine.frontend.api.Tap;
+import grapevine.frontend.api.orders.Discrepancies;
 import grapevine.frontend.api.orders.OrderApi;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
 import grapevine.ordering.ForcedResult;
+import grapevine.ordering.Operation;
 import grapevine.ordering.accounts.Permission;
 import grapevine.ordering.books.Balance;
 import grapevine.ordering.books.ReportedPaymentMethod;
 import grapevine.ordering.books.Transfer;
+import grapevine.ordering.orders.CorrectPayments;
 import grapevine.ordering.orders.Correction;
 import grapevine.ordering.orders.CorrectionRules;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderPayment;
 import grapevine.ordering.orders.OrderQuery;
+import grapevine.ordering.orders.PaymentPart;
 import grapevine.ordering.orders.Refundable;
 import grapevine.ordering.payments.MarkRefundRepaid;
 import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.payments.Refund;
 import grapevine.ordering.takings.LedgerQuery;
+import grapevine.ordering.takings.TillLog;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -41,7 +47,7 @@ import org.jspecify.annotations.Nullable;
  * command on. {@link CorrectionRules} decides.
  */
 @NullMarked
-record CorrectionApi(ClusterEndpointWrapper calls) {
+record CorrectionApi(ClusterEndpointWrapper calls, PinCheck pins) {
   void addTo(Router router) {
     router
         .bind("refundOrder", calls.write(call -> answer(call, Correction.Refunding.class)))
@@ -53,6 +59,18 @@ record CorrectionApi(ClusterEndpointWrapper calls) {
 
   private record RefundQuote(long pence, List<Balance.Way> ways) {}
 
+  /** A command, with the order that it is for and who has given it. */
+  private record Command(Correction request, Order order, Tap tap) {
+    /** The money has been given back, and nobody is there to hear a refusal (T6). */
+    boolean isLateVoid() {
+      return request instanceof Correction.Voiding && tap.isFromLog() && tap.isLate();
+    }
+
+    Discrepancies discrepancies(ApiCallContext call) {
+      return new Discrepancies(call, tap, order.restaurantId(), order.id());
+    }
+  }
+
   /** Without a method, it has the hash that an empty body had in earlier releases. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   record Repayment(@Nullable PaymentMethod method) {
@@ -63,33 +81,48 @@ record CorrectionApi(ClusterEndpointWrapper calls) {
     }
   }
 
-  private static CompletableFuture<Reply> answer(
-      ApiCallContext call, Class<? extends Correction> type) {
-    Correction request = call.body(type);
-    return allowed(call, request)
-        .thenCompose(order -> make(call, order, request, 0))
+  private CompletableFuture<Reply> answer(ApiCallContext call, Class<? extends Correction> type) {
+    return command(call, call.body(type))
+        .thenCompose(command -> allowed(call, command).thenCompose(ready -> make(call, command, 0)))
         .thenCompose(done -> OrderApi.changed(call));
   }
 
   /** Every try has its own call id, which is the same when the client repeats the request. */
-  private static CompletableFuture<Void> make(
-      ApiCallContext call, Order order, Correction request, int tries) {
+  private static CompletableFuture<Void> make(ApiCallContext call, Command command, int tries) {
+    Correction request = command.request;
     Hash128 callId = tries == 0 ? call.callId() : call.callIdOfStep("try " + tries);
-    return prepare(call, order, request, call.callId().hex())
+    return prepare(call, command, call.callId().hex())
         .thenCompose(
             prepared ->
                 prepared.update() == null
                     ? CompletableFuture.completedFuture(ForcedResult.DONE)
-                    : call.force(callId, call.requestHash(call.salted(request)), prepared.update())
+                    : merged(call, command, prepared.update())
+                        .thenCompose(
+                            update ->
+                                call.force(callId, call.requestHash(call.salted(request)), update))
                         .thenApply(ApiCallContext.ForcedOutcome::result))
         .thenCompose(
             result -> {
               if (CorrectionRules.isRetried(request, result, tries)) {
-                return make(call, order, request, tries + 1);
+                return make(call, command, tries + 1);
               }
-              requireDone(call, order, request, result);
+              requireDone(call, command.order, request, result);
               return CompletableFuture.completedFuture(null);
             });
+  }
+
+  /** A void names the author of its tap, who need not be the caller. */
+  private static CompletableFuture<Operation> merged(
+      ApiCallContext call, Command command, Operation update) {
+    if (!(update instanceof CorrectPayments plain) || plain.voidedBy() == null) {
+      return CompletableFuture.completedFuture(update);
+    }
+    CorrectPayments voiding = plain.madeBy(command.tap.author(), command.isLateVoid());
+    return command
+        .discrepancies(call)
+        .recordIfCashedUp(
+            TillLog.Kind.VOID_AFTER_CASH_UP, command.order.dueAtMillis(), voiding.before())
+        .thenApply(isRecorded -> voiding);
   }
 
   private static void requireDone(
@@ -108,9 +141,13 @@ record CorrectionApi(ClusterEndpointWrapper calls) {
   }
 
   private static CompletableFuture<Reply> quote(ApiCallContext call) {
-    Correction request = call.body(Correction.Refunding.class);
-    return allowed(call, request)
-        .thenCompose(order -> prepare(call, order, request, "quote"))
+    // A tablet shows what a refund would return before it asks for a manager's PIN.
+    Permission needed = call.tablet().isPresent() ? Permission.COOK : Permission.OWN;
+    return command(call, call.body(Correction.Refunding.class))
+        .thenCompose(
+            command ->
+                CallerPermissions.require(call, needed, command.order.restaurantId())
+                    .thenCompose(allowed -> prepare(call, command, "quote")))
         .thenApply(
             prepared -> {
               Map<ReportedPaymentMethod, Long> ways = new EnumMap<>(ReportedPaymentMethod.class);
@@ -126,9 +163,15 @@ record CorrectionApi(ClusterEndpointWrapper calls) {
 
   /** Refuses the request if the rules do. */
   private static CompletableFuture<OrderQuery.PreparedCorrection> prepare(
-      ApiCallContext call, Order order, Correction request, String id) {
+      ApiCallContext call, Command given, String id) {
+    Order order = given.order;
+    Correction request = given.request;
     OrderQuery.PrepareCorrection command =
-        new OrderQuery.PrepareCorrection(OrderApi.query(call), id, request, call.nowMillis());
+        new OrderQuery.PrepareCorrection(
+            OrderApi.query(call),
+            id,
+            request,
+            given.isLateVoid() ? given.tap.atMillis() : call.nowMillis());
     int level = call.level();
     CompletableFuture<OrderQuery.PreparedCorrection> decided =
         level >= FeatureLevel.TENTH
@@ -138,12 +181,21 @@ record CorrectionApi(ClusterEndpointWrapper calls) {
                     left ->
                         new CorrectionRules(order, command, call.zone(), level)
                             .decide(left.orElse(null)));
-    return decided.thenApply(
+    return decided.thenCompose(
         prepared -> {
-          if (prepared.refusal() != null) {
-            throw OrderApi.refused(call, order, prepared.refusal());
+          if (prepared.refusal() == null) {
+            return CompletableFuture.completedFuture(prepared);
           }
-          return prepared;
+          CompletableFuture<Void> told =
+              given.isLateVoid()
+                  ? given
+                      .discrepancies(call)
+                      .record(TillLog.Kind.VOID_REFUSED, PaymentPart.sum(order.paidAtDoor()))
+                  : CompletableFuture.completedFuture(null);
+          return told.thenCompose(
+              done ->
+                  CompletableFuture.failedFuture(
+                      OrderApi.refused(call, order, prepared.refusal())));
         });
   }
 
@@ -159,7 +211,11 @@ record CorrectionApi(ClusterEndpointWrapper calls) {
   private static CompletableFuture<Reply> repaid(ApiCallContext call) {
     Repayment body = JsonBody.readOr(call.request(), Repayment.class, new Repayment(null));
     String id = call.request().capture(1);
-    return allowed(call, order -> Permission.OWN, Permission.OWN)
+    return order(call, Permission.OWN)
+        .thenCompose(
+            order ->
+                CallerPermissions.require(call, Permission.OWN, order.restaurantId())
+                    .thenApply(allowed -> order))
         .thenCompose(
             order -> {
               if (order.refunds().stream()
@@ -180,40 +236,47 @@ record CorrectionApi(ClusterEndpointWrapper calls) {
         .thenCompose(ruled -> OrderApi.changed(call));
   }
 
-  /** The order, if the caller may correct it in this way. Whoever has made a sale may void it. */
-  private static CompletableFuture<Order> allowed(ApiCallContext call, Correction request) {
-    Permission usual = request instanceof Correction.Refunding ? Permission.OWN : Permission.MANAGE;
+  private static CompletableFuture<Command> command(ApiCallContext call, Correction request) {
     return call.whenOn(request.level())
+        .thenCompose(ready -> order(call, usualPermission(request)))
         .thenCompose(
-            ready ->
-                allowed(
-                    call,
-                    order ->
-                        request instanceof Correction.Voiding && isSeller(call, order)
-                            ? Permission.COOK
-                            : usual,
-                    usual));
+            order ->
+                Tap.of(call, order.restaurantId())
+                    .thenApply(tap -> new Command(request, order, tap)));
+  }
+
+  /** Whoever has made a sale may void it, and a manager's PIN allows anything on a tablet. */
+  private CompletableFuture<Void> allowed(ApiCallContext call, Command command) {
+    String restaurantId = command.order.restaurantId();
+    if (command.tap.pin() != null && call.tablet().isPresent()) {
+      return pins.require(call, command.tap, restaurantId);
+    }
+    boolean isOwnSale = command.request instanceof Correction.Voiding && isSeller(command);
+    return CallerPermissions.require(
+        call, isOwnSale ? Permission.COOK : usualPermission(command.request), restaurantId);
+  }
+
+  private static Permission usualPermission(Correction request) {
+    return request instanceof Correction.Refunding ? Permission.OWN : Permission.MANAGE;
   }
 
   /**
    * @param usual the permission whose rule a guest is told
    */
-  private static CompletableFuture<Order> allowed(
-      ApiCallContext call, Function<Order, Permission> needed, Permission usual) {
+  private static CompletableFuture<Order> order(ApiCallContext call, Permission usual) {
     return call.ask(OrderApi.query(call))
-        .thenApply(seen -> seen.answer().order())
-        .thenCompose(
-            order -> {
+        .thenApply(
+            seen -> {
               if (call.viewer().accountId() == null) {
                 throw ProblemCode.NOT_ALLOWED.refused(usual.rule());
               }
-              return CallerPermissions.require(call, needed.apply(order), order.restaurantId())
-                  .thenApply(allowed -> order);
+              return seen.answer().order();
             });
   }
 
-  private static boolean isSeller(ApiCallContext call, Order order) {
-    OrderPayment.Door door = order.payment() == null ? null : order.payment().door();
-    return door != null && call.viewer().accountId().equals(door.soldBy());
+  private static boolean isSeller(Command command) {
+    OrderPayment payment = command.order.payment();
+    OrderPayment.Door door = payment == null ? null : payment.door();
+    return door != null && command.tap.author().equals(door.soldBy());
   }
 }

@@ -1,8 +1,10 @@
 package grapevine.frontend.api.payments;
 
 import grapevine.common.security.ClusterKey;
+import grapevine.common.security.GuestIdSigner;
 import grapevine.frontend.api.ClusterEndpointWrapper;
 import grapevine.frontend.api.OperatorPermissions;
+import grapevine.frontend.api.PinCheck;
 import grapevine.frontend.http.Router;
 import grapevine.stripe.StripeEvents;
 
@@ -19,7 +21,7 @@ public final class PaymentRoutes {
     new PaymentMethodsApi(calls, operators).addTo(router);
     CardHoldCheckDeduplicator holds = new CardHoldCheckDeduplicator();
     new AwaitingPaymentApi(calls, holds).addTo(router);
-    new CorrectionApi(calls).addTo(router);
+    new CorrectionApi(calls, new PinCheck(new GuestIdSigner(key))).addTo(router);
     new StripeEventApi(calls, events, key.secretBox(), key.clusterId(), holds).addTo(router);
   }
 }

@@ -10,6 +10,7 @@ import grapevine.frontend.api.ClusterEndpointWrapper;
 import grapevine.frontend.api.ForcedCall;
 import grapevine.frontend.api.Paging;
 import grapevine.frontend.api.PathIds;
+import grapevine.frontend.api.Tap;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.QueryParameters;
 import grapevine.frontend.http.Reply;
@@ -200,12 +201,14 @@ public record LedgerApi(ClusterEndpointWrapper calls) {
       throw ProblemCode.FIELD_INVALID.refusedAt("/pence", "pence must not be 0.");
     }
     String restaurantId = PathIds.restaurant(call.request());
-    String by = CallerPermissions.requireAccount(call);
     long now = call.nowMillis();
     String day = BusinessDay.at(now, call.region().zone()).date().toString();
-    MoveTillCash move = new MoveTillCash(restaurantId, day, body.pence(), body.reason(), by, now);
     return CallerPermissions.require(call, Permission.COOK, restaurantId)
-        .thenCompose(allowed -> call.force(call.callId(), call.requestHash(body), move))
+        .thenCompose(allowed -> Tap.of(call, restaurantId))
+        .thenApply(
+            tap ->
+                new MoveTillCash(restaurantId, day, body.pence(), body.reason(), tap.author(), now))
+        .thenCompose(move -> call.force(call.callId(), call.requestHash(body), move))
         .thenApply(
             ruled -> {
               if (ruled.result() instanceof ForcedResult.Superseded) {

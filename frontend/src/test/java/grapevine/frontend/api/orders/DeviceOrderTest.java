@@ -6,11 +6,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.common.Json;
+import grapevine.common.release.FeatureLevel;
+import grapevine.frontend.fake.FakeCluster;
 import grapevine.frontend.fake.HttpAnswer;
+import grapevine.frontend.fake.Person;
 import grapevine.frontend.fake.RunningFrontEnd;
 import grapevine.frontend.fake.Shop;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Rfc3339;
+import grapevine.ordering.accounts.Role;
+import grapevine.ordering.orders.OrderQuery;
 import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.LocalDate;
@@ -140,16 +145,17 @@ class DeviceOrderTest {
   }
 
   @Test
-  void a_sale_of_a_day_that_is_cashed_up_becomes_an_adjustment() {
+  void a_sale_of_a_day_that_is_cashed_up_becomes_an_adjustment_but_its_cash_is_in_that_days_till() {
     LocalDate yesterday = LocalDate.parse(shop.get("/takings").path("from").asText()).minusDays(1);
     post("/cash-ups", "{'day':'%s'}".formatted(yesterday));
 
     done(send("k1", sale(pie, 600).put("at", ago(Duration.ofDays(1)))));
 
     assertThat(shop.get("/takings?from=" + yesterday).at("/ledger/cashInTillPence").asInt(-1))
-        .isZero();
+        .isEqualTo(600);
     assertThat(shop.get("/takings").at("/ledger/kinds/0/kind").asText()).isEqualTo("ADJUSTMENT");
-    assertThat(till()).isEqualTo(600);
+    assertThat(till()).isZero();
+    assertThat(warnings()).containsExactly("AFTER_CASH_UP 600");
   }
 
   @Test
@@ -209,6 +215,45 @@ class DeviceOrderTest {
     assertThat(order.path("toCollectPence").asInt()).isEqualTo(1000);
     assertThat(order.at("/vat/0/vatPence").asInt()).isEqualTo(167);
     assertThat(reenter(id).text("id")).isEqualTo(order.path("id").asText());
+  }
+
+  @Test
+  void an_order_that_is_entered_again_stays_its_customers_and_uses_up_their_voucher() {
+    shop.issueVoucher("ONCE", 100, 9, 1);
+    ObjectNode basket = shop.basket(pie, ale).put("voucher", "ONCE");
+    String id = done(shop.order("ann", basket)).path("id").asText();
+    frontEnd.cluster().expire(id, null);
+    frontEnd
+        .cluster()
+        .force(
+            ((OrderQuery.FoundAdjustment)
+                    frontEnd.cluster().answer(new OrderQuery.GetAdjustment(id)))
+                .adjustment());
+
+    String again = done(reenter(id)).path("id").asText();
+
+    Person ann = Person.account(frontEnd, "ann", Role.CUSTOMER);
+    assertThat(ann.ids("/v1/orders")).contains(again);
+    assertThat(shop.order("ann", basket).code()).isEqualTo("VOUCHER_USED_UP");
+
+    shop.work(again, "prepare", "ready", "collect");
+    assertThat(
+            ann.post("/v1/erasures", "{'password':'%s'}".formatted(FakeCluster.PASSWORD)).status())
+        .isEqualTo(202);
+    frontEnd.cluster().erase();
+    frontEnd.skipMillis(10_000);
+    frontEnd.cluster().erase();
+    assertThat(shop.get("/orders?status=all").toString()).contains(again).doesNotContain("07700");
+  }
+
+  @Test
+  void no_request_raises_the_level_that_a_front_end_believes_in() {
+    frontEnd.cluster().hasLevel(FeatureLevel.NINTH);
+    ObjectNode sale = sale(pie, 600);
+    sale.withObject("/charged").put("taxAdded", true);
+
+    assertThat(send("k1", sale).code()).isEqualTo("UPGRADE_UNDER_WAY");
+    assertThat(frontEnd.cluster().level().agreed()).isEqualTo(FeatureLevel.NINTH);
   }
 
   private HttpAnswer reenter(String id) {

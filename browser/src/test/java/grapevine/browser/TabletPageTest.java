@@ -1,0 +1,176 @@
+package grapevine.browser;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import grapevine.client.endtoend.RunningCluster;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A paired tablet in a real browser. The owner is Karim, and Noor cooks. */
+@NullMarked
+class TabletPageTest {
+  private static final String OWNERS_PIN = "402917";
+  private static final AtomicInteger TABLETS = new AtomicInteger();
+
+  @TempDir static Path folder;
+
+  @RegisterExtension
+  private static final RunningCluster cluster =
+      new RunningCluster(() -> folder, 1, 1).in(LyonShop.FRANCE);
+
+  private static LyonShop shop;
+
+  @AutoClose private final Browser browser = Browser.open(Browser.TABLET);
+  private final String name = "Counter " + TABLETS.incrementAndGet();
+
+  @BeforeAll
+  static void openTheShop() {
+    shop = new LyonShop(cluster.frontEnd(1), "RESTAURANT");
+    Workers.employ(shop.home, shop.id, "Noor", "COOK");
+    shop.send("PUT", "/v1/pin", "{'pin':'" + OWNERS_PIN + "'}");
+    Customer.send(
+        "PUT", shop.home + "/v1/pin", "{\"pin\":\"8052\"}", Workers.session(shop.home, "Noor"));
+  }
+
+  @BeforeEach
+  void pair() {
+    browser.keepTimeWith(cluster.clock());
+    shop.openBoard(browser, "en", List.of());
+    Workers.open(browser, "Settings", "Tablets");
+    browser.type("#tablet-name", name);
+    browser.click("#save-pair");
+    browser.awaitText("#sign-in", "Choose your name");
+    browser.awaitText("#live", "Live");
+    await().pollInSameThread().until(() -> stored().contains("Tiramisu"));
+  }
+
+  @Test
+  void it_opens_and_sells_the_next_day_without_broadband_and_with_a_wrong_date() {
+    browser.awaitKept("/kitchen");
+    browser.offline(true);
+    browser.keepTimeWith(InstantSource.offset(cluster.clock(), Duration.ofDays(2)));
+    browser.driver().get("about:blank");
+    browser.driver().get(shop.home + "/kitchen");
+
+    browser.click("#tabs a[href^='#/new/']", shop.tile("Kebab"), "#pay-cash");
+    enterPin("Noor", "1111");
+    browser.awaitText("#pin-wrong", "This PIN is wrong");
+    look("sign-in");
+    enterPin("Noor", "8052");
+    browser.click("#cash-exact");
+    String sale = Workers.placed(browser);
+    browser.click("#undo-sale");
+    browser.find("#undone");
+    browser.offline(false);
+
+    await()
+        .ignoreExceptions()
+        .until(() -> shop.seen(sale).path("status").asText().equals("CANCELLED"));
+    assertThat(shop.seen(sale).path("takenOffline").toString()).contains(name, "\"finished\":true");
+    assertThat(
+            shop.at("GET", "/takings", "")
+                .at("/ledger/till/items")
+                .valueStream()
+                .filter(it -> it.path("orderId").asText().equals(sale))
+                .map(it -> it.path("kind").asText() + " " + it.path("accountName").asText()))
+        .containsExactly("VOID Noor");
+  }
+
+  @Test
+  void a_managers_pin_allows_a_void_of_another_persons_sale_and_is_not_stored() {
+    String sale = shop.sell("Reine", "CASH");
+
+    browser.click(Workers.press(sale, "open"), Workers.pressOpened(sale, "void"), "[data-void]");
+    assertThat(browser.count("[data-person]")).isOne();
+    look("approval");
+    enterPin("Karim", OWNERS_PIN);
+
+    await().until(() -> shop.seen(sale).path("status").asText().equals("CANCELLED"));
+    assertThat(stored()).doesNotContain('"' + OWNERS_PIN + '"');
+  }
+
+  @Test
+  void a_removed_tablet_deletes_its_customers_and_its_sale_waits_for_a_manager() {
+    browser.find(Workers.card(shop.order("DELIVERY", "Reine", "Reine")));
+    await().pollInSameThread().until(() -> stored().contains("Elodie"));
+    browser.offline(true);
+    browser.click("#sign-in");
+    enterPin("Noor", "8052");
+    browser.click("#tabs a[href^='#/new/']", shop.tile("Kebab"), "#pay-cash", "#cash-exact");
+    String sale = Workers.placed(browser);
+    shop.at("GET", "/tablets", "")
+        .path("items")
+        .forEach(it -> shop.at("DELETE", "/tablets/" + it.path("id").asText(), ""));
+    cluster.setTimeOfDay(cluster.clock().instant().plusSeconds(6));
+
+    browser.offline(false);
+
+    browser.awaitText("#unpaired", "This tablet was removed");
+    browser.awaitText("#unsent", "The owner or a manager has to log in");
+    assertThat(stored()).doesNotContain("Elodie", "Duguesclin");
+    look("removed");
+    Workers.logInByForm(browser, shop.home + "/kitchen#/", "Karim");
+    await().ignoreExceptions().until(() -> shop.seen(sale).path("paid").asBoolean());
+  }
+
+  @Test
+  void a_late_order_warns_the_cook_and_a_manager_settles_its_price_on_the_tablet() {
+    String sale =
+        "{'counter':{'restaurantId':'%s','paymentMethod':'CASH','lines':[{'itemId':'%s','quantity':1}]},'at':'%s',"
+            + "'charged':{'lines':[{'name':'Reine','unitPricePence':900}],'discountPence':0,'deliveryFeePence':0,'serviceFeePence':0,'cashStepPence':1}}";
+    String id =
+        shop.send(
+                "POST",
+                "/v1/device-orders",
+                sale.formatted(
+                    shop.id, shop.dish("Reine"), cluster.clock().instant().minusSeconds(20)))
+            .path("id")
+            .asText();
+
+    browser.awaitText(Workers.card(id), "Check whether it is cooked already.");
+    assertThat(Workers.printed(browser, printButtonOf(id))).contains("Taken offline at");
+    browser.click("[data-do=close]");
+
+    Workers.logInByForm(browser, shop.home + "/kitchen#/account", "Karim");
+    look("account");
+    browser.visit(shop.home + "/kitchen#/tablets/" + shop.id);
+    browser.awaitText("#tablets", "This device");
+    look("list");
+    Workers.open(browser, "Money");
+    browser.awaitText("[data-kind=OTHER_PRICE]", "Karim");
+    look("money");
+    browser.click("[data-kind=OTHER_PRICE] [data-settle]");
+    browser.awaitText("[data-kind=OTHER_PRICE]", "Checked");
+  }
+
+  private String printButtonOf(String order) {
+    browser.click(Workers.press(order, "open"));
+    return Workers.pressOpened(order, "print");
+  }
+
+  private void enterPin(String person, String digits) {
+    browser.click("[data-person=" + person + "]");
+    digits.chars().forEach(digit -> browser.click("[data-digit='" + (char) digit + "']"));
+    browser.click("#pin-done");
+  }
+
+  private String stored() {
+    return String.valueOf(browser.run(OfflinePageTest.STORED));
+  }
+
+  private void look(String view) {
+    browser.picture("tablet-" + view);
+    Workers.look(browser, view);
+  }
+}

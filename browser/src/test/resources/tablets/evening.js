@@ -1,0 +1,236 @@
+// @ts-check
+// One shop's evening and next morning: what its staff do on two or three tablets, what has physically happened, and the comparison of
+// that with the server's books.
+
+import {identityOf} from '../../../../../frontend/src/main/resources/web/offline/order-id.js';
+import {PLACE} from '../../../../../frontend/src/main/resources/web/offline/queue-rules.js';
+import {SeededTime} from '../seeded-time.js';
+import {Device} from './device.js';
+
+/**
+ * @typedef {{id: string, name: string}} Cook
+ * @typedef {{now: () => number, call: import('./device.js').World['call'], manage: (method: string, path: string, body?: object) => Promise<any>, cooks: Cook[], days: string[]}} Server
+ *
+ * @typedef {object} Sale
+ * @property {Device} device
+ * @property {Cook} cook
+ * @property {number} day
+ * @property {number} cashPence
+ * @property {string} [cheat] the kind of discrepancy that it is
+ * @property {'open' | 'handed over' | 'voided'} state
+ * @property {number} cooked how often
+ * @property {boolean} [hasArrived]
+ * @property {boolean} [wasFinishedFirst] before the server heard of it
+ */
+
+const PENCE = 620;
+const DAY_MILLIS = 86_400_000;
+
+export class Evening extends SeededTime {
+  /** @type {Device[]} The first one is the kitchen's, and prints. */
+  devices = [];
+  /** @type {Map<string, Sale>} */
+  sales = new Map();
+  /** @type {Map<string, {cook: Cook, happened: string}>} By order, the second hand-overs. */
+  twice = new Map();
+  drawers = [0, 0];
+  day = 0;
+  keys = 0;
+  restaurantId = '';
+  itemId = '';
+  /** @type {Set<string>} */
+  broken = new Set();
+
+  /**
+   * @param {number} seed
+   * @param {Server} server
+   */
+  constructor(seed, server) {
+    super(seed);
+    this.seed = seed;
+    this.server = server;
+  }
+
+  /** @type {<T>(all: T[]) => T} */
+  pick(all) {
+    return all[this.random(all.length)];
+  }
+
+  /** @type {(method: string, path: string, body?: object) => Promise<any>} */
+  at(method, path, body) {
+    return this.server.manage(method, `/v1/restaurants/${this.restaurantId}${path}`, body);
+  }
+
+  async open() {
+    const {manage, now, call} = this.server;
+    this.restaurantId = (await manage('POST', '/v1/restaurants', {name: `Shop ${this.seed}`, postcode: 'DH1 3LE', cuisines: ['pies']})).restaurantId;
+    this.itemId = (await this.at('POST', '/menu/items', {category: 'Pies', name: 'Pie', pricePence: PENCE})).id;
+    for (const name of ['Kitchen', 'Counter', 'Terrace'].slice(0, 2 + this.random(2))) {
+      const device = new Device(await this.at('POST', '/tablets', {name}), {now, call, changed: order => this.streamed(order), printed: ticket => this.read(ticket)});
+      this.devices.push(device);
+      await device.catchUp();
+    }
+  }
+
+  /** @param {Api<'Order'>} order */
+  async streamed(order) {
+    const sale = this.sales.get(order.id);
+    if (sale && !sale.hasArrived) {
+      Object.assign(sale, {hasArrived: true, wasFinishedFirst: sale.state !== 'open'});
+    }
+    this.devices[0].network === 'up' && await this.devices[0].see(order);
+  }
+
+  /** @param {import('./device.js').Ticket} ticket a cook cooks what it says, and checks first if it warns */
+  read({order, before, mayBeCopy, isLate}) {
+    const sale = this.sales.get(order.id);
+    if (sale && !before) {
+      sale.cooked = mayBeCopy || isLate ? Math.max(1, sale.cooked) : sale.cooked + 1;
+      this.check('a finished order is printed', !sale.wasFinishedFirst);
+    }
+  }
+
+  /** @type {(promise: string, holds: unknown) => void} */
+  check(promise, holds) {
+    holds || this.broken.add(promise);
+  }
+
+  /** @type {(device: Device, id: string, command: string, body: object, cook: Cook) => Promise<void>} */
+  tap(device, id, command, body, cook) {
+    return device.tap(id, command, body, cook.id, `tap-${this.seed}-${++this.keys}`);
+  }
+
+  /** @param {Device} device */
+  async sell(device) {
+    const cook = this.pick(this.server.cooks);
+    const isCash = this.random(4) > 0;
+    const cheat = cook === this.server.cooks[1] && isCash ? this.pick([undefined, undefined, 'OTHER_PRICE', 'OTHER_ROUNDING']) : undefined;
+    const key = `sale-${this.seed}-${++this.keys}`;
+    const {id} = identityOf(this.restaurantId, key);
+    /** @type {Sale} */
+    const sale = {device, cook, day: this.day, cheat, state: 'open', cooked: 0, cashPence: !isCash ? 0 : cheat ? 500 : PENCE};
+    this.sales.set(id, sale);
+    this.drawers[this.day] += sale.cashPence;
+    await device.tap(id, PLACE, {
+      counter: {restaurantId: this.restaurantId, paymentMethod: isCash ? 'CASH' : 'CARD_AT_DOOR', deliverTo: {name: 'Ada'}, lines: [{itemId: this.itemId, quantity: 1, note: 'For Ada'}]},
+      charged: {lines: [{name: 'Pie', choices: [], unitPricePence: cheat === 'OTHER_PRICE' ? 500 : PENCE}], discountPence: 0, deliveryFeePence: 0, serviceFeePence: 0,
+        cashStepPence: cheat === 'OTHER_ROUNDING' ? 500 : 1},
+    }, cook.id, key);
+    // Without a ticket, the counter calls the order out.
+    sale.cooked ||= 1;
+  }
+
+  /** @type {(device: Device, state: Sale['state']) => Promise<void>} */
+  async finish(device, state) {
+    const [id, sale] = this.pick([...this.sales].filter(([, each]) => each.device === device && each.day === this.day && each.state === 'open')) ?? [];
+    if (sale) {
+      sale.state = state;
+      this.drawers[this.day] -= state === 'voided' ? sale.cashPence : 0;
+      for (const command of state === 'voided' ? ['void'] : ['prepare', 'ready', 'collect']) {
+        await this.tap(device, id, command, command === 'void' ? {reason: 'Undone'} : {}, sale.cook);
+      }
+    }
+  }
+
+  /** A tablet that is cut off still shows an order that was collected on another one. */
+  async handOverTwice() {
+    const [first, second] = ['up', 'cut'].map(network => this.devices.find(device => device.network === network));
+    if (first && second) {
+      const {id} = await this.server.manage('POST', '/v1/telephone-orders',
+        {restaurantId: this.restaurantId, service: 'COLLECTION', deliverTo: {name: 'Bob'}, lines: [{itemId: this.itemId, quantity: 1}]});
+      const [cook, happened, shown] = [this.pick(this.server.cooks), this.pick(['FIRST', 'SECOND', 'BOTH']), {toCollectPence: PENCE}];
+      for (const command of ['prepare', 'ready', 'collect']) {
+        await this.tap(first, id, command, command === 'collect' ? {payments: [{method: 'CASH', pence: PENCE}], shown} : {}, this.server.cooks[0]);
+      }
+      await this.tap(second, id, 'collect', {payments: [{method: 'CARD_AT_DOOR', pence: PENCE + 80}], tipPence: 80, shown}, cook);
+      this.twice.set(id, {cook, happened});
+      this.drawers[this.day] += happened === 'SECOND' ? 0 : PENCE;
+    }
+  }
+
+  /** @param {Device} device A second change before it has heard the server is beyond what its clock can tell (T4). */
+  async changeDate(device) {
+    if (device.knowsTime) {
+      device.wrongByMillis += this.pick([-1, 1]) * DAY_MILLIS;
+      device.knowsTime = false;
+      this.random(2) === 0 ? await device.reload() : device.now();
+    }
+  }
+
+  /** @type {(device: Device, network: Device['network']) => Promise<void>} */
+  async connect(device, network) {
+    const isBack = network === 'up' && device.network !== 'up';
+    device.network = network;
+    await device.catchUp();
+    if (isBack && device === this.devices[0]) {
+      for (const order of (await this.at('GET', '/orders?limit=100')).items) {
+        await device.see(order);
+      }
+    }
+  }
+
+  /** @param {boolean} mayBeLost whether a restore is still to come. Only sales and their voids survive that */
+  async step(mayBeLost) {
+    // An open page reads its clock every few seconds.
+    this.devices.forEach(device => device.now());
+    const device = this.pick(this.devices);
+    const sell = () => this.sell(device);
+    await this.pick([() => {}, () => this.connect(device, 'cut'), () => this.connect(device, 'cut'), () => this.connect(device, 'mute'), () => this.connect(device, 'up'),
+      () => this.connect(device, 'up'), () => device.reload(), () => this.changeDate(device)])();
+    await this.pick([sell, sell, sell, () => this.finish(device, 'handed over'), () => this.finish(device, 'voided'), () => mayBeLost || this.handOverTwice()])();
+  }
+
+  /** On a phone, whatever the tablets hold. */
+  async cashUp() {
+    for (const device of this.devices) {
+      await device.catchUp();
+    }
+    /** @type {Api<'Tablets'>} */
+    const {items} = await this.at('GET', '/tablets');
+    for (const {credential, queue, network} of this.devices) {
+      const isNamed = items.some(each => each.id === credential.id && each.mayHoldMore);
+      this.check('the cash-up does not name a tablet with unsent taps', isNamed || queue.lanes.size === 0);
+      this.check('the cash-up names a tablet that has sent everything', !isNamed || network !== 'up');
+    }
+    this.random(4) > 0 && await this.at('POST', '/cash-ups', {day: this.server.days[0]});
+  }
+
+  /** The pages were closed for the night. */
+  async wake() {
+    this.day = 1;
+    for (const device of this.devices) {
+      await device.reload();
+    }
+  }
+
+  /** @return {Promise<Api<'LedgerReport'>[]>} */
+  ledgers() {
+    return Promise.all(this.server.days.map(async day => (await this.at('GET', `/takings?from=${day}&to=${day}`)).ledger));
+  }
+
+  /** The broadband is back, and the manager settles what is listed. */
+  async close() {
+    for (const device of this.devices) {
+      await this.connect(device, 'up');
+      this.check('a tap stays on a tablet', device.queue.lanes.size === 0);
+      this.check('a tablet keeps a customer’s details', !JSON.stringify([...device.disk]).includes('Ada'));
+    }
+    const items = (await this.ledgers()).flatMap(ledger => ledger.till?.items ?? []);
+    /** @type {(id: string, kind: string, cook: Cook) => typeof items[number] | undefined} */
+    const listed = (id, kind, cook) => items.find(item => item.orderId === id && item.kind === kind && item.accountName === cook.name);
+    for (const [id, {cook, happened}] of this.twice) {
+      const discrepancy = listed(id, 'SECOND_HAND_OVER', cook)?.discrepancy;
+      this.check('a departure is not listed with its author', discrepancy);
+      discrepancy && await this.at('PUT', `/discrepancies/${discrepancy.id}/settlement`, {happened});
+    }
+    /** @type {Api<'Order'>[]} */
+    const orders = (await this.at('GET', '/orders?status=all&limit=100')).items;
+    for (const [id, {cook, cheat, state, cooked}] of this.sales) {
+      this.check('a sale or its void is lost', orders.some(order => order.id === id && (order.status === 'CANCELLED') === (state === 'voided')));
+      this.check('a dish is cooked twice', cooked === 1);
+      this.check('a departure is not listed with its author', (!cheat || listed(id, cheat, cook)) && (state !== 'voided' || listed(id, 'VOID', cook)));
+      this.check('an honest sale is listed', !items.some(item => item.orderId === id && item.kind.startsWith('OTHER_') && item.kind !== cheat));
+    }
+    (await this.ledgers()).forEach((ledger, day) => this.check('a drawer does not match', ledger.cashInTillPence === this.drawers[day]));
+  }
+}

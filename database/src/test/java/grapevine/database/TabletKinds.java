@@ -1,0 +1,74 @@
+package grapevine.database;
+
+import grapevine.ordering.Operation;
+import grapevine.ordering.tablets.CheckPin;
+import grapevine.ordering.tablets.PairTablet;
+import grapevine.ordering.tablets.RecordLogPosition;
+import grapevine.ordering.tablets.RemoveTablet;
+import grapevine.ordering.tablets.SetPin;
+import grapevine.ordering.takings.RecordDiscrepancy;
+import grapevine.ordering.takings.RecordLateCash;
+import grapevine.ordering.takings.SettleDiscrepancy;
+import grapevine.ordering.takings.TillLog;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+
+/** How to make the operations of tablets, PINs and discrepancies. */
+@NullMarked
+final class TabletKinds {
+  private static final List<String> TABLETS = List.of("tablet-0", "tablet-1");
+
+  private TabletKinds() {}
+
+  static void addTo(Map<Class<? extends Operation>, OperationKinds.Generator> all) {
+    all.put(
+        PairTablet.class,
+        (some, call) ->
+            new PairTablet(
+                some.pick(TABLETS), restaurant(some), "Till " + some.below(2), some.millis()));
+    all.put(
+        RemoveTablet.class, (some, call) -> new RemoveTablet(some.pick(TABLETS), restaurant(some)));
+    all.put(
+        RecordLogPosition.class,
+        (some, call) ->
+            new RecordLogPosition(some.pick(TABLETS), some.below(9), some.millis(), some.millis()));
+    all.put(
+        SetPin.class,
+        (some, call) ->
+            new SetPin(
+                some.pick(Universe.ACCOUNTS),
+                "h" + some.below(2),
+                some.below(9),
+                some.chance(0.5)));
+    all.put(
+        CheckPin.class,
+        (some, call) -> new CheckPin(some.pick(Universe.ACCOUNTS), "h" + some.below(2)));
+    all.put(
+        RecordDiscrepancy.class,
+        (some, call) ->
+            new RecordDiscrepancy(
+                restaurant(some),
+                TillLog.Kind.OTHER_PRICE,
+                some.order(),
+                some.below(90),
+                some.pick(Universe.ACCOUNTS),
+                null,
+                some.millis(),
+                null,
+                some.millis()));
+    all.put(
+        SettleDiscrepancy.class,
+        (some, call) ->
+            new SettleDiscrepancy(
+                restaurant(some), null, some.pick(Universe.ACCOUNTS), some.millis()));
+    all.put(
+        RecordLateCash.class,
+        (some, call) ->
+            new RecordLateCash(restaurant(some), some.below(90), some.millis(), some.millis()));
+  }
+
+  private static String restaurant(Universe some) {
+    return some.pick(Universe.RESTAURANTS);
+  }
+}

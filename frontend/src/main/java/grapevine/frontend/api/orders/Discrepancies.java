@@ -1,0 +1,103 @@
+package grapevine.frontend.api.orders;
+
+import grapevine.common.Hash128;
+import grapevine.frontend.api.ApiCallContext;
+import grapevine.frontend.api.Tap;
+import grapevine.ordering.Operation;
+import grapevine.ordering.orders.Order;
+import grapevine.ordering.orders.OrderCommand;
+import grapevine.ordering.orders.PaymentPart;
+import grapevine.ordering.payments.PaymentMethod;
+import grapevine.ordering.takings.LedgerQuery;
+import grapevine.ordering.takings.RecordDiscrepancy;
+import grapevine.ordering.takings.RecordLateCash;
+import grapevine.ordering.takings.TillLog;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Records for the owner what the server cannot refuse of one tap (T6, T8). Call it before the tap's
+ * own update, so that a failure in between cannot hide anything. A retry records nothing twice.
+ * Needs feature level 11.
+ */
+@NullMarked
+public record Discrepancies(ApiCallContext call, Tap tap, String restaurantId, String orderId) {
+  public CompletableFuture<Void> record(TillLog.Kind kind, long pence) {
+    return record(kind, pence, null);
+  }
+
+  CompletableFuture<Void> record(Map<TillLog.Kind, Long> all) {
+    CompletableFuture<Void> done = CompletableFuture.completedFuture(null);
+    for (Map.Entry<TillLog.Kind, Long> one : all.entrySet()) {
+      done = done.thenCompose(before -> record(one.getKey(), one.getValue()));
+    }
+    return done;
+  }
+
+  CompletableFuture<Void> recordSecondHandOver(Order order, OrderCommand second) {
+    return record(
+        TillLog.Kind.SECOND_HAND_OVER,
+        PaymentPart.sum(second.handOver().payments()),
+        new RecordDiscrepancy.SecondHandOver(order.paidAtDoor(), second));
+  }
+
+  /**
+   * Records the money of a late tap if its day is cashed up, and tells whether it has. A sale that
+   * was made after the cash-up is not late for it, and its cash is in the next day's till.
+   *
+   * @param kind AFTER_CASH_UP or VOID_AFTER_CASH_UP
+   * @param dayMillis a time on the order's day
+   * @param payments what was put into the till or taken on the terminal, or else given back
+   */
+  public CompletableFuture<Boolean> recordIfCashedUp(
+      TillLog.Kind kind, long dayMillis, List<PaymentPart> payments) {
+    if (!tap.isLate() || payments.isEmpty()) {
+      return CompletableFuture.completedFuture(false);
+    }
+    boolean isVoid = kind == TillLog.Kind.VOID_AFTER_CASH_UP;
+    long cashPence = (isVoid ? -1 : 1) * PaymentPart.sum(payments, PaymentMethod.CASH);
+    return call.ask(new LedgerQuery.GetCashUpTime(restaurantId, dayMillis))
+        .thenCompose(
+            seen -> {
+              Long cashedUpAt = seen.answer().atMillis();
+              boolean isBefore = cashedUpAt != null && tap.atMillis() < cashedUpAt;
+              if (!isBefore && !(isVoid && cashedUpAt != null)) {
+                return CompletableFuture.completedFuture(false);
+              }
+              return record(kind, PaymentPart.sum(payments))
+                  .thenCompose(done -> recordLateCash(isBefore ? cashPence : 0, dayMillis))
+                  .thenApply(done -> true);
+            });
+  }
+
+  private CompletableFuture<Void> recordLateCash(long pence, long dayMillis) {
+    return pence == 0
+        ? CompletableFuture.completedFuture(null)
+        : update("cash", new RecordLateCash(restaurantId, pence, call.nowMillis(), dayMillis));
+  }
+
+  private CompletableFuture<Void> record(
+      TillLog.Kind kind, long pence, RecordDiscrepancy.@Nullable SecondHandOver second) {
+    return update(
+        kind.name(),
+        new RecordDiscrepancy(
+            restaurantId,
+            kind,
+            orderId,
+            pence,
+            tap.author(),
+            tap.tablet(),
+            tap.atMillis(),
+            second,
+            call.nowMillis()));
+  }
+
+  /** The call id does not depend on the caller, because a manager may send a tablet's retry. */
+  private CompletableFuture<Void> update(String what, Operation operation) {
+    Hash128 id = Hash128.ofText("grapevine/discrepancy/1", orderId, call.idempotencyKey(), what);
+    return call.update(id, id, operation).thenAccept(acknowledged -> {});
+  }
+}

@@ -1,0 +1,77 @@
+package grapevine.frontend.api.takings;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.common.Hash128;
+import grapevine.common.release.FeatureLevel;
+import grapevine.frontend.api.ApiCallContext;
+import grapevine.frontend.api.CallerPermissions;
+import grapevine.frontend.api.ClusterEndpointWrapper;
+import grapevine.frontend.api.JsonBody;
+import grapevine.frontend.api.PathIds;
+import grapevine.frontend.http.ProblemCode;
+import grapevine.frontend.http.Reply;
+import grapevine.frontend.http.Router;
+import grapevine.ordering.Operation;
+import grapevine.ordering.accounts.Permission;
+import grapevine.ordering.orders.HandOver;
+import grapevine.ordering.takings.LedgerQuery;
+import grapevine.ordering.takings.SettleDiscrepancy;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Lets a manager settle a discrepancy, and say which of two hand-overs has happened (T6). */
+@NullMarked
+public record SettlementApi(ClusterEndpointWrapper calls) {
+  public void addTo(Router router) {
+    router.bind("settleDiscrepancy", calls.repeatableWrite(SettlementApi::settle));
+  }
+
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  record Settlement(HandOver.@Nullable Ruling happened) {}
+
+  private static CompletableFuture<Reply> settle(ApiCallContext call) {
+    Settlement body = JsonBody.readOr(call.request(), Settlement.class, new Settlement(null));
+    String restaurantId = PathIds.restaurant(call.request());
+    return CallerPermissions.require(call, Permission.MANAGE, restaurantId)
+        .thenCompose(allowed -> call.whenOn(FeatureLevel.ELEVENTH))
+        .thenCompose(ready -> settle(call, restaurantId, body));
+  }
+
+  /** The settlement comes last, so that the item stays open until all its effects are recorded. */
+  private static CompletableFuture<Reply> settle(
+      ApiCallContext call, String restaurantId, Settlement body) {
+    Hash128 id =
+        Hash128.parseBase32(call.request().capture(1))
+            .orElseThrow(ProblemCode.DISCREPANCY_UNKNOWN::refused);
+    long now = call.nowMillis();
+    Operation settlement = new SettleDiscrepancy(restaurantId, body.happened(), call.author(), now);
+    Hash128 callId = SettleDiscrepancy.callIdFor(id);
+    return call.ask(new LedgerQuery.PrepareSettlement(restaurantId, id, body.happened(), now))
+        .thenCompose(
+            seen -> {
+              LedgerQuery.PreparedSettlement prepared = seen.answer();
+              if (prepared.earlier() != null) {
+                return CompletableFuture.completedFuture(
+                    new Settlement(prepared.earlier().happened()));
+              }
+              return update(call, step(callId, "cash"), body, prepared.lateCash())
+                  .thenCompose(
+                      done -> update(call, step(callId, "hand-over"), body, prepared.handOver()))
+                  .thenCompose(done -> update(call, callId, body, settlement))
+                  .thenApply(done -> body);
+            })
+        .thenApply(settled -> Reply.json(200, settled));
+  }
+
+  private static Hash128 step(Hash128 settlement, String name) {
+    return Hash128.ofText("grapevine/settlement-step/1", settlement.hex(), name);
+  }
+
+  private static CompletableFuture<?> update(
+      ApiCallContext call, Hash128 callId, Settlement body, @Nullable Operation operation) {
+    return operation == null
+        ? CompletableFuture.completedFuture(null)
+        : call.update(callId, call.requestHash(body), operation);
+  }
+}

@@ -1,0 +1,27 @@
+// @ts-check
+// Finds out when a restaurant's tablets were last heard, and which of them may hold sales.
+
+import {get} from '../shared/api.js';
+import {isAvailable} from '../shared/features.js';
+import {typed, when} from '../shared/format.js';
+import {otherFrontEnds} from '../shared/frontends.js';
+import {t} from '../shared/i18n.js';
+import {today} from '../shared/opening.js';
+
+const OTHERS_MILLIS = 2_000;
+
+/** @type {(path: string) => Promise<Api<'Tablets'>>} Only a tablet's own front end knows its latest report, so this asks all. */
+export async function tabletsAt(path) {
+  /** @type {Api<'Tablets'>} */
+  const own = await get(`${path}/tablets`);
+  const others = own.items.some(each => each.mayHoldMore) ? otherFrontEnds() : [];
+  const lists = await Promise.all(others.map(url => get(`${path}/tablets`, {side: {url, tokens: []}, patience: 0, millis: OTHERS_MILLIS}).then(({items}) => items, () => [])));
+  return {...own, items: own.items.map(first => lists.flat().reduce((best, each) => each.id === best.id && Date.parse(each.heardAt) > Date.parse(best.heardAt) ? each : best, first))};
+}
+
+/** @type {(path: string, day: string) => Promise<string[]>} A sentence for each tablet that may hold sales of this day. */
+export async function tabletWarnings(path, day) {
+  const {items} = isAvailable('tablets') ? await tabletsAt(path) : {items: []};
+  return items.filter(each => each.mayHoldMore && today(Date.parse(each.completeAt)) <= day)
+    .map(each => t('The tablet {{name}} may hold sales that it has made since {{time}}.', {name: typed(each.name), time: when(each.completeAt)}));
+}

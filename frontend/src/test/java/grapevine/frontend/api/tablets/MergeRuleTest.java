@@ -1,0 +1,203 @@
+package grapevine.frontend.api.tablets;
+
+import static grapevine.frontend.api.tablets.TwoTablets.by;
+import static grapevine.frontend.fake.Shop.done;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import grapevine.frontend.fake.HttpAnswer;
+import grapevine.frontend.fake.RunningFrontEnd;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Rules T6 to T8: what the server cannot refuse is recorded beside what is there. */
+@NullMarked
+class MergeRuleTest {
+  private static final String BY_CARD =
+      "{'payments':[{'method':'CARD_AT_DOOR','pence':680}],'tipPence':80,'shown':{'toCollectPence':600}}";
+
+  @RegisterExtension final RunningFrontEnd frontEnd = new RunningFrontEnd();
+  private TwoTablets two;
+
+  @BeforeEach
+  void open() {
+    two = new TwoTablets(frontEnd);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"FIRST, 600, 600", "SECOND, 0, 680", "BOTH, 600, 1280"})
+  void t6_a_second_hand_over_replaces_nothing_until_a_manager_says_what_happened(
+      String happened, int tillPence, int collectedPence) {
+    String order = collectedInCash();
+
+    done(two.tap(two.kitchen, by("lee", 3), order + "/collect", BY_CARD));
+
+    assertThat(till("")).isEqualTo(600);
+    assertThat(two.listed()).containsExactly("SECOND_HAND_OVER 680 lee");
+    done(settle("{'happened':'" + happened + "'}"));
+    assertThat(till("")).isEqualTo(tillPence);
+    assertThat(done(two.person("mia").get(order)).at("/balance/collectedPence").asInt())
+        .isEqualTo(collectedPence);
+    assertThat(done(settle("{'happened':'FIRST'}")).path("happened").asText()).isEqualTo(happened);
+  }
+
+  @Test
+  void t6_a_cook_cannot_reverse_cash_through_the_api_after_the_cash_up() {
+    String order = collectedInCash();
+    cashUp();
+
+    done(two.person("lee").post(order + "/collect", BY_CARD));
+
+    assertThat(done(two.person("mia").get(order)).at("/payments/0/method").asText())
+        .isEqualTo("CASH");
+    assertThat(two.listed()).containsExactly("SECOND_HAND_OVER 680 lee");
+  }
+
+  @Test
+  void t6_rounding_that_is_not_the_shops_is_listed_and_settled_with_one_tap() {
+    ObjectNode sale = two.sale();
+    sale.withObject("/charged").put("cashStepPence", 500);
+
+    two.sell(by("kim", 0), sale);
+
+    assertThat(two.listed()).containsExactly("OTHER_ROUNDING -100 kim");
+    done(settle("{}"));
+    assertThat(discrepancy().path("settled").asBoolean()).isTrue();
+    assertThat(discrepancy().path("tablet").asText()).isEqualTo("Counter");
+  }
+
+  @Test
+  void t6_an_unknown_choice_is_listed_although_it_is_free() {
+    ObjectNode sale = two.sale();
+    ((ObjectNode) sale.at("/counter/lines/0")).putArray("choices").add("truffle");
+    ((ObjectNode) sale.at("/charged/lines/0"))
+        .put("unitPricePence", 0)
+        .putArray("choices")
+        .add("Truffle");
+
+    two.sell(by("kim", 0), sale);
+
+    assertThat(two.listed()).contains("OFF_MENU 0 kim");
+  }
+
+  @Test
+  void t6_tax_that_is_left_out_is_listed() {
+    two.shop.put(
+        "/vat",
+        "{'number':'GB123456789','address':'Here','rates':[{'of':'ALL_DISHES','percent':20}]}");
+    ObjectNode sale = two.sale();
+    sale.withObject("/charged").put("taxAdded", true);
+
+    two.sell(by("kim", 0), sale);
+
+    assertThat(two.listed()).containsExactly("OTHER_TAX -100 kim");
+  }
+
+  @Test
+  void t6_a_sale_that_is_dated_a_month_back_is_listed_today() {
+    two.sell(by("kim", Duration.ofDays(30).toMinutes()));
+
+    assertThat(two.listed()).containsExactly("OTHER_DAY 600 kim");
+  }
+
+  @Test
+  void t6_a_price_that_was_changed_after_the_sale_is_no_discrepancy() {
+    frontEnd.advance(Duration.ofMinutes(10));
+    two.shop.put(
+        "/menu/items/" + two.pie, "{'category':'Pies','name':'Leek pie','pricePence':700}");
+
+    two.sell(by("kim", 4));
+    assertThat(two.listed()).isEmpty();
+
+    two.sell(by("kim", 0));
+    assertThat(two.listed()).containsExactly("OTHER_PRICE -100 kim");
+  }
+
+  @Test
+  void t7_a_late_order_says_where_it_was_taken_and_whether_it_is_finished() {
+    assertThat(two.sell(by("kim", 0), two.sale()).has("takenOffline")).isFalse();
+    assertThat(
+            two.sell(by("kim", 5), two.sale().put("finished", true))
+                .path("takenOffline")
+                .toString())
+        .isEqualTo("{\"tablet\":\"Counter\",\"finished\":true}");
+  }
+
+  @Test
+  void t7_a_late_sale_takes_nothing_from_a_later_count() {
+    String stock = "/menu/items/" + two.pie + "/stock";
+    two.shop.put(stock, "{'portions':10}");
+    frontEnd.advance(Duration.ofMinutes(10));
+
+    two.sell(by("kim", Duration.ofDays(1).toMinutes()));
+    two.sell(by("kim", 5));
+
+    assertThat(two.shop.get("/menu").findValue("portionsLeft").asInt()).isEqualTo(9);
+  }
+
+  @Test
+  void t8_sales_and_voids_that_arrive_after_the_cash_up_count_in_the_drawer_of_their_day() {
+    String today = two.shop.get("/takings").path("from").asText();
+    String before = two.sell(by("kim", 0));
+    frontEnd.advance(Duration.ofMinutes(30));
+    cashUp();
+
+    two.sell(by("kim", 20));
+    two.sell(by("kim", 19));
+    String undone = two.sell(by("kim", 15));
+    for (String sale : List.of(undone, before)) {
+      assertThat(
+              done(two.tap(two.counter, by("kim", 14), sale + "/void", "{'reason':'Undone'}"))
+                  .path("status")
+                  .asText())
+          .isEqualTo("CANCELLED");
+    }
+
+    assertThat(two.listed()).contains("AFTER_CASH_UP 600 kim", "VOID_AFTER_CASH_UP 600 kim");
+    assertThat(till("?from=" + today)).isEqualTo(1200);
+    frontEnd.setClock(frontEnd.nowMillis() + Duration.ofDays(1).toMillis());
+    assertThat(till("")).isZero();
+    assertThat(two.shop.get("/takings").at("/ledger/totals/grossPence").asInt()).isEqualTo(600);
+  }
+
+  private String collectedInCash() {
+    String id = done(two.shop.order("ann", two.shop.basket(two.pie))).path("id").asText();
+    two.shop.work(id, "accept", "prepare", "ready");
+    frontEnd.advance(Duration.ofMinutes(10));
+    done(
+        two.tap(
+            two.counter,
+            by("kim", 0),
+            "/v1/orders/" + id + "/collect",
+            "{'payments':[{'method':'CASH','pence':600}]}"));
+    return "/v1/orders/" + id;
+  }
+
+  private void cashUp() {
+    done(
+        two.person("mia")
+            .post(
+                two.at + "/cash-ups",
+                "{'day':'%s'}".formatted(two.shop.get("/takings").path("from").asText())));
+  }
+
+  private JsonNode discrepancy() {
+    return two.shop.get("/takings").at("/ledger/till/items").findValue("discrepancy");
+  }
+
+  private HttpAnswer settle(String body) {
+    return two.person("mia")
+        .put(two.at + "/discrepancies/" + discrepancy().path("id").asText() + "/settlement", body);
+  }
+
+  private int till(String query) {
+    return two.shop.get("/takings" + query).at("/ledger/cashInTillPence").asInt(-1);
+  }
+}

@@ -1,0 +1,43 @@
+package grapevine.ordering.tablets;
+
+import grapevine.common.release.FeatureLevel;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.ForcedOperation;
+import grapevine.ordering.ForcedResult;
+import grapevine.ordering.ForcedState;
+import grapevine.ordering.OperationType;
+import grapevine.ordering.accounts.Tablet;
+import java.util.Optional;
+import java.util.SortedMap;
+import org.jspecify.annotations.NullMarked;
+
+/** Forced update: ends a tablet's access for good (T2). */
+@NullMarked
+public record RemoveTablet(String tabletId, String restaurantId) implements ForcedOperation {
+  public static final OperationType TYPE =
+      new OperationType("remove-tablet", RemoveTablet.class).since(FeatureLevel.ELEVENTH);
+
+  public RemoveTablet {
+    Bounds.required("tabletId", tabletId, Bounds.ID_CHARS);
+    Bounds.required("restaurantId", restaurantId, Bounds.ID_CHARS);
+  }
+
+  /** Empty if the restaurant has no such tablet, or has removed it already. */
+  public Optional<Tablet> paired(ForcedState state) {
+    return state
+        .find(Tablet.key(tabletId), Tablet.class)
+        .filter(tablet -> tablet.restaurantId().equals(restaurantId) && !tablet.removed());
+  }
+
+  @Override
+  public ForcedResult decide(ForcedState state) {
+    Optional<Tablet> tablet = paired(state);
+    if (tablet.isPresent()) {
+      SortedMap<String, String> names = PairedTablets.in(state, restaurantId);
+      names.remove(tabletId);
+      state.keep(PairedTablets.key(restaurantId), new PairedTablets(names));
+      state.keep(Tablet.key(tabletId), tablet.get().whenRemoved());
+    }
+    return ForcedResult.DONE;
+  }
+}

@@ -1,0 +1,99 @@
+package grapevine.ordering.tablets;
+
+import grapevine.ordering.Answer;
+import grapevine.ordering.accounts.Account;
+import grapevine.ordering.accounts.AccountReader;
+import grapevine.ordering.accounts.Employee;
+import grapevine.ordering.accounts.FactReader;
+import grapevine.ordering.accounts.Permission;
+import grapevine.ordering.accounts.Tablet;
+import grapevine.ordering.orders.OrderReader;
+import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.LastWriteRegisters;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.NullMarked;
+
+/** Answers the queries about tablets from one committed state. */
+@NullMarked
+public record TabletReader(FactReader facts, OrderReader orders) {
+  public Answer answer(TabletQuery<?> query) throws CommittedState.Outdated {
+    if (query instanceof TabletQuery.GetTablets get) {
+      return new TabletQuery.FoundTablets(tablets(get.restaurantId()), people(get.restaurantId()));
+    }
+    return missing((TabletQuery.FindMissingSales) query);
+  }
+
+  private List<TabletQuery.Paired> tablets(String restaurantId) throws CommittedState.Outdated {
+    PairedTablets paired =
+        facts.find(PairedTablets.key(restaurantId), PairedTablets.class).orElse(PairedTablets.NONE);
+    List<TabletQuery.Paired> tablets = new ArrayList<>();
+    for (String id : paired.names().keySet()) {
+      Tablet tablet = facts.tablet(id).orElseThrow();
+      long pairedAt = tablet.pairedAtMillis();
+      RecordLogPosition position =
+          new LastWriteRegisters(facts.committed())
+              .newest(
+                  RecordLogPosition.class,
+                  RecordLogPosition.KIND.register(id),
+                  RecordLogPosition.KIND,
+                  stored -> stored.tabletId().equals(id))
+              .orElse(new RecordLogPosition(id, 0, pairedAt, pairedAt));
+      tablets.add(new TabletQuery.Paired(id, tablet.name(), pairedAt, position));
+    }
+    tablets.sort(Comparator.comparing(TabletQuery.Paired::name, String.CASE_INSENSITIVE_ORDER));
+    return tablets;
+  }
+
+  private List<TabletQuery.Person> people(String restaurantId) throws CommittedState.Outdated {
+    Map<String, Boolean> manages = new TreeMap<>();
+    for (Employee one : new AccountReader(facts.committed(), facts).staff(restaurantId).staff()) {
+      List<Permission> allowed = Permission.of(one.job());
+      if (allowed.contains(Permission.COOK)) {
+        manages.put(one.id(), allowed.contains(Permission.MANAGE));
+      }
+    }
+    facts.ownerOf(restaurantId).ifPresent(owner -> manages.put(owner, true));
+    List<TabletQuery.Person> people = new ArrayList<>();
+    for (Map.Entry<String, Boolean> one : manages.entrySet()) {
+      Optional<Account> account = facts.account(one.getKey()).filter(it -> !it.deleted());
+      if (account.isPresent()) {
+        people.add(person(account.get(), one.getValue()));
+      }
+    }
+    people.sort(Comparator.comparing(TabletQuery.Person::name, String.CASE_INSENSITIVE_ORDER));
+    return people;
+  }
+
+  private TabletQuery.Person person(Account account, boolean manages)
+      throws CommittedState.Outdated {
+    Optional<Pin> pin = facts.find(Pin.key(account.id()), Pin.class);
+    return new TabletQuery.Person(
+        account.id(),
+        account.name(),
+        manages,
+        pin.map(Pin::check).orElse(null),
+        manages && pin.filter(Pin::canApprove).isPresent(),
+        pin.filter(it -> !it.hasGuessesLeft()).isPresent());
+  }
+
+  private Answer missing(TabletQuery.FindMissingSales find) throws CommittedState.Outdated {
+    List<String> missing = new ArrayList<>();
+    for (TabletReport.Sale sale : find.sales()) {
+      boolean isThere =
+          orders
+              .account(sale.orderId())
+              .filter(order -> order.placed().restaurantId().equals(find.restaurantId()))
+              .filter(order -> !sale.voided() || order.status().isLost())
+              .isPresent();
+      if (!isThere) {
+        missing.add(sale.orderId());
+      }
+    }
+    return new TabletQuery.FoundMissingSales(missing);
+  }
+}

@@ -1,0 +1,8 @@
+/**
+ * Paired tablets: pairing and removal, how far the cluster has each tablet's log of taps, and the
+ * PINs of staff. The rules are T1 to T8 in docs/protocol.md.
+ */
+@NullMarked
+package grapevine.ordering.tablets;
+
+import org.jspecify.annotations.NullMarked;

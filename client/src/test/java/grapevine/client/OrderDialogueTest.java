@@ -198,6 +198,19 @@ class OrderDialogueTest extends ClientTestBase {
   }
 
   @Test
+  void with_the_trace_on_a_new_order_is_read_once_so_that_the_timestamp_counts_it() {
+    enqueue(ApiBodies.RESTAURANTS, ApiBodies.MENU, ApiBodies.QUOTE);
+    client.first.enqueue(json(201, ApiBodies.ORDER).build());
+    enqueue(ApiBodies.ORDER);
+    client.first.enqueue(events(ApiBodies.ORDER.replaceFirst("PLACED", "COMPLETED")));
+
+    assertThat(client.runAndWatch("trace on\n" + TO_REVIEW + "\n" + DETAILS + "yes\n", "order"))
+        .isZero();
+
+    assertThat(client.errText).containsSubsequence("POST /v1/orders", "GET /v1/orders/");
+  }
+
+  @Test
   void each_change_of_the_placed_order_is_shown_until_it_is_over() {
     enqueue(ApiBodies.RESTAURANTS, ApiBodies.MENU, ApiBodies.QUOTE);
     client.first.enqueue(json(201, ApiBodies.ORDER).build());

@@ -29,6 +29,10 @@ record TrackOrderStep(DialogueContext conversation) {
   DialogueStep run() {
     Screen screen = conversation.screen();
     String orderId = conversation.draft().orderId;
+    if (conversation.prompt().isTraceShown().get()) {
+      // Only a query makes the timestamp count the order's records, and a stream has no trace.
+      conversation.api().order(orderId);
+    }
     screen.paragraph("Following your order live. Press Enter to stop, or type ? for help.");
     BlockingQueue<Order> news = new LinkedBlockingQueue<>(EVENTS_AHEAD_MAX);
     try (Subscription stream = conversation.api().followOrder(orderId, news::offer)) {

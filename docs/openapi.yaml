@@ -979,7 +979,7 @@ paths:
         '507': {$ref: '#/components/responses/DiskFull'}
         default: {$ref: '#/components/responses/AnyRequest'}
   '/v1/restaurants/{restaurantId}/discrepancies/{discrepancyId}/settlement':
-    parameters: [{$ref: '#/components/parameters/RestaurantId'}, {name: discrepancyId, in: path, required: true, schema: {$ref: '#/components/schemas/Id'}, example: aaaaaaaaaaaaaaaaaaaaaaaaaa},
+    parameters: [{$ref: '#/components/parameters/RestaurantId'}, {name: discrepancyId, in: path, required: true, schema: {$ref: '#/components/schemas/Id'}},
       {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     put:
       operationId: settleDiscrepancy

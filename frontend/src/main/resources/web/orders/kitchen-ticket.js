@@ -52,7 +52,7 @@ export function ticket(first, board) {
   const mentionsAllergy = () => Boolean(now.mentionsAllergy) || talk.mentionsAllergy;
   const mark = () => {
     element.classList.toggle('allergic', mentionsAllergy());
-    element.classList.toggle('unchecked', now.lines.some(line => line.someAllergens));
+    element.classList.toggle('unchecked', now.events.length === 0);
     fill(badges, serviceBadge(now),
       mentionsAllergy() && h('strong', {class: 'mark bad'}, t('Allergy')),
       now.checkId && h('strong', {class: 'mark bad check-id'}, t('Check ID')),

@@ -2,6 +2,7 @@ package grapevine.frontend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import grapevine.common.Hash128;
 import grapevine.common.region.Region;
 import grapevine.frontend.contract.Contract;
 import grapevine.frontend.contract.Operation;
@@ -12,14 +13,19 @@ import grapevine.frontend.fake.FakeGloriaFood;
 import grapevine.frontend.fake.FakeReplicaPort;
 import grapevine.frontend.fake.HttpAnswer;
 import grapevine.frontend.fake.OnlinePayments;
+import grapevine.frontend.fake.Person;
 import grapevine.frontend.fake.Pictures;
 import grapevine.frontend.fake.RunningFrontEnd;
+import grapevine.frontend.fake.Shop;
 import grapevine.ordering.BusinessDay;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.mail.MailTokensAndHashes;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.payments.PaymentMethod;
+import grapevine.ordering.takings.RecordDiscrepancy;
+import grapevine.ordering.takings.TillLog;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -65,6 +71,7 @@ class EveryOperationTest {
     talk();
     beSomebody();
     tellTills();
+    pairTablet();
     shareOptions();
     mail();
     forget();
@@ -114,6 +121,36 @@ class EveryOperationTest {
     contract.json().path("paths").fieldNames().forEachRemaining(served::add);
     assertThat(Contract.shipped().operations().stream().map(Operation::path).distinct())
         .containsExactlyInAnyOrderElementsOf(served);
+  }
+
+  private void pairTablet() {
+    Shop shop = new Shop(frontEnd);
+    Person owner = Person.account(frontEnd, "owner", Role.RESTAURANT);
+    String at = "/v1/restaurants/" + shop.id();
+    HttpAnswer paired = owner.post(at + "/tablets", "{'name':'Counter'}");
+    done(
+        owner
+            .withSessionOf(paired)
+            .put("/v1/tablet/report", "{'after':0,'through':0,'last':0,'sales':[]}"));
+    done(owner.put("/v1/pin", "{'pin':'402917'}"));
+    done(owner.get(at + "/tablets"));
+    done(owner.delete(at + "/tablets/" + paired.text("id")));
+    Hash128 id = Hash128.ofText("discrepancy", "one");
+    frontEnd
+        .cluster()
+        .make(
+            id.toCallId(),
+            new RecordDiscrepancy(
+                shop.id(),
+                TillLog.Kind.OTHER_PRICE,
+                DerivedIds.orderId(id),
+                1,
+                "owner",
+                null,
+                1,
+                null,
+                1));
+    done(owner.put(at + "/discrepancies/" + id.base32() + "/settlement", "{}"));
   }
 
   private void look() {

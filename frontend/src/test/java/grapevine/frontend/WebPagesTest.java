@@ -64,10 +64,11 @@ class WebPagesTest {
           Map.entry("photos", Set.of()),
           Map.entry("messages", Set.of()),
           Map.entry("reviews", Set.of()),
-          Map.entry("payments", Set.of()),
+          Map.entry("pins", Set.of()),
+          Map.entry("payments", Set.of("pins")),
           Map.entry("dishes", Set.of()),
           Map.entry("printing", Set.of()),
-          Map.entry("offline", Set.of("dishes", "payments")),
+          Map.entry("offline", Set.of("dishes", "payments", "pins")),
           Map.entry(
               "orders",
               Set.of(
@@ -78,6 +79,7 @@ class WebPagesTest {
                   "payments",
                   "contacts",
                   "offline",
+                  "pins",
                   "printing")),
           Map.entry(
               "restaurants", Set.of("dishes", "photos", "places", "reviews", "orders", "payments")),
@@ -87,7 +89,8 @@ class WebPagesTest {
           Map.entry("shops", Set.of("contacts", "orders", "photos", "printing", "restaurants")),
           Map.entry("vouchers", Set.of("restaurants")),
           Map.entry("webhooks", Set.of("restaurants")),
-          Map.entry("takings", Set.of("orders", "payments", "restaurants", "offline")),
+          Map.entry("takings", Set.of("orders", "payments", "restaurants", "offline", "pins")),
+          Map.entry("tablets", Set.of("offline", "orders", "pins", "restaurants", "takings")),
           Map.entry("offers", Set.of("restaurants", "takings", "vouchers")),
           Map.entry("erasure", Set.of("orders", "payments")),
           Map.entry(

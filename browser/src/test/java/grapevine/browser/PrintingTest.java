@@ -9,6 +9,7 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.stream.Stream;
@@ -32,20 +33,22 @@ class PrintingTest {
       """
       window.jobs = [];
       window.whyOffline = 0x12;
+      window.confirmation = 0;
       const port = {
         async open() {
           let answers;
           port.readable = new ReadableStream({start: controller => (answers = controller)});
           port.writable = new WritableStream({write(bytes) {
             bytes[0] === 0x10 || jobs.push(btoa(Array.from(bytes, byte => String.fromCharCode(byte)).join('')));
-            answers.enqueue(Uint8Array.of(bytes[0] === 0x10 ? whyOffline : 0));
+            answers.enqueue(Uint8Array.of(bytes[0] === 0x10 ? whyOffline : confirmation));
+            bytes[0] === 0x10 || confirmation === 0 || (window.confirmation = 0, answers.close());
           }});
         },
         async close() {
           if (port.readable.locked || port.writable.locked) throw new TypeError('locked');
         },
       };
-      Object.defineProperty(navigator, 'serial', {value: {requestPort: async () => port, getPorts: async () => [port]}});""";
+      Object.defineProperty(navigator, 'serial', {value: {requestPort: async () => (window.isForgotten = false, port), getPorts: async () => window.isForgotten ? [] : [port]}});""";
 
   @TempDir static Path folder;
 
@@ -263,6 +266,32 @@ class PrintingTest {
         .as("feed, cut and status")
         .containsExactly(0x1b, 'd', 4, 0x1d, 'V', 1, 0x1d, 'r', 1);
     assertThat(says(new Paper(dots, bits.toByteArray(), false), number, "title")).isTrue();
+  }
+
+  @Test
+  void a_serial_ticket_that_gets_only_xoff_is_sent_again_after_a_band_of_zeros() {
+    browser.click("[name=way][value=serial]", "#save-printer");
+    browser.awaitText("#printer-said", "Saved. Check");
+    browser.run("window.confirmation = 0x13");
+
+    accept("", line(shop.dish("Reine"), 1));
+
+    browser.awaitTrue("jobs.length === 3");
+    byte[] retry = Base64.getDecoder().decode(String.valueOf(browser.run("return jobs[2]")));
+    assertThat(Arrays.copyOf(retry, 128 * dots / 8)).containsOnly(0);
+  }
+
+  @Test
+  void a_serial_printer_that_the_browser_has_forgotten_is_chosen_again_with_one_tap() {
+    browser.click("[name=way][value=serial]", "#save-printer");
+    browser.awaitText("#printer-said", "Saved. Check");
+    browser.run("window.isForgotten = true");
+    accept("", line(shop.dish("Reine"), 1));
+    browser.awaitText(WARNING, "The browser has forgotten the printer");
+
+    browser.click("#choose-printer");
+
+    browser.awaitTrue("jobs.length === 2");
   }
 
   /** Ticks or unticks these tickets, and saves the stand-in as the printer. */

@@ -26,6 +26,7 @@ import {keyOfLane, LOG} from './tablet-log.js';
  * @property {Prices} prices
  * @property {number} cashStepPence
  * @property {string} [basketId]
+ * @property {number} [changePence]
  */
 
 const RESERVE_BYTES = 64 * 1024;
@@ -79,11 +80,11 @@ export async function takeCheckedOrder(entry) {
 
 /** @type {(entry: Entry, holdMillis: number) => Promise<{order: Order, key: string}>} */
 async function store(entry, holdMillis) {
-  const {restaurant, request, isInPerson, prices, cashStepPence, basketId} = entry;
+  const {restaurant, request, isInPerson, prices, cashStepPence, basketId, changePence} = entry;
   const tap = stamped(tapOf(PLACE, {[isInPerson ? 'counter' : 'telephone']: request, charged: {...chargedOf(prices), cashStepPence}}, holdMillis), restaurant.id);
   const order = orderOf(entry, identityOf(restaurant.id, tap.key), tap.stamp?.at ?? tap.at);
   /** @type {(body: object) => Lane} */
-  const laneWith = body => ({id: order.id, number: order.number, restaurantId: restaurant.id, order, taps: [{...tap, body}]});
+  const laneWith = body => ({id: order.id, number: order.number, restaurantId: restaurant.id, order, taps: [{...tap, body, changePence}]});
   // Below that level the server keeps no numbers, so it would later miss the first ones.
   const isNumbered = isInPerson && !tabletAt(restaurant.id) && isAvailable('numberedSales');
   await database.change([keyOfLane(order.id), LOG, `numbering ${restaurant.id}`, 'baskets', 'reserve'], ([, log = EMPTY_LOG, last, baskets = []]) => {

@@ -12,6 +12,7 @@
  * @property {number} heldUntil it can be undone until then
  * @property {import('../payments/hand-over.js').Seen} [seen] only for a hand-over
  * @property {boolean} [isAnswered] whether somebody has chosen to send a hand-over as it was
+ * @property {number} [changePence] only for the receipt of a sale
  * @property {string} [path] only for an order that release 0.5.0 has left unsent
  * @property {import('./clock-rules.js').Moment & {author?: string, number?: number}} [stamp] only if it is in a paired tablet's log
  * @property {string} [refusal] why the server has refused it. It then waits for a person

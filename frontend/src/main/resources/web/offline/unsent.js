@@ -99,9 +99,11 @@ export function unsentStrip(open, beside) {
 /** @param {Open} [open] */
 async function list(open) {
   const all = stalled().sort((one, other) => other.taps[0].at - one.taps[0].at);
+  const isProtected = await navigator.storage?.persisted?.().catch(() => false);
   /** @type {Api<'Order'> | null} */
   const chosen = await choiceOf('unsent-list', unsentText(), (/** @type {(order: Api<'Order'> | null) => void} */ choose) => [
     h('p', {}, t('They are saved on this device, and are sent by themselves while this page is open.')),
+    !isProtected && h('p', {class: 'hint'}, t('This browser may delete them if its storage runs low, or after a week without use. To prevent that in future, add this page to the home screen once they are sent.')),
     h('p', {class: 'actions'}, button(t('Back'), () => choose(null), {class: 'main'})),
     h('ul', {class: 'plain unsent'}, all.slice(0, LISTED_MAX).map(lane => {
       const order = mayRead(lane) && lane.order ? withTaps(lane.order) : undefined;

@@ -18,6 +18,7 @@ import {t} from '../shared/i18n.js';
 import {may} from '../shared/rights.js';
 import {onChange, read, write} from '../shared/store.js';
 import {offeredAt} from './cards.js';
+import {counterPaths} from './kitchen-offline.js';
 import {onOrders} from './kitchen-watch.js';
 import {rowsOf} from './paper-tickets.js';
 
@@ -99,7 +100,7 @@ async function isFine(answer) {
 /** @param {import('../printing/print-rules.js').Ticket} ticket */
 function send(ticket) {
   const settings = printerSettings();
-  return isFine(printerOf(settings).print(draw(rowsOf(ticket, seller), DOTS[settings.millimetres]), ticket.opensDrawer));
+  return isFine(printerOf(settings).print(draw(rowsOf(ticket, seller), DOTS[settings.millimetres]), ticket.opensDrawer, ticket.mayBeCopy));
 }
 
 /** @type {(work: Promise<unknown>) => Promise<boolean>} Prints what the work has added, and returns whether it was stored. */
@@ -184,7 +185,8 @@ function seeCash(lane) {
   /** @type {NonNullable<Order['payments']>[]} */
   const [before, taken] = tap.command === PLACE ? [[], order.payments] : [order.payments ?? [], tap.body.payments ?? []];
   if (taken.some(({method}) => method === 'CASH')) {
-    stored(spooler.see({order: {...order, payments: [...before, ...taken]}, isDue: true, kinds: ['receipt']}));
+    const paid = {...order, payments: [...before, ...taken], changePence: tap.changePence};
+    stored(spooler.see({order: paid, isDue: true, kinds: ['receipt']}));
   }
 }
 
@@ -193,7 +195,9 @@ function readSeller() {
   const restaurantId = lists?.id;
   if (restaurantId && seller.restaurantId !== restaurantId && printerSettings().kinds.includes('receipt')) {
     seller = {restaurantId};
-    getOrCopy(`/v1/restaurants/${encodeURIComponent(restaurantId)}/profile`).then(profile => (seller = {...profile, restaurantId}), () => {});
+    const {profile, tax} = counterPaths(restaurantId);
+    getOrCopy(profile).then(found => (seller = {...seller, ...found}), () => {});
+    getOrCopy(tax).then(({number}) => (seller = {...seller, taxNumber: number}), () => {});
   }
 }
 

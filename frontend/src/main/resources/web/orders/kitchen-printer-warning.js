@@ -2,8 +2,9 @@
 // Warns, in every view of the kitchen's page, of a printer that needs attention and of the tickets that wait for it.
 
 import {faultText} from '../printing/printer.js';
+import {choosePort} from '../printing/serial-printer.js';
 import {button, fill, h} from '../shared/dom.js';
-import {t} from '../shared/i18n.js';
+import {t, tParts} from '../shared/i18n.js';
 import {onPrinting, printerFault, printTicket, spooler} from './kitchen-print.js';
 
 const NAMED_MAX = 8;
@@ -22,6 +23,10 @@ const dismiss = tickets => Promise.all(tickets.map(({entry, kind}) => spooler.di
 /** @type {(tickets: Waiting[]) => Promise<unknown>} */
 const printAgain = tickets => Promise.all(tickets.map(({entry, kind}) => entry.order && printTicket(entry.order, kind, true)));
 
+/** @type {(fault: import('../printing/printer.js').Fault) => unknown} The page checks the printer again by itself. */
+const cure = ({code, link}) => code === 'NOT_CHOSEN' ? button(t('Choose the printer'), choosePort, {class: 'tiny', id: 'choose-printer'})
+  : link && tParts('The browser may also have forgotten its certificate: open {{link}}, and accept it again.', {link: h('a', {href: link, target: '_blank', rel: 'noopener'}, link)});
+
 export function printerWarning() {
   const element = h('div', {id: 'printer-warning', role: 'alert'});
   let shown = '';
@@ -33,7 +38,7 @@ export function printerWarning() {
     if (shown !== `${trouble}${doubt}${givenUp.length}`) {
       shown = `${trouble}${doubt}${givenUp.length}`;
       fill(element,
-        trouble && h('p', {class: 'calling cannot'}, trouble, ' ',
+        trouble && h('p', {class: 'calling cannot'}, trouble, ' ', cure(fault), ' ',
           waiting.length > 0 && button(t('Do not print them'), () => dismiss(waiting), {class: 'quiet tiny', id: 'discard-tickets'})),
         doubt && h('p', {class: 'calling cannot'}, doubt, ' ', button(t('Print again'), () => printAgain(givenUp), {class: 'tiny', id: 'print-again'}), ' ',
           button(t('Dismiss'), () => dismiss(givenUp), {class: 'quiet tiny', id: 'dismiss-tickets'})));

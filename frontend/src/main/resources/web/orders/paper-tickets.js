@@ -5,8 +5,9 @@ import {dueText} from '../payments/due.js';
 import {paymentsText} from '../payments/in-person.js';
 import {differs, factsOf} from '../printing/print-rules.js';
 import {lineFacts} from '../shared/dish-facts.js';
-import {addressLines, chargeRows, clock, dishName, ERASED, fullDate, money, restaurantLines, statusText, typed, vatRows, withClock} from '../shared/format.js';
+import {addressLines, capital, chargeRows, clock, dishName, ERASED, fullDate, money, restaurantLines, statusText, typed, vatRows, withClock} from '../shared/format.js';
 import {region, t} from '../shared/i18n.js';
+import {tax} from '../shared/tax-name.js';
 import {changesOf} from './amendments.js';
 import {dueAt, isInHouse, lateText, linesLeft, mayBeAllergic, serviceOf, takenOff} from './cards.js';
 import {kitchenDish, kitchenText} from './kitchen-lines.js';
@@ -17,7 +18,7 @@ import {kitchenDish, kitchenText} from './kitchen-lines.js';
  * @typedef {import('../printing/picture.js').Row} Row
  * @typedef {import('../printing/print-rules.js').Ticket} Ticket
  * @typedef {import('../printing/print-rules.js').Facts} Facts
- * @typedef {{address?: string, postcode?: string, phone?: string}} Seller
+ * @typedef {{address?: string, postcode?: string, phone?: string, taxNumber?: string}} Seller
  */
 
 // Always with the date: nobody knows when paper is read.
@@ -58,6 +59,7 @@ function headline({kind, order, status, before}, isAboutChanges) {
 const head = order => [
   ...row(order.number, 'title'),
   ...row([serviceOf(order), order.byTelephone && t('by telephone'), dueAt(order) && t('ready at {{time}}', {time: clock(dueAt(order))})].filter(Boolean).join(', '), 'bold'),
+  ...row(order.events.length === 0 && t('Taken at {{time}}.', {time: clock(order.placedAt)})),
   ...row(dueText(order), 'boxed'),
   ...row(order.checkId && t('CHECK ID'), 'boxed'),
   ...row(order.wantedAt && t('For {{time}}', {time: dated(order.wantedAt)}), 'boxed'),
@@ -139,14 +141,15 @@ function bag(order) {
   ];
 }
 
-/** @type {(order: Order, seller: Seller) => Row[]} */
-const receipt = (order, {address, postcode, phone}) => [
+/** @type {(order: Order & {changePence?: number}, seller: Seller) => Row[]} */
+const receipt = (order, {address, postcode, phone, taxNumber}) => [
   ...row(typed(order.restaurantName), 'large'),
-  ...[...address ? restaurantLines(address, postcode) : [], phone].flatMap(text => row(text, 'small')),
+  ...[...address ? restaurantLines(address, postcode) : [], phone, taxNumber && capital(t('{{tax}} number {{number}}', {tax, number: taxNumber}))].flatMap(text => row(text, 'small')),
   ...row(t('Order {{number}}', {number: order.number}), 'bold', {hasRule: true}),
   ...row(fullDate(order.placedAt), 'small'),
   ...prices(order, () => []),
   ...row(t('Paid {{amount}}', {amount: paymentsText(order.payments ?? [])}), 'normal', {hasRule: true}),
+  ...row(order.changePence && t('Change: {{amount}}', {amount: money(order.changePence)})),
 ];
 
 /** @type {(order: Order, below: (line: Line) => Row[]) => Row[]} Customers read these, so they have the menu's names. */

@@ -46,7 +46,7 @@ export function takeOutcome(leaving) {
 export async function sendOrder(entry, isChecked, changePence) {
   const basket = basketNow();
   try {
-    const made = await (isChecked ? takeCheckedOrder : takeOrder)({...entry, basketId: basket?.id});
+    const made = await (isChecked ? takeCheckedOrder : takeOrder)({...entry, basketId: basket?.id, changePence});
     outcome = leaving => placed(made, changePence, basket, leaving);
     rememberSale(made);
     forgetOrder();

@@ -43,6 +43,9 @@ export const eposPrinter = origin => ({
   },
 });
 
+/** @type {(origin: string) => boolean} From an https page, Chrome calls a name such as printer.lan by http only if it is told that the name is local. */
+const needsAddressSpace = origin => location.protocol === 'https:' && origin.startsWith('http:') && !/^([\d.]+|\[.*]|localhost|.*\.local)$/.test(new URL(origin).hostname);
+
 /** @type {(origin: string, commands: string, millis: number) => Promise<import('./printer.js').Fault | null>} */
 async function send(origin, commands, millis) {
   const late = new AbortController();
@@ -50,10 +53,11 @@ async function send(origin, commands, millis) {
   const body = '<?xml version="1.0" encoding="utf-8"?><s:Envelope xmlns:s="http://schemas.xmlsoap.org/soap/envelope/"><s:Body>'
     + `<epos-print xmlns="http://www.epson-pos.com/schemas/2011/03/epos-print">${commands}</epos-print></s:Body></s:Envelope>`;
   try {
-    const answer = await fetch(origin + PATH + millis, {method: 'POST', headers: {'Content-Type': 'text/xml; charset=utf-8', SOAPAction: '""'}, body, signal: late.signal});
+    const answer = await fetch(origin + PATH + millis, {method: 'POST', headers: {'Content-Type': 'text/xml; charset=utf-8', SOAPAction: '""'}, body, signal: late.signal,
+      ...needsAddressSpace(origin) && {targetAddressSpace: 'local'}});
     return faultIn(await answer.text());
   } catch {
-    return {code: 'NO_ANSWER'};
+    return {code: 'NO_ANSWER', link: origin.startsWith('https:') ? origin : undefined};
   } finally {
     clearTimeout(timer);
   }

@@ -108,8 +108,9 @@ function networkAdvice(origins) {
   return h('ul', {},
     h('li', {}, tParts('Open {{link}}. If the printer’s own page does not appear, the address or the network is wrong. Guest Wi-Fi often blocks printers.', {link: link(origins[0])})),
     h('li', {}, t('If it appears, turn on ePOS-Print there.')),
-    needsCertificate ? h('li', {}, tParts('Open {{link}}, accept its certificate, and print the test again.', {link: link(origins[0].replace('http:', 'https:'))}))
-      : isSecure && h('li', {}, t('In the browser’s settings for this site, allow access to the local network.')));
+    isSecure && !needsCertificate && h('li', {}, t('In the browser’s settings for this site, allow access to the local network.')),
+    // Some printers take only https, whatever the browser allows.
+    h('li', {}, tParts('Open {{link}}, accept its certificate, and print the test again.', {link: link(origins[0].replace('http:', 'https:'))})));
 }
 
 /** @type {() => import('./picture.js').Row[]} */

@@ -8,10 +8,10 @@ import {eposPrinter} from './epos-printer.js';
 import {serialPrinter} from './serial-printer.js';
 
 /**
- * @typedef {{code: keyof typeof FAULTS, detail?: string}} Fault
+ * @typedef {{code: keyof typeof FAULTS, detail?: string, link?: string}} Fault link leads to a certificate that the browser may have forgotten
  * @typedef {object} Printer neither method throws, and null means that all is well
  * @property {() => Promise<Fault | null>} check prints nothing
- * @property {(canvases: HTMLCanvasElement[], opensDrawer: boolean) => Promise<Fault | null>} print
+ * @property {(canvases: HTMLCanvasElement[], opensDrawer: boolean, isRetry?: boolean) => Promise<Fault | null>} print
  *
  * @typedef {object} Settings
  * @property {'none' | 'epos' | 'serial' | 'browser'} way with none, the print buttons use the browser's printing
@@ -35,6 +35,7 @@ const FAULTS = {
   NO_ANSWER: () => t('The printer does not answer. Check that it is on, and on the same network as this device.'),
   NOT_EPOS: () => t('The device at this address is not an Epson with ePOS-Print. Check the address, and turn on ePOS-Print in the printer’s settings.'),
   NO_PORT: () => t('This device cannot connect to the printer. Check that it is on, and that no other app or device is using it.'),
+  NOT_CHOSEN: () => t('The browser has forgotten the printer, as some do at each restart. Choose it again.'),
   SILENT: () => t('The printer does not answer. Check that it is on, has paper and is connected.'),
   COVER_OPEN: () => t('The printer’s cover is open. Close it.'),
   NO_PAPER: () => t('The printer is out of paper. Put in a new roll.'),

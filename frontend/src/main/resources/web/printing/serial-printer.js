@@ -7,7 +7,8 @@ import {rasterOf} from './picture.js';
  * @typedef {import('./printer.js').Fault} Fault
  * @typedef {{open: (options: {baudRate: number}) => Promise<void>, close: () => Promise<void>, forget?: () => Promise<void>,
  *   readable: ReadableStream<Uint8Array>, writable: WritableStream<Uint8Array>}} Port
- * @typedef {(bytes: Uint8Array, answerMillis: number) => Promise<number | undefined>} Exchange sends bytes, and waits for one in return
+ * @typedef {{isIt: (byte: number) => boolean, millis: number}} Awaited the answer to wait for, once the bytes have left
+ * @typedef {(bytes: Uint8Array, awaited?: Awaited) => Promise<number | undefined>} Exchange returns the answer, if it comes
  */
 
 /** @type {{getPorts: () => Promise<Port[]>, requestPort: () => Promise<Port>} | undefined} */
@@ -26,6 +27,9 @@ const BAND_DOTS = 128;
 const CHECK_MILLIS = 2_000;
 const PRINT_MILLIS = 15_000;
 const BITS_PER_BYTE = 10;
+/** Each answer has some fixed bits, which tell it from the other, and from XON and XOFF. */
+const OFFLINE_CAUSE = {isIt: (/** @type {number} */ byte) => (byte & 0x93) === 0x12, millis: CHECK_MILLIS};
+const CONFIRMATION = {isIt: (/** @type {number} */ byte) => (byte & 0x90) === 0, millis: PRINT_MILLIS};
 
 export const hasSerial = Boolean(serial);
 
@@ -44,14 +48,15 @@ export async function choosePort() {
  */
 export const serialPrinter = (baudRate, answers) => ({
   check: () => withPort(baudRate, async exchange => {
-    const status = answers ? await exchange(Uint8Array.from(WHY_OFFLINE), CHECK_MILLIS) : 0;
+    const status = answers ? await exchange(Uint8Array.from(WHY_OFFLINE), OFFLINE_CAUSE) : 0;
     return status === undefined ? {code: 'SILENT'} : status & 0x04 ? {code: 'COVER_OPEN'} : status & 0x20 ? {code: 'NO_PAPER'} : status & 0x40 ? {code: 'FAILED', detail: 'ESC/POS'} : null;
   }),
-  print: (canvases, opensDrawer) => withPort(baudRate, async exchange => {
-    const bytes = Uint8Array.from([RESET, opensDrawer ? OPEN_DRAWER : [], ...bandsOf(rasterOf(canvases)), FEED_AND_CUT, answers ? PAPER_STATUS : []].flat());
-    const lineMillis = bytes.length * BITS_PER_BYTE * 1000 / baudRate;
-    // Closing the port drops what has not left yet, so this waits for a silent printer too.
-    const status = await exchange(bytes, lineMillis + (answers ? PRINT_MILLIS : 0));
+  print: (canvases, opensDrawer, isRetry) => withPort(baudRate, async exchange => {
+    const raster = rasterOf(canvases);
+    // A printer that has stopped inside a picture takes the next bytes for its rest. Elsewhere it ignores zeros.
+    const filler = isRetry ? Array(BAND_DOTS * raster.width / 8).fill(0) : [];
+    const bytes = Uint8Array.from([filler, RESET, opensDrawer ? OPEN_DRAWER : [], ...bandsOf(raster), FEED_AND_CUT, answers ? PAPER_STATUS : []].flat());
+    const status = await exchange(bytes, answers ? CONFIRMATION : undefined);
     return answers && status === undefined ? {code: 'SILENT'} : null;
   }),
 });
@@ -76,9 +81,12 @@ let lastUse = Promise.resolve();
 function withPort(baudRate, work) {
   const use = lastUse.then(async () => {
     const [port] = await serial?.getPorts() ?? [];
+    if (!port) {
+      return /** @type {Fault} */ ({code: 'NOT_CHOSEN'});
+    }
     await port.open({baudRate});
     try {
-      return await work((bytes, millis) => exchangeWith(port, bytes, millis));
+      return await work((bytes, awaited) => exchangeWith(port, baudRate, bytes, awaited));
     } finally {
       await port.close();
     }
@@ -87,23 +95,30 @@ function withPort(baudRate, work) {
   return use;
 }
 
-/** @type {(port: Port, bytes: Uint8Array, millis: number) => Promise<number | undefined>} */
-async function exchangeWith(port, bytes, millis) {
+/** @type {(port: Port, baudRate: number, ...exchanged: Parameters<Exchange>) => ReturnType<Exchange>} */
+async function exchangeWith(port, baudRate, bytes, awaited) {
   const [reader, writer] = [port.readable.getReader(), port.writable.getWriter()];
   let timer = 0;
   /** @type {(after: number) => Promise<undefined>} */
   const late = after => new Promise(done => (timer = window.setTimeout(done, after)));
   try {
-    // A printer that has stopped takes no more bytes, and the write never ends.
-    if (!await Promise.race([writer.write(bytes).then(() => true), late(millis + PRINT_MILLIS)])) {
+    // Closing the writer waits until all has left. A printer that has stopped takes no more bytes, and that never ends.
+    const sent = writer.write(bytes).then(() => writer.close()).then(() => true);
+    if (!await Promise.race([sent, late(bytes.length * BITS_PER_BYTE * 1000 / baudRate + PRINT_MILLIS)])) {
       throw new Error('The printer takes no data');
     }
     clearTimeout(timer);
-    return (await Promise.race([reader.read(), late(millis)]))?.value?.[0];
+    return awaited && await Promise.race([firstThat(awaited.isIt, reader), late(awaited.millis)]);
   } finally {
     clearTimeout(timer);
     await Promise.allSettled([reader.cancel(), writer.abort()]);
     reader.releaseLock();
     writer.releaseLock();
   }
+}
+
+/** @type {(isIt: Awaited['isIt'], reader: ReadableStreamDefaultReader<Uint8Array>) => Promise<number | undefined>} */
+async function firstThat(isIt, reader) {
+  const {value} = await reader.read();
+  return value && (value.find(isIt) ?? firstThat(isIt, reader));
 }

@@ -3,6 +3,7 @@ package grapevine.client.dialogue;
 import grapevine.api.Subscription;
 import grapevine.client.json.Order;
 import grapevine.client.json.TextSanitizer;
+import grapevine.client.request.Requests;
 import grapevine.client.text.OrderText;
 import grapevine.client.text.Screen;
 import java.time.Duration;
@@ -31,7 +32,7 @@ record TrackOrderStep(DialogueContext conversation) {
     String orderId = conversation.draft().orderId;
     if (conversation.prompt().isTraceShown().get()) {
       // Only a query makes the timestamp count the order's records, and a stream has no trace.
-      conversation.api().order(orderId);
+      conversation.api().tryOnce(Requests.order(orderId));
     }
     screen.paragraph("Following your order live. Press Enter to stop, or type ? for help.");
     BlockingQueue<Order> news = new LinkedBlockingQueue<>(EVENTS_AHEAD_MAX);

@@ -12,6 +12,7 @@ import grapevine.ordering.orders.HandOver;
 import grapevine.ordering.orders.Refundable;
 import grapevine.ordering.payments.IssueCreditNotes;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The queries about ledger entries and credit notes. They need feature level 7. */
 public sealed interface LedgerQuery<A extends Answer> extends Query<A> {
@@ -83,7 +84,8 @@ public sealed interface LedgerQuery<A extends Answer> extends Query<A> {
    *
    * @param happened as in {@link SettleDiscrepancy}
    */
-  record PrepareSettlement(String restaurantId, Hash128 id, HandOver.Ruling happened, long atMillis)
+  record PrepareSettlement(
+      String restaurantId, Hash128 id, HandOver.@Nullable Ruling happened, long atMillis)
       implements LedgerQuery<PreparedSettlement> {
     public PrepareSettlement {
       Bounds.required("restaurantId", restaurantId, Bounds.ID_CHARS);

@@ -8,7 +8,7 @@ import grapevine.ordering.BusinessDay;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Query;
 import grapevine.ordering.accounts.Viewer;
-import grapevine.ordering.orders.HandOver;
+import grapevine.ordering.orders.HandOver.Ruling;
 import grapevine.ordering.orders.Refundable;
 import grapevine.ordering.payments.IssueCreditNotes;
 import java.util.List;
@@ -85,7 +85,7 @@ public sealed interface LedgerQuery<A extends Answer> extends Query<A> {
    * @param happened as in {@link SettleDiscrepancy}
    */
   record PrepareSettlement(
-      String restaurantId, Hash128 id, HandOver.@Nullable Ruling happened, long atMillis)
+      String restaurantId, Hash128 id, @Nullable Ruling happened, long atMillis)
       implements LedgerQuery<PreparedSettlement> {
     public PrepareSettlement {
       Bounds.required("restaurantId", restaurantId, Bounds.ID_CHARS);

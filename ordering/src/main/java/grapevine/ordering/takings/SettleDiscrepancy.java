@@ -7,7 +7,7 @@ import grapevine.ordering.Bounds;
 import grapevine.ordering.Operation;
 import grapevine.ordering.OperationKind;
 import grapevine.ordering.OperationType;
-import grapevine.ordering.orders.HandOver;
+import grapevine.ordering.orders.HandOver.Ruling;
 import grapevine.ordering.state.CommittedState;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
@@ -22,8 +22,7 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record SettleDiscrepancy(
-    String restaurantId, HandOver.@Nullable Ruling happened, String by, long atMillis)
-    implements Operation {
+    String restaurantId, @Nullable Ruling happened, String by, long atMillis) implements Operation {
   private static final OperationKind KIND = new OperationKind(94, "discrepancy_settled");
 
   public static final OperationType TYPE =

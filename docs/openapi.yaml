@@ -9755,6 +9755,8 @@ components:
         driverId: {$ref: '#/components/schemas/Id'}
         pence: {type: integer, minimum: -100000000000, maximum: 100000000000, description: Not 0. A negative amount takes back a mistake}
         day: {type: [string, 'null'], format: date, description: 'The business day that the cash is for, up to 366 days ago. The default is today'}
+        beforeCashUp: {type: [boolean, 'null'], description: 'True if the cash was in the till when that day was cashed up. That till then expects it, and
+          not the next one. Needs feature level 11'}
     CashUpRequest:
       type: object
       additionalProperties: false

@@ -46,6 +46,7 @@ class OfflinePageTest {
   static void openTheShop() {
     shop = new LyonShop(cluster.frontEnd(1), "RESTAURANT");
     Workers.employ(shop.home, shop.id, "Noor", "COOK");
+    Workers.employ(shop.home, shop.id, "Dara", "DRIVER");
   }
 
   @BeforeEach
@@ -113,6 +114,7 @@ class OfflinePageTest {
         Workers.card(order),
         "Not accepted yet. The answer cannot be sent, so ring the customer: 06 12 34 56 78");
     assertThat(browser.isShown(Workers.press(order, "prepare"))).isFalse();
+    assertThat(Workers.printed(browser, Workers.press(order, "print"))).contains("Reine");
     look("not-accepted");
     // A board that opens without a connection cannot ask what was lost before.
     Workers.open(browser, "Orders", "New order");
@@ -300,6 +302,44 @@ class OfflinePageTest {
 
     browser.find("[data-unsent]");
     assertThat(browser.count("[data-unsent] [data-do=open]")).isZero();
+  }
+
+  @Test
+  void without_a_connection_a_note_is_marked_as_unchecked_and_a_driver_can_be_assigned() {
+    String delivery = shop.order("DELIVERY", "Reine", "Reine");
+    shop.work(delivery, "accept", "prepare", "ready");
+    browser.find(Workers.press(delivery, "hand-over"));
+    await().pollInSameThread().until(() -> stored().contains("DRIVER"));
+    browser.offline(true);
+
+    browser.click(Workers.press(delivery, "hand-over"), "[data-driver=Dara]");
+    browser.awaitText(Workers.card(delivery), "is delivering");
+
+    browser.click("#tabs a[href^='#/new/']", shop.tile("Kebab"));
+    browser.type("#caller-note", "Severe nut allergy");
+    browser.click("#pay-cash", "#cash-exact");
+    String sale = Workers.placed(browser);
+    Workers.open(browser, "Orders", "Live orders");
+    browser.awaitText(Workers.card(sale), "Read the notes");
+    assertThat(browser.text(Workers.card(sale))).doesNotContain("Allergens not checked yet");
+  }
+
+  @Test
+  void the_customer_of_an_expired_order_is_led_to_the_one_that_staff_have_entered_again() {
+    String basket =
+        "{'restaurantId':'%s','service':'COLLECTION','postcode':'69003','paymentMethod':'CASH','lines':[{'itemId':'%s','quantity':1}],'deliverTo':{'name':'Karim'}}";
+    String order =
+        shop.send("POST", "/v1/orders", basket.formatted(shop.id, shop.dish("Reine")))
+            .path("id")
+            .asText();
+    cluster.setTimeOfDay(cluster.clock().instant().plus(Duration.ofMinutes(11)));
+    awaitStatus(order, "EXPIRED");
+    String number =
+        shop.send("POST", "/v1/orders/" + order + "/reenter", "{}").path("number").asText();
+
+    browser.visit(shop.home + "/#/order/" + order);
+
+    browser.awaitText("#reentered", number);
   }
 
   private String accepted() {

@@ -294,6 +294,24 @@ class PrintingTest {
     browser.awaitTrue("jobs.length === 2");
   }
 
+  @Test
+  void a_waiting_ticket_is_not_printed_for_an_account_of_no_restaurant() throws IOException {
+    setUp();
+    printer.state = State.OFF;
+    accept("", line(shop.dish("Reine"), 1));
+    browser.awaitText(WARNING, "1 ticket is waiting");
+    Workers.account(shop.home, "Stranger", "CUSTOMER");
+    browser.run("location.hash = '#/'");
+    browser.click("//button[.='Log out']");
+    Workers.logInByForm(browser, shop.home + "/kitchen", "Stranger");
+    printer.state = State.READY;
+
+    browser.run(
+        "return $modules.load('orders/kitchen-print.js').then(({spooler}) => spooler.load().then(() => spooler.printWaiting()))");
+
+    assertThat(printer.tickets).as("only the test ticket").hasSize(1);
+  }
+
   /** Ticks or unticks these tickets, and saves the stand-in as the printer. */
   private void setUp(String... kinds) throws IOException {
     browser.click("[name=way][value=epos]");

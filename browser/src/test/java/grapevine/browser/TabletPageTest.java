@@ -109,10 +109,7 @@ class TabletPageTest {
     enterPin("Noor", "8052");
     browser.click("#tabs a[href^='#/new/']", shop.tile("Kebab"), "#pay-cash", "#cash-exact");
     String sale = Workers.placed(browser);
-    shop.at("GET", "/tablets", "")
-        .path("items")
-        .forEach(it -> shop.at("DELETE", "/tablets/" + it.path("id").asText(), ""));
-    cluster.setTimeOfDay(cluster.clock().instant().plusSeconds(6));
+    removeAllTablets();
 
     browser.offline(false);
 
@@ -122,6 +119,17 @@ class TabletPageTest {
     look("removed");
     Workers.logInByForm(browser, shop.home + "/kitchen#/", "Karim");
     await().ignoreExceptions().until(() -> shop.seen(sale).path("paid").asBoolean());
+  }
+
+  @Test
+  void a_removed_tablet_logs_out_the_owner_who_was_logged_in_on_it() {
+    Workers.logInByForm(browser, shop.home + "/kitchen#/account", "Karim");
+
+    removeAllTablets();
+    browser.driver().navigate().refresh();
+
+    browser.awaitText("#unpaired", "This tablet was removed");
+    assertThat(browser.run("return localStorage.getItem('grapevine.session')")).isNull();
   }
 
   @Test
@@ -152,6 +160,14 @@ class TabletPageTest {
     look("money");
     browser.click("[data-kind=OTHER_PRICE] [data-settle]");
     browser.awaitText("[data-kind=OTHER_PRICE]", "Checked");
+  }
+
+  /** Also skips the seconds for which a front end trusts a session. */
+  private static void removeAllTablets() {
+    shop.at("GET", "/tablets", "")
+        .path("items")
+        .forEach(it -> shop.at("DELETE", "/tablets/" + it.path("id").asText(), ""));
+    cluster.setTimeOfDay(cluster.clock().instant().plusSeconds(6));
   }
 
   private String printButtonOf(String order) {

@@ -97,10 +97,9 @@ class TakingsPageTest {
     browser.awaitText("#cash-up-panel", "Counted £19.50 The till is £0.50 short.");
 
     // The rest arrives late: the driver owes nothing, and the day keeps its totals.
-    browser.click("#hand-in .main");
+    browser.click("#hand-in .main", "#next-till");
     browser.awaitText("#hand-in", "Owes nothing");
-    browser.awaitText(
-        "#adjustments", "Cash in the till +" + PayOnlineTest.pounds(totalPence - 2000));
+    browser.awaitText("#adjustments", "Paid in cash +" + PayOnlineTest.pounds(totalPence - 2000));
     assertThat(browser.text("#till")).contains("£20.00");
     browser.click("#entries summary");
     browser.awaitText("#entries", "Cash handed in");

@@ -17,8 +17,9 @@ export function pinPanel(manages) {
     try {
       const {longEnoughToApprove} = await put('/v1/pin', {pin: pin.input.value.trim()});
       pin.input.value = '';
-      fill(said, notice('good', h('p', {}, t('Your PIN is saved. Tablets that have a connection know it within a minute.')),
-        manages && !longEnoughToApprove && h('p', {}, t('It is too short to allow a refund or a correction.'))));
+      const isTooShort = manages && !longEnoughToApprove;
+      fill(said, notice(isTooShort ? 'warn' : 'good', h('p', {}, t('Your PIN is saved. Tablets that have a connection know it within a minute.')),
+        isTooShort && h('p', {}, t('It is too short to allow a refund or a correction.'))));
     } catch (problem) {
       pin.say(/** @type {Error} */ (problem).message);
     }

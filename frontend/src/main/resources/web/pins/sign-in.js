@@ -31,7 +31,7 @@ function faultOf(person, digits) {
 
 /** @type {(person: Person, choose: (proof: Proof | null) => void) => HTMLElement} The keypad keeps the tablet's own keyboard away. */
 function pinForm(person, choose) {
-  const pin = field(t('PIN of {{name}}', {name: person.name}), {id: 'pin', type: 'password', inputmode: 'none', autocomplete: 'off', maxlength: DIGITS_MAX, required: true});
+  const pin = field(t('PIN for {{name}}', {name: person.name}), {id: 'pin', type: 'password', inputmode: 'none', autocomplete: 'off', maxlength: DIGITS_MAX, required: true});
   const check = () => {
     const digits = pin.input.value;
     const fault = faultOf(person, digits);

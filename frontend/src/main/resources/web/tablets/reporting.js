@@ -8,7 +8,7 @@ import {forgetTickets} from '../orders/kitchen-print.js';
 import {onOrders} from '../orders/kitchen-watch.js';
 import {forgetOrder} from '../orders/staff-sending.js';
 import {setPeople} from '../pins/author.js';
-import {call, onLoss, onSession, setTablet, tablet} from '../shared/api.js';
+import {call, loggedIn, logOut, onLoss, onSession, setTablet, tablet} from '../shared/api.js';
 import {tabletCopies} from '../shared/copies.js';
 import {h, notice} from '../shared/dom.js';
 import {isOffline, onOfflineChange} from '../shared/frontends.js';
@@ -53,6 +53,8 @@ async function unpair(wasRemoved) {
   // Before, in case the page is closed now; and after, because a paired page makes new copies.
   await forget();
   wasRemoved && forgetOrder();
+  // A manager may have been logged in when it was stolen. The session ends here even if no server answers.
+  await (wasRemoved && loggedIn() ? logOut().catch(() => {}) : null);
   setPeople([]);
   write('unpaired', wasRemoved ? 'removed' : 'lost');
   setTablet(null);

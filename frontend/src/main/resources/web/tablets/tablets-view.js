@@ -9,7 +9,7 @@ import {typed, when} from '../shared/format.js';
 import {t, tParts} from '../shared/i18n.js';
 import {address, go} from '../shared/router.js';
 import {forget} from '../shared/store.js';
-import {tabletsAt} from '../takings/heard-tablets.js';
+import {mayHoldText, tabletsAt} from '../takings/heard-tablets.js';
 
 /** @param {{argument: string, again: () => void}} context */
 export async function tabletsView({argument: id, again}) {
@@ -23,7 +23,8 @@ export async function tabletsView({argument: id, again}) {
   /** @param {Api<'Tablets'>['items'][number]} each */
   const row = each => {
     const end = async () => await confirmed(t('Remove {{name}}?', {name: typed(each.name)}),
-      t('It loses its access at once, and deletes its customers’ details when it next has a connection. Its unsent sales wait until a manager logs in on it.'),
+      [t('It loses its access at once, and deletes its customers’ details when it next has a connection. Its unsent sales wait until a manager logs in on it.'),
+        each.mayHoldMore && mayHoldText(each), t('Anybody who was logged in on it should change their password.')].filter(Boolean).join(' '),
       t('Remove'), t('Back'), {noFirst: true}) && trying(said, () => remove(`${path}/tablets/${encodeURIComponent(each.id)}`).then(again));
     return h('li', {class: 'row', 'data-tablet': each.name},
       h('span', {}, h('strong', {}, h('bdi', {}, each.name)), each.id === tablet()?.id && [' ', h('span', {class: 'tag'}, t('This device'))], h('br'),

@@ -5,7 +5,8 @@ import {mayBeLess, owedPence} from '../payments/cash-owed.js';
 import {saving} from '../restaurants/kitchen-form.js';
 import {amountInput, penceOf, scaled, withSymbol} from '../shared/amounts.js';
 import {newKey, post} from '../shared/api.js';
-import {button, confirmed, field, fill, h, notice, trying} from '../shared/dom.js';
+import {button, choiceOf, confirmed, field, fill, h, notice, trying} from '../shared/dom.js';
+import {isAvailable} from '../shared/features.js';
 import {money, when} from '../shared/format.js';
 import {t, tParts} from '../shared/i18n.js';
 import {address} from '../shared/router.js';
@@ -73,7 +74,7 @@ export function debtsNotice(restaurantId, debts, {from, to}) {
     h('p', {class: 'small'}, t('This reminder covers the last 31 days.'))));
 }
 
-/** @param day {path, day, read(), changed(focusId)} if hand-ins can be recorded, else null */
+/** @param day {path, day, isCashedUp, read(), changed(focusId)} if hand-ins can be recorded, else null */
 export const driversPanel = (drivers, day, hint) => drivers.length > 0 && h('section', {class: 'panel', id: 'hand-in'},
   h('h2', {id: 'drivers-title', tabindex: -1}, t('Drivers')), h('p', {class: 'soft small'}, t('Cash and card amounts include tips and fees.'), ' ', hint),
   h('ul', {class: 'plain'}, drivers.map((driver, index) => h('li', {class: 'driver', 'data-driver': driver.id},
@@ -89,10 +90,18 @@ const balance = ({owesPence, atMostPence}) => atMostPence === 0 ? h('span', {cla
   : h('span', {class: 'tag warn'}, atMostPence < 0 ? t('Handed in {{amount}} too much', {amount: money(-atMostPence)})
     : atMostPence > owesPence ? t('Owes up to {{amount}}', {amount: money(atMostPence)}) : t('Owes {{amount}}', {amount: money(atMostPence)}));
 
-function handInControls(driver, index, {path, day, changed}) {
+/** A delivery that was made offline can reach the server only after its cash was counted. Returns more of the request, or null. */
+const askTill = day => choiceOf('which-till', t('Which till does this change?'), choose => h('p', {class: 'answers-below'},
+  button(t('The one that was counted on {{day}}', {day: shortDay(day)}), () => choose({beforeCashUp: true}), {id: 'counted-till'}),
+  button(t('The next one, because it happened after the cash-up'), () => choose({}), {id: 'next-till'}), button(t('Back'), () => choose(null), {class: 'quiet'})));
+
+function handInControls(driver, index, {path, day, isCashedUp, changed}) {
   const record = async (pence, key) => {
-    await post(`${path}/hand-ins`, {driverId: driver.id, pence, day}, {key});
-    await changed('drivers-title');
+    const till = isCashedUp && isAvailable('lateOrders') ? await askTill(day) : {};
+    if (till) {
+      await post(`${path}/hand-ins`, {driverId: driver.id, pence, day, ...till}, {key});
+      await changed('drivers-title');
+    }
   };
   const said = h('div');
   const recorded = pence => {
@@ -126,7 +135,7 @@ export function cashUpPanel({ledger, open, money: received}, day) {
     (open > 0 || received?.overpaidPence > 0) && h('p', {class: 'hint', id: 'paid-ahead'},
       t('Cash for an order at the counter or at a table counts as soon as it is paid, even if the order is still open. If the order is cancelled, it counts until you record the refund.')),
     Boolean(ledger.lateCashPence) && h('p', {class: 'hint', id: 'late-cash'},
-      t('This includes {{amount}} for cash that a device reported after a cash-up. Such cash counts in the till of the day on which it was taken.', {amount: money(ledger.lateCashPence)})),
+      t('This is corrected by {{amount}}, because cash that is recorded after a cash-up counts in the till in which it was.', {amount: money(ledger.lateCashPence)})),
     noMethodHint(ledger) && h('p', {class: 'hint'}, noMethodHint(ledger)), tablets,
     ordersAmiss(ledger).length > 0 && h('div', {id: 'orders-amiss'}, notice('warn', ordersAmiss(ledger).map(text => h('p', {}, text)))),
     isCounted && h('p', {class: `difference ${countedCashPence === expectedPence ? 'good' : 'bad'}`}, differenceText(countedCashPence - expectedPence)),

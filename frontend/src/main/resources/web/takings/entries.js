@@ -60,7 +60,7 @@ function effects({grossPence, taxPence, payments}, drivers) {
   const figure = (label, pence) => pence !== 0 && `${label} ${signed(pence)}`;
   const payment = ({way, driverId, pence}) => driverId && way !== 'CARD_AT_DOOR'
     ? debtChange(drivers.find(each => each.id === driverId)?.name ?? t('A driver'), way, pence)
-    : figure(way === 'CASH' ? t('Cash in the till') : METHOD_LABELS[way], pence);
+    : figure(METHOD_LABELS[way], pence);
   return [figure(t('Takings'), grossPence), figure(TAX_TITLE, taxPence), ...payments.map(payment)].filter(Boolean).map((text, index) => [index > 0 && ' · ', text]);
 }
 

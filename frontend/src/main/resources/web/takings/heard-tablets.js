@@ -19,9 +19,11 @@ export async function tabletsAt(path) {
   return {...own, items: own.items.map(first => lists.flat().reduce((best, each) => each.id === best.id && Date.parse(each.heardAt) > Date.parse(best.heardAt) ? each : best, first))};
 }
 
+/** @param {Api<'Tablets'>['items'][number]} tablet */
+export const mayHoldText = ({name, completeAt}) => t('The tablet {{name}} may hold sales that it has made since {{time}}.', {name: typed(name), time: when(completeAt)});
+
 /** @type {(path: string, day: string) => Promise<string[]>} A sentence for each tablet that may hold sales of this day. */
 export async function tabletWarnings(path, day) {
   const {items} = isAvailable('tablets') ? await tabletsAt(path) : {items: []};
-  return items.filter(each => each.mayHoldMore && today(Date.parse(each.completeAt)) <= day)
-    .map(each => t('The tablet {{name}} may hold sales that it has made since {{time}}.', {name: typed(each.name), time: when(each.completeAt)}));
+  return items.filter(each => each.mayHoldMore && today(Date.parse(each.completeAt)) <= day).map(mayHoldText);
 }

@@ -13,6 +13,7 @@ import {failed} from '../shared/states.js';
 import {tax, TAX_TITLE} from '../shared/tax-name.js';
 import {cashUpPanel, debtsNotice, driversOf, driversPanel, owedByDrivers} from './cash.js';
 import {dayChart, hourChart} from './chart.js';
+import {unsettledBefore} from './discrepancies.js';
 import {downloadsPanel} from './downloads.js';
 import {adjustmentRows, adjustmentsNotice, allEntries, entriesPanel, kindsLabel} from './entries.js';
 import {ordersOf} from './history.js';
@@ -86,12 +87,12 @@ const sideBySide = (...panels) => h('div', {class: 'side-by-side'}, panels);
 function sections({takings, entries, debts}, orders, {id, path, period, leaving, changed}) {
   const {ledger} = takings;
   const drivers = driversOf(takings, entries);
-  const day = entries && {path, day: period.from, read: () => read(path, period, leaving), changed};
+  const day = entries && {path, day: period.from, isCashedUp: Boolean(ledger.days[0]?.cashedUpAt), read: () => read(path, period, leaving), changed};
   const isEmpty = ledger ? ledger.kinds.length === 0 : takings.orders === 0;
   const hours = ledger?.hours.length > 0 && hourChart(ledger);
   const vat = ledger && !isEmpty && vatPanel(ledger.totals);
   return [
-    headline(takings, period, drivers), ledger && unsettledNotice(ledger), debtsNotice(id, debts, period), takings.money && warnings(takings.money), ledger && adjustmentsNotice(ledger, entries, drivers),
+    headline(takings, period, drivers), ledger && unsettledNotice(ledger), day?.day === today() && unsettledBefore(id, leaving), debtsNotice(id, debts, period), takings.money && warnings(takings.money), ledger && adjustmentsNotice(ledger, entries, drivers),
     day ? [sideBySide(hours, vat), sideBySide(driversPanel(drivers, day), cashUpPanel(takings, day))]
       : [sideBySide(ledger && !isEmpty && dayChart(period, ledger.days), hours), sideBySide(vat, driversPanel(drivers, null, ledger && t('To record a hand-in, open its day.')))],
     ledger && tillPanel(ledger, {path, changed}), orders,

@@ -58,7 +58,7 @@ const OF_ORDER = {
   AFTER_CASH_UP: values => t('Order {{number}}: a payment of {{amount}} arrived after its day was cashed up', values),
   VOID_AFTER_CASH_UP: values => t('Sale {{number}} of {{amount}}: its void arrived after its day was cashed up', values),
   VOID_REFUSED: values => t('Sale {{number}} of {{amount}} was voided offline, but it had changed, so it still counts. Void or refund it if the money was given back', values),
-  SECOND_HAND_OVER: values => t('Order {{number}} was handed over a second time, with a payment of {{amount}}. The first payment counts until you say what happened', values),
+  SECOND_HAND_OVER: values => t('Order {{number}} was handed over a second time, with a payment of {{amount}}', values),
 };
 
 /** @param {Item} item */

@@ -29,6 +29,7 @@ import grapevine.ordering.takings.GetTakings;
 import grapevine.ordering.takings.HandInCash;
 import grapevine.ordering.takings.LedgerQuery;
 import grapevine.ordering.takings.MoveTillCash;
+import grapevine.ordering.takings.RecordLateCash;
 import grapevine.ordering.takings.Takings;
 import java.time.format.DateTimeParseException;
 import java.util.List;
@@ -56,7 +57,14 @@ public record LedgerApi(ClusterEndpointWrapper calls) {
   /**
    * @param day null for today
    */
-  record HandInRequest(String driverId, Long pence, String day) {
+  /**
+   * @param beforeCashUp true if the cash was in the till when its day was cashed up (T8)
+   */
+  record HandInRequest(
+      String driverId,
+      Long pence,
+      String day,
+      @JsonInclude(JsonInclude.Include.NON_NULL) Boolean beforeCashUp) {
     HandInRequest {
       Bounds.required("driverId", driverId, Bounds.ID_CHARS);
       Bounds.present("pence", pence);
@@ -180,10 +188,30 @@ public record LedgerApi(ClusterEndpointWrapper calls) {
         .thenCompose(
             seen -> {
               requireDriver(seen.answer().takings(), body.driverId());
-              return call.update(
-                  body, new HandInCash(restaurantId, body.driverId(), body.pence(), by, atMillis));
+              RecordLateCash late =
+                  new RecordLateCash(restaurantId, body.pence(), call.nowMillis(), atMillis);
+              return Boolean.TRUE.equals(body.beforeCashUp())
+                  ? recordIfCashedUp(call, body, late)
+                  : CompletableFuture.completedFuture(null);
             })
+        .thenCompose(
+            done ->
+                call.update(
+                    body,
+                    new HandInCash(restaurantId, body.driverId(), body.pence(), by, atMillis)))
         .thenCompose(done -> takings(call, restaurantId, day));
+  }
+
+  private static CompletableFuture<?> recordIfCashedUp(
+      ApiCallContext call, HandInRequest body, RecordLateCash late) {
+    return call.whenOn(FeatureLevel.ELEVENTH)
+        .thenCompose(
+            ready -> call.ask(new LedgerQuery.GetCashUpTime(late.restaurantId(), late.atMillis())))
+        .thenCompose(
+            seen ->
+                seen.answer().atMillis() == null
+                    ? CompletableFuture.completedFuture(null)
+                    : call.update(call.callIdOfStep("late cash"), call.requestHash(body), late));
   }
 
   private static void requireDriver(Takings month, String driverId) {

@@ -167,6 +167,33 @@ class MergeRuleTest {
     assertThat(two.shop.get("/takings").at("/ledger/totals/grossPence").asInt()).isEqualTo(600);
   }
 
+  @Test
+  void t8_a_drivers_cash_that_was_counted_but_recorded_later_stays_in_its_own_drawer() {
+    String today = two.shop.get("/takings").path("from").asText();
+    two.shop.put("/payments", "{'methods':['CASH']}");
+    ObjectNode basket =
+        two.shop
+            .basket(two.pie, two.pie, two.pie)
+            .put("service", "DELIVERY")
+            .put("paymentMethod", "CASH");
+    basket.putObject("deliverTo").put("name", "Ann").put("line1", "1 Stockton Road");
+    JsonNode order = done(two.person("kim").post("/v1/telephone-orders", basket.toString()));
+    int pence = order.path("totalPence").asInt();
+    cashUp();
+    two.person("kim")
+        .work(order.path("id").asText(), "prepare", "ready", "hand-over", "pick-up", "deliver");
+
+    done(
+        two.person("mia")
+            .post(
+                two.at + "/hand-ins",
+                "{'driverId':'kim','pence':%d,'beforeCashUp':true}".formatted(pence)));
+
+    frontEnd.setClock(frontEnd.nowMillis() + Duration.ofDays(1).toMillis());
+    assertThat(till("?from=" + today + "&to=" + today)).isEqualTo(pence);
+    assertThat(till("")).isZero();
+  }
+
   private String collectedInCash() {
     String id = done(two.shop.order("ann", two.shop.basket(two.pie))).path("id").asText();
     two.shop.work(id, "accept", "prepare", "ready");

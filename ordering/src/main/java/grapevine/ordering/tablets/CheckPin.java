@@ -23,6 +23,11 @@ public record CheckPin(String accountId, String hash) implements ForcedOperation
   }
 
   @Override
+  public String person() {
+    return accountId;
+  }
+
+  @Override
   public ForcedResult decide(ForcedState state) {
     Pin pin = state.find(Pin.key(accountId), Pin.class).filter(Pin::hasGuessesLeft).orElse(null);
     if (pin == null) {

@@ -23,6 +23,11 @@ public record SetPin(String accountId, String hash, int check, boolean canApprov
   }
 
   @Override
+  public String person() {
+    return accountId;
+  }
+
+  @Override
   public ForcedResult decide(ForcedState state) {
     if (AccountStorageSchema.<RuntimeException>living(state::find, accountId).isEmpty()) {
       return new ForcedResult.AccountGone();

@@ -34,14 +34,14 @@ class PersonalKindsTest {
   private static final String PERSONAL_REQUESTS =
       """
       create-account delete-account register-name approve-courier set-job give-restaurant
-      issue-link request-mail confirm-address recorded
+      issue-link request-mail confirm-address recorded set-pin check-pin
       """;
 
   /** Their hashes are salted, or made without the personal data. Their facts are listed below. */
   private static final String WITHOUT_TESTABLE_HASH =
       """
       use-link hand-over change-password request-reset batch end-action admit-mail note-kept-back
-      drop-subscription tell end-reset-links save-cursor correct-sale set-pin check-pin
+      drop-subscription tell end-reset-links save-cursor correct-sale
       """;
 
   /** Ids, amounts, open data, and what businesses say of themselves. And the wish for no mail. */

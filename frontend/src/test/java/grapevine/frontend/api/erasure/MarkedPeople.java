@@ -145,6 +145,7 @@ final class MarkedPeople {
     driver = logIn("Driver @MARK");
     done("PUT", "/v1/accounts/Driver @MARK/approval", "{'approved':true}", operator);
     done("PUT", VINE + "/staff/Driver @MARK", "{'job':'DRIVER'}", cook);
+    done("PUT", "/v1/pin", "{'pin':'" + phone.replace(" ", "") + "'}", driver);
     String area = ",'postcode':'DH1 3LE'";
     done("POST", "/v1/push-subscriptions", Devices.of("bike-@MARK", "COURIER", area), driver);
   }

@@ -60,7 +60,9 @@ export class Device {
   constructor(credential, world) {
     this.credential = credential;
     this.world = world;
-    [this.queue, this.spooler] = this.#page();
+    const [queue, spooler] = this.#page();
+    this.queue = queue;
+    this.spooler = spooler;
   }
 
   wall() {

@@ -181,7 +181,8 @@ export function takenOff(order, describe = withChoices) {
 export const mayBeAllergic = order => order.mentionsAllergy ?? Boolean(order.note || order.doorNote || order.lines.some(line => line.note));
 
 /** Keeps the cook from cooking a late order again (T7). */
-export function lateText({takenOffline, placedAt}) {
+export function lateText(order) {
+  const {takenOffline, placedAt} = order;
   const values = {name: typed(takenOffline?.tablet ?? ''), time: when(placedAt)};
   return [takenOffline?.tablet ? t('Taken offline on {{name}} at {{time}}.', values) : takenOffline ? t('Taken offline at {{time}}.', values) : t('Taken at {{time}}.', values),
     takenOffline?.finished ? t('It is finished: do not cook it.') : t('Check whether it is cooked already.')].join(' ');

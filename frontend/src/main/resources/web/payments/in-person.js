@@ -88,5 +88,5 @@ const BY_METHOD = {
   AT_DOOR: values => t('{{amount}} with no method recorded', values),
 };
 
-/** @param {{method?: string, pence: number}[]} payments */
+/** @param {{method?: string | null, pence: number}[]} payments */
 export const paymentsText = payments => payments.map(({method, pence}) => BY_METHOD[method ?? 'AT_DOOR']({amount: money(pence)})).join(' + ') || money(0);

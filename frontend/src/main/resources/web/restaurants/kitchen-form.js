@@ -12,7 +12,7 @@ import {button, complaint, fill, h, notice, setText, submitted} from '../shared/
  * @param fields () => the fields by the pointers of refusals, such as {'/name': field}
  * @param beside further buttons and links, shown after the one that saves
  */
-export function saving({id, label, read, save, fields = () => ({}), beside}, ...content) {
+export function saving({id, label, read, save, fields = () => ({}), beside = null}, ...content) {
   const said = h('div', {id: `${id}-said`, 'aria-live': 'polite'});
   const press = h('button', {type: 'submit', class: 'main', id: `save-${id}`}, label);
   let open = null;

@@ -70,10 +70,14 @@ export class Device {
   }
 
   now() {
+    return momentOf(this.#readClock());
+  }
+
+  #readClock() {
     const at = this.world.now();
     this.#clock = ticked(this.#clock, this.wall(), this.#readAt === undefined ? undefined : at - this.#readAt);
     this.#readAt = at;
-    return momentOf(this.#clock);
+    return this.#clock;
   }
 
   /** Only the disk survives. Call it when nothing is being sent. */
@@ -146,7 +150,7 @@ export class Device {
     const queue = new TapQueue({
       storage: this.#log,
       send: async (lane, tap) => {
-        const request = requestOf(lane, tap, {wall: this.wall(), now: () => this.now(), knowsLateOrders: true});
+        const request = requestOf(lane, tap, {wall: this.wall(), readClock: () => this.#readClock(), knowsLateOrders: true});
         return {answer: await this.#call('POST', request.path, request.body, {'Idempotency-Key': tap.key, 'Grapevine-Tap': JSON.stringify(request.tap)})};
       },
       person: () => ({accountId: this.credential.id, cooksAt: () => true, sendsLogOf: () => true}),

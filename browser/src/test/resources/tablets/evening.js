@@ -124,9 +124,10 @@ export class Evening extends SeededTime {
   async finish(device, state) {
     const [id, sale] = this.pick([...this.sales].filter(([, each]) => each.device === device && each.day === this.day && each.state === 'open')) ?? [];
     if (sale) {
-      sale.state = state;
       this.drawers[this.day] -= state === 'voided' ? sale.cashPence : 0;
       for (const command of state === 'voided' ? ['void'] : ['prepare', 'ready', 'collect']) {
+        // The order may reach the server between two taps, and is open until the last.
+        sale.state = ['void', 'collect'].includes(command) ? state : 'open';
         await this.tap(device, id, command, command === 'void' ? {reason: 'Undone'} : {}, sale.cook);
       }
     }

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Runs the seeded evenings of tablets/schedules.js in Node, against a real cluster. With {@code
@@ -60,6 +61,15 @@ class TabletEveningsTest {
     assertThat(violations).isEmpty();
   }
 
+  /**
+   * The date changes twice, and a restore makes the tablet send a sale from between the changes.
+   */
+  @ParameterizedTest
+  @ValueSource(ints = {197, 726})
+  void a_sale_keeps_the_time_that_its_tablet_heard_after_it(int seed) throws Exception {
+    assertThat(play(seed, 1, code -> code)).isEmpty();
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '@',
@@ -68,7 +78,7 @@ class TabletEveningsTest {
           """
           a finished order is printed @ && !order.takenOffline?.finished @ ""
           a dish is cooked twice @ isLate: isLate(job.sent, job.claim.at) @ isLate: false
-          a drawer does not match @ ...timeOf(stamp, now()) @ agoMillis: 0
+          a drawer does not match @ ...timeOf(stamp, readClock()) @ agoMillis: 0
           a sale or its void is lost @ new Set(answer.missing) @ []
           a departure is not listed with its author @ author: stamp.author, @ ""
           a tablet keeps a customer’s details @ [...others, withoutCustomer(tap)] @ [...others, tap]

@@ -11,7 +11,10 @@ const TICK_MILLIS = 5_000;
 let own = null;
 
 /** @param {number} [serverMillis] the time that the server has just told */
-export function now(serverMillis) {
+export const now = serverMillis => momentOf(readClock(serverMillis));
+
+/** @param {number} [serverMillis] */
+export function readClock(serverMillis) {
   const before = read('tablet-clock');
   // If another tab has read the clock since, this one does not know how long ago that was.
   const ranMillis = own && own.wall === before?.wall ? performance.now() - own.at : undefined;
@@ -19,7 +22,7 @@ export function now(serverMillis) {
   const set = serverMillis ? setBy(clock, serverMillis) : clock;
   write('tablet-clock', set);
   own = {wall: set.wall, at: performance.now()};
-  return momentOf(set);
+  return set;
 }
 
 setInterval(() => tablet() && now(), TICK_MILLIS);

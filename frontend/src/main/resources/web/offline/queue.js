@@ -11,7 +11,7 @@ import {isOffline, isSettledIn, onConnection} from '../shared/frontends.js';
 import {t} from '../shared/i18n.js';
 import {cooksAt, may} from '../shared/rights.js';
 import {forget, onChange, read, write} from '../shared/store.js';
-import {now} from './clock.js';
+import {now, readClock} from './clock.js';
 import {hasTurn, isHeld, isOverdue, PLACE, replaced, waitingIn} from './queue-rules.js';
 import {requestOf} from './requests.js';
 import {TabletLog} from './tablet-log.js';
@@ -183,7 +183,7 @@ async function send(lane, tap) {
     // An earlier try may have arrived, so another body needs another key.
     return {instead: chosen ? [chosen === before ? {...tap, isAnswered: true} : {...tap, ...chosen, key: newKey()}] : []};
   }
-  const request = requestOf(lane, tap, {wall: Date.now(), now, knowsLateOrders: isAvailable('lateOrders')});
+  const request = requestOf(lane, tap, {wall: Date.now(), readClock, knowsLateOrders: isAvailable('lateOrders')});
   const asTablet = tap.stamp && tabletAt(lane.restaurantId);
   return {answer: await post(request.path, request.body, {key, patience: 0, millis: TRY_MILLIS, keepalive: command !== PLACE, asTablet, tap: request.tap})};
 }

@@ -11,11 +11,11 @@ const FINAL = ['collect', 'deliver', 'fail', 'cancel', 'void'];
 /**
  * @param {import('./queue-rules.js').Lane} lane
  * @param {import('./queue-rules.js').Tap} tap
- * @param {{wall: number, now: () => import('./clock-rules.js').Moment, knowsLateOrders: boolean}} device
+ * @param {{wall: number, readClock: () => import('./clock-rules.js').Clock, knowsLateOrders: boolean}} device
  * @return {{path: string, body: object, tap?: object}} tap is for the header Grapevine-Tap
  */
-export function requestOf(lane, {command, body, at, path, stamp}, {wall, now, knowsLateOrders}) {
-  const tap = stamp && {author: stamp.author, ...timeOf(stamp, now())};
+export function requestOf(lane, {command, body, at, path, stamp}, {wall, readClock, knowsLateOrders}) {
+  const tap = stamp && {author: stamp.author, ...timeOf(stamp, readClock())};
   if (command !== PLACE || path) {
     return {path: path ?? `/v1/orders/${encodeURIComponent(lane.id)}/${command}`, body, tap};
   }

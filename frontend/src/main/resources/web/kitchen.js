@@ -1,24 +1,24 @@
 // The entry script of the kitchen page: login, choosing a restaurant, and the views that the account has permission to use.
 
 import {beforeLogOut, loginForm, whoIsIn} from './accounts/login.js';
-import {startProblemStrip} from './office/problem-strip.js';
-import {mayLogOut, unsentStrip} from './offline/unsent.js';
+import {watchProblems} from './office/problem-strip.js';
+import {mayLogOut, watchUnsent} from './offline/unsent.js';
 import {settings, startAccepting} from './orders/kitchen-accept.js';
 import {startAlarm} from './orders/kitchen-alarm.js';
 import {inboxView} from './orders/kitchen-inbox.js';
-import {offlineNotice} from './orders/kitchen-offline.js';
+import {keepCopies} from './orders/kitchen-offline.js';
 import {openOrder} from './orders/kitchen-order.js';
 import {startPrinting} from './orders/kitchen-print.js';
-import {printerWarning} from './orders/kitchen-printer-warning.js';
+import {reportPrinter} from './orders/kitchen-printer-warning.js';
 import {watch} from './orders/kitchen-watch.js';
 import {staffOrderView} from './orders/staff-order.js';
-import {withCases, withCasesNotice} from './payments/kitchen-cases.js';
+import {withCases, withCasesStatus} from './payments/kitchen-cases.js';
 import {pinPanel} from './pins/set-pin.js';
 import {signInButton} from './pins/sign-in.js';
 import {printerView} from './printing/printer-view.js';
 import {openingForm, openView, profileView} from './restaurants/kitchen-profile.js';
 import {account, actsAsTablet, onSession, Problem, tablet} from './shared/api.js';
-import {startBanner} from './shared/banner.js';
+import {watchConnection, zoneText} from './shared/banner.js';
 import {getOrCopy} from './shared/copies.js';
 import {speakToTheKitchen} from './shared/dish-facts.js';
 import {button, field, h, notice, submitted} from './shared/dom.js';
@@ -30,6 +30,7 @@ import {runsOneRestaurant, showPlaces} from './shared/places.js';
 import {askRights, drivesFor, jobAt, kitchens, knowRights, may, onRights} from './shared/rights.js';
 import {address, go, loaded, place, start} from './shared/router.js';
 import {tax, TAX_TITLE} from './shared/tax-name.js';
+import {report, statusLine} from './status/status-line.js';
 import {startReporting, unpairedNotice} from './tablets/reporting.js';
 import {moveCash} from './takings/till.js';
 
@@ -46,7 +47,7 @@ const newOrderView = context => staffOrderView(context, moveCash);
 
 /** The views of one restaurant, with the permission that each needs. A view is a tab of one of the five places, or part of such a view. */
 const VIEWS = new Map([
-  ['inbox', {place: 'Orders', tab: t('Live orders'), needs: 'COOK', show: withCasesNotice(inboxView)}],
+  ['inbox', {place: 'Orders', tab: t('Live orders'), needs: 'COOK', show: withCasesStatus(inboxView)}],
   ['new', {place: 'Orders', tab: t('New order'), needs: 'COOK', show: newOrderView}],
   ['telephone', {partOf: 'new', needs: 'COOK', show: newOrderView}],
   ['ledger', {place: 'Orders', tab: t('History'), needs: 'COOK', show: later('historyView')}],
@@ -174,6 +175,8 @@ function links() {
   showPlaces(isAt ? [...tabs, ...office] : [], PLACES);
   document.getElementById('account-link').hidden = !account();
   document.body.classList.toggle('on-board', isAt && name === 'inbox');
+  document.body.classList.toggle('on-counter', isAt && here === 'new');
+  document.body.classList.toggle('on-orders', isAt && VIEWS.get(here).place === 'Orders');
   if (VIEWS.has(name) || !account()) {
     watch(isAt ? id : '');
   }
@@ -238,18 +241,20 @@ speakToTheKitchen();
 window.addEventListener('hashchange', links);
 onSession(links);
 links();
-startAlarm(document.getElementById('alarms'));
+document.getElementById('banner').before(statusLine);
+startAlarm();
 startAccepting();
 startPrinting();
 startReporting();
 document.getElementById('account-link').before(signInButton());
-// At the bottom, where it moves no card and stays in sight.
-document.querySelector('.foot').prepend(printerWarning());
-startBanner(document.getElementById('banner'));
-document.getElementById('banner').after(unsentStrip(order => openOrder(order, settings().minutes), offlineNotice()));
+keepCopies();
 beforeLogOut(mayLogOut);
-// The board has its own notice of a pause, and no room for warnings.
-startProblemStrip(document.getElementById('banner'), ({severity, code}) => severity === 'SERIOUS' && code !== 'RESTAURANT_PAUSED');
+report({zone: zoneText()});
+reportPrinter();
+watchConnection(document.getElementById('banner'), connection => report({connection}));
+watchUnsent(unsent => report({unsent}), order => openOrder(order, settings().minutes));
+// The board reports a pause itself, and a kitchen has no time for warnings.
+watchProblems(({severity, code}) => severity === 'SERIOUS' && code !== 'RESTAURANT_PAUSED', problem => report({problem}));
 start(main, {
   '': startView,
   account: startView,

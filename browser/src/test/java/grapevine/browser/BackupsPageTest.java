@@ -92,10 +92,10 @@ class BackupsPageTest {
   private void seeTheProblem() {
     Workers.logIn(browser, home + "/office", "Boss");
     browser.visit(home + "/kitchen");
-    browser.awaitText("#problem-strip", "have no backup");
+    Workers.awaitStatus(browser, "#problem", "have no backup");
     browser.visit(home + "/office");
     browser.awaitText("#main", "Next: set up backups");
-    browser.click("#problem-strip a");
+    browser.click("#all-statuses", "#problem a");
     browser.awaitText("#problems", "Choose a destination");
     Workers.look(browser, "problems");
     browser.picture("problems");

@@ -73,7 +73,7 @@ class BusyBoardTest {
         "Object.defineProperty(navigator, 'wakeLock', {value: {request: async () => ({released: false, release() {}})}})");
     Workers.logIn(browser, shop.home + "/kitchen", "Mei");
     browser.click("#restaurants a");
-    browser.click("#alarm .answers .quiet");
+    browser.click("#no-ring");
     browser.awaitText("#live", "Live");
   }
 
@@ -130,23 +130,22 @@ class BusyBoardTest {
 
   @Test
   void a_card_that_needs_more_room_waits_until_nobody_is_tapping() {
-    List<String> orders = Stream.generate(() -> sell(line(1, 74))).limit(4).toList();
+    List<String> orders = Stream.generate(() -> sell(line(1, 74))).limit(5).toList();
     String first = Workers.card(orders.get(0));
-    String below = Workers.card(orders.get(3));
+    String below = Workers.card(orders.get(4));
     Rectangle before = browser.find(below).getRect();
     browser.run(
         "window.realNow = performance.now; const at = performance.now(); performance.now = () => at");
     browser.click(".cooking h2");
 
-    shop.send(
-        "POST", "/v1/orders/" + orders.get(0) + "/amend", "{'lines':[%s]}".formatted(line(1, 4)));
+    List<String> more = Stream.of(4, 13, 56, 76).map(number -> line(1, number)).toList();
+    shop.send("POST", "/v1/orders/" + orders.get(0) + "/amend", "{'lines':%s}".formatted(more));
     browser.awaitText(first + ".cut", "Added: 1 × 春卷 #4");
     assertThat(browser.find(below).getRect()).isEqualTo(before);
 
     browser.run("performance.now = realNow");
     browser.find(first + ":not(.cut)");
-    assertThat(browser.find(below).getRect().y).isGreaterThan(before.y);
-    assertThat(browser.find(below).getRect().x).isEqualTo(before.x);
+    assertThat(browser.run(CounterEveningTest.WHOLE_CARDS)).isEqualTo(5L);
   }
 
   @Test

@@ -125,7 +125,7 @@ class CounterEveningTest {
   }
 
   @Test
-  void a_rush_shows_six_whole_cards_and_no_card_moves_under_a_finger() {
+  void a_rush_shows_eight_whole_cards_and_no_card_moves_under_a_finger() {
     List<String> orders =
         IntStream.range(0, 12)
             .mapToObj(
@@ -141,7 +141,7 @@ class CounterEveningTest {
     browser.awaitText("#to-cook", "12 × Margherita 12 × Tiramisu 4 × Frites");
     browser.awaitText("#to-new", "10");
     look("rush");
-    assertThat(browser.run(WHOLE_CARDS)).isEqualTo(6L);
+    assertThat(browser.run(WHOLE_CARDS)).isEqualTo(8L);
     browser.click("h1");
     browser.picture("counter-totals");
 
@@ -195,7 +195,7 @@ class CounterEveningTest {
     look("cancelled");
 
     assertThat(places(orders.subList(0, 6))).isEqualTo(before);
-    assertThat(browser.run(WHOLE_CARDS)).isEqualTo(6L);
+    assertThat(browser.run(WHOLE_CARDS)).isEqualTo(8L);
     assertThat(browser.find(news).getRect().y).isLessThan(Browser.TABLET.height - 100);
   }
 

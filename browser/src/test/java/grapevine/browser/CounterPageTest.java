@@ -25,14 +25,6 @@ class CounterPageTest {
                   + "Duck Dishes,Chow Mein,Fried Rice,House Specials,European,Sides,Desserts,Drinks")
               .split(","));
 
-  /** How many of these elements are wholly in view, with nothing on top. */
-  private static final String SEEN =
-      """
-      return [...document.querySelectorAll(arguments[0])].filter(it => {
-        const {left, right, top, bottom} = it.getBoundingClientRect();
-        return [top + 2, bottom - 2].every(y => it.contains(document.elementFromPoint((left + right) / 2, y)));
-      }).length""";
-
   @TempDir static Path folder;
 
   @RegisterExtension
@@ -78,17 +70,19 @@ class CounterPageTest {
   void openTheCounter() {
     Workers.logIn(browser, cluster.frontEnd(1) + "/kitchen", "Mei");
     browser.visit(cluster.frontEnd(1) + "/kitchen#/new/" + Customer.RESTAURANT);
-    browser.click("#alarm .answers .quiet");
+    browser.click("#no-ring");
   }
 
   @Test
-  void all_categories_and_seven_dishes_fit_and_the_change_goes_with_the_next_call() {
+  void all_categories_fit_and_allergens_take_a_tap_and_the_change_goes_with_the_next_call() {
     "abcdefg".chars().forEach(letter -> browser.click("[data-dish=dish-%ca]".formatted(letter)));
-    browser.awaitText(".basket .line:last-child", "soya");
+    browser.awaitText(".basket .line:last-child", "Dish Ga");
     browser.run("scrollTo(0, 0)");
     browser.picture("counter-full");
-    assertThat(browser.run(SEEN, ".dish-grid .chip")).isEqualTo(16L);
-    assertThat(browser.run(SEEN, ".basket .line")).isEqualTo(7L);
+    assertThat(Takeaway.inView(browser, ".categories button")).isEqualTo(16L);
+    assertThat(browser.text(".basket")).doesNotContain("soya");
+    browser.click("#show-allergens");
+    browser.awaitText(".basket .line:last-child", "soya");
     Workers.look(browser, "counter");
 
     browser.click("#pay-cash", "[data-given='7000']");
@@ -123,7 +117,7 @@ class CounterPageTest {
   @Test
   void a_number_and_enter_add_that_dish_and_no_other() {
     browser.type("#find-dish", "18");
-    browser.awaitText(".dish-tile", "Dish Ca £9.50 #18");
+    browser.awaitText(".dish-tile", "Dish Ca 咖喱鸡 #18 £9.50");
     browser.picture("counter-number");
     browser.press(Keys.ENTER, "4", Keys.ENTER, "１８.", Keys.ENTER, "18A", Keys.ENTER);
     browser.awaitText("#to-pay", "38.00");
@@ -150,6 +144,39 @@ class CounterPageTest {
   }
 
   @Test
+  void the_keypad_takes_numbers_and_quantities_without_raising_the_tablets_keyboard() {
+    "3×19⌫8↵".chars().forEach(key -> browser.click("[data-key='%c']".formatted(key)));
+    browser.awaitText("#to-pay", "28.50");
+    browser.click("[data-key='9']", "[data-key='↵']");
+    browser.awaitText("#find-dish-wrong", "No dish has the number 9.");
+    browser.click("[data-key='2']", "[data-key='×']", "[data-dish=dish-ba]");
+    browser.awaitText("#to-pay", "47.50");
+    assertThat(browser.focused().getTagName()).isNotEqualTo("input");
+
+    browser.type("#find-dish", "2x14", Keys.ENTER);
+    browser.press("2 * no. 4", Keys.ENTER);
+    browser.awaitText("#to-pay", "85.50");
+  }
+
+  @Test
+  void customers_see_the_numbers_and_find_a_dish_by_its_own() {
+    browser.visit(
+        Customer.send(
+                "GET",
+                cluster.frontEnd(1) + "/v1/restaurants/" + Customer.RESTAURANT + "/shop",
+                "",
+                owner)
+            .path("url")
+            .asText());
+    browser.awaitText(".shop[data-live] [data-dish=dish-aa] h3", "14. Dish Aa");
+
+    browser.type("#dish-search", "No. 18");
+
+    browser.awaitTrue(
+        "[...document.querySelectorAll('.dish:not([hidden])')].map(it => it.dataset.dish).join() === 'dish-ca,dish-cb'");
+  }
+
+  @Test
   void a_sale_without_a_connection_has_the_kitchens_names_and_later_gets_a_dish_by_its_number() {
     browser.type("#find-dish", "咖喱");
     browser.awaitText(".dish-tile", "Dish Ca");
@@ -162,7 +189,7 @@ class CounterPageTest {
         .isEqualTo("咖喱鸡");
 
     browser.offline(false);
-    browser.awaitGone("#unsent");
+    Workers.awaitNoStatus(browser, "#unsent");
     browser.click(
         "#tabs a[href^='#/inbox/']",
         Workers.press(order, "open"),

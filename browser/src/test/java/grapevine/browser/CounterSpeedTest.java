@@ -84,7 +84,7 @@ class CounterSpeedTest {
     browser.beforePages(WATCH);
     browser.visit(home + "/kitchen#/new/" + Customer.RESTAURANT);
     browser.driver().navigate().refresh();
-    browser.click("#alarm .answers .quiet");
+    browser.click("#no-ring");
     browser.driver().manage().timeouts().scriptTimeout(Duration.ofMinutes(5));
     browser.awaitKept("/kitchen");
     browser.driver().executeCdpCommand("Emulation.setCPUThrottlingRate", Map.of("rate", 4));

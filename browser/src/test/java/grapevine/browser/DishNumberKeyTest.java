@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 @NullMarked
 class DishNumberKeyTest {
   private static final Path CODE =
-      Path.of("../frontend/src/main/resources/web/orders/staff-dishes.js");
+      Path.of("../frontend/src/main/resources/web/shared/dish-numbers.js");
 
   private static final List<String> BEFORE =
       List.of(
@@ -65,14 +65,11 @@ class DishNumberKeyTest {
     assertThat(keysOf(numbers)).as("of what the menu has").containsExactlyElementsOf(keys);
   }
 
-  /** Runs only the function's own lines, because the rest of its module needs a page. */
   private List<String> keysOf(List<String> texts) throws Exception {
-    String code = Files.readString(CODE);
-    int end = code.indexOf(";\n", code.indexOf("const numberKey"));
     Files.writeString(
-        folder.resolve("keys.js"),
+        folder.resolve("keys.mjs"),
         "%s; console.log(%s.map(numberKey).join('\\n'));"
-            .formatted(code.substring(code.indexOf("const AROUND_NUMBER"), end), Json.text(texts)));
-    return new NodeProgram(folder, "keys.js").run("");
+            .formatted(Files.readString(CODE), Json.text(texts)));
+    return new NodeProgram(folder, "keys.mjs").run("");
   }
 }

@@ -100,7 +100,7 @@ class FirstDayTest {
     owner.click("#refresh-people");
     owner.awaitText("#people", "Sam");
     owner.run("scrollTo(0, 0)");
-    owner.awaitText("#sound", "Sound is on");
+    Workers.awaitStatus(owner, "#sound", "Sound is on");
     owner.picture("owners-staff");
     Workers.open(owner, "Orders");
     owner.awaitText("#live", "Live");

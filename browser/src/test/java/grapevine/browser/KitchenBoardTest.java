@@ -179,6 +179,7 @@ class KitchenBoardTest {
   @Test
   void orders_are_accepted_by_themselves_up_to_a_limit_but_not_with_an_allergy() {
     openBoard(Browser.DESK);
+    browser.click("#board-settings");
     browser.type("#most", "1");
     browser.click("#auto");
     String allergic = Workers.order(home, customer, "Coeliac!");

@@ -251,11 +251,14 @@ class KitchenCardsTest {
     // Another screen marks a dish as sold out while this page is open.
     String lager = "/menu/items/" + idOf("Lager").asText() + "/availability";
     shop.at("PUT", lager, "{'inStock':false}");
-    addForCaller("Pepperoni", "12 inch", "Extra cheese");
+    browser.click(forCaller("Pepperoni"), "#all-options");
+    choose("Pepperoni", "12 inch", "Extra cheese");
     browser.awaitText(forCaller("Lager"), "Sold out");
     shop.at("PUT", lager, "{'inStock':true}");
-    addForCaller("Lamb Doner", "Chilli");
-    addForCaller("Match Night", "Chips", "Garlic Bread");
+    browser.click(forCaller("Lamb Doner"), "//dialog//button[contains(., 'Chilli')]");
+    browser.awaitText("#added", "Lamb Doner");
+    browser.click(forCaller("Match Night"));
+    choose("Match Night", "Chips", "Garlic Bread");
     browser.type("#caller-name", "Tom");
     browser.type("#caller-voucher", "ring10", Keys.TAB);
     // The pizza has its price for collection: 9.50 + 1.00 + 7.50 + 8.00, less a tenth.
@@ -288,8 +291,7 @@ class KitchenCardsTest {
     return "[data-dish=" + idOf(dish) + "]";
   }
 
-  private void addForCaller(String dish, String... choices) {
-    browser.click(forCaller(dish));
+  private void choose(String dish, String... choices) {
     for (String choice : choices) {
       browser.click("//dialog//label[contains(., '%s')]".formatted(choice));
     }

@@ -135,7 +135,7 @@ class KitchenDayTest {
     String items = home + "/v1/restaurants/" + Customer.RESTAURANT + "/menu/items";
     String id = Customer.post(items, soup, owner).path("id").asText();
     view("telephone");
-    browser.click("[data-dish='" + id + "']");
+    browser.click("[data-dish='" + id + "']", "#show-allergens");
     browser.awaitText(".basket", "Allergens not stated");
   }
 

@@ -92,7 +92,7 @@ class KitchenLanguageTest {
     Workers.move(home, cancelled, "cancel", customer);
     browser.find("[data-lost='" + cancelled + "']");
     check("new");
-    browser.click("#ring");
+    browser.click("h1", "#ring");
     // With those of the earlier runs, the notices would cover the ready order's buttons.
     browser.run("document.querySelectorAll('[data-lost] button').forEach(each => each.click())");
 

@@ -67,7 +67,7 @@ class KitchenReadyTest {
     browser.beforePages(STRICT_SOUND);
     openBoard(home);
     browser.click("#ring");
-    browser.awaitText("#sound", "Sound is on");
+    Workers.awaitStatus(browser, "#sound", "Sound is on");
     browser.driver().navigate().refresh();
     browser.awaitText("#silent", "Order alerts are not working");
     browser.picture("kitchen-silent");
@@ -78,14 +78,14 @@ class KitchenReadyTest {
       browser.run("window.sound." + harm);
       tapUntilItRings();
     }
-    browser.click("#sound-switch");
-    browser.awaitText("#sound", "Sound is off");
+    browser.click("#all-statuses", "#sound-switch");
+    Workers.awaitStatus(browser, "#sound", "Sound is off");
     assertThat(browser.complaints()).isEmpty();
   }
 
   private void tapUntilItRings() {
     browser.awaitText("#silent", "Order alerts are not working");
-    browser.awaitText("#sound", "Alerts are not working");
+    Workers.awaitStatus(browser, "#sound", "Alerts are not working");
     var at = browser.find("h1").getRect();
     Map<String, Object> finger = Map.of("x", at.x + 5, "y", at.y + 5);
     browser
@@ -97,7 +97,7 @@ class KitchenReadyTest {
         .driver()
         .executeCdpCommand(
             "Input.dispatchTouchEvent", Map.of("type", "touchEnd", "touchPoints", List.of()));
-    browser.awaitText("#sound", "Sound is on");
+    Workers.awaitStatus(browser, "#sound", "Sound is on");
     assertThat(browser.isShown("#silent")).isFalse();
   }
 
@@ -111,10 +111,10 @@ class KitchenReadyTest {
     browser.run(hideAndShow);
     browser.awaitTrue("locks.length === 2");
     browser.run("window.refuses = true; " + hideAndShow);
-    browser.awaitText("#sleeps", "The screen may go to sleep");
+    Workers.awaitStatus(browser, "#sleeps", "The screen may go to sleep");
     browser.run("window.refuses = false");
     browser.click("h1");
-    browser.awaitGone("#sleeps");
+    Workers.awaitNoStatus(browser, "#sleeps");
     assertThat(browser.run("return locks.filter(lock => !lock.released).length")).isEqualTo(1L);
   }
 
@@ -122,9 +122,10 @@ class KitchenReadyTest {
   void without_a_wake_lock_it_says_what_to_do() {
     browser.beforePages("delete Navigator.prototype.wakeLock;");
     openBoard(home);
-    browser.awaitText("#sleeps", "This browser cannot keep the screen on. Set this device");
+    Workers.awaitStatus(
+        browser, "#sleeps", "This browser cannot keep the screen on. Set this device");
     openBoard(home.replace("127.0.0.1", Browser.PLAIN_HOST));
-    browser.awaitText("#sleeps", "Without https, this page cannot keep the screen on");
+    Workers.awaitStatus(browser, "#sleeps", "Without https, this page cannot keep the screen on");
     Workers.look(browser, "a page on plain http");
     browser.picture("kitchen-sleeps");
   }
@@ -141,8 +142,8 @@ class KitchenReadyTest {
     Workers.open(browser, "Menu");
     browser.run("sessionStorage.cut = 'yes'");
     browser.driver().navigate().refresh();
-    browser.awaitText("#silent", "Order alerts are not working: this page is not receiving orders");
+    browser.awaitText("#offline", "This page is not receiving orders");
     browser.run("delete sessionStorage.cut; dispatchEvent(new Event('online'))");
-    browser.awaitGone("#silent");
+    browser.awaitGone("#offline");
   }
 }

@@ -78,14 +78,13 @@ class KitchenSidesTest {
     browser.awaitKept("/kitchen");
     cluster.closeFrontEnd(1);
     cluster.close("rm1");
-    browser.awaitText("#live", "A server is out of reach", SEEN_MAX);
-    browser.awaitText("#silent", "New orders may be missing");
+    browser.awaitText("#partial", "New orders may be missing", SEEN_MAX);
     browser.picture("server-out-of-reach");
     // The two minutes begin again whenever the page changes its front end, so the clock keeps
     // jumping.
     browser.run(
         "const now = Date.now; let jumps = 0; Date.now = () => now() + jumps * 121_000; setInterval(() => jumps++, 2_000);");
-    browser.awaitGone("#silent");
+    Workers.awaitStatus(browser, "#partial.fine", "A server is out of reach");
 
     String order = Workers.order(second, customer);
     browser.driver().navigate().refresh();
@@ -100,7 +99,7 @@ class KitchenSidesTest {
     String stranded = Workers.order(first, customer);
     browser.find(Workers.card(stranded));
     cluster.closeFrontEnd(1);
-    browser.awaitText("#live", "A server is out of reach", SEEN_MAX);
+    Workers.awaitStatus(browser, "#partial", "cannot reach one of the servers");
     String order = Workers.order(second, customer);
     browser.click(Workers.press(order, "accept"));
     awaitAccepted(second, order);

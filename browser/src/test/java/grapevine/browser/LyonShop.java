@@ -66,7 +66,7 @@ final class LyonShop extends OpenShop {
     Workers.logIn(browser, home + "/kitchen", "Karim");
     browser.run("localStorage.setItem('grapevine.seen', JSON.stringify(arguments[0]))", seen);
     browser.click("#restaurants a");
-    browser.click("#alarm .answers .quiet");
+    browser.click("#no-ring");
     browser.awaitText("#live", language.equals("fr") ? "En direct" : "Live");
   }
 

@@ -59,8 +59,7 @@ class MoneyPageTest {
     browser.clearStorage();
     browser.driver().manage().deleteAllCookies();
     Workers.logIn(browser, home + "/kitchen", "Vine");
-    browser.click("#restaurants a");
-    browser.click("#money-cases a");
+    browser.click("#restaurants a", "#all-statuses", "#money-cases a");
     browser.awaitText("#cases", "A refund of £3.00 has failed.");
     assertThat(browser.count("#cases [data-kind]")).isOne();
     Workers.look(browser, "cases");

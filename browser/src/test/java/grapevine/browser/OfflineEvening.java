@@ -98,7 +98,7 @@ final class OfflineEvening implements AutoCloseable {
       case RELOAD -> {
         Workers.open(browser, "Orders");
         browser.driver().navigate().refresh();
-        browser.awaitText("#offline", "Last update of online orders");
+        Workers.awaitStatus(browser, "#offline", "Last update of online orders");
         browser.picture("offline-reloaded");
       }
       case KILLED_BROWSER -> {
@@ -204,12 +204,12 @@ final class OfflineEvening implements AutoCloseable {
     broadband.set(State.UP);
     Workers.open(browser, "Orders");
     browser.awaitText("#live", "Live", Duration.ofSeconds(40));
-    browser.awaitGone(".unsent-count");
+    Workers.awaitNoStatus(browser, "#unsent");
   }
 
   private void compareBooks() {
     await().untilAsserted(() -> assertThat(arrived()).isEqualTo(orders));
-    assertThat(browser.isShown("#refused-taps .notice")).isFalse();
+    assertThat(browser.count("#refused")).isZero();
     JsonNode ledger = shop.at("GET", "/takings", "").path("ledger");
     assertThat(ledger.path("cashInTillPence").asLong()).as("the till").isEqualTo(taken.get("CASH"));
     assertThat(ledger.at("/totals/grossPence").asLong())

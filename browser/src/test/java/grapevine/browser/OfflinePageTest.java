@@ -93,15 +93,15 @@ class OfflinePageTest {
     browser.offline(true);
     browser.click(Workers.press(refused, "prepare"), Workers.press(other, "prepare"));
     shop.command(refused, "cancel", "{'reason':'Gone'}");
-    browser.awaitText("#live", "2 orders not sent yet");
-    assertThat(browser.text("#live")).doesNotContain("Live");
+    browser.awaitText("#offline", "2 orders not sent yet");
+    assertThat(browser.isShown("#live")).isFalse();
     browser.awaitText(Workers.card(other), "Not sent yet");
     look("board");
 
     browser.offline(false);
 
     awaitStatus(other, "PREPARING");
-    browser.awaitGone(".unsent-count, .unsent");
+    browser.awaitGone("#unsent, .unsent");
   }
 
   @Test
@@ -151,7 +151,7 @@ class OfflinePageTest {
     browser.click("//button[.='Log out']");
     browser.awaitText("dialog", "1 order with a sale or a step that is not sent yet");
     browser.click("//dialog//button[.='Log out']");
-    browser.awaitText("#unsent", "Log in to send them.");
+    Workers.awaitStatus(browser, "", "Log in to send them.");
     await().pollInSameThread().untilAsserted(() -> assertThat(stored()).doesNotContain("Elodie"));
     browser.offline(false);
     Workers.logIn(browser, browser.url(), "Noor");
@@ -170,7 +170,7 @@ class OfflinePageTest {
     Workers.open(browser, "Orders");
     browser.click(Workers.press(order, "prepare"));
     awaitStatus(order, "PREPARING");
-    browser.awaitText("#live", "1 order not sent yet");
+    browser.awaitText("#status", "1 order not sent yet");
 
     Workers.open(browser, "Money");
     browser.click("#cash-up-panel [type=submit]");
@@ -249,7 +249,7 @@ class OfflinePageTest {
     String sale = sell();
     browser.run(
         """
-        return $modules.load('offline/queue.js').then(async ({database, keyOfLane, laneOf}) => {
+        return Promise.all(['queue', 'tablet-log'].map(file => $modules.load(`offline/${file}.js`))).then(async ([{database, laneOf}, {keyOfLane}]) => {
           const lane = laneOf(arguments[0]);
           const others = Array.from({length: 1999}, (_, id) => ({...lane, id: String(id), restaurantId: 'another', taps: [{...lane.taps[0], by: 'another'}]}));
           await database.change(others.map(({id}) => keyOfLane(id)), () => others);
@@ -298,7 +298,7 @@ class OfflinePageTest {
     browser.type("input[name=password]", Workers.PASSWORD);
     browser.click("form.login button.main");
     browser.awaitText(".who", "Stranger");
-    browser.click("#unsent .unsent-count");
+    browser.click("#status button#unsent, #unsent button");
 
     browser.find("[data-unsent]");
     assertThat(browser.count("[data-unsent] [data-do=open]")).isZero();

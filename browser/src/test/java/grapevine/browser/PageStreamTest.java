@@ -96,11 +96,11 @@ class PageStreamTest {
   void a_board_that_is_cut_says_so() {
     openBoard("");
     browser.awaitText("#live", "Live");
-    assertThat(browser.isShown("#more")).isFalse();
+    assertThat(browser.count("#more")).isZero();
     browser.run(
         "tap.pass(`event: more\\ndata: {\"watch\":\"orders:${arguments[0]}\",\"more\":true}\\n\\n`)",
         Customer.RESTAURANT);
-    browser.awaitText("#more", "more open orders");
+    Workers.awaitStatus(browser, "#more", "more open orders");
   }
 
   @Test
@@ -108,7 +108,7 @@ class PageStreamTest {
     openBoard(
         KEEP_TIMERS
             + "tap.refuse = () => tap.problem(503, {code: 'OVERLOADED', retryable: true}, {'Retry-After': '600'});");
-    browser.awaitText("#live", "Reconnecting");
+    browser.awaitText("#offline", "not receiving orders");
     browser.awaitTrue("timers.some(each => each.millis > 600000 && each.millis < 620000)");
     assertThat(
             browser.run("return tap.asked.filter(({url}) => url.startsWith(origin + '/')).length"))
@@ -123,7 +123,7 @@ class PageStreamTest {
     openBoard(
         "tap.refuse = url => url.startsWith(location.origin) ? tap.problem(404, {code: 'NOT_FOUND'}) : null;");
     browser.awaitText("#live", "Live");
-    browser.find("#banner[data-front-end='" + cluster.frontEnd(2) + "']");
+    browser.await("#banner[data-front-end='" + cluster.frontEnd(2) + "']");
   }
 
   private void openBoard(String script) {

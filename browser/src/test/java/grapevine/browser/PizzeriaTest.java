@@ -100,7 +100,7 @@ class PizzeriaTest {
     browser.click("dialog .main");
     String order = browser.find("#placed").getDomAttribute("data-order");
     assertThat(browser.text(".choosing"))
-        .matches("(?s)Often sold\\sMarinara.*Bianca.*Water\\s£2.00\\sPizza.*");
+        .matches("(?s)★ Often sold\\sMarinara.*Bianca.*Water\\s£2.00\\sPizza.*");
 
     open("inbox");
     browser.awaitText(

@@ -183,8 +183,8 @@ class PrintingTest {
     browser.awaitText(WARNING, "cover is open");
     printer.answersToLose.set(3);
     printer.state = State.READY;
-    browser.awaitText(WARNING, "has not confirmed these tickets");
-    browser.click("#print-again");
+    Workers.awaitStatus(browser, "#printer-doubt", "has not confirmed these tickets");
+    browser.click("#all-statuses", "#print-again");
     List<Paper> cancellations =
         List.of(
             next("ticket-cancelled"),
@@ -232,7 +232,7 @@ class PrintingTest {
       broadband.set(Broadband.State.UP);
       assertThat(says(next("ticket-allergy"), "Allergy", "banner")).isTrue();
       Workers.open(browser, "Orders", "Live orders");
-      browser.awaitGone(".unsent-count, .unsent");
+      Workers.awaitNoStatus(browser, "#unsent");
       String number = shop.seen(accept("", line(shop.dish("Reine"), 1))).path("number").asText();
       assertThat(says(next("ticket-after"), number, "title"))
           .as("no ticket came in between")

@@ -30,7 +30,7 @@ class WorkThroughFailuresTest {
       browser.awaitText("#live", "Live");
       browser.awaitTrue(Customer.KNOWS_TWO_FRONT_ENDS);
       cluster.closeFrontEnd(1);
-      browser.awaitText("#banner", "has switched to a different one", SEEN_MAX);
+      Workers.awaitStatus(browser, "#connection", "has switched to a different one");
       String order = Workers.order(second, customer);
       browser.awaitText("#calling", "New order", SEEN_MAX);
       browser.click(Workers.press(order, "accept"));

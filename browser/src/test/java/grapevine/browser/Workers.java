@@ -269,6 +269,17 @@ final class Workers {
             () -> Customer.send("GET", frontEnd + "/v1/cluster", "").path("frontEnds").size() == 2);
   }
 
+  /** Waits until the kitchen's status line has this status, whether first or in its list. */
+  static void awaitStatus(Browser browser, String css, String text) {
+    browser.awaitTrue(
+        "document.querySelector('#status %s')?.textContent.includes(%s)"
+            .formatted(css, Json.text(text)));
+  }
+
+  static void awaitNoStatus(Browser browser, String css) {
+    browser.awaitTrue("!document.querySelector('#status %s')".formatted(css));
+  }
+
   /** The id of the order that the counter has just taken. */
   static String placed(Browser browser) {
     return String.valueOf(browser.find("#placed").getDomAttribute("data-order"));

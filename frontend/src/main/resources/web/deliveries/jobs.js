@@ -21,7 +21,7 @@ import {follow} from '../shared/stream-lists.js';
 import {areaChoice, chosenArea, inWords, moreIn, nothingIn, watchOf} from './area.js';
 
 export async function jobsView({leaving, again}) {
-  const live = liveLine(leaving, unsentCount(undefined, leaving));
+  const live = liveLine(leaving, unsentCount(leaving));
   const said = h('div', {id: 'said', 'aria-live': 'assertive'});
   const refused = h('div');
   const watch = (name, view) => leaving.addEventListener('abort', follow(name, view), {once: true});

@@ -20,7 +20,7 @@ export const lineFor = (dish, more) => dish.options.length ? dishDialog(dish, mo
 /**
  * @param more phone, photo and isSoldOut; service: whose prices are shown; isCollectable; rules: when the dish can be had; menu: has
  *   the parts of a meal deal; against(dish, option, choice): why the customer's filters rule a choice out; before: the choices of a
- *   line that is being changed; hasTiles: for the counter, where choices stand side by side
+ *   line that is being changed; quantity: at first; hasTiles: for the counter, where choices stand side by side
  */
 export async function dishDialog(dish, more = {}) {
   const {phone, photo, isSoldOut = false, service = 'DELIVERY', rules = rulesText(dish, [dish.rules?.availability])} = more;
@@ -29,7 +29,7 @@ export async function dishDialog(dish, more = {}) {
   const collected = more.isCollectable ? priceText(dish, 'COLLECTION') : price;
   let line = null;
   const wrong = h('div', {'aria-live': 'assertive'});
-  const quantity = h('input', {id: `${id}-quantity`, type: 'number', min: 1, max: 99, value: '1', inputmode: 'numeric', required: true, 'aria-label': t('Quantity')});
+  const quantity = h('input', {id: `${id}-quantity`, type: 'number', min: 1, max: 99, value: String(more.quantity ?? 1), inputmode: 'numeric', required: true, 'aria-label': t('Quantity')});
   const total = h('strong');
   const update = () => {
     groups.update();

@@ -64,12 +64,17 @@ export const timesAllowed = (option, choice) => mayRepeat(option, choice) ? Math
 export const firstChoices = ({choices, min, max}) =>
   choices.length === 1 && min > 0 ? Array(min).fill(choices[0]) : choices.filter(choice => choice.rules?.preselected).slice(0, max);
 
-/** The choices of the dish as it usually comes; null if somebody has to choose. */
-export function plainChoices(dish) {
-  const variant = variantIn(dish, dish.options.flatMap(firstChoices));
+/**
+ * The choices of the dish as it usually comes; null if somebody has to choose.
+ *
+ * @param {object} [answer] a choice that somebody has made
+ */
+export function plainChoices(dish, answer = undefined) {
+  const chosenIn = option => option.choices.includes(answer) ? [answer] : firstChoices(option);
+  const variant = variantIn(dish, dish.options.flatMap(chosenIn));
   const options = dish.options.map(option => optionFor(dish, option, variant));
-  const choices = options.flatMap(firstChoices);
-  return options.every(option => firstChoices(option).length >= option.min) && !choices.some(choice => choice.soldOut || choice.dish || choice.rules?.halfOf) ? choices : null;
+  const choices = options.flatMap(chosenIn);
+  return options.every(option => chosenIn(option).length >= option.min) && !choices.some(choice => choice.soldOut || choice.dish || choice.rules?.halfOf) ? choices : null;
 }
 
 /** The variant among these choices; undefined if there is none. */

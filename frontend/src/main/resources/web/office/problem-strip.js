@@ -23,18 +23,27 @@ export const problemsChanged = () => window.dispatchEvent(new Event(CHANGED));
 export function startProblemStrip(banner, isShown) {
   const strip = h('div', {id: 'problem-strip', role: 'status'});
   banner.after(strip);
+  let shown = '';
+  watchProblems(isShown, worst => {
+    strip.className = worst ? `banner ${worst.isSerious ? 'bad' : 'warn'}` : '';
+    if (shown !== `${worst?.text}${worst?.link}`) {
+      shown = `${worst?.text}${worst?.link}`;
+      fill(strip, worst && h('p', {}, `${worst.text} `, h('a', {href: '/office#/problems'}, worst.link)));
+    }
+  });
+}
+
+/**
+ * @param {(problem: Api<'ShopProblem'>) => boolean} isShown
+ * @param {(worst?: {text: string, link: string, isSerious: boolean}) => void} tell link is the text of a link to all problems
+ */
+export function watchProblems(isShown, tell) {
   /** @type {Api<'ShopProblem'>[]} */
   let known = [];
-  let shown = '';
   const show = () => {
     const [worst, ...others] = account()?.role === 'OPERATOR' ? known.filter(isShown) : [];
-    const text = worst ? `${worst.message.replace(AFTER_FIRST_SENTENCE, '$1.')} ` : '';
-    const link = others.length === 0 ? t('See what to do') : t('See the {{number}} problems', {number: others.length + 1});
-    strip.className = worst ? `banner ${worst.severity === 'SERIOUS' ? 'bad' : 'warn'}` : '';
-    if (shown !== text + link) {
-      shown = text + link;
-      fill(strip, worst && h('p', {}, text, h('a', {href: '/office#/problems', target: location.pathname === '/office' ? null : '_blank'}, link)));
-    }
+    tell(worst && {text: worst.message.replace(AFTER_FIRST_SENTENCE, '$1.'), isSerious: worst.severity === 'SERIOUS',
+      link: others.length === 0 ? t('See what to do') : t('See the {{number}} problems', {number: others.length + 1})});
   };
   // The banner says so if the shop does not answer, and the strip keeps what it last heard.
   const look = async () => {

@@ -10,6 +10,7 @@
  * @property {string} [by] the account
  * @property {number} at
  * @property {number} heldUntil it can be undone until then
+ * @property {boolean} [isContinuation] whether one touch made it and the tap before it. They are then undone together
  * @property {import('../payments/hand-over.js').Seen} [seen] only for a hand-over
  * @property {boolean} [isAnswered] whether somebody has chosen to send a hand-over as it was
  * @property {number} [changePence] only for the receipt of a sale
@@ -55,7 +56,7 @@ export const released = (lane, now) => ({...lane, taps: lane.taps.map(tap => isH
  */
 export function withTap(lane, tap) {
   const isRepeated = lane.taps.some(each => each.key === tap.key) || (tap.command !== 'hand-over' && waitingIn(lane).some(each => each.command === tap.command));
-  return isRepeated ? lane : {...lane, taps: [...released(lane, tap.at).taps, tap]};
+  return isRepeated ? lane : {...lane, taps: [...(tap.isContinuation ? lane : released(lane, tap.at)).taps, tap]};
 }
 
 /** @type {(lane: Lane, now: number) => Lane | undefined} */

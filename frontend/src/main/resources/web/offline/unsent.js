@@ -54,13 +54,28 @@ export async function mayLogOut() {
 }
 
 /**
+ * Tells the listener what waits, who has to log in to send it, and what was refused.
+ *
+ * @param {(unsent: {text: string, logIn: string, list?: () => unknown, refused: string[], showRefused: () => unknown}) => void} tell
+ * @param {Open} [open]
+ */
+export function watchUnsent(tell, open) {
+  const draw = () => tell({text: unsentText(), list: account() ? () => list(open) : undefined, refused: refusedTaps().map(titleOf), showRefused,
+    logIn: lanes().some(needsManager) ? t('The owner or a manager has to log in to send them.') : account() ? '' : t('Log in to send them.')});
+  onUnsent(draw);
+  onSession(draw);
+  onRights(draw);
+  // The rights of a new login are known when its first view is.
+  window.addEventListener('hashchange', draw);
+}
+
+/**
  * A button that counts the unsent orders, and lists them. It is hidden while there are none.
  *
- * @param {Open} [open]
  * @param {AbortSignal} [signal]
  */
-export function unsentCount(open, signal) {
-  const element = button('', () => list(open), {class: 'unsent-count'});
+export function unsentCount(signal) {
+  const element = button('', () => list(), {class: 'unsent-count'});
   onUnsent(() => {
     setText(element, unsentText());
     element.hidden = !unsentText();
@@ -68,32 +83,23 @@ export function unsentCount(open, signal) {
   return element;
 }
 
-/**
- * @param {Open} [open]
- * @param {HTMLElement} [beside] shares the line with the count
- */
-export function unsentStrip(open, beside) {
-  const count = unsentCount(open);
-  const logIn = h('span');
-  const line = h('p', {id: 'unsent'}, count, logIn);
+/** For the drivers' page, which has no status line. */
+export function unsentStrip() {
+  const count = unsentCount();
+  const hint = h('span');
+  const line = h('p', {id: 'unsent'}, count, hint);
   const refusals = h('div', {id: 'refused-taps'});
   let shown = '';
-  const draw = () => {
-    line.hidden = !unsentText();
+  watchUnsent(({text, logIn, refused}) => {
+    line.hidden = !text;
     count.disabled = !account();
-    fill(logIn, ' ', lanes().some(needsManager) ? t('The owner or a manager has to log in to send them.') : !account() && t('Log in to send them.'));
-    const refused = lanes().filter(mayRead).flatMap(lane => lane.taps.filter(tap => tap.refusal).map(tap => ({lane, tap})));
-    if (shown !== refused.map(({tap}) => tap.key).join()) {
-      shown = refused.map(({tap}) => tap.key).join();
-      fill(refusals, refused.map(({lane, tap}) => refusal(lane, tap)));
+    setText(hint, ` ${logIn}`);
+    if (shown !== refused.join()) {
+      shown = refused.join();
+      fill(refusals, refusedTaps().map(each => refusal(each)));
     }
-  };
-  onUnsent(draw);
-  onSession(draw);
-  onRights(draw);
-  // The rights of a new login are known when its first view is.
-  window.addEventListener('hashchange', draw);
-  return h('div', {}, h('div', {class: 'banner warn strip', role: 'status'}, beside, line), refusals);
+  });
+  return h('div', {}, h('div', {class: 'banner warn strip', role: 'status'}, line), refusals);
 }
 
 /** @param {Open} [open] */
@@ -118,15 +124,27 @@ async function list(open) {
   chosen && open?.(chosen);
 }
 
-/** @type {(lane: Lane, tap: Tap) => HTMLElement} */
-function refusal({id, number = '', order}, tap) {
+/** @typedef {{lane: Lane, tap: Tap}} Refused */
+
+/** @type {() => Refused[]} */
+const refusedTaps = () => lanes().filter(mayRead).flatMap(lane => lane.taps.filter(tap => tap.refusal).map(tap => ({lane, tap})));
+
+/** @type {(refused: Refused) => string} */
+const titleOf = ({lane: {number = ''}, tap: {command}}) => command === PLACE ? t('Order {{number}} is not recorded', {number})
+  : command === 'void' ? t('Order {{number}} is not voided', {number}) : t('The payment for order {{number}} is not recorded', {number});
+
+const showRefused = () => choiceOf('refused-list', t('Refused by the server'), (/** @type {(nothing: null) => void} */ choose) => [
+  h('div', {id: 'refused-taps'}, refusedTaps().map(each => refusal(each, () => choose(null)))),
+  h('p', {class: 'actions'}, button(t('Back'), () => choose(null), {class: 'quiet', autofocus: true}))]);
+
+/** @type {(refused: Refused, done?: () => void) => HTMLElement} */
+function refusal({lane, tap}, done) {
+  const {id, order} = lane;
   const {command, body, seen, key} = tap;
-  const again = () => changeLane(id, lane => replaced(lane, key, [{...tap, refusal: undefined}]));
+  const again = () => changeLane(id, stored => replaced(stored, key, [{...tap, refusal: undefined}])).then(done);
   const dismiss = async () => await confirmed(t('Remove this notice?'), t('Nothing else records it, so write it down first.'), t('Remove'), t('Back'), {noFirst: true})
-    && changeLane(id, lane => command === PLACE ? undefined : replaced(lane, key, []));
-  const title = command === PLACE ? t('Order {{number}} is not recorded', {number})
-    : command === 'void' ? t('Order {{number}} is not voided', {number}) : t('The payment for order {{number}} is not recorded', {number});
-  return notice('bad', h('p', {}, h('strong', {}, title), '. ', tap.refusal),
+    && changeLane(id, stored => command === PLACE ? undefined : replaced(stored, key, [])).then(done);
+  return notice('bad', h('p', {}, h('strong', {}, titleOf({lane, tap})), '. ', tap.refusal),
     seen && h('p', {}, t('Taken: {{payments}}.', {payments: paymentsText(takenAt({body, seen}))})),
     command === PLACE && order && h('p', {}, [...order.lines.map(line => `${line.quantity} × ${dishName(line)}`), money(order.totalPence), order.deliverTo?.name, order.deliverTo?.phone].filter(Boolean).join(', ')),
     h('p', {class: 'actions'}, button(t('Try again'), again), button(t('Dismiss'), dismiss, {class: 'quiet', 'data-do': 'dismiss'})));

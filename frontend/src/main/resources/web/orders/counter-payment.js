@@ -3,9 +3,9 @@
 
 import {askPayments, inCash} from '../payments/in-person.js';
 import {amountInput, brief, penceIn, scaled} from '../shared/amounts.js';
-import {answerOf, button, field, h, setText, submitted} from '../shared/dom.js';
+import {answerOf, button, field, fill, h, setText, submitted} from '../shared/dom.js';
 import {money} from '../shared/format.js';
-import {region, t} from '../shared/i18n.js';
+import {labelled, region, t} from '../shared/i18n.js';
 import {TIP_PENCE_MAX} from './checkout-tip.js';
 
 /**
@@ -17,6 +17,26 @@ function likelySums(duePence) {
   const unit = 10 ** Math.max(region.currencyDigits, String(duePence).length - 2);
   const sums = [1, 5, 10, 20, 50, 100].map(note => Math.ceil(duePence / (note * unit)) * note * unit);
   return [...new Set(sums)].filter(pence => pence > duePence);
+}
+
+const QUICK_SUMS = 4;
+
+/**
+ * Buttons for the likeliest sums, which take cash in one tap. Returns an element with show(totalPence).
+ *
+ * @param {number} step to which cash is rounded
+ * @param {(given: {totalPence: number, changePence: number}) => unknown} take also gets the total that the button was made for
+ */
+export function quickCash(step, take) {
+  const element = h('div', {class: 'quick-cash', role: 'group', 'aria-label': t('Cash received')});
+  /** @param {number | undefined} totalPence */
+  const show = totalPence => {
+    const duePence = inCash(totalPence ?? 0, step);
+    fill(element, totalPence !== undefined && [duePence, ...likelySums(duePence)].slice(0, QUICK_SUMS).map(pence =>
+      button(brief(pence), () => take({totalPence, changePence: pence - duePence}),
+        {'data-quick': pence, 'data-icon': pence === duePence && 'money', 'aria-label': labelled(t('Cash'), brief(pence))})));
+  };
+  return Object.assign(element, {show});
 }
 
 /**

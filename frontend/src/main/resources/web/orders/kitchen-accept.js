@@ -10,8 +10,8 @@ import {onOrders} from './kitchen-watch.js';
 const MOST_MAX = 99;
 const BUSY = ['ACCEPTED', 'PREPARING'];
 
-/** {minutes, isAuto, most}, for this browser. */
-export const settings = () => ({minutes: 25, isAuto: false, most: 10, ...read('accept', {})});
+/** {minutes, isAuto, most, isOneTap}, for this browser. */
+export const settings = () => ({minutes: 25, isAuto: false, most: 10, isOneTap: false, ...read('accept', {})});
 
 const change = to => write('accept', {...settings(), ...to});
 
@@ -19,12 +19,16 @@ const change = to => write('accept', {...settings(), ...to});
 export const promised = order => promise(order, settings().minutes);
 
 /**
- * The board's settings for accepting, and the button that accepts several orders.
+ * The board's settings, and the button that accepts several orders.
  *
  * @param tickets () => the tickets of all new orders
+ * @param stepsChanged called when the cards need other buttons
  * @return {element, acceptAll, count()}: count is called when an order comes, goes or is chosen
  */
-export function acceptBar(tickets) {
+export function acceptBar(tickets, stepsChanged) {
+  const summary = h('summary', {id: 'board-settings', 'data-icon': 'settings'});
+  const summarise = () => setText(summary, [t('Ready in {{minutes}} min', settings()), settings().isAuto && t('Auto-accept')].filter(Boolean).join(' · '));
+  summarise();
   const ready = select(t('Ready in'), minuteChoices(), String(settings().minutes),
     value => change({minutes: Number(value)}), {id: 'minutes'});
   const ticked = () => tickets().filter(each => each.isChosen());
@@ -39,8 +43,13 @@ export function acceptBar(tickets) {
       change({isAuto: event.target.checked});
       acceptWaiting();
     }});
+  const oneTap = checkbox(t('We cook from paper: finish an order in one tap'), {id: 'one-tap', checked: settings().isOneTap,
+    onchange: event => {
+      change({isOneTap: event.target.checked});
+      stepsChanged();
+    }});
   return {
-    element: h('div', {class: 'accepting'}, ready, h('span', {class: 'auto'}, auto, most)),
+    element: h('details', {onchange: summarise}, summary, h('div', {class: 'accepting'}, ready, h('span', {class: 'auto'}, auto, most), oneTap)),
     acceptAll: accept,
     count() {
       const all = tickets().length;

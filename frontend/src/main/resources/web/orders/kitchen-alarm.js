@@ -1,10 +1,10 @@
 // The alarm for new and amended orders. It rings until someone touches the page, and again shortly before an order expires.
 
 import {onCommand} from '../shared/api.js';
-import {fill, h} from '../shared/dom.js';
 import {clock} from '../shared/format.js';
 import {t} from '../shared/i18n.js';
 import {address, place} from '../shared/router.js';
+import {report, statusLine} from '../status/status-line.js';
 import {kitchenDish, numbered} from './kitchen-lines.js';
 import {ring, startReadiness} from './kitchen-ready.js';
 import {onOrders} from './kitchen-watch.js';
@@ -12,7 +12,7 @@ import {onOrders} from './kitchen-watch.js';
 const RING_MILLIS = 3_000;
 const SECOND_MILLIS = 1_000;
 export const WARN_MILLIS = 3 * 60_000;
-const LOOKS = ['pointerdown', 'pointermove', 'keydown', 'wheel'];
+const LOOKS = ['pointerdown', 'pointermove', 'keydown', 'wheel', 'click'];
 
 const ringing = new Set();
 const warned = new Set();
@@ -23,22 +23,17 @@ let known = null;
 let waiting = [];
 let titleStart = '';
 
-/** Shows the alarm in this element, above every view. */
-export function startAlarm(element) {
-  const line = h('div', {id: 'calling', 'aria-live': 'assertive'});
-  const ask = h('div', {id: 'alarm'});
-  const warning = h('div', {role: 'alert'});
-  const foot = h('div', {class: 'foot'}, warning, line);
-  fill(element, foot, ask);
-  // Buttons that stick to the bottom of the screen stay above the alarm.
-  new ResizeObserver(() => document.documentElement.style.setProperty('--foot', `${foot.offsetHeight}px`)).observe(foot);
-  startReadiness(ask, warning);
+/** Starts the alarm, which works in every view. */
+export function startAlarm() {
+  startReadiness();
   const show = () => {
-    fill(line, message());
+    reportAlarm();
     title();
   };
-  LOOKS.forEach(name => window.addEventListener(name, () => {
-    if (!document.hidden && isRinging()) {
+  LOOKS.forEach(name => window.addEventListener(name, event => {
+    // The next status would put its own button under a finger that is still on the line.
+    const isEarly = name !== 'click' && event.composedPath().includes(statusLine);
+    if (!document.hidden && isRinging() && !isEarly) {
       ringing.clear();
       amended = [];
       show();
@@ -104,23 +99,14 @@ function call(orders, what) {
   }
 }
 
-function message() {
-  if (amended.length > 0 && ringing.size === 0) {
-    return h('p', {class: 'calling'}, t('Changed: {{numbers}}', {numbers: [...new Set(amended.map(order => order.number))].join(', ')}));
-  }
-  if (waiting.length === 0) {
-    return null;
-  }
-  const isInbox = place().name === 'inbox';
-  const fresh = waiting.filter(order => ringing.has(order.id));
-  if (isInbox && fresh.length === 0) {
-    return null;
-  }
-  const first = fresh[0];
-  return h('p', {class: 'calling'},
-    fresh.length === 1 ? t('New order {{number}}: {{dishes}}', {number: first.number, dishes: first.lines.map(line => `${line.quantity} × ${numbered(kitchenDish(line))}`).join(', ')})
-      : fresh.length ? t('New orders: {{number}}', {number: fresh.length}) : t('{{count}} orders waiting to be accepted', {count: waiting.length}),
-    !isInbox && [' ', h('a', {href: address('inbox', known.id)}, t('Show'))]);
+function reportAlarm() {
+  const dishesOf = order => order.lines.map(line => `${line.quantity} × ${numbered(kitchenDish(line))}`).join(', ');
+  report({alarm: {
+    fresh: waiting.filter(order => ringing.has(order.id)).map(order => ({number: order.number, dishes: dishesOf(order)})),
+    changed: [...new Set(amended.map(order => order.number))],
+    waiting: waiting.length,
+    board: known?.id && place().name !== 'inbox' ? address('inbox', known.id) : undefined,
+  }});
 }
 
 /** The number of unanswered orders comes first, and changes while it rings: a title that moves is noticed. */

@@ -38,7 +38,7 @@ export function callerForm(services, usualChannel) {
   const offered = Object.entries(SERVICES).filter(([service]) => services.includes(service));
   const attributes = key => ({id: `caller-${key}`, autocomplete: 'off'});
   const text = (label, key, more) => field(label, {...attributes(key), value: kept[key] ?? '', maxlength: 100, ...more});
-  const note = (label, key) => text(label, key, {tag: 'textarea', rows: 2, maxlength: 500});
+  const note = (label, key) => text(label, key, {tag: 'textarea', rows: 1, maxlength: 500});
   const place = placeFields(kept.postcode ?? '', {...attributes('postcode'), maxlength: 100});
   const days = orderDays();
   // A day that has passed since must not turn into "now".
@@ -68,10 +68,9 @@ export function callerForm(services, usualChannel) {
   // Disabled, because required fields would block the form even while hidden.
   const showIf = (isShown, ...keys) => keys.filter(key => fields[key]).forEach(key => (fields[key].hidden = fields[key].input.disabled = !isShown));
   const {guest, voucher, note: forKitchen, doorNote, ...short} = fields;
-  const element = h('fieldset', {class: 'panel', 'aria-label': t('Customer details')}, h('div', {class: 'pair'}, Object.values(short)), doorNote);
+  const element = h('fieldset', {class: 'bare pair', 'aria-label': t('Customer details')}, Object.values(short));
   const arrange = () => {
     element.hidden = channel === 'COUNTER';
-    element.classList.toggle('in-person', isInPerson());
     showIf(channel === 'TABLE', 'table');
     showIf(channel === 'COUNTER', 'guest');
     showIf(!isInPerson(), 'phone', 'name', 'service', 'day');
@@ -132,7 +131,7 @@ export function callerForm(services, usualChannel) {
     channels: h('div', {class: 'channels', role: 'radiogroup', 'aria-label': t('Order type')}, Object.entries(CHANNELS).map(([each, label]) =>
       radio(label, {name: 'channel', value: each, id: `channel-${each}`, checked: each === channel, onchange: () => choose(each)}))),
     element,
-    extras: h('div', {}, h('div', {class: 'pair'}, guest, voucher), forKitchen),
+    extras: h('div', {class: 'pair'}, forKitchen, doorNote, guest, voucher),
     phone: fields.phone.input,
     isInPerson,
     service: () => value('service') || 'COLLECTION',

@@ -1,11 +1,11 @@
 // @ts-check
-// The board's notice that the restaurant takes no orders for now, and why.
+// Tells the status line of the board that the restaurant takes no orders for now, and why.
 
 import {get, put} from '../shared/api.js';
-import {button, every, fill, h, notice, trying} from '../shared/dom.js';
+import {every} from '../shared/dom.js';
 import {isAvailable} from '../shared/features.js';
-import {t} from '../shared/i18n.js';
 import {address} from '../shared/router.js';
+import {reporter} from '../status/status-line.js';
 
 const OPEN_MILLIS = 60_000;
 /** An automatic pause ends a few seconds after the board has opened. */
@@ -18,32 +18,21 @@ const CLOSED_MILLIS = 3_000;
  * @param {Api<'Restaurant'>} first
  * @param {AbortSignal} leaving
  */
-export function closedNotice(path, first, leaving) {
-  const said = h('div', {'aria-live': 'assertive'});
-  const text = h('p', {id: 'closed'});
-  const element = notice('warn', text, said);
-  /** @type {string | null | undefined} */
+export function reportClosed(path, first, leaving) {
+  const tell = reporter('closed', leaving);
+  /** @type {string | null | undefined} Why the cluster has paused it. */
   let paused;
-  const resume = button(t('Resume orders'), () => trying(said, () => put(`${path}/pause`, {until: null}).then(ask)), {class: 'main', id: 'resume'});
-  /** @param {string | null} now why the cluster has paused it */
-  const explain = now => {
-    if (now !== paused) {
-      paused = now;
-      fill(text, now === 'UNANSWERED' ? [t('New orders are paused, because two in a row were not answered.'), ' ', resume]
-        : now ? t('New orders were paused while no kitchen screen was open. They will resume in a moment.')
-          : [t('You are currently closed for new orders.'), ' ', h('a', {href: address('hours', first.id)}, t('Opening hours and pause'))]);
-    }
-  };
+  /** @type {(failure?: string) => void} */
+  const tellClosed = failure => tell({paused, hours: address('hours', first.id), resume, failure});
+  const resume = () => put(`${path}/pause`, {until: null}).then(ask, (/** @type {Error} */ problem) => tellClosed(problem.message));
   /** @param {Api<'Restaurant'>} restaurant */
   const show = async ({openNow, opensAt}) => {
-    element.hidden = openNow;
     const mayBePaused = !openNow && !opensAt && isAvailable('outagePolicy');
-    explain(mayBePaused ? (await get(`${path}/outage-policy`, {signal: leaving})).paused : null);
+    paused = mayBePaused ? (await get(`${path}/outage-policy`, {signal: leaving})).paused : null;
+    openNow ? tell(undefined) : tellClosed();
   };
   const ask = () => get(path, {signal: leaving}).then(show).catch(() => {});
   every(OPEN_MILLIS, ask, leaving);
   every(CLOSED_MILLIS, () => paused && ask(), leaving);
-  explain(null);
-  show(first).catch(() => {});
-  return element;
+  show(first).catch(() => tellClosed());
 }

@@ -1,6 +1,6 @@
 // @ts-check
-// Keeps the board's cards from moving under a finger. A card that leaves its list leaves a gap, and a card that needs more room waits
-// for it, until nobody is tapping.
+// Keeps the board's cards from moving under a finger. The place of a card that has left stays empty, and a card that needs more room
+// waits for it, until nobody is tapping.
 
 import {every, h} from '../shared/dom.js';
 import {restack, stack} from './kitchen-stacks.js';
@@ -15,9 +15,10 @@ const AIM_MILLIS = 400;
  *
  * @param {HTMLElement} board
  * @param {HTMLElement} stacked the list that has several columns
+ * @param {HTMLElement} floor the bar that covers the end of that list
  * @param {AbortSignal} leaving
  */
-export function keepGaps(board, stacked, leaving) {
+export function keepGaps(board, stacked, floor, leaving) {
   let busyAt = -Infinity;
   let width = 0;
   const hold = () => {
@@ -35,11 +36,10 @@ export function keepGaps(board, stacked, leaving) {
     const isPlaced = cards.map(card => card.parentElement !== stacked || card.style.gridArea !== '');
     const before = places();
     const isResized = width !== stacked.clientWidth;
-    const isAnew = isResized || gaps.some(gap => gap.parentElement === stacked);
     width = stacked.clientWidth;
     board.classList.toggle('held', !isQuiet);
     gaps.forEach(gap => gap.remove());
-    (isAnew ? restack : stack)(stacked);
+    isResized ? restack(stacked) : stack(stacked, isQuiet ? floor.getBoundingClientRect().top : Infinity);
     if (isQuiet && !isResized && places().some((place, index) => isPlaced[index] && place !== before[index])) {
       board.classList.add('moved');
       setTimeout(() => board.classList.remove('moved'), AIM_MILLIS);

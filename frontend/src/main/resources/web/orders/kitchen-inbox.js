@@ -1,22 +1,21 @@
-// The kitchen's order board: what is to be cooked, the oldest first, and beside it what is leaving. A card keeps its place until it is ready.
+// The kitchen's order board: what is to be cooked, and beside it what is leaving. A card keeps its place until it is ready.
 
 import {kitchenPush} from '../contacts/push.js';
 import {listen} from '../messages/unread.js';
 import {isUnplaced} from '../offline/expected.js';
 import {laneOf} from '../offline/queue.js';
-import {unsentCount} from '../offline/unsent.js';
 import {isNoLongerPaid} from '../payments/due.js';
 import {hasNamedAreas} from '../places/address.js';
 import {get} from '../shared/api.js';
 import {getOrCopy} from '../shared/copies.js';
-import {button, every, fill, h, notice, setOrRemove, setText} from '../shared/dom.js';
-import {isOffline} from '../shared/frontends.js';
+import {button, every, fill, h, setOrRemove, setText} from '../shared/dom.js';
 import {t} from '../shared/i18n.js';
 import {cooksAt} from '../shared/rights.js';
 import {failure, go} from '../shared/router.js';
+import {reporter} from '../status/status-line.js';
 import {cards, liveLine} from './cards.js';
 import {acceptBar, promised, settings} from './kitchen-accept.js';
-import {closedNotice} from './kitchen-closed.js';
+import {reportClosed} from './kitchen-closed.js';
 import {keepGaps} from './kitchen-gaps.js';
 import {lostOrders} from './kitchen-lost.js';
 import {openOrder} from './kitchen-order.js';
@@ -31,10 +30,10 @@ const MINUTE_MILLIS = 60_000;
 export async function inboxView({argument: id, leaving}) {
   const path = `/v1/restaurants/${encodeURIComponent(id)}`;
   const restaurant = await getOrCopy(path, {signal: leaving});
-  const live = liveLine(leaving, unsentCount(order => open(order), leaving));
+  const live = liveLine(leaving);
+  const isWorker = cooksAt(id);
+  const tell = reporter('board', leaving);
   const refused = h('div');
-  const cut = notice('warn', h('p', {id: 'more'}, t('There are more open orders than this board can show. The oldest will appear as you finish others.')));
-  const unpaid = unpaidNotice();
   const cooking = column('Cooking', t('To cook'), ['PLACED', 'ACCEPTED', 'PREPARING']);
   const ready = column('Ready', t('Ready'), ['READY']);
   const out = column('Out', t('On the way'), ['OUT_FOR_DELIVERY']);
@@ -45,8 +44,7 @@ export async function inboxView({argument: id, leaving}) {
   let opened = null;
   const showOpened = order => order.id === opened?.id && opened.show(order);
   const lost = lostOrders(path, leaving, showOpened);
-  const lane = (name, ...own) => h('div', {class: `lane ${name}`}, own.map(each => each.section));
-  const lanes = h('div', {class: 'lanes'}, lost.element, lane('cooking', cooking), lane('leaving', ready, out));
+  const lanes = h('div', {class: 'lanes'});
   const tickets = () => [...board.all(), ...later.all()];
   const markAll = () => tickets().forEach(each => each.mark());
   const {isSoldOut, ask: askStock} = soldOutDishes(path, leaving, markAll);
@@ -61,18 +59,15 @@ export async function inboxView({argument: id, leaving}) {
       askStock();
     });
   };
-  const board = cards(order => ticket(order, {open, promised, isSoldOut, areas, leaving, chosen: () => bar.count()}),
-    order => columns.find(each => each.statuses.includes(order.status))?.list ?? null, keepGaps(lanes, cooking.list, leaving));
-  const bar = acceptBar(() => board.all().filter(each => each.order().status === 'PLACED'));
-  const later = laterOrders(order => ticket(order, {open, promised, isSoldOut, areas, leaving, chosen: () => {}}));
+  const board = cards(order => ticket(order, {open, promised, isSoldOut, areas, leaving, chosen: () => bar.count(), isOneTap: () => settings().isOneTap}),
+    order => columns.find(each => each.statuses.includes(order.status))?.list ?? null, keepGaps(lanes, cooking.list, cooking.head, leaving));
+  const bar = acceptBar(() => board.all().filter(each => each.order().status === 'PLACED'), () => board.all().forEach(each => each.showNext()));
+  const later = laterOrders(order => ticket(order, {open, promised, isSoldOut, areas, leaving, chosen: () => {}, isOneTap: () => false}));
   onOrders(now => {
     live.say(now?.state);
-    // Nothing can be accepted, and the count of unsent orders needs the room.
-    bar.element.hidden = now?.state === 'waiting' && isOffline();
     // Going to the same address asks for the orders again.
     fill(refused, now?.problem && failure(now.problem, () => go(location.hash)));
     board.show([...(now?.later ?? []).filter(isBegun), ...now?.orders ?? []]);
-    cut.hidden = !now?.hasMore;
     later.show((now?.later ?? []).filter(order => !isBegun(order)), now?.hasMoreLater);
     columns.forEach(each => each.count());
     bar.count();
@@ -88,7 +83,7 @@ export async function inboxView({argument: id, leaving}) {
       const all = [...now.later, ...now.orders];
       all.forEach(showOpened);
       lost.see(now.streamed ?? all.filter(order => order.status === 'PLACED'));
-      unpaid.show(all);
+      tell({noLongerPaid: all.filter(isNoLongerPaid).map(order => order.number), hasMore: now.hasMore, isOperator: !isWorker});
     }
     markCut(tickets());
   }, leaving);
@@ -101,14 +96,13 @@ export async function inboxView({argument: id, leaving}) {
     board.card(order)?.said(heard);
     bar.count();
   }, leaving);
-  const isWorker = cooksAt(id);
-  cooking.head.append(totals, toNew, ...isWorker ? [bar.acceptAll] : []);
-  return [
-    h('div', {class: 'row board'}, h('h1', {}, restaurant.name), live, isWorker && bar.element), refused, cut, unpaid,
-    closedNotice(path, restaurant, leaving),
-    !isWorker && notice('info', h('p', {}, t('You are viewing as an operator. Only the owner and staff can accept orders.'))),
-    lanes, later.element, isWorker && kitchenPush(id),
-  ];
+  reportClosed(path, restaurant, leaving);
+  cooking.head.append(totals);
+  return fill(lanes,
+    h('div', {class: 'row board'}, h('h1', {}, restaurant.name), live, isWorker && bar.element),
+    h('div', {class: 'lane cooking'}, refused, cooking.section),
+    h('div', {class: 'beside-cooking'}, h('div', {class: 'lane leaving'}, ready.section, out.section), lost.element, h('div', {class: 'intake'}, toNew, isWorker && bar.acceptAll)),
+    h('div', {class: 'afterwards'}, later.element, isWorker && kitchenPush(id)));
 }
 
 /** Follows which dishes are switched off, which another screen may do. Returns {isSoldOut(itemId), ask()}. */
@@ -137,20 +131,6 @@ function deliveryAreas(restaurant, arrived) {
 
 /** An order for later that is cooked early belongs with the others in the kitchen. */
 const isBegun = order => !['PLACED', 'ACCEPTED'].includes(order.status);
-
-/** A cook who has read PAID once does not look at that card again. */
-function unpaidNotice() {
-  const text = h('p', {class: 'stands', id: 'no-longer-paid'});
-  const element = notice('bad', text);
-  element.hidden = true;
-  element.show = orders => {
-    const numbers = orders.filter(isNoLongerPaid).map(order => order.number).join(', ');
-    const words = t('No longer paid online: {{numbers}}. Take payment on delivery or collection, even if the printed ticket says PAID.', {numbers});
-    element.hidden = !numbers;
-    setText(text, words);
-  };
-  return element;
-}
 
 /** Orders for later, the next one first. They join the new ones when the kitchen has to answer them. */
 function laterOrders(make) {

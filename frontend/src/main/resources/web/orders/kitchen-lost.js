@@ -60,10 +60,6 @@ export function lostOrders(path, leaving, ended) {
   const {known, lost} = board;
   const asked = new Set();
   const element = h('div', {id: 'lost', 'aria-live': 'polite'});
-  // The buttons of the cards behind the list stay above it.
-  const sizes = new ResizeObserver(() => element.parentElement?.style.setProperty('--lost', `${element.offsetHeight}px`));
-  sizes.observe(element);
-  leaving.addEventListener('abort', () => sizes.disconnect(), {once: true});
   let open = new Set();
   const show = () => {
     const seen = new Set(read('seen', []));

@@ -22,7 +22,8 @@ const UNCOOKED = ['PLACED', 'ACCEPTED'];
 
 /**
  * @param board open(order), promised(order): what is promised when it is accepted, chosen(): called when a box is ticked,
- *   isSoldOut(itemId), areas(): those to which the restaurant delivers, leaving: the view's signal
+ *   isSoldOut(itemId), areas(): those to which the restaurant delivers, isOneTap(): whether cooks skip the steps,
+ *   leaving: the view's signal
  */
 export function ticket(first, board) {
   const said = h('div', {'aria-live': 'assertive'});
@@ -44,6 +45,7 @@ export function ticket(first, board) {
   const element = h('li', {class: 'ticket', 'data-order': first.id},
     h('div', {class: 'top'}, box,
       button(first.number, () => board.open(now), {class: 'number', 'data-do': 'open', 'aria-haspopup': 'dialog'}), time),
+    h('strong', {class: 'oldest'}, t('Oldest')),
     // Notes come before the dishes, because the button covers the end of a card that is longer than the screen. It never rises above `rest`.
     badges, h('div', {class: 'rest'}, unsent, marks, what, h('p', {class: 'reach'}, phone, courier), bottom));
   let now = first;
@@ -93,15 +95,18 @@ export function ticket(first, board) {
     action.hidden = isUnanswered;
     delivery?.show(now);
     delivery?.toggleAttribute('hidden', isLeaving);
-    if (shown !== stepOf(order) + isLeaving) {
-      shown = stepOf(order) + isLeaving;
-      fill(action, isLeaving ? h('strong', {'data-icon': 'check'}, statusText(order.status)) : isWorker && next(order, command, () => board.promised(now)));
+    const isOneTap = board.isOneTap() && ['ACCEPTED', 'PREPARING'].includes(order.status);
+    if (shown !== stepOf(order) + isLeaving + isOneTap) {
+      shown = stepOf(order) + isLeaving + isOneTap;
+      fill(action, isLeaving ? h('strong', {'data-icon': 'check'}, statusText(order.status))
+        : isWorker && (isOneTap ? finish(order, undo.finishing(order)) : next(order, command, () => board.promised(now))));
     }
   };
   return {
     element,
     tick,
     mark,
+    showNext,
     isCut: () => what.lastElementChild.getBoundingClientRect().bottom > Math.min(what.getBoundingClientRect().bottom, bottom.getBoundingClientRect().top) + 1,
     isChosen: () => undo.expected(now).status === 'PLACED' && box.checked,
     accept: () => command('accept', () => board.promised(now)),
@@ -148,6 +153,10 @@ const serviceBadge = order => h('strong', order.service === 'DELIVERY' ? {class:
 const nameOf = order => order.erased ? ERASED : order.deliverTo ? h('bdi', {}, order.deliverTo.name) : !order.atCounter && t('No name');
 
 const phoneOf = ({deliverTo}) => deliverTo?.phone && h('bdi', {}, deliverTo.phone);
+
+/** A delivery still has to wait for its driver, and an order for adults for the customer's ID. */
+const finish = (order, command) => order.service === 'COLLECTION' && !order.checkId ? completion(order, command).buttons
+  : button(t('Ready'), () => command('ready'), {class: 'main', 'data-do': 'ready'});
 
 function next(order, command, promised) {
   const press = (label, name, body) => button(label, () => command(name, body), {class: 'main', 'data-do': name});

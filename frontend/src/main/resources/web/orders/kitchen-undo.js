@@ -11,6 +11,8 @@ import {t} from '../shared/i18n.js';
 
 const UNDO_MILLIS = 4_000;
 const MOVES = ['accept', 'prepare', 'ready', 'pick-up', 'collect', 'deliver'];
+/** @type {Record<string, string[]>} What the server wants to hear before an order in this status is collected. */
+const STEPS_LEFT = {ACCEPTED: ['prepare', 'ready'], PREPARING: ['ready']};
 
 /** @typedef {(name: string, body?: object | (() => object), seen?: import('../payments/hand-over.js').Seen) => Promise<boolean>} Command */
 
@@ -74,13 +76,25 @@ export function undoable(first, other, said, leaving, changed) {
     const moves = order.status === 'PLACED' && isStalled(id) ? [] : pressed(id).filter(name => MOVES.includes(name));
     return movedTo(order, AFTER[moves.pop() ?? ''] ?? answered);
   };
-  /** @type {Command} */
-  const command = async (name, body = {}, seen = undefined) => {
+  /** @type {(skipped: string[]) => Command} */
+  const after = skipped => async (name, body = {}, seen = undefined) => {
     if (!MOVES.includes(name)) {
       return other(name, body);
     }
     fill(said);
-    return press(first, {...tapOf(name, made(body), holdFor(name)), seen}).then(() => true, problem => (fill(said, complaint(problem)), false));
+    const last = {...tapOf(name, made(body), holdFor(name)), seen};
+    const taps = [...skipped.filter(step => step !== name).map(step => ({...tapOf(step, {}), at: last.at, heldUntil: last.heldUntil})), last];
+    try {
+      for (const tap of taps) {
+        await press(first, tap === taps[0] ? tap : {...tap, isContinuation: true});
+      }
+      return true;
+    } catch (problem) {
+      fill(said, complaint(problem));
+      return false;
+    }
   };
-  return {element, command, expected};
+  /** @type {(order: Api<'Order'>) => Command} For "ready" and "collect": also sends the steps that the cook has skipped. */
+  const finishing = order => after(STEPS_LEFT[order.status] ?? []);
+  return {element, command: after([]), finishing, expected};
 }

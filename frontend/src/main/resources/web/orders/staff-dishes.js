@@ -4,28 +4,26 @@
 import {dishDialog} from '../dishes/dish-dialog.js';
 import {entryOf, lineOf, plainChoices, priceText, rulesOf, variantIn} from '../dishes/dish-terms.js';
 import {getOrCopy} from '../shared/copies.js';
+import {hasNumber, numberKey} from '../shared/dish-numbers.js';
 import {button, every, field, fill, h} from '../shared/dom.js';
 import {money} from '../shared/format.js';
 import {t} from '../shared/i18n.js';
 import {finds, wordsOf} from '../shared/search-words.js';
 import {add, areLeft, headingOf, limitBy, linePence, mayFill} from './basket.js';
+import {counted, keypad} from './staff-keypad.js';
 import {readKitchenNames} from './staff-kitchen-names.js';
 import {oftenSold} from './staff-often-sold.js';
+import {answerTo, onlyQuestion} from './staff-question.js';
 
 /** @typedef {Api<'Menu'>['categories'][number]} Category */
 /** @typedef {Category['items'][number]} Dish */
+/** @typedef {{category: Category, dish: Dish}} Entry */
 
 const MINUTE_MILLIS = 60_000;
-
-/** As in DishNumberParser.java, and with leading zeros. */
-const AROUND_NUMBER = /^\(?(#|n°|(no|nr|n[uú]m|number)(?=[.: #\d]))?[.: #]*(0+(?=\d))?|[.:)、。 ]+$/g;
-
-/** @type {(code: number) => number} Unicode has the digits of each script in a row from 0 to 9, and some rows follow each other. */
-const digitValue = code => /\p{Nd}/u.test(String.fromCodePoint(code - 1)) ? (digitValue(code - 1) + 1) % 10 : 0;
-
-/** @type {(typed: string) => string} The same for "18a", "No. 18 A", "#018a." and "１８ａ", and for the digits of any script. */
-const numberKey = typed => typed.normalize('NFKC').trim().toLowerCase().replace(/(?!\d)\p{Nd}/gu, digit => String(digitValue(digit.codePointAt(0) ?? 0)))
-  .replace(AROUND_NUMBER, '').replace(/(\d) (?=\p{L})|(\p{L}) (?=\d)/gu, '$1$2');
+/** The golden angle, so that neighbouring categories differ most, however many there are. */
+const HUE_STEP = 137.5;
+/** A longer name gets smaller type, because its tile would make the whole row higher. */
+const SHORT_NAME_MAX = 28;
 
 /** @param {Dish} dish */
 const isGone = dish => !dish.inStock || dish.portionsLeft === 0;
@@ -37,99 +35,122 @@ const isGone = dish => !dish.inStock || dish.portionsLeft === 0;
  * @param {Api<'Menu'>} firstMenu
  * @param {() => string} service whose prices are shown
  * @param {AbortSignal} leaving
- * @param {(line: ReturnType<typeof lineOf>) => string} [take] gets each chosen dish in place of the basket, and says what has become of it
+ * @param {(line: ReturnType<typeof lineOf>) => string} [take] gets each chosen dish in place of the basket, and returns why it was refused, if it was
  */
 export function dishGrid(restaurant, firstMenu, service, leaving, take) {
   let menu = firstMenu;
   const search = field(t('Find a dish'), {id: 'find-dish', type: 'search', autocomplete: 'off', enterkeyhint: 'enter',
     placeholder: t('Dish name or number')});
   search.dataset.icon = 'search';
-  const headings = h('p', {class: 'chips'});
+  const headings = h('div', {class: 'categories', role: 'group', 'aria-label': t('Categories')});
   const list = h('div', {class: 'choosing'});
-  const said = h('p', {role: 'status', id: 'added', class: 'small'});
+  const said = h('p', {role: 'status', id: 'added', class: 'unseen'});
   // The page stays open all evening, while other screens mark things as sold out.
   const refresh = async () => {
     const newer = await getOrCopy(`/v1/restaurants/${encodeURIComponent(restaurant.id)}/menu`, {signal: leaving}).catch(() => menu);
     if (JSON.stringify(newer) !== JSON.stringify(menu)) {
       menu = newer;
       limitBy(menu);
-      show();
+      showAnew();
     }
   };
   every(MINUTE_MILLIS, refresh, leaving);
-  const kitchenNames = readKitchenNames(restaurant.id, () => search.input.value && show());
-  /** @type {(listed: Dish, rules: unknown, isAsked: boolean) => Promise<void>} */
-  const choose = async (listed, rules, isAsked) => {
+  const kitchenNames = readKitchenNames(restaurant.id, () => showAnew());
+  /** @type {(dish: Dish, rules: unknown, quantity: number, wantsAll: boolean) => Promise<ReturnType<typeof lineOf> | null>} Asks as little as it can. */
+  const lineFor = async (dish, rules, quantity, wantsAll) => {
+    const plain = !wantsAll && plainChoices(dish);
+    const question = !wantsAll && !plain && onlyQuestion(dish);
+    const line = plain ? lineOf(dish, plain, 1) : question ? await answerTo(dish, question, service()) : 'more';
+    return line === 'more' ? dishDialog(dish, {service: service(), rules, isCollectable: restaurant.services?.includes('COLLECTION'), menu, quantity, hasTiles: true})
+      : line && {...line, quantity};
+  };
+  /** @type {(entry: Entry, wantsAll?: boolean) => Promise<void>} */
+  const choose = async (entry, wantsAll = false) => {
+    const {quantity, rest, isCounted} = counted(search.input.value);
+    if (isCounted || hasNumber(entry.dish, numberKey(rest))) {
+      search.input.value = '';
+      search.say('');
+      show();
+    }
     // The cook is about to read the choices out to the customer.
-    if (isAsked) {
+    if (wantsAll || !plainChoices(entry.dish)) {
       await refresh();
     }
-    if (leaving.aborted) {
-      return;
-    }
-    const dish = entryOf(menu, listed.id)?.dish ?? listed;
-    const plain = !isAsked && plainChoices(dish);
-    const line = (take || await mayFill(restaurant)) && (plain ? lineOf(dish, plain, 1)
-      : await dishDialog(dish, {service: service(), rules, isCollectable: restaurant.services?.includes('COLLECTION'), menu, hasTiles: true}));
+    const dish = entryOf(menu, entry.dish.id)?.dish ?? entry.dish;
+    const line = !leaving.aborted && (take || await mayFill(restaurant)) && await lineFor(dish, rulesOf(entry), quantity, wantsAll);
     if (line) {
-      said.textContent = take ? take(line) : !areLeft(restaurant.id, dish.id, line.quantity) ? t('Not added: only {{count}} portions left.', {count: dish.portionsLeft})
-        : add(restaurant, {...line, heading: headingOf(menu, dish)}) ? t('Added {{quantity}} × {{dish}}.', {quantity: line.quantity, dish: dish.name})
-          : t('Not added: the order has too many items.');
+      const refusal = take ? take(line) : !areLeft(restaurant.id, dish.id, line.quantity) ? t('Not added: only {{count}} portions left.', {count: dish.portionsLeft})
+        : !add(restaurant, {...line, heading: headingOf(menu, dish)}) && t('Not added: the order has too many items.');
+      // The basket shows what was added, so only a screen reader needs to hear it.
+      said.className = refusal ? 'wrong' : 'unseen';
+      said.textContent = refusal || t('Added {{quantity}} × {{dish}}.', {quantity: line.quantity, dish: dish.name});
     }
   };
-  /** @type {(category: Category, dish: Dish) => HTMLElement} */
-  const press = (category, dish) => {
-    const rules = rulesOf({category, dish});
+  /** @type {(category: Category | undefined, element: HTMLElement) => HTMLElement} */
+  const coloured = (category, element) => {
+    category && element.style.setProperty('--hue', String(menu.categories.indexOf(category) * HUE_STEP % 360));
+    return element;
+  };
+  /** @type {(entry: Entry, isOften?: boolean) => HTMLElement} */
+  const tileOf = (entry, isOften = false) => {
+    const {category, dish} = entry;
     // One tap adds the dish as it usually comes, so the button shows that size and that price.
     const plain = plainChoices(dish);
-    const size = plain && variantIn(dish, plain)?.name;
     const price = isGone(dish) ? t('Sold out') : plain ? money(linePence(lineOf(dish, plain, 1), service())) : priceText(dish, service());
-    return h('div', {class: 'dish-tile'},
-      button([h('span', {}, dish.name, size && h('small', {}, size), rules && h('small', {}, rules)),
-        h('span', {class: 'tile-foot'}, h('span', {class: 'soft'}, price), dish.number && [' ', h('bdi', {}, `#${dish.number}`)])],
-        () => choose(dish, rules, !plain), {class: 'quiet', disabled: isGone(dish), 'data-dish': dish.id}),
-      plain && dish.options.length > 0 && !isGone(dish) && button(t('Options'), () => choose(dish, rules, true),
-        {class: 'quiet', 'data-options': dish.id, 'aria-label': t('Options for {{dish}}', {dish: dish.name})}));
+    const small = [plain && variantIn(dish, plain)?.name, rulesOf(entry)].filter(Boolean).join(' · ');
+    const hasOptions = plain && dish.options.length > 0 && !isGone(dish);
+    return coloured(category, h('div', {class: ['dish-tile', isOften && 'often', hasOptions && 'with-options'].filter(Boolean).join(' ')},
+      button([h('span', {class: dish.name.length > SHORT_NAME_MAX && 'long'}, dish.name), kitchenNames(dish.id) && h('bdi', {class: 'for-cooks'}, kitchenNames(dish.id)), small && h('small', {}, small),
+        h('span', {class: 'tile-foot'}, dish.number && [h('bdi', {}, `#${dish.number}`), ' '], h('span', {}, price))].filter(Boolean),
+      () => choose(entry), {disabled: isGone(dish), 'data-dish': dish.id}),
+      hasOptions && button('', () => choose(entry, true),
+        {'data-options': dish.id, 'data-icon': 'settings', title: t('Options'), 'aria-label': t('Options for {{dish}}', {dish: dish.name})})));
   };
-  /** The dishes that have the number in the search, and those such as 18a that add letters to it. */
-  const numbered = () => {
-    const typed = numberKey(search.input.value);
-    const entries = !typed ? [] : menu.categories.flatMap(category => category.items.map(dish => ({category, dish, key: numberKey(dish.number ?? '')})));
-    return {exact: entries.filter(({key}) => key === typed), lettered: entries.filter(({key}) => key !== typed && key.replace(/\p{L}+$/u, '') === typed)};
+  /** @type {(Entry & {words: string[], tile: HTMLElement})[]} Each key of the keypad searches anew, so the tiles are kept. */
+  let entries = [];
+  /** @type {HTMLElement[]} */
+  let oftenTiles = [];
+  let shownService = '';
+  const showAnew = () => {
+    shownService = service();
+    entries = menu.categories.flatMap(category => category.items.map(dish =>
+      ({category, dish, words: wordsOf(`${category.name} ${dish.name} ${kitchenNames(dish.id) ?? ''}`), tile: tileOf({category, dish})})));
+    oftenTiles = oftenSold(restaurant.id, entries).map(entry => tileOf(entry, true));
+    show();
   };
+  const typedNumber = () => numberKey(counted(search.input.value).rest);
+  const withTypedNumber = () => entries.filter(({dish}) => dish.number && numberKey(dish.number) === typedNumber());
+  /** Returns whether the search held a number. */
   const addByNumber = async () => {
-    const {exact} = numbered();
-    const number = numberKey(search.input.value);
+    const exact = withTypedNumber();
+    const number = typedNumber();
     const why = exact.length === 0 ? t('No dish has the number {{number}}.', {number})
       : exact.length > 1 ? t('Several dishes have the number {{number}}. Tap the right one.', {number})
         : isGone(exact[0].dish) && t('Not added: {{dish}} is sold out.', {dish: exact[0].dish.name});
     if (!why) {
-      search.input.value = '';
-      show();
-      await choose(exact[0].dish, rulesOf(exact[0]), !plainChoices(exact[0].dish));
-      // After a tap in a dialog, Chrome gives the field its focus back, but no caret.
-      search.input.select();
+      await choose(exact[0]);
     } else if (exact.length > 0 || /\d/.test(number)) {
       said.textContent = '';
       search.say(why);
-      // The next number replaces this one.
-      search.input.select();
     }
+    return !why || exact.length > 0 || /\d/.test(number);
   };
-  let shownService = '';
   const show = () => {
-    shownService = service();
-    const wanted = wordsOf(search.input.value);
-    const byNumber = Object.values(numbered()).flat();
-    const isFound = (/** @type {Category} */ category, /** @type {Dish} */ dish) => !byNumber.some(entry => entry.dish === dish)
-      && finds(wanted, wordsOf(`${category.name} ${dish.name} ${kitchenNames(dish.id) ?? ''}`));
-    const sections = menu.categories.map(category => ({name: category.name, entries: category.items.filter(dish => isFound(category, dish)).map(dish => ({category, dish}))}));
-    const first = byNumber.length > 0 ? {name: `#${numberKey(search.input.value)}`, entries: byNumber}
-      : {name: t('Often sold'), entries: wanted.length > 0 ? [] : oftenSold(restaurant.id, sections.flatMap(({entries}) => entries))};
-    const found = [first, ...sections].filter(({entries}) => entries.length > 0).map(section => ({...section, title: h('h2', {}, section.name)}));
-    fill(headings, found.map(({name, title}) => button(name, () => (list.scrollTop = title.offsetTop), {class: 'chip'})));
-    fill(list, found.map(({title, entries}) => [title, entries.map(({category, dish}) => press(category, dish))]),
-      found.length === 0 && h('p', {class: 'soft'}, t('No matching dishes.')));
+    const wanted = wordsOf(counted(search.input.value).rest);
+    const number = typedNumber();
+    const byNumber = number ? [...new Set([...withTypedNumber(), ...entries.filter(({dish}) => hasNumber(dish, number))])] : [];
+    const byName = entries.filter(entry => !byNumber.includes(entry) && finds(wanted, entry.words));
+    const found = [byNumber.length > 0 ? {name: `#${number}`, tiles: byNumber.map(({tile}) => tile)} : {name: `★ ${t('Often sold')}`, tiles: wanted.length > 0 ? [] : oftenTiles},
+      ...menu.categories.map(category => ({name: category.name, category, tiles: byName.filter(entry => entry.category === category).map(({tile}) => tile)}))]
+      .filter(({tiles}) => tiles.length > 0);
+    fill(headings, found.map(({name, tiles: [first], ...section}) =>
+      coloured('category' in section ? section.category : undefined, button(name, (/** @type {MouseEvent} */ event) => jumpTo(first, event.detail === 0)))));
+    fill(list, found.map(({name, tiles}) => [h('h2', {class: 'unseen'}, name), tiles]), found.length === 0 && h('p', {class: 'soft'}, t('No matching dishes.')));
+  };
+  /** @type {(tile: HTMLElement, isByKeyboard: boolean) => void} */
+  const jumpTo = (tile, isByKeyboard) => {
+    list.scrollTop = tile.offsetTop;
+    isByKeyboard && tile.querySelector('button')?.focus({preventScroll: true});
   };
   search.input.addEventListener('input', () => {
     search.say('');
@@ -141,11 +162,13 @@ export function dishGrid(restaurant, firstMenu, service, leaving, take) {
     if (event.key === 'Enter' && !event.isComposing && event.keyCode !== 229) {
       // The key would otherwise press the first button of a dialog that it opens.
       event.preventDefault();
-      addByNumber();
+      // The next number replaces one that was refused. After a tap in a dialog, Chrome gives the field its focus back, but no caret.
+      addByNumber().then(isNumber => isNumber && search.input.select());
     }
   });
   search.querySelector('.wrong').setAttribute('role', 'alert');
-  show();
-  const followService = () => shownService === service() || show();
-  return Object.assign(h('section', {class: 'panel dish-grid', 'aria-label': t('Menu')}, search, headings, list, said), {followService, menu: () => menu, kitchenNames, refresh});
+  showAnew();
+  const followService = () => shownService === service() || showAnew();
+  return Object.assign(h('section', {class: 'dish-grid', 'aria-label': t('Menu')}, search, said, headings, list, keypad(search.input, addByNumber)),
+    {followService, menu: () => menu, kitchenNames, refresh});
 }

@@ -9,12 +9,13 @@ import {button, checkbox, confirmed, fill, h, notice, submitted, unlessBusy} fro
 import {region, t} from '../shared/i18n.js';
 import {lineList} from './basket-lines.js';
 import {basketNow, keepBasketAs, limitBy, linesOf, onBasket} from './basket.js';
-import {takeBoth, takeCard, takeCash} from './counter-payment.js';
+import {quickCash, takeBoth, takeCard, takeCash} from './counter-payment.js';
 import {callerForm} from './kitchen-caller.js';
 import {counterPaths} from './kitchen-offline.js';
 import {dishGrid} from './staff-dishes.js';
 import {described} from './staff-line.js';
 import {needsNoKitchen} from './staff-often-sold.js';
+import {park, parkedOrders} from './staff-parked.js';
 import {StaffPrice} from './staff-price.js';
 import {regularOf} from './staff-regular.js';
 import {forgetOrder, hasOutcome, refusal, sendOrder, takeOutcome} from './staff-sending.js';
@@ -48,7 +49,6 @@ export async function staffOrderView({name, argument: id, leaving, again}, moveC
   customer.onChange(dishes.followService);
   customer.onChange(() => customer.offerMethods(methods));
   customer.offerMethods(methods);
-  customer.fieldOf('name').after(regularOf(restaurant, customer, dishes.menu, leaving));
   if (hasNamedAreas) {
     getOrCopy(paths.profile).then(({outcodes}) => customer.offerAreas(outcodes ?? []), () => {});
   }
@@ -66,7 +66,7 @@ export async function staffOrderView({name, argument: id, leaving, again}, moveC
  */
 function orderForm({restaurant, cashStepPence, dishes, settings}, customer, told, leaving, redraw, moveCash) {
   const restaurantId = restaurant.id;
-  const lines = h('section', {class: 'panel basket'});
+  const lines = h('section', {class: 'basket'});
   const said = h('div', {id: 'said'});
   const basket = () => basketNow()?.restaurantId === restaurantId ? basketNow() : {lines: []};
   const price = new StaffPrice(restaurantId, customer, () => basket().lines.map((/** @type {any} */ line) => described(line, dishes.menu(), dishes.kitchenNames)),
@@ -110,13 +110,16 @@ function orderForm({restaurant, cashStepPence, dishes, settings}, customer, told
   };
   let isChosen = false;
   const handedOver = checkbox(t('Handed over now: nothing for the kitchen'), {id: 'handed-over', onchange: () => (isChosen = true)});
-  /** @param {'CASH' | 'CARD_AT_DOOR' | null} paymentMethod null for both */
-  const takePayment = async paymentMethod => {
+  /**
+   * @param {'CASH' | 'CARD_AT_DOOR' | null} paymentMethod null for both
+   * @param {{totalPence: number, changePence: number}} [given] counts only if no offer has changed that total since
+   */
+  const takePayment = async (paymentMethod, given) => {
     const {entry} = await prepare() ?? {};
     if (entry) {
       const {totalPence} = entry.prices;
       const payments = paymentMethod ? undefined : await takeBoth(totalPence, cashStepPence);
-      const changePence = paymentMethod === 'CASH' ? await takeCash(totalPence, cashStepPence) : 0;
+      const changePence = paymentMethod !== 'CASH' ? 0 : given?.totalPence === totalPence ? given.changePence : await takeCash(totalPence, cashStepPence);
       const tipPence = paymentMethod === 'CARD_AT_DOOR' ? await takeCard(totalPence) : 0;
       if (payments !== null && changePence !== null && tipPence !== null) {
         const paid = {...(paymentMethod ? {paymentMethod} : {payments}), ...(tipPence > 0 && {tipPence}), ...(handedOver.input.checked && {handedOver: true})};
@@ -130,26 +133,42 @@ function orderForm({restaurant, cashStepPence, dishes, settings}, customer, told
       redraw();
     }
   };
+  const putAside = () => {
+    const why = park();
+    why ? fill(said, notice('info', h('p', {}, why))).scrollIntoView({block: 'nearest'}) : redraw();
+  };
+  const allergens = button(t('Allergens'), () => allergens.setAttribute('aria-pressed', String(lines.classList.toggle('with-facts'))),
+    {class: 'quiet', id: 'show-allergens', 'aria-pressed': 'false'});
+  // Two buttons that are tapped in quick succession must not take the money twice.
+  const quick = quickCash(cashStepPence, given => unlessBusy(cash, () => takePayment('CASH', given)));
+  price.onTotal = quick.show;
   const accept = h('button', {type: 'submit', class: 'main', id: 'place'}, t('Place order_telephone'));
   const cash = button(t('Cash'), () => takePayment('CASH'), {class: 'main', id: 'pay-cash'});
   const card = button(t('Card'), () => takePayment('CARD_AT_DOOR'), {class: 'main', id: 'pay-card'});
   const both = button(t('Cash and card'), () => takePayment(null), {class: 'quiet', id: 'pay-both'});
   const uncertified = region.unsupported?.includes('CERTIFIED_TILLS') && h('p', {class: 'hint', id: 'not-certified'},
     t('Grapevine is not a certified till. Where the law requires one, also record this sale in yours.'));
-  const all = h('fieldset', {class: 'bare'}, customer.channels, told, customer.element, lines, price.element, said, customer.extras,
-    h('p', {class: 'actions'}, button(t('Start again'), clear, {class: 'quiet'}), moveCash(restaurantId, said)),
-    h('div', {class: 'placing'}, uncertified, price.offersOff, price.fee, h('div', {class: 'beside'}, handedOver, both), h('p', {class: 'actions'}, accept, cash, card, price.total)));
+  const regular = regularOf(restaurant, customer, dishes.menu, leaving);
+  const all = h('fieldset', {class: 'bare'}, h('div', {class: 'till'}, customer.channels, customer.element,
+    h('div', {class: 'entered'}, told, parkedOrders(restaurantId, redraw), regular, lines, said, price.element, customer.extras, h('p', {class: 'actions'}, moveCash(restaurantId, said))),
+    h('div', {class: 'tools'}, button(t('Park'), putAside, {class: 'quiet', id: 'park'}), allergens, button(t('Start again'), clear, {class: 'quiet'})),
+    h('div', {class: 'placing'}, uncertified, price.offersOff, h('div', {class: 'beside'}, handedOver, price.fee, price.total), quick, h('div', {class: 'tools'}, accept, cash, card, both))));
   const form = h('form', {onsubmit: submitted(() => customer.isInPerson() || unlessBusy(accept, placeForCaller))}, all);
   const arrange = () => {
-    accept.hidden = customer.isInPerson();
-    [cash, card, both, handedOver, uncertified].forEach(each => each && (each.hidden = !customer.isInPerson()));
+    accept.hidden = regular.hidden = customer.isInPerson();
+    [quick, cash, card, both, handedOver, uncertified].forEach(each => each && (each.hidden = !customer.isInPerson()));
     price.update();
   };
+  let lineCount = basket().lines.length;
   const show = () => {
     basket().lines.length > 0 && told?.remove();
     handedOver.input.checked = isChosen ? handedOver.input.checked : needsNoKitchen(restaurantId, basket().lines);
     fill(lines, h('h2', {tabindex: -1, class: basket().lines.length > 0 && 'unseen'}, t('Dishes')), basket().lines.length > 0 ? lineList(basket(), () => {}, true) : h('p', {class: 'soft'}, t('None yet.')));
     arrange();
+    // Scrolling measures the page, so it waits for the frame that does that anyway.
+    const added = basket().lines.length > lineCount && lines.querySelector('.line:last-child');
+    added && requestAnimationFrame(() => added.isConnected && keepInView(added));
+    lineCount = basket().lines.length;
   };
   // The last customer's change must not stand above the next customer's order.
   [customer.channels, customer.element, customer.extras].forEach(part => part.addEventListener('input', () => told?.remove()));
@@ -157,4 +176,10 @@ function orderForm({restaurant, cashStepPence, dishes, settings}, customer, told
   onBasket(show, leaving);
   show();
   return form;
+}
+
+/** @param {HTMLElement} line Unlike scrollIntoView, this leaves a phone's page at the menu. */
+function keepInView(line) {
+  const pane = /** @type {HTMLElement} */ (line.closest('.entered'));
+  pane.scrollTop += Math.max(0, line.getBoundingClientRect().bottom - pane.getBoundingClientRect().bottom);
 }

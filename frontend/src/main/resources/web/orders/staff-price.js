@@ -50,6 +50,10 @@ export class StaffPrice {
   fee = field(withSymbol(t('Delivery_fee')), {id: 'own-fee', ...amountInput(undefined)});
   /** @type {Api<'ServiceFee'> | undefined} */
   serviceFee;
+  /** @type {(totalPence?: number) => void} */
+  onTotal = () => {};
+  /** @type {number | undefined} */
+  #shownPence;
   #restaurantId;
   #customer;
   #lines;
@@ -111,10 +115,19 @@ export class StaffPrice {
     const listed = lines.length > 0 && feePence !== null ? addUp(lines, service, feePence, this.serviceFee) : undefined;
     const prices = listed && shop ? withTax(listed, lines, shop, {...this.#customer.priced(), service}) : listed;
     isFinal && forgetFacts();
-    this.total.textContent = prices ? money(prices.totalPence) : '';
+    this.#showTotal(prices?.totalPence);
     this.offersOff.hidden = !isFinal;
     fill(this.element, prices?.lines.some(line => line.adultsOnly) && adultsNotice(this.#customer), prices && sums(prices, service));
     return prices;
+  }
+
+  /** @param {number | undefined} pence */
+  #showTotal(pence) {
+    if (pence !== this.#shownPence) {
+      this.#shownPence = pence;
+      this.total.textContent = pence === undefined ? '' : money(pence);
+      this.onTotal(pence);
+    }
   }
 
   /** @param {AbortSignal} signal */
@@ -130,7 +143,7 @@ export class StaffPrice {
       const {quote, waived} = await ask(customer.isInPerson() ? '/v1/counter-orders/quotes' : '/v1/telephone-orders/quotes', request, {signal});
       if (!signal.aborted) {
         this.#quoted = quote.orderable ? {prices: quote, isQuoted: true} : {};
-        this.total.textContent = quote.orderable ? money(quote.totalPence) : '';
+        this.#showTotal(quote.orderable ? quote.totalPence : undefined);
         learnFacts(this.#restaurantId, quote);
         fill(this.element, shownQuote(quote, waived, customer));
       }
@@ -143,7 +156,7 @@ export class StaffPrice {
         this.#showOwn(true);
       } else {
         this.#quoted = {refusal: problem};
-        this.total.textContent = '';
+        this.#showTotal(undefined);
         fill(this.element, complaint(problem));
       }
     }

@@ -46,18 +46,19 @@ function oneCase(path, order, found) {
   return h('div', {'data-kind': found.kind}, h('p', {class: 'typed'}, h('strong', {}, what)), h('p', {}, advice), h('p', {class: 'actions'}, tick), said);
 }
 
-/** Empty while the list is. A page may stay open all day, so this asks again. */
+/** Empty while the list is. */
 export function casesNotice(path, href, leaving) {
   const element = h('div');
+  watchCases(path, leaving, words => element.textContent === words || fill(element, words && notice('warn', h('p', {id: 'money-cases'}, h('a', {href}, words)))));
+  return element;
+}
+
+/** Tells how many orders have an issue; with an empty text if none has. A page may stay open all day, so this asks again. */
+export function watchCases(path, leaving, tell) {
   // The list itself says why it cannot be read. Until then, the last answer stands.
-  const look = () => get(path, {signal: leaving}).then(({items, nextCursor}) => {
-    const words = items.length === 0 ? '' : nextCursor ? t('Payment needs attention on more than {{count}} orders.', {count: items.length})
-      : t('Payment needs attention on {{count}} orders.', {count: items.length});
-    if (element.textContent !== words) {
-      fill(element, words && notice('warn', h('p', {id: 'money-cases'}, h('a', {href}, words))));
-    }
-  }, () => {});
+  const look = () => get(path, {signal: leaving}).then(({items, nextCursor}) => tell(items.length === 0 ? ''
+    : nextCursor ? t('Payment needs attention on more than {{count}} orders.', {count: items.length})
+      : t('Payment needs attention on {{count}} orders.', {count: items.length})), () => {});
   every(LOOK_MILLIS, look, leaving);
   look();
-  return element;
 }

@@ -1,15 +1,17 @@
-// Adds a restaurant's payment issues to kitchen views, as a notice or as a list below the view's title.
+// Adds a restaurant's payment issues to kitchen views, as a status or as a list below the view's title.
 
 import {may} from '../shared/rights.js';
 import {address} from '../shared/router.js';
-import {casesNotice, casesPanel} from './cases.js';
+import {reporter} from '../status/status-line.js';
+import {casesPanel, watchCases} from './cases.js';
 
 const pathOf = id => `/v1/restaurants/${encodeURIComponent(id)}/money-cases`;
 
-export const withCasesNotice = view => async context => {
-  const id = context.argument;
-  const [title, ...rest] = await view(context);
-  return [title, may('MANAGE', id) && casesNotice(pathOf(id), address('payments', id), context.leaving), rest];
+export const withCasesStatus = view => context => {
+  const {argument: id, leaving} = context;
+  const tell = reporter('cases', leaving);
+  may('MANAGE', id) && watchCases(pathOf(id), leaving, text => tell(text ? {text, href: address('payments', id)} : undefined));
+  return view(context);
 };
 
 export const withCases = view => async context => {

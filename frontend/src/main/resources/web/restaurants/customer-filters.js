@@ -2,6 +2,7 @@
 
 import {againstDish} from '../dishes/customer-needs.js';
 import {ALLERGENS, allergenList, allergenName, dietName, DIETS, keepNeeds, needs} from '../shared/dish-facts.js';
+import {hasNumber, numberKey} from '../shared/dish-numbers.js';
 import {answerOf, fill, h, setOrRemove} from '../shared/dom.js';
 import {capital, typed} from '../shared/format.js';
 import {region, t} from '../shared/i18n.js';
@@ -56,9 +57,12 @@ export class MenuFilters {
   apply() {
     const wanted = wordsOf(this.search.value);
     const match = [finds, findsNearly].find(way => this.dishes.some(({words}) => way(wanted, words)));
+    const number = numberKey(this.search.value);
+    // "12" means dish 12, and not every 12-inch pizza.
+    const isNumber = this.dishes.some(({dish}) => hasNumber(dish, number));
     const hidden = new Map();
     for (const {dish, row, words} of this.dishes) {
-      const why = match?.(wanted, words) ? againstDish(dish, needs, this.menu) : NOT_FOUND;
+      const why = (isNumber ? hasNumber(dish, number) : match?.(wanted, words)) ? againstDish(dish, needs, this.menu) : NOT_FOUND;
       row.hidden = why !== null;
       if (why) {
         hidden.set(why.id, {...why, count: 1 + (hidden.get(why.id)?.count ?? 0)});

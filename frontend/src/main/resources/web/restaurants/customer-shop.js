@@ -114,7 +114,7 @@ function row(dish, photo, services) {
     : dish.portionsLeft > 0 && t('{{count}} portions left', {count: dish.portionsLeft});
   return h('li', {class: 'dish', 'data-dish': dish.id, 'data-gone': isSoldOut(dish)},
     h('div', {},
-      h('h3', {}, h('button', {type: 'button', 'data-do': 'open', 'data-on': dish.id}, dish.name)),
+      h('h3', {}, h('button', {type: 'button', 'data-do': 'open', 'data-on': dish.id}, dish.number && h('bdi', {}, `${dish.number}. `), dish.name)),
       dish.description && h('p', {class: 'dish-words'}, dish.description),
       h('p', {class: 'dish-line'}, h('strong', {}, price), collected !== price && h('b', {}, t('Collection {{price}}', {price: collected})),
         rules ? h('b', {}, rules) : null, stock && h('em', {}, stock), facts ? h('span', {}, facts) : null)),

@@ -29,6 +29,7 @@ import java.util.stream.Stream;
  */
 record DishView(
     String id,
+    String number,
     String name,
     String description,
     String price,
@@ -53,6 +54,7 @@ record DishView(
             .toList();
     return new DishView(
         item.id(),
+        MenuView.stated(item.number()),
         item.name(),
         MenuView.stated(item.description()),
         prices.get(0),

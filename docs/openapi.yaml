@@ -2988,7 +2988,13 @@ paths:
       tags: [orders]
       summary: Get an order's receipt (its customer and restaurant, operators)
       x-roles: [its-customer, its-owner, its-manager, its-cook, OPERATOR]
-      description: The page `/receipt#ORDER` shows the receipt for printing. The `notes` are in the language of `Content-Language`.
+      description: >-
+        The page `/receipt#ORDER` shows the receipt for printing. The `notes` are in the language of `Content-Language`. A receipt that has a
+        `receiptNumber` keeps its dishes, amounts, taxes, payments and dates. Only `status`, `refunds`, `notes` and `replacedBy` tell what has happened
+        since. Without `number`, the response is the order's newest receipt.
+      parameters:
+        - {name: number, in: query, schema: {type: string, maxLength: 100},
+          description: 'The `receiptNumber` of one of the order''s receipts. An unknown number gets 404. Needs feature level 11'}
       responses:
         '200':
           description: The receipt. Until the order is completed and paid, its `kind` is ORDER_SUMMARY.
@@ -9410,6 +9416,10 @@ components:
           description: 'Only VAT_RECEIPT is a simplified VAT invoice. For other kinds, `notes` says why the receipt is not one'}
         orderId: {$ref: '#/components/schemas/Id'}
         number: {type: string, description: 'The order''s short number, which is not unique'}
+        receiptNumber: {type: string,
+          description: 'The order''s number, and the count of the receipt. Absent for an ORDER_SUMMARY, and if the order was placed below feature level 11'}
+        replaces: {type: string, description: The `receiptNumber` of the receipt that this one replaces}
+        replacedBy: {type: string, description: 'The `receiptNumber` of the receipt that has replaced this one, which then lists no `refunds`'}
         status: {type: string, description: The order's status}
         seller:
           type: object
@@ -9417,7 +9427,7 @@ components:
           required: [name]
           properties: {name: {type: string}, address: {type: string}, vatNumber: {type: string}}
         placedAt: {type: string, format: date-time}
-        suppliedAt: {type: string, format: date-time, description: 'When the order was completed'}
+        suppliedAt: {type: string, format: date-time, description: 'When the order was completed, or placed if the receipt was issued at the counter before that'}
         lines:
           type: array
           items:

@@ -1,4 +1,5 @@
-// The receipt of an order, /receipt#ORDER, and a credit note by its number or its refund's id, /receipt#ORDER/NOTE. Each prints on one sheet.
+// The newest receipt of an order, /receipt#ORDER, or one of its papers, /receipt#ORDER/NUMBER. A credit note can also be named by its refund's id.
+// Each prints on one sheet.
 
 import {creditNoteLink, creditNotesOf} from './payments/refunds.js';
 import {get} from './shared/api.js';
@@ -10,14 +11,17 @@ import {start} from './shared/router.js';
 import {empty} from './shared/states.js';
 import {creditNotePaper, receiptPaper} from './takings/receipt-paper.js';
 
+const RECEIPT_NUMBER = /-R\d+$/;
+
 async function receiptView({name: id, argument: wanted, leaving}) {
   if (!id) {
     return [h('h1', {}, t('Receipt')), empty('receipt', t('No order selected'), t('Open an order and select Receipt.'))];
   }
   const path = `/v1/orders/${encodeURIComponent(id)}`;
-  const receipt = await get(`${path}/receipt`, {signal: leaving});
+  const isReceipt = RECEIPT_NUMBER.test(wanted ?? '');
+  const receipt = await get(`${path}/receipt${isReceipt ? `?number=${encodeURIComponent(wanted)}` : ''}`, {signal: leaving});
   await get(path, {signal: leaving, patience: 0}).then(order => brandAs(order.restaurantId, order.restaurantName), () => {});
-  if (wanted) {
+  if (wanted && !isReceipt) {
     const note = (await creditNotesOf(id, {signal: leaving})).items.filter(each => [each.number, each.refundId].includes(wanted)).pop();
     const back = h('a', {href: `#${encodeURIComponent(id)}`, class: 'button quiet'}, t('View receipt'));
     return note ? creditNotePaper(note, receipt, back)
@@ -26,7 +30,9 @@ async function receiptView({name: id, argument: wanted, leaving}) {
   const notes = h('p', {class: 'actions', id: 'credit-notes'});
   // Below feature level 7 there are no credit notes, and the receipt lists the refunds anyway.
   creditNotesOf(id, {signal: leaving}).then(({items}) => fill(notes, items.map(creditNoteLink)), () => {});
-  return [receiptPaper(receipt), notes];
+  const others = [receipt.replaces, receipt.replacedBy].filter(Boolean)
+    .map(number => h('a', {href: `#${encodeURIComponent(id)}/${encodeURIComponent(number)}`}, t('Receipt {{number}}', {number})));
+  return [receiptPaper(receipt), others.length > 0 && h('p', {class: 'actions', id: 'other-receipts'}, others), notes];
 }
 
 startBanner(document.getElementById('banner'));

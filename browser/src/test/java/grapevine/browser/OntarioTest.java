@@ -52,6 +52,7 @@ class OntarioTest {
     ordersForPickup(pizza, beer);
     sellsANewDishByCardWithATip();
     creditsRoundedCash(pizza);
+    replacesAReceipt(pizza, beer);
 
     browser.visit(home + "/kitchen#/hours/" + id);
     browser.type("#hours-line", "daily 11am-9:30pm");
@@ -162,6 +163,25 @@ class OntarioTest {
     browser.visit(home + "/receipt#" + order);
     browser.click("#credit-notes a");
     browser.awaitText("#sums", "Cash rounding -$0.02 Total credited $4.00");
+  }
+
+  private void replacesAReceipt(String pizza, String beer) {
+    String sale =
+        "{'restaurantId':'%s','paymentMethod':'CARD_AT_DOOR','lines':[{'itemId':'%s','quantity':1},{'itemId':'%s','quantity':1}]}";
+    String order =
+        shop.send("POST", "/v1/counter-orders", sale.formatted(id, pizza, beer))
+            .path("id")
+            .asText();
+    shop.send("POST", "/v1/orders/" + order + "/shorten", "{'lines':[{'line':1,'quantity':0}]}");
+
+    browser.visit(home + "/receipt#" + order);
+    browser.awaitText(".replacement", "This receipt replaces receipt");
+    browser.awaitText("#sums", "Total $22.60");
+    assertThat(browser.text("#notes")).doesNotContain("replaces");
+    browser.picture("ontario-second-receipt");
+    browser.click("#other-receipts a");
+    browser.awaitText(".replacement", "This receipt was replaced by receipt");
+    browser.awaitText("#sums", "Total $31.15");
   }
 
   private String addDish(String name, int pence) {

@@ -35,10 +35,13 @@ function rowsOf({options = [], ...line}) {
 
 export function receiptPaper(receipt, heading = 'h1') {
   document.documentElement.classList.toggle('long', receipt.lines.flatMap(rowsOf).length + receipt.refunds.length > ROWS_IN_LARGE_PRINT);
+  // The notes have these sentences too, but nobody may overlook them in the small print.
+  const replacements = [receipt.replacedBy && t('This receipt was replaced by receipt {{number}}.', {number: receipt.replacedBy}),
+    receipt.replaces && t('This receipt replaces receipt {{number}}.', {number: receipt.replaces})].filter(Boolean);
   return h('article', {class: 'receipt'},
-    h(heading, {}, TITLES[receipt.kind]), head(receipt), goods(receipt),
+    h(heading, {}, TITLES[receipt.kind]), head(receipt), replacements.map(text => h('p', {class: 'replacement'}, h('strong', {}, text))), goods(receipt),
     h('div', {class: 'closing'}, sums(receipt), h('div', {}, receipt.addedTax ? addedTaxTable(receipt.addedTax.taxes) : vat(receipt), paid(receipt))),
-    h('div', {id: 'notes', class: 'small'}, receipt.notes.map(note => h('p', {}, note))),
+    h('div', {id: 'notes', class: 'small'}, receipt.notes.filter(note => !replacements.includes(note)).map(note => h('p', {}, note))),
     actions());
 }
 
@@ -72,9 +75,10 @@ const sellerOf = ({seller}) => h('div', {id: 'seller'}, h('p', {}, h('strong', {
   seller.address && h('p', {class: 'typed'}, seller.address),
   seller.vatNumber && h('p', {}, capital(t('{{tax}} number {{number}}', {...TAX, number: seller.vatNumber}))));
 
-const head = ({seller, number, orderId, placedAt, suppliedAt, status}) => h('div', {class: 'head'}, sellerOf({seller}),
-  h('div', {}, h('p', {}, t('Order {{number}}', {number})), h('p', {class: 'soft small'}, orderId), h('p', {}, t('Placed {{time}}', {time: fullDate(placedAt)})),
-    h('p', {}, suppliedAt ? t('Supplied {{time}}', {time: fullDate(suppliedAt)}) : statusText(status))));
+const head = ({seller, number, receiptNumber, orderId, placedAt, suppliedAt, status}) => h('div', {class: 'head'}, sellerOf({seller}),
+  h('div', {}, h('p', {}, t('Order {{number}}', {number}), receiptNumber && ` · ${t('Receipt {{number}}', {number: receiptNumber})}`), h('p', {class: 'soft small'}, orderId), h('p', {}, t('Placed {{time}}', {time: fullDate(placedAt)})),
+    h('p', {}, suppliedAt ? t('Supplied {{time}}', {time: fullDate(suppliedAt)}) : statusText(status)),
+    suppliedAt && status === 'CANCELLED' && h('p', {}, h('strong', {}, statusText(status)))));
 
 function goods({lines, seller, addedTax}) {
   const hasVat = Boolean(seller.vatNumber || addedTax);

@@ -41,7 +41,8 @@ package grapevine.common.release;
  *       decimals. Restaurants keep mailing lists.
  *   <li>11: the eighth release. Restaurants pair tablets, and staff have PINs. Discrepancies are
  *       recorded on the day on which they arrive, late cash counts in the till of its own day, and
- *       a stock count has its time.
+ *       a stock count has its time. Receipts are numbered and stay as they were issued, and the
+ *       last refund is rounded too if it is paid in cash.
  * </ul>
  */
 public final class FeatureLevel {

@@ -122,12 +122,16 @@ public final class PostingRules {
     return goods.prices.totalPence() - unrefunded().totalPence();
   }
 
-  /** Posts the difference to what the order contained before. */
-  public void change(Cause cause, EntryKind kind, Goods next) {
+  /**
+   * Posts the difference to what the order contained before.
+   *
+   * @param isCredited true if the receipt keeps what is removed, so that a credit note takes it off
+   */
+  public void change(Cause cause, EntryKind kind, Goods next, boolean isCredited) {
     SaleParts before = unrefunded();
     refundedPortions.replaceAll(
         (line, count) -> Math.max(0, count - (goods.portionsOf(line) - next.portionsOf(line))));
-    if (kind != EntryKind.CORRECTION) {
+    if (!isCredited) {
       SaleParts more = next.prices.minus(goods.prices);
       invoiced = invoiced.plus(more);
       // A late change of the added dishes also changes what the cancellation has withdrawn.
@@ -160,6 +164,11 @@ public final class PostingRules {
 
   public void releaseHold() {
     heldPence = 0;
+  }
+
+  /** Whether money counts as paid that is only held on a card. */
+  public boolean isHeld() {
+    return heldPence > 0 && !isOnlineReturned;
   }
 
   public boolean isCancelled() {

@@ -90,7 +90,7 @@ public record MailReader(FactReader facts, ReceiptReader receipts) {
             .map(RestaurantProfile::phone)
             .filter(text -> !text.isBlank())
             .orElse(null);
-    Receipt receipt = receipts.of(order, translator);
+    Receipt receipt = receipts.of(found.get(), translator);
     // Most orders have no refund, and need no ledger.
     boolean hasRefunds = order.payment() != null && !order.payment().refunds().isEmpty();
     List<CreditNote> notes = hasRefunds ? receipts.creditNotes(found.get(), receipt) : null;

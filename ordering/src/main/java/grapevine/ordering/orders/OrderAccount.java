@@ -16,6 +16,7 @@ import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.payments.RefundedLine;
 import grapevine.ordering.payments.SyncPaymentWithOrder;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -49,6 +50,14 @@ public final class OrderAccount {
   private OrderContents contents;
   private OrderStatus reached;
   private Cause cancellation = Cause.undated(EntryIds.EXPIRY);
+
+  private final List<IssuedReceipt> receipts = new ArrayList<>(0);
+
+  /** The changes without the removals that are left to credit notes. */
+  private final List<OrderEvent> invoicedChanges = new ArrayList<>(0);
+
+  /** Whether the food has been both handed over and paid for. Only for fixed receipts. */
+  private boolean isSaleClosed;
 
   private final Set<String> handOvers = new HashSet<>();
   private @Nullable HandOver handOver;
@@ -103,7 +112,11 @@ public final class OrderAccount {
     if (paying.isOnline() && !paying.wasPaidInTime()) {
       rules.returnOnlinePayment();
     }
-    steps.forEach(this::post);
+    issueReceipt();
+    for (PostingSequence.Step step : steps) {
+      post(step);
+      issueReceipt();
+    }
     balance = new OrderBalance(this, rules).balance();
   }
 
@@ -159,6 +172,16 @@ public final class OrderAccount {
 
   public Balance balance() {
     return balance;
+  }
+
+  /** The oldest first; each replaces the one before. Only an order with fixed receipts has any. */
+  public List<IssuedReceipt> receipts() {
+    return Collections.unmodifiableList(receipts);
+  }
+
+  /** Whether money counts as paid that is only held on a card. */
+  public boolean isHeld() {
+    return rules.isHeld();
   }
 
   public Refundable refundable() {
@@ -352,7 +375,39 @@ public final class OrderAccount {
   private void change(OrderEvent event, EntryKind kind, Cause cause) {
     changes.add(event);
     contents = OrderContents.of(placed, changes).plusTip(tipAtDoorPence());
-    rules.change(cause, kind, numbers.goodsOf(contents));
+    boolean isCredited =
+        placed.hasFixedReceipts()
+            ? isSaleClosed && event instanceof RemoveOrderItems
+            : kind == EntryKind.CORRECTION;
+    if (!isCredited) {
+      invoicedChanges.add(event);
+    }
+    rules.change(cause, kind, numbers.goodsOf(contents), isCredited);
+  }
+
+  /** Issues one if the order is sold and paid, and its last receipt says something else. */
+  private void issueReceipt() {
+    boolean isHandedOver = reached == OrderStatus.COMPLETED;
+    boolean isSold = (isHandedOver || placed.wasPaidAtOnce()) && !rules.isCancelled();
+    if (!placed.hasFixedReceipts() || !isSold || !isPaid()) {
+      return;
+    }
+    // A hold counts here, so that its capture leaves the credit notes alone.
+    isSaleClosed |= isHandedOver;
+    OrderContents invoiced =
+        invoicedChanges.size() == changes.size()
+            ? contents
+            : OrderContents.of(placed, invoicedChanges).plusTip(tipAtDoorPence());
+    IssuedReceipt next = IssuedReceipt.of(invoiced, account().payments(), isHandedOver);
+    if (!isHeld()
+        && (receipts.isEmpty() || !receipts.get(receipts.size() - 1).saysTheSameAs(next))) {
+      receipts.add(next);
+    }
+  }
+
+  private boolean isPaid() {
+    long openPence = rules.openPence();
+    return openPence <= 0 || (placed.cashRounding().inCoins(openPence) == 0 && isPaidInCash());
   }
 
   /** Cancels the sale, or reverses that, as the order's status changes. */
@@ -413,7 +468,7 @@ public final class OrderAccount {
       arePaymentsStated |= next.stated() || (placed.wasPaidAtOnce() && !next.payments().isEmpty());
       if (next.tipPence() != tipBefore) {
         contents = contents.plusTip(next.tipPence() - tipBefore);
-        rules.change(cause.and("tip"), EntryKind.TIP, numbers.goodsOf(contents));
+        rules.change(cause.and("tip"), EntryKind.TIP, numbers.goodsOf(contents), false);
       }
     }
     excessPence = Math.max(0, excessPence + Math.max(0, -rules.openPence()) - overpaidBefore);

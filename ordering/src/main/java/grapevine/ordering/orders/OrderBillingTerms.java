@@ -24,6 +24,8 @@ import grapevine.ordering.restaurants.Vat;
  * @param localMethods as in {@link CheckoutParameters}
  * @param deadline the same
  * @param deviceSale null if there is nothing to say, and below feature level 10
+ * @param fixedReceipts true if each receipt stays as it was issued. Null below feature level 11,
+ *     where the one receipt follows its order
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record OrderBillingTerms(
@@ -38,10 +40,59 @@ public record OrderBillingTerms(
     Integer cashStepPence,
     Boolean localMethods,
     String deadline,
-    DeviceSale deviceSale) {
+    DeviceSale deviceSale,
+    Boolean fixedReceipts) {
+  /** The terms of an order below feature level 11. */
+  public OrderBillingTerms(
+      PaymentMethod method,
+      String account,
+      String returnUrl,
+      Vat vat,
+      PriceBreakdown breakdown,
+      OfferClaims claims,
+      String language,
+      Counter counter,
+      Integer cashStepPence,
+      Boolean localMethods,
+      String deadline,
+      DeviceSale deviceSale) {
+    this(
+        method,
+        account,
+        returnUrl,
+        vat,
+        breakdown,
+        claims,
+        language,
+        counter,
+        cashStepPence,
+        localMethods,
+        deadline,
+        deviceSale,
+        null);
+  }
+
   /** The terms of an order below feature level 7. */
   public OrderBillingTerms(PaymentMethod method, String account, String returnUrl, Vat vat) {
-    this(method, account, returnUrl, vat, null, null, null, null, null, null, null, null);
+    this(method, account, returnUrl, vat, null, null, null, null, null, null, null, null, null);
+  }
+
+  /** These terms with the rules of the books that a cluster at this level has for new orders. */
+  public OrderBillingTerms withRulesOf(int level) {
+    return new OrderBillingTerms(
+        method,
+        account,
+        returnUrl,
+        vat,
+        breakdown,
+        claims,
+        language,
+        counter,
+        cashStepPence,
+        localMethods,
+        deadline,
+        deviceSale,
+        level >= FeatureLevel.ELEVENTH ? true : null);
   }
 
   boolean needsNinthLevel() {

@@ -141,6 +141,11 @@ public record PlaceOrder(
         counter().payments(), PaymentPart.assumed(billing.method(), pence));
   }
 
+  /** As in {@link OrderBillingTerms}. */
+  public boolean hasFixedReceipts() {
+    return billing != null && billing.fixedReceipts() != null;
+  }
+
   CashRounding cashRounding() {
     return CashRounding.to(billing == null ? null : billing.cashStepPence());
   }
@@ -226,7 +231,7 @@ public record PlaceOrder(
 
   @Override
   public int level() {
-    if (takenOffline() != null) {
+    if (takenOffline() != null || hasFixedReceipts()) {
       return FeatureLevel.ELEVENTH;
     }
     boolean addsTax = hasStoredBreakdown() && billing.breakdown().taxAdded();

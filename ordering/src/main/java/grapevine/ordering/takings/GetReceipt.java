@@ -10,13 +10,23 @@ import grapevine.ordering.accounts.Viewer;
  * An order's receipt, for its customer, its restaurant and operators. Needs feature level 6.
  *
  * @param language of the notes; null, and then not written, for English and below feature level 7
+ * @param number null, and then not written, for the newest receipt. Needs feature level 11
  */
 public record GetReceipt(
-    String orderId, Viewer viewer, @JsonInclude(JsonInclude.Include.NON_NULL) String language)
+    String orderId,
+    Viewer viewer,
+    @JsonInclude(JsonInclude.Include.NON_NULL) String language,
+    @JsonInclude(JsonInclude.Include.NON_NULL) String number)
     implements Query<GetReceipt.FoundReceipt> {
   public GetReceipt {
     Bounds.required("orderId", orderId, Bounds.ID_CHARS);
     Bounds.present("viewer", viewer);
+    Bounds.optional("number", number, Bounds.ID_CHARS);
+  }
+
+  /** The newest receipt. */
+  public GetReceipt(String orderId, Viewer viewer, String language) {
+    this(orderId, viewer, language, null);
   }
 
   public record FoundReceipt(Receipt receipt) implements Answer {}

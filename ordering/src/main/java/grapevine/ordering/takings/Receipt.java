@@ -9,6 +9,7 @@ import grapevine.ordering.books.ReportedPaymentMethod;
 import grapevine.ordering.offers.AppliedOffer;
 import grapevine.ordering.orders.AddedTax;
 import grapevine.ordering.orders.Order;
+import grapevine.ordering.orders.OrderContents;
 import grapevine.ordering.orders.OrderNumber;
 import grapevine.ordering.orders.OrderPayment;
 import grapevine.ordering.orders.PriceBreakdown;
@@ -24,12 +25,16 @@ import java.util.Optional;
  * An order's receipt, as API v1 shows it. A receipt is a simplified VAT invoice only if it has all
  * the details that regulation 16A of the VAT Regulations 1995 asks for.
  *
+ * @param number the order's
+ * @param receiptNumber null for a summary, and for an order from below feature level 11
+ * @param replaces the number of the order's previous receipt; null if there is none
+ * @param replacedBy the same for its next one
  * @param suppliedAt when the order was completed, or else paid at the counter; null before that
  * @param offers empty, and then not written, if the order lists none
  * @param vat empty if the seller had no VAT number when the order was placed, and added no tax
  * @param addedTax null if the prices include tax
  * @param paid before refunds; empty until money is collected or taken
- * @param refunds those that were made or are owed
+ * @param refunds those that were made or are owed; empty if the receipt is replaced
  * @param notes what a reader must know about this paper, in whole sentences
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -37,6 +42,9 @@ public record Receipt(
     Kind kind,
     String orderId,
     String number,
+    String receiptNumber,
+    String replaces,
+    String replacedBy,
     String status,
     Seller seller,
     String placedAt,
@@ -107,34 +115,41 @@ public record Receipt(
 
   public record Paid(ReportedPaymentMethod way, long pence) {}
 
-  static Receipt of(Order order, Seller seller, Translator translator) {
-    PriceBreakdown breakdown = order.breakdown();
-    List<Line> lines = lines(order, breakdown);
+  static Receipt of(Order order, ReceiptBasis basis, Seller seller, Translator translator) {
+    OrderContents sold = basis.contents();
+    PriceBreakdown breakdown = sold.breakdown();
+    List<Line> lines = lines(sold, breakdown);
     boolean showsTax = seller.vatNumber != null || breakdown.taxAdded();
     List<VatShare> shares = showsTax ? VatShare.of(breakdown) : List.of();
-    List<OrderPayment.Refunded> refunds = refunds(order);
-    Optional<String> noReceipt = whyNoReceipt(order, translator);
-    Optional<String> noInvoice = whyNoInvoice(order, seller, lines, breakdown, translator);
-    List<String> notes = new ArrayList<>();
+    boolean isNewest = basis.replacedBy() == null;
+    List<OrderPayment.Refunded> refunds = isNewest ? refunds(order) : List.of();
+    Optional<String> noReceipt = basis.whyNoReceipt();
+    Optional<String> noInvoice = whyNoInvoice(sold, seller, lines, breakdown, translator);
+    List<String> notes = new ArrayList<>(basis.history());
     // Where tax is added, many sellers have no number to state, and customers expect none.
     boolean expectsInvoice = seller.vatNumber != null || !breakdown.taxAdded();
     noReceipt.or(() -> noInvoice.filter(any -> expectsInvoice)).ifPresent(notes::add);
-    if (order.balance().overpaidPence() > 0) {
+    if (isNewest && order.balance().overpaidPence() > 0) {
       notes.add(
           translator.text(
               "The order was corrected after it was paid. The difference is not refunded yet."));
     }
-    if (order.balance().collectedPence() > 0
-        && order.balance().collectedPence() != order.totalPence()
-        && order.payment() != null
-        && order.payment().cashStepPence() != null) {
+    if (basis.roundedToPence() != null) {
       notes.add(
           translator.text(
               "Payments in cash are rounded to {{amount}}.",
-              Map.of("amount", translator.money(order.payment().cashStepPence()))));
+              Map.of("amount", translator.money(basis.roundedToPence()))));
     }
     if (showsTax) {
-      explainVat(order, breakdown, notes, translator);
+      explainVat(sold, breakdown, notes, translator);
+    }
+    // Refunds that only make up for a correction leave the total, and so the VAT, as it is shown.
+    boolean isLowered = !refunds.isEmpty() && order.balance().refundablePence() < sold.totalPence();
+    if (showsTax && isLowered && (order.isSold() || basis.number() != null)) {
+      notes.add(
+          translator.text(
+              "The {{tax}} is that of the total before refunds. This is not a credit note.",
+              tax(translator)));
     }
     return new Receipt(
         noReceipt.isPresent()
@@ -142,30 +157,33 @@ public record Receipt(
             : noInvoice.isPresent() ? Kind.RECEIPT : Kind.VAT_RECEIPT,
         order.id(),
         OrderNumber.of(order.id()),
+        basis.number(),
+        basis.replaces(),
+        basis.replacedBy(),
         order.status(),
         seller,
         order.placedAt(),
-        suppliedAt(order),
+        basis.suppliedAt(),
         lines,
-        order.subtotalPence(),
-        order.discountPence(),
-        order.deliveryFeePence(),
-        order.serviceFeePence(),
-        order.tipPence(),
-        order.totalPence(),
-        order.offers(),
+        sold.subtotalPence(),
+        sold.discountPence(),
+        sold.deliveryFeePence(),
+        sold.serviceFeePence(),
+        sold.tipPence(),
+        sold.totalPence(),
+        sold.offers(),
         shares,
         AddedTax.of(breakdown),
-        paid(order),
+        basis.paid(),
         refunds,
         notes);
   }
 
-  private static List<Line> lines(Order order, PriceBreakdown breakdown) {
+  private static List<Line> lines(OrderContents sold, PriceBreakdown breakdown) {
     List<Line> lines = new ArrayList<>();
     boolean hasRates = breakdown.hasRates();
     for (PriceBreakdown.Line dish : ofKind(breakdown, PriceBreakdown.Kind.DISH)) {
-      QuotedLine line = order.lines().get(dish.line());
+      QuotedLine line = sold.lines().get(dish.line());
       List<Option> options =
           breakdown.lines().stream()
               .filter(
@@ -198,43 +216,8 @@ public record Receipt(
         .toList();
   }
 
-  private static String suppliedAt(Order order) {
-    return order.events().stream()
-        .filter(event -> order.isCompleted() && event.status().equals(order.status()))
-        .map(Order.Event::at)
-        .findFirst()
-        .orElse(order.isSold() ? order.placedAt() : null);
-  }
-
-  private static List<Paid> paid(Order order) {
-    List<Paid> paid = new ArrayList<>();
-    MoneyReceivedReport.paid(order).forEach((way, pence) -> paid.add(new Paid(way, pence)));
-    if (order.unpaidPence() > 0) {
-      paid.add(new Paid(ReportedPaymentMethod.UNPAID, order.unpaidPence()));
-    }
-    return paid;
-  }
-
-  private static Optional<String> whyNoReceipt(Order order, Translator translator) {
-    if (!order.isSold()) {
-      return Optional.of(
-          translator.text("This is not a receipt, because the order is not completed."));
-    }
-    if (order.unpaidPence() > 0) {
-      return Optional.of(
-          translator.text("This is not a receipt, because the order is not paid in full."));
-    }
-    boolean isOnlyHeld =
-        order.isPaidOnline() && order.payment().online() != OrderPayment.Online.TAKEN;
-    return isOnlyHeld
-        ? Optional.of(
-            translator.text(
-                "This is not a receipt yet: the money is held, and has not been taken."))
-        : Optional.empty();
-  }
-
   private static Optional<String> whyNoInvoice(
-      Order order,
+      OrderContents sold,
       Seller seller,
       List<Line> lines,
       PriceBreakdown breakdown,
@@ -247,7 +230,7 @@ public record Receipt(
     }
     String ask = " " + translator.text("Ask the restaurant if you need one.");
     Long maxPence = translator.region().conventions().simplifiedInvoiceMaxPence();
-    if (maxPence != null && order.totalPence() > maxPence) {
+    if (maxPence != null && sold.totalPence() > maxPence) {
       // A full invoice needs a number from a series, and orders have none.
       String limit = translator.money(maxPence).replaceFirst("[.,]00(?!\\d)", "");
       return Optional.of(
@@ -279,7 +262,7 @@ public record Receipt(
   }
 
   private static void explainVat(
-      Order order, PriceBreakdown breakdown, List<String> notes, Translator translator) {
+      OrderContents sold, PriceBreakdown breakdown, List<String> notes, Translator translator) {
     notes.add(
         breakdown.taxAdded()
             ? translator.text(
@@ -288,12 +271,11 @@ public record Receipt(
             : translator.text(
                 "Prices include {{tax}} at the rates that the restaurant has stated.",
                 tax(translator)));
-    if (order.offers().size() > 1
-        || order.offers().stream().anyMatch(it -> it.linePence() != null)) {
+    if (sold.offers().size() > 1 || sold.offers().stream().anyMatch(it -> it.linePence() != null)) {
       notes.add(
           translator.text(
               "Each discount is taken off what its offer is for, in proportion to the prices."));
-    } else if (order.discountPence() > 0) {
+    } else if (sold.discountPence() > 0) {
       notes.add(
           breakdown.hasFreeDelivery()
               ? translator.text("The discount is taken off the delivery fee.")
@@ -308,16 +290,8 @@ public record Receipt(
     if (!service.isEmpty()) {
       notes.add(explainServiceFee(service.get(0), translator));
     }
-    if (order.tipPence() > 0) {
+    if (sold.tipPence() > 0) {
       notes.add(translator.text("A tip is outside the scope of {{tax}}.", tax(translator)));
-    }
-    // Refunds that only make up for a correction leave the total, and so the VAT, as it is shown.
-    long keptPence = order.balance().refundablePence();
-    if (order.isSold() && !refunds(order).isEmpty() && keptPence < order.totalPence()) {
-      notes.add(
-          translator.text(
-              "The {{tax}} is that of the total before refunds. This is not a credit note.",
-              tax(translator)));
     }
   }
 

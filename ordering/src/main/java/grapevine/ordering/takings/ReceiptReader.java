@@ -3,14 +3,12 @@ package grapevine.ordering.takings;
 import grapevine.common.region.Region;
 import grapevine.common.region.Translator;
 import grapevine.ordering.Answer;
-import grapevine.ordering.DerivedIds;
 import grapevine.ordering.cluster.SettingsFact;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderBillingTerms;
 import grapevine.ordering.orders.OrderFieldVisibility;
 import grapevine.ordering.orders.OrderQueryHandler;
 import grapevine.ordering.orders.OrderReader;
-import grapevine.ordering.orders.PlaceOrder;
 import grapevine.ordering.restaurants.RestaurantReader;
 import grapevine.ordering.restaurants.Vat;
 import grapevine.ordering.state.CommittedState;
@@ -25,10 +23,19 @@ public record ReceiptReader(
   public Answer answer(GetReceipt get, Region region) throws CommittedState.Outdated {
     Optional<OrderQueryHandler.OrderWithRoles> part = orders.part(get.orderId(), get.viewer());
     Optional<Answer> refusal = refusal(part);
-    return refusal.isPresent()
-        ? refusal.get()
-        : new GetReceipt.FoundReceipt(
-            of(part.orElseThrow(), Translator.of(region, get.language())));
+    if (refusal.isPresent()) {
+      return refusal.get();
+    }
+    OrderReader.Found found = part.orElseThrow().found();
+    Translator translator = Translator.of(region, get.language());
+    if (get.number() == null) {
+      return new GetReceipt.FoundReceipt(of(found, translator));
+    }
+    Optional<ReceiptBasis> basis =
+        ReceiptBasis.numbered(get.number(), found.order(), found.account(), translator);
+    return basis.isEmpty()
+        ? new Answer.NotFound("ORDER_UNKNOWN", "This order has no such receipt.")
+        : new GetReceipt.FoundReceipt(of(found, basis.get(), translator));
   }
 
   public Answer answer(LedgerQuery.GetCreditNotes get, Region region)
@@ -40,7 +47,7 @@ public record ReceiptReader(
     }
     OrderLedger ledger = new OrderLedger(part.orElseThrow().found().account(), zone());
     return new LedgerQuery.FoundCreditNotes(
-        CreditNote.of(ledger, of(part.orElseThrow(), Translator.english(region))),
+        CreditNote.of(ledger, of(part.orElseThrow().found(), Translator.english(region))),
         ledger.order().refundable(),
         ledger.order().issuing());
   }
@@ -56,20 +63,16 @@ public record ReceiptReader(
         : Optional.empty();
   }
 
-  private Receipt of(OrderQueryHandler.OrderWithRoles part, Translator translator)
-      throws CommittedState.Outdated {
-    return of(part.view().show(part.found().order()), translator);
+  /** The order's newest receipt, for a caller who has checked who may see it. */
+  public Receipt of(OrderReader.Found found, Translator translator) throws CommittedState.Outdated {
+    return of(found, ReceiptBasis.newest(found.order(), found.account(), translator), translator);
   }
 
-  /** For a caller who has checked who may see it. */
-  public Receipt of(Order order, Translator translator) throws CommittedState.Outdated {
-    PlaceOrder placed =
-        committed
-            .operation(DerivedIds.callIdOf(order.id()).orElseThrow())
-            .flatMap(row -> row.as(PlaceOrder.class))
-            .orElseThrow();
-    Vat vat = Optional.ofNullable(placed.billing()).map(OrderBillingTerms::vat).orElse(Vat.NONE);
-    return Receipt.of(order, seller(order, vat), translator);
+  private Receipt of(OrderReader.Found found, ReceiptBasis basis, Translator translator)
+      throws CommittedState.Outdated {
+    Vat vat =
+        Optional.ofNullable(found.placed().billing()).map(OrderBillingTerms::vat).orElse(Vat.NONE);
+    return Receipt.of(found.order(), basis, seller(found.order(), vat), translator);
   }
 
   /** For a caller who has checked who may see the receipt. */

@@ -23,9 +23,9 @@ class CancellationsTest {
 
   @Test
   void an_unpaid_dish_that_is_removed_after_the_cancellation_leaves_the_receipt_once() {
-    rules.change(Cause.undated("added"), EntryKind.AMENDMENT, goods(1));
+    rules.change(Cause.undated("added"), EntryKind.AMENDMENT, goods(1), false);
     rules.cancel(Cause.undated("cancelled"));
-    rules.change(Cause.undated("removed"), EntryKind.SHORTENING, goods(0));
+    rules.change(Cause.undated("removed"), EntryKind.SHORTENING, goods(0), false);
 
     refund("all", 420, List.of());
 

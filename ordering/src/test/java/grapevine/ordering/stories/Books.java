@@ -5,6 +5,7 @@ import grapevine.ordering.TaxAmount;
 import grapevine.ordering.TaxRate;
 import grapevine.ordering.books.Balance;
 import grapevine.ordering.books.ReportedPaymentMethod;
+import grapevine.ordering.orders.IssuedReceipt;
 import grapevine.ordering.orders.OrderReader;
 import grapevine.ordering.orders.Refundable;
 import grapevine.ordering.orders.VatShare;
@@ -46,7 +47,7 @@ record Books(
     return replica.newest(
         state -> {
           ReceiptReader receipts = replica.receipts(state);
-          Receipt receipt = receipts.of(found.order(), ENGLISH);
+          Receipt receipt = receipts.of(found, ENGLISH);
           return new Books(
               found,
               found.account().refundable(),
@@ -94,10 +95,14 @@ record Books(
     long tip = soldPence == 0 ? 0 : facts.food().tipPence();
     between(all, "tip", takings.tipPence(), Math.max(0, tip - facts.food().goodwillPence()), tip);
     same(all, "sold without a rate", takings.unratedSalesPence(), 0);
+    boolean isDone = facts.stage() == Facts.Stage.HANDED_OVER && facts.duePence() == 0;
+    if (isDone && receipt.receiptNumber() == null) {
+      all.add(new Difference("a paid sale has no receipt", receipt.notes().toString()));
+    }
     return all;
   }
 
-  /** Entries and credit notes are only ever added. */
+  /** Entries, receipts and credit notes are only ever added. */
   List<Difference> since(Books before) {
     List<Difference> all = new ArrayList<>();
     for (LedgerEntry entry : before.entries) {
@@ -109,6 +114,10 @@ record Books(
       all.add(new Difference("two entries have one id", entries.toString()));
     }
     all.addAll(notesSince(before));
+    List<IssuedReceipt> issued = before.found.account().receipts();
+    if (!found.account().receipts().stream().limit(issued.size()).toList().equals(issued)) {
+      all.add(new Difference("a receipt has changed", issued.toString()));
+    }
     return all;
   }
 

@@ -1,11 +1,12 @@
 package grapevine.ordering.stories;
 
+import grapevine.ordering.orders.Order;
+import grapevine.ordering.orders.VatShare;
 import grapevine.ordering.stories.Books.Difference;
 import grapevine.ordering.takings.Receipt;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -58,7 +59,9 @@ record Story(
     found.addAll(now.since(books));
     Given given = receiptAfter(step, now);
     boolean isRepaid = after.money().keptPence() <= after.pricePence();
-    if (given != null && isRepaid && !now.entries().isEmpty()) {
+    // The next receipt waits until the added dishes are paid.
+    boolean isOutdated = now.receipt().receiptNumber() != null && after.duePence() > 0;
+    if (given != null && isRepaid && !isOutdated && !now.entries().isEmpty()) {
       found.addAll(now.againstReceipt(given.receipt(), given.notesBefore()));
     }
     return new Story(longer, after, next, now, given, found);
@@ -103,19 +106,21 @@ record Story(
     return List.of(counts ? between.after(second, secondPence) : between);
   }
 
-  /**
-   * A receipt follows its order until the hand-over. A void or an unpaid dish is never credited.
-   */
+  /** The receipt that the product shows. A void or an unpaid dish is never credited. */
   private @Nullable Given receiptAfter(Step step, Books now) {
     boolean mayWriteOff = step == Step.CANCEL || (step.isRemoval() && !facts.isOpen());
-    if (step == Step.VOID || (mayWriteOff && facts.duePence() > 0)) {
+    if (receipt == null || step == Step.VOID || (mayWriteOff && facts.duePence() > 0)) {
       return null;
     }
-    boolean isNew =
-        facts.isOpen()
-            && !(now.receipt().vat().equals(books.receipt().vat())
-                && Objects.equals(now.receipt().addedTax(), books.receipt().addedTax()));
-    return isNew ? new Given(now.receipt(), books.notes().size()) : receipt;
+    // A credit note rounds its tax against the order as it is then, even if no receipt lists that.
+    boolean hasOrderChanged =
+        facts.isOpen() && !taxOf(now.found().order()).equals(taxOf(books.found().order()));
+    boolean isNew = hasOrderChanged || !now.receipt().vat().equals(books.receipt().vat());
+    return new Given(now.receipt(), isNew ? books.notes().size() : receipt.notesBefore());
+  }
+
+  private static List<VatShare> taxOf(Order order) {
+    return VatShare.of(order.breakdown());
   }
 
   private Story unchanged(String longer, @Nullable String brokenRule) {

@@ -207,18 +207,19 @@ final class StoryShop {
             null);
     boolean isOnline = methodOf(start) == PaymentMethod.ONLINE;
     return new OrderBillingTerms(
-        methodOf(start),
-        isOnline ? "" : null,
-        isOnline ? "https://shop.invalid/" : null,
-        prepared.vat(),
-        prepared.quote().breakdown(),
-        null,
-        null,
-        start.isAtCounter() ? counter : null,
-        start.coinPence() == 1 ? null : Math.toIntExact(start.coinPence()),
-        isOnline ? true : null,
-        null,
-        null);
+            methodOf(start),
+            isOnline ? "" : null,
+            isOnline ? "https://shop.invalid/" : null,
+            prepared.vat(),
+            prepared.quote().breakdown(),
+            null,
+            null,
+            start.isAtCounter() ? counter : null,
+            start.coinPence() == 1 ? null : Math.toIntExact(start.coinPence()),
+            isOnline ? true : null,
+            null,
+            null)
+        .withRulesOf(FeatureLevel.KNOWN);
   }
 
   private static @Nullable PaymentMethod methodOf(Start start) {

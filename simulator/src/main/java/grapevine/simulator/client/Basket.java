@@ -123,7 +123,8 @@ public record Basket(
       long atMillis,
       boolean isAnnounced,
       boolean hasLocalMethods,
-      boolean addsTax) {
+      boolean addsTax,
+      int level) {
     // With two rates, a refund by amount has to be shared, and each share's tax rounded.
     Map<String, TaxRate> rates =
         Map.of(
@@ -135,18 +136,19 @@ public record Basket(
         new Vat("GB123456789", restaurantName, "1 Elvet Bridge", TaxRate.ofPercent(20), rates);
     OrderBillingTerms billing =
         new OrderBillingTerms(
-            PaymentMethod.ONLINE,
-            "",
-            "https://shop.invalid/",
-            vat,
-            addsTax ? withAddedTax() : null,
-            null,
-            null,
-            null,
-            null,
-            hasLocalMethods ? true : null,
-            null,
-            null);
+                PaymentMethod.ONLINE,
+                "",
+                "https://shop.invalid/",
+                vat,
+                addsTax ? withAddedTax() : null,
+                null,
+                null,
+                null,
+                null,
+                hasLocalMethods ? true : null,
+                null,
+                null)
+            .withRulesOf(level);
     // The couriers of other workloads must not take the delivery.
     OrderPrivacySettings privacy = new OrderPrivacySettings(false, null, DriverPolicy.OWN);
     Extras extras = new Extras(0, null, null, null, null, null, privacy, null);

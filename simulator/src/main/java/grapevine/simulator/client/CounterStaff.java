@@ -195,18 +195,19 @@ final class CounterStaff {
     long now = workload.nowMillis() - (late == null ? 0 : OFFLINE_MILLIS);
     OrderBillingTerms billing =
         new OrderBillingTerms(
-            PaymentPart.mainMethod(payments),
-            null,
-            null,
-            prepared.vat(),
-            prepared.quote().breakdown(),
-            null,
-            null,
-            counter,
-            CASH_STEP,
-            null,
-            null,
-            late == null || workload.level() < FeatureLevel.TENTH ? null : late.sale(null));
+                PaymentPart.mainMethod(payments),
+                null,
+                null,
+                prepared.vat(),
+                prepared.quote().breakdown(),
+                null,
+                null,
+                counter,
+                CASH_STEP,
+                null,
+                null,
+                late == null || workload.level() < FeatureLevel.TENTH ? null : late.sale(null))
+            .withRulesOf(workload.level());
     OrderTiming timing =
         OrderTiming.placed(
             prepared.quote().arrival(),

@@ -145,7 +145,8 @@ final class PayingCustomer {
                 workload.nowMillis(),
                 isAnnounced,
                 hasLocalMethods,
-                addsTax);
+                addsTax,
+                workload.level());
     purchase.offered(order.totalPence());
     return order;
   }

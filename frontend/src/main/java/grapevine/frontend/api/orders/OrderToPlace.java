@@ -305,38 +305,40 @@ record OrderToPlace(
       // The query tells the order's page that the browser comes back from the provider.
       String page = origin + "/#/order/" + orderId() + "?from=payment";
       return new OrderBillingTerms(
-          method,
-          prepared.payment().account(),
-          page,
-          vat,
-          breakdown,
-          claims(prepared),
-          language,
-          null,
-          cashStep,
-          hasLocalMethods ? true : null,
-          level < FeatureLevel.TENTH
-              ? null
-              : CheckoutParameters.deadlineOf(atMillis, Translator.of(region, language)),
-          null);
+              method,
+              prepared.payment().account(),
+              page,
+              vat,
+              breakdown,
+              claims(prepared),
+              language,
+              null,
+              cashStep,
+              hasLocalMethods ? true : null,
+              level < FeatureLevel.TENTH
+                  ? null
+                  : CheckoutParameters.deadlineOf(atMillis, Translator.of(region, language)),
+              null)
+          .withRulesOf(level);
     }
     return method == null && vat == null && breakdown == null && language == null
         ? null
         : new OrderBillingTerms(
-            method,
-            null,
-            null,
-            vat,
-            breakdown,
-            claims(prepared),
-            language,
-            counter,
-            cashStep,
-            null,
-            null,
-            recorded == null || recorded.sale.saysNothing() || level < FeatureLevel.TENTH
-                ? null
-                : recorded.sale);
+                method,
+                null,
+                null,
+                vat,
+                breakdown,
+                claims(prepared),
+                language,
+                counter,
+                cashStep,
+                null,
+                null,
+                recorded == null || recorded.sale.saysNothing() || level < FeatureLevel.TENTH
+                    ? null
+                    : recorded.sale)
+            .withRulesOf(level);
   }
 
   private OfferClaims claims(OrderQuery.PreparedOrder prepared) {

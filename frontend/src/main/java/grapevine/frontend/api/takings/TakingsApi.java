@@ -13,6 +13,7 @@ import grapevine.frontend.http.QueryParameters;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
 import grapevine.menus.CsvDialect;
+import grapevine.ordering.Bounds;
 import grapevine.ordering.BusinessDay;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.accounts.Permission;
@@ -63,14 +64,15 @@ public record TakingsApi(ClusterEndpointWrapper calls) {
             "to",
             "decimalComma")
         .bind("getTakings", calls.endpoint(this::takings), "from", "to")
-        .bind("getReceipt", calls.endpoint(TakingsApi::receipt));
+        .bind("getReceipt", calls.endpoint(TakingsApi::receipt), "number");
   }
 
   private static CompletableFuture<Reply> receipt(ApiCallContext call) {
     String orderId = PathIds.order(call.request());
     Viewer viewer = call.viewer();
-    return call.whenOn(FeatureLevel.SIXTH)
-        .thenCompose(ready -> call.ask(new GetReceipt(orderId, viewer, call.languageTag())))
+    String number = call.request().parameters().text("number", Bounds.ID_CHARS).orElse(null);
+    return call.whenOn(number == null ? FeatureLevel.SIXTH : FeatureLevel.ELEVENTH)
+        .thenCompose(ready -> call.ask(new GetReceipt(orderId, viewer, call.languageTag(), number)))
         .thenApply(seen -> call.withCurrency(seen.answer().receipt()));
   }
 

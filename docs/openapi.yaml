@@ -3737,7 +3737,8 @@ paths:
       description: >-
         An online payment is refunded through Stripe. For money that was paid in person, this request records a refund that the restaurant pays
         itself. One request can return both. A retry with the same idempotency key refunds only once. This request needs a majority of the replica managers. Manual refunds are
-        allowed until the order has 20 refunds. An order stays marked as `paid` after a manual refund.
+        allowed until the order has 20 refunds. An order stays marked as `paid` after a manual refund. Where cash is rounded, what goes
+        back in cash is rounded too, unless `pence` names another amount than all that is left or the overpayment. `createRefundQuote` gives the result.
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}, {$ref: '#/components/parameters/Tap'}]
       requestBody:
         required: true
@@ -9837,6 +9838,8 @@ components:
         unratedPence: {type: integer}
         tipPence: {type: integer}
         overpaidPence: {type: integer, description: 'Money that was never due, and so has no tax'}
+        roundingPence: {type: integer,
+          description: 'The part of `overpaidPence` that was added to make whole coins of a rest or an overpayment. Absent if nothing was'}
         taxes: {$ref: '#/components/schemas/TaxAmounts', description: 'They are part of `taxPence`. Absent if there are none'}
     RefundRequest:
       type: object

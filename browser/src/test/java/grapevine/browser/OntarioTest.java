@@ -53,6 +53,7 @@ class OntarioTest {
     sellsANewDishByCardWithATip();
     creditsRoundedCash(pizza);
     replacesAReceipt(pizza, beer);
+    refundsACardSaleInCoins();
 
     browser.visit(home + "/kitchen#/hours/" + id);
     browser.type("#hours-line", "daily 11am-9:30pm");
@@ -182,6 +183,28 @@ class OntarioTest {
     browser.click("#other-receipts a");
     browser.awaitText(".replacement", "This receipt was replaced by receipt");
     browser.awaitText("#sums", "Total $31.15");
+  }
+
+  private void refundsACardSaleInCoins() {
+    String sale =
+        "{'restaurantId':'%s','paymentMethod':'CARD_AT_DOOR','handedOver':true,'lines':[{'itemId':'%s','quantity':1}]}";
+    String order =
+        shop.send("POST", "/v1/counter-orders", sale.formatted(id, addDish("Stew", 547)))
+            .path("id")
+            .asText();
+
+    browser.visit(home + "/kitchen#/money/" + id);
+    browser.click("#orders [data-order='" + order + "'] [data-do=open]");
+    browser.click(Workers.pressOpened(order, "refund"));
+    browser.click(Workers.pressOpened(order, "refund-all"));
+    browser.click("[data-refund=method] option[value=CASH]");
+    browser.awaitText("[data-refund=quote]", "Cash is rounded to the smallest coin.");
+    browser.type("[data-refund=reason]", "Cold", Keys.ENTER);
+    browser.awaitText("[data-refund=to-do]", "Give the customer $5.45 in cash.");
+
+    browser.visit(home + "/receipt#" + order);
+    browser.click("#credit-notes a");
+    browser.awaitText("#sums", "Cash rounding -$0.02 Total credited $5.45");
   }
 
   private String addDish(String name, int pence) {

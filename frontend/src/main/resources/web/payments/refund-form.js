@@ -42,8 +42,12 @@ const isByHand = quote => quote.ways.some(({way}) => way !== 'ONLINE');
 const toDo = quote => notice(isByHand(quote) ? 'warn' : 'good',
   partsOf(quote).map(({method, pence}) => h('p', {class: 'stands', 'data-refund': 'to-do'}, TO_DO[method]({amount: money(pence)}))));
 
-/** @param {Quote} quote */
-const outlook = quote => [h('strong', {}, t('The customer gets back {{payments}}.', {payments: paymentsText(partsOf(quote))})), ' ',
+/**
+ * @param {Quote} quote
+ * @param {{pence?: number}} asked
+ */
+const outlook = (quote, {pence = quote.pence}) => [h('strong', {}, t('The customer gets back {{payments}}.', {payments: paymentsText(partsOf(quote))})), ' ',
+  pence !== quote.pence && `${t('Cash is rounded to the smallest coin.')} `,
   isByHand(quote) ? t('Grapevine only records what goes back in person: the restaurant must refund the customer directly.') : t('This cannot be undone.')];
 
 /** @param {() => void} changed */
@@ -112,7 +116,7 @@ function quoting(path, arrived) {
     try {
       // A quote has the refusals of a refund, so it needs a reason too.
       const quote = await ask(`${path}/refunds/quotes`, {...what, reason: '-'}, {patience: QUOTE_PATIENCE_MILLIS});
-      mine === turn && (fill(element, outlook(quote)), arrived(quote));
+      mine === turn && (fill(element, outlook(quote, what)), arrived(quote));
       return quote;
     } catch (problem) {
       mine === turn && fill(element, /** @type {Problem} */ (problem).message);

@@ -49,7 +49,8 @@ export function receiptPaper(receipt, heading = 'h1') {
 export function creditNotePaper(note, receipt, back, heading = 'h1') {
   document.documentElement.classList.toggle('long', note.lines.length > ROWS_IN_LARGE_PRINT);
   // No dish can be refunded while anything is overpaid.
-  const beyond = note.lines.length > 0 ? t('Cash rounding') : t('Overpayment returned, outside {{tax}}', TAX);
+  const rounding = note.lines.length > 0 ? note.overpaidPence : note.roundingPence ?? 0;
+  const overpaid = note.overpaidPence - rounding;
   return h('article', {class: 'receipt'}, h(heading, {}, note.reverses ? t('Credit note reversal') : t('Credit note')),
     h('div', {class: 'head'}, sellerOf(note), h('div', {}, h('p', {}, t('Credit note {{number}}', {number: note.number})), h('p', {}, t('Issued {{time}}', {time: fullDate(note.at)})),
       h('p', {}, t('For order {{number}}, placed {{time}}', {number: receipt.number, time: fullDate(receipt.placedAt)})), h('p', {class: 'soft small'}, note.orderId))),
@@ -57,8 +58,8 @@ export function creditNotePaper(note, receipt, back, heading = 'h1') {
     note.lines.length > 0 && h('table', {id: 'goods'}, h('thead', {}, h('tr', {}, h('th', {}, t('Items refunded')))),
       h('tbody', {}, note.lines.map(line => h('tr', {}, h('td', {}, dishText(line)))))),
     note.rates.length > 0 && vatTable(note), addedTaxTable(note.taxes),
-    h('table', {id: 'sums'}, h('tbody', {}, note.overpaidPence !== 0 && sum(beyond, note.overpaidPence),
-      sum(t('Total credited'), note.totalPence, {class: 'total'}))),
+    h('table', {id: 'sums'}, h('tbody', {}, overpaid !== 0 && sum(t('Overpayment returned, outside {{tax}}', TAX), overpaid),
+      rounding !== 0 && sum(t('Cash rounding'), rounding), sum(t('Total credited'), note.totalPence, {class: 'total'}))),
     h('p', {}, outcome(note)), actions(back));
 }
 

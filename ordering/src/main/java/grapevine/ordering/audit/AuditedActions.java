@@ -247,7 +247,7 @@ public final class AuditedActions {
     if (operation instanceof RefundOrder refund) {
       return Optional.of(
           AuditedAction.of(Kind.REFUND, null, refund.restaurantId(), orderId)
-              .with("pence", refund.pence()));
+              .with("pence", refund.movedPence()));
     }
     if (operation instanceof CorrectPayments correct) {
       Kind kind = correct.voidedBy() == null ? Kind.PAYMENTS_CORRECTED : Kind.SALE_VOIDED;

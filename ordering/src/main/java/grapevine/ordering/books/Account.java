@@ -79,6 +79,7 @@ public final class Account {
     return paymentRoundingPence;
   }
 
+  /** What the payments that are left exceed their price by. */
   public long roundingPence() {
     return paymentRoundingPence + refundRoundingPence;
   }
@@ -100,6 +101,8 @@ public final class Account {
     } else {
       refundRoundingPence += SaleParts.of(entry.sales()).totalPence();
     }
+    // A transfer that has its own rounding leaves none of it in its payment.
+    refundRoundingPence -= Transfer.sumOfRounding(entry.transfers());
     if (entry.credit() != null) {
       credited = credited.plus(SaleParts.of(entry.credit().sales()));
       creditNotes++;
@@ -113,7 +116,7 @@ public final class Account {
       return;
     }
     for (Transfer transfer : entry.transfers()) {
-      left.merge(transfer.payment(), transfer.pence(), Long::sum);
+      left.merge(transfer.payment(), transfer.settledPence(), Long::sum);
       if (entry.kind() == EntryKind.PAYMENT && !payments.remove(transfer.reversed())) {
         payments.add(transfer);
       }

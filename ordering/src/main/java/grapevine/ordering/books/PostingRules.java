@@ -223,7 +223,8 @@ public final class PostingRules {
    */
   public List<Entry> refund(
       Cause cause, List<Transfer> transfers, List<Credit.Line> lines, boolean isAutomatic) {
-    long pence = -Transfer.sum(transfers);
+    long movedPence = -Transfer.sum(transfers);
+    long pence = movedPence + Transfer.sumOfRounding(transfers);
     boolean returnsOnline = transfers.stream().anyMatch(it -> it.payment() == ONLINE);
     long uncounted = returnsOnline && isOnlineReturned ? Math.max(0, account.leftOf(ONLINE)) : 0;
     long overpaid = Math.max(0, paidPence() + uncounted - account.sold().totalPence());
@@ -250,11 +251,11 @@ public final class PostingRules {
         isAutomatic ? 0 : Math.min(exact, paidPence() + uncounted) - named.totalPence() - overpaid;
     SaleParts offSale = named.plus(account.sold().minus(named).minus(unpaid()).share(byAmount));
     Credit credit =
-        credit(pence, taken, offSale.plus(repaying(exact - offSale.totalPence())), null);
+        credit(movedPence, taken, offSale.plus(repaying(exact - offSale.totalPence())), null);
     List<Sale> sales = account.sold().postings(offSale.negated());
     return List.of(
         new Entry(cause, EntryKind.REFUND, sales, transfers, credit),
-        Entry.rounding(cause, exact - pence));
+        Entry.rounding(cause, exact - movedPence));
   }
 
   /**

@@ -11,13 +11,24 @@ import org.jspecify.annotations.Nullable;
  * @param method how the money has moved. Only a refund can use another method than its payment's
  * @param driverId the driver who holds the money; null if the restaurant or the provider does
  * @param pence negative for money that has gone out
+ * @param roundingPence what a refund in cash is less than the part of the payment that it settles.
+ *     Null unless the refund was rounded after it was allocated. Needs feature level 11
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Transfer(
     ReportedPaymentMethod payment,
     ReportedPaymentMethod method,
     @Nullable String driverId,
-    long pence) {
+    long pence,
+    @Nullable Long roundingPence) {
+
+  public Transfer(
+      ReportedPaymentMethod payment,
+      ReportedPaymentMethod method,
+      @Nullable String driverId,
+      long pence) {
+    this(payment, method, driverId, pence, null);
+  }
 
   public static Transfer payment(ReportedPaymentMethod by, @Nullable String driverId, long pence) {
     return new Transfer(by, by, driverId, pence);
@@ -37,8 +48,33 @@ public record Transfer(
     return pence;
   }
 
+  public static long sumOfRounding(List<Transfer> transfers) {
+    long pence = 0;
+    for (Transfer transfer : transfers) {
+      pence += transfer.pence - transfer.settledPence();
+    }
+    return pence;
+  }
+
   public Transfer reversed() {
-    return new Transfer(payment, method, driverId, -pence);
+    return new Transfer(
+        payment,
+        method,
+        driverId,
+        -pence,
+        roundingPence == null ? null : Long.valueOf(-roundingPence));
+  }
+
+  /** What this changes its payment by. */
+  public long settledPence() {
+    return roundingPence == null ? pence : pence - roundingPence;
+  }
+
+  /** This transfer, if another amount moves and settles the same. */
+  Transfer roundedTo(long movedPence) {
+    return movedPence == pence
+        ? this
+        : new Transfer(payment, method, driverId, movedPence, movedPence - settledPence());
   }
 
   boolean involves(ReportedPaymentMethod way) {

@@ -10,6 +10,7 @@ import grapevine.ordering.books.Balance;
 import grapevine.ordering.books.CashRounding;
 import grapevine.ordering.books.RefundAllocation;
 import grapevine.ordering.books.ReportedPaymentMethod;
+import grapevine.ordering.books.Transfer;
 import grapevine.ordering.orders.OrderQuery.PreparedCorrection;
 import grapevine.ordering.payments.PaymentRules;
 import grapevine.ordering.payments.RefundedLine;
@@ -52,10 +53,10 @@ public record CorrectionRules(
 
   /** The decision with its postings. */
   static PreparedCorrection decide(
-      OrderReader.Found found, OrderQuery.PrepareCorrection command, ZoneId zone) {
+      OrderReader.Found found, OrderQuery.PrepareCorrection command, ZoneId zone, int level) {
     OrderAccount account = found.account();
     PreparedCorrection decided =
-        new CorrectionRules(found.order(), command, zone, FeatureLevel.TENTH)
+        new CorrectionRules(found.order(), command, zone, Math.max(level, FeatureLevel.TENTH))
             .decide(account.refundable(), account.account().roundingPence());
     Operation update = decided.update();
     if (update instanceof CorrectPayments correction) {
@@ -104,10 +105,14 @@ public record CorrectionRules(
   private Optional<PreparedCorrection> repeated(Correction request) {
     if (request instanceof Correction.Refunding refund) {
       // The cluster knows this update's call id, and checks only that the request is the same.
+      // Cash can be rounded to nothing, but an update needs an amount.
       return order.refunds().stream()
           .filter(made -> made.id().equals(command.id()))
           .findFirst()
-          .map(made -> new PreparedCorrection(update(refund, made.pence(), null), List.of(), null));
+          .map(
+              made ->
+                  new PreparedCorrection(
+                      update(refund, Math.max(1, made.pence()), null), List.of(), null));
     }
     boolean isDone =
         request instanceof Correction.OfPayments right
@@ -156,11 +161,16 @@ public record CorrectionRules(
     if (!allocation.isComplete() || allocation.pence() > mostPence) {
       return refused(tooLarge(mostPence));
     }
+    // The form sends an amount for the whole rest and for the overpayment too.
+    boolean isNamed = lines == null && pence != mostPence && pence != balance.overpaidPence();
+    List<Transfer> transfers =
+        isNamed || level < FeatureLevel.ELEVENTH
+            ? allocation.transfers()
+            : order.cashRounding().inCoins(allocation.transfers());
     return allocation.pence() == 0
         ? refused(
             CommandRefusal.invalid("/lines", "The customer has paid nothing for these dishes."))
-        : new PreparedCorrection(
-            update(request, allocation.pence(), byLine), allocation.transfers(), null);
+        : new PreparedCorrection(update(request, allocation.pence(), byLine), transfers, null);
   }
 
   /** The refusal of a refund beyond this amount. */

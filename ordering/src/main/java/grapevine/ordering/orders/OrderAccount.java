@@ -13,6 +13,7 @@ import grapevine.ordering.books.Transfer;
 import grapevine.ordering.payments.IssueCreditNotes;
 import grapevine.ordering.payments.MoneyJournal;
 import grapevine.ordering.payments.PaymentMethod;
+import grapevine.ordering.payments.Refund;
 import grapevine.ordering.payments.RefundedLine;
 import grapevine.ordering.payments.SyncPaymentWithOrder;
 import java.util.ArrayList;
@@ -182,6 +183,19 @@ public final class OrderAccount {
   /** Whether money counts as paid that is only held on a card. */
   public boolean isHeld() {
     return rules.isHeld();
+  }
+
+  /** The refunds with the money that has moved. The payment record has them before rounding. */
+  public List<Refund> refunds() {
+    return paying.refunds().stream().map(this::asMoved).toList();
+  }
+
+  private Refund asMoved(Refund refund) {
+    Transfer transfer = refunds.get(refund.id());
+    return transfer == null || transfer.roundingPence() == null
+        ? refund
+        : new Refund(
+            refund.id(), -transfer.pence(), refund.state(), refund.reason(), refund.atMillis());
   }
 
   public Refundable refundable() {

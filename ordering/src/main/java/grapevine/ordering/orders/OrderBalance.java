@@ -22,7 +22,7 @@ record OrderBalance(OrderAccount order, PostingRules rules) {
         order.status() == OrderStatus.AWAITING_PAYMENT ? 0 : Math.max(0, rules.openPence());
     List<Balance.Way> ways = rules.refundableWays();
     CashRounding cash = order.placed().cashRounding();
-    List<Refund> refunds = order.paying().refunds();
+    List<Refund> refunds = order.refunds();
     return new Balance(
         duePence,
         cash.inCoins(duePence),

@@ -127,7 +127,7 @@ public record OrderPayment(
             isWaiting && said != null ? said.url() : null,
             isWaiting ? Rfc3339.ofMillis(placed.checkout().payByMillis()) : null,
             paying.openedAtMillis() == null ? null : Rfc3339.ofMillis(paying.openedAtMillis()),
-            paying.refunds().stream().map(it -> shown(it, account.transferOf(it.id()))).toList(),
+            account.refunds().stream().map(it -> shown(it, account.transferOf(it.id()))).toList(),
             said == null ? null : said.dispute(),
             isAsPaid ? true : null,
             isStated || (!isAsPaid && needsCollected(account, onlinePence))

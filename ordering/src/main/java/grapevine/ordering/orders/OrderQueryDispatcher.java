@@ -97,7 +97,8 @@ public record OrderQueryDispatcher(
         orders.part(prepare.order().orderId(), prepare.order().viewer());
     return part.isEmpty()
         ? OrderQueryHandler.unknown()
-        : CorrectionRules.decide(part.get().found(), prepare, facts.region().zone());
+        : CorrectionRules.decide(
+            part.get().found(), prepare, facts.region().zone(), committed.level());
   }
 
   private Answer inbox(OrderQuery.ListKitchenOrders list) throws CommittedState.Outdated {

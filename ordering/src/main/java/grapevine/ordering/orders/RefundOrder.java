@@ -95,6 +95,11 @@ public record RefundOrder(
     return partId.equals(refundId) || partId.startsWith(refundId + "-");
   }
 
+  /** What the customer gets, which is not {@link #pence} if a transfer has its own rounding. */
+  public long movedPence() {
+    return postings == null ? pence : -Transfer.sum(postings.transfers());
+  }
+
   List<RefundedLine> lines() {
     return byLine == null ? List.of() : byLine.lines;
   }
@@ -107,7 +112,9 @@ public record RefundOrder(
   @Override
   public int level() {
     if (postings != null) {
-      return FeatureLevel.TENTH;
+      return postings.transfers().stream().anyMatch(it -> it.roundingPence() != null)
+          ? FeatureLevel.ELEVENTH
+          : FeatureLevel.TENTH;
     }
     if (byLine != null && byLine.lines.contains(RefundedLine.DELIVERY_FEE)) {
       return FeatureLevel.EIGHTH;
@@ -135,7 +142,11 @@ public record RefundOrder(
     for (Transfer transfer : postings.transfers()) {
       Refund part =
           new Refund(
-              idOfPart(parts.size()), -transfer.pence(), Refund.State.WANTED, reason, atMillis);
+              idOfPart(parts.size()),
+              -transfer.settledPence(),
+              Refund.State.WANTED,
+              reason,
+              atMillis);
       if (transfer.payment() != ReportedPaymentMethod.ONLINE) {
         parts.add(part.in(Refund.State.BY_HAND));
       } else {

@@ -8,6 +8,7 @@ import grapevine.ordering.books.Credit;
 import grapevine.ordering.books.Entry;
 import grapevine.ordering.books.EntryKind;
 import grapevine.ordering.books.SaleParts;
+import grapevine.ordering.books.Transfer;
 import grapevine.ordering.orders.OrderAccount;
 import grapevine.ordering.orders.OrderPayment;
 import grapevine.ordering.orders.QuotedLine;
@@ -31,6 +32,8 @@ import java.util.Optional;
  * @param reason null if the refund was made at the provider, and without a refund
  * @param lines empty for a refund by amount
  * @param overpaidPence the part that returns money which was never due, and so has no tax
+ * @param roundingPence the part of that which is the rounding of a {@link Transfer}; null if none
+ *     is
  * @param taxes as in {@link LedgerAmounts}
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -51,6 +54,7 @@ public record CreditNote(
     long unratedPence,
     long tipPence,
     long overpaidPence,
+    Long roundingPence,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<TaxAmount> taxes) {
   public CreditNote {
     taxes = taxes == null ? List.of() : List.copyOf(taxes);
@@ -85,6 +89,7 @@ public record CreditNote(
               .findFirst();
       LedgerAmounts amounts = new LedgerAmounts.Sum().sell(credit.sales()).amounts();
       long atMillis = issuedMillis(ledger, entry);
+      long roundingPence = -Transfer.sumOfRounding(entry.transfers());
       notes.add(
           new CreditNote(
               numberOf(receipt.number(), credit.number()),
@@ -105,6 +110,7 @@ public record CreditNote(
               amounts.unratedPence(),
               amounts.tipPence(),
               credit.pence() - amounts.grossPence(),
+              roundingPence == 0 ? null : Long.valueOf(roundingPence),
               amounts.taxes()));
     }
     return notes;

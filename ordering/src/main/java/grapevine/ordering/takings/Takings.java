@@ -234,7 +234,7 @@ public record Takings(
           ledger.add(entry.kind(), atMillis, amounts, order.zone());
         }
       }
-      for (Refund refund : order.order().paying().refunds()) {
+      for (Refund refund : order.order().refunds()) {
         if (isToday.test(order.millisOf(refund))) {
           money.addRefund(refund.state(), refund.pence());
         }

@@ -257,6 +257,7 @@ record Books(
         it.unratedPence(),
         it.tipPence(),
         it.overpaidPence(),
+        it.roundingPence(),
         it.taxes());
   }
 

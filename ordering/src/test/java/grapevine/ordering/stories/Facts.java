@@ -115,7 +115,7 @@ record Facts(
       case REFUND_COLA, REFUND_ADDED -> verdictOnRefunding(dishOf(step));
       case REFUND_AMOUNT, REFUND_OTHER_WAY -> allowedIf(money.refundablePence() >= namedPence());
       case REFUND_OVERPAID -> possibleIf(overpaidPence() > 0);
-      case REFUND_ALL -> allowedIf(money.refundablePence() > 0);
+      case REFUND_ALL, REFUND_ALL_IN_CASH -> allowedIf(money.refundablePence() > 0);
       case CORRECT_PAYMENTS -> verdictOnCorrecting();
       case VOID -> verdictOnVoiding();
       case STRIPE_REFUND_FAILS -> possibleIf(!money.stripeRefunds().isEmpty());
@@ -211,6 +211,7 @@ record Facts(
       case REFUND_OTHER_WAY -> refund(namedPence(), wayOf(step));
       case REFUND_OVERPAID -> with(food, money.refundPrice(overpaidPence(), 0));
       case REFUND_ALL -> refundAll();
+      case REFUND_ALL_IN_CASH -> with(refundAll().food, money.refundAllInCash());
       case CORRECT_PAYMENTS -> correctTo(wayOf(step));
       case VOID -> with(food, money.reverseInPerson()).at(Stage.CANCELLED);
       case STRIPE_REFUND_FAILS -> with(food, money.failStripeRefund());

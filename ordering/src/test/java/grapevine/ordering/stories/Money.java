@@ -30,7 +30,9 @@ record Money(
     STRIPE,
     /** Somebody took the money, and did not say how. */
     UNKNOWN,
-    BANK
+    BANK,
+    /** Not a place of its own: the part of the till that refunds have rounded off. */
+    ROUNDED_OFF
   }
 
   enum Way {
@@ -86,7 +88,7 @@ record Money(
 
   /** What the restaurant has gained by rounding cash. */
   long roundingPence() {
-    return refundablePence() - keptPence();
+    return refundablePence() - keptPence() + at(Place.ROUNDED_OFF);
   }
 
   boolean hasRefund() {
@@ -123,7 +125,7 @@ record Money(
     return with(all, 0).move(place, rounded(way, pence));
   }
 
-  /** Returns a price the way that it came. The last refund returns exactly what is left. */
+  /** Returns a price the way that it came. The last refund returns all that is left. */
   Money refundPrice(long newestPence, long oldestPence) {
     long pence = newestPence + oldestPence;
     boolean isLast = pence == keptPence();
@@ -131,7 +133,14 @@ record Money(
     long firstPence = oldestPence == 0 ? outPence : Math.min(newestPence, outPence);
     return payOut(firstPence, true, null, !isLast)
         .payOut(outPence - firstPence, false, null, !isLast)
+        .inCoinsSince(this)
         .asOneRefundSince(this, pence);
+  }
+
+  Money refundAllInCash() {
+    return payOut(refundablePence(), false, Way.CASH, false)
+        .inCoinsSince(this)
+        .asOneRefundSince(this, keptPence());
   }
 
   /** Returns an amount as it is named, and the way that it came unless another is chosen. */
@@ -189,6 +198,13 @@ record Money(
       rest = part == wanted ? 0 : rest - part;
     }
     return result.with(all, 0);
+  }
+
+  /** What has left the till since then is rounded once. */
+  private Money inCoinsSince(Money before) {
+    long pence = before.at(Place.TILL) - at(Place.TILL);
+    long keptPence = pence - rounded(Way.CASH, pence);
+    return move(Place.TILL, keptPence).move(Place.ROUNDED_OFF, keptPence);
   }
 
   /** What has gone back through Stripe since then is one refund there. */

@@ -75,6 +75,7 @@ record Staff(StoryReplica replica, Facts facts, Books screen) {
       case REFUND_OTHER_WAY -> refund(facts.namedPence(), null, methodOf(step));
       case REFUND_OVERPAID -> refund(Math.max(1, order().balance().overpaidPence()), null, null);
       case REFUND_ALL -> refund(null, null, null);
+      case REFUND_ALL_IN_CASH -> refund(null, null, PaymentMethod.CASH);
       case CORRECT_PAYMENTS -> correctPayments(step);
       case VOID -> correct(new Correction.Voiding(REASON, shown()));
       case STRIPE_REFUND_FAILS -> {

@@ -30,6 +30,7 @@ enum Step {
   REFUND_OTHER_WAY,
   REFUND_OVERPAID,
   REFUND_ALL,
+  REFUND_ALL_IN_CASH,
   /** All that was paid in person was really paid by card, or in cash if none of it is cash. */
   CORRECT_PAYMENTS,
   VOID,

@@ -195,7 +195,7 @@ public final class LedgerChecker {
           what,
           "was paid as in " + stated + ", not " + paid);
     }
-    checkReturnedOnce(order, money.purchase().refunds().keySet(), paid, what);
+    checkReturnedOnce(order, money.purchase().refunds(), paid, what);
     long keptPence = of(left, PAID) - order.balance().owedPence();
     checkKept(keptPence, order.balance().owedPence(), issues, what);
 
@@ -227,7 +227,7 @@ public final class LedgerChecker {
         what,
         "was paid as one of " + sale.possiblePayments(order));
     List<ObservedCorrection> refunds = checkRefunds(order, sale, left, paid, what);
-    checkReturnedOnce(order, sale.refunds().keySet(), paid, what);
+    checkReturnedOnce(order, sale.refunds(), paid, what);
 
     // Each payment and each refund is rounded by itself.
     long roundedPence = of(post(own, entry -> entry.kind() == EntryKind.CASH_ROUNDING), GROSS);
@@ -315,20 +315,37 @@ public final class LedgerChecker {
   }
 
   /**
-   * @param asked the ids of the refunds that staff have asked for
+   * @param asked the refunds that staff have asked for, by id
    */
   private void checkReturnedOnce(
-      Order order, Set<String> asked, Map<String, Long> paid, String what) {
+      Order order, Map<String, ObservedCorrection> asked, Map<String, Long> paid, String what) {
     if (notes.containsKey(order.id())) {
       checkReturnedOnce(
           order.refunds().stream()
               .filter(it -> it.state() != Refund.State.STOPPED)
-              .filter(it -> asked.stream().anyMatch(id -> RefundOrder.isPartOf(it.id(), id)))
+              .flatMap(
+                  it ->
+                      asked.entrySet().stream()
+                          .filter(one -> RefundOrder.isPartOf(it.id(), one.getKey()))
+                          .map(one -> beforeRounding(it, one.getValue())))
               .toList(),
           order.events().stream().anyMatch(it -> it.status().equals(CorrectPayments.EVENT)),
           paid,
           what);
     }
+  }
+
+  private static OrderPayment.Refunded beforeRounding(
+      OrderPayment.Refunded it, ObservedCorrection asked) {
+    return new OrderPayment.Refunded(
+        it.id(),
+        asked.settledPence(it),
+        it.state(),
+        it.reason(),
+        it.at(),
+        it.automatic(),
+        it.payment(),
+        it.method());
   }
 
   /**

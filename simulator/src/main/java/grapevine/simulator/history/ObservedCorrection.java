@@ -3,6 +3,7 @@ package grapevine.simulator.history;
 import grapevine.ordering.books.ReportedPaymentMethod;
 import grapevine.ordering.books.Transfer;
 import grapevine.ordering.orders.Correction;
+import grapevine.ordering.orders.OrderPayment;
 import grapevine.ordering.payments.MoneyJournal;
 import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.payments.RefundedLine;
@@ -93,7 +94,17 @@ public final class ObservedCorrection {
 
   /** Whether it may have moved exactly this money. */
   boolean allows(List<Transfer> transfers) {
-    return mayCount() && sent.contains(transfers);
+    return mayCount() && sent.stream().map(ObservedCorrection::moved).anyMatch(transfers::equals);
+  }
+
+  /** How much of its payment this part of the refund has settled, before cash was rounded. */
+  long settledPence(OrderPayment.Refunded part) {
+    return sent.stream()
+        .flatMap(List::stream)
+        .filter(it -> it.payment() == part.payment() && it.pence() == -part.pence())
+        .mapToLong(it -> -it.settledPence())
+        .min()
+        .orElse(part.pence());
   }
 
   boolean allowsInAll(long pence) {
@@ -113,6 +124,12 @@ public final class ObservedCorrection {
         .filter(it -> it.line() == line)
         .mapToInt(RefundedLine::quantity)
         .sum();
+  }
+
+  private static List<Transfer> moved(List<Transfer> transfers) {
+    return transfers.stream()
+        .map(it -> new Transfer(it.payment(), it.method(), it.driverId(), it.pence()))
+        .toList();
   }
 
   /** Below level 10, only the forced decision says whether a refund goes through the provider. */

@@ -144,7 +144,7 @@ class LedgerCheckerTest {
   private static CreditNote note(Refund.State state, long taxPence) {
     return new CreditNote(
         "1-C1", "order", "a", state, null, DAY, DAY, "Cold", null, List.of(), 300, taxPence,
-        List.of(), 0, 0, 0, List.of());
+        List.of(), 0, 0, 0, null, List.of());
   }
 
   private static void checkAllRefunded(PaymentMethod method, long atDoorPence, long soldPence) {

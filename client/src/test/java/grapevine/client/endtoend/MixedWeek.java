@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -56,6 +57,7 @@ final class MixedWeek {
   private final List<Dish> menu = new ArrayList<>();
   private final DailyFigures books = new DailyFigures();
   private final List<Sale> sales = new ArrayList<>();
+  private final Map<String, JsonNode> receipts = new HashMap<>();
   private final List<Sale> refundable = new ArrayList<>();
   private final Map<String, Long> cashWithDrivers = new TreeMap<>();
   private final Map<String, Integer> happenings = new TreeMap<>();
@@ -382,7 +384,13 @@ final class MixedWeek {
     }
     books.sell(day(), DailyFigures.TIPS, tip, 0);
     sales.add(sale);
+    receipts.put(receipt.path("orderId").asText(), receipt);
     return receipt;
+  }
+
+  /** As the customers got them, by the order's id. */
+  Map<String, JsonNode> receipts() {
+    return receipts;
   }
 
   private void bookCreditNotes(Sale sale) {

@@ -78,6 +78,7 @@ class WeekOfBooksTest {
     assertThat(ofXero().sold()).as("Xero").isEqualTo(week.books().sold());
     assertThat(takings.at("/ledger/cashInTillPence").asLong()).isEqualTo(week.tillPence());
     requireOrdersAgree(takings);
+    requireReceiptsUnchanged();
     requireScriptAgrees();
   }
 
@@ -154,14 +155,24 @@ class WeekOfBooksTest {
     assertThat(orders).hasSize(ORDERS);
     long total = 0;
     for (Map<String, String> order : orders) {
-      JsonNode receipt = done(stripe.owner().get("/v1/orders/" + order.get("Id") + "/receipt"));
-      long vat =
-          receipt.path("vat").valueStream().mapToLong(it -> it.path("vatPence").asLong()).sum();
+      JsonNode now = done(stripe.owner().get("/v1/orders/" + order.get("Id")));
+      long vat = now.path("vat").valueStream().mapToLong(it -> it.path("vatPence").asLong()).sum();
       assertThat(pence(order.get("VAT before refunds (\u00a3)"))).isEqualTo(vat);
       assertThat(order.get("Dishes")).doesNotContain("0 x");
       total += order.get("Status").equals("COMPLETED") ? pence(order.get("Total (\u00a3)")) : 0;
     }
     assertThat(total).isEqualTo(takings.path("totalPence").asLong());
+  }
+
+  private void requireReceiptsUnchanged() {
+    week.receipts()
+        .forEach(
+            (id, given) -> {
+              JsonNode now = done(stripe.owner().get("/v1/orders/" + id + "/receipt"));
+              for (String field : List.of("lines", "totalPence", "vat")) {
+                assertThat(now.path(field)).as("%s of %s", field, now).isEqualTo(given.path(field));
+              }
+            });
   }
 
   private void requireScriptAgrees() throws Exception {

@@ -299,6 +299,9 @@ public final class PostingRules {
       account.add(entry);
       Credit credit = entry.credit();
       if (credit != null) {
+        // A refund that takes less off the sale than it returns has paid that money back again.
+        long surplusPence = credit.pence() + SaleParts.of(entry.sales()).totalPence();
+        unrestoredPence = Math.max(0, unrestoredPence - Math.max(0, surplusPence));
         credit
             .lines()
             .forEach(it -> refundedPortions.merge(it.line(), it.quantity(), Integer::sum));

@@ -95,7 +95,7 @@ class BackupsPageTest {
     Workers.awaitStatus(browser, "#problem", "have no backup");
     browser.visit(home + "/office");
     browser.awaitText("#main", "Next: set up backups");
-    browser.click("#all-statuses", "#problem a");
+    browser.click("#problem-strip a");
     browser.awaitText("#problems", "Choose a destination");
     Workers.look(browser, "problems");
     browser.picture("problems");

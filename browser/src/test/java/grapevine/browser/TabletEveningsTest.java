@@ -61,7 +61,9 @@ class TabletEveningsTest {
     assertThat(violations).isEmpty();
   }
 
-  /** The date changes twice, and a restore makes the tablet send a sale from between the changes. */
+  /**
+   * The date changes twice, and a restore makes the tablet send a sale from between the changes.
+   */
   @ParameterizedTest
   @ValueSource(ints = {197, 726})
   void a_sale_keeps_the_time_that_its_tablet_heard_after_it(int seed) throws Exception {

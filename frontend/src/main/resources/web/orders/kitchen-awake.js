@@ -24,15 +24,15 @@ export async function keepAwake(isOn) {
 
 const isHeld = () => lock !== null && !lock.released;
 
-/** Why the screen may go to sleep, and what helps. Empty while it stays on. */
+/** Why the screen may go to sleep, and what helps, as a status's {text, more}. Undefined while it stays on. */
 export function whySleeps() {
-  const setting = t('Set this device’s screen to stay on. Order alerts do not sound while it is asleep.');
+  const more = t('Set this device’s screen to stay on. Order alerts do not sound while it is asleep.');
   if (!locks) {
-    return `${window.isSecureContext ? t('This browser cannot keep the screen on.') : t('Without https, this page cannot keep the screen on.')} ${setting}`;
+    return {text: window.isSecureContext ? t('This browser cannot keep the screen on.') : t('Without https, this page cannot keep the screen on.'), more};
   }
   // From iOS 16.4 to 18.3, an app on the home screen gets the lock, and the screen goes to sleep all the same.
   if (navigator.standalone === true) {
-    return setting;
+    return {text: more};
   }
-  return isHeld() || (isAsking && lock === null) ? '' : `${t('The screen may go to sleep. Tap the page to keep it awake, or change a setting.')} ${setting}`;
+  return isHeld() || (isAsking && lock === null) ? undefined : {text: t('The screen may go to sleep. Tap the page to keep it awake, or change a setting.'), more};
 }

@@ -33,7 +33,7 @@ export function startReadiness() {
     stream: watched ? {state: watched.state, isRecent: Date.now() - watched.since < PARTIAL_WARNING_MILLIS,
       completeAt: watched.state === 'waiting' && watched.at ? when(new Date(watched.at).toISOString()) : undefined} : undefined,
     sound: watched?.orders ? {isOn: choice(), isBlocked: !canRing(), mayBeMuted: obeysSilentMode(), turn} : undefined,
-    sleeps: watched?.orders ? whySleeps() : '',
+    sleeps: watched?.orders ? whySleeps() : undefined,
   });
   const turn = isOn => {
     write('alarm', isOn);

@@ -19,7 +19,7 @@ import {t} from '../shared/i18n.js';
  * @property {{state: string, isRecent: boolean, completeAt?: string}} [stream] of the restaurant's orders: see orders/kitchen-watch.js
  * @property {{cause: string, text: string}} [connection] see shared/banner.js
  * @property {{isOn: boolean | null, isBlocked: boolean, mayBeMuted: boolean, turn: (isOn: boolean) => void}} [sound] isOn is null until somebody has chosen
- * @property {string} [sleeps] why the screen may go to sleep
+ * @property {{text: string, more?: string}} [sleeps] why the screen may go to sleep
  * @property {{text: string, logIn: string, list?: Work, refused: string[], showRefused: Work}} [unsent]
  * @property {{fault?: {text: string, link?: string, choose?: Work}, waiting: Tickets, givenUp: Tickets}} [printer]
  * @property {{text: string, link: string}} [problem] the worst of the operator's
@@ -137,7 +137,7 @@ const boardLimits = ({board}) => [
 const cases = ({cases: open}) => open && {id: 'money-cases', level: 'warn', text: open.text, actions: [{label: t('Show'), href: open.href}]};
 
 /** @type {Rule} */
-const sleeps = ({sleeps: why}) => why && {id: 'sleeps', level: 'warn', text: why};
+const sleeps = ({sleeps: why}) => why && {id: 'sleeps', level: 'warn', ...why};
 
 /** @type {(state: PageState, isCut: boolean) => ReturnType<Rule>} */
 const sound = ({sound: switched}, isCut) => switched && switched.isOn !== null && {id: 'sound', level: 'fine',

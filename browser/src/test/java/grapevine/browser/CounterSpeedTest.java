@@ -99,14 +99,14 @@ class CounterSpeedTest {
     lines.add("connection silent, until the counter shows, in ms: " + openings());
     broadband.set(State.CUT);
     browser.run("return (async () => { %s })()".formatted(SELL), Customer.RESTAURANT, SALES);
-    browser.awaitText("#unsent", SALES + " orders");
+    Workers.awaitStatus(browser, "#unsent", SALES + " orders");
     long start = System.nanoTime();
     broadband.set(State.UP);
     await()
         .pollInSameThread()
         .pollInterval(Duration.ofMillis(500))
         .atMost(Duration.ofMinutes(5))
-        .until(() -> !browser.isShown("#unsent"));
+        .until(() -> browser.count("#unsent") == 0);
     lines.add(
         "%d waiting sales are sent in %.1f s".formatted(SALES, (System.nanoTime() - start) / 1e9));
 

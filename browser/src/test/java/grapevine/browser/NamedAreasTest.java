@@ -45,6 +45,7 @@ class NamedAreasTest {
   void a_delivery_that_is_taken_offline_offers_the_areas_and_is_recorded_without_one() {
     Workers.logIn(browser, home + "/kitchen", "Orla");
     browser.visit(home + "/kitchen#/inbox/" + shop.id);
+    browser.awaitText("#live", "Live");
     browser.click("h1", "#no-ring");
     browser.awaitTrue(
         "$modules.load('shared/copies.js').then(({copyOf}) => Promise.all(['menu', 'payments', 'profile'].map(part => copyOf('/v1/restaurants/%s/' + part)))).then(all => all.every(Boolean))"

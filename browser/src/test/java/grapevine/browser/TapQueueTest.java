@@ -33,7 +33,7 @@ class TapQueueTest {
           an order waits for another @ failure && !failure.status @ failure; this.#placing += failure ? places : 0
           an undone tap is sent @ await storage.get(id) @ this.#lanes.get(id)
           a tap leaves while it can be undone @ !lacksOrder && !isHeld(tap, now) @ !lacksOrder
-          the taps of an order change places @ [...released(lane, tap.at).taps, tap] @ [tap, ...lane.taps]
+          the taps of an order change places @ [...(tap.isContinuation ? lane : released(lane, tap.at)).taps, tap] @ [tap, ...lane.taps]
           a move stays in a page that closes @ nextIn(released(lane, millis), @ nextIn(lane,
           a move stays in a page that closes @ isSender && tap.command !== PLACE @ false
           """)

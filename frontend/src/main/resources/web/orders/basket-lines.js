@@ -83,6 +83,24 @@ export async function askFacts(basket, signal) {
 export const lineList = (basket, changed, isCheckout = false) =>
   h('ul', {class: 'plain'}, basket.lines.map((line, index) => lineRow(basket, line, index, changed, isCheckout)));
 
+/** Returns a list with show(basket). It keeps the rows that have not changed, which spares a slow tablet most of its work after a tap. */
+export function changingLineList() {
+  const list = h('ul', {class: 'plain'});
+  let drawn = [];
+  return Object.assign(list, {show(basket) {
+    // Whether one more portion is left depends on the dish's other lines.
+    const now = basket.lines.map(line => JSON.stringify(basket.lines.filter(other => other.itemId === line.itemId)) + keyOf(basket.restaurantId, line));
+    [...list.children].slice(now.length).forEach(row => row.remove());
+    basket.lines.forEach((line, index) => {
+      if (now[index] !== drawn[index]) {
+        const row = lineRow(basket, line, index, () => {}, true);
+        list.children[index] ? list.children[index].replaceWith(row) : list.append(row);
+      }
+    });
+    drawn = now;
+  }});
+}
+
 /** A line's choices. Each dish of a meal deal has a row, and equal ones are added up. */
 export function choicesText(labels, isDeal) {
   const counted = (label, count = labels.filter(each => each === label).length) => count > 1 ? `${count} × ${typed(label)}` : label;

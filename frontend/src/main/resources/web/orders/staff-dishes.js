@@ -12,6 +12,7 @@ import {finds, wordsOf} from '../shared/search-words.js';
 import {add, areLeft, headingOf, limitBy, linePence, mayFill} from './basket.js';
 import {counted, keypad} from './staff-keypad.js';
 import {readKitchenNames} from './staff-kitchen-names.js';
+import {described} from './staff-line.js';
 import {oftenSold} from './staff-often-sold.js';
 import {answerTo, onlyQuestion} from './staff-question.js';
 
@@ -29,7 +30,7 @@ const SHORT_NAME_MAX = 28;
 const isGone = dish => !dish.inStock || dish.portionsLeft === 0;
 
 /**
- * Returns an element with followService(), which draws the prices again if the service has changed, menu(), kitchenNames and refresh().
+ * Returns an element with followService(), which draws the prices again if the service has changed, menu(), describe(line) and refresh().
  *
  * @param {Api<'Restaurant'>} restaurant
  * @param {Api<'Menu'>} firstMenu
@@ -110,8 +111,17 @@ export function dishGrid(restaurant, firstMenu, service, leaving, take) {
   let entries = [];
   /** @type {HTMLElement[]} */
   let oftenTiles = [];
+  /** @type {Map<string, object>} Each tap adds up the whole basket, and a pizza has hundreds of choices to look through. */
+  const descriptions = new Map();
+  /** @param {{itemId: string, choices: string[]}} line */
+  const describe = line => {
+    const key = JSON.stringify(line);
+    descriptions.has(key) || descriptions.set(key, described(line, menu, kitchenNames));
+    return descriptions.get(key);
+  };
   let shownService = '';
   const showAnew = () => {
+    descriptions.clear();
     shownService = service();
     entries = menu.categories.flatMap(category => category.items.map(dish =>
       ({category, dish, words: wordsOf(`${category.name} ${dish.name} ${kitchenNames(dish.id) ?? ''}`), tile: tileOf({category, dish})})));
@@ -170,5 +180,5 @@ export function dishGrid(restaurant, firstMenu, service, leaving, take) {
   showAnew();
   const followService = () => shownService === service() || showAnew();
   return Object.assign(h('section', {class: 'dish-grid', 'aria-label': t('Menu')}, search, said, headings, list, keypad(search.input, addByNumber)),
-    {followService, menu: () => menu, kitchenNames, refresh});
+    {followService, menu: () => menu, describe, refresh});
 }

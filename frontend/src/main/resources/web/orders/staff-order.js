@@ -7,13 +7,12 @@ import {hasNamedAreas} from '../places/address.js';
 import {copyOf, getOrCopy} from '../shared/copies.js';
 import {button, checkbox, confirmed, fill, h, notice, submitted, unlessBusy} from '../shared/dom.js';
 import {region, t} from '../shared/i18n.js';
-import {lineList} from './basket-lines.js';
+import {changingLineList} from './basket-lines.js';
 import {basketNow, keepBasketAs, limitBy, linesOf, onBasket} from './basket.js';
 import {quickCash, takeBoth, takeCard, takeCash} from './counter-payment.js';
 import {callerForm} from './kitchen-caller.js';
 import {counterPaths} from './kitchen-offline.js';
 import {dishGrid} from './staff-dishes.js';
-import {described} from './staff-line.js';
 import {needsNoKitchen} from './staff-often-sold.js';
 import {park, parkedOrders} from './staff-parked.js';
 import {StaffPrice} from './staff-price.js';
@@ -66,10 +65,11 @@ export async function staffOrderView({name, argument: id, leaving, again}, moveC
  */
 function orderForm({restaurant, cashStepPence, dishes, settings}, customer, told, leaving, redraw, moveCash) {
   const restaurantId = restaurant.id;
-  const lines = h('section', {class: 'basket'});
+  const [title, list, none] = [h('h2', {tabindex: -1}, t('Dishes')), changingLineList(), h('p', {class: 'soft'}, t('None yet.'))];
+  const lines = h('section', {class: 'basket'}, title, list, none);
   const said = h('div', {id: 'said'});
-  const basket = () => basketNow()?.restaurantId === restaurantId ? basketNow() : {lines: []};
-  const price = new StaffPrice(restaurantId, customer, () => basket().lines.map((/** @type {any} */ line) => described(line, dishes.menu(), dishes.kitchenNames)),
+  const basket = (now = basketNow()) => now?.restaurantId === restaurantId ? now : {lines: []};
+  const price = new StaffPrice(restaurantId, customer, () => basket().lines.map(dishes.describe),
     () => settings && {menu: dishes.menu(), settings}, leaving);
   getOrCopy(counterPaths(restaurantId).settings, {isUrgent: true}).then(({serviceFee}) => (price.serviceFee = serviceFee), () => {});
   /** @param {import('./staff-sending.js').Refusal} problem */
@@ -161,25 +161,29 @@ function orderForm({restaurant, cashStepPence, dishes, settings}, customer, told
   };
   let lineCount = basket().lines.length;
   const show = () => {
-    basket().lines.length > 0 && told?.remove();
-    handedOver.input.checked = isChosen ? handedOver.input.checked : needsNoKitchen(restaurantId, basket().lines);
-    fill(lines, h('h2', {tabindex: -1, class: basket().lines.length > 0 && 'unseen'}, t('Dishes')), basket().lines.length > 0 ? lineList(basket(), () => {}, true) : h('p', {class: 'soft'}, t('None yet.')));
-    arrange();
+    const now = basket();
+    const count = now.lines.length;
+    count > 0 && told?.remove();
+    handedOver.input.checked = isChosen ? handedOver.input.checked : needsNoKitchen(restaurantId, now.lines);
+    title.classList.toggle('unseen', count > 0);
+    none.hidden = count > 0;
+    list.show(now);
+    price.update();
     // Scrolling measures the page, so it waits for the frame that does that anyway.
-    const added = basket().lines.length > lineCount && lines.querySelector('.line:last-child');
-    added && requestAnimationFrame(() => added.isConnected && keepInView(added));
-    lineCount = basket().lines.length;
+    count > lineCount && requestAnimationFrame(() => list.isConnected && keepEndInView(list));
+    lineCount = count;
   };
   // The last customer's change must not stand above the next customer's order.
   [customer.channels, customer.element, customer.extras].forEach(part => part.addEventListener('input', () => told?.remove()));
   customer.onChange(arrange);
   onBasket(show, leaving);
   show();
+  arrange();
   return form;
 }
 
-/** @param {HTMLElement} line Unlike scrollIntoView, this leaves a phone's page at the menu. */
-function keepInView(line) {
-  const pane = /** @type {HTMLElement} */ (line.closest('.entered'));
-  pane.scrollTop += Math.max(0, line.getBoundingClientRect().bottom - pane.getBoundingClientRect().bottom);
+/** @param {HTMLElement} list Unlike scrollIntoView, this leaves a phone's page at the menu. */
+function keepEndInView(list) {
+  const pane = /** @type {HTMLElement} */ (list.closest('.entered'));
+  pane.scrollTop += Math.max(0, list.getBoundingClientRect().bottom - pane.getBoundingClientRect().bottom);
 }

@@ -123,7 +123,6 @@ class TillScreenTest {
     browser.awaitText("#parked", "Terrace 2");
     browser.click("#channel-TELEPHONE");
     browser.type("#caller-name", "Priya");
-    add(1);
     browser.picture("till-parked");
     browser.driver().navigate().refresh();
 

@@ -5,7 +5,8 @@
 import {h} from '../shared/dom.js';
 import {t} from '../shared/i18n.js';
 
-const TIMES = /^\s*([1-9]\d?)\s*(?:[×*]|x(?=[\s\d]))\s*/i;
+/** An x counts only before a number, because a dish may be called "2 x Sausage". */
+const TIMES = /^\s*([1-9]\d?)\s*(?:[×*]|x(?=\s*\d))\s*/i;
 
 /** @type {(typed: string) => {quantity: number, rest: string, isCounted: boolean}} Reads "3 × 18", "3*18" and "3x18". */
 export function counted(typed) {

@@ -134,7 +134,7 @@ function orderForm({restaurant, cashStepPence, dishes, settings}, customer, told
     }
   };
   const putAside = () => {
-    const why = park();
+    const why = park(restaurantId);
     why ? fill(said, notice('info', h('p', {}, why))).scrollIntoView({block: 'nearest'}) : redraw();
   };
   const allergens = button(t('Allergens'), () => allergens.setAttribute('aria-pressed', String(lines.classList.toggle('with-facts'))),

@@ -1,6 +1,7 @@
 // @ts-check
 // Orders that staff have put aside half entered, for example to answer the telephone. They stay on this device.
 
+import {newKey} from '../shared/api.js';
 import {button, h} from '../shared/dom.js';
 import {clock, dishName} from '../shared/format.js';
 import {t} from '../shared/i18n.js';
@@ -8,37 +9,48 @@ import {read, write} from '../shared/store.js';
 import {basketNow, keep} from './basket.js';
 import {forgetOrder} from './staff-sending.js';
 
-/** @typedef {{at: number, basket: {id: string, restaurantId: string, lines: {name: string, quantity: number}[]}, caller: Record<string, string>}} Parked */
+/**
+ * @typedef {object} Parked
+ * @property {string} id
+ * @property {string} restaurantId
+ * @property {number} at
+ * @property {{lines: {name: string, quantity: number}[]} | null} basket
+ * @property {Record<string, string>} caller
+ */
 
 const PARKED_MAX = 10;
 
 /** @type {() => Parked[]} */
 const parked = () => read('caller-parked') ?? [];
 
-/** @type {() => Parked[]} The order on the screen, if it has a dish. */
-const current = () => basketNow() ? [{at: Date.now(), basket: basketNow(), caller: read('caller') ?? {}}] : [];
+/** @type {(restaurantId: string) => Parked[]} The order on the screen, if it has a dish or says whose it is. */
+function current(restaurantId) {
+  const [basket, caller] = [basketNow(), read('caller') ?? {}];
+  return basket || whose(caller) ? [{id: newKey(), restaurantId, at: Date.now(), basket, caller}] : [];
+}
 
-/** Puts the order on the screen aside. Returns why it cannot, or an empty text. */
-export function park() {
-  if (!basketNow()) {
+/** @type {(restaurantId: string) => string} Puts the order on the screen aside. Returns why it cannot, or an empty text. */
+export function park(restaurantId) {
+  const order = current(restaurantId);
+  if (order.length === 0) {
     return t('Add a dish first.');
   }
   if (parked().length >= PARKED_MAX) {
     return t('{{number}} orders are parked already. Finish or clear one of them first.', {number: PARKED_MAX});
   }
-  write('caller-parked', [...parked(), ...current()]);
+  write('caller-parked', [...parked(), ...order]);
   forgetOrder();
   return '';
 }
 
-/** @param {string} basketId of an order that changes places with the one on the screen */
-function resume(basketId) {
+/** @param {string} id of an order that changes places with the one on the screen */
+function resume(id) {
   // Another tab may have taken it.
-  const wanted = parked().find(({basket}) => basket.id === basketId);
+  const wanted = parked().find(each => each.id === id);
   if (wanted) {
-    write('caller-parked', [...parked().filter(({basket}) => basket.id !== basketId), ...current()]);
+    write('caller-parked', [...parked().filter(each => each.id !== id), ...current(wanted.restaurantId)]);
     write('caller', wanted.caller);
-    keep(wanted.basket);
+    keep(wanted.basket ?? {lines: []});
   }
 }
 
@@ -49,10 +61,10 @@ function resume(basketId) {
  * @param {() => void} redraw
  */
 export const parkedOrders = (restaurantId, redraw) => h('div', {id: 'parked'},
-  parked().filter(({basket}) => basket.restaurantId === restaurantId).map(({at, basket, caller}) => button(
+  parked().filter(each => each.restaurantId === restaurantId).map(({id, at, basket, caller}) => button(
     h('span', {}, h('strong', {}, t('Parked at {{time}}', {time: clock(at)})), ' ',
-      h('bdi', {}, [whose(caller), ...basket.lines.map(line => `${line.quantity} × ${dishName(line)}`)].filter(Boolean).join(', '))),
-    () => (resume(basket.id), redraw()))));
+      h('bdi', {}, [whose(caller), ...(basket?.lines ?? []).map(line => `${line.quantity} × ${dishName(line)}`)].filter(Boolean).join(', '))),
+    () => (resume(id), redraw()))));
 
 /** @param {Parked['caller']} caller */
-const whose = ({channel, name, table, guest}) => channel === 'TELEPHONE' ? name : channel === 'TABLE' ? table : guest;
+const whose = ({channel, name, phone, table, guest}) => channel === 'TELEPHONE' ? name || phone : channel === 'TABLE' ? table : guest;

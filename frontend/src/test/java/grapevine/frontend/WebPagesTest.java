@@ -65,7 +65,8 @@ class WebPagesTest {
           Map.entry("messages", Set.of()),
           Map.entry("reviews", Set.of()),
           Map.entry("pins", Set.of()),
-          Map.entry("payments", Set.of("pins")),
+          Map.entry("status", Set.of()),
+          Map.entry("payments", Set.of("pins", "status")),
           Map.entry("dishes", Set.of()),
           Map.entry("printing", Set.of()),
           Map.entry("offline", Set.of("dishes", "payments", "pins")),
@@ -80,6 +81,7 @@ class WebPagesTest {
                   "contacts",
                   "offline",
                   "pins",
+                  "status",
                   "printing")),
           Map.entry(
               "restaurants", Set.of("dishes", "photos", "places", "reviews", "orders", "payments")),

@@ -9347,7 +9347,7 @@ components:
                 description: "Without a rate, a dish has none, an option has its dish's rate, and a fee is split between the food's rates"}
               name: {type: string, maxLength: 20,
                 description: 'Such as GST. The rate then sets or removes only this tax, and other named ones stay: at most 4, and 100 % together.
-                  A rate without a name replaces all taxes'}
+                  A rate without a name replaces all taxes. A name that differs from an existing one only in capitals or accents means that tax'}
               atTable: {type: boolean, description: 'For ALL_DISHES, HEADING and DISH: the rate is for orders at a table. Needs feature level 8'}
               firstDay: {type: string, maxLength: 100,
                 description: 'The first business day of the rate, such as 2027-04-01, from today to five years ahead. The default is today. An order gets

@@ -1,10 +1,13 @@
 package grapevine.menus;
 
 import java.util.Locale;
+import java.util.regex.Pattern;
 
 /** Reads the columns and fields that take a dish off the menu, such as "Hidden" and "Status". */
 final class AvailabilityParser {
   private static final MenuWords STATES = new MenuWords("states");
+
+  private static final Pattern ZERO_DECIMALS = Pattern.compile("[.,]00?$");
 
   private AvailabilityParser() {}
 
@@ -38,6 +41,6 @@ final class AvailabilityParser {
   private static String word(String value) {
     String plain = MenuTextCleaner.plain(value);
     String word = plain == null ? "" : plain.toLowerCase(Locale.ROOT).replace('_', ' ');
-    return word.endsWith(".0") ? word.substring(0, word.length() - 2) : word;
+    return ZERO_DECIMALS.matcher(word).replaceFirst("");
   }
 }

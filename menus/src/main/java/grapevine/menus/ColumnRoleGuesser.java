@@ -65,6 +65,9 @@ final class ColumnRoleGuesser {
   /** So many prices in a row do not each exceed the one before. */
   private static final int LONG_SERIES = 10;
 
+  /** A size rarely costs more than this multiple of the next smaller one. */
+  private static final BigDecimal SIZE_STEP_MAX = BigDecimal.valueOf(3);
+
   /** Enough rows to tell. */
   private static final int SAMPLE_ROWS = 500;
 
@@ -261,7 +264,54 @@ final class ColumnRoleGuesser {
     return count(column, cell -> ParsedPrice.read(cell, currencies).isMoney()) > 0;
   }
 
-  /** Whether its numbers are all 0, or count up as article numbers do. */
+  /**
+   * Whether its whole numbers are flags or counts, and no prices: they are all 0, or one of them is
+   * 1 or far below the money in its row.
+   */
+  boolean holdsCounts(int column) {
+    return holdsWholeNumbers(column)
+        && (count(column, this::isZero) == count(column, cell -> true)
+            || rows.stream().anyMatch(row -> isCount(row, column)));
+  }
+
+  /** Some programs write every whole number like 4.0, and a flag like 1.00. */
+  boolean holdsWholeNumbers(int column) {
+    Predicate<String> isWhole = cell -> isFlag(cell) || cell.strip().matches("[0-9]+[.,]0");
+    return count(column, isWhole.negate().and(cell -> ParsedPrice.read(cell, currencies).isMoney()))
+        == 0;
+  }
+
+  private static boolean isFlag(String cell) {
+    return cell.strip().matches("[01]([.,]0{1,2})?");
+  }
+
+  private boolean isCount(TableRow row, int column) {
+    BigDecimal value = ParsedPrice.read(row.cell(column), currencies).value();
+    if (value == null || value.signum() == 0) {
+      return false;
+    }
+    return value.compareTo(BigDecimal.ONE) == 0
+        || IntStream.range(0, row.cells().size())
+            .filter(other -> other != column)
+            .mapToObj(other -> ParsedPrice.read(row.cell(other), currencies))
+            .filter(amount -> amount.isMoney() && amount.value() != null)
+            .map(ParsedPrice::value)
+            .filter(money -> money.signum() > 0)
+            .min(Comparator.naturalOrder())
+            .filter(cheapest -> value.multiply(SIZE_STEP_MAX).compareTo(cheapest) < 0)
+            .isPresent();
+  }
+
+  boolean holdsSizedPrices(int column) {
+    return holdsMostly(column, cell -> !SizedPrice.allIn(cell, currencies).isEmpty());
+  }
+
+  boolean holdsYesOrNo(int column) {
+    return holdsMostly(
+        column, cell -> AvailabilityParser.isYes(cell) || AvailabilityParser.isNo(cell));
+  }
+
+  /** Whether its numbers are all 0 or 1, or count up as article numbers do. */
   boolean holdsNoPrices(int column) {
     List<String> cells =
         rows.stream()
@@ -269,7 +319,7 @@ final class ColumnRoleGuesser {
             .map(row -> row.text(column))
             .toList();
     return !cells.isEmpty()
-        && (cells.stream().allMatch(this::isZero)
+        && (cells.stream().allMatch(cell -> isZero(cell) || isFlag(cell))
             || (cells.stream().allMatch(cell -> cell.matches("[0-9]{1,18}"))
                 && countUp(cells.stream().map(Long::valueOf).toList())));
   }
@@ -398,7 +448,7 @@ final class ColumnRoleGuesser {
     return OTHER_LISTS.contains(Objects.requireNonNullElse(MenuWords.COLUMNS.meaning(word), word));
   }
 
-  private int width() {
+  int width() {
     return TableRow.width(rows);
   }
 

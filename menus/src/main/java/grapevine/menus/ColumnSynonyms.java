@@ -22,6 +22,8 @@ record ColumnSynonyms(Columns columns) {
   private static final List<String> SIZE = NAMES.words("size");
   private static final List<String> STATES = NAMES.words("state");
 
+  private static final List<String> MODIFIER = NAMES.words("modifier");
+
   // These may mean something else, so the owner is told that they are guesses.
   private static final List<String> MAYBE_SECTION = NAMES.words("maybeSection");
   private static final List<String> MAYBE_DESCRIPTION = NAMES.words("maybeDescription");
@@ -100,6 +102,8 @@ record ColumnSynonyms(Columns columns) {
   /** Takes the columns that the owner has left to us, as far as their names tell. */
   void take(ColumnRoleGuesser cells) {
     takePrices(cells);
+    takeFurtherSizedPrices(cells);
+    columns.take(first(MODIFIER, cells::holdsYesOrNo), ColumnRole.STRUCTURE);
     takeName(cells);
     columns.take(first(SECTION), ColumnRole.HEADING);
     columns.take(first(SIZE), ColumnRole.SIZE);
@@ -198,6 +202,17 @@ record ColumnSynonyms(Columns columns) {
       }
     }
     guessIfLacking(MAYBE_PRICE, ColumnRole.PRICE);
+  }
+
+  /** Cells such as "L $13.75" name their size, so their column needs no name of its own. */
+  private void takeFurtherSizedPrices(ColumnRoleGuesser cells) {
+    ColumnName price = columns.name(columns.of(ColumnRole.PRICE));
+    for (int column = 0, width = cells.width(); column < width; column++) {
+      ColumnName name = columns.name(column);
+      if ((name.written() == null || name.equals(price)) && cells.holdsSizedPrices(column)) {
+        columns.guess(column, ColumnRole.PRICE);
+      }
+    }
   }
 
   /** Beside "Price with tax", a plain "Price" is without it, and the other way round. */

@@ -300,14 +300,15 @@ final class HandMadeTableReader {
   private void dishRow(TableRow row) {
     String name = row.text(columns.of(ColumnRole.NAME));
     String size = row.text(columns.of(ColumnRole.SIZE));
+    String variant = size == null ? sizeInPrice(row) : size;
     ImportedDishBuilder known = name == null ? dish : byName.get(key(name));
-    if (known != null && size != null && !known.sizeCells.contains(size)) {
+    if (known != null && variant != null && !known.sizeCells.contains(variant)) {
       dish = known;
       table.otherDescription(dish, row.text(columns.of(ColumnRole.DESCRIPTION)), row);
     } else {
       startDish(row);
     }
-    dish.sizeCells.add(size);
+    dish.sizeCells.add(variant);
     choices.addTo(dish, row);
     // A row that leaves both name and state empty has the state of the row above.
     if (name != null
@@ -316,13 +317,19 @@ final class HandMadeTableReader {
       isOff = table.isOff(row);
     }
     SizeDetails details = table.size(dish, row, isOff);
-    if (prices.size() > 1 && size == null) {
+    if (size == null
+        && (prices.size() > 1
+            || prices.stream().anyMatch(price -> sizedPrices(row, price).size() > 1))) {
       dish.diet = details.claims().diet();
       dish.allergens = details.claims().allergens();
       details = new SizeDetails(null, details.isOff(), ParsedPrice.MISSING);
     }
     int priced = 0;
     for (PriceColumn price : prices) {
+      if (addSizedPrices(row, price, size, details)) {
+        priced++;
+        continue;
+      }
       ParsedPrice amount = ofSizes.of(dish, row, table.priceIn(row, price.column()), unit);
       // A dash among several prices only says that the dish does not come in this size.
       if (prices.size() == 1 || amount.kind() != ParsedPrice.Kind.MISSING) {
@@ -335,6 +342,29 @@ final class HandMadeTableReader {
     if (priced == 0) {
       dish.addSize(row.number(), size, ParsedPrice.MISSING);
     }
+  }
+
+  /** The size of a row whose only price is like "L $13.75"; otherwise null. */
+  private String sizeInPrice(TableRow row) {
+    List<SizedPrice> sized = prices.size() == 1 ? sizedPrices(row, prices.get(0)) : List.of();
+    return sized.size() == 1 ? sized.get(0).size() : null;
+  }
+
+  private List<SizedPrice> sizedPrices(TableRow row, PriceColumn price) {
+    return SizedPrice.allIn(row.cell(price.column()), columns.currencies);
+  }
+
+  /** False if the cell names no size. Its size replaces that of the column, except in a grid. */
+  private boolean addSizedPrices(
+      TableRow row, PriceColumn price, String sizeOfRow, SizeDetails details) {
+    List<SizedPrice> sized = sizedPrices(row, price);
+    String variant = sizeName(sizeOfRow, isGrid ? price.size() : null);
+    for (SizedPrice each : sized) {
+      ParsedPrice amount = table.priceIn(row.with(price.column(), each.amount()), price.column());
+      dish.addSize(row.number(), sizeName(variant, each.size()), amount, details);
+      dish.namesOnlySize = true;
+    }
+    return !sized.isEmpty();
   }
 
   private List<String> key(String name) {
@@ -351,6 +381,7 @@ final class HandMadeTableReader {
     dish = table.dish(row);
     dish.name = row.text(columns.of(ColumnRole.NAME));
     dish.section = section;
+    dish.isDish = !AvailabilityParser.isYes(row.cell(columns.of(ColumnRole.STRUCTURE)));
     dish.description = row.text(columns.of(ColumnRole.DESCRIPTION));
     dish.sizesName = isGrid ? findings.translator.text("Choose one") : null;
     dish.namesOnlySize = isGrid;

@@ -13,6 +13,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 
 /**
@@ -39,12 +40,14 @@ final class ImportCollector {
   private final List<SkippedRow> left = new ArrayList<>();
   private final Set<UnusedContent> unused = new LinkedHashSet<>();
   private final List<String> notes = new ArrayList<>();
+  private final List<String> freeDishes = new ArrayList<>();
   private int choices;
   private long pricesBySize;
   private boolean hasWrongTax;
   private String form;
   private String sheet;
   private List<String> sheets = List.of();
+  private IntFunction<List<TableRow>> sheetRows = any -> List.of();
   private List<ImportReport.Column> columns = List.of();
 
   ImportCollector(Currencies currencies, Language ofOwner) {
@@ -58,12 +61,26 @@ final class ImportCollector {
     form = name;
   }
 
-  void sheet(int read, List<String> all) {
+  void sheet(int read, List<String> all, IntFunction<List<TableRow>> rows) {
+    sheetRows = rows;
     sheet = all.get(read);
     sheets = all;
     all.stream()
         .filter(other -> !other.equals(sheet))
         .forEach(other -> unused(Kind.SHEET, other, null));
+  }
+
+  /** Empty if the file has no sheet of this name. */
+  List<TableRow> rowsOfSheet(String name) {
+    return sheets.stream()
+        .filter(name::equalsIgnoreCase)
+        .findFirst()
+        .map(found -> sheetRows.apply(sheets.indexOf(found)))
+        .orElse(List.of());
+  }
+
+  void usedSheet(String name) {
+    unused.removeIf(part -> part.kind() == Kind.SHEET && part.name().equalsIgnoreCase(name));
   }
 
   void columns(List<ImportReport.Column> all) {
@@ -87,6 +104,11 @@ final class ImportCollector {
       throw new FileRejectedException(FileRejectionReason.TOO_MANY_DISHES);
     }
     dishes.add(new DishAtRow(row == null ? 0 : row, dish, writtenName));
+  }
+
+  /** For a dish that stays off the menu because it would cost nothing. */
+  void free(String name) {
+    freeDishes.add(name);
   }
 
   void countPrices(long more) {
@@ -184,6 +206,12 @@ final class ImportCollector {
           currencies.isTaxAdded
               ? FileRejectionReason.PRICES_WITH_TAX
               : FileRejectionReason.PRICES_WITHOUT_TAX);
+    }
+    if (!freeDishes.isEmpty()) {
+      note(
+          text(
+              "These dishes would cost nothing or almost nothing, so they stay off the menu: {{dishes}}. Check their prices, and put them on the menu after saving.",
+              MenuTextCleaner.shown(String.join(", ", freeDishes))));
     }
     dishes.sort(Comparator.comparingInt(DishAtRow::row));
     left.sort(Comparator.comparingInt(item -> item.row() == null ? 0 : item.row()));

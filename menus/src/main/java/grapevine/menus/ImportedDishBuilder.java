@@ -40,6 +40,9 @@ final class ImportedDishBuilder {
       Pattern.compile(
           "(?i)(grand |sub[ -]?)?totals?:?|" + MenuWords.COLUMNS.pattern("total") + ":?");
 
+  /** Tills that refuse a price of 0 get 0.01 in its place. */
+  private static final int PLACEHOLDER_PENCE_MAX = 1;
+
   private final List<Size> sizes = new ArrayList<>();
 
   /** Where the dish stands: its first row, or null in files without rows. */
@@ -100,6 +103,9 @@ final class ImportedDishBuilder {
 
   /** The end of the dish. Each size without a price is left by its own row. */
   void addTo(ImportCollector findings, PriceUnit unit) {
+    if (isDish && name != null) {
+      removeFreeSizes(findings, unit);
+    }
     List<Size> priced = new ArrayList<>();
     for (Size size : sizes) {
       if (!isDish || (name != null && SUM.matcher(name).matches())) {
@@ -110,8 +116,8 @@ final class ImportedDishBuilder {
         findings.left(size.row, name, size.price);
       } else {
         priced.add(size);
-        ParsedPrice collection = size.details.collectionPrice;
-        if (collection.kind() != ParsedPrice.Kind.MISSING && collection.pence(unit) == null) {
+        if (size.details.collectionPrice.kind() != ParsedPrice.Kind.MISSING
+            && collectionPence(size, unit) == null) {
           findings.unused(
               Kind.VALUE,
               findings.text("{{dish}}: an unclear price for collection", name),
@@ -120,8 +126,62 @@ final class ImportedDishBuilder {
       }
     }
     if (!priced.isEmpty()) {
-      findings.dish(row, finished(priced, unit, findings.translator), name);
+      ImportedDish dish = finished(priced, unit, findings.translator);
+      if (dish.onMenu() && isFree(priced.get(0), unit)) {
+        findings.free(dish.name());
+        dish = dish.offMenu();
+      }
+      findings.dish(row, dish, name);
     }
+  }
+
+  /** Beside a real price, 0 says that the dish does not come in this size. */
+  private void removeFreeSizes(ImportCollector findings, PriceUnit unit) {
+    List<Size> free = sizes.stream().filter(size -> isFree(size, unit)).toList();
+    if (sizes.stream().filter(size -> size.price.pence(unit) != null).count() == free.size()) {
+      return;
+    }
+    sizes.removeAll(free);
+    for (Size size : free) {
+      namesOnlySize |= size.row == null || !size.row.equals(sizes.get(0).row);
+      findings.explain(
+          Kind.VALUE,
+          findings.text(
+              "{{dish}}: the size “{{size}}”, which would cost nothing or almost nothing",
+              MenuTextCleaner.shown(name),
+              MenuTextCleaner.shown(
+                  size.name == null ? findings.translator.text("Regular") : size.name)),
+          size.row);
+    }
+  }
+
+  /** Some menus have a dish's whole price in an option of which customers must take a choice. */
+  private boolean isFree(Size size, PriceUnit unit) {
+    return isPlaceholder(size.price.pence(unit))
+        && options.stream().noneMatch(option -> isAlwaysCharged(option, size));
+  }
+
+  private static boolean isAlwaysCharged(ImportedOption option, Size size) {
+    long freeChoices =
+        option.choices().stream().filter(choice -> isPlaceholder(pence(choice, size))).count();
+    return option.min() > Objects.requireNonNullElse(option.free(), 0)
+        && (freeChoices == 0 || (option.repeatable() == null && freeChoices < option.min()));
+  }
+
+  private static int pence(ImportedChoice choice, Size size) {
+    return choice.pricesByVariant() == null || size.name == null
+        ? choice.pricePence()
+        : choice.pricesByVariant().getOrDefault(size.name, choice.pricePence());
+  }
+
+  private static boolean isPlaceholder(Integer pence) {
+    return pence != null && pence <= PLACEHOLDER_PENCE_MAX;
+  }
+
+  /** Null if there is none, or if only collection would be free. */
+  private static Integer collectionPence(Size size, PriceUnit unit) {
+    Integer pence = size.details.collectionPrice.pence(unit);
+    return isPlaceholder(pence) && !isPlaceholder(size.price.pence(unit)) ? null : pence;
   }
 
   private ImportedDish finished(List<Size> priced, PriceUnit unit, Translator translator) {
@@ -149,7 +209,7 @@ final class ImportedDishBuilder {
                     (isAnyOn && size.details.isOff) ? false : null,
                     own.diet.isEmpty() && !(dietsDiffer && isBySize) ? null : own.diet,
                     own.allergens,
-                    size.details.collectionPrice.pence(unit),
+                    collectionPence(size, unit),
                     null,
                     null)
                 .preselectedIf(size.name != null && size.name.equals(preselectedSize)));
@@ -170,8 +230,7 @@ final class ImportedDishBuilder {
         common(claims.stream().map(Claims::diet).toList()),
         common(claims.stream().map(Claims::allergens).toList()),
         List.copyOf(all),
-        terms.withCollectionPrice(
-            hasVariants ? null : priced.get(0).details.collectionPrice.pence(unit)),
+        terms.withCollectionPrice(hasVariants ? null : collectionPence(priced.get(0), unit)),
         number,
         kitchenName,
         taxPercent);

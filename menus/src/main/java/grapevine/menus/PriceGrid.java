@@ -44,8 +44,10 @@ final class PriceGrid {
    */
   static List<Integer> columns(Columns columns, ColumnRoleGuesser cells) {
     List<Integer> ownPrices = new ArrayList<>();
+    boolean arePricesNamed = false;
     for (int column = 0; column < columns.names().size(); column++) {
       PriceColumn known = PriceColumnName.read(column, columns.name(column), columns.currencies);
+      arePricesNamed |= known != null && known.size() != null && known.saysPrice();
       if (known != null && known.size() == null && ownPrices.size() < ImportLimits.COLUMNS_A_USE) {
         ownPrices.add(column);
       }
@@ -61,13 +63,23 @@ final class PriceGrid {
           && name.words().stream().noneMatch(ColumnRoleGuesser::isOfOtherList)
           && !ParsedPrice.read(name.written(), columns.currencies).isNumber()
           && cells.holdsAmounts(column)
-          && cells.holdsAmountsInsteadOf(column, ownPrices)) {
+          && cells.holdsAmountsInsteadOf(column, ownPrices)
+          && mayHoldPrices(column, columns, cells, arePricesNamed)) {
         grid.add(column);
       }
     }
     return grid.size() > 1 && grid.stream().anyMatch(cells::holdsMoney) && !isForNutrition(columns)
         ? grid
         : List.of();
+  }
+
+  /** Whole numbers under an unknown name, such as "Popular" or "Position", may be anything. */
+  private static boolean mayHoldPrices(
+      int column, Columns columns, ColumnRoleGuesser cells, boolean arePricesNamed) {
+    ColumnName name = columns.name(column);
+    return PriceColumnName.read(column, name, columns.currencies) != null
+        || name.words().contains("price")
+        || !(arePricesNamed ? cells.holdsWholeNumbers(column) : cells.holdsCounts(column));
   }
 
   /** "Chicken" for the column "Chicken (€)". */

@@ -1,5 +1,6 @@
 package grapevine.menus;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -17,6 +18,13 @@ record TableRow(Integer number, List<String> cells) {
   /** Null when the cell is empty or missing. */
   String text(int column) {
     return MenuTextCleaner.plain(cell(column));
+  }
+
+  /** The same row with another text in a cell that it has. */
+  TableRow with(int column, String text) {
+    List<String> changed = new ArrayList<>(cells);
+    changed.set(column, text);
+    return new TableRow(number, changed);
   }
 
   /** The columns in which it has a text. */

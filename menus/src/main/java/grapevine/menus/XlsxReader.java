@@ -3,6 +3,7 @@ package grapevine.menus;
 import grapevine.common.region.Language;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
@@ -69,7 +70,7 @@ final class XlsxReader {
           break;
         }
         ImportCollector findings = new ImportCollector(currencies, language);
-        findings.sheet(sheet, names);
+        findings.sheet(sheet, names, other -> rows(sheets.get(other), currencies));
         MenuImportResult read =
             new TableFormatDetector(
                     rows(sheets.get(sheet), currencies), prices, corrections, findings)
@@ -142,7 +143,7 @@ final class XlsxReader {
     return hasClearPrices ? SURELY_A_MENU : read.refused() == null ? 3 : 2;
   }
 
-  private static List<TableRow> rows(Sheet sheet, Currencies currencies) throws IOException {
+  private static List<TableRow> rows(Sheet sheet, Currencies currencies) {
     List<TableRow> rows = new ArrayList<>();
     try (Stream<org.dhatim.fastexcel.reader.Row> stream = sheet.openStream()) {
       int[] last = {0};
@@ -152,6 +153,8 @@ final class XlsxReader {
             last[0] = Math.max(row.getRowNum(), last[0] + 1);
             addFilled(rows, last[0], row, currencies);
           });
+    } catch (IOException broken) {
+      throw new UncheckedIOException(broken);
     }
     return rows;
   }

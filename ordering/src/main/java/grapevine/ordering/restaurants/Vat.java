@@ -95,6 +95,20 @@ public record Vat(
     this(number, name, address, deliveryPercent, percents, null, null, null, null, false);
   }
 
+  public Vat withChanges(List<Change> others) {
+    return new Vat(
+        number,
+        name,
+        address,
+        deliveryPercent,
+        percents,
+        servicePercent,
+        options,
+        others,
+        tablePercents,
+        added);
+  }
+
   /** What can have a rate. */
   public enum Subject {
     DISH,

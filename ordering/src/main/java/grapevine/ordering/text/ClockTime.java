@@ -17,7 +17,7 @@ record ClockTime(int minute, Style style) {
   private static final int LATE_HOURS_END = 30;
 
   private static final Pattern TIME =
-      Pattern.compile("([0-9]{1,2})(?:[:.h]?([0-9]{2}))? ?(?:([ap])\\.? ?m\\.?)?");
+      Pattern.compile("([0-9]{1,2})(?:[:.h]?([0-9]{2}))? ?(?:([ap])\\.?(?: ?m\\.?)?)?");
   private static final Map<String, Integer> WORDS =
       Map.of("noon", HALF_DAY, "midday", HALF_DAY, "midnight", DAY);
 
@@ -25,7 +25,7 @@ record ClockTime(int minute, Style style) {
   private static final Pattern TWELVE = Pattern.compile("^12 ?");
 
   enum Style {
-    /** "5pm", "noon": it cannot be another time. */
+    /** "5pm", "5p", "noon": it cannot be another time. */
     NAMED,
     /** "17", "09", "0:30": whoever writes this uses the 24-hour clock. */
     OF_24_HOURS,

@@ -75,7 +75,7 @@ final class HoursTranslator {
           phrase(
               "(?<=[0-9] |[0-9])(?:heures?|horas?|hr?s)\\.?|(?<=[0-9] |[0-9])h\\.(?![0-9])", "h"),
           phrase(
-              "t/m|tot en met|tot|bis|au|al|alle|as|ate(?: as)?|a(?![. ]*m\\b)|hasta|til|εως|до|الى|إلى|حتى",
+              "t/m|tot en met|tot|bis|au|al|alle|as|ate(?: as)?|a(?![. ]*(?:m\\b|to\\b|[-,;]|$))|hasta|til|εως|до|الى|إلى|حتى",
               "~|から|至|到|부터|-tol(?= )",
               "-"),
           // These also name days, so they count only before a time that starts no other span.

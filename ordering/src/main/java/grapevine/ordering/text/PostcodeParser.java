@@ -180,6 +180,19 @@ public final class PostcodeParser {
   }
 
   /**
+   * Whether a delivery area may be a whole postcode whose leading zero a spreadsheet has dropped.
+   * As the beginning of postcodes, it would be far from the restaurant's own. Three digits are too
+   * common as a beginning.
+   */
+  public static boolean mayLackZero(String area, String ownPostcode, Region region) {
+    PostcodeFormat format = region.conventions().postcode();
+    return area.matches("[0-9]{4,}")
+        && area.charAt(0) != ownPostcode.charAt(0)
+        && whole(area, format).isEmpty()
+        && whole("0" + area, format).isPresent();
+  }
+
+  /**
    * The postcode with a letter O for its zero, if that cannot be one: no district begins with 0 and
    * goes on.
    */

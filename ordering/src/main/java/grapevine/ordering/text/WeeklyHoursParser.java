@@ -40,7 +40,7 @@ public final class WeeklyHoursParser {
   /** "closed Mon" at the start, or after hours. In "Mon closed Tue 12-9" it belongs to Monday. */
   private static final Pattern CLOSED_FIRST =
       Pattern.compile(
-          "(?:(?:^|[,;(] ?|\\. |(?<=[0-9m]|noon|night) )closed|[, (]*%s)(?: on)? (?:(%s)\\)?(?= ?(?:;|$))|(%s)\\)?[,.](?= ?%s:? ?[0-9]))"
+          "(?:(?:^|[,;(] ?|\\. |(?<=[0-9m]|[0-9][ap]|noon|night) )closed|[, (]*%s)(?: on)? (?:(%s)\\)?(?= ?(?:;|$))|(%s)\\)?[,.](?= ?%s:? ?[0-9]))"
               .formatted(EXCEPT, SEVERAL, WITHOUT_COMMA, WITHOUT_COMMA));
 
   private static final Pattern FILLING =

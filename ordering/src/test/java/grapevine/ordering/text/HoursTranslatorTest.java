@@ -37,8 +37,25 @@ class HoursTranslatorTest {
     assertThat(WeeklyHoursParser.written(WeeklyHoursParser.read(typed))).isEqualTo(read);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          Mon-Fri 11a-9p|Mon-Fri 11:00-21:00
+          Mon-Fri 11:30A - 2P, 5p to 1a|Mon-Fri 11:30-14:00, 17:00-01:00
+          Tue-Sun 11a-9p closed Mon|Tue-Sun 11:00-21:00
+          Mon-Sat 11a-9p, Sat till 11p|Mon-Fri 11:00-21:00; Sat 11:00-23:00
+          lunes a viernes 11a-2a|Mon-Fri 11:00-02:00
+          lunes a viernes de 11 a 21|Mon-Fri 11:00-21:00
+          """)
+  void a_and_p_after_a_time_mean_am_and_pm(String typed, String read) {
+    assertThat(WeeklyHoursParser.written(WeeklyHoursParser.read(typed))).isEqualTo(read);
+  }
+
   @Test
   void times_without_days_are_read() {
+    assertThat(HoursParser.spans("11a-9p")).containsExactly(List.of("11:00", "21:00"));
     assertThat(HoursParser.spans("12h-14h30")).containsExactly(List.of("12:00", "14:30"));
     assertThat(WeeklyHoursParser.written(WeeklyHoursParser.readLimit("11:30 bis 14 Uhr")))
         .isEqualTo("Mon-Sun 11:30-14:00");

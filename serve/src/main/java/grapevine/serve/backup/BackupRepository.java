@@ -10,6 +10,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The backups at one destination. Each is a restic snapshot that can be restored on its own. */
@@ -22,6 +24,9 @@ public final class BackupRepository {
 
   private static final long VERIFIED_BYTES_MAX = 1L << 30;
   private static final Duration WHOLE_REPOSITORY_MAX = Duration.ofHours(1);
+
+  private static final Pattern SKIPPED =
+      Pattern.compile("(?m)^(?:Ignoring |unable to modify the tags).*");
 
   private final Restic restic;
 
@@ -116,9 +121,10 @@ public final class BackupRepository {
   /** Encrypts backups of a revoked kit again for this repository. It skips those that are here. */
   void copy(EmergencyKit revoked, List<Backup> backups) throws BackupFailure, InterruptedException {
     if (!backups.isEmpty()) {
-      restic
-          .withVariables(Restic.locationOf(revoked, "RESTIC_FROM_"))
-          .run(WHOLE_REPOSITORY_MAX, withIds(backups, "copy", "--quiet"));
+      requireNothingSkipped(
+          restic
+              .withVariables(Restic.locationOf(revoked, "RESTIC_FROM_"))
+              .runWithWarnings(WHOLE_REPOSITORY_MAX, withIds(backups, "copy", "--quiet")));
     }
   }
 
@@ -144,7 +150,15 @@ public final class BackupRepository {
 
   /** The backup gets a new id. */
   void tag(String id, String tag) throws BackupFailure, InterruptedException {
-    restic.run(Restic.BRIEF, List.of("tag", "--add", tag, id));
+    requireNothingSkipped(restic.runWithWarnings(Restic.BRIEF, List.of("tag", "--add", tag, id)));
+  }
+
+  /** restic only warns of a snapshot that it cannot load or tag, and exits with 0. */
+  private void requireNothingSkipped(Restic.Output output) throws BackupFailure {
+    Matcher skipped = SKIPPED.matcher(output.warnings());
+    if (skipped.find()) {
+      throw ResticErrors.failure(skipped.group(), restic.kit());
+    }
   }
 
   private static List<String> withIds(List<Backup> backups, String... command) {

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -56,7 +57,9 @@ record Restic(Path home, EmergencyKit kit, Map<String, String> variables, boolea
   }
 
   Restic withVariables(Map<String, String> others) {
-    return new Restic(home, kit, others, isUrgent);
+    Map<String, String> all = new HashMap<>(variables);
+    all.putAll(others);
+    return new Restic(home, kit, Map.copyOf(all), isUrgent);
   }
 
   Restic urgent() {

@@ -3,16 +3,21 @@ package grapevine.serve.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import grapevine.common.upkeep.Backup;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @NullMarked
 class ResticTest {
@@ -50,6 +55,30 @@ class ResticTest {
     assertThatThrownBy(() -> restic.run(Restic.BRIEF, List.of("forget")))
         .hasMessageContaining("unable to remove")
         .hasMessageNotContaining("this machine's disk");
+  }
+
+  @Test
+  void a_copy_fails_if_restic_skips_a_backup() throws Exception {
+    Restic restic =
+        running("#!/bin/sh\necho 'Ignoring \"1a\", could not load snapshot: EOF' >&2\n");
+    List<Backup> backups =
+        List.of(new Backup("1a", Instant.EPOCH.atZone(ZoneOffset.UTC), null, false));
+
+    assertThatThrownBy(() -> new BackupRepository(restic).copy(restic.kit(), backups))
+        .hasMessageContaining("could not load snapshot");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "unable to modify the tags for snapshot ID 1a, ignoring: EOF",
+        "Ignoring 1a: no matching ID found"
+      })
+  void a_tag_fails_if_restic_only_warns(String warning) throws Exception {
+    Restic restic = running("#!/bin/sh\necho '" + warning + "' >&2\n");
+
+    assertThatThrownBy(() -> new BackupRepository(restic).tag("1a", "kept"))
+        .hasMessageContaining(warning);
   }
 
   private Restic running(String script) throws IOException {

@@ -15,6 +15,7 @@ import grapevine.ordering.places.Postcode;
 import grapevine.ordering.restaurants.RestaurantProfile;
 import grapevine.ordering.text.EmailParser;
 import grapevine.ordering.text.ParsedDistricts;
+import grapevine.ordering.text.PostcodeParser;
 import grapevine.ordering.text.TextCleaner;
 import java.util.List;
 import java.util.Map;
@@ -64,7 +65,7 @@ public record ProfileRequest(
 
   /** Whether the owner asks to deliver by distance, or does so already. */
   boolean wantsRadius(Optional<RestaurantProfile> now, Region region) {
-    return knownOutcodes(now, region).isEmpty()
+    return knownOutcodes(now, Optional.empty(), region).isEmpty()
         && (radiusMetres != null || now.filter(it -> it.outcodes().isEmpty()).isPresent());
   }
 
@@ -144,7 +145,9 @@ public record ProfileRequest(
             "/radiusMetres",
             or(radiusMetres, now.map(RestaurantProfile::radiusMetres), FIRST_RADIUS_METRES),
             Bounds.DELIVERY_METRES),
-        isByDistrict ? outcodesWithoutPosition(now, where, region) : knownOutcodes(now, region),
+        isByDistrict
+            ? outcodesWithoutPosition(now, where, region)
+            : knownOutcodes(now, where, region),
         number(
             "/preparationMinutes",
             or(
@@ -212,7 +215,7 @@ public record ProfileRequest(
 
   private List<String> outcodesWithoutPosition(
       Optional<RestaurantProfile> now, Optional<Postcode> own, Region region) {
-    List<String> listed = knownOutcodes(now, region);
+    List<String> listed = knownOutcodes(now, own, region);
     if (!listed.isEmpty()) {
       return listed;
     }
@@ -232,8 +235,30 @@ public record ProfileRequest(
     return List.of(own.get().outcode());
   }
 
-  private List<String> knownOutcodes(Optional<RestaurantProfile> now, Region region) {
-    return districts("/outcodes", outcodes, now.map(RestaurantProfile::outcodes), region);
+  private List<String> knownOutcodes(
+      Optional<RestaurantProfile> now, Optional<Postcode> own, Region region) {
+    Optional<List<String>> saved = now.map(RestaurantProfile::outcodes);
+    List<String> areas = districts("/outcodes", outcodes, saved, region);
+    requireZeros("/outcodes", areas, saved.orElse(List.of()), own, region);
+    return areas;
+  }
+
+  /** Asks about a new area such as 2139 for 02139. Saved areas must not hold up another edit. */
+  static void requireZeros(
+      String pointer,
+      List<String> areas,
+      List<String> saved,
+      Optional<Postcode> own,
+      Region region) {
+    for (String area : areas) {
+      RestaurantEditErrors.unless(
+          own.isEmpty()
+              || saved.contains(area)
+              || !PostcodeParser.mayLackZero(area, own.get().text(), region),
+          pointer,
+          "Did you mean {{postcode}}? Spreadsheets drop a leading zero. For all postcodes that begin with {{area}}, write {{range}}.",
+          Map.of("postcode", "0" + area, "area", area, "range", area + "0-" + area + "9"));
+    }
   }
 
   /** Each text may name several districts. */

@@ -19,6 +19,7 @@ import grapevine.ordering.restaurants.DishDetails;
 import grapevine.ordering.restaurants.DishRenaming;
 import grapevine.ordering.restaurants.RestaurantConfiguration;
 import grapevine.ordering.restaurants.RestaurantEdit;
+import grapevine.ordering.restaurants.RestaurantProfile;
 import grapevine.ordering.restaurants.RestaurantQuery;
 import grapevine.ordering.restaurants.StaffDishView;
 import grapevine.ordering.text.WeeklyHoursParser;
@@ -210,7 +211,10 @@ record RestaurantSettingsApi(ClusterEndpointWrapper calls) {
               body.bands(),
               now(),
               body.toZones(kitchen.terms().zones(), call.region()),
-              body.toDistricts(kitchen.terms().districts(), call.region()));
+              body.toDistricts(
+                  kitchen.terms().districts(),
+                  Optional.ofNullable(kitchen.profile()).map(RestaurantProfile::postcode),
+                  call.region()));
         },
         RestaurantSettingsApi::terms);
   }

@@ -11,6 +11,7 @@ import grapevine.frontend.http.ProblemCode;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.OpeningHours;
 import grapevine.ordering.Rfc3339;
+import grapevine.ordering.places.Postcode;
 import grapevine.ordering.restaurants.DeliveryTerms.Band;
 import grapevine.ordering.restaurants.DeliveryTerms.DistrictFee;
 import grapevine.ordering.restaurants.DeliveryTerms.Zone;
@@ -238,7 +239,7 @@ public final class RestaurantSettingsRequest {
       List<Zone> zones,
       @JsonInclude(JsonInclude.Include.NON_NULL) List<TypedDistrictFee> districts) {
 
-    List<DistrictFee> toDistricts(List<DistrictFee> now, Region region) {
+    List<DistrictFee> toDistricts(List<DistrictFee> now, Optional<Postcode> own, Region region) {
       if (districts == null) {
         return now;
       }
@@ -249,10 +250,12 @@ public final class RestaurantSettingsRequest {
           Map.of("max", Bounds.DISTRICT_FEES));
       List<DistrictFee> fees = new ArrayList<>();
       Set<String> priced = new HashSet<>();
+      List<String> saved = now.stream().flatMap(fee -> fee.outcodes().stream()).toList();
       for (TypedDistrictFee typed : districts) {
         String pointer = "/districts/" + fees.size();
         unless(typed != null, pointer, "A district fee needs outcodes, a fee and a minimum order.");
         DistrictFee fee = typed.read(pointer, region);
+        ProfileRequest.requireZeros(pointer + "/outcodes", fee.outcodes(), saved, own, region);
         for (String outcode : fee.outcodes()) {
           unless(
               priced.add(outcode),

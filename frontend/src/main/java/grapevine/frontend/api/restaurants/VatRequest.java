@@ -14,6 +14,7 @@ import grapevine.ordering.restaurants.MenuSorting;
 import grapevine.ordering.restaurants.RestaurantConfiguration;
 import grapevine.ordering.restaurants.StaffDishView;
 import grapevine.ordering.restaurants.Vat;
+import grapevine.ordering.text.FoldedText;
 import grapevine.ordering.text.TextCleaner;
 import grapevine.ordering.text.VatNumberParser;
 import java.math.BigDecimal;
@@ -21,15 +22,20 @@ import java.time.LocalDate;
 import java.time.format.DateTimeParseException;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The body of a request that edits VAT settings. Fields that the request omits keep their value,
@@ -127,7 +133,7 @@ record VatRequest(
   Vat onto(Vat before, RestaurantConfiguration kitchen, BusinessDay today, Country country) {
     MenuIds menu = MenuIds.of(kitchen);
     Vat now = before.only(menu.choices.keySet(), menu::hasChoice);
-    List<Vat.Change> changes = changes(now.changes(), menu, today);
+    List<Vat.Change> changes = changes(now.changes(), menu, today, spellings(now, menu, today));
     Vat planned =
         new Vat(
             number == null ? now.number() : typedNumber(country.taxNumber()),
@@ -181,8 +187,43 @@ record VatRequest(
     }
   }
 
+  /**
+   * "Sales Tax" means the "Sales tax" that the restaurant has, unless this request replaces all its
+   * rates. Where both are stored, each stays a tax of its own, so that one can be removed.
+   */
+  private UnaryOperator<String> spellings(Vat now, MenuIds menu, BusinessDay today) {
+    Set<Vat.Change> planned = new HashSet<>(now.changes());
+    List<Vat.Change> withoutNewNames =
+        changes(now.changes(), menu, today, UnaryOperator.identity()).stream()
+            .filter(change -> change.name() == null || planned.contains(change))
+            .toList();
+    Set<String> kept = taxNames(now.withChanges(withoutNewNames).on(today));
+    Map<String, String> byKey = new HashMap<>();
+    kept.forEach(name -> byKey.putIfAbsent(FoldedText.of(name), name));
+    return name ->
+        name == null || kept.contains(name)
+            ? name
+            : byKey.computeIfAbsent(FoldedText.of(name), any -> name);
+  }
+
+  private static Set<String> taxNames(Vat vat) {
+    Stream<String> charged =
+        Stream.of(
+                Stream.of(vat.deliveryPercent(), vat.servicePercent()),
+                vat.percents().values().stream(),
+                vat.tablePercents().values().stream(),
+                vat.options().values().stream().flatMap(rates -> rates.values().stream()))
+            .flatMap(rates -> rates)
+            .filter(Objects::nonNull)
+            .flatMap(rate -> rate.taxes().stream().map(Tax::name));
+    return Stream.concat(charged, vat.changes().stream().map(Vat.Change::name))
+        .filter(Objects::nonNull)
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
   /** The planned changes and those of this request, the earliest first. */
-  private List<Vat.Change> changes(List<Vat.Change> planned, MenuIds menu, BusinessDay today) {
+  private List<Vat.Change> changes(
+      List<Vat.Change> planned, MenuIds menu, BusinessDay today, UnaryOperator<String> spelled) {
     Set<String> cancelled = new HashSet<>();
     for (int i = 0; i < cancelChanges.size(); i++) {
       cancelled.add(day(cancelChanges.get(i), today, "/cancelChanges/" + i));
@@ -198,7 +239,7 @@ record VatRequest(
         };
     planned.stream().filter(change -> !cancelled.contains(change.firstDay())).forEach(add);
     for (int i = 0; i < rates.size(); i++) {
-      changes(rates.get(i), menu, today, "/rates/" + i).forEach(add);
+      changes(rates.get(i), menu, today, spelled, "/rates/" + i).forEach(add);
       // Stops a request early that would expand to millions of rates. Today's are not planned ones.
       RestaurantEditErrors.unless(
           last.size() <= 3 * Vat.RATES_MAX + RATES_MAX,
@@ -209,8 +250,9 @@ record VatRequest(
   }
 
   private static List<Vat.Change> changes(
-      Rate rate, MenuIds menu, BusinessDay today, String pointer) {
+      Rate rate, MenuIds menu, BusinessDay today, UnaryOperator<String> spelled, String pointer) {
     check(rate, pointer);
+    String tax = spelled.apply(rate.name);
     String day =
         rate.firstDay == null
             ? today.date().toString()
@@ -218,7 +260,7 @@ record VatRequest(
     TaxRate percent = rate.percent == null ? null : TaxRate.ofPercent(rate.percent).orElseThrow();
     if (rate.of == Target.DELIVERY || rate.of == Target.SERVICE_FEE) {
       Vat.Subject fee = rate.of == Target.DELIVERY ? Vat.Subject.DELIVERY : Vat.Subject.SERVICE_FEE;
-      return List.of(new Vat.Change(day, fee, null, null, percent, rate.name));
+      return List.of(new Vat.Change(day, fee, null, null, percent, tax));
     }
     Collection<String> dishes =
         dishes(rate, menu.headings, menu.choices.keySet(), pointer + "/which");
@@ -229,7 +271,7 @@ record VatRequest(
     Vat.Subject ofDish = rate.isAtTable() ? Vat.Subject.DISH_AT_TABLE : Vat.Subject.DISH;
     Vat.Subject of = rate.option == null ? ofDish : Vat.Subject.OPTION;
     return dishes.stream()
-        .map(id -> new Vat.Change(day, of, id, rate.option, percent, rate.name))
+        .map(id -> new Vat.Change(day, of, id, rate.option, percent, tax))
         .toList();
   }
 

@@ -89,6 +89,35 @@ class AreasAbroadTest {
         .isEqualTo(written);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "US,America/New_York,02138,2139",
+    "US,America/New_York,10001,7030",
+    "DE,Europe/Berlin,01069,1067"
+  })
+  void an_area_that_may_have_lost_its_zero_gets_a_question(
+      String country, String zone, String postcode, String area) {
+    frontEnd.cluster().beginIn(Region.of(country, zone));
+    shop = new Shop(frontEnd, postcode);
+    String path = "/v1/restaurants/" + shop.id();
+    String areas = "'outcodes':['" + area + "']";
+    String fees = ",'districts':[{" + areas + ",'feePence':300,'minimumOrderPence':0}]";
+    String question = "Did you mean 0" + area + "?";
+
+    assertThat(put(path + "/profile", "{" + areas + "}", shop.owner()).json().toString())
+        .contains("EDIT_INVALID", question);
+    assertThat(put(path + "/terms", "{" + BANDS + fees + "}", shop.owner()).json().toString())
+        .contains("EDIT_INVALID", question);
+    shop.put("/profile", "{'outcodes':['0%1$s, %1$s0-%1$s9']}".formatted(area));
+  }
+
+  @Test
+  void the_beginning_of_postcodes_near_the_shop_needs_no_question() {
+    open("FR", "75011", "7501, 7812, 921");
+
+    assertThat(search("78120").json().path("items")).hasSize(1);
+  }
+
   @Test
   void nothing_that_needs_a_position_is_accepted_or_looked_up() {
     open("JP", "〒１５０－０００１", "150-");

@@ -54,6 +54,23 @@ class MenusAbroadTest {
   }
 
   @Test
+  void a_dish_is_saved_without_its_free_size_although_toppings_name_that_size() {
+    open("NL", "1012 AB");
+    String file =
+        """
+        {"restaurant_id": 1, "categories": [{"name": "Pizza", "items": [{"name": "Funghi", "price": 0, "sizes": [
+          {"name": "S", "price": 0, "groups": [{"name": "Extras", "options": [{"name": "Ham", "price": 1}]}]},
+          {"name": "L", "price": 9, "groups": [{"name": "Extras", "options": [{"name": "Ham", "price": 2}, {"name": "Egg", "price": 1}]}]}
+        ]}]}]}""";
+
+    assertThat(importing("", file).json().path("added").asInt()).isEqualTo(1);
+
+    JsonNode dish = frontEnd.get(menu).json().at("/categories/0/items/0");
+    assertThat(dish.path("pricePence").asInt()).isEqualTo(900);
+    assertThat(dish.findValuesAsText("name")).contains("L", "Ham", "Egg").doesNotContain("S");
+  }
+
+  @Test
   void refusals_name_the_regions_currency() {
     open("NL", "1012 AB");
 

@@ -83,6 +83,27 @@ class AddedTaxApiTest {
   }
 
   @Test
+  void names_that_differ_only_in_capitals_are_one_tax() {
+    add(
+        "{'of':'ALL_DISHES','name':'Sales tax','percent':5},{'of':'ALL_DISHES','name':'SALES  TAX','percent':6}");
+    add("{'of':'HEADING','which':'Drinks','name':'Sales Tax','percent':8}");
+
+    assertThat(shop.get("/vat").findValues("taxes"))
+        .map(taxes -> taxes.toString().replace('"', '\''))
+        .containsExactlyInAnyOrder(
+            "[{'name':'Sales tax','percent':6}]", "[{'name':'Sales tax','percent':8}]");
+  }
+
+  @Test
+  void a_tax_gets_a_new_spelling_when_all_its_rates_are_replaced() {
+    add("{'of':'ALL_DISHES','name':'gst','percent':5}");
+    add("{'of':'ALL_DISHES'},{'of':'ALL_DISHES','name':'GST','percent':5}");
+
+    assertThat(shop.get("/vat").at("/dishes/0/taxes").findValuesAsText("name"))
+        .containsExactly("GST");
+  }
+
+  @Test
   void the_menu_says_so_while_tax_is_added() {
     assertThat(shop.get("/menu").has("taxAdded")).isFalse();
     add(GST_AND_PST);

@@ -44,7 +44,7 @@
     <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
     <jackson.version>2.21.9</jackson.version>
     <caffeine.version>3.2.2</caffeine.version>
-    <jetty.version>12.1.12</jetty.version>
+    <jetty.version>12.1.15</jetty.version>
     <okhttp.version>5.5.1</okhttp.version>
     <opening-hours-parser.version>0.29.0</opening-hours-parser.version>
     <resilience4j.version>2.3.0</resilience4j.version>
@@ -68,6 +68,8 @@
     <icu4j.version>79.1</icu4j.version>
     <libphonenumber.version>9.0.46</libphonenumber.version>
     <anyascii.version>0.3.3</anyascii.version>
+    <leaflet.version>1.9.4</leaflet.version>
+    <jts.version>1.20.0</jts.version>
     <zxing.version>3.5.4</zxing.version>
     <angus-mail.version>2.0.5</angus-mail.version>
     <greenmail.version>2.1.13</greenmail.version>
@@ -160,6 +162,8 @@
       <dependency><groupId>com.ibm.icu</groupId><artifactId>icu4j</artifactId><version>${icu4j.version}</version></dependency>
       <dependency><groupId>com.googlecode.libphonenumber</groupId><artifactId>libphonenumber</artifactId><version>${libphonenumber.version}</version></dependency>
       <dependency><groupId>com.anyascii</groupId><artifactId>anyascii</artifactId><version>${anyascii.version}</version></dependency>
+      <dependency><groupId>org.webjars.npm</groupId><artifactId>leaflet</artifactId><version>${leaflet.version}</version></dependency>
+      <dependency><groupId>org.locationtech.jts</groupId><artifactId>jts-core</artifactId><version>${jts.version}</version></dependency>
       <dependency><groupId>com.google.zxing</groupId><artifactId>core</artifactId><version>${zxing.version}</version></dependency>
       <dependency><groupId>org.eclipse.angus</groupId><artifactId>angus-mail</artifactId><version>${angus-mail.version}</version></dependency>
       <dependency><groupId>com.interaso</groupId><artifactId>webpush</artifactId><version>${webpush.version}</version></dependency>

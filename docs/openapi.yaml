@@ -211,6 +211,40 @@ paths:
         '429': {$ref: '#/components/responses/TooMany'}
         '503': {$ref: '#/components/responses/UnavailableOrAwaited'}
         default: {$ref: '#/components/responses/AnyRequest'}
+  /v1/address-lookups:
+    parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    post:
+      operationId: lookUpAddress
+      tags: [restaurants]
+      summary: Find the position of an address
+      description: >-
+        Asks the geocoder in the cluster's settings, and takes at most a few seconds. It changes nothing, and is a POST only so that the address is
+        in no URL. Order without a position unless the outcome is HOUSE.
+      x-roles: [anybody]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [line1, postcode]
+              properties: {line1: {type: string, minLength: 1, maxLength: 100}, postcode: {type: string, minLength: 1, maxLength: 100}}
+            example: {line1: 1 Stockton Road, postcode: DH1 3LE}
+      responses:
+        '200':
+          description: What the geocoder has found.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/AddressLookup'}}}
+        '400': {$ref: '#/components/responses/BadBody'}
+        '401': {$ref: '#/components/responses/NoSession'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
+        '422': {$ref: '#/components/responses/NotAPostcode'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        default: {$ref: '#/components/responses/AnyRequest'}
   '/v1/restaurants/{restaurantId}':
     parameters: [{$ref: '#/components/parameters/RestaurantId'}, {$ref: '#/components/parameters/CausalToken'},
       {$ref: '#/components/parameters/Trace'}]
@@ -1289,6 +1323,117 @@ paths:
         '413': {$ref: '#/components/responses/TooLarge'}
         '415': {$ref: '#/components/responses/NotJson'}
         '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  '/v1/restaurants/{restaurantId}/delivery-zones':
+    parameters: [{$ref: '#/components/parameters/RestaurantId'},
+      {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    get:
+      operationId: getDeliveryZones
+      tags: [restaurants]
+      summary: Get a restaurant's delivery zones
+      description: Needs feature level 11.
+      x-roles: [anybody]
+      responses:
+        '200':
+          description: The delivery zones.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/DeliveryZones'}}}
+        '400': {$ref: '#/components/responses/BadRead'}
+        '401': {$ref: '#/components/responses/NoSession'}
+        '404': {$ref: '#/components/responses/NoSuchRestaurant'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+    put:
+      operationId: setDeliveryZones
+      tags: [kitchen]
+      summary: Set a restaurant's delivery zones (owner, managers, operators)
+      x-roles: [its-owner, its-manager, OPERATOR]
+      description: >-
+        Replaces all zones; an empty list removes them. The body can have 3 MiB. A zone is refused, and the old zones stay, if it crosses itself, has
+        latitude and longitude swapped, or reaches more than 200 km from `centre`. Needs feature level 11, but no majority.
+      security: [{session: []}]
+      parameters: [{$ref: '#/components/parameters/OptionalKey'},
+        {name: dryRun, in: query, schema: {type: boolean}, description: 'Checks the zones, and saves nothing'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/DeliveryZones'}
+            example: {centre: {latitude: 54.776, longitude: -1.575}, zones: [{name: Town, feePence: 150, minimumOrderPence: 1000,
+              geometry: {type: Point, coordinates: [-1.575, 54.776]}, radiusMetres: 2000}]}
+      responses:
+        '200':
+          description: The new delivery zones.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/DeliveryZones'}}}
+        '400': {$ref: '#/components/responses/BadPut'}
+        '401': {$ref: '#/components/responses/NoAccount'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoSuchRestaurant'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
+        '422': {$ref: '#/components/responses/EditRefused'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  '/v1/restaurants/{restaurantId}/legal':
+    parameters: [{$ref: '#/components/parameters/RestaurantId'},
+      {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    get:
+      operationId: getLegalTexts
+      tags: [restaurants]
+      summary: Get a restaurant's legal notice and terms of sale
+      description: Needs feature level 11.
+      x-roles: [anybody]
+      responses:
+        '200':
+          description: The legal notice and terms of sale.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/LegalTexts'}}}
+        '400': {$ref: '#/components/responses/BadRead'}
+        '401': {$ref: '#/components/responses/NoSession'}
+        '404': {$ref: '#/components/responses/NoSuchRestaurant'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+    put:
+      operationId: setLegalTexts
+      tags: [kitchen]
+      summary: Set a restaurant's legal notice and terms of sale (owner, managers, operators)
+      x-roles: [its-owner, its-manager, OPERATOR]
+      description: >-
+        A text that is left out stays, and an empty one is removed. Needs feature level 11, but no majority.
+      security: [{session: []}]
+      parameters: [{$ref: '#/components/parameters/OptionalKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/LegalTextsRequest'}
+            example: {notice: 'Vine Ltd, 1 North Road, Durham'}
+      responses:
+        '200':
+          description: The new legal notice and terms of sale.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/LegalTexts'}}}
+        '400': {$ref: '#/components/responses/BadPut'}
+        '401': {$ref: '#/components/responses/NoAccount'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoSuchRestaurant'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
+        '422': {$ref: '#/components/responses/EditRefused'}
         '429': {$ref: '#/components/responses/TooMany'}
         '503': {$ref: '#/components/responses/Undecided'}
         '504': {$ref: '#/components/responses/Unknown'}
@@ -5653,7 +5798,8 @@ paths:
         (RFC 3339) and `Wording`. Later releases add columns only at the end. An entry is added to the audit log, so the request needs a majority of
         the replica managers. Needs feature level 10.
       security: [{session: []}]
-      parameters: [{$ref: '#/components/parameters/DecimalComma'}]
+      parameters: [{$ref: '#/components/parameters/DecimalComma'}, {name: withdrawn, in: query, schema: {type: boolean},
+        description: 'Exports the addresses that have left the list instead, with the columns `Email` and `Withdrawn at`. Needs feature level 11'}]
       responses:
         '200': {$ref: '#/components/responses/CsvFile'}
         '400': {$ref: '#/components/responses/BadRead'}
@@ -7876,6 +8022,12 @@ components:
           additionalProperties: false
           required: [value, ratedOn]
           properties: {value: {type: string, description: 'In the words of the agency: "0" to "5", Pass ...'}, ratedOn: {type: [string, 'null']}}
+        hasZones: {const: true,
+          description: 'Present if the restaurant has delivery zones. deliveryFeePence and minimumOrderPence are then the lowest that can apply'}
+        serviceFee: {$ref: '#/components/schemas/ServiceFee',
+          description: 'Present from feature level 11 on, if every delivery has a service fee. Show it wherever you show deliveryFeePence'}
+        hasLegalNotice: {const: true, description: 'Present if the owner has entered a legal notice. Absent in lists'}
+        hasTerms: {const: true, description: 'Present if the owner has entered terms of sale. Absent in lists'}
     Colour: {type: string, pattern: '^#[0-9a-f]{6}$'}
     Picture: {type: string, pattern: '^/(photos/[0-9a-f]{64}|assets/drawings/[a-z0-9-]+\.svg)$',
       description: 'The path of a picture. To fetch a photo, append /small, /medium or /large. Only the demo has drawings instead of photos'}
@@ -8629,6 +8781,60 @@ components:
         restaurantId: {$ref: '#/components/schemas/Id'}
         until: {$ref: '#/components/schemas/TimeOrNull'}
         affectedOrders: {$ref: '#/components/schemas/AffectedOrders'}
+    Position:
+      type: object
+      additionalProperties: false
+      required: [latitude, longitude]
+      properties: {latitude: {type: number, minimum: -90, maximum: 90}, longitude: {type: number, minimum: -180, maximum: 180}}
+    AddressLookup:
+      type: object
+      additionalProperties: false
+      required: [outcome]
+      properties:
+        outcome: {enum: [HOUSE, STREET, NOT_FOUND, UNAVAILABLE],
+          description: 'STREET: the position is somewhere on the street. UNAVAILABLE: the geocoder is off, or has not answered'}
+        position: {$ref: '#/components/schemas/Position', description: 'From OpenStreetMap, so credit its contributors where you show it'}
+    MapServices:
+      type: object
+      additionalProperties: false
+      description: A service whose address is empty or absent is off.
+      properties:
+        tileUrl: {type: string, maxLength: 500, description: 'With {z}, {x} and {y} in it. The server must allow requests from other origins (CORS)'}
+        tileCredit: {type: string, maxLength: 500, description: 'The text that maps show. Required with tileUrl'}
+        geocoderUrl: {type: string, maxLength: 500, description: 'The base URL of a Photon server'}
+    DeliveryZones:
+      type: object
+      additionalProperties: false
+      required: [zones]
+      properties:
+        centre: {anyOf: [{$ref: '#/components/schemas/Position'}, {type: 'null'}], description: 'Where the restaurant is. Required if there are zones'}
+        zones: {type: array, maxItems: 100, items: {$ref: '#/components/schemas/DeliveryZone'},
+          description: 'The first zone that covers a position applies. A zone can have 10,000 corners, and all together 50,000'}
+    DeliveryZone:
+      type: object
+      additionalProperties: false
+      required: [name, feePence, minimumOrderPence, geometry]
+      properties:
+        name: {type: string, minLength: 1, maxLength: 100}
+        feePence: {$ref: '#/components/schemas/Pence'}
+        minimumOrderPence: {$ref: '#/components/schemas/Pence'}
+        geometry:
+          type: object
+          description: A GeoJSON geometry, so longitude comes first. Shapes are kept to six decimals, and come back as a MultiPolygon.
+          required: [type, coordinates]
+          properties: {type: {enum: [Point, Polygon, MultiPolygon]}, coordinates: {type: array, items: {}}}
+        radiusMetres: {type: integer, minimum: 1, maximum: 50000, description: 'Required with a Point, which is the centre of a circle'}
+    LegalTexts:
+      type: object
+      additionalProperties: false
+      required: [notice, terms]
+      properties:
+        notice: {type: string, description: 'Plain text; empty if there is none'}
+        terms: {type: string, description: 'Plain text; empty if there is none'}
+    LegalTextsRequest:
+      type: object
+      additionalProperties: false
+      properties: {notice: {type: [string, 'null'], maxLength: 10000}, terms: {type: [string, 'null'], maxLength: 100000}}
     OutagePolicy:
       type: object
       additionalProperties: false
@@ -8913,6 +9119,8 @@ components:
         voucher: {type: [string, 'null'], maxLength: 100}
         tipPence: {$ref: '#/components/schemas/SmallPence'}
         wantedAt: {$ref: '#/components/schemas/WantedAt'}
+        position: {anyOf: [{$ref: '#/components/schemas/Position'}, {type: 'null'}],
+          description: 'The pin of the delivery. If the restaurant has zones, it decides the fee and the minimum order. Needs feature level 11'}
     WantedAt: {type: [string, 'null'], format: date-time,
       description: 'When the customer wants the food, at most 14 days ahead. Null means as soon as possible'}
     Arrival:
@@ -8980,6 +9188,9 @@ components:
           description: "Why the request's code does not apply, the nearest offer that the basket has not reached, the progress of each offer for every
             nth order, and offers that need a majority. Absent if there is nothing to say. The offers that apply are in `breakdown.offers`"}
         arrival: {$ref: '#/components/schemas/Arrival', description: Absent if the restaurant takes no orders for the requested time}
+        unlocated: {enum: [LISTED_POSTCODE, OTHER_POSTCODE],
+          description: 'Present if the restaurant has zones, but the position is not known. The postcode then sets the fee, and is not refused. The value
+            says whether the restaurant''s profile covers it'}
     TelephoneQuote:
       type: object
       additionalProperties: false
@@ -9110,6 +9321,12 @@ components:
         line2: {anyOf: [{$ref: '#/components/schemas/ShortText'}, {type: 'null'}]}
         phone: {type: [string, 'null'], maxLength: 100,
           description: 'Free text with at least 7 digits, so an extension or a second number is allowed.'}
+        position: {anyOf: [{$ref: '#/components/schemas/Position'}, {type: 'null'}],
+          description: 'The pin at the customer''s door. Send the one that was quoted. Needs feature level 11'}
+        metresFromAddress: {type: integer,
+          description: 'In an order: present if the pin is far from where the geocoder has found the address. Ignored in a request'}
+        unlocated: {const: true,
+          description: 'In an order: present if the kitchen should check the address, because no position was checked against its zones. Ignored in a request'}
     Order:
       type: object
       additionalProperties: false
@@ -9254,7 +9471,7 @@ components:
               cardPence: {type: integer}
               notStatedPence: {type: integer}
     VatPercent: {type: number, minimum: 0, maximum: 100,
-      description: 'The VAT rate, with at most three decimals; of several taxes, their sum. A whole rate is written as an integer. Absent if the restaurant has not set one'}
+      description: 'The VAT rate, with at most four decimals; of several taxes, their sum. A whole rate is written as an integer. Absent if the restaurant has not set one'}
     Taxes:
       type: [array, 'null']
       maxItems: 4
@@ -10967,6 +11184,8 @@ components:
         sessionHours: {type: integer}
         guestCookieDays: {type: integer}
         tokenCookieDays: {type: integer}
+        geocoder: {type: string, description: 'The host to which addresses are sent. Absent if there is none'}
+        tileServer: {type: string, description: 'The host from which browsers load maps. Absent if there is none'}
     AccountPage:
       type: object
       additionalProperties: false
@@ -11570,6 +11789,7 @@ components:
         needsSetUp: {type: boolean, description: 'Whether the cluster is new and has no operator yet'}
         region: {$ref: '#/components/schemas/Region'}
         needsRegion: {type: boolean, description: 'Whether the region can still be chosen. Until then, region is the default. Absent below feature level 7'}
+        maps: {$ref: '#/components/schemas/MapServices', description: Absent while both services are off}
     Region:
       description: Where the cluster does business. All amounts are in the minor unit of its currency, and all days and hours follow its time zone
       type: object
@@ -11625,6 +11845,7 @@ components:
           description: 'The personal data of older orders starts to be erased immediately, which cannot be undone. 0 keeps the data until its erasure
             is requested'}
         postcodeLookups: {type: [boolean, 'null']}
+        maps: {anyOf: [{$ref: '#/components/schemas/MapServices'}, {type: 'null'}], description: 'Replaces both services. Needs feature level 11'}
     Cluster:
       type: object
       additionalProperties: false

@@ -28,6 +28,7 @@
     <dependency><groupId>com.googlecode.libphonenumber</groupId><artifactId>libphonenumber</artifactId></dependency>
     <dependency><groupId>com.anyascii</groupId><artifactId>anyascii</artifactId></dependency>
     <dependency><groupId>com.google.zxing</groupId><artifactId>core</artifactId></dependency>
+    <dependency><groupId>org.webjars.npm</groupId><artifactId>leaflet</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId></dependency>
     <dependency><groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>

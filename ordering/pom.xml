@@ -11,5 +11,6 @@
     <dependency><groupId>grapevine</groupId><artifactId>common</artifactId></dependency>
     <dependency><groupId>grapevine</groupId><artifactId>common</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>org.jetbrains.lincheck</groupId><artifactId>lincheck</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.locationtech.jts</groupId><artifactId>jts-core</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

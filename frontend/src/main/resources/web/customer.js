@@ -1,11 +1,13 @@
 // The entry script of the customer's page: its views and its header.
 
 import {basketCount, basketNow, isOpenOrder, onBasket} from './orders/basket.js';
+import {knownRestaurant} from './orders/shop-reads.js';
 import {menuView} from './restaurants/customer-menu.js';
 import {account, onSession} from './shared/api.js';
 import {startBanner} from './shared/banner.js';
 import {h, setOrRemove} from './shared/dom.js';
 import {t} from './shared/i18n.js';
+import {legalTextView, linkInFooter} from './shared/legal-links.js';
 import {address, go, loaded, place, showAs, start} from './shared/router.js';
 import {shopBefore} from './shared/shop-before.js';
 
@@ -83,8 +85,16 @@ function label() {
   document.querySelector('#account-link span').textContent = account()?.name ?? t('Log in');
 }
 
+/** Call this once a menu has been read, so that its restaurant is not asked for twice. A marketplace's lists belong to no restaurant. */
+function linkLegalTexts() {
+  const {name, argument} = place();
+  const id = onlyShop?.id ?? (['menu', 'notice', 'terms'].includes(name) ? argument : name === 'checkout' && basketNow()?.restaurantId);
+  linkInFooter(id ? knownRestaurant(id) : null);
+}
+
 function mark() {
   const name = place().name;
+  ['menu', onlyShop && ''].includes(name) ? linkInFooter(null) : linkLegalTexts();
   for (const link of document.querySelectorAll('header nav a')) {
     const isHere = link.getAttribute('href') === address(name) || (name === '' && link.getAttribute('href') === '#/');
     setOrRemove(link, 'aria-current', isHere && 'page');
@@ -109,13 +119,15 @@ if (!served) {
 start(main, {
   '': toOnlyShop ?? later('start'),
   restaurants: later('restaurants'),
-  menu: context => menuView(context).finally(loadAll),
+  menu: context => menuView(context).finally(() => (loadAll(), linkLegalTexts())),
   // A checkout with dishes has its own way back.
   checkout: belowShop(later('checkout'), () => basketCount() === 0),
   order: belowShop(later('order')),
   orders: belowShop(later('orders')),
   favourites: toOnlyShop ?? later('favourites'),
   account: belowShop(later('account')),
+  notice: belowShop(legalTextView),
+  terms: belowShop(legalTextView),
 }, 'Grapevine', served);
 
 onSession((me, why) => {

@@ -20,6 +20,8 @@ export {reviewsView} from './restaurants/kitchen-reviews.js';
 export {staffView} from './restaurants/kitchen-staff.js';
 export {termsView} from './restaurants/kitchen-terms.js';
 export {vatView} from './restaurants/kitchen-vat.js';
+export {zonesView} from './restaurants/kitchen-zones.js';
+export {legalView} from './shops/kitchen-legal.js';
 export {shopView} from './shops/kitchen-shop.js';
 export {movingView, toChecklist} from './shops/moving.js';
 export {tabletsView} from './tablets/tablets-view.js';

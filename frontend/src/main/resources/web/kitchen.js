@@ -72,9 +72,11 @@ const VIEWS = new Map([
 
   ['hours', {place: 'Settings', tab: t('Hours'), needs: 'COOK', show: allHours}],
   ['terms', {place: 'Settings', tab: t('Delivery'), needs: 'MANAGE', show: async context => (await views()).termsView(context, (await views()).driversChoice(context))}],
+  ['zones', {partOf: 'terms', needs: 'MANAGE', show: later('zonesView')}],
   ['printer', {place: 'Settings', tab: t('Printer'), needs: 'COOK', show: printerView}],
   ['tablets', {place: 'Settings', tab: t('Tablets'), needs: 'MANAGE', show: later('tabletsView')}],
   ['shop', {place: 'Settings', tab: t('Shop'), needs: 'MANAGE', show: later('shopView')}],
+  ['legal', {partOf: 'shop', needs: 'MANAGE', show: later('legalView')}],
   ['moving', {partOf: 'shop', needs: 'MANAGE', show: later('movingView')}],
   ['profile', {place: 'Settings', tab: t('Profile'), needs: 'MANAGE', show: profileView}],
   ['staff', {place: 'Settings', tab: t('Staff'), needs: 'OWN', show: later('staffView')}],

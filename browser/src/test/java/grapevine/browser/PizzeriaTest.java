@@ -99,6 +99,9 @@ class PizzeriaTest {
     browser.click("#pay-card");
     browser.click("dialog .main");
     String order = browser.find("#placed").getDomAttribute("data-order");
+    assertThat(browser.text(".choosing")).as("during the shift").doesNotContain("Often sold");
+    browser.driver().navigate().refresh();
+    browser.awaitText(".choosing", "Often sold");
     assertThat(browser.text(".choosing"))
         .matches("(?s)★ Often sold\\sMarinara.*Bianca.*Water\\s£2.00\\sPizza.*");
 

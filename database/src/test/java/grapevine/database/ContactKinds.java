@@ -78,6 +78,7 @@ final class ContactKinds {
     for (String restaurant : Universe.RESTAURANTS) {
       all.add(new ConsentQuery.GetConsentBox(restaurant));
       all.add(new ConsentQuery.ListSubscribers(operator, restaurant, null));
+      all.add(new ConsentQuery.ListWithdrawals(operator, restaurant, null));
       all.add(
           new ConsentQuery.PrepareWithdrawal(
               operator, true, restaurant, IDS.get(0) + "@example.com", Universe.NOW));

@@ -1,6 +1,7 @@
 package grapevine.database;
 
 import grapevine.database.OperationKinds.Generator;
+import grapevine.ordering.GeoPoint;
 import grapevine.ordering.OpeningHours;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Tax;
@@ -10,12 +11,16 @@ import grapevine.ordering.offers.Reward;
 import grapevine.ordering.offers.SetOffer;
 import grapevine.ordering.orders.BasketLine;
 import grapevine.ordering.payments.PaymentMethod;
+import grapevine.ordering.places.Ring;
 import grapevine.ordering.restaurants.AutoPause;
 import grapevine.ordering.restaurants.Availability;
 import grapevine.ordering.restaurants.DeliveryTerms;
+import grapevine.ordering.restaurants.DeliveryZone;
+import grapevine.ordering.restaurants.DeliveryZones;
 import grapevine.ordering.restaurants.DishDetails;
 import grapevine.ordering.restaurants.DriverPolicy;
 import grapevine.ordering.restaurants.HeadingRules;
+import grapevine.ordering.restaurants.LegalTexts;
 import grapevine.ordering.restaurants.Menu;
 import grapevine.ordering.restaurants.MenuChoice;
 import grapevine.ordering.restaurants.OutagePolicy;
@@ -98,6 +103,27 @@ final class KitchenKinds {
                 new OutagePolicy(some.below(2) == 0, some.below(2) == 0),
                 some.millis()));
     all.put(
+        RestaurantEdit.SetDeliveryZones.class,
+        (some, call) -> {
+          GeoPoint centre = new GeoPoint(54.767, -1.573);
+          Ring ring =
+              Ring.of(List.of(centre, centre.movedBy(900, 0), centre.movedBy(900, 90)), centre);
+          List<DeliveryZone> zones =
+              List.of(
+                  new DeliveryZone("Hill", 100L * some.below(3), 0, null, List.of(List.of(ring))),
+                  new DeliveryZone(
+                      "Town", 300, 500, new DeliveryZone.Circle(centre, 2_000), List.of()));
+          return new RestaurantEdit.SetDeliveryZones(
+              restaurant(some),
+              new DeliveryZones(centre, zones.subList(0, some.below(3))),
+              some.millis());
+        });
+    all.put(
+        RestaurantEdit.SetLegalTexts.class,
+        (some, call) ->
+            new RestaurantEdit.SetLegalTexts(
+                restaurant(some), new LegalTexts(some.text(), some.text()), some.millis()));
+    all.put(
         RestaurantEdit.SetAutoPause.class,
         (some, call) ->
             new RestaurantEdit.SetAutoPause(
@@ -146,7 +172,7 @@ final class KitchenKinds {
   private static Vat vat(Universe some) {
     TaxRate rate = TaxRate.ofPercent(some.pick(List.of(20, 5, 0)));
     TaxRate two =
-        TaxRate.of(List.of(new Tax("GST", rate), new Tax("QST", new TaxRate(9975, List.of()))));
+        TaxRate.of(List.of(new Tax("GST", rate), new Tax("QST", new TaxRate(99_750, List.of()))));
     Map<String, TaxRate> rates = Map.of(some.pick(Universe.DISHES), some.chance(0.5) ? rate : two);
     Vat.Change ahead = new Vat.Change("2099-01-01", Vat.Subject.DELIVERY, null, null, rate, "GST");
     return new Vat(

@@ -204,6 +204,8 @@ final class SampleQueries {
     all.add(new AccountQuery.ListInvitations(restaurant, Universe.NOW, LIMIT, null));
     all.add(new RestaurantQuery.GetDrivers(restaurant));
     all.add(new RestaurantQuery.GetOutagePolicy(restaurant));
+    all.add(new RestaurantQuery.GetDeliveryZones(restaurant));
+    all.add(new RestaurantQuery.GetLegalTexts(restaurant));
     all.add(new OfficeQuery.SearchOrders("", restaurant, 0, null));
     all.add(new RestaurantQuery.GetStock(restaurant, List.of()));
     all.add(new ListReviews(restaurant, LIMIT, null));

@@ -22,7 +22,8 @@ final class TaxedLines {
   static final TaxRate TWO_TAXES =
       TaxRate.of(
           List.of(
-              new Tax("GST", TaxRate.ofPercent(5)), new Tax("QST", new TaxRate(9975, List.of()))));
+              new Tax("GST", TaxRate.ofPercent(5)),
+              new Tax("QST", new TaxRate(99_750, List.of()))));
 
   private TaxedLines() {}
 

@@ -33,6 +33,7 @@ import grapevine.frontend.api.office.BackOfficeApi;
 import grapevine.frontend.api.orders.OrderRoutes;
 import grapevine.frontend.api.payments.PaymentRoutes;
 import grapevine.frontend.api.photos.PhotoApi;
+import grapevine.frontend.api.places.AddressApi;
 import grapevine.frontend.api.places.OpenDataQueries;
 import grapevine.frontend.api.places.PlaceApi;
 import grapevine.frontend.api.restaurants.RestaurantRoutes;
@@ -120,7 +121,9 @@ final class PublicApi {
     new WatchApi(calls, streams, deliveries).addTo(router);
     RestaurantRoutes.addTo(router, calls, operators, openData, InitialShopSlug::giveTo);
     new ShopApi(calls, photos).addTo(router);
-    OrderRoutes.addTo(router, calls, operators, openData, guests);
+    AddressApi addresses = new AddressApi(calls, loop::view, feed.port(), feed::urlOf);
+    addresses.addTo(router);
+    OrderRoutes.addTo(router, calls, operators, openData, addresses, guests);
     PaymentRoutes.addTo(router, calls, operators, access.stripeEvents(), key);
     ConnectionRoutes.addTo(router, calls, operators, loop, feed, access.stripeEvents().hasSecret());
     deliveries.addTo(router);

@@ -22,7 +22,8 @@ export const savedAddresses = async signal =>
 /** Keeps the address of an order that was just placed. The order stands, whatever becomes of this. */
 export function saveAddressOf({service, deliverTo, postcode, doorNote}) {
   if (areKept() && service === 'DELIVERY' && deliverTo) {
-    post(PATH, {...deliverTo, postcode, doorNote: doorNote || null}).catch(() => {});
+    const {name, line1, line2, phone} = deliverTo;
+    post(PATH, {name, line1, line2, phone, postcode, doorNote: doorNote || null}).catch(() => {});
   }
 }
 

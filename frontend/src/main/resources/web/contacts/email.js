@@ -105,7 +105,7 @@ export function mailTrouble(order, leaving) {
 export function emailPanel(me, leaving) {
   const element = h('section', {class: 'panel', id: 'email-panel', 'aria-labelledby': 'email-title', hidden: true});
   const show = (found, news = '') => {
-    const email = field(t('Email address'), {id: 'email', ...ADDRESS, required: true, value: found.email ?? ''}, standing(found, me));
+    const email = field(t('Email address'), {id: 'email', ...ADDRESS, required: true, value: found.email ?? ''}, [standing(found, me), found.email && t('If you change it, the old address leaves all mailing lists.')].filter(Boolean).join(' '));
     const act = async (work, done) => {
       try {
         const after = remembered(await work());

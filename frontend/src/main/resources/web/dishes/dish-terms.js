@@ -153,7 +153,7 @@ export function namesOf(choices) {
 
 /** A line for the basket; see basket.js. The id of a part's own choice begins with the part's index. */
 export const lineOf = (dish, choices, quantity) => ({
-  itemId: dish.id, name: dish.name,
+  itemId: dish.id, name: dish.name, number: dish.number,
   choices: [...choices.map(idOf), ...choices.flatMap(({own = []}, index) => own.map(each => `${index}/${idOf(each)}`))],
   choiceNames: namesOf(choices), isDeal: choices.some(choice => choice.dish),
   unitPence: unitPence(dish, choices, 'DELIVERY'), collectionPence: unitPence(dish, choices, 'COLLECTION'), quantity});

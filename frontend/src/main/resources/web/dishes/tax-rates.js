@@ -16,7 +16,7 @@ export const keyOf = ({of, which, option}) => JSON.stringify([of, which, option]
 export const taxesOf = (percent, named) => /** @type {Tax[] | undefined} */ (named) ?? (percent === undefined ? [] : [{percent}]);
 
 /** @param {Tax} tax */
-export const thousandths = ({percent}) => Math.round(percent * 1000);
+export const millionths = ({percent}) => Math.round(percent * 10_000);
 
 /** @type {(one: Tax, other: Tax) => number} The server's order, which is that of no language. */
 export const byName = ({name: one = '', percent}, {name: other = '', percent: otherPercent}) => Number(one > other) - Number(one < other) || percent - otherPercent;

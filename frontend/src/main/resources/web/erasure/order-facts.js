@@ -10,7 +10,7 @@ import {reasonText} from '../shared/reasons.js';
 import {facts, list, oneOf, role, text} from './facts.js';
 
 /** How the servers and the restaurant handle an order. It says nothing about a person, and only the JSON has it. */
-const TECHNICAL = ['currency', 'settled', 'durability', 'restaurantId', 'courier', 'drivers', 'handedOver', 'answerBy', 'arrival', 'mentionsAllergy'];
+const TECHNICAL = ['currency', 'settled', 'durability', 'restaurantId', 'courier', 'drivers', 'handedOver', 'answerBy', 'arrival', 'mentionsAllergy', 'unlocated'];
 const SERVICES = {DELIVERY: t('Delivery'), COLLECTION: t('Collection')};
 const AT_STRIPE = {UNPAID: t('Not paid'), HELD: t('Held on the card'), TAKEN: t('Charged'), RELEASING: t('Being released'), RELEASED: t('Released')};
 
@@ -34,6 +34,8 @@ const LABELS = {
   ...RECIPIENT,
   // The pages put this word where a collection has no address.
   line1: [t('Address'), line => line !== 'Collection' && text(line)],
+  position: [t('Pin on the map'), ({latitude, longitude}) => `${latitude}, ${longitude}`],
+  metresFromAddress: [t('Distance of the pin from the address'), metres => `${metres} m`],
   note: t('Note'),
   lines: [t('Dishes'), lines => list(lines, dish)],
   subtotalPence: amount(t('Subtotal')),

@@ -11,11 +11,13 @@ import {unratedDishes} from '../restaurants/kitchen-vat.js';
 import {amountInput, penceOf, withSymbol} from '../shared/amounts.js';
 import {account, get, put} from '../shared/api.js';
 import {button, field, h, notice} from '../shared/dom.js';
+import {isAvailable} from '../shared/features.js';
 import {capital, typed} from '../shared/format.js';
 import {region, t, tParts} from '../shared/i18n.js';
 import {openingOf} from '../shared/opening.js';
 import {address, go} from '../shared/router.js';
 import {tax, TAX_TITLE} from '../shared/tax-name.js';
+import {legalForm} from '../shops/kitchen-legal.js';
 import {movingChecklist} from '../shops/moving.js';
 import {BACKUPS, destinationForm, introduction, isSettled, kitPanel} from './backups.js';
 import {stored} from './connections.js';
@@ -196,6 +198,7 @@ async function firstOrder({id}, signal) {
     !region.addsTax && !vat.number && h('div', {class: 'panel editor'}, h('h2', {}, t('Are you {{tax}} registered?', {tax})),
       h('p', {}, tParts('If you are, {{enter}} before you take orders. Orders placed before that get no {{tax}} receipt.',
         {tax, enter: inKitchen('vat', t('enter your {{tax}} number and rates', {tax}))}))),
+    region.isInEu && isAvailable('legalTexts') && !shown.hasLegalNotice && [h('h2', {}, t('Legal notice and terms')), await legalForm(id, signal)],
     h('div', {class: 'panel editor'}, h('h2', {}, t('Try it out')), h('p', {}, t('Place a first order. Each link opens a new tab.')), h('ol', {},
       h('li', {}, tParts('{{open}}, and leave it open. Turn its sound on, and it rings for every order. When no kitchen is open for two minutes, orders for now pause until one is.',
         {open: inKitchen('inbox', t('Open your kitchen'))})),

@@ -1,4 +1,4 @@
-// The operator's settings form: business type, public address, postcode look-ups, couriers, service fee and online payments.
+// The operator's settings form: business type, public address, postcode look-ups, maps, couriers, service fee and online payments.
 
 import {playgroundNotice} from '../payments/methods.js';
 import {hasPositions} from '../places/address.js';
@@ -6,6 +6,7 @@ import {saving} from '../restaurants/kitchen-form.js';
 import {amountInput, penceOf, scaled, withSymbol} from '../shared/amounts.js';
 import {get, put} from '../shared/api.js';
 import {checkbox, field, h, notice, radio} from '../shared/dom.js';
+import {isAvailable} from '../shared/features.js';
 import {money} from '../shared/format.js';
 import {t, tParts} from '../shared/i18n.js';
 import {address} from '../shared/router.js';
@@ -18,18 +19,19 @@ const FEE_PERCENT_MAX = 25;
 const FEE_PENCE_MAX = scaled(2_000);
 
 export async function settingsView({leaving}) {
-  let saved = {retentionMonths: 0, ...await get('/v1/settings', {signal: leaving})};
+  let saved = {retentionMonths: 0, maps: {tileUrl: '', tileCredit: '', geocoderUrl: ''}, ...await get('/v1/settings', {signal: leaving})};
   const retention = retentionChoice(saved.retentionMonths);
   const site = siteChoice(saved.publicUrl);
+  const maps = isAvailable('maps') && mapsChoice(saved.maps);
   const isMarketplace = saved.business !== 'ONE_RESTAURANT';
-  const all = [businessChoice(saved.business), site, lookupsChoice(saved.postcodeLookups),
+  const all = [businessChoice(saved.business), site, lookupsChoice(saved.postcodeLookups), maps,
     // A switch that is on stays in view, so that it can be turned off.
     (isMarketplace || saved.openToCouriers) && couriersChoice(saved.openToCouriers),
     feeChoice(saved.serviceFee), onlineChoice(saved, isMarketplace), retention].filter(Boolean);
   return [
     h('h1', {}, t('Settings')), regionLine(),
     saving({
-      id: 'settings', label: t('Save settings'), fields: () => site.fields,
+      id: 'settings', label: t('Save settings'), fields: () => ({...site.fields, ...maps.fields}),
       read() {
         const read = all.map(each => each.read());
         // Only what was changed here is sent, so that another operator's change stays.
@@ -81,6 +83,18 @@ export function lookupsChoice(isOn) {
     h('p', {class: 'hint'}, t('Off: no postcodes are sent for look-ups. Every UK postcode still works: restaurants list the districts that they deliver to, such as LS6.')));
 }
 
+function mapsChoice(saved) {
+  const link = {inputmode: 'url', autocapitalize: 'none', spellcheck: 'false', maxlength: 500};
+  const tiles = field(t('Tile server'), {id: 'tile-url', ...link, value: saved.tileUrl},
+    t('Browsers load the map from it when somebody opens one. Read its usage policy first. For example: {{example}}', {example: 'https://tile.openstreetmap.org/{z}/{x}/{y}.png'}));
+  const credit = field(t('Credit on the map'), {id: 'tile-credit', maxlength: 500, value: saved.tileCredit}, t('For example: {{example}}', {example: '© OpenStreetMap contributors'}));
+  const geocoder = field(t('Photon geocoder'), {id: 'geocoder-url', ...link, value: saved.geocoderUrl},
+    t('The server sends it each customer’s street, house number and postcode. The privacy page names it. For example: {{example}}', {example: 'https://photon.komoot.io'}));
+  const read = () => ({maps: {tileUrl: tiles.input.value.trim(), tileCredit: credit.input.value.trim(), geocoderUrl: geocoder.input.value.trim()}});
+  return Object.assign(group(t('Maps'), read, h('p', {class: 'hint'}, t('For delivery zones, and for a pin at the customer’s door. Leave an address blank to keep that service off.')), tiles, credit, geocoder),
+    {fields: {'/maps/tileUrl': tiles, '/maps/tileCredit': credit, '/maps/geocoderUrl': geocoder}});
+}
+
 function couriersChoice(isOpen) {
   const open = checkbox(t('Let anyone who signs up deliver without approval'), {id: 'open-to-couriers', checked: isOpen});
   return group(t('Couriers'), () => ({openToCouriers: open.input.checked}), open,
@@ -103,7 +117,8 @@ function feeChoice(fee) {
   const most = field(withSymbol(t('Maximum fee')), {id: 'fee-most', ...amountInput(fee.maxPence || undefined, {minPence: 1, maxPence: FEE_PENCE_MAX})},
     t('Every fee needs a maximum, up to {{amount}}.', {amount: money(FEE_PENCE_MAX)}));
   const amounts = h('div', {}, h('div', {class: 'pair'}, percent, least, most),
-    h('p', {class: 'hint'}, t('For a fixed fee, enter the same minimum and maximum. Customers see the fee before they order, and it has its own line in the takings.')));
+    h('p', {class: 'hint'}, t('For a fixed fee, enter the same minimum and maximum. Customers see the fee before they order, and it has its own line in the takings.')),
+    h('p', {class: 'hint'}, t('Shops show it beside the delivery fee, and no longer say “Free”. Do not advertise free delivery while you charge it: some countries forbid that.')));
   const turn = () => {
     amounts.hidden = !charged.input.checked;
     // Disabled as well, because hidden fields would block the form.

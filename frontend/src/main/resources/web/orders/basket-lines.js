@@ -94,6 +94,8 @@ export function changingLineList() {
     basket.lines.forEach((line, index) => {
       if (now[index] !== drawn[index]) {
         const row = lineRow(basket, line, index, () => {}, true);
+        // Staff read the numbers back to a caller who has ordered by them.
+        line.number && row.firstChild.prepend(h('span', {class: 'dish-number'}, `#${line.number}`), ' ');
         list.children[index] ? list.children[index].replaceWith(row) : list.append(row);
       }
     });

@@ -3,7 +3,7 @@
 import {toCollect} from '../payments/due.js';
 import {askAtHandOver, askTip, handOverOf} from '../payments/hand-over.js';
 import {approval, hasAuthor} from '../pins/sign-in.js';
-import {mapLink} from '../places/map.js';
+import {addressWarning, mapLink} from '../places/map.js';
 import {account, get, newKey, post} from '../shared/api.js';
 import {call, lineFacts} from '../shared/dish-facts.js';
 import {button, collapsible, confirmed, field, fill, h, notice, setText, submitted, unlessBusy} from '../shared/dom.js';
@@ -210,8 +210,11 @@ export const doorNoteOf = ({doorNote}) => doorNote ? h('p', {class: 'typed door'
 /** What somebody needs who takes the order to the door. Some programs send one note for kitchen and door. */
 export function deliverTo(order) {
   const to = order.deliverTo;
+  const address = to && addressLines(to, order.postcode).join(', ');
+  const pin = to?.position ? `${to.position.latitude},${to.position.longitude}` : undefined;
   return [
-    order.erased ? h('p', {class: 'way'}, ERASED) : to && h('p', {class: 'way'}, tParts('To: {{name}}', {name: h('bdi', {}, to.name)}), ', ', mapLink(addressLines(to, order.postcode).join(', ')), contact(to.phone)),
+    order.erased ? h('p', {class: 'way'}, ERASED) : to && h('p', {class: 'way'}, tParts('To: {{name}}', {name: h('bdi', {}, to.name)}), ', ', mapLink(address, pin), contact(to.phone)),
+    to?.metresFromAddress ? h('p', {class: 'way'}, h('strong', {}, addressWarning(order)), '. ', mapLink(t('Show the address instead of the pin'), address)) : null,
     order.doorNote === undefined && order.note ? h('p', {class: 'typed'}, h('strong', {}, order.note)) : doorNoteOf(order),
   ];
 }

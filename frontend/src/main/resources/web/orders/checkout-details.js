@@ -47,12 +47,13 @@ function offerSaved(saved) {
 }
 
 /**
- * Has the elements where, who and note. Its functions are postcode(), correct(postcode), sayAtPostcode(text), offerAreas(areas), service(kind),
+ * Has the elements where, who and note, and the DoorPin pin. Its functions are postcode(), correct(postcode), sayAtPostcode(text), offerAreas(areas), service(kind),
  * waivePhone(), and read(), which returns {deliverTo, note, doorNote}, or null if something is missing.
  *
+ * @param pinFor makes the pin from a function that gives the typed address
  * @param saved the account's addresses; null if none are kept
  */
-export function deliveryForm(service, moved, saved = null) {
+export function deliveryForm(service, moved, pinFor, saved = null) {
   offerSaved(saved ?? []);
   const kept = read('details', {});
   const addresses = h('datalist', {id: 'addresses'});
@@ -81,13 +82,20 @@ export function deliveryForm(service, moved, saved = null) {
   }, moved);
   const choice = saved && savedChoice(saved, {...inputs, doorNote}, place, keep);
   let isDelivery = true;
+  const pin = pinFor(() => isDelivery ? {line1: line1.input.value.trim(), postcode: place.value()} : {line1: '', postcode: ''});
+  // Half an address is not worth a lookup. A saved one is entered whole, by a script.
+  [line1, ...place.fields].forEach(({input}) => {
+    input.addEventListener('change', () => pin.follow());
+    input.addEventListener('input', event => event.isTrusted || setTimeout(() => pin.follow()));
+  });
   let isPhoneWaived = false;
   const askPhone = () => {
     phone.input.required = isDelivery && !isPhoneWaived;
     phone.querySelector('label').textContent = phone.input.required ? t('Phone, for the driver') : t('Phone (optional)');
   };
   const form = {
-    where: h('div', {}, choice, h('div', {class: 'fields'}, where, addresses), credit, doorNote),
+    where: h('div', {}, choice, h('div', {class: 'fields'}, where, addresses), credit, pin.element, doorNote),
+    pin,
     who: [name, phone],
     note: [note, needsOffer(note.input)],
     postcode: place.value,
@@ -98,6 +106,7 @@ export function deliveryForm(service, moved, saved = null) {
       isDelivery = kind === 'DELIVERY';
       form.where.hidden = !isDelivery;
       askPhone();
+      pin.follow();
       // Disabled, because required fields would block the form even while hidden.
       where.forEach(each => (each.input.disabled = !isDelivery));
     },
@@ -110,7 +119,7 @@ export function deliveryForm(service, moved, saved = null) {
       const value = each => each.input.value.trim();
       const typed = notes(value(note), isDelivery ? value(doorNote) : null);
       // The API needs an address, also where there is none.
-      const address = isDelivery ? {line1: value(line1), ...(value(line2) && {line2: value(line2)})} : {line1: 'Collection'};
+      const address = isDelivery ? {line1: value(line1), ...(value(line2) && {line2: value(line2)}), ...(pin.position() && {position: pin.position()})} : {line1: 'Collection'};
       const to = {name: value(name), ...address, ...(value(phone) && {phone: value(phone)})};
       return complete(inputs, [line1, name, phone].filter(({input}) => input.required && !input.disabled)) ? {...typed, deliverTo: to} : null;
     },

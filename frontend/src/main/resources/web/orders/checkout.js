@@ -11,6 +11,7 @@ import {ask, get} from '../shared/api.js';
 import {button, checkbox, complaint, field, fill, h, notice, radio, submitted} from '../shared/dom.js';
 import {capital, chargeRows, dishName, dueTime, money, timeSpan, vatRows} from '../shared/format.js';
 import {labelled, language, region, t, tParts} from '../shared/i18n.js';
+import {legalLinks} from '../shared/legal-links.js';
 import {privacyLink} from '../shared/privacy-link.js';
 import {address, go, progress} from '../shared/router.js';
 import {empty} from '../shared/states.js';
@@ -18,12 +19,13 @@ import {onChange, read, write} from '../shared/store.js';
 import {faultOf, isPassing, learnFacts, lineList} from './basket-lines.js';
 import {basketNow, basketPence, isOpenOrder, linePence, linesOf, menuOf, onBasket, serviceOf} from './basket.js';
 import {deliveryForm} from './checkout-details.js';
+import {DoorPin} from './checkout-pin.js';
 import {timeForm} from './checkout-time.js';
 import {tipChoice, tipPenceOf} from './checkout-tip.js';
 import {learnOffers, offerNotes} from './customer-offers.js';
 import {moveNearKitchen} from './customer-side.js';
 import {giveUp, placeOnce, placing} from './placing.js';
-import {knownProfile} from './shop-reads.js';
+import {knownProfile, knownRestaurant} from './shop-reads.js';
 import {followUnpaid, unpaidId} from './unpaid-basket.js';
 
 /**
@@ -81,7 +83,10 @@ class Checkout {
       this.refusal?.remove();
       this.refresh();
       this.time.refresh();
-    }, addresses);
+    }, typed => new DoorPin(this.restaurantId, typed, () => {
+      this.refusal?.remove();
+      this.refresh();
+    }, leaving), addresses);
     knownProfile(this.restaurantId).then(profile => {
       this.details.offerAreas(profile.outcodes ?? []);
       if (profile.customerPhoneOptional) {
@@ -132,7 +137,7 @@ class Checkout {
             h('div', {class: 'segments'}, service('DELIVERY', t('Delivery')), service('COLLECTION', t('Collection'))), this.details.where, this.time.element),
           h('fieldset', {class: 'panel'}, h('legend', {}, t('Your details')), this.details.who, this.email, privacyLink()),
           this.age, this.way),
-        h('section', {class: 'panel priced', 'aria-label': t('Price')}, this.extras(), offerNotes(), this.price, this.said),
+        h('section', {class: 'panel priced', 'aria-label': t('Price')}, this.extras(), offerNotes(), this.price, this.said, legalLinks(knownRestaurant(this.restaurantId), true)),
         h('div', {class: 'pay'}, this.whyNot, this.time.later, this.due,
           h('p', {}, h('a', {href: address('menu', this.restaurantId), id: 'back'}, t('← Menu')), this.eta), this.placeButton)),
     ];
@@ -233,6 +238,7 @@ class Checkout {
     return {
       restaurantId: basket.restaurantId, service: this.choice.service, lines: linesOf(basket),
       ...(this.postcode() && {postcode: this.postcode()}),
+      ...(this.details.pin.position() && {position: this.details.pin.position()}),
       ...(this.choice.wantedAt && {wantedAt: this.choice.wantedAt}),
       ...(this.choice.voucher && {voucher: this.choice.voucher}),
       ...(this.tipPence() && {tipPence: this.tipPence()}),
@@ -276,6 +282,7 @@ class Checkout {
       isPriced && before && hasPrice(before) && before.totalPence !== quote.totalPence && h('p', {class: 'small'}, t('Was {{price}}.', {price: money(before.totalPence)})),
       priceChanges(quote, this.choice.service).map(text => notice('warn', h('p', {}, text))),
       isPriced && this.choice.service === 'DELIVERY' && feeChange(quote),
+      quote.unlocated && h('p', {class: 'small', id: 'unlocated'}, t('Without a pin, your postcode sets the delivery fee, and the restaurant checks that it delivers to you.')),
       // Nobody has made a mistake by not having typed yet.
       !isPriced && h('p', {id: 'needs-postcode'}, hasNamedAreas ? t('Choose your area to see the total including delivery.') : t('Enter your postcode to see the total including delivery.')),
       // The first mistake stands beside the button.
@@ -297,6 +304,7 @@ class Checkout {
     const mistakes = mistakesIn(issues);
     const at = part => mistakes.find(({pointer}) => pointer === part);
     this.details.sayAtPostcode(capital(at('/postcode')?.detail ?? ''));
+    this.details.pin.say(capital(at('/position')?.detail ?? ''));
     this.voucher.say(at('/voucher') && codeFault(at('/voucher'), this.quote));
     const [first] = mistakes;
     this.whyNot.hidden = issues.length === 0;
@@ -340,7 +348,7 @@ class Checkout {
       }
       this.placeButton.textContent = t('Placing order…');
       const expectedTotalPence = Math.min(shownPence, totalNow());
-      const body = {...this.request(), ...details, paymentMethod: this.way.method(), expectedTotalPence,
+      const body = {...this.request(), position: undefined, ...details, paymentMethod: this.way.method(), expectedTotalPence,
         ...(!this.age.hidden && {ageConfirmed: this.isAdult.input.checked})};
       await moveNearKitchen(this.restaurantId);
       if (!await this.email.save()) {
@@ -397,13 +405,13 @@ const hasPrice = quote => !quote.issues.some(({code}) => code === 'POSTCODE_REQU
 
 const mistakesIn = issues => issues.filter(({code}) => code !== 'POSTCODE_REQUIRED');
 
-const isSaidAtCause = ({pointer}) => /^\/(lines\/\d|voucher$|postcode$)/.test(pointer);
+const isSaidAtCause = ({pointer}) => /^\/(lines\/\d|voucher$|postcode$|position$)/.test(pointer);
 
 function linkToCause({code, pointer}) {
   const [, part, index] = pointer.split('/');
   const [text, selector] = code === 'ITEM_OUTSIDE_HOURS' ? [t('Choose a time when your dishes are served'), '#time']
     : part === 'lines' ? [t('Check your basket'), `.basket .line:nth-child(${Number(index) + 1}) .fault button`]
-      : part === 'voucher' ? [t('Check or clear the offer code'), '#voucher'] : [hasNamedAreas ? t('Check your address') : t('Check your postcode'), '#deliver-postcode'];
+      : part === 'voucher' ? [t('Check or clear the offer code'), '#voucher'] : part === 'position' ? [t('Your address is outside the delivery zones'), '#pin'] : [hasNamedAreas ? t('Check your address') : t('Check your postcode'), '#deliver-postcode'];
   return h('a', {href: address('checkout'), onclick: event => {
     event.preventDefault();
     const cause = document.querySelector(selector);

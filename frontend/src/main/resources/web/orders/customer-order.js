@@ -12,6 +12,7 @@ import {callLine, lineFacts} from '../shared/dish-facts.js';
 import {button, complaint, confirmed, fill, h, notice, parts, setText} from '../shared/dom.js';
 import {addressLines, dishName, endedUnpaid, ERASED, isOver, money, statusOf, timeSpan, when} from '../shared/format.js';
 import {t, tParts} from '../shared/i18n.js';
+import {linkInFooter} from '../shared/legal-links.js';
 import {lastOf} from '../shared/old-browsers.js';
 import {reasonText} from '../shared/reasons.js';
 import {address, failure} from '../shared/router.js';
@@ -25,7 +26,7 @@ import {reorder} from './customer-orders.js';
 import {reenteredNotice} from './customer-reentered.js';
 import {waitingNotice} from './customer-waiting.js';
 import {justPlaced} from './placing.js';
-import {profileOf} from './shop-reads.js';
+import {knownRestaurant, profileOf} from './shop-reads.js';
 import {stepsOf} from './steps.js';
 import {followUnpaid} from './unpaid-basket.js';
 
@@ -51,6 +52,7 @@ export async function orderView({argument: id, query, leaving, again}) {
     return wasRestored() ? lost(id) : placedElsewhere();
   }
   restaurantOf.set(id, first.restaurantId);
+  linkInFooter(knownRestaurant(first.restaurantId));
   const {phone} = await profileOf({id: first.restaurantId, services: true});
   const live = h('p', {class: 'soft small', id: 'live', role: 'status'});
   const status = h('p', {role: 'status', id: 'status', class: 'stands'});

@@ -1,6 +1,7 @@
 // Accepts several new orders with one tap, and accepts them automatically if auto-accept is on.
 
 import {press, tapOf} from '../offline/queue.js';
+import {addressWarning} from '../places/map.js';
 import {button, checkbox, field, h, select, setText} from '../shared/dom.js';
 import {t} from '../shared/i18n.js';
 import {read, write} from '../shared/store.js';
@@ -32,8 +33,8 @@ export function acceptBar(tickets, stepsChanged) {
   const ready = select(t('Ready in'), minuteChoices(), String(settings().minutes),
     value => change({minutes: Number(value)}), {id: 'minutes'});
   const ticked = () => tickets().filter(each => each.isChosen());
-  // Somebody has to read the orders that may speak of an allergy.
-  const harmless = () => tickets().filter(each => !each.mentionsAllergy());
+  // Somebody has to read the orders that may speak of an allergy, or whose address is in doubt.
+  const harmless = () => tickets().filter(each => !each.mentionsAllergy() && !addressWarning(each.order()));
   const chosen = () => (ticked().length ? ticked() : harmless());
   const accept = button('', () => Promise.all(chosen().map(each => each.accept())), {id: 'accept-all'});
   const most = field(t('orders in progress'), {type: 'number', id: 'most', min: 1, max: MOST_MAX, value: String(settings().most)});
@@ -55,7 +56,8 @@ export function acceptBar(tickets, stepsChanged) {
       const all = tickets().length;
       const rest = harmless().length;
       const text = ticked().length ? t('Accept {{number}} selected', {number: ticked().length})
-        : rest < all ? t('Accept {{number}} without allergy notes', {number: rest}) : t('Accept all {{number}}', {number: all});
+        : tickets().some(each => addressWarning(each.order())) ? t('Accept {{number}} without warnings', {number: rest})
+          : rest < all ? t('Accept {{number}} without allergy notes', {number: rest}) : t('Accept all {{number}}', {number: all});
       accept.hidden = rest < 2 && !ticked().length;
       setText(accept, text);
     },
@@ -65,7 +67,7 @@ export function acceptBar(tickets, stepsChanged) {
 const sent = new Set();
 let orders = [];
 
-/** Accepts new orders by itself, in every view. Those that may speak of an allergy wait for a person. */
+/** Accepts new orders by itself, in every view. Those that may speak of an allergy, or whose address is in doubt, wait for a person. */
 export function startAccepting() {
   onOrders(now => {
     // Without a connection, the orders may have expired long ago.
@@ -79,7 +81,7 @@ function acceptWaiting() {
   if (!isAuto) {
     return;
   }
-  const waiting = orders.filter(order => order.status === 'PLACED' && !order.mentionsAllergy).reverse();
+  const waiting = orders.filter(order => order.status === 'PLACED' && !order.mentionsAllergy && !addressWarning(order)).reverse();
   const isOnItsWay = order => sent.has(order.id);
   const busy = orders.filter(order => BUSY.includes(order.status)).length + waiting.filter(isOnItsWay).length;
   for (const order of waiting.filter(each => !isOnItsWay(each)).slice(0, Math.max(0, most - busy))) {

@@ -41,6 +41,7 @@ export async function inboxView({argument: id, leaving}) {
   const totals = cookingTotals();
   // In a rush, the newest cards are below the screen.
   const toNew = button('', () => cooking.list.querySelector('.new')?.scrollIntoView({block: 'center'}), {id: 'to-new', class: 'main', hidden: true});
+  const below = cardsBelow(cooking);
   let opened = null;
   const showOpened = order => order.id === opened?.id && opened.show(order);
   const lost = lostOrders(path, leaving, showOpened);
@@ -91,18 +92,32 @@ export async function inboxView({argument: id, leaving}) {
     board.all().forEach(each => each.tick());
     markCut(tickets());
     totals.markCut();
+    below.count();
   }, leaving);
   const look = listen(() => board.all().map(each => each.order().id).filter(order => !isUnplaced(laneOf(order))), (order, heard) => {
     board.card(order)?.said(heard);
     bar.count();
   }, leaving);
   reportClosed(path, restaurant, leaving);
-  cooking.head.append(totals);
+  cooking.head.append(below, totals);
   return fill(lanes,
     h('div', {class: 'row board'}, h('h1', {}, restaurant.name), live, isWorker && bar.element),
     h('div', {class: 'lane cooking'}, refused, cooking.section),
     h('div', {class: 'beside-cooking'}, h('div', {class: 'lane leaving'}, ready.section, out.section), lost.element, h('div', {class: 'intake'}, toNew, isWorker && bar.acceptAll)),
     h('div', {class: 'afterwards'}, later.element, isWorker && kitchenPush(id)));
+}
+
+/** A button that says how many cards are out of sight below the screen, and leads to them. It has count(). */
+function cardsBelow({list, head}) {
+  // On a phone, the heading stands above the cards.
+  const unseen = () => getComputedStyle(head).position !== 'fixed' ? []
+    : [...list.querySelectorAll('.ticket .what')].filter(dishes => dishes.getBoundingClientRect().top >= head.getBoundingClientRect().top);
+  const element = button('', () => unseen()[0]?.scrollIntoView({block: 'center'}), {id: 'below', class: 'main', hidden: true});
+  return Object.assign(element, {count() {
+    const number = unseen().length;
+    element.hidden = number === 0;
+    setText(element, `▼ ${t('Below: {{number}}', {number})}`);
+  }});
 }
 
 /** Follows which dishes are switched off, which another screen may do. Returns {isSoldOut(itemId), ask()}. */

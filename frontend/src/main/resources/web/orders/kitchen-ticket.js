@@ -3,6 +3,7 @@
 import {isStalled, pressed} from '../offline/queue.js';
 import {dueMark} from '../payments/due.js';
 import {unlistedPostcode} from '../places/address.js';
+import {addressWarning} from '../places/map.js';
 import {call} from '../shared/dish-facts.js';
 import {button, fill, h, setText} from '../shared/dom.js';
 import {clockLeft, dishName, dueTime, ERASED, statusText, typed, when} from '../shared/format.js';
@@ -41,7 +42,7 @@ export function ticket(first, board) {
   const due = h('p', {class: 'owing'});
   const isWorker = cooksAt(first.restaurantId);
   const delivery = isWorker ? deliverySteps(command, false) : null;
-  const bottom = h('div', {class: 'bottom'}, due, h('div', {class: 'moves'}, undo.element, action), delivery, said);
+  const bottom = h('div', {class: 'bottom', 'data-cut': t('More dishes')}, due, h('div', {class: 'moves'}, undo.element, action), delivery, said);
   const element = h('li', {class: 'ticket', 'data-order': first.id},
     h('div', {class: 'top'}, box,
       button(first.number, () => board.open(now), {class: 'number', 'data-do': 'open', 'aria-haspopup': 'dialog'}), time),
@@ -67,6 +68,7 @@ export function ticket(first, board) {
       mayBeAllergic(now) && !mentionsAllergy() && h('strong', {class: 'mark bad unchecked-notes'}, t('Read the notes: not checked for allergies')),
       changesOf(now, now.amendments, kitchenText).map(text => h('strong', {class: 'mark warn amended'}, text)), outdatedMark(now),
       unlisted && h('strong', {class: 'mark warn unlisted'}, t('Check the address: {{postcode}} is outside the postcodes that you list', {postcode: unlisted})),
+      addressWarning(now) && h('strong', {class: 'mark warn check-address'}, addressWarning(now)),
       now.wantedAt && h('strong', {class: 'mark'}, t('For {{time}}', {time: when(now.wantedAt)})),
       soldOut.length > 0 && h('strong', {class: 'mark bad sold-out'}, t('Sold out: {{dishes}}', {dishes: [...new Set(soldOut.map(dishName))].join(', ')})),
       now.note && h('p', {class: 'typed note'}, now.note),

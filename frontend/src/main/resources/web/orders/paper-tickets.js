@@ -3,6 +3,7 @@
 
 import {dueText} from '../payments/due.js';
 import {paymentsText} from '../payments/in-person.js';
+import {addressWarning} from '../places/map.js';
 import {differs, factsOf} from '../printing/print-rules.js';
 import {lineFacts} from '../shared/dish-facts.js';
 import {addressLines, capital, chargeRows, clock, dishName, ERASED, fullDate, money, restaurantLines, statusText, typed, vatRows, withClock} from '../shared/format.js';
@@ -62,6 +63,7 @@ const head = order => [
   ...row(order.events.length === 0 && t('Taken at {{time}}.', {time: clock(order.placedAt)})),
   ...row(dueText(order), 'boxed'),
   ...row(order.checkId && t('CHECK ID'), 'boxed'),
+  ...row(addressWarning(order), 'boxed'),
   ...row(order.wantedAt && t('For {{time}}', {time: dated(order.wantedAt)}), 'boxed'),
 ];
 

@@ -5,7 +5,7 @@ import {dishDialog} from '../dishes/dish-dialog.js';
 import {entryOf, lineOf, plainChoices, priceText, rulesOf, variantIn} from '../dishes/dish-terms.js';
 import {getOrCopy} from '../shared/copies.js';
 import {hasNumber, numberKey} from '../shared/dish-numbers.js';
-import {button, every, field, fill, h} from '../shared/dom.js';
+import {button, choiceOf, every, field, fill, h} from '../shared/dom.js';
 import {money} from '../shared/format.js';
 import {t} from '../shared/i18n.js';
 import {finds, wordsOf} from '../shared/search-words.js';
@@ -22,6 +22,7 @@ import {answerTo, onlyQuestion} from './staff-question.js';
 
 const MINUTE_MILLIS = 60_000;
 /** The golden angle, so that neighbouring categories differ most, however many there are. */
+const USUAL_PORTIONS_MAX = 9;
 const HUE_STEP = 137.5;
 /** A longer name gets smaller type, because its tile would make the whole row higher. */
 const SHORT_NAME_MAX = 28;
@@ -130,6 +131,21 @@ export function dishGrid(restaurant, firstMenu, service, leaving, take) {
   };
   const typedNumber = () => numberKey(counted(search.input.value).rest);
   const withTypedNumber = () => entries.filter(({dish}) => dish.number && numberKey(dish.number) === typedNumber());
+  /** @type {(entry: Entry) => Promise<Entry | null>} People say "number 23, twice", and then key 23 × 2. */
+  const meant = async entry => {
+    const {quantity} = counted(search.input.value);
+    const portions = Number(typedNumber());
+    const other = quantity > USUAL_PORTIONS_MAX && portions >= 1 && portions <= USUAL_PORTIONS_MAX
+      && entries.find(({dish}) => dish.number && numberKey(dish.number) === String(quantity) && !isGone(dish));
+    /** @type {[number, Entry] | null} */
+    const reading = !other ? [quantity, entry] : await choiceOf('which-reading', t('Which did you mean?'), (/** @type {(answer: unknown) => void} */ pick) =>
+      h('p', {class: 'actions'}, /** @type {[number, Entry][]} */ ([[portions, other], [quantity, entry]]).map(([count, each]) =>
+        button(`${count} × #${each.dish.number} ${each.dish.name}`, () => pick([count, each]), {'data-portions': count}))));
+    if (other && reading) {
+      search.input.value = `${reading[0]} × ${reading[1].dish.number}`;
+    }
+    return reading?.[1] ?? null;
+  };
   /** Returns whether the search held a number. */
   const addByNumber = async () => {
     const exact = withTypedNumber();
@@ -138,7 +154,8 @@ export function dishGrid(restaurant, firstMenu, service, leaving, take) {
       : exact.length > 1 ? t('Several dishes have the number {{number}}. Tap the right one.', {number})
         : isGone(exact[0].dish) && t('Not added: {{dish}} is sold out.', {dish: exact[0].dish.name});
     if (!why) {
-      await choose(exact[0]);
+      const entry = await meant(exact[0]);
+      entry && await choose(entry);
     } else if (exact.length > 0 || /\d/.test(number)) {
       said.textContent = '';
       search.say(why);

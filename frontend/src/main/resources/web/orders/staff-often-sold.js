@@ -2,6 +2,7 @@
 // Remembers what staff have sold on this device, so that the usual dishes of a long menu need no scrolling, and a drink does
 // not go to the kitchen.
 
+import {today} from '../shared/opening.js';
 import {read, write} from '../shared/store.js';
 
 const REMEMBERED_LINES = 300;
@@ -27,6 +28,9 @@ const readyMadeIds = restaurantId => read(`ready-made.${restaurantId}`) ?? [];
 /** @type {(restaurantId: string, lines: {itemId: string}[]) => boolean} Whether all of these were last handed over at once. */
 export const needsNoKitchen = (restaurantId, lines) => lines.length > 0 && lines.every(({itemId}) => readyMadeIds(restaurantId).includes(itemId));
 
+/** What was sold before today's first look, by restaurant and day. Buttons must not move during a shift. */
+const soldBefore = new Map();
+
 /**
  * The entries keep the menu's order, so that their buttons seldom move. A short menu needs none.
  *
@@ -35,7 +39,10 @@ export const needsNoKitchen = (restaurantId, lines) => lines.length > 0 && lines
  * @param {Entry[]} entries all dishes of the menu
  */
 export function oftenSold(restaurantId, entries) {
-  const ids = soldIds(restaurantId);
+  const key = `${restaurantId} ${today()}`;
+  /** @type {string[]} */
+  const ids = soldBefore.get(key) ?? soldIds(restaurantId);
+  soldBefore.set(key, ids);
   const counted = entries.map(entry => ({entry, count: ids.filter(id => id === entry.dish.id).length})).filter(({count}) => count > 0);
   const most = counted.sort((one, other) => other.count - one.count).slice(0, SHOWN_MAX).map(({entry}) => entry);
   return entries.length > SHOWN_MAX ? entries.filter(entry => most.includes(entry)) : [];

@@ -3,7 +3,7 @@
 // server, and CounterPricesTest compares the two.
 
 import {basePence, charged, chosenOf, entryOf, unitPence, variantIn} from '../dishes/dish-terms.js';
-import {byName, byTax, onDay, taxesOf, thousandths} from '../dishes/tax-rates.js';
+import {byName, byTax, onDay, taxesOf, millionths} from '../dishes/tax-rates.js';
 import {today} from '../shared/opening.js';
 
 /**
@@ -49,7 +49,7 @@ export function withTax(prices, lines, {menu, settings}, {service = 'COLLECTION'
   const pieces = [...food, ...feePieces('DELIVERY_FEE', prices.deliveryFeePence, rates.delivery, food), ...feePieces('SERVICE_FEE', prices.serviceFeePence, rates.service, food)];
   const taxes = byTax(pieces.map(piece => ({taxes: piece.taxes?.map(tax => ({...tax, netPence: piece.amountPence}))}))).map(same => {
     const netPence = sum(same.map(each => each.netPence));
-    return {...same[0], netPence, taxPence: share(netPence, thousandths(same[0]), 100_000)};
+    return {...same[0], netPence, taxPence: share(netPence, millionths(same[0]), 1_000_000)};
   }).filter(tax => tax.netPence > 0);
   const pence = sum(taxes.map(tax => tax.taxPence));
   return {...prices, totalPence: prices.totalPence + pence, addedTax: {pence, taxes}, breakdown: {lines: pieces}};
@@ -111,5 +111,5 @@ function feePieces(kind, pence, own, food) {
 }
 
 /** @type {(one: Tax[], other: Tax[]) => number} The order decides which taxes get the odd cent of a fee. */
-const highestFirst = (one, other) => sum(other.map(thousandths)) - sum(one.map(thousandths))
+const highestFirst = (one, other) => sum(other.map(millionths)) - sum(one.map(millionths))
   || other.map((tax, index) => one[index] ? byName(tax, one[index]) : 0).find(Boolean) || other.length - one.length;

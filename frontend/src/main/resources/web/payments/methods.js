@@ -52,6 +52,8 @@ export function methodChoice(wanted, chosen) {
       ? t('You pay on Stripe’s checkout page. We place a hold on your card now, and charge it when your food is ready.') : t('You pay {{how}}.', {how: whereAndHow(offered.service, method())})),
     method() === 'ONLINE' && region.hasLocalMethods && h('p', {class: 'small', id: 'charged-at-once'},
       t('If you choose another method there, such as iDEAL, you are charged at once. You get the money back automatically if the order is declined or cancelled.')),
+    method() === 'ONLINE' && !region.hasLocalMethods && region.hasPayPal && document.querySelector('header [data-only]') && h('p', {class: 'small', id: 'charged-at-once'},
+      t('If that page offers PayPal and you choose it, you are charged at once. You get the money back automatically if the order is declined or cancelled.')),
     method() === 'ONLINE' && playgroundNotice());
   const choose = value => {
     wanted = value;

@@ -1,7 +1,7 @@
-// Links that open an address in the phone's map app.
+// Links that open an address in the phone's map app, and the warning that an address may be wrong.
 
 import {h} from '../shared/dom.js';
-import {region} from '../shared/i18n.js';
+import {locale, region, t} from '../shared/i18n.js';
 import {hasDistricts} from './address.js';
 
 /** Android asks which app to open. iPhones do not know such links, but open Apple's own in their app. */
@@ -20,3 +20,8 @@ const inCountry = address => hasDistricts ? address : `${address}, ${new Intl.Di
 /** @param place what the map app looks for, if that is not the text: an address or coordinates */
 export const mapLink = (text, place = inCountry(text)) =>
   h('a', {href: href(place), target: '_blank', rel: 'noopener noreferrer'}, h('bdi', {}, text));
+
+/** Why somebody should look at a delivery's address before it is cooked; false if nothing speaks against it. */
+export const addressWarning = ({service, deliverTo: to}) => service === 'DELIVERY' && (to?.metresFromAddress
+  ? t('Check the address: the pin is {{distance}} km away from it', {distance: (to.metresFromAddress / 1000).toLocaleString(locale, {maximumFractionDigits: 1})})
+  : Boolean(to?.unlocated) && t('Check the address: it has no pin, and may be outside your zones'));

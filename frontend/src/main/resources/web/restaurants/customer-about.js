@@ -20,7 +20,7 @@ export function about(restaurant, profile, leaving) {
       description && h('p', {class: 'typed'}, description),
       hours(restaurant),
       (address || phone) && h('p', {id: 'contact', 'data-icon': 'pin'}, address, address && phone && ' · ', phone && call(phone)),
-      areaOf(profile) && h('p', {'data-icon': 'home'}, areaOf(profile)),
+      areaOf(profile, restaurant) && h('p', {'data-icon': 'home'}, areaOf(profile, restaurant)),
       tags(restaurant)),
     reviews(restaurant.id, leaving));
 }

@@ -5,7 +5,7 @@ import {hasPositions} from '../places/address.js';
 import {postcodeForm, suggested} from '../places/postcode.js';
 import {caller, get, put, remove, withQuery} from '../shared/api.js';
 import {button, field, h, notice, select, submitted} from '../shared/dom.js';
-import {distance, money, rating, tidyPostcode, when, word} from '../shared/format.js';
+import {distance, money, rating, serviceFeeRange, tidyPostcode, when, word} from '../shared/format.js';
 import {t} from '../shared/i18n.js';
 import {openingOf} from '../shared/opening.js';
 import {picture} from '../shared/picture.js';
@@ -151,10 +151,13 @@ function front({id, name, shop}) {
   return element;
 }
 
-const deliveryTerms = restaurant => delivers(restaurant)
-  ? [restaurant.deliveryFeePence ? t('Delivery {{fee}}', {fee: money(restaurant.deliveryFeePence)}) : t('Delivery free'),
-    restaurant.minimumOrderPence > 0 && [', ', t('minimum order {{amount}}', {amount: money(restaurant.minimumOrderPence)})]]
-  : t('Collection only');
+function deliveryTerms(restaurant) {
+  const {deliveryFeePence: fee, minimumOrderPence: minimum, serviceFee, hasZones} = restaurant;
+  return !delivers(restaurant) ? t('Collection only') : [
+    hasZones ? t('Delivery from {{fee}}', {fee: money(fee)}) : fee || serviceFee ? t('Delivery {{fee}}', {fee: money(fee)}) : t('Delivery free'),
+    serviceFee && [' ', t('+ {{amount}} service fee', {amount: serviceFeeRange(serviceFee)})],
+    minimum > 0 && [', ', hasZones ? t('minimum order from {{amount}}', {amount: money(minimum)}) : t('minimum order {{amount}}', {amount: money(minimum)})]];
+}
 
 /** Without a distance, the minutes are only those of the kitchen. */
 export const minutes = ({etaMinutes, distanceMetres}) =>

@@ -8,7 +8,7 @@ import {limitText, priceText, rulesText, servicesOf} from '../dishes/dish-terms.
 import {offerRow} from '../orders/customer-offers.js';
 import {allergensOf, dishFactsText} from '../shared/dish-facts.js';
 import {h} from '../shared/dom.js';
-import {areaList, money, ownHours, rating, word} from '../shared/format.js';
+import {areaList, money, ownHours, rating, serviceFeeRange, word} from '../shared/format.js';
 import {locale, t, taxName} from '../shared/i18n.js';
 import {openingOf} from '../shared/opening.js';
 import {picture, pictureUrl} from '../shared/picture.js';
@@ -40,13 +40,13 @@ export function shopMarkup({restaurant, profile, menu, shop, offers}) {
 }
 
 /** Where a restaurant delivers; null if it does not, or if its profile is not known. */
-export const areaOf = ({delivery, outcodes, radiusMetres}) =>
-  !delivery ? null : outcodes.length > 0 ? t('Delivers to {{areas}}', {areas: areaList(outcodes)})
+export const areaOf = ({delivery, outcodes, radiusMetres}, {hasZones}) =>
+  !delivery ? null : hasZones ? t('Delivers within its zones') : outcodes.length > 0 ? t('Delivers to {{areas}}', {areas: areaList(outcodes)})
     : t('Delivers within {{distance}} km', {distance: (radiusMetres / 1000).toLocaleString(locale)});
 
 function head(restaurant, profile, {cover, logo}) {
   const until = restaurant.openNow && restaurant.opening?.until;
-  const reach = [until && t('Open until {{time}}', {time: ownHours(until)}), areaOf(profile), restaurant.taxAdded && t('Prices do not include {{tax}}', {tax: taxName()})]
+  const reach = [until && t('Open until {{time}}', {time: ownHours(until)}), areaOf(profile, restaurant), restaurant.taxAdded && t('Prices do not include {{tax}}', {tax: taxName()})]
     .filter(Boolean).join(' · ');
   return h('div', {class: 'shop-head'},
     cover ? h('picture', {class: 'shop-cover'}, h('source', {media: '(min-width: 45rem)', srcset: pictureUrl(cover, 'large')}), picture(cover, 'medium'))
@@ -74,14 +74,15 @@ export const pausedText = ({phone}) =>
  * @param postcode where the food goes, if the restaurant is as a search around it found it
  */
 export function termsOf(restaurant, postcode = '') {
-  const {openNow, etaMinutes, distanceMetres, deliveryFeePence: fee, minimumOrderPence: minimum} = restaurant;
+  const {openNow, etaMinutes, distanceMetres, deliveryFeePence: fee, minimumOrderPence: minimum, serviceFee} = restaurant;
   const isMeasured = postcode && distanceMetres !== null;
   const time = !openNow ? [restaurant.pausedItself ? t('No online orders') : t('Closed'), t('for now')]
     : [t('{{minutes}} min', {minutes: etaMinutes.join('–')}), !delivers(restaurant) ? t('to prepare') : isMeasured ? t('to {{postcode}}', {postcode}) : t('plus travel')];
-  const isExact = postcode || restaurant.feeByDistance === false;
+  const isExact = (postcode && !restaurant.hasZones) || restaurant.feeByDistance === false;
   const terms = !delivers(restaurant) ? [time, [t('Collection only'), t('no delivery')]] : [
     time,
-    isExact ? [fee ? money(fee) : t('Free_delivery'), t('delivery')] : fee ? [t('From {{amount}}', {amount: money(fee)}), t('delivery')] : [t('Free_delivery'), t('delivery nearby')],
+    !fee && !serviceFee ? [t('Free_delivery'), isExact ? t('delivery') : t('delivery nearby')]
+      : [isExact ? money(fee) : t('From {{amount}}', {amount: money(fee)}), serviceFee ? t('delivery + {{amount}} service fee', {amount: serviceFeeRange(serviceFee)}) : t('delivery')],
     [!minimum ? t('No_minimum') : isExact ? money(minimum) : t('From {{amount}}', {amount: money(minimum)}), t('minimum order')],
   ];
   return terms.map(([value, label]) => h('li', {}, h('strong', {}, value), h('span', {}, label)));

@@ -1,7 +1,7 @@
 // @ts-check
 // The fields in which an owner types a tax rate that the lists do not offer yet. A rate can consist of several named taxes.
 
-import {byName, thousandths} from '../dishes/tax-rates.js';
+import {byName, millionths} from '../dishes/tax-rates.js';
 import {button, field, fill, h} from '../shared/dom.js';
 import {t} from '../shared/i18n.js';
 
@@ -17,7 +17,7 @@ export function newRateFields(hasNames, add) {
   const submit = () => {
     const used = rows.filter((row, index) => index === 0 || !row.isBlank());
     const taxes = used.map(row => row.read(used.filter(other => other !== row).map(other => other.name()))).flatMap(tax => tax ?? []);
-    const isTooMuch = taxes.reduce((sum, tax) => sum + thousandths(tax), 0) > 100_000;
+    const isTooMuch = taxes.reduce((sum, tax) => sum + millionths(tax), 0) > 1_000_000;
     fill(said, taxes.length === used.length && (isTooMuch ? t('Together, these taxes must not exceed 100%.') : add(taxes.sort(byName))));
   };
   const list = h('div', {onkeydown: (/** @type {KeyboardEvent} */ event) => event.key === 'Enter' && (event.preventDefault(), submit())}, rows[0].element);
@@ -48,9 +48,9 @@ function taxRow(hasName, index) {
       const text = rate.input.value.normalize('NFKC').replace(/\s*%?\s*$/, '').trim().replace(',', '.');
       // 0.2 is far more likely to mean 20% than 0.2%. Beside another tax, it can be a county's.
       const isFraction = otherNames.length === 0 && Number(text) > 0 && Number(text) < 1;
-      const isRate = !isFraction && /^\d{1,3}(\.\d{1,3})?$/.test(text) && Number(text) <= 100;
+      const isRate = !isFraction && /^\d{1,3}(\.\d{1,4})?$/.test(text) && Number(text) <= 100;
       const isNamed = otherNames.length === 0 || (typedName() !== '' && !otherNames.includes(typedName()));
-      rate.say(isRate ? '' : isFraction ? t('Enter the rate in percent, such as 20 for 20%.') : t('Enter a number from 0 to 100, with at most three decimals.'));
+      rate.say(isRate ? '' : isFraction ? t('Enter the rate in percent, such as 20 for 20%.') : t('Enter a number from 0 to 100, with at most four decimals.'));
       name.say(isNamed ? '' : t('Give each tax a name of its own.'));
       return isRate && isNamed ? {name: typedName() || undefined, percent: Number(text)} : null;
     },

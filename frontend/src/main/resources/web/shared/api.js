@@ -22,7 +22,7 @@ const SAFE = new Set(['GET', 'HEAD']);
 /** In place of a guest who has logged out, so that a cookie that is still there does not bring them back. */
 const LEFT = '';
 /** Stored data that belongs to one person. Logging out removes it. */
-const PERSONAL = ['details', 'note', 'doorNote', 'placing', 'basket', 'checkout', 'missing', 'postcode', 'doorWay', 'paymentMethod', 'unpaid', 'caller', 'caller-basket', 'caller-parked', 'caller-sent', 'erasure', 'consent'];
+const PERSONAL = ['details', 'note', 'doorNote', 'pin', 'placing', 'basket', 'checkout', 'missing', 'postcode', 'doorWay', 'paymentMethod', 'unpaid', 'caller', 'caller-basket', 'caller-parked', 'caller-sent', 'erasure', 'consent'];
 
 /** The database of shared/copies.js. It has customers' details, so any page deletes it when the session ends. */
 export const COPIES = 'grapevine-copies';

@@ -1,7 +1,8 @@
-// Gives a page outside the shop a restaurant's name, logo and colour. The page must load customer-first.js.
+// Gives a page outside the shop a restaurant's name, logo, colour and legal links. The page must load customer-first.js.
 
 import {get} from './api.js';
 import {fill, h} from './dom.js';
+import {linkInFooter} from './legal-links.js';
 import {pictureUrl} from './picture.js';
 
 const link = document.querySelector('.bar .name');
@@ -13,6 +14,7 @@ const look = path => get(path, {patience: 0}).catch(() => null);
 export const brandName = () => link.textContent;
 
 export async function brandAs(restaurantId, name) {
+  linkInFooter(look(`/v1/restaurants/${encodeURIComponent(restaurantId)}`));
   const shop = await look(`/v1/restaurants/${encodeURIComponent(restaurantId)}/shop`);
   if (shop) {
     show(shop, name);

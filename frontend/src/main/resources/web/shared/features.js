@@ -19,6 +19,9 @@ const LEVELS = {
   freeChoices: 10,
   tablets: 11,
   lateOrders: 11,
+  maps: 11,
+  legalTexts: 11,
+  withdrawals: 11,
 };
 
 /** Until the cluster has said its level, a page offers only what works on that day. */

@@ -14,7 +14,7 @@ const DAY = dateFormat({weekday: 'short', day: 'numeric', month: 'short', timeZo
 export const money = pence => (region.priceStep > 1 && pence % region.priceStep === 0 ? WHOLE_MONEY : MONEY).format(pence / 10 ** currencyDigits);
 
 /** 13.5 becomes 13.5% or 13,5 %. */
-export const percent = value => (value / 100).toLocaleString(locale, {style: 'percent', maximumFractionDigits: 3});
+export const percent = value => (value / 100).toLocaleString(locale, {style: 'percent', maximumFractionDigits: 4});
 
 const TENTHS = new Intl.NumberFormat(locale, {minimumFractionDigits: 1, useGrouping: false});
 
@@ -193,3 +193,6 @@ export function chargeRows(priced, showsDelivery = priced.deliveryFeePence !== 0
   return [...off(false), showsDelivery && [t('Delivery_fee'), priced.deliveryFeePence], ...off(true),
     priced.serviceFeePence > 0 && [t('Service fee'), priced.serviceFeePence], ...addedTaxRows(priced), priced.tipPence > 0 && [t('Tip'), priced.tipPence]].filter(Boolean);
 }
+
+/** What a service fee can come to. MenuView.java words it alike. */
+export const serviceFeeRange = ({percent: share, minPence, maxPence}) => share === 0 || minPence === maxPence ? money(minPence) : `${money(minPence)}–${money(maxPence)}`;

@@ -6,6 +6,7 @@ import {saving} from '../restaurants/kitchen-form.js';
 import {hasDecimalComma} from '../shared/amounts.js';
 import {get, post, put} from '../shared/api.js';
 import {button, checkbox, field, fill, h, notice, saveAs, trying} from '../shared/dom.js';
+import {isAvailable} from '../shared/features.js';
 import {t} from '../shared/i18n.js';
 
 const FILE_MILLIS = 120_000;
@@ -30,20 +31,23 @@ function boxForm(path, {on, wording}) {
       return t('Saved.');
     },
   }, h('p', {}, t('Collect the email addresses of customers who want to hear from you. Grapevine sends no marketing itself.')), ask,
-  h('p', {class: 'hint'}, t('The box is never ticked for them. It says: “{{wording}}”', {wording})));
+  h('p', {class: 'hint'}, t('The box is never ticked for them. It says: “{{wording}}”', {wording})),
+  h('p', {class: 'hint'}, t('The address and phone number in your profile become part of these words. Grapevine does not confirm a subscription by email. Where that is required, as in Germany, let your mailing service send the confirmation.')));
 }
 
 /** @type {(path: string, signal: AbortSignal) => HTMLElement} */
 function download(path, signal) {
   const said = h('div');
-  /** @param {string} query */
-  const save = query => trying(said, async () => {
+  /** @type {(query: string, name?: string) => unknown} */
+  const save = (query, name = 'customers.csv') => trying(said, async () => {
     fill(said);
-    saveAs(await get(`${path}/consents/export${query}`, {wantsFile: true, signal, millis: FILE_MILLIS}), 'customers.csv');
+    saveAs(await get(`${path}/consents/export${query}`, {wantsFile: true, signal, millis: FILE_MILLIS}), name);
   });
   return h('section', {class: 'panel editor'}, h('h2', {}, t('Customers who agreed')),
     h('p', {}, t('Download the list again before each mailing, and write only to the addresses in it. Customers who have unsubscribed or were erased are left out.')),
+    h('p', {}, t('An import into a mailing service removes nobody. So also import the unsubscribed addresses there, as unsubscribed. Erased customers are in neither file: to remove them, replace the whole audience.')),
     h('p', {class: 'actions'}, button(t('Download list (CSV)'), () => save(''), {id: 'download-customers'}),
+      isAvailable('withdrawals') && button(t('Download unsubscribed (CSV)'), () => save('?withdrawn=true', 'unsubscribed.csv'), {id: 'download-unsubscribed'}),
       // Mailing services expect commas, and Excel does not where they mark decimals.
       hasDecimalComma && button(t('Download for Excel'), () => save('?decimalComma=true'), {class: 'quiet'})),
     said, h('p', {class: 'hint'}, t('Your staff cannot download this list. The audit log records each download.')));

@@ -39,8 +39,10 @@ import {t} from '../shared/i18n.js';
  */
 export function statusesOf(state) {
   const isCut = ['none', 'unable'].includes(state.connection?.cause ?? '') || state.stream?.state === 'waiting';
+  /** @type {(status: ReturnType<Rule>) => ReturnType<Rule>} What stands before an outage must not hide it. */
+  const withOutage = status => status && isCut ? {...status, text: `${t('Offline.')} ${status.text}`} : status;
   const all = [
-    ringing(state) || (!isCut && waiting(state)), refusedTaps(state), !isCut && silence(state), ...printer(state), noLongerPaid(state),
+    ringing(state) || (!isCut && waiting(state)), ...[refusedTaps(state), !isCut && silence(state), ...printer(state), noLongerPaid(state)].map(withOutage),
     isCut && outage(state), isCut && !ringing(state) && waiting(state), ...isCut ? [] : [partial, paused, unsent, connectionNews].map(rule => rule(state)),
     soundQuestion(state), problem(state), !isCut && closed(state), ...boardLimits(state), cases(state), sleeps(state), zone(state), sound(state, isCut),
   ].flatMap(status => status || []);

@@ -399,6 +399,11 @@ class EveryOperationTest {
     done(frontEnd.get(RESTAURANT + "/drivers", owner));
     put(RESTAURANT + "/outage-policy", "{\"exceedSlotLimit\":true}", owner);
     done(frontEnd.get(RESTAURANT + "/outage-policy", owner));
+    put(RESTAURANT + "/delivery-zones", "{\"zones\":[]}", owner);
+    done(frontEnd.get(RESTAURANT + "/delivery-zones"));
+    put(RESTAURANT + "/legal", "{\"notice\":\"Vine Ltd\"}", owner);
+    done(frontEnd.get(RESTAURANT + "/legal"));
+    done(frontEnd.post("/v1/address-lookups", "{\"line1\":\"1 North Road\",\"postcode\":\"DH1 3LE\"}"));
     String order = post("/v1/orders", Basket.order()).header("Location");
     post(order + "/accept", "", owner);
     post(order + "/hand-over", "{\"driver\":\"driver\"}", owner);

@@ -115,6 +115,6 @@ class SharedNameTest {
   private void storeThroughAnotherFrontEnd(String publicUrl) {
     frontEnd
         .cluster()
-        .force(new ChangeSettings(null, null, null, null, null, publicUrl, null, null, null));
+        .force(new ChangeSettings(null, null, null, null, null, publicUrl, null, null, null, null));
   }
 }

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 final class TaxColumn {
   private static final MenuWords WORDS = new MenuWords("taxColumn");
-  private static final Pattern RATE = Pattern.compile("([0-9]{1,2}(?:[.,][0-9]{1,3})?) ?(%?)");
+  private static final Pattern RATE = Pattern.compile("([0-9]{1,2}(?:[.,][0-9]{1,4})?) ?(%?)");
 
   /** A country has no more. */
   private static final int RATES_MAX = 5;

@@ -9,6 +9,18 @@ import java.util.List;
 public record GeoPoint(double latitude, double longitude) {
   private static final double EARTH_RADIUS_METRES = 6_371_000;
 
+  /** Throws unless this is a place on Earth. Null passes. */
+  public static void requireOnEarth(String field, GeoPoint point) {
+    if (point != null && !point.onEarth()) {
+      throw new IllegalArgumentException(
+          field + " must have a latitude from -90 to 90, and a longitude from -180 to 180");
+    }
+  }
+
+  public boolean onEarth() {
+    return Math.abs(latitude) <= 90 && Math.abs(longitude) <= 180;
+  }
+
   /**
    * The middle of a few positions that are close to each other. Their order can change the last
    * bit.

@@ -3,6 +3,7 @@ package grapevine.ordering;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.databind.JsonNode;
+import grapevine.common.release.FeatureLevel;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -10,25 +11,25 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * An exact tax rate from 0 to 100 percent, with at most three decimals. In JSON a rate is a number
+ * An exact tax rate from 0 to 100 percent, with at most four decimals. In JSON a rate is a number
  * of percent, such as 13.5. A whole rate is written as an integer, which is all that level 6 reads.
  *
  * <p>A rate can be the sum of several taxes. Settings store such a rate as the list of its taxes.
  * API v1 shows only numbers, so whatever it shows must hold the {@link #sum}.
  *
- * @param thousandths of a percent
+ * @param millionths of a price, so 10,000 are one percent
  * @param taxes sorted; empty for a plain number
  */
-public record TaxRate(int thousandths, List<Tax> taxes) implements Comparable<TaxRate> {
+public record TaxRate(int millionths, List<Tax> taxes) implements Comparable<TaxRate> {
   public static final int TAXES_MAX = 4;
 
-  private static final int DECIMALS = 3;
-  private static final int PER_PERCENT = 1000;
+  private static final int DECIMALS = 4;
+  private static final int PER_PERCENT = 10_000;
   private static final int WHOLE = 100 * PER_PERCENT;
 
   @JsonCreator(mode = JsonCreator.Mode.DISABLED)
   public TaxRate {
-    if (thousandths < 0 || thousandths > WHOLE) {
+    if (millionths < 0 || millionths > WHOLE) {
       throw new IllegalArgumentException("a tax rate must be from 0 to 100 percent");
     }
     taxes = List.copyOf(taxes);
@@ -40,7 +41,7 @@ public record TaxRate(int thousandths, List<Tax> taxes) implements Comparable<Ta
     if (sorted.stream().map(Tax::name).distinct().count() < sorted.size()) {
       throw new IllegalArgumentException("the taxes of one price must have different names");
     }
-    int sum = sorted.stream().mapToInt(tax -> tax.percent().thousandths).sum();
+    int sum = sorted.stream().mapToInt(tax -> tax.percent().millionths).sum();
     return sorted.isEmpty() ? null : new TaxRate(sum, sorted);
   }
 
@@ -48,7 +49,7 @@ public record TaxRate(int thousandths, List<Tax> taxes) implements Comparable<Ta
     return new TaxRate(Math.multiplyExact(percent, PER_PERCENT), List.of());
   }
 
-  /** Empty if the number is out of range, or has more than three decimals. */
+  /** Empty if the number is out of range, or has more than four decimals. */
   public static Optional<TaxRate> ofPercent(BigDecimal percent) {
     boolean isRate =
         percent.signum() >= 0
@@ -101,14 +102,14 @@ public record TaxRate(int thousandths, List<Tax> taxes) implements Comparable<Ta
   /** The rate without trailing zeros, such as 20 or 13.5. */
   public Number percent() {
     if (isWhole()) {
-      return thousandths / PER_PERCENT;
+      return millionths / PER_PERCENT;
     }
-    return BigDecimal.valueOf(thousandths, DECIMALS).stripTrailingZeros();
+    return BigDecimal.valueOf(millionths, DECIMALS).stripTrailingZeros();
   }
 
   /** The same rate as a plain number. Null stays null. */
   public static TaxRate sum(TaxRate rate) {
-    return rate == null || rate.taxes.isEmpty() ? rate : new TaxRate(rate.thousandths, List.of());
+    return rate == null || rate.taxes.isEmpty() ? rate : new TaxRate(rate.millionths, List.of());
   }
 
   /** The same rate with at least one tax. */
@@ -117,28 +118,35 @@ public record TaxRate(int thousandths, List<Tax> taxes) implements Comparable<Ta
   }
 
   public boolean isWhole() {
-    return thousandths % PER_PERCENT == 0;
+    return millionths % PER_PERCENT == 0;
   }
 
-  /** Whether it has names or a third decimal. */
-  public boolean needsTenthLevel() {
-    return !taxes.isEmpty() || thousandths % 10 != 0;
+  /** The feature level that processes need to read it: 10 for names or a third decimal. */
+  public int level() {
+    if (millionths % 10 != 0
+        || taxes.stream().anyMatch(tax -> tax.percent().millionths % 10 != 0)) {
+      return FeatureLevel.ELEVENTH;
+    }
+    if (!taxes.isEmpty() || millionths % 100 != 0) {
+      return FeatureLevel.TENTH;
+    }
+    return isWhole() ? FeatureLevel.SIXTH : FeatureLevel.SEVENTH;
   }
 
   /** The tax that a price includes, to the nearest penny. */
   public long taxIn(long grossPence) {
-    return Money.share(grossPence, thousandths, WHOLE + thousandths);
+    return Money.share(grossPence, millionths, WHOLE + millionths);
   }
 
   /** The tax that is added to a price, to the nearest penny. */
   public long taxOn(long netPence) {
-    return Money.share(netPence, thousandths, WHOLE);
+    return Money.share(netPence, millionths, WHOLE);
   }
 
   @Override
   public int compareTo(TaxRate other) {
-    if (thousandths != other.thousandths || taxes.equals(other.taxes)) {
-      return Integer.compare(thousandths, other.thousandths);
+    if (millionths != other.millionths || taxes.equals(other.taxes)) {
+      return Integer.compare(millionths, other.millionths);
     }
     return Arrays.compare(taxes.toArray(Tax[]::new), other.taxes.toArray(Tax[]::new));
   }

@@ -40,7 +40,21 @@ import org.junit.jupiter.api.Test;
 class AnswerJsonTest {
   private static final Quote QUOTE =
       new Quote(
-          List.of(LINE), 1700, 0, 250, 50, 0, 2000, true, List.of(), null, null, null, null, null);
+          List.of(LINE),
+          1700,
+          0,
+          250,
+          50,
+          0,
+          2000,
+          true,
+          List.of(),
+          null,
+          null,
+          null,
+          null,
+          null,
+          null);
 
   @Test
   void a_dish_says_how_many_are_left_only_when_they_are_limited() {
@@ -97,7 +111,8 @@ class AnswerJsonTest {
     QuoteIssue issue =
         new QuoteIssue(QuoteIssue.Code.ITEM_UNKNOWN, "/lines/0/itemId", "no such item");
     assertReadsBack(
-        new Quote(List.of(), 0, 0, 0, 0, 0, 0, false, List.of(issue), null, null, null, null, null),
+        new Quote(
+            List.of(), 0, 0, 0, 0, 0, 0, false, List.of(issue), null, null, null, null, null, null),
         Quote.class,
         """
         {"lines":[],"subtotalPence":0,"discountPence":0,"deliveryFeePence":0,"serviceFeePence":0,"tipPence":0,\
@@ -119,7 +134,9 @@ class AnswerJsonTest {
                 PaymentTerms.NONE,
                 true,
                 null,
-                true),
+                true,
+                null,
+                null),
             new RestaurantQuery.FoundMenu(menu()),
             new OrderQuery.Quoted(
                 QUOTE, new PaymentTerms(List.of(PaymentMethod.CASH), "acct_1", true, null), null),
@@ -231,6 +248,8 @@ class AnswerJsonTest {
         List.of(35, 45),
         "catalogue",
         false,
+        null,
+        null,
         null,
         null,
         null,

@@ -25,8 +25,12 @@ import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.OrderCommandKind;
 import grapevine.ordering.orders.RemoveOrderItems;
 import grapevine.ordering.payments.PaymentMethod;
+import grapevine.ordering.places.Ring;
 import grapevine.ordering.restaurants.AutoPause;
+import grapevine.ordering.restaurants.DeliveryZone;
+import grapevine.ordering.restaurants.DeliveryZones;
 import grapevine.ordering.restaurants.DriverPolicy;
+import grapevine.ordering.restaurants.LegalTexts;
 import grapevine.ordering.restaurants.OutagePolicy;
 import grapevine.ordering.restaurants.RestaurantEdit;
 import grapevine.ordering.restaurants.SetFavourite;
@@ -130,6 +134,26 @@ class RightsJsonTest {
     assertStoredAs(
         new SetShopSlug("r", List.of("a", "b"), true),
         "{'op':'set-shop-address','restaurantId':'r','wishes':['a','b'],'onlyFirst':true}");
+  }
+
+  @Test
+  void zones_and_legal_texts_are_written_in_a_fixed_form() {
+    GeoPoint centre = new GeoPoint(2, 1);
+    Ring ring = Ring.of(List.of(centre, new GeoPoint(2, 1.5), new GeoPoint(2.5, 1)), centre);
+    List<DeliveryZone> zones =
+        List.of(
+            new DeliveryZone("A", 1, 2, null, List.of(List.of(ring))),
+            new DeliveryZone("B", 3, 4, new DeliveryZone.Circle(centre, 9), List.of()));
+    assertStoredAs(
+        new RestaurantEdit.SetDeliveryZones("r", new DeliveryZones(centre, zones), 5),
+        "{'op':'set-delivery-zones','restaurantId':'r','map':{'centre':{'latitude':2.0,'longitude':1.0},'zones':["
+            + "{'name':'A','feePence':1,'minimumOrderPence':2,'polygons':[[[1000000,2000000,1500000,2000000,1000000,2500000]]]},"
+            + "{'name':'B','feePence':3,'minimumOrderPence':4,'circle':{'centre':{'latitude':2.0,'longitude':1.0},'radiusMetres':9}}]},'atMillis':5}",
+        11);
+    assertStoredAs(
+        new RestaurantEdit.SetLegalTexts("r", new LegalTexts("N", ""), 5),
+        "{'op':'set-legal-texts','restaurantId':'r','texts':{'notice':'N','terms':''},'atMillis':5}",
+        11);
   }
 
   @Test

@@ -68,6 +68,7 @@ import grapevine.replica.member.MembershipListener;
 import grapevine.replica.member.RegionCheck;
 import grapevine.replica.member.ReleaseMonitor;
 import grapevine.replica.member.UpdateResubmission;
+import grapevine.replica.opendata.AddressLookups;
 import grapevine.replica.opendata.EnabledOpenDataSources;
 import grapevine.replica.opendata.OpenDataSource;
 import grapevine.replica.opendata.ProviderWorker;
@@ -98,6 +99,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.eclipse.jetty.websocket.server.ServerWebSocketContainer;
 
 /** Creates and connects all parts of a replica manager, from its database to its HTTP endpoint. */
@@ -364,7 +366,9 @@ final class ReplicaWiring {
     StripeConnector stripe =
         new StripeConnector(
             services, configuration.clusterKey(), owned(database.newReader()), queue, clock);
-    return new ConnectionEndpoint(services.options(), stripe, tls.level());
+    AddressLookups addresses =
+        new AddressLookups(configuration.providers(), owned(database.newReader()), clock);
+    return new ConnectionEndpoint(services.options(), stripe, addresses, tls.level());
   }
 
   private ErasureJob erasure() {
@@ -466,7 +470,12 @@ final class ReplicaWiring {
         traffic,
         status.reported(),
         this::statusPage,
-        () -> ExternalApiStatusResponse.of(configuration.name(), providers.health().get()),
+        () ->
+            ExternalApiStatusResponse.of(
+                configuration.name(),
+                Stream.concat(
+                        providers.health().get().stream(), outside.addresses().health().stream())
+                    .toList()),
         process,
         new SnapshotEndpoint(snapshots),
         erasureList::text,
@@ -498,6 +507,7 @@ final class ReplicaWiring {
     opened.push(connections::close);
     opened.push(readers);
     opened.push(providers.stop()::run);
+    opened.push(outside.addresses());
     opened.push(loop);
   }
 

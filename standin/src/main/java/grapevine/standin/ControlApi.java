@@ -29,14 +29,14 @@ record ControlApi(String key, Ledger ledger, StripeFaults faults, WebhookEventSe
       ID is the id of an order, a session or a PaymentIntent.
         GET  /control/ledger         every payment, as one line of JSON
         GET  /control/status         counts of calls and events, and the stalled calls
-        POST /control/pay, decline   id=ID, and method=ideal|bancontact instead of a card
+        POST /control/pay, decline   id=ID, and method=ideal|bancontact|paypal instead of a card
         POST /control/lapse, duplicate, inquire, win-dispute,
              lose-dispute, fail-refund, cancel-refund, finish-refund     id=ID
         POST /control/dispute        id=ID, and pence=N for a part of the payment
         POST /control/refund         id=ID&pence=N, as in the dashboard
         POST /control/balance        is=low|enough; while low, refunds to cards stay
                                      pending, and others fail
-        POST /control/method         name=ideal|bancontact|sepa_debit&is=on|off; in all accounts
+        POST /control/method         name=ideal|bancontact|paypal|sepa_debit&is=on|off; in all accounts
         POST /control/managed        is=on|off; the accounts' default for Managed Payments
         POST /control/next           call=open|read|expire|capture|cancel|refund|list|account
                      |create-webhook|list-webhooks|update-webhook|delete-webhook

@@ -97,6 +97,7 @@ record HostedCheckoutPage(Ledger ledger) {
             case PaymentMethods.CARD -> CARD_BUTTONS.formatted(sum);
             case "ideal" -> BANK_BUTTON.formatted(method, "iDEAL");
             case "bancontact" -> BANK_BUTTON.formatted(method, "Bancontact");
+            case "paypal" -> BANK_BUTTON.formatted(method, "PayPal");
             default -> "";
           });
     }

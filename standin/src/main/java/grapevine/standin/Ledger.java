@@ -62,7 +62,7 @@ public final class Ledger {
   }
 
   /**
-   * @param method card, ideal or bancontact; the session must offer it
+   * @param method card, ideal, bancontact or paypal; the session must offer it
    */
   public synchronized Payment pay(String id, String method) {
     Payment paid = offering(method, id).tried(nowMillis(), method, true);
@@ -101,7 +101,10 @@ public final class Ledger {
     return refund(id, pence, Map.of());
   }
 
-  /** Switches ideal, bancontact or sepa_debit on or off for new sessions. At first, all are on. */
+  /**
+   * Switches ideal, bancontact, paypal or sepa_debit on or off for new sessions. At first, all are
+   * on.
+   */
   public synchronized void setMethodActive(String method, boolean isActive) {
     if (isActive) {
       activeMethods.add(method);

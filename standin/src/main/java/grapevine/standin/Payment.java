@@ -146,7 +146,7 @@ public record Payment(
         null);
   }
 
-  /** Whether the method is iDEAL or Bancontact. */
+  /** Whether the method is iDEAL, Bancontact or PayPal. */
   public boolean byBank() {
     return !method.equals(PaymentMethods.CARD);
   }

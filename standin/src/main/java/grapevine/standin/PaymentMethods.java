@@ -2,6 +2,7 @@ package grapevine.standin;
 
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -16,13 +17,16 @@ record PaymentMethods(List<String> offered, boolean holdsCards) {
   static final String CARD = "card";
 
   /** Those with which a customer can pay here. */
-  static final List<String> PAYABLE = List.of(CARD, "ideal", "bancontact");
+  static final List<String> PAYABLE = List.of(CARD, "ideal", "bancontact", "paypal");
 
   /**
-   * What an account can activate beside cards. All need euros, and none knows a hold. SEPA Direct
-   * Debit takes days, and only shows whether a session excludes it.
+   * What an account can activate beside cards. All but PayPal need euros, and none is held here.
+   * SEPA Direct Debit takes days, and only shows whether a session excludes it.
    */
-  static final List<String> OPTIONAL = List.of("ideal", "bancontact", "sepa_debit");
+  static final List<String> OPTIONAL = List.of("ideal", "bancontact", "sepa_debit", "paypal");
+
+  private static final List<String> OF_PAYPAL =
+      List.of("chf", "czk", "dkk", "eur", "gbp", "nok", "pln", "sek");
 
   private static final String NAMED = "payment_method_types";
   private static final String EXCLUDED = "excluded_payment_method_types";
@@ -50,11 +54,17 @@ record PaymentMethods(List<String> offered, boolean holdsCards) {
     boolean holdsCards = isManual(form, "payment_method_options[card]", List.of("manual"));
     // The page has no Link, so this is only checked.
     isManual(form, "payment_method_options[link]", List.of("manual"));
-    boolean allowsOptional = currency.code().equals("eur") && !holdsAll;
+    Predicate<String> takesCurrency =
+        method ->
+            method.equals("paypal")
+                ? OF_PAYPAL.contains(currency.code())
+                : currency.code().equals("eur");
     List<String> fitting =
         Stream.concat(
                 Stream.of(CARD),
-                OPTIONAL.stream().filter(method -> allowsOptional && active.contains(method)))
+                OPTIONAL.stream()
+                    .filter(takesCurrency)
+                    .filter(method -> !holdsAll && active.contains(method)))
             .toList();
     List<String> named = among(fitting, form, NAMED);
     List<String> excluded = among(EXCLUDABLE, form, EXCLUDED);

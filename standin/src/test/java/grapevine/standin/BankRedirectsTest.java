@@ -33,9 +33,10 @@ class BankRedirectsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "=eur, =eur, card ideal bancontact",
-    "=eur, =gbp, card",
-    "=sepa_debit, =ideal, card bancontact sepa_debit",
+    "=eur, =eur, card ideal bancontact paypal",
+    "=eur, =gbp, card paypal",
+    "=eur, =usd, card",
+    "=sepa_debit, =ideal, card bancontact sepa_debit paypal",
     "payment_method_options[card], payment_intent_data, card",
     "excluded_payment_method_types[0]=sepa_debit, payment_method_types[0]=ideal, ideal"
   })

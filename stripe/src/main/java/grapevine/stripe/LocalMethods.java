@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Lets a Checkout Session offer Bancontact, BLIK, EPS, iDEAL, Przelewy24 and TWINT beside cards.
- * They confirm at once, know no hold, and can be refunded in full or in part.
+ * Lets a Checkout Session offer Bancontact, BLIK, EPS, iDEAL, Przelewy24, TWINT and PayPal beside
+ * cards. They confirm at once, are charged without a hold, and can be refunded in full or in part.
  *
  * <p>Stripe refuses a session that names a method which the account has not activated. So the
  * session names the unwanted methods, and Stripe picks from the rest by account and currency. A
@@ -44,9 +44,13 @@ final class LocalMethods {
 
   private LocalMethods() {}
 
-  static SessionCreateParams.Builder offerIn(SessionCreateParams.Builder session) {
+  static SessionCreateParams.Builder offerIn(
+      SessionCreateParams.Builder session, boolean withPayPal) {
     return session
-        .addAllExcludedPaymentMethodType(EXCLUDED)
+        .addAllExcludedPaymentMethodType(
+            EXCLUDED.stream()
+                .filter(method -> !withPayPal || method != ExcludedPaymentMethodType.PAYPAL)
+                .toList())
         .setPaymentMethodOptions(
             PaymentMethodOptions.builder()
                 .setCard(Card.builder().setCaptureMethod(Card.CaptureMethod.MANUAL).build())

@@ -281,7 +281,7 @@ public final class StripeProvider implements PaymentProvider {
     SessionCreateParams.Builder session = SessionCreateParams.builder();
     PaymentIntentData.Builder intent = PaymentIntentData.builder();
     if (hasLocalMethods(checkout)) {
-      LocalMethods.offerIn(session);
+      LocalMethods.offerIn(session, checkout.payPal() != null);
     } else {
       // From API version 2026-09-30.endive on, this is allowed_payment_method_types.
       session.addPaymentMethodType(SessionCreateParams.PaymentMethodType.CARD);

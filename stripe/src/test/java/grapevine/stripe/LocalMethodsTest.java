@@ -86,6 +86,23 @@ class LocalMethodsTest {
   }
 
   @Test
+  void paypal_is_offered_only_to_a_payment_that_is_marked_for_it_and_is_charged_at_once()
+      throws Failure {
+    CheckoutParameters inPounds =
+        new CheckoutParameters(
+            "p", "", 2_450, "Soup", "http://127.0.0.1:1/", 0, 0, "GBP", null, true, null, true);
+    provider.open(ORDER, "open");
+    ProviderStatus open = provider.open(inPounds, "open-p");
+
+    assertThat(ledger.payment("o").terms().methods()).doesNotContain("paypal");
+    assertThat(ledger.payment("p").terms().methods()).containsExactly("card", "paypal");
+    ledger.pay("p", "paypal");
+    assertThat(provider.read(inPounds, open.checkoutId()))
+        .extracting(ProviderStatus::stage, ProviderStatus::chargedAtOnce)
+        .containsExactly(Stage.TAKEN, true);
+  }
+
+  @Test
   void a_card_is_held_on_the_same_page_also_after_a_failure_at_the_bank() throws Failure {
     ProviderStatus open = provider.open(ORDER, "open");
     ledger.decline("o", "ideal");

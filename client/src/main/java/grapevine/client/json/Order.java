@@ -3,6 +3,7 @@ package grapevine.client.json;
 import grapevine.ordering.orders.VatShare;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -59,7 +60,24 @@ public record Order(
       Set.of("READY", "OUT_FOR_DELIVERY", "COMPLETED", "DELIVERY_FAILED");
   private static final FreeText NONE = new FreeText("");
 
-  public record Recipient(FreeText name, FreeText line1, FreeText line2, FreeText phone) {}
+  public record Recipient(
+      FreeText name,
+      FreeText line1,
+      FreeText line2,
+      FreeText phone,
+      Integer metresFromAddress,
+      boolean unlocated) {
+    /** Why somebody should look at the address before the order is cooked. */
+    public Optional<String> warning() {
+      if (metresFromAddress != null) {
+        return Optional.of(
+            "CHECK THE ADDRESS: the pin is " + metresFromAddress + " m away from it");
+      }
+      return unlocated
+          ? Optional.of("CHECK THE ADDRESS: it may be outside the zones")
+          : Optional.empty();
+    }
+  }
 
   public record Payment(
       String method,
@@ -88,7 +106,7 @@ public record Order(
 
   /** Who gets the order; all fields are empty if that is not known. */
   public Recipient recipient() {
-    return deliverTo == null ? new Recipient(NONE, NONE, NONE, NONE) : deliverTo;
+    return deliverTo == null ? new Recipient(NONE, NONE, NONE, NONE, null, false) : deliverTo;
   }
 
   /** The newest event with the order's status; its fields are empty if there is none. */

@@ -6,6 +6,7 @@ import java.util.List;
  * A restaurant as lists show it.
  *
  * @param distanceMetres null if it is not known
+ * @param serviceFee null if a delivery has none
  */
 public record Restaurant(
     String id,
@@ -18,7 +19,12 @@ public record Restaurant(
     long deliveryFeePence,
     long minimumOrderPence,
     List<Integer> etaMinutes,
-    boolean degraded) {
+    boolean degraded,
+    boolean hasZones,
+    ServiceFee serviceFee) {
+
+  public record ServiceFee(int percent, long minPence, long maxPence) {}
+
   /** A page of restaurant search results, with the attributions that the data providers require. */
   public record SearchResults(
       List<Restaurant> items,

@@ -152,6 +152,7 @@ public final class OrderText {
     if (!order.note().equals(order.doorNote())) {
       order.note().lines().forEach(line -> lines.add("Note: " + line));
     }
+    order.recipient().warning().ifPresent(lines::add);
     order.doorNote().lines().forEach(line -> lines.add("At the door: " + line));
     return lines;
   }

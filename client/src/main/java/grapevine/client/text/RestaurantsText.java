@@ -4,6 +4,7 @@ import grapevine.client.json.Restaurant;
 import grapevine.client.text.Table.Column;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -55,7 +56,7 @@ public final class RestaurantsText {
           hasIds ? item.id() : cuisines(item.cuisines()),
           hidden.contains(item.id()) ? "hidden" : item.openNow() ? "open" : "closed",
           distance(item.distanceMetres()),
-          screen.money(item.deliveryFeePence()),
+          (item.hasZones() ? "from " : "") + screen.money(item.deliveryFeePence()),
           screen.money(item.minimumOrderPence()),
           minutes(item.etaMinutes()),
           item.rating().isEmpty() ? "-" : item.rating());
@@ -71,7 +72,20 @@ public final class RestaurantsText {
       }
       opening(screen.formats(), item).ifPresent(text -> lines.add("   " + text));
     }
+    items.stream()
+        .map(Restaurant::serviceFee)
+        .filter(Objects::nonNull)
+        .findFirst()
+        .ifPresent(fee -> lines.addAll(screen.wrap(serviceFee(screen, fee))));
     return lines;
+  }
+
+  private static String serviceFee(Screen screen, Restaurant.ServiceFee fee) {
+    String least = screen.money(fee.minPence());
+    return fee.percent() == 0 || fee.minPence() == fee.maxPence()
+        ? "Every delivery also has a service fee of %s.".formatted(least)
+        : "Every delivery also has a service fee of %d%%, from %s to %s."
+            .formatted(fee.percent(), least, screen.money(fee.maxPence()));
   }
 
   /** As in "Opens tomorrow 12:00". Empty while it is open, and if the time is not known. */

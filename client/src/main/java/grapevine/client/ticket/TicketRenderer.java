@@ -215,6 +215,7 @@ public final class TicketRenderer {
     }
     // People write of an allergy in the wrong field too.
     if (order.mentionsAllergy()) {
+      order.recipient().warning().ifPresent(line -> paper.line(Size.TALL, line));
       order.doorNote().lines().forEach(line -> paper.line(Size.TALL, "At the door: " + line));
     }
   }

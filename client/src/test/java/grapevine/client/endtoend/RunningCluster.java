@@ -19,6 +19,7 @@ import grapevine.frontend.cluster.NetworkReplicaLinks;
 import grapevine.frontend.http.AccessSettings;
 import grapevine.ordering.mail.MailSender;
 import grapevine.ordering.payments.PaymentProvider;
+import grapevine.ordering.places.OpenDataMode;
 import grapevine.protocol.FrontEndSettings;
 import grapevine.protocol.MemberId;
 import grapevine.replica.Replica;
@@ -88,7 +89,7 @@ public final class RunningCluster implements AutoCloseable, BeforeAllCallback, A
   private final ClusterKey key;
   private final int replicaCount;
   private final int frontEndCount;
-  private final Function<String, ProviderSettings> providers;
+  private Function<String, ProviderSettings> providers;
   private final TreeMap<String, Replica> replicas = new TreeMap<>();
   private final TreeMap<String, HostPort> addresses = new TreeMap<>();
   private final List<FrontEndProcess> frontEnds = new ArrayList<>();
@@ -175,6 +176,16 @@ public final class RunningCluster implements AutoCloseable, BeforeAllCallback, A
    */
   public RunningCluster asPlayground() {
     isPlayground = true;
+    return this;
+  }
+
+  /**
+   * Lets the cluster's settings turn lookups on. Every provider but the geocoder is at this URL.
+   */
+  public RunningCluster allowingLookups(URI others) {
+    providers =
+        name ->
+            new ProviderSettings(OpenDataMode.OFFLINE, others, others, others, Optional.empty());
     return this;
   }
 

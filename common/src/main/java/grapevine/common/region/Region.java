@@ -139,4 +139,9 @@ public record Region(String country, String currency, int currencyDigits, String
   public Country conventions() {
     return Country.of(country);
   }
+
+  public boolean inEuropeanUnion() {
+    return country.matches(
+        "AT|BE|BG|CY|CZ|DE|DK|EE|ES|FI|FR|GR|HR|HU|IE|IT|LT|LU|LV|MT|NL|PL|PT|RO|SE|SI|SK");
+  }
 }

@@ -105,6 +105,9 @@ public final class FeatureLevel {
   /** Marks the fields of an answer that processes of level 9 would refuse. */
   public interface Tenth extends Ninth {}
 
+  /** Marks the fields of an answer that processes of level 10 would refuse. */
+  public interface Eleventh extends Tenth {}
+
   /** The fields that processes of this level read. Every higher level reads more. */
   public static Class<?> viewOf(int level) {
     if (level <= FIFTH) {
@@ -115,7 +118,8 @@ public final class FeatureLevel {
       case SEVENTH -> Seventh.class;
       case EIGHTH -> Eighth.class;
       case NINTH -> Ninth.class;
-      default -> Tenth.class;
+      case TENTH -> Tenth.class;
+      default -> Eleventh.class;
     };
   }
 

@@ -18,7 +18,7 @@ import java.util.Set;
 final class JsonSanitizer {
   /** The fields that people write in several lines. All others have one line. */
   private static final Set<String> OF_LINES =
-      Set.of("note", "text", "reason", "description", "address");
+      Set.of("note", "text", "reason", "description", "address", "notice", "terms");
 
   private static final byte DELETE = 0x7f;
 

@@ -115,6 +115,8 @@ public final class PageTemplate {
     region.put("priceStep", translator.region().priceStep());
     region.put("cashStep", translator.region().cashStep());
     region.put("hasLocalMethods", OnlineCurrencies.hasLocalMethods(translator.region().currency()));
+    region.put("hasPayPal", OnlineCurrencies.hasPayPal(translator.region()));
+    region.put("isInEu", translator.region().inEuropeanUnion());
     region.put("browserTimeZone", translator.region().timeZoneForBrowsers());
     ObjectNode page = catalogue(translator);
     page.set("region", region);

@@ -16,13 +16,14 @@ public final class WebFile {
 
   /**
    * A page loads scripts, styles and pictures only from its own front end, but may call any, so
-   * that it keeps working when its front end fails (ADR 19).
+   * that it keeps working when its front end fails (ADR 19). Map tiles are fetched and drawn, so
+   * they need no exception. The default policy of places/leaflet.js allows two fixed strings.
    */
   private static final String CONTENT_POLICY =
       "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:;"
           + " connect-src 'self' http: https:; manifest-src 'self'; base-uri 'none'; form-action 'self';"
           + " frame-ancestors 'none'; require-trusted-types-for 'script';"
-          + " trusted-types service-worker";
+          + " trusted-types service-worker default";
 
   private final String type;
   private final Content plain;

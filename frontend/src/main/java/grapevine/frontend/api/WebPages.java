@@ -54,6 +54,11 @@ public final class WebPages {
           "webmanifest",
           "application/manifest+json");
 
+  /** This folder is served from Leaflet's WebJar, whose version is in its paths. */
+  private static final String LEAFLET = "leaflet/";
+
+  private static final String LEAFLET_JAR = "/META-INF/resources/webjars/leaflet/1.9.4/dist/";
+
   private static final Duration OFFICE_PATIENCE = Duration.ofSeconds(1);
 
   /** By the page's name. The jar does not change, so each page is bundled once. */
@@ -247,7 +252,7 @@ public final class WebPages {
 
   /** A file of the folder. Its name is not checked. */
   public static byte[] bytes(String file) {
-    try (InputStream found = WebPages.class.getResourceAsStream("/web/" + file)) {
+    try (InputStream found = WebPages.class.getResourceAsStream(resourceOf(file))) {
       if (found == null) {
         throw ProblemCode.NOT_FOUND.refused();
       }
@@ -255,6 +260,12 @@ public final class WebPages {
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read a page from the jar", e);
     }
+  }
+
+  private static String resourceOf(String file) {
+    return file.startsWith(LEAFLET)
+        ? LEAFLET_JAR + file.substring(LEAFLET.length())
+        : "/web/" + file;
   }
 
   private static Map<String, String> welcome(Region region) {

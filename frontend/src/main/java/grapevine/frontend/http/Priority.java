@@ -27,6 +27,7 @@ enum Priority {
           "listPublicOffers",
           "listFavourites",
           "listPostcodes",
+          "lookUpAddress",
           "getShopPage",
           "redirectToShopPage",
           "getSitemap");

@@ -105,7 +105,10 @@ public final class Router {
     return add(operationId, endpoint, true, true, 0);
   }
 
-  /** A POST whose body is a file of up to so many bytes. It may have query parameters. */
+  /**
+   * A POST or PUT whose body is large, such as a file, of up to so many bytes. It may have query
+   * parameters.
+   */
   public Router bindFile(
       String operationId, int bytesMax, Endpoint endpoint, String... parameters) {
     return add(operationId, knowing(endpoint, parameters), false, false, bytesMax);

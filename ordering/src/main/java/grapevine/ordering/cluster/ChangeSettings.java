@@ -16,6 +16,7 @@ import grapevine.protocol.Update;
  * @param mailFrom empty to switch mail off
  * @param retentionMonths 0 to keep personal data until somebody asks
  * @param region can be chosen only once: see {@link SettingsFact}
+ * @param maps replaces both services
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record ChangeSettings(
@@ -27,7 +28,8 @@ public record ChangeSettings(
     String publicUrl,
     String mailFrom,
     Integer retentionMonths,
-    Region region)
+    Region region,
+    MapServices maps)
     implements ClusterOperation {
 
   public ChangeSettings {
@@ -55,6 +57,7 @@ public record ChangeSettings(
         publicUrl,
         mailFrom,
         retentionMonths,
+        null,
         null);
   }
 
@@ -72,7 +75,7 @@ public record ChangeSettings(
   }
 
   public static ChangeSettings ofRegion(Region region) {
-    return new ChangeSettings(null, null, null, null, null, null, null, null, region);
+    return new ChangeSettings(null, null, null, null, null, null, null, null, region, null);
   }
 
   /** For a replica manager that was started with a region. */
@@ -82,6 +85,9 @@ public record ChangeSettings(
 
   @Override
   public int level() {
+    if (maps != null) {
+      return FeatureLevel.ELEVENTH;
+    }
     return region == null ? FeatureLevel.SIXTH : FeatureLevel.SEVENTH;
   }
 
@@ -102,7 +108,8 @@ public record ChangeSettings(
             publicUrl == null ? old.publicUrl : publicUrl,
             mailFrom == null ? old.mailFrom : mailFrom,
             retentionMonths == null ? old.retentionMonths : retentionMonths,
-            region != null && before.isRegionOpen() ? region : old.region);
+            region != null && before.isRegionOpen() ? region : old.region,
+            maps == null ? old.maps : maps);
     SettingsFact after =
         new SettingsFact(all, before.beganEmpty(), before.hasOperator(), before.needsRegion());
     // A fee's amounts are in the currency that the cluster has now.

@@ -1,5 +1,6 @@
 package grapevine.ordering.cluster;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.Money;
 
@@ -19,6 +20,12 @@ public record ServiceFee(int percent, long minPence, long maxPence) {
     Bounds.number("percent", percent, 0, PERCENT_MAX);
     Bounds.number("minPence", minPence, 0, PENCE_MAX * Bounds.AMOUNT_SCALE_MAX);
     Bounds.number("maxPence", maxPence, minPence, PENCE_MAX * Bounds.AMOUNT_SCALE_MAX);
+  }
+
+  /** False if it comes to nothing for every order. */
+  @JsonIgnore
+  public boolean isCharged() {
+    return minPence > 0 || (percent > 0 && maxPence > 0);
   }
 
   public long on(long subtotalPence) {

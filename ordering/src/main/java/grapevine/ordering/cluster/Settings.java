@@ -23,6 +23,7 @@ import java.util.Objects;
  * @param retentionMonths how long the personal data of orders is kept; null, and then not written,
  *     if it is kept until somebody asks
  * @param needsRegion whether the region can still be chosen; null in answers below feature level 7
+ * @param maps null, and then not written, while both services are off
  */
 public record Settings(
     Business business,
@@ -37,7 +38,9 @@ public record Settings(
     @JsonInclude(JsonInclude.Include.NON_NULL) Integer retentionMonths,
     @JsonView(FeatureLevel.Seventh.class) Region region,
     @JsonView(FeatureLevel.Seventh.class) @JsonInclude(JsonInclude.Include.NON_NULL)
-        Boolean needsRegion) {
+        Boolean needsRegion,
+    @JsonView(FeatureLevel.Eleventh.class) @JsonInclude(JsonInclude.Include.NON_NULL)
+        MapServices maps) {
   public static final int RETENTION_MONTHS_MAX = 120;
 
   /** With which a new cluster for real business begins. */
@@ -74,7 +77,12 @@ public record Settings(
         publicUrl == null || "".equals(chosen.mailFrom()) ? null : chosen.mailFrom(),
         fact.retentionMonths().orElse(null),
         fact.region(),
-        fact.isRegionOpen() && !isDemo);
+        fact.isRegionOpen() && !isDemo,
+        MapServices.OFF.equals(chosen.maps()) ? null : chosen.maps());
+  }
+
+  public MapServices mapsOrOff() {
+    return maps == null ? MapServices.OFF : maps;
   }
 
   public boolean sendsMail() {
@@ -95,6 +103,7 @@ public record Settings(
         mailFrom,
         retentionMonths,
         region,
-        needsRegion);
+        needsRegion,
+        maps);
   }
 }

@@ -10,7 +10,9 @@ import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Queries about restaurants' mailing lists, and their answers. All need feature level 10. */
+/**
+ * Queries about restaurants' mailing lists, and their answers. All need at least feature level 10.
+ */
 @NullMarked
 public sealed interface ConsentQuery<A extends Answer> extends Query<A> {
   record GetConsentBox(String restaurantId) implements ConsentQuery<FoundConsentBox> {
@@ -74,6 +76,25 @@ public sealed interface ConsentQuery<A extends Answer> extends Query<A> {
       items = List.copyOf(items);
     }
   }
+
+  /** A page of the addresses that have left the list, newest first. Needs feature level 11. */
+  record ListWithdrawals(Viewer viewer, String restaurantId, @Nullable String cursor)
+      implements ConsentQuery<FoundWithdrawals> {
+    public ListWithdrawals {
+      Bounds.present("viewer", viewer);
+      Bounds.required("restaurantId", restaurantId, Bounds.ID_CHARS);
+      Bounds.optional("cursor", cursor, Bounds.CURSOR_CHARS);
+    }
+  }
+
+  /** Its pages are as in {@link FoundSubscribers}. */
+  record FoundWithdrawals(List<Withdrawal> items, @Nullable String nextCursor) implements Answer {
+    public FoundWithdrawals {
+      items = List.copyOf(items);
+    }
+  }
+
+  record Withdrawal(String email, long atMillis) {}
 
   /**
    * @param confirmed the hashes of the addresses that this customer has confirmed

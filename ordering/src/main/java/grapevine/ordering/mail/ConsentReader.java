@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** Answers each {@link ConsentQuery} from one committed state. */
 @NullMarked
@@ -45,6 +46,9 @@ public record ConsentReader(FactReader facts, RestaurantReader restaurants) {
     }
     if (query instanceof ConsentQuery.PrepareWithdrawal prepare) {
       return withdrawal(prepare);
+    }
+    if (query instanceof ConsentQuery.ListWithdrawals list) {
+      return withdrawals(list);
     }
     return subscribers((ConsentQuery.ListSubscribers) query);
   }
@@ -95,31 +99,58 @@ public record ConsentReader(FactReader facts, RestaurantReader restaurants) {
     if (!facts.permits(list.viewer(), Permission.OWN, id)) {
       return Permission.OWN.refusal();
     }
-    ListCursor after = CursorCodec.decode(list.cursor());
-    List<OperationRow> rows =
-        facts
-            .committed()
-            .newest(
-                RowIndex.AUDIENCE,
-                ContactKeys.ofMailingList(id),
-                SetConsent.KIND,
-                after,
-                PAGE_ROWS);
+    Page page = page(id, list.cursor());
     List<ConsentQuery.Subscriber> items = new ArrayList<>();
-    for (OperationRow row : rows) {
-      SetConsent set = row.as(SetConsent.class).orElse(null);
-      if (set != null
-          && set.agreement() != null
-          && inForce(id, set.email())
-              .filter(newest -> newest.row().callId().equals(row.callId()))
-              .isPresent()) {
+    for (SetConsent set : page.newest) {
+      if (set.agreement() != null) {
         items.add(
             new ConsentQuery.Subscriber(
                 set.email(), set.agreement(), set.atMillis(), confirmedBy(set.person())));
       }
     }
-    return new ConsentQuery.FoundSubscribers(
-        items,
+    return new ConsentQuery.FoundSubscribers(items, page.nextCursor);
+  }
+
+  private Answer withdrawals(ConsentQuery.ListWithdrawals list) throws CommittedState.Outdated {
+    if (!facts.permits(list.viewer(), Permission.OWN, list.restaurantId())) {
+      return Permission.OWN.refusal();
+    }
+    Page page = page(list.restaurantId(), list.cursor());
+    return new ConsentQuery.FoundWithdrawals(
+        page.newest.stream()
+            .filter(set -> set.agreement() == null)
+            .map(set -> new ConsentQuery.Withdrawal(set.email(), set.atMillis()))
+            .toList(),
+        page.nextCursor);
+  }
+
+  /**
+   * @param newest those updates of the page that are the newest for their address
+   */
+  private record Page(List<SetConsent> newest, @Nullable String nextCursor) {}
+
+  private Page page(String restaurantId, @Nullable String cursor) throws CommittedState.Outdated {
+    List<OperationRow> rows =
+        facts
+            .committed()
+            .newest(
+                RowIndex.AUDIENCE,
+                ContactKeys.ofMailingList(restaurantId),
+                SetConsent.KIND,
+                CursorCodec.decode(cursor),
+                PAGE_ROWS);
+    List<SetConsent> newest = new ArrayList<>();
+    for (OperationRow row : rows) {
+      SetConsent set = row.as(SetConsent.class).orElse(null);
+      if (set != null
+          && newest(restaurantId, set.email())
+              .filter(last -> last.row().callId().equals(row.callId()))
+              .isPresent()) {
+        newest.add(set);
+      }
+    }
+    return new Page(
+        newest,
         rows.size() < PAGE_ROWS
             ? null
             : CursorCodec.encode(ListCursor.at(rows.get(PAGE_ROWS - 1))));
@@ -128,13 +159,17 @@ public record ConsentReader(FactReader facts, RestaurantReader restaurants) {
   /** The agreement that keeps an address on the list. Empty if it is not on it. */
   private Optional<LastWriteRegisters.ValueWithRow<SetConsent>> inForce(
       String restaurantId, String email) throws CommittedState.Outdated {
+    return newest(restaurantId, email).filter(last -> last.value().agreement() != null);
+  }
+
+  private Optional<LastWriteRegisters.ValueWithRow<SetConsent>> newest(
+      String restaurantId, String email) throws CommittedState.Outdated {
     return new LastWriteRegisters(facts.committed())
         .newestRow(
             SetConsent.class,
             ContactKeys.ofConsent(restaurantId, email),
             SetConsent.KIND,
-            set -> set.isAbout(restaurantId, email))
-        .filter(newest -> newest.value().agreement() != null);
+            set -> set.isAbout(restaurantId, email));
   }
 
   /**

@@ -150,7 +150,8 @@ public record AmendOrder(
   @Override
   public int level() {
     int own = fulfilment == null && quarter == null ? FeatureLevel.NINTH : FeatureLevel.TENTH;
-    return lines.stream().mapToInt(QuotedLine::level).reduce(own, Math::max);
+    int ofRecipient = deliverTo == null ? own : Math.max(own, deliverTo.level());
+    return lines.stream().mapToInt(QuotedLine::level).reduce(ofRecipient, Math::max);
   }
 
   /** The times of an order that was placed at that moment, after this amendment. */

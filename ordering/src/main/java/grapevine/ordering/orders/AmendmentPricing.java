@@ -8,6 +8,7 @@ import grapevine.ordering.Answer;
 import grapevine.ordering.BusinessDay;
 import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.places.Postcode;
+import grapevine.ordering.places.PostcodePositionEstimate;
 import grapevine.ordering.restaurants.BuiltInCatalogueSearch;
 import grapevine.ordering.restaurants.DriverPolicy;
 import grapevine.ordering.restaurants.Restaurant;
@@ -34,7 +35,7 @@ record AmendmentPricing(BasketQueryHandler baskets) {
       return BuiltInCatalogueSearch.restaurantUnknown();
     }
     AmendmentRequest request = prepare.request();
-    QuoteRequest basket = request.basketFor(order);
+    QuoteRequest basket = request.basketFor(order, baskets.facts().region());
     BasketAvailability limits =
         new BasketAvailabilityReader(baskets.facts())
             .limits(basket, List.of(), prepare.atMillis())
@@ -93,7 +94,7 @@ record AmendmentPricing(BasketQueryHandler baskets) {
         order.amendments().size() + 1,
         quote.lines(),
         quote.lines().isEmpty() ? null : quote.breakdown(),
-        request.deliverTo(),
+        request.recipientFor(order, baskets.facts().region()),
         moves ? Postcode.parse(basket.postcode(), baskets.facts().region()).orElse(null) : null,
         moves || fulfilment != null ? travelMinutes : null,
         wantedAtMillis,
@@ -125,10 +126,12 @@ record AmendmentPricing(BasketQueryHandler baskets) {
     long forMillis = Objects.requireNonNullElse(basket.wantedAtMillis(), prepare.atMillis());
     Vat stated = vatFor(order);
     Vat vat = stated.applies() ? stated.on(BusinessDay.at(forMillis, region.zone())) : Vat.NONE;
-    Integer metres = restaurant.metresTo(baskets.placeOf(basket, region, prepare.atMillis()));
+    Optional<PostcodePositionEstimate> place = baskets.placeOf(basket, region, prepare.atMillis());
     return new Fulfilment(
         FulfilmentType.DELIVERY,
-        Pricing.deliveryFee(restaurant, basket, subtotal, metres, region),
+        Destination.of(restaurant, basket, place, region)
+            .terms()
+            .feeFor(subtotal, restaurant.metresTo(place)),
         isNewService ? Pricing.serviceFee(limits, subtotal, region) : order.serviceFeePence(),
         vat.deliveryPercent(),
         vat.servicePercent(),

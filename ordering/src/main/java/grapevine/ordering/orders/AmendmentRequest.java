@@ -3,10 +3,12 @@ package grapevine.ordering.orders;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import grapevine.common.region.Region;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.payments.PaymentMethod;
+import grapevine.ordering.places.Postcode;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
@@ -68,7 +70,8 @@ public record AmendmentRequest(
 
   /** The feature level that the request needs. */
   public int level() {
-    return service == null && newFee == null ? FeatureLevel.NINTH : FeatureLevel.TENTH;
+    int own = service == null && newFee == null ? FeatureLevel.NINTH : FeatureLevel.TENTH;
+    return deliverTo == null ? own : Math.max(own, deliverTo.level());
   }
 
   /** The order's service after this request. */
@@ -113,7 +116,8 @@ public record AmendmentRequest(
   }
 
   /** The new dishes alone, for the order's address and time as they are going to be. */
-  QuoteRequest basketFor(Order order) {
+  QuoteRequest basketFor(Order order, Region region) {
+    DeliverTo to = deliverTo == null ? order.deliverTo() : recipientFor(order, region);
     String old = order.postcode() == null ? null : order.postcode().text();
     return new QuoteRequest(
         order.restaurantId(),
@@ -122,13 +126,32 @@ public record AmendmentRequest(
         lines,
         null,
         0,
-        wantedAt == null ? order.wantedAt() : wantedAt);
+        wantedAt == null ? order.wantedAt() : wantedAt,
+        to == null ? null : to.position());
+  }
+
+  /** The new recipient; null if that stays. The pin stays too, unless the address changes. */
+  @Nullable DeliverTo recipientFor(Order order, Region region) {
+    DeliverTo old = order.deliverTo();
+    if (deliverTo == null || old == null || deliverTo.position() != null) {
+      return deliverTo;
+    }
+    boolean isSamePlace =
+        deliverTo.line1().equals(old.line1())
+            && (postcode == null
+                || Postcode.parse(postcode, region).equals(Optional.ofNullable(order.postcode())));
+    return isSamePlace
+        ? deliverTo.at(old.position(), old.metresFromAddress(), old.unlocated())
+        : deliverTo;
   }
 
   /** Whether the issue is about something that this request changes. */
   boolean causes(QuoteIssue issue) {
     return issue.pointer().startsWith("/lines/")
         || (issue.pointer().equals("/postcode") && postcode != null)
+        || (issue.pointer().equals("/position")
+            && deliverTo != null
+            && deliverTo.position() != null)
         || (issue.pointer().equals("/service") && service != null)
         || (issue.pointer().equals("/wantedAt") && wantedAt != null);
   }

@@ -1,17 +1,38 @@
 package grapevine.ordering.orders;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
+import grapevine.ordering.GeoPoint;
 
 /**
  * The name and address for a delivery. The postcode is stored in the order itself, and {@code
  * line2} may be null. For a collection order, this record names the person who collects.
+ *
+ * <p>The last three fields need feature level 11, and are not written if they are null.
+ *
+ * @param position the pin at the customer's door
+ * @param metresFromAddress only if the pin is far from where the geocoder has found the address
+ * @param unlocated true if nothing has checked the address against the restaurant's zones
  */
-public record DeliverTo(String name, String line1, String line2, String phone) {
+public record DeliverTo(
+    String name,
+    String line1,
+    String line2,
+    String phone,
+    @JsonInclude(JsonInclude.Include.NON_NULL) GeoPoint position,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Integer metresFromAddress,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Boolean unlocated) {
   /** In place of {@code line1}, because every release requires one in a stored order. */
   public static final String NO_ADDRESS = "Collection";
 
   public DeliverTo {
     check(name, line1, line2, phone);
+  }
+
+  /** Without a pin. */
+  public DeliverTo(String name, String line1, String line2, String phone) {
+    this(name, line1, line2, phone, null, null, null);
   }
 
   static void check(String name, String line1, String line2, String phone) {
@@ -24,5 +45,15 @@ public record DeliverTo(String name, String line1, String line2, String phone) {
   /** Who collects an order. */
   public static DeliverTo collectedBy(String name, String phone) {
     return new DeliverTo(name, NO_ADDRESS, null, phone);
+  }
+
+  /** The same recipient with another pin, and other warnings for the kitchen. */
+  public DeliverTo at(GeoPoint pin, Integer metres, Boolean isUnlocated) {
+    return new DeliverTo(name, line1, line2, phone, pin, metres, isUnlocated);
+  }
+
+  /** The feature level that its pin and its warnings need. */
+  public int level() {
+    return position == null && unlocated == null ? FeatureLevel.FIRST : FeatureLevel.ELEVENTH;
   }
 }

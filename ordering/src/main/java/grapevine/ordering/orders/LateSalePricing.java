@@ -137,6 +137,7 @@ public final class LateSalePricing {
             null,
             null,
             null,
+            null,
             null);
     String currency = PriceBreakdown.currencyOf(menu.breakdown());
     return quote.with(

@@ -26,6 +26,7 @@ import grapevine.ordering.restaurants.Vat;
  * @param deviceSale null if there is nothing to say, and below feature level 10
  * @param fixedReceipts true if each receipt stays as it was issued. Null below feature level 11,
  *     where the one receipt follows its order
+ * @param payPal as in {@link CheckoutParameters}
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record OrderBillingTerms(
@@ -41,7 +42,8 @@ public record OrderBillingTerms(
     Boolean localMethods,
     String deadline,
     DeviceSale deviceSale,
-    Boolean fixedReceipts) {
+    Boolean fixedReceipts,
+    Boolean payPal) {
   /** The terms of an order below feature level 11. */
   public OrderBillingTerms(
       PaymentMethod method,
@@ -69,16 +71,17 @@ public record OrderBillingTerms(
         localMethods,
         deadline,
         deviceSale,
+        null,
         null);
   }
 
   /** The terms of an order below feature level 7. */
   public OrderBillingTerms(PaymentMethod method, String account, String returnUrl, Vat vat) {
-    this(method, account, returnUrl, vat, null, null, null, null, null, null, null, null, null);
+    this(method, account, returnUrl, vat, null, null, null, null, null, null, null, null);
   }
 
   /** These terms with the rules of the books that a cluster at this level has for new orders. */
-  public OrderBillingTerms withRulesOf(int level) {
+  public OrderBillingTerms withRulesOf(int level, boolean offersPayPal) {
     return new OrderBillingTerms(
         method,
         account,
@@ -92,7 +95,8 @@ public record OrderBillingTerms(
         localMethods,
         deadline,
         deviceSale,
-        level >= FeatureLevel.ELEVENTH ? true : null);
+        level >= FeatureLevel.ELEVENTH ? true : null,
+        offersPayPal ? true : null);
   }
 
   boolean needsNinthLevel() {

@@ -1,6 +1,7 @@
 package grapevine.ordering.orders;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import grapevine.common.Hash128;
@@ -8,6 +9,7 @@ import grapevine.common.Json;
 import grapevine.common.region.Region;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.FulfilmentType;
+import grapevine.ordering.GeoPoint;
 import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.places.Postcode;
 import java.util.List;
@@ -114,6 +116,14 @@ public record OrderRequest(
   }
 
   public OrderRequest withAgeConfirmed(boolean isConfirmed) {
+    return with(deliverTo, isConfirmed);
+  }
+
+  public OrderRequest withRecipient(DeliverTo to) {
+    return with(to, ageConfirmed);
+  }
+
+  private OrderRequest with(DeliverTo to, Boolean isConfirmed) {
     return new OrderRequest(
         restaurantId,
         service,
@@ -121,7 +131,7 @@ public record OrderRequest(
         lines,
         voucher,
         tipPence,
-        deliverTo,
+        to,
         note,
         expectedTotalPence,
         wantedAt,
@@ -158,16 +168,22 @@ public record OrderRequest(
         ageConfirmed);
   }
 
-  /** {@code deliverTo} as it is sent: only a delivery needs an address. */
-  public record Recipient(String name, String line1, String line2, String phone) {
+  /**
+   * {@code deliverTo} as it is sent: only a delivery needs an address. Programs may send back what
+   * an order has shown them, so the server's warnings are ignored.
+   */
+  @JsonIgnoreProperties({"metresFromAddress", "unlocated"})
+  public record Recipient(
+      String name, String line1, String line2, String phone, GeoPoint position) {
     public Recipient {
       line1 = line1 == null || line1.isBlank() ? DeliverTo.NO_ADDRESS : line1;
       // Here, so that a refusal points into this field.
       DeliverTo.check(name, line1, line2, phone);
+      GeoPoint.requireOnEarth("deliverTo.position", position);
     }
 
     public DeliverTo toDeliverTo() {
-      return new DeliverTo(name, line1, line2, phone);
+      return new DeliverTo(name, line1, line2, phone, position, null, null);
     }
   }
 
@@ -178,6 +194,8 @@ public record OrderRequest(
 
   /** The part of the request that has a price. */
   public QuoteRequest toQuoteRequest() {
-    return new QuoteRequest(restaurantId, service, postcode, lines, voucher, tipPence, wantedAt);
+    GeoPoint pin = deliverTo == null ? null : deliverTo.position();
+    return new QuoteRequest(
+        restaurantId, service, postcode, lines, voucher, tipPence, wantedAt, pin);
   }
 }

@@ -139,7 +139,7 @@ public record OrderTimeCheck(
         query.postcode() == null
             ? restaurant.offers(FulfilmentType.COLLECTION)
             : restaurant.offers(FulfilmentType.DELIVERY)
-                && restaurant.reaches(query.postcode(), place);
+                && (restaurant.hasZones() || restaurant.reaches(query.postcode(), place));
     if (!isServed) {
       return List.of();
     }

@@ -177,7 +177,8 @@ public record PlaceOrder(
         PriceBreakdown.currencyOf(billing.breakdown()),
         language(),
         billing.localMethods(),
-        billing.deadline());
+        billing.deadline(),
+        billing.payPal());
   }
 
   /** True exactly for the orders that were placed at feature level 7 or above. */
@@ -231,7 +232,12 @@ public record PlaceOrder(
 
   @Override
   public int level() {
-    if (takenOffline() != null || hasFixedReceipts()) {
+    if (takenOffline() != null
+        || hasFixedReceipts()
+        || (deliverTo != null && deliverTo.level() == FeatureLevel.ELEVENTH)
+        || (deviceSale() != null
+            && hasStoredBreakdown()
+            && billing.breakdown().hasFourthDecimal())) {
       return FeatureLevel.ELEVENTH;
     }
     boolean addsTax = hasStoredBreakdown() && billing.breakdown().taxAdded();

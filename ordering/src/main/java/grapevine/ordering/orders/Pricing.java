@@ -16,7 +16,6 @@ import grapevine.ordering.orders.QuoteIssue.Code;
 import grapevine.ordering.places.Postcode;
 import grapevine.ordering.places.PostcodePositionEstimate;
 import grapevine.ordering.restaurants.Availability;
-import grapevine.ordering.restaurants.DeliveryTerms;
 import grapevine.ordering.restaurants.DietaryInfo;
 import grapevine.ordering.restaurants.MealDeals;
 import grapevine.ordering.restaurants.Menu;
@@ -93,17 +92,18 @@ public final class Pricing {
     for (QuotedLine line : lines) {
       subtotal = Money.sum(subtotal, line.linePence());
     }
+    Destination to =
+        isDelivery ? Destination.of(restaurant, request, place, translator.region()) : null;
     if (!restaurant.offers(request.service())) {
       issues.add(
           new QuoteIssue(Code.SERVICE_NOT_OFFERED, "/service", notOffered(restaurant, translator)));
     } else if (isDelivery) {
-      checkDelivery(restaurant, request, place, subtotal, metres, translator, issues);
+      checkDelivery(restaurant, request, to, subtotal, metres, translator, issues);
     }
     boolean isCooked =
         new OrderTimeCheck(restaurant, timing, limits.quarters(), atMillis)
             .check(translator, issues);
-    long deliveryFee =
-        isDelivery ? deliveryFee(restaurant, request, subtotal, metres, translator.region()) : 0;
+    long deliveryFee = isDelivery ? to.terms().feeFor(subtotal, metres) : 0;
     OfferChooser.Choice offers =
         limits.offers().isEmpty()
             ? OfferChooser.Choice.NONE
@@ -129,7 +129,8 @@ public final class Pricing {
             null,
             null,
             null,
-            null);
+            null,
+            isDelivery ? to.unlocated() : null);
     if (vat == null) {
       return new Priced(quote, offers);
     }
@@ -144,14 +145,6 @@ public final class Pricing {
         PriceBreakdownCalculator.calculate(
             translator.region().currency(), quote, rates, offers.applied());
     return new Priced(quote.with(breakdown.compact(), offers.hints()), offers);
-  }
-
-  /**
-   * @param metres null if the distance is not known
-   */
-  static long deliveryFee(
-      Restaurant restaurant, QuoteRequest request, long subtotal, Integer metres, Region region) {
-    return terms(restaurant, request, region).feeFor(subtotal, metres);
   }
 
   /** Only a delivery has one. */
@@ -273,13 +266,6 @@ public final class Pricing {
     return Optional.of(new PricedLine(quoted, choices));
   }
 
-  private static DeliveryTerms terms(Restaurant restaurant, QuoteRequest request, Region region) {
-    DeliveryTerms terms = restaurant.terms();
-    return terms.districts().isEmpty()
-        ? terms
-        : Postcode.parse(request.postcode(), region).map(to -> terms.in(to.text())).orElse(terms);
-  }
-
   private static void checkAvailability(
       Menu.Entry dish, Occasion occasion, String pointer, List<QuoteIssue> issues) {
     Translator translator = occasion.translator();
@@ -309,12 +295,12 @@ public final class Pricing {
   private static void checkDelivery(
       Restaurant restaurant,
       QuoteRequest request,
-      Optional<PostcodePositionEstimate> place,
+      Destination to,
       long subtotal,
       Integer metres,
       Translator translator,
       List<QuoteIssue> issues) {
-    long minimum = terms(restaurant, request, translator.region()).minimumAt(metres);
+    long minimum = to.terms().minimumAt(metres);
     if (subtotal < minimum) {
       String detail =
           translator.text(
@@ -348,7 +334,14 @@ public final class Pricing {
               Code.POSTCODE_UNKNOWN,
               "/postcode",
               translator.text("there is no such postcode; check its spelling")));
-    } else if (!restaurant.reaches(postcode.get(), place)) {
+    } else if (!to.isServed() && restaurant.hasZones()) {
+      String detail =
+          translator.text(
+              "this address is outside the delivery zones of {{restaurant}}",
+              Map.of("restaurant", restaurant.name()));
+      String pointer = request.position() == null ? "/postcode" : "/position";
+      issues.add(new QuoteIssue(Code.OUT_OF_AREA, pointer, detail));
+    } else if (!to.isServed()) {
       String detail =
           metres == null && country.hasDistricts()
               ? translator.text(

@@ -20,6 +20,8 @@ import java.util.List;
  * @param breakdown in the compact form that an order keeps; null below feature level 7
  * @param vat the breakdown's totals by rate; null, and then not written, if nothing has a rate
  * @param offerHints empty, and then not written, below feature level 7
+ * @param unlocated null, and then not written, unless the restaurant has zones and the position of
+ *     the delivery is not known
  */
 public record Quote(
     List<QuotedLine> lines,
@@ -39,8 +41,17 @@ public record Quote(
     @JsonView(FeatureLevel.Seventh.class) @JsonInclude(JsonInclude.Include.NON_NULL)
         List<VatShare> vat,
     @JsonView(FeatureLevel.Seventh.class) @JsonInclude(JsonInclude.Include.NON_EMPTY)
-        List<OfferHint> offerHints)
+        List<OfferHint> offerHints,
+    @JsonView(FeatureLevel.Eleventh.class) @JsonInclude(JsonInclude.Include.NON_NULL)
+        Unlocated unlocated)
     implements Prices {
+
+  /** Whether the restaurant's profile covers the postcode, which has set the price. */
+  public enum Unlocated {
+    LISTED_POSTCODE,
+    OTHER_POSTCODE
+  }
+
   public Quote {
     lines = List.copyOf(lines);
     issues = List.copyOf(issues);
@@ -63,6 +74,7 @@ public record Quote(
             true,
             List.of(),
             arrival,
+            null,
             null,
             null,
             null,
@@ -97,7 +109,8 @@ public record Quote(
         paymentMethods,
         breakdown,
         vat,
-        offerHints);
+        offerHints,
+        unlocated);
   }
 
   Quote with(PriceBreakdown compact, List<OfferHint> hints) {
@@ -149,6 +162,7 @@ public record Quote(
         methods,
         compact,
         shares,
-        hints);
+        hints,
+        unlocated);
   }
 }

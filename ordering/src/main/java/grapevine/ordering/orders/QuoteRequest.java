@@ -7,6 +7,7 @@ import grapevine.common.region.Region;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.FulfilmentType;
+import grapevine.ordering.GeoPoint;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.places.Postcode;
 import grapevine.ordering.text.VoucherCodeParser;
@@ -18,6 +19,7 @@ import java.util.List;
  *
  * @param wantedAt when the customer wants the food, in RFC 3339; null, and then not written, for as
  *     soon as possible
+ * @param position where a delivery goes; null, and then not written, if that is not known
  */
 public record QuoteRequest(
     String restaurantId,
@@ -26,7 +28,9 @@ public record QuoteRequest(
     List<BasketLine> lines,
     String voucher,
     long tipPence,
-    @JsonInclude(JsonInclude.Include.NON_NULL) String wantedAt) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) String wantedAt,
+    @JsonInclude(JsonInclude.Include.NON_NULL) GeoPoint position) {
+
   public QuoteRequest {
     Bounds.required("restaurantId", restaurantId, Bounds.ID_CHARS);
     if (service == null) {
@@ -37,6 +41,19 @@ public record QuoteRequest(
     voucher = VoucherCodeParser.clean(Bounds.optional("voucher", voucher, Bounds.ID_CHARS));
     Bounds.pence("tipPence", tipPence);
     Bounds.time("wantedAt", wantedAt);
+    GeoPoint.requireOnEarth("position", position);
+  }
+
+  /** Without a position. */
+  public QuoteRequest(
+      String restaurantId,
+      FulfilmentType service,
+      String postcode,
+      List<BasketLine> lines,
+      String voucher,
+      long tipPence,
+      String wantedAt) {
+    this(restaurantId, service, postcode, lines, voucher, tipPence, wantedAt, null);
   }
 
   /** For as soon as possible. */
@@ -58,19 +75,23 @@ public record QuoteRequest(
       @JsonProperty("lines") List<BasketLine> lines,
       @JsonProperty("voucher") String voucher,
       @JsonProperty("tipPence") Long tipPence,
-      @JsonProperty("wantedAt") String wantedAt) {
+      @JsonProperty("wantedAt") String wantedAt,
+      @JsonProperty("position") GeoPoint position) {
     long tip = tipPence == null ? 0 : tipPence;
-    return new QuoteRequest(restaurantId, service, postcode, lines, voucher, tip, wantedAt);
+    return new QuoteRequest(
+        restaurantId, service, postcode, lines, voucher, tip, wantedAt, position);
   }
 
   /** With the postcode in canonical spelling, the only one that older replica managers can read. */
   public QuoteRequest spelledFor(Region region) {
     String spelled = Postcode.parse(postcode, region).map(Postcode::text).orElse(postcode);
-    return new QuoteRequest(restaurantId, service, spelled, lines, voucher, tipPence, wantedAt);
+    return new QuoteRequest(
+        restaurantId, service, spelled, lines, voucher, tipPence, wantedAt, position);
   }
 
   public QuoteRequest withVoucher(String code) {
-    return new QuoteRequest(restaurantId, service, postcode, lines, code, tipPence, wantedAt);
+    return new QuoteRequest(
+        restaurantId, service, postcode, lines, code, tipPence, wantedAt, position);
   }
 
   /** Null for as soon as possible. */
@@ -80,6 +101,9 @@ public record QuoteRequest(
 
   /** The feature level that the cluster must have to understand this (R26). */
   public int level() {
+    if (position != null) {
+      return FeatureLevel.ELEVENTH;
+    }
     boolean isNew = wantedAt != null || lines.stream().anyMatch(line -> line.note() != null);
     return isNew ? FeatureLevel.ABOVE_FIRST : FeatureLevel.FIRST;
   }

@@ -21,6 +21,8 @@ import java.util.concurrent.TimeUnit;
  *     else null, and not written
  * @param deadline the sentence on the provider's page that says until when to pay; null, and not
  *     written, below feature level 10
+ * @param payPal true if those methods include PayPal; else null, and not written. Needs feature
+ *     level 11
  */
 public record CheckoutParameters(
     String orderId,
@@ -33,7 +35,8 @@ public record CheckoutParameters(
     @JsonInclude(JsonInclude.Include.NON_NULL) String currency,
     @JsonInclude(JsonInclude.Include.NON_NULL) String language,
     @JsonInclude(JsonInclude.Include.NON_NULL) Boolean localMethods,
-    @JsonInclude(JsonInclude.Include.NON_NULL) String deadline) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) String deadline,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Boolean payPal) {
   /** An unpaid order keeps limited portions from others, so it does not wait long. */
   public static final long PAY_MILLIS_MAX = TimeUnit.MINUTES.toMillis(15);
 
@@ -42,6 +45,34 @@ public record CheckoutParameters(
 
   public CheckoutParameters {
     currency = Region.byDefault().currency().equals(currency) ? null : currency;
+  }
+
+  /** A payment without PayPal. */
+  public CheckoutParameters(
+      String orderId,
+      String account,
+      long pence,
+      String title,
+      String returnUrl,
+      long payByMillis,
+      long dueAtMillis,
+      String currency,
+      String language,
+      Boolean localMethods,
+      String deadline) {
+    this(
+        orderId,
+        account,
+        pence,
+        title,
+        returnUrl,
+        payByMillis,
+        dueAtMillis,
+        currency,
+        language,
+        localMethods,
+        deadline,
+        null);
   }
 
   /** A payment as it is below feature level 7. */

@@ -39,6 +39,16 @@ public final class OnlineCurrencies {
     return Set.of("CHF", "EUR", "PLN").contains(currency);
   }
 
+  /**
+   * Whether Stripe may offer PayPal to a business there: in Europe, and in these currencies
+   * (docs.stripe.com/payments/paypal). Stripe leaves it out for an account that cannot have it.
+   */
+  public static boolean hasPayPal(Region region) {
+    return (region.inEuropeanUnion() || Set.of("CH", "GB", "LI", "NO").contains(region.country()))
+        && Set.of("CHF", "CZK", "DKK", "EUR", "GBP", "NOK", "PLN", "SEK")
+            .contains(region.currency());
+  }
+
   /** How many of Stripe's units make one minor unit. */
   public static int unitsPerPenny(String currency) {
     return IN_HUNDREDTHS.contains(currency) ? 100 : 1;

@@ -1,5 +1,6 @@
 package grapevine.ordering.restaurants;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonView;
 import grapevine.common.release.FeatureLevel;
@@ -17,6 +18,8 @@ import java.util.Optional;
  *
  * @param zones empty, and not written, if the distance does not matter
  * @param districts empty, and not written, if the postcode district does not matter
+ * @param map never written, because it can be large; {@link RestaurantQuery.GetDeliveryZones} asks
+ *     for it
  */
 public record DeliveryTerms(
     long minimumOrderPence,
@@ -24,17 +27,19 @@ public record DeliveryTerms(
     int radiusMetres,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Zone> zones,
     @JsonView(FeatureLevel.Seventh.class) @JsonInclude(JsonInclude.Include.NON_EMPTY)
-        List<DistrictFee> districts) {
+        List<DistrictFee> districts,
+    @JsonIgnore DeliveryZones map) {
   public DeliveryTerms {
     bands = List.copyOf(bands);
     zones = Bounds.list("zones", zones, Bounds.FEE_BANDS);
     districts = Bounds.list("districts", districts, Bounds.DISTRICT_FEES);
+    map = map == null ? DeliveryZones.NONE : map;
   }
 
   /** Terms that do not depend on the postcode district. */
   public DeliveryTerms(
       long minimumOrderPence, List<Band> bands, int radiusMetres, List<Zone> zones) {
-    this(minimumOrderPence, bands, radiusMetres, zones, List.of());
+    this(minimumOrderPence, bands, radiusMetres, zones, List.of(), null);
   }
 
   /** The delivery fee for baskets of at least this value. */
@@ -70,17 +75,21 @@ public record DeliveryTerms(
         }
       }
     }
-    return closest == null ? this : in(closest);
+    return closest == null ? this : with(closest.feePence(), closest.minimumOrderPence());
   }
 
-  private DeliveryTerms in(DistrictFee district) {
+  /** The terms in a zone of the map, whose fee applies like that of an area. */
+  public DeliveryTerms in(DeliveryZone zone) {
+    return with(zone.feePence(), zone.minimumOrderPence());
+  }
+
+  private DeliveryTerms with(long feePence, long minimumPence) {
     List<Band> capped = new ArrayList<>();
     for (Band band : bands) {
-      long fee =
-          capped.isEmpty() ? district.feePence() : Math.min(district.feePence(), band.feePence());
+      long fee = capped.isEmpty() ? feePence : Math.min(feePence, band.feePence());
       capped.add(new Band(band.minimumAmountPence(), fee));
     }
-    return new DeliveryTerms(district.minimumOrderPence(), capped, radiusMetres, List.of());
+    return new DeliveryTerms(minimumPence, capped, radiusMetres, List.of());
   }
 
   /** The delivery fee of the smallest order that is accepted at this distance. */
@@ -117,7 +126,11 @@ public record DeliveryTerms(
   }
 
   public DeliveryTerms withRadius(int metres) {
-    return new DeliveryTerms(minimumOrderPence, bands, metres, zones, districts);
+    return new DeliveryTerms(minimumOrderPence, bands, metres, zones, districts, map);
+  }
+
+  public DeliveryTerms withMap(DeliveryZones drawn) {
+    return new DeliveryTerms(minimumOrderPence, bands, radiusMetres, zones, districts, drawn);
   }
 
   DeliveryTerms withoutMinimum() {
@@ -125,6 +138,6 @@ public record DeliveryTerms(
         zones.stream().map(zone -> new Zone(zone.fromMetres(), zone.extraFeePence(), 0)).toList();
     List<DistrictFee> anyOrder =
         districts.stream().map(it -> new DistrictFee(it.outcodes(), it.feePence(), 0)).toList();
-    return new DeliveryTerms(0, bands, radiusMetres, free, anyOrder);
+    return new DeliveryTerms(0, bands, radiusMetres, free, anyOrder, map.withoutMinimum());
   }
 }

@@ -240,6 +240,11 @@ public record Restaurant(
         || place.filter(middle -> reaches(middle.position())).isPresent();
   }
 
+  /** Whether its zones decide where it delivers, for customers whose position is known. */
+  public boolean hasZones() {
+    return terms.map().hasAny();
+  }
+
   /** Whether the place is within the radius. Only for those that deliver by distance. */
   public boolean reaches(GeoPoint place) {
     return !position.isSurelyBeyond(terms.radiusMetres(), place)
@@ -277,6 +282,21 @@ public record Restaurant(
 
   /** The terms that a customer can get whose postcode is not known yet. Never empty. */
   List<DeliveryTerms> possibleTerms() {
+    return withZoneTerms(termsByPostcode());
+  }
+
+  /** The same for a customer whose postcode is known, but not the position of their door. */
+  List<DeliveryTerms> possibleTerms(Postcode postcode) {
+    return withZoneTerms(List.of(terms.in(postcode.text())));
+  }
+
+  private List<DeliveryTerms> withZoneTerms(List<DeliveryTerms> others) {
+    return hasZones()
+        ? Stream.concat(others.stream(), terms.map().zones().stream().map(terms::in)).toList()
+        : others;
+  }
+
+  private List<DeliveryTerms> termsByPostcode() {
     if (terms.districts().isEmpty()) {
       return List.of(terms);
     }

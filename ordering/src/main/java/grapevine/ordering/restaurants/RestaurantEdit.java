@@ -399,6 +399,36 @@ public sealed interface RestaurantEdit extends Operation {
     }
   }
 
+  /** Replaces all zones. They are not in {@link SetTerms}, which programs send without them. */
+  record SetDeliveryZones(String restaurantId, DeliveryZones map, long atMillis)
+      implements RestaurantEdit {
+    public static final OperationKind KIND = new OperationKind(51, "delivery_zones");
+
+    static final OperationType TYPE =
+        RestaurantKeys.ofRestaurant("set-delivery-zones", SetDeliveryZones.class, KIND)
+            .since(FeatureLevel.ELEVENTH);
+
+    public SetDeliveryZones {
+      requireRestaurant(restaurantId);
+      Bounds.present("map", map);
+    }
+  }
+
+  /** Replaces the legal notice and the terms of sale. */
+  record SetLegalTexts(String restaurantId, LegalTexts texts, long atMillis)
+      implements RestaurantEdit {
+    public static final OperationKind KIND = new OperationKind(52, "legal_texts");
+
+    static final OperationType TYPE =
+        RestaurantKeys.ofRestaurant("set-legal-texts", SetLegalTexts.class, KIND)
+            .since(FeatureLevel.ELEVENTH);
+
+    public SetLegalTexts {
+      requireRestaurant(restaurantId);
+      Bounds.present("texts", texts);
+    }
+  }
+
   /** Chooses who is offered the deliveries that are ordered from now on. */
   record SetDrivers(String restaurantId, DriverPolicy drivers, long atMillis)
       implements RestaurantEdit {

@@ -17,6 +17,8 @@ public final class RestaurantOperationTypes {
           RestaurantEdit.SetAutoPause.TYPE,
           RestaurantEdit.SetOutagePolicy.TYPE,
           RestaurantEdit.SetTerms.TYPE,
+          RestaurantEdit.SetDeliveryZones.TYPE,
+          RestaurantEdit.SetLegalTexts.TYPE,
           RestaurantEdit.SetDrivers.TYPE,
           RestaurantEdit.SetPaymentMethods.TYPE,
           RestaurantEdit.SetStripeAccount.TYPE,

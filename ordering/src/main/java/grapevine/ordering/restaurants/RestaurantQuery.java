@@ -63,8 +63,30 @@ public sealed interface RestaurantQuery<A extends Answer> extends Query<A> {
       @JsonView(FeatureLevel.Tenth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
           Boolean pausedItself,
       @JsonView(FeatureLevel.Tenth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
-          Boolean taxAdded)
+          Boolean taxAdded,
+      @JsonView(FeatureLevel.Eleventh.class) @JsonInclude(JsonInclude.Include.NON_NULL)
+          Boolean hasLegalNotice,
+      @JsonView(FeatureLevel.Eleventh.class) @JsonInclude(JsonInclude.Include.NON_NULL)
+          Boolean hasTerms)
       implements Answer {}
+
+  /** Needs feature level 11. */
+  record GetDeliveryZones(String restaurantId) implements RestaurantQuery<FoundDeliveryZones> {
+    public GetDeliveryZones {
+      Bounds.required("restaurantId", restaurantId, Bounds.ID_CHARS);
+    }
+  }
+
+  record FoundDeliveryZones(DeliveryZones map) implements Answer {}
+
+  /** Needs feature level 11. */
+  record GetLegalTexts(String restaurantId) implements RestaurantQuery<FoundLegalTexts> {
+    public GetLegalTexts {
+      Bounds.required("restaurantId", restaurantId, Bounds.ID_CHARS);
+    }
+  }
+
+  record FoundLegalTexts(LegalTexts texts) implements Answer {}
 
   /** Needs feature level 8. */
   record GetOutagePolicy(String restaurantId) implements RestaurantQuery<FoundOutagePolicy> {

@@ -3,6 +3,7 @@ package grapevine.ordering.restaurants;
 import grapevine.ordering.Answer;
 import grapevine.ordering.accounts.FactReader;
 import grapevine.ordering.accounts.Permission;
+import grapevine.ordering.cluster.ServiceFee;
 import grapevine.ordering.places.Attribution;
 import grapevine.ordering.places.OpenDataFetchUpdate.AreaLoaded;
 import grapevine.ordering.places.PlaceQuery;
@@ -16,6 +17,7 @@ import grapevine.ordering.reviews.ReviewReader;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.text.FoldedText;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +47,19 @@ public record RestaurantQueryHandler(
     }
     if (query instanceof RestaurantQuery.GetOutagePolicy get) {
       return outagePolicy(get);
+    }
+    if (query instanceof RestaurantQuery.GetDeliveryZones get) {
+      return kitchens
+          .card(get.restaurantId())
+          .<Answer>map(
+              card -> new RestaurantQuery.FoundDeliveryZones(card.restaurant().terms().map()))
+          .orElseGet(BuiltInCatalogueSearch::restaurantUnknown);
+    }
+    if (query instanceof RestaurantQuery.GetLegalTexts get) {
+      return kitchens.card(get.restaurantId()).isEmpty()
+          ? BuiltInCatalogueSearch.restaurantUnknown()
+          : new RestaurantQuery.FoundLegalTexts(
+              LegalTexts.of(get.restaurantId(), facts.committed()));
     }
     if (query instanceof RestaurantQuery.GetVat get) {
       return new RestaurantQuery.FoundVat(Vat.of(get.restaurantId(), facts));
@@ -87,10 +102,7 @@ public record RestaurantQueryHandler(
       sources.addAll(places.sources(area.loaded().get()));
     }
     ListMetadata shown = new ListMetadata(isDegraded, Attribution.of(sources));
-    return where
-        .and(area.wants())
-        .awaiting(
-            catalogue.answer(find, where.place(), candidates.values(), reviews::rating, shown));
+    return where.and(area.wants()).awaiting(list(find, where.place(), candidates.values(), shown));
   }
 
   /**
@@ -115,8 +127,22 @@ public record RestaurantQueryHandler(
       return where.unknown();
     }
     ListMetadata shown = new ListMetadata(!where.wants().isEmpty(), List.of());
-    return where.awaiting(
-        catalogue.answer(find, Optional.empty(), serving, reviews::rating, shown));
+    return where.awaiting(list(find, Optional.empty(), serving, shown));
+  }
+
+  private Answer list(
+      RestaurantQuery.FindRestaurants find,
+      Optional<PostcodePositionEstimate> place,
+      Collection<RestaurantSearchEntry> candidates,
+      ListMetadata shown)
+      throws CommittedState.Outdated {
+    Answer answer = catalogue.answer(find, place, candidates, reviews::rating, shown);
+    if (!(answer instanceof RestaurantQuery.FoundRestaurants found)) {
+      return answer;
+    }
+    ServiceFee fee = facts.settings().serviceFee();
+    return new RestaurantQuery.FoundRestaurants(
+        found.page().with(found.page().items().stream().map(item -> item.with(fee)).toList()));
   }
 
   /** The areas that listed restaurants have named, for customers to pick from. */
@@ -183,16 +209,20 @@ public record RestaurantQueryHandler(
 
   private Answer restaurant(RestaurantQuery.GetRestaurant get) throws CommittedState.Outdated {
     Optional<ConfiguredRestaurant> run = kitchens.find(get.restaurantId());
-    return run.isEmpty()
-        ? BuiltInCatalogueSearch.restaurantUnknown()
-        : new RestaurantQuery.FoundRestaurant(
-            summary(run.get(), get.atMillis()),
-            run.get().restaurant().shownProfile(),
-            run.get().restaurant().hours(),
-            PaymentTerms.of(get.restaurantId(), facts),
-            run.get().restaurant().hasFeeByPlace(),
-            run.get().restaurant().hasPausedItself(get.atMillis()) ? true : null,
-            Vat.of(get.restaurantId(), facts).added() ? true : null);
+    if (run.isEmpty()) {
+      return BuiltInCatalogueSearch.restaurantUnknown();
+    }
+    LegalTexts legal = LegalTexts.of(get.restaurantId(), facts.committed());
+    return new RestaurantQuery.FoundRestaurant(
+        summary(run.get(), get.atMillis()),
+        run.get().restaurant().shownProfile(),
+        run.get().restaurant().hours(),
+        PaymentTerms.of(get.restaurantId(), facts),
+        run.get().restaurant().hasFeeByPlace(),
+        run.get().restaurant().hasPausedItself(get.atMillis()) ? true : null,
+        Vat.of(get.restaurantId(), facts).added() ? true : null,
+        legal.notice().isEmpty() ? null : true,
+        legal.terms().isEmpty() ? null : true);
   }
 
   private Answer outagePolicy(RestaurantQuery.GetOutagePolicy get) throws CommittedState.Outdated {
@@ -208,12 +238,13 @@ public record RestaurantQueryHandler(
       throws CommittedState.Outdated {
     Restaurant restaurant = run.restaurant();
     return RestaurantSearch.summary(
-        restaurant,
-        restaurant.possibleTerms(),
-        reviews.rating(restaurant.id()),
-        null,
-        atMillis,
-        false);
+            restaurant,
+            restaurant.possibleTerms(),
+            reviews.rating(restaurant.id()),
+            null,
+            atMillis,
+            false)
+        .with(facts.settings().serviceFee());
   }
 
   private Answer kitchen(RestaurantQuery.GetKitchen get) throws CommittedState.Outdated {

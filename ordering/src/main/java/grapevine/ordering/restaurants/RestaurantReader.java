@@ -195,7 +195,7 @@ public final class RestaurantReader {
             dishes.added(),
             hours(id, before.hours()),
             pause(id),
-            terms(id, before.terms()),
+            terms(id, before.terms()).withMap(zones(id)),
             before.profile(),
             isListed(id),
             dishes.optionGroups(),
@@ -248,8 +248,15 @@ public final class RestaurantReader {
                     facts.bands(),
                     builtIn.radiusMetres(),
                     facts.zones(),
-                    facts.districts()))
+                    facts.districts(),
+                    null))
         .orElse(builtIn);
+  }
+
+  private DeliveryZones zones(String restaurantId) throws CommittedState.Outdated {
+    return ofRestaurant(RestaurantEdit.SetDeliveryZones.class, restaurantId)
+        .map(RestaurantEdit.SetDeliveryZones::map)
+        .orElse(DeliveryZones.NONE);
   }
 
   private <T extends RestaurantEdit> Optional<T> ofRestaurant(Class<T> type, String restaurantId)

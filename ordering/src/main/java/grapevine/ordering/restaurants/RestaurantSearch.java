@@ -56,7 +56,7 @@ public record RestaurantSearch(BuiltInCatalogue catalogue) {
         inOrder.add(
             new Found(
                 card,
-                restaurant.terms().in(query.postcode().text()),
+                restaurant.possibleTerms(query.postcode()),
                 metres,
                 query.sort() == RestaurantSort.RATING ? ratings.of(card.id()) : Rating.NONE));
       }
@@ -81,12 +81,20 @@ public record RestaurantSearch(BuiltInCatalogue catalogue) {
   /**
    * A restaurant that delivers to the place, and its distance.
    *
-   * @param terms those for the place's postcode district
+   * @param terms those that can apply at the postcode
    * @param metres null if it is not known
    * @param rating only read if it decides the order
    */
   private record Found(
-      RestaurantSearchEntry card, DeliveryTerms terms, Integer metres, Rating rating) {
+      RestaurantSearchEntry card, List<DeliveryTerms> terms, Integer metres, Rating rating) {
+    long lowestFeePence() {
+      long fee = Long.MAX_VALUE;
+      for (DeliveryTerms each : terms) {
+        fee = Math.min(fee, each.smallestOrderFeePence(metres));
+      }
+      return fee;
+    }
+
     String id() {
       return card.id();
     }
@@ -143,6 +151,8 @@ public record RestaurantSearch(BuiltInCatalogue catalogue) {
         real == null ? null : real.hygiene(),
         restaurant.opensAfter(atMillis).map(Rfc3339::ofMillis).orElse(null),
         restaurant.services(),
+        null,
+        restaurant.hasZones() ? true : null,
         null);
   }
 
@@ -173,7 +183,7 @@ public record RestaurantSearch(BuiltInCatalogue catalogue) {
       items.add(
           summary(
               found.card.restaurant(),
-              List.of(found.terms),
+              found.terms,
               ratings.of(found.id()),
               found.metres,
               query.atMillis(),
@@ -226,9 +236,7 @@ public record RestaurantSearch(BuiltInCatalogue catalogue) {
             .thenComparing(Found::id);
     return switch (sort) {
       case DISTANCE -> byDistance;
-      case FEE ->
-          Comparator.<Found>comparingLong(found -> found.terms.smallestOrderFeePence(found.metres))
-              .thenComparing(byDistance);
+      case FEE -> Comparator.<Found>comparingLong(Found::lowestFeePence).thenComparing(byDistance);
       case RATING ->
           Comparator.<Found>comparingDouble(
                   found -> found.rating.average() == null ? 0 : -found.rating.average())

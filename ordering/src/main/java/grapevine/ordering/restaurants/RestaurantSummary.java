@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonView;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.FulfilmentType;
+import grapevine.ordering.cluster.ServiceFee;
 import grapevine.ordering.places.HygieneRating;
 import java.util.List;
 
@@ -20,6 +21,8 @@ import java.util.List;
  *     or that is not known
  * @param services how the food reaches the customer; null from a replica manager of feature level 1
  * @param shop only in lists, and from feature level 6 on
+ * @param hasZones true if the fee can depend on the position within a postcode; else null
+ * @param serviceFee what every delivery costs on top of its fee; null if there is none
  */
 public record RestaurantSummary(
     String id,
@@ -39,7 +42,11 @@ public record RestaurantSummary(
     @JsonView(FeatureLevel.Fifth.class) @JsonInclude(JsonInclude.Include.NON_NULL) String opensAt,
     @JsonView(FeatureLevel.Fifth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
         List<FulfilmentType> services,
-    @JsonView(FeatureLevel.Sixth.class) @JsonInclude(JsonInclude.Include.NON_NULL) Shopfront shop) {
+    @JsonView(FeatureLevel.Sixth.class) @JsonInclude(JsonInclude.Include.NON_NULL) Shopfront shop,
+    @JsonView(FeatureLevel.Eleventh.class) @JsonInclude(JsonInclude.Include.NON_NULL)
+        Boolean hasZones,
+    @JsonView(FeatureLevel.Eleventh.class) @JsonInclude(JsonInclude.Include.NON_NULL)
+        ServiceFee serviceFee) {
   public RestaurantSummary {
     cuisines = List.copyOf(cuisines);
     etaMinutes = List.copyOf(etaMinutes);
@@ -54,6 +61,16 @@ public record RestaurantSummary(
   public record Shopfront(String address, String colour, String logo, String cover) {}
 
   public RestaurantSummary with(Shopfront front) {
+    return with(front, serviceFee);
+  }
+
+  /** With the cluster's service fee, if a delivery from here has one. */
+  RestaurantSummary with(ServiceFee fee) {
+    boolean isCharged = fee.isCharged() && services.contains(FulfilmentType.DELIVERY);
+    return isCharged ? with(shop, fee) : this;
+  }
+
+  private RestaurantSummary with(Shopfront front, ServiceFee fee) {
     return new RestaurantSummary(
         id,
         name,
@@ -71,6 +88,8 @@ public record RestaurantSummary(
         hygiene,
         opensAt,
         services,
-        front);
+        front,
+        hasZones,
+        fee);
   }
 }

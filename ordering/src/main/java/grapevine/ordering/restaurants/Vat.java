@@ -303,10 +303,11 @@ public record Vat(
 
   /** The feature level that processes need to read these settings. */
   public int level() {
+    int ofRates = rates().mapToInt(TaxRate::level).max().orElse(FeatureLevel.SIXTH);
     if (added
         || changes.stream().anyMatch(it -> it.name != null)
-        || rates().anyMatch(TaxRate::needsTenthLevel)) {
-      return FeatureLevel.TENTH;
+        || ofRates >= FeatureLevel.TENTH) {
+      return Math.max(FeatureLevel.TENTH, ofRates);
     }
     if (!tablePercents.isEmpty()
         || changes.stream().anyMatch(it -> it.of == Subject.DISH_AT_TABLE)) {

@@ -34,7 +34,9 @@ import org.junit.jupiter.api.Test;
 /** The laws of a breakdown, on seeded random orders. */
 class PriceBreakdownTest {
   private static final int SEEDS = 1_000;
-  private static final int[] THOUSANDTHS = {20_000, 20_000, 13_500, 8875, 5000, 0, 1, 100_000};
+  private static final int[] MILLIONTHS = {
+    200_000, 200_000, 135_000, 81_875, 50_000, 0, 1, 1_000_000
+  };
 
   private record Amounts(
       List<QuotedLine> lines,
@@ -203,14 +205,14 @@ class PriceBreakdownTest {
   /** Erasure rewrites an order as a tree, in which a decimal is a double. */
   @Test
   void every_rate_is_written_and_read_exactly() {
-    for (int thousandths = 0; thousandths <= 100_000; thousandths++) {
-      TaxRate rate = new TaxRate(thousandths, List.of());
+    for (int millionths = 10; millionths <= 1_000_000; millionths += 7) {
+      TaxRate rate = new TaxRate(millionths, List.of());
       String text = Json.text(rate);
 
       assertThat(Json.read(text, TaxRate.class)).isEqualTo(rate);
       assertThat(Json.text(Json.read(text, JsonNode.class))).isEqualTo(text);
     }
-    assertThat(Json.text(List.of(TaxRate.ofPercent(20), new TaxRate(13_500, List.of()))))
+    assertThat(Json.text(List.of(TaxRate.ofPercent(20), new TaxRate(135_000, List.of()))))
         .isEqualTo("[20,13.5]");
   }
 
@@ -417,7 +419,7 @@ class PriceBreakdownTest {
   }
 
   private static TaxRate rate(Random random) {
-    return new TaxRate(THOUSANDTHS[random.nextInt(THOUSANDTHS.length)], List.of());
+    return new TaxRate(MILLIONTHS[random.nextInt(MILLIONTHS.length)], List.of());
   }
 
   private static TaxRate whole(Random random) {

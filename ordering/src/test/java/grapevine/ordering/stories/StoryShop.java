@@ -136,7 +136,7 @@ final class StoryShop {
   }
 
   static Tax tax(Taxing.Added added) {
-    return new Tax(added.name(), new TaxRate(added.thousandths, List.of()));
+    return new Tax(added.name(), new TaxRate(10 * added.thousandths, List.of()));
   }
 
   static TaxRate rate(int percent) {
@@ -219,7 +219,7 @@ final class StoryShop {
             isOnline ? true : null,
             null,
             null)
-        .withRulesOf(FeatureLevel.KNOWN);
+        .withRulesOf(FeatureLevel.KNOWN, false);
   }
 
   private static @Nullable PaymentMethod methodOf(Start start) {

@@ -6,16 +6,29 @@ import grapevine.common.release.ClusterFeatureLevel;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.connections.ConnectionOptions;
 import grapevine.ordering.connections.StripeChange;
+import grapevine.ordering.places.AddressLookup;
 import grapevine.replica.connections.StripeConnector;
+import grapevine.replica.opendata.AddressLookups;
 import java.util.Objects;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.util.Fields;
 import org.jspecify.annotations.NullMarked;
 
-/** Serves the office's pages for mail and Stripe, on behalf of a front end. */
+/**
+ * Reaches outside services on behalf of a front end: mail and Stripe for the office, and the
+ * geocoder.
+ */
 @NullMarked
 public record ConnectionEndpoint(
-    ConnectionOptions options, StripeConnector stripe, ClusterFeatureLevel level) {
+    ConnectionOptions options,
+    StripeConnector stripe,
+    AddressLookups addresses,
+    ClusterFeatureLevel level) {
+
+  void locate(byte[] body, HttpExchange exchange) {
+    exchange.give(addresses.locate(Json.read(body, AddressLookup.class)));
+  }
+
   void change(byte[] body, HttpExchange exchange) {
     if (level.agreed() < FeatureLevel.EIGHTH) { // R26
       exchange.refuse(503, "UPGRADE_UNDER_WAY", "The cluster is being upgraded. Try again later.");

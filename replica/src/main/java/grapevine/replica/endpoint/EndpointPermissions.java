@@ -11,6 +11,7 @@ import grapevine.common.tls.ProcessIdentity;
 import grapevine.common.tls.ProcessIdentity.Role;
 import grapevine.ordering.connections.ConnectionOptions;
 import grapevine.ordering.connections.StripeChange;
+import grapevine.ordering.places.AddressLookup;
 import grapevine.replica.member.MemberClient;
 import grapevine.replica.process.HttpProblemDetails;
 import grapevine.replica.repair.OperationRepairSource;
@@ -41,6 +42,7 @@ public record EndpointPermissions(ClusterKey key, ClusterTls tls) {
           HttpEndpoint.PROVIDERS,
           ConnectionOptions.PATH,
           StripeChange.PATH,
+          AddressLookup.PATH,
           OfficeCall.PATH,
           LiveViewEndpoint.CHAOS,
           LiveViewEndpoint.STEPS);

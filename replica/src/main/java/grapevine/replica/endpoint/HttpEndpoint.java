@@ -10,6 +10,7 @@ import grapevine.common.tls.ProcessIdentity;
 import grapevine.ordering.connections.ConnectionOptions;
 import grapevine.ordering.connections.StripeChange;
 import grapevine.ordering.erasure.ErasureList;
+import grapevine.ordering.places.AddressLookup;
 import grapevine.protocol.ReplicaStatus;
 import grapevine.replica.link.IncomingLinks;
 import grapevine.replica.link.IncomingSocket;
@@ -65,6 +66,7 @@ public record HttpEndpoint(
           Map.entry("/internal/link", "GET"),
           Map.entry(ConnectionOptions.PATH, "GET"),
           Map.entry(StripeChange.PATH, "PUT"),
+          Map.entry(AddressLookup.PATH, "POST"),
           Map.entry(SnapshotEndpoint.PATH, "GET"),
           Map.entry(ErasureList.PATH, "GET"),
           Map.entry(CertificateIssuer.PATH, "POST"),
@@ -155,6 +157,7 @@ public record HttpEndpoint(
       case CertificateIssuer.PATH -> exchange.readJson(body -> certificates.serve(body, exchange));
       case ConnectionOptions.PATH -> exchange.give(outside.options());
       case StripeChange.PATH -> exchange.readJson(body -> outside.change(body, exchange));
+      case AddressLookup.PATH -> exchange.readJson(body -> outside.locate(body, exchange));
       case "/status" -> {
         liveView.watch(); // the live view asks for this page every second
         exchange.give(statusPage.get());

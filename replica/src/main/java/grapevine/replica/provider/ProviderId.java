@@ -6,7 +6,8 @@ import grapevine.ordering.places.Attribution;
 public enum ProviderId {
   POSTCODES_IO(Attribution.POSTCODES_IO),
   OVERPASS(Attribution.OSM),
-  FSA(Attribution.FSA);
+  FSA(Attribution.FSA),
+  PHOTON(Attribution.OSM);
 
   private final Attribution attribution;
 

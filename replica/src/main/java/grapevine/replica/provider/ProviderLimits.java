@@ -52,6 +52,15 @@ record ProviderLimits(
               new RateLimit(200, 10, 0, 10, Integer.MAX_VALUE),
               new CircuitBreakerSettings(5, 30, Duration.ofSeconds(30), Duration.ofSeconds(30)),
               false);
+      case PHOTON ->
+          new ProviderLimits(
+              Duration.ofSeconds(1),
+              Duration.ofSeconds(3),
+              256 << 10,
+              new Retry(true, 150, 400),
+              new RateLimit(500, 10, 0, 4, 20_000),
+              new CircuitBreakerSettings(5, 30, Duration.ofSeconds(30), Duration.ofMinutes(5)),
+              false);
       case OVERPASS ->
           new ProviderLimits(
               Duration.ofSeconds(5),

@@ -5,14 +5,14 @@ import java.time.Clock;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import okhttp3.ConnectionSpec;
 import okhttp3.HttpUrl;
 import okhttp3.OkHttpClient;
 
 /**
- * The clients of the three external APIs, each with its own rate limits. Calls block and never
- * throw. A call to an API that the configured mode disables fails immediately, without sending a
- * request.
+ * The clients of the external APIs, each with its own rate limits. Calls block and never throw. A
+ * call to an API that the configured mode disables fails immediately, without sending a request.
  */
 public final class Providers implements AutoCloseable {
   private final OkHttpClient http;
@@ -33,7 +33,8 @@ public final class Providers implements AutoCloseable {
     http = client(settings.mode());
     for (ProviderId provider : ProviderId.values()) {
       OpenDataMode mode = settings.mode();
-      boolean isAsked = provider == ProviderId.POSTCODES_IO ? mode.asksForPostcodes() : mode.asks();
+      boolean isLookup = provider == ProviderId.POSTCODES_IO || provider == ProviderId.PHOTON;
+      boolean isAsked = isLookup ? mode.asksForPostcodes() : mode.asks();
       ProviderLimits limits = adjustment.apply(ProviderLimits.of(provider));
       lines.put(
           provider,
@@ -79,9 +80,19 @@ public final class Providers implements AutoCloseable {
     return hygiene;
   }
 
-  /** In the order of {@link ProviderId}. */
+  public PhotonClient geocoder() {
+    return new PhotonClient(lines.get(ProviderId.PHOTON));
+  }
+
+  public ProviderHealth health(ProviderId provider) {
+    return lines.get(provider).health();
+  }
+
+  /** Of the APIs that {@code --providers} turns on, in the order of {@link ProviderId}. */
   public List<ProviderHealth> health() {
-    return lines.values().stream().map(ProviderClient::health).toList();
+    return Stream.of(ProviderId.POSTCODES_IO, ProviderId.OVERPASS, ProviderId.FSA)
+        .map(this::health)
+        .toList();
   }
 
   /** Calls under way fail at once. */

@@ -113,7 +113,8 @@ class ExamplesTest {
       test.serve("postcodes.io/lookup_200.json");
       test.serve("overpass/around_200.json");
       test.serve("fsa/establishment_200.json");
-      for (ProviderId provider : ProviderId.values()) {
+      for (ProviderId provider :
+          List.of(ProviderId.POSTCODES_IO, ProviderId.OVERPASS, ProviderId.FSA)) {
         test.ask(provider);
       }
       RecordedRequest lookup = sent(test);

@@ -2,6 +2,7 @@ package grapevine.replica.provider;
 
 import grapevine.common.port.HeldPort;
 import grapevine.common.time.TestClock;
+import grapevine.ordering.places.AddressLookup;
 import grapevine.ordering.places.OpenDataMode;
 import grapevine.ordering.places.Postcode;
 import grapevine.ordering.places.Tile;
@@ -104,15 +105,16 @@ public final class TestProviders implements AutoCloseable {
     return switch (provider) {
       case POSTCODES_IO -> providers.postcodes().resolve(DURHAM);
       case OVERPASS -> providers.map().restaurants(TILE);
+      case PHOTON ->
+          providers
+              .geocoder()
+              .locate(server.url("/"), new AddressLookup("1 Stockton Road", DURHAM, "GB"));
       case FSA -> providers.hygiene().inspection(900001);
     };
   }
 
   ProviderHealth health(ProviderId provider) {
-    return providers.health().stream()
-        .filter(health -> health.provider() == provider)
-        .findFirst()
-        .orElseThrow();
+    return providers.health(provider);
   }
 
   @Override

@@ -104,6 +104,7 @@ class ServiceChecksTest {
             null,
             null,
             null,
+            null,
             null),
         1);
     return checks.problems();

@@ -264,7 +264,8 @@ public final class AdminDecisionModel implements Probe {
             null,
             null,
             null,
-            false);
+            false,
+            null);
     now.put(new Settings.GetSettings(), new Settings.FoundSettings(settings));
     List<ListVouchers.Item> newestFirst = new ArrayList<>(vouchers.values());
     Collections.reverse(newestFirst);

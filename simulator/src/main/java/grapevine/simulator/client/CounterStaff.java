@@ -207,7 +207,7 @@ final class CounterStaff {
                 null,
                 null,
                 late == null || workload.level() < FeatureLevel.TENTH ? null : late.sale(null))
-            .withRulesOf(workload.level());
+            .withRulesOf(workload.level(), false);
     OrderTiming timing =
         OrderTiming.placed(
             prepared.quote().arrival(),

@@ -32,7 +32,7 @@ final class PieShop {
   static final long TEA_PENCE = 133;
 
   static final Tax GST = new Tax("GST", TaxRate.ofPercent(5));
-  static final Tax QST = new Tax("QST", new TaxRate(9975, List.of()));
+  static final Tax QST = new Tax("QST", new TaxRate(99_750, List.of()));
 
   private PieShop() {}
 

@@ -457,9 +457,9 @@ public final class LedgerChecker {
   }
 
   private static void checkTax(Map<String, Long> left, TaxRate rate, String what) {
-    long points = rate.thousandths();
+    long points = rate.millionths();
     long taxPence =
-        (2 * of(left, GROSS + rate) * points + 100_000 + points) / (2 * (100_000 + points));
+        (2 * of(left, GROSS + rate) * points + 1_000_000 + points) / (2 * (1_000_000 + points));
     require(of(left, TAX + rate) == taxPence, WRONG_TAX, what, "owes " + taxPence + "p at " + rate);
   }
 
@@ -487,7 +487,7 @@ public final class LedgerChecker {
   }
 
   static long added(Tax tax, long netPence) {
-    return (netPence * tax.percent().thousandths() + 50_000) / 100_000;
+    return (netPence * tax.percent().millionths() + 500_000) / 1_000_000;
   }
 
   private void checkHandIns(List<LedgerEntry> entries) {

@@ -241,7 +241,7 @@ public record MoneyChecker(ObservedPurchase purchase, List<ProviderStatus> pages
     return order.breakdown().lines().stream()
         .filter(it -> Objects.equals(it.line(), line))
         .flatMap(it -> it.taxes().stream())
-        .mapToLong(tax -> (tax.netPence() * tax.percent().thousandths() + 99_999) / 100_000)
+        .mapToLong(tax -> (tax.netPence() * tax.percent().millionths() + 999_999) / 1_000_000)
         .sum();
   }
 

@@ -14,14 +14,19 @@ import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
 import grapevine.ordering.cluster.ChangeSettings;
+import grapevine.ordering.cluster.MapServices;
 import grapevine.ordering.cluster.ServiceFee;
 import grapevine.ordering.cluster.Settings;
 import grapevine.ordering.payments.OnlineCurrencies;
 import grapevine.ordering.text.EmailParser;
 import grapevine.ordering.text.OriginParser;
+import java.net.URI;
+import java.net.URISyntaxException;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /**
  * {@code /v1/settings}: the business settings of the whole cluster. Anyone can read the settings;
@@ -45,7 +50,8 @@ record SettingsApi(ClusterEndpointWrapper calls, OperatorPermissions operators) 
       @JsonInclude(JsonInclude.Include.NON_NULL) String publicUrl,
       @JsonInclude(JsonInclude.Include.NON_NULL) String mailFrom,
       @JsonInclude(JsonInclude.Include.NON_NULL) Integer retentionMonths,
-      @JsonInclude(JsonInclude.Include.NON_NULL) RegionChoice region) {}
+      @JsonInclude(JsonInclude.Include.NON_NULL) RegionChoice region,
+      @JsonInclude(JsonInclude.Include.NON_NULL) MapServices maps) {}
 
   /**
    * @param timeZone null if the country has only one
@@ -92,7 +98,8 @@ record SettingsApi(ClusterEndpointWrapper calls, OperatorPermissions operators) 
             publicUrl(body.publicUrl()),
             mailFrom(body.mailFrom()),
             retentionMonths(body.retentionMonths()),
-            region(body.region()));
+            region(body.region()),
+            checked(body.maps()));
     Region region = changes.region() == null ? call.region() : changes.region();
     if (Boolean.TRUE.equals(body.onlinePayments()) && !OnlineCurrencies.supports(region)) {
       throw ProblemCode.FIELD_INVALID.refusedAt(
@@ -144,6 +151,46 @@ record SettingsApi(ClusterEndpointWrapper calls, OperatorPermissions operators) 
                 ProblemCode.FIELD_INVALID.refusedAt(
                     "/publicUrl",
                     "Enter the URL of your site, such as https://order.example.org, without a path."));
+  }
+
+  private static MapServices checked(MapServices maps) {
+    if (maps == null) {
+      return null;
+    }
+    String tiles = maps.tileUrl();
+    if (!tiles.isEmpty()
+        && !(Stream.of("{z}", "{x}", "{y}").allMatch(tiles::contains)
+            && webAddress(tiles.replaceAll("\\{[szxyr]}", "a")).isPresent())) {
+      throw ProblemCode.FIELD_INVALID.refusedAt(
+          "/maps/tileUrl",
+          "Enter the address of the tiles, such as {{example}}.",
+          Map.of("example", "https://tile.openstreetmap.org/{z}/{x}/{y}.png"));
+    }
+    if (!tiles.isEmpty() && maps.tileCredit().isEmpty()) {
+      throw ProblemCode.FIELD_INVALID.refusedAt(
+          "/maps/tileCredit", "Enter the credit that the tile server requires on its maps.");
+    }
+    // Photon's own pages show the address with its path.
+    String geocoder = maps.geocoderUrl().replaceFirst("(/api)?/*$", "");
+    if (!geocoder.isEmpty()
+        && webAddress(geocoder).filter(url -> url.getRawQuery() == null).isEmpty()) {
+      throw ProblemCode.FIELD_INVALID.refusedAt(
+          "/maps/geocoderUrl",
+          "Enter the address of a Photon server, such as {{example}}.",
+          Map.of("example", "https://photon.komoot.io"));
+    }
+    return new MapServices(tiles, tiles.isEmpty() ? "" : maps.tileCredit(), geocoder);
+  }
+
+  /** Everybody can read the settings, so an address must have no password. */
+  private static Optional<URI> webAddress(String text) {
+    try {
+      return Optional.of(new URI(text))
+          .filter(url -> text.matches("https?://.*") && url.getHost() != null)
+          .filter(url -> url.getUserInfo() == null && url.getRawFragment() == null);
+    } catch (URISyntaxException e) {
+      return Optional.empty();
+    }
   }
 
   private static String mailFrom(String typed) {

@@ -1,5 +1,6 @@
 package grapevine.frontend.api.erasure;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.ApiCallContext;
 import grapevine.frontend.api.Authenticator;
@@ -10,6 +11,7 @@ import grapevine.frontend.http.Router;
 import grapevine.ordering.accounts.SessionSigner;
 import grapevine.ordering.cluster.Settings;
 import grapevine.ordering.erasure.ErasureQuery;
+import java.net.URI;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
@@ -24,6 +26,8 @@ public record PrivacyNoticeApi(ClusterEndpointWrapper calls) {
 
   /**
    * @param push always true, because each device decides for itself
+   * @param geocoder the host that gets addresses; null, and then not written, if there is none
+   * @param tileServer the same for the host from which browsers load maps
    */
   private record Shown(
       Integer retentionMonths,
@@ -35,7 +39,9 @@ public record PrivacyNoticeApi(ClusterEndpointWrapper calls) {
       boolean webhooks,
       long sessionHours,
       long guestCookieDays,
-      long tokenCookieDays) {}
+      long tokenCookieDays,
+      @JsonInclude(JsonInclude.Include.NON_NULL) String geocoder,
+      @JsonInclude(JsonInclude.Include.NON_NULL) String tileServer) {}
 
   private CompletableFuture<Reply> show(ApiCallContext call) {
     return call.whenOn(FeatureLevel.SIXTH)
@@ -54,6 +60,12 @@ public record PrivacyNoticeApi(ClusterEndpointWrapper calls) {
         found.webhooks(),
         TimeUnit.MILLISECONDS.toHours(SessionSigner.LIFETIME_MILLIS),
         Authenticator.COOKIE_LIFE.toDays(),
-        CausalTokens.COOKIE_LIFE.toDays());
+        CausalTokens.COOKIE_LIFE.toDays(),
+        hostOf(settings.mapsOrOff().geocoderUrl()),
+        hostOf(settings.mapsOrOff().tileUrl()));
+  }
+
+  private static String hostOf(String url) {
+    return url.isEmpty() ? null : URI.create(url.replaceAll("\\{s}\\.|[{}]", "")).getHost();
   }
 }

@@ -19,9 +19,15 @@ import grapevine.ordering.mail.ConsentQuery;
 import grapevine.ordering.orders.ActorRole;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderQuery;
+import grapevine.ordering.restaurants.RestaurantProfile;
+import grapevine.ordering.restaurants.RestaurantQuery;
+import grapevine.ordering.text.TextCleaner;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +37,9 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 record ConsentApi(ClusterEndpointWrapper calls) {
+  /** With a name and the sentence around it, this stays within what an agreement can keep. */
+  private static final int CONTACT_CHARS_MAX = 250;
+
   void addTo(Router router) {
     router
         .bind("getConsentBox", calls.endpoint(ConsentApi::showBox))
@@ -144,6 +153,29 @@ record ConsentApi(ClusterEndpointWrapper calls) {
         .thenApply(wasListed -> Reply.json(200, Map.of("wasListed", wasListed)));
   }
 
+  /** Takes an address that the caller has entered off all restaurants' lists. */
+  static CompletableFuture<?> withdrawEverywhere(ApiCallContext call, String email) {
+    if (call.level() < FeatureLevel.TENTH) {
+      return CompletableFuture.completedFuture(null);
+    }
+    return call.ask(new ConsentQuery.ListOwnConsents(call.viewer()))
+        .thenCompose(
+            seen -> {
+              CompletableFuture<?> done = CompletableFuture.completedFuture(null);
+              for (ConsentQuery.OwnConsent own : seen.answer().items()) {
+                SetConsent given = own.consent();
+                if (given.email().equals(email)) {
+                  Hash128 id = call.callIdOfStep("withdraw/" + given.restaurantId());
+                  SetConsent ended =
+                      new SetConsent(
+                          given.person(), given.restaurantId(), email, null, call.nowMillis());
+                  done = done.thenCompose(before -> call.update(id, id, ended));
+                }
+              }
+              return done;
+            });
+  }
+
   /** Gives false if there was nothing to withdraw. */
   private static CompletableFuture<Boolean> withdraw(
       ApiCallContext call, boolean asOwner, String restaurantId, String email) {
@@ -169,15 +201,38 @@ record ConsentApi(ClusterEndpointWrapper calls) {
   private static CompletableFuture<Box> box(ApiCallContext call, String restaurantId) {
     return call.whenOn(FeatureLevel.TENTH)
         .thenCompose(ready -> call.ask(new ConsentQuery.GetConsentBox(restaurantId)))
-        .thenApply(seen -> new Box(seen.answer().on(), wording(call, seen.answer())));
+        .thenCompose(
+            box ->
+                call.ask(new RestaurantQuery.GetRestaurant(restaurantId, call.nowMillis()))
+                    .thenApply(
+                        seen ->
+                            new Box(box.answer().on(), wording(call, seen.answer().profile()))));
   }
 
-  /** The page shows these words, and an agreement keeps them. So no client can invent them. */
-  private static String wording(ApiCallContext call, ConsentQuery.FoundConsentBox box) {
+  /**
+   * The page shows these words, and an agreement keeps them. So no client can invent them. Canada
+   * requires the sender's address and telephone number in them.
+   */
+  private static String wording(ApiCallContext call, RestaurantProfile profile) {
+    String postcode = profile.postcode() == null ? null : profile.postcode().text();
+    String address =
+        profile.address() == null
+            ? null
+            : TextCleaner.line(profile.address().replaceAll(",?\\s*\n", ", "));
+    String contact =
+        Stream.of(
+                address,
+                address == null || (postcode != null && address.contains(postcode))
+                    ? null
+                    : postcode,
+                profile.phone())
+            .filter(Objects::nonNull)
+            .collect(Collectors.joining(", "));
+    boolean fits = !contact.isEmpty() && contact.length() <= CONTACT_CHARS_MAX;
     return call.translator()
         .text(
             "Email me news and offers from {{restaurant}}. I can unsubscribe at any time.",
-            Map.of("restaurant", box.restaurantName()));
+            Map.of("restaurant", fits ? profile.name() + " (" + contact + ")" : profile.name()));
   }
 
   private static Reply reply(List<ConsentQuery.OwnConsent> own) {

@@ -118,9 +118,19 @@ record EmailApi(ClusterEndpointWrapper calls, MailTokensAndHashes keys) {
     SetEmail set =
         new SetEmail(person(call), email, email == null ? null : network(call), call.nowMillis());
     Hash128 requestHash = call.requestHash(email == null ? "" : keys.hashes(email));
-    // The links end first, because a retry that finds the new address does nothing.
+    boolean isMove =
+        email != null
+            && old != null
+            && old.email() != null
+            && before.recipient().accountName() != null;
+    // The address is set last, because a retry that finds it does nothing.
     return endResetLinks(call, before.recipient())
-        .thenCompose(ended -> call.update(call.callIdOfStep("email"), requestHash, set));
+        .thenCompose(
+            ended ->
+                isMove
+                    ? ConsentApi.withdrawEverywhere(call, old.email())
+                    : CompletableFuture.completedFuture(null))
+        .thenCompose(withdrawn -> call.update(call.callIdOfStep("email"), requestHash, set));
   }
 
   /** Only an account's confirmed address gets such links, so other changes need no majority. */

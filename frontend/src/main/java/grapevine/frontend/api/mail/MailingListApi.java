@@ -22,7 +22,10 @@ import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Exports the customers who agreed to hear from a restaurant, as one CSV file. Thread-safe. */
+/**
+ * Exports the customers who agreed to hear from a restaurant, or those who have withdrawn, as one
+ * CSV file. Thread-safe.
+ */
 @NullMarked
 final class MailingListApi {
   /** A file is built in memory, and one with so many customers has about 32 MB. */
@@ -32,6 +35,7 @@ final class MailingListApi {
 
   private static final List<String> HEADINGS =
       List.of("Email", "Name", "Email confirmed", "Agreed at", "Wording");
+  private static final List<String> OF_WITHDRAWALS = List.of("Email", "Withdrawn at");
 
   private final ClusterEndpointWrapper calls;
   private final MailTokensAndHashes keys;
@@ -46,28 +50,34 @@ final class MailingListApi {
 
   void addTo(Router router) {
     router.bind(
-        "exportMailingList", calls.endpoint(call -> new Download(call).reply()), "decimalComma");
+        "exportMailingList",
+        calls.endpoint(call -> new Download(call).reply()),
+        "decimalComma",
+        "withdrawn");
   }
 
   /** One file, with the pages that have been read so far. */
   private final class Download {
     private final ApiCallContext call;
     private final String restaurantId;
+    private final boolean isOfWithdrawals;
     private final CsvFileWriter file;
     private int customers;
 
     Download(ApiCallContext call) {
       this.call = call;
       this.restaurantId = PathIds.restaurant(call.request());
+      this.isOfWithdrawals = call.request().parameters().flag("withdrawn");
       this.file =
           new CsvFileWriter(
-              HEADINGS, CsvDialect.of(call.request().parameters().flag("decimalComma")));
+              isOfWithdrawals ? OF_WITHDRAWALS : HEADINGS,
+              CsvDialect.of(call.request().parameters().flag("decimalComma")));
     }
 
     CompletableFuture<Reply> reply() {
       CallerPermissions.requireAccount(call);
       // Each page's query checks the caller's permission.
-      return call.whenOn(FeatureLevel.TENTH)
+      return call.whenOn(isOfWithdrawals ? FeatureLevel.ELEVENTH : FeatureLevel.TENTH)
           .thenCompose(ready -> addPage(null))
           .thenCompose(next -> next.isEmpty() ? addAll(next) : addRest(next))
           .thenCompose(
@@ -75,7 +85,10 @@ final class MailingListApi {
           .thenApply(
               noted ->
                   Reply.of(200, "text/csv; charset=utf-8", file.bytes())
-                      .with("Content-Disposition", "attachment; filename=\"customers.csv\""));
+                      .with(
+                          "Content-Disposition",
+                          "attachment; filename=\"%s.csv\""
+                              .formatted(isOfWithdrawals ? "unsubscribed" : "customers")));
     }
 
     private CompletableFuture<Void> addRest(Optional<String> cursor) {
@@ -97,6 +110,17 @@ final class MailingListApi {
 
     /** Gives the cursor of the next page, if there is one. */
     private CompletableFuture<Optional<String>> addPage(@Nullable String cursor) {
+      if (isOfWithdrawals) {
+        return call.ask(new ConsentQuery.ListWithdrawals(call.viewer(), restaurantId, cursor))
+            .thenApply(
+                seen -> {
+                  seen.answer()
+                      .items()
+                      .forEach(
+                          each -> addRow(List.of(each.email(), Rfc3339.ofMillis(each.atMillis()))));
+                  return Optional.ofNullable(seen.answer().nextCursor());
+                });
+      }
       return call.ask(new ConsentQuery.ListSubscribers(call.viewer(), restaurantId, cursor))
           .thenApply(
               seen -> {
@@ -106,16 +130,20 @@ final class MailingListApi {
     }
 
     private void add(ConsentQuery.Subscriber each) {
-      if (++customers > CUSTOMERS_MAX) {
-        throw ProblemCode.EXPORT_TOO_LARGE.refused("This list is too long for one file.");
-      }
-      file.add(
+      addRow(
           Arrays.asList(
               each.email(),
               each.agreement().name(),
               each.isConfirmed(keys) ? "yes" : "no",
               Rfc3339.ofMillis(each.atMillis()),
               each.agreement().wording()));
+    }
+
+    private void addRow(List<String> row) {
+      if (++customers > CUSTOMERS_MAX) {
+        throw ProblemCode.EXPORT_TOO_LARGE.refused("This list is too long for one file.");
+      }
+      file.add(row);
     }
   }
 }

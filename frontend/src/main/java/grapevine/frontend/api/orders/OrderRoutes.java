@@ -3,6 +3,7 @@ package grapevine.frontend.api.orders;
 import grapevine.common.security.GuestIdSigner;
 import grapevine.frontend.api.ClusterEndpointWrapper;
 import grapevine.frontend.api.OperatorPermissions;
+import grapevine.frontend.api.places.AddressApi;
 import grapevine.frontend.api.places.OpenDataQueries;
 import grapevine.frontend.http.Router;
 
@@ -15,11 +16,12 @@ public final class OrderRoutes {
       ClusterEndpointWrapper calls,
       OperatorPermissions operators,
       OpenDataQueries openData,
+      AddressApi addresses,
       GuestIdSigner guests) {
     QuoteCache quotes = new QuoteCache(calls);
     new QuoteApi(calls, openData, quotes).addTo(router);
     CallerIds callers = new CallerIds(guests);
-    PlaceOrderApi placing = new PlaceOrderApi(calls, openData, quotes, callers);
+    PlaceOrderApi placing = new PlaceOrderApi(calls, openData, addresses, quotes, callers);
     router.bind("placeOrder", calls.firstWrite(placing::answer));
     router.bind("amendOrder", calls.write(new AmendmentApi(openData)::answer));
     new OrderApi(calls).addTo(router);

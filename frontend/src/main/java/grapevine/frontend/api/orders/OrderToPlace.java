@@ -6,6 +6,7 @@ import grapevine.common.region.Region;
 import grapevine.common.region.Translator;
 import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.ApiCallContext;
+import grapevine.frontend.api.places.AddressApi;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Query;
@@ -14,6 +15,7 @@ import grapevine.ordering.offers.OfferClaims;
 import grapevine.ordering.orders.Channel;
 import grapevine.ordering.orders.ChargedPrices;
 import grapevine.ordering.orders.Counter;
+import grapevine.ordering.orders.DeliverTo;
 import grapevine.ordering.orders.DeviceSale;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderBillingTerms;
@@ -143,6 +145,20 @@ record OrderToPlace(
         atMillis);
   }
 
+  /** Notes it if the pin is far from the address. The request's hash stays the same. */
+  OrderToPlace checkedBy(ApiCallContext call, AddressApi addresses) {
+    DeliverTo to = request.deliverTo();
+    if (to == null || to.position() == null || basket.postcode() == null) {
+      return this;
+    }
+    return addresses
+        .known(call, to.line1(), new Postcode(basket.postcode()))
+        .flatMap(found -> found.metresIfFar(to.position()))
+        .map(metres -> request.withRecipient(to.at(to.position(), metres, null)))
+        .map(checked -> with(customerId, isLoggedIn, checked, recorded))
+        .orElse(this);
+  }
+
   OrderToPlace recording(DeviceSale sale, int cashStepPence, long totalPence) {
     return with(
         customerId,
@@ -243,7 +259,7 @@ record OrderToPlace(
         quote.tipPence(),
         quote.totalPence(),
         voucher(prepared),
-        request.deliverTo(),
+        recipient(quote),
         request.note(),
         prepared.voucherUse(),
         prepared.needsLateCount() ? timing.countedLater() : timing,
@@ -253,6 +269,15 @@ record OrderToPlace(
         channel.byStaff(),
         billing(prepared),
         prepared.announced());
+  }
+
+  /** Staff who take a call have no pin, so only an unlisted postcode needs a warning then. */
+  private DeliverTo recipient(Quote quote) {
+    boolean needsCheck =
+        quote.unlocated() == Quote.Unlocated.OTHER_POSTCODE
+            || (quote.unlocated() != null && channel == Channel.ONLINE);
+    DeliverTo to = request.deliverTo();
+    return needsCheck && to != null ? to.at(null, null, true) : to;
   }
 
   /** Refuses a sale whose payments do not add up to its total. */
@@ -300,8 +325,15 @@ record OrderToPlace(
     PaymentMethod method = request.paymentMethod();
     Integer cashStep = cashStep(prepared);
     if (method == PaymentMethod.ONLINE) {
+      // For the connected accounts of a marketplace, PayPal needs Stripe's approval.
+      boolean offersPayPal =
+          level >= FeatureLevel.ELEVENTH
+              && prepared.payment().account().isEmpty()
+              && OnlineCurrencies.hasPayPal(region);
       boolean hasLocalMethods =
-          level >= FeatureLevel.NINTH && OnlineCurrencies.hasLocalMethods(region.currency());
+          offersPayPal
+              || (level >= FeatureLevel.NINTH
+                  && OnlineCurrencies.hasLocalMethods(region.currency()));
       // The query tells the order's page that the browser comes back from the provider.
       String page = origin + "/#/order/" + orderId() + "?from=payment";
       return new OrderBillingTerms(
@@ -319,7 +351,7 @@ record OrderToPlace(
                   ? null
                   : CheckoutParameters.deadlineOf(atMillis, Translator.of(region, language)),
               null)
-          .withRulesOf(level);
+          .withRulesOf(level, offersPayPal);
     }
     return method == null && vat == null && breakdown == null && language == null
         ? null
@@ -338,7 +370,7 @@ record OrderToPlace(
                 recorded == null || recorded.sale.saysNothing() || level < FeatureLevel.TENTH
                     ? null
                     : recorded.sale)
-            .withRulesOf(level);
+            .withRulesOf(level, false);
   }
 
   private OfferClaims claims(OrderQuery.PreparedOrder prepared) {

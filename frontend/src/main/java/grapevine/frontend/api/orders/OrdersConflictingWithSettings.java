@@ -5,6 +5,7 @@ import grapevine.common.Json;
 import grapevine.frontend.api.ApiCallContext;
 import grapevine.frontend.http.Reply;
 import grapevine.ordering.FulfilmentType;
+import grapevine.ordering.GeoPoint;
 import grapevine.ordering.OpeningHours;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderNumber;
@@ -13,7 +14,6 @@ import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.orders.OrderTiming;
 import grapevine.ordering.orders.QuoteIssue.Code;
 import grapevine.ordering.orders.QuoteRequest;
-import grapevine.ordering.places.Postcode;
 import grapevine.ordering.restaurants.RestaurantProfile;
 import grapevine.ordering.restaurants.RestaurantQuery;
 import java.util.Comparator;
@@ -93,30 +93,40 @@ public record OrdersConflictingWithSettings(
         || (order.status().equals(OrderStatus.ACCEPTED.publicName()) && cookAt(order) > nowMillis);
   }
 
-  /** Asks for a quote for each postcode, because only replica managers know where it is. */
+  /** Asks for a quote for each place, because only replica managers know what reaches it. */
   private CompletableFuture<Predicate<Order>> outOfArea(List<Order> orders) {
-    Set<Postcode> far = new HashSet<>();
+    Set<QuoteRequest> far = new HashSet<>();
     CompletableFuture<?> asked = CompletableFuture.completedFuture(null);
-    for (Postcode postcode :
+    for (QuoteRequest nothing :
         orders.stream()
             .filter(OrdersConflictingWithSettings::isDelivery)
-            .map(Order::postcode)
+            .map(this::nothingFor)
             .distinct()
             .toList()) {
-      QuoteRequest nothing =
-          new QuoteRequest(
-              restaurantId, FulfilmentType.DELIVERY, postcode.text(), List.of(), null, 0);
       asked =
           asked
               .thenCompose(before -> call.readBack(new OrderQuery.GetQuote(nothing, nowMillis)))
               .thenAccept(
                   seen -> {
                     if (seen.answer().quote().has(Code.OUT_OF_AREA)) {
-                      far.add(postcode);
+                      far.add(nothing);
                     }
                   });
     }
-    return asked.thenApply(done -> order -> isDelivery(order) && far.contains(order.postcode()));
+    return asked.thenApply(done -> order -> isDelivery(order) && far.contains(nothingFor(order)));
+  }
+
+  private QuoteRequest nothingFor(Order order) {
+    GeoPoint pin = order.deliverTo() == null ? null : order.deliverTo().position();
+    return new QuoteRequest(
+        restaurantId,
+        FulfilmentType.DELIVERY,
+        order.postcode().text(),
+        List.of(),
+        null,
+        0,
+        null,
+        pin);
   }
 
   private static boolean isDelivery(Order order) {

@@ -7,6 +7,7 @@ import grapevine.frontend.api.ApiCallContext;
 import grapevine.frontend.api.ApiCallContext.QueryResult;
 import grapevine.frontend.api.ClusterEndpointWrapper;
 import grapevine.frontend.api.ForcedCall;
+import grapevine.frontend.api.places.AddressApi;
 import grapevine.frontend.api.places.OpenDataQueries;
 import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
@@ -41,14 +42,19 @@ import java.util.concurrent.CompletionException;
  * vouchers, which need a forced update.
  */
 public record PlaceOrderApi(
-    ClusterEndpointWrapper calls, OpenDataQueries openData, QuoteCache quotes, CallerIds callers) {
+    ClusterEndpointWrapper calls,
+    OpenDataQueries openData,
+    AddressApi addresses,
+    QuoteCache quotes,
+    CallerIds callers) {
   private static final String REPLAYED = "Idempotent-Replayed";
 
   CompletableFuture<Reply> answer(ApiCallContext call) {
     OrderRequest request = call.body(OrderRequest.class);
     OrderValidation.require(call, request);
     boolean isNew = request.doorNote() != null || request.paymentMethod() != null;
-    int level = isNew ? FeatureLevel.SIXTH : request.toQuoteRequest().level();
+    int level =
+        Math.max(isNew ? FeatureLevel.SIXTH : FeatureLevel.FIRST, request.toQuoteRequest().level());
     if (request.paymentMethod() == PaymentMethod.ONLINE) {
       // The payment's page may have to lead back to the public address.
       return call.whenOn(level)
@@ -76,7 +82,8 @@ public record PlaceOrderApi(
   }
 
   private CompletableFuture<Reply> place(ApiCallContext call, OrderRequest request) {
-    OrderToPlace placement = OrderToPlace.of(call, request, callers, calls.nowMillis());
+    OrderToPlace placement =
+        OrderToPlace.of(call, request, callers, calls.nowMillis()).checkedBy(call, addresses);
     if (call.request().isForLookUpOnly()) {
       return call.ask(placement.toQuery(call, true))
           .thenCompose(seen -> replayOrRefuse(call, placement, seen));

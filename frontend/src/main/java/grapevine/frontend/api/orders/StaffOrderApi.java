@@ -51,7 +51,7 @@ record StaffOrderApi(
     OrderRequest request = call.body(OrderRequest.class);
     OrderValidation.require(call, request);
     OrderValidation.requireCaller(request);
-    return allowed(call, request.restaurantId(), FeatureLevel.SIXTH)
+    return allowed(call, request.restaurantId(), levelOf(request.toQuoteRequest()))
         .thenCompose(ready -> placing.placeForStaff(call, request, null));
   }
 
@@ -65,7 +65,7 @@ record StaffOrderApi(
 
   private CompletableFuture<Reply> quoteByTelephone(ApiCallContext call) {
     QuoteRequest basket = OrderValidation.basket(call);
-    return allowed(call, basket.restaurantId(), FeatureLevel.SIXTH)
+    return allowed(call, basket.restaurantId(), levelOf(basket))
         .thenCompose(ready -> ask(call, basket, Channel.TELEPHONE))
         .thenCompose(
             quote ->
@@ -79,6 +79,10 @@ record StaffOrderApi(
     return allowed(call, basket.restaurantId(), FeatureLevel.EIGHTH)
         .thenCompose(ready -> ask(call, basket, request.counter().channel()))
         .thenApply(quote -> Reply.json(200, new Priced(quote, List.of())));
+  }
+
+  private static int levelOf(QuoteRequest byTelephone) {
+    return Math.max(FeatureLevel.SIXTH, byTelephone.level());
   }
 
   private CompletableFuture<Quote> ask(ApiCallContext call, QuoteRequest basket, Channel channel) {

@@ -98,6 +98,8 @@ record RestaurantApi(ClusterEndpointWrapper calls, OpenDataQueries openData) {
       @JsonInclude(JsonInclude.Include.NON_NULL) Boolean feeByDistance,
       @JsonInclude(JsonInclude.Include.NON_NULL) Boolean pausedItself,
       @JsonInclude(JsonInclude.Include.NON_NULL) Boolean taxAdded,
+      @JsonInclude(JsonInclude.Include.NON_NULL) Boolean hasLegalNotice,
+      @JsonInclude(JsonInclude.Include.NON_NULL) Boolean hasTerms,
       @JsonInclude(JsonInclude.Include.NON_NULL) Partition partition) {
     static Shown of(
         RestaurantQuery.FoundRestaurant found,
@@ -112,6 +114,8 @@ record RestaurantApi(ClusterEndpointWrapper calls, OpenDataQueries openData) {
           found.feeByDistance(),
           found.pausedItself(),
           found.taxAdded(),
+          found.hasLegalNotice(),
+          found.hasTerms(),
           partition);
     }
   }

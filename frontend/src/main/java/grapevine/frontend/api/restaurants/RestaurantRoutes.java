@@ -27,6 +27,8 @@ public final class RestaurantRoutes {
     new StockApi(calls, operators).addTo(router);
     new RestaurantSettingsApi(calls).addTo(router);
     new OutagePolicyApi(calls).addTo(router);
+    new DeliveryZoneApi(calls).addTo(router);
+    new LegalTextApi(calls).addTo(router);
     new MenuPartApi(calls).addTo(router);
     new VatApi(calls).addTo(router);
     new OfferApi(calls).addTo(router);

@@ -28,8 +28,8 @@ final class VatImport {
   private static final String NAMED_TAXES =
       "The file’s tax rates were not imported, because this shop’s taxes have names and a file has only one rate for each dish. Check the taxes of new dishes after saving.";
 
-  private static final String THIRD_DECIMAL =
-      "Tax rates with three decimals have to wait until the upgrade of all servers is finished. Import the file again afterwards.";
+  private static final String MORE_DECIMALS =
+      "Tax rates with so many decimals have to wait until the upgrade of all servers is finished. Import the file again afterwards.";
 
   private static final String NO_RATE =
       "This shop adds tax to its prices, but a dish that you import gets none until you set its rate. Check the taxes of new dishes after saving.";
@@ -63,8 +63,9 @@ final class VatImport {
     String warning;
     if (!stated.isEmpty() && vat.hasNamedTaxes()) {
       warning = NAMED_TAXES;
-    } else if (level < FeatureLevel.TENTH && stated.stream().anyMatch(TaxRate::needsTenthLevel)) {
-      warning = THIRD_DECIMAL;
+    } else if (stated.stream()
+        .anyMatch(rate -> rate.level() > Math.max(level, FeatureLevel.NINTH))) {
+      warning = MORE_DECIMALS;
     } else if (vat.added() && stated.size() < file.dishes().size()) {
       return file.withNote(language.text(NO_RATE, Map.of()));
     } else {

@@ -279,7 +279,7 @@ record VatRequest(
     RestaurantEditErrors.unless(
         rate != null && (rate.percent == null || TaxRate.ofPercent(rate.percent).isPresent()),
         pointer + "/percent",
-        "The rate must be from 0 to 100, with at most three decimals, such as 20 or 8.875.");
+        "The rate must be from 0 to 100, with at most four decimals, such as 20 or 8.875.");
     RestaurantEditErrors.unless(
         (rate.which != null)
             == Set.of(Target.HEADING, Target.DISH, Target.OPTION).contains(rate.of),

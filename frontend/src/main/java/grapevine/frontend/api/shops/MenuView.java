@@ -2,6 +2,7 @@ package grapevine.frontend.api.shops;
 
 import grapevine.common.region.Translator;
 import grapevine.ordering.FulfilmentType;
+import grapevine.ordering.cluster.ServiceFee;
 import grapevine.ordering.offers.Offer;
 import grapevine.ordering.restaurants.Menu;
 import grapevine.ordering.restaurants.RestaurantProfile;
@@ -79,7 +80,7 @@ record MenuView(
         stated(
             PageFormats.dotted(
                 until(content, translator),
-                content.profile().map(it -> area(it, translator)).orElse(""),
+                content.profile().map(it -> area(it, restaurant, translator)).orElse(""),
                 Boolean.TRUE.equals(content.found().taxAdded())
                     ? translator.text(
                         "Prices do not include {{tax}}", Map.of("tax", translator.taxName()))
@@ -129,12 +130,28 @@ record MenuView(
     long minimum = restaurant.minimumOrderPence();
     return List.of(
         time,
-        new Term(
-            fee > 0 ? amount(fee, isFlat, translator) : translator.text("Free_delivery"),
-            fee > 0 || isFlat ? translator.text("delivery") : translator.text("delivery nearby")),
+        fee == 0 && restaurant.serviceFee() == null
+            ? new Term(
+                translator.text("Free_delivery"),
+                isFlat ? translator.text("delivery") : translator.text("delivery nearby"))
+            : new Term(
+                amount(fee, isFlat, translator), feeLabel(restaurant.serviceFee(), translator)),
         new Term(
             minimum > 0 ? amount(minimum, isFlat, translator) : translator.text("No_minimum"),
             translator.text("minimum order")));
+  }
+
+  /** A compulsory fee stands wherever the delivery fee does. */
+  private static String feeLabel(ServiceFee fee, Translator translator) {
+    if (fee == null) {
+      return translator.text("delivery");
+    }
+    String least = translator.money(fee.minPence());
+    String amount =
+        fee.percent() == 0 || fee.minPence() == fee.maxPence()
+            ? least
+            : least + "\u2013" + translator.money(fee.maxPence());
+    return translator.text("delivery + {{amount}} service fee", Map.of("amount", amount));
   }
 
   private static String amount(long pence, boolean isFlat, Translator translator) {
@@ -150,9 +167,13 @@ record MenuView(
         .orElse("");
   }
 
-  private static String area(RestaurantProfile profile, Translator translator) {
+  private static String area(
+      RestaurantProfile profile, RestaurantSummary restaurant, Translator translator) {
     if (!profile.delivery()) {
       return "";
+    }
+    if (restaurant.hasZones() != null) {
+      return translator.text("Delivers within its zones");
     }
     BigDecimal kilometres = BigDecimal.valueOf(profile.radiusMetres(), 3).stripTrailingZeros();
     return profile.outcodes().isEmpty()

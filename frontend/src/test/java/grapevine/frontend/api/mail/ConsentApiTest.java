@@ -7,6 +7,7 @@ import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.fake.Basket;
 import grapevine.frontend.fake.FakeCluster;
 import grapevine.frontend.fake.RunningFrontEnd;
+import grapevine.frontend.fake.Shop;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.contacts.SetConsent;
@@ -115,6 +116,34 @@ class ConsentApiTest {
   }
 
   @Test
+  void an_accounts_old_address_leaves_the_list_and_is_in_the_file_of_withdrawals()
+      throws IOException {
+    open();
+    turnOn();
+    frontEnd.put("/v1/email", ADDRESS, ann());
+    frontEnd.put(order() + "/consent", ADDRESS, ann());
+    assertThat(file("?withdrawn=true")).containsExactly("\uFEFFEmail,Withdrawn at");
+
+    frontEnd.put("/v1/email", "{\"email\":\"ann@example.net\"}", ann());
+
+    assertThat(file()).containsExactly(HEADINGS);
+    assertThat(file("?withdrawn=true"))
+        .hasSize(2)
+        .last()
+        .asString()
+        .startsWith("ann@example.org,20");
+  }
+
+  @Test
+  void the_wording_has_the_restaurants_address_and_phone() {
+    Shop shop = new Shop(frontEnd);
+    shop.put("/profile", "{'address':'2 Mill Lane\\nDurham','phone':'0191 496 0000'}");
+
+    assertThat(shop.get("/consent-box").path("wording").asText())
+        .contains("from Oak (2 Mill Lane, Durham, DH1 3LE, 0191 496 0000).");
+  }
+
+  @Test
   void during_an_upgrade_the_checkout_has_no_box_and_nobody_is_on_a_list() {
     frontEnd.cluster().upgradeIsUnderWay();
     frontEnd.cluster().hasLevel(FeatureLevel.NINTH);
@@ -142,7 +171,11 @@ class ConsentApiTest {
   }
 
   private List<String> file() throws IOException {
-    try (Response response = frontEnd.stream(VINE + "/consents/export", owner())) {
+    return file("");
+  }
+
+  private List<String> file(String query) throws IOException {
+    try (Response response = frontEnd.stream(VINE + "/consents/export" + query, owner())) {
       return new String(response.body().bytes(), StandardCharsets.UTF_8).lines().toList();
     }
   }

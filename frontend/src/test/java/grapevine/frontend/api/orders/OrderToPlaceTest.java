@@ -33,7 +33,8 @@ class OrderToPlaceTest {
   }
 
   private static Quote quote(ArrivalEstimate arrival) {
-    return new Quote(List.of(), 0, 0, 0, 0, 0, 0, true, List.of(), arrival, null, null, null, null);
+    return new Quote(
+        List.of(), 0, 0, 0, 0, 0, 0, true, List.of(), arrival, null, null, null, null, null);
   }
 
   private static OrderToPlace placement(String wantedAt) {

@@ -141,7 +141,8 @@ class KitchenWordsImportTest {
   void a_rate_with_three_decimals_waits_for_the_upgrade() {
     String sheet = "Dish,Price,Tax rate\nPie,10.00,8.875%";
     frontEnd.cluster().hasLevel(FeatureLevel.NINTH);
-    assertThat(importing(sheet).path("reading").toString()).contains("three decimals have to wait");
+    assertThat(importing(sheet).path("reading").toString())
+        .contains("so many decimals have to wait");
     assertThat(shop.get("/vat").findValuesAsText("percent")).isEmpty();
 
     frontEnd.cluster().hasLevel(FeatureLevel.TENTH);

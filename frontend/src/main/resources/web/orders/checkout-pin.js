@@ -1,0 +1,142 @@
+// @ts-check
+// The pin at the customer's door. The geocoder proposes it, and the customer can move it or go without. Nothing waits for a lookup.
+
+import {handle, openMap} from '../places/leaflet.js';
+import {canLocate, devicePosition, lookUp, mapServices, nearest, positionOf} from '../places/position.js';
+import {zoneLayers} from '../places/zone-layers.js';
+import {get} from '../shared/api.js';
+import {button, fill, h, setText, trying} from '../shared/dom.js';
+import {t} from '../shared/i18n.js';
+import {read, write} from '../shared/store.js';
+import {knownProfile, knownRestaurant} from './shop-reads.js';
+
+/**
+ * @typedef {Api<'Position'>} Position
+ * @typedef {{line1: string, postcode: string}} Address
+ * @typedef {{key: string, found?: Api<'AddressLookup'>, own?: Position | null}} Pin
+ *   key is the address that it belongs to. own is what the customer has chosen: null for no pin
+ */
+
+const STREET_ZOOM = 17;
+const TOWN_ZOOM = 13;
+
+export class DoorPin {
+  /**
+   * @param {string} restaurantId
+   * @param {() => Address} address as it is typed now
+   * @param {() => void} moved called when the position has changed
+   * @param {AbortSignal} leaving
+   */
+  constructor(restaurantId, address, moved, leaving) {
+    this.restaurantId = restaurantId;
+    this.address = address;
+    this.moved = moved;
+    this.leaving = leaving;
+    /** @type {Pin} */
+    this.pin = {key: ''};
+    /** @type {Api<'MapServices'>} */
+    this.services = {};
+    this.hasZones = false;
+    this.reported = '';
+    /** @type {((isFollowing: boolean) => void) | null} Null until the map is open. */
+    this.showOnMap = null;
+    this.words = h('p', {class: 'small', id: 'pin-words', role: 'status'});
+    this.fault = h('p', {class: 'wrong', id: 'pin-fault', hidden: true});
+    this.said = h('div', {'aria-live': 'polite'});
+    this.place = h('div', {id: 'pin-map'});
+    /** @type {(label: string, id: string, work: () => unknown) => HTMLElement} */
+    const action = (label, id, work) => button(label, () => trying(this.said, async () => (fill(this.said), await work())), {id, class: 'quiet'});
+    this.toMap = action(t('Open the map'), 'pin-open', () => this.openMap());
+    this.remove = action(t('Remove the pin'), 'pin-remove', () => this.choose(null, false));
+    this.element = h('div', {id: 'pin', tabindex: -1, hidden: true}, this.words, this.fault, this.place,
+      h('p', {class: 'actions'}, this.toMap, canLocate && action(t('Use my position'), 'pin-locate', async () => this.choose(await devicePosition(), true)), this.remove), this.said);
+    Promise.all([mapServices(leaving), knownRestaurant(restaurantId).catch(() => null)]).then(([services, restaurant]) => {
+      this.services = services;
+      this.hasZones = Boolean(restaurant?.hasZones);
+      this.follow();
+    });
+  }
+
+  /** Empty while there is no address to place, or nothing that a pin would serve. */
+  key() {
+    const {line1, postcode} = this.address();
+    const isOffered = this.hasZones || this.services.tileUrl || this.services.geocoderUrl;
+    return isOffered && line1 && postcode ? `${line1}\n${postcode}`.toLowerCase() : '';
+  }
+
+  /** @return {Position | undefined} A pin never outlives its address. */
+  position() {
+    const {key, found, own} = this.pin;
+    return key !== this.key() ? undefined : own === undefined && found?.outcome === 'HOUSE' ? found.position : own ?? undefined;
+  }
+
+  /** Call this when the address may have changed. */
+  async follow() {
+    const key = this.key();
+    if (key !== this.pin.key) {
+      const kept = read('pin');
+      /** @type {Pin} */
+      const pin = (this.pin = {key, own: kept?.key === key ? kept.own : undefined});
+      this.show(true);
+      // Also with the customer's own pin, because the server compares the two.
+      pin.found = key && this.services.geocoderUrl ? await lookUp(this.address(), this.leaving) : {outcome: 'UNAVAILABLE'};
+    }
+    this.show(this.pin.own === undefined);
+  }
+
+  /** @type {(own: Position | null, isFollowing: boolean) => void} */
+  choose(own, isFollowing) {
+    this.pin.own = own;
+    // A removal is not kept, so that a reload brings the geocoder's pin back.
+    write('pin', own ? {key: this.pin.key, own} : {});
+    this.show(isFollowing);
+  }
+
+  /** @param {boolean} isFollowing whether the map moves to the pin */
+  show(isFollowing) {
+    const {key, found, own} = this.pin;
+    const position = this.position();
+    this.element.hidden = !key;
+    this.toMap.hidden = !this.services.tileUrl || Boolean(this.showOnMap);
+    this.remove.hidden = !position;
+    setText(this.words, [own ? t('The driver will come to your pin.') : position ? t('We have found your address on the map.') : own === null ? t('Your order has no pin.')
+      : !found ? t('Looking for your address…') : found.outcome === 'STREET' ? t('We have found your street, but not the house.')
+        : found.outcome === 'NOT_FOUND' ? t('We could not find your address on the map. You can still order.') : t('A pin helps the driver find you. You can also order without one.'),
+    this.showOnMap && t('Tap the map to put the pin at your door.')].filter(Boolean).join(' '));
+    this.showOnMap?.(isFollowing);
+    const now = JSON.stringify(position) ?? '';
+    if (now !== this.reported && !this.leaving.aborted) {
+      this.reported = now;
+      this.moved();
+    }
+  }
+
+  /** @param {string | undefined} refusal what the quote has against the position */
+  say(refusal) {
+    this.fault.hidden = !refusal;
+    setText(this.fault, refusal ? `${refusal}. ${t('If the pin is in the wrong place, move or remove it.')}` : '');
+  }
+
+  async openMap() {
+    /** @type {[Partial<Api<'DeliveryZones'>>, Partial<Api<'Profile'>>]} */
+    const [{centre, zones = []}, {latitude, longitude}] = await Promise.all([
+      get(`/v1/restaurants/${encodeURIComponent(this.restaurantId)}/delivery-zones`, {signal: this.leaving, patience: 0}).catch(() => ({})), knownProfile(this.restaurantId)]);
+    const opened = await openMap(this.place, this.services, this.leaving);
+    const {map} = opened;
+    const town = centre ?? (typeof latitude === 'number' && typeof longitude === 'number' ? {latitude, longitude} : null);
+    map.setView(town ? [town.latitude, town.longitude] : [30, 0], town ? TOWN_ZOOM : 1);
+    centre && zoneLayers(opened, zones, centre).addTo(map);
+    const marker = handle(opened, [0, 0], 'pin', t('Your door'));
+    marker.on('dragend', () => this.choose(positionOf(marker.getLatLng()), false));
+    map.on('click', ({latlng}) => this.choose(positionOf(latlng), false));
+    this.showOnMap = isFollowing => {
+      const position = this.position();
+      const near = position ?? this.pin.found?.position;
+      position ? marker.setLatLng([position.latitude, nearest(position.longitude, map.getCenter().lng)]).addTo(map) : marker.remove();
+      isFollowing && near && map.setView([near.latitude, nearest(near.longitude, map.getCenter().lng)], STREET_ZOOM, {animate: false});
+    };
+    this.show(true);
+    this.element.focus({preventScroll: true});
+    this.place.scrollIntoView({block: 'center'});
+  }
+}

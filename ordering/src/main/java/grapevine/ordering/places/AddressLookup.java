@@ -1,0 +1,61 @@
+package grapevine.ordering.places;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.GeoPoint;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A front end's request that a replica manager ask the geocoder. It travels over HTTP and not
+ * through the log, because addresses are personal data, and the providers' stored answers are never
+ * erased.
+ *
+ * @param line1 the street and the house number
+ * @param country as in ISO 3166
+ */
+@NullMarked
+public record AddressLookup(String line1, Postcode postcode, String country) {
+  public static final String PATH = "/addresses";
+
+  public AddressLookup {
+    Bounds.required("line1", line1, Bounds.NAME_CHARS);
+    Bounds.present("postcode", postcode);
+    Bounds.required("country", country, Bounds.ID_CHARS);
+  }
+
+  @Override
+  public String toString() {
+    return "an address";
+  }
+
+  public enum Outcome {
+    HOUSE,
+    /** The position is somewhere on the street, so it cannot serve as a pin. */
+    STREET,
+    NOT_FOUND,
+    /** The geocoder is off, or has not answered. */
+    UNAVAILABLE
+  }
+
+  /**
+   * @param position null, and then not written, if nothing was found
+   */
+  public record Result(
+      Outcome outcome, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable GeoPoint position) {
+    public static final Result NOT_FOUND = new Result(Outcome.NOT_FOUND, null);
+    public static final Result UNAVAILABLE = new Result(Outcome.UNAVAILABLE, null);
+
+    /** A back entrance, or a phone's error indoors, is closer. */
+    private static final int FAR_FROM_HOUSE_METRES = 300;
+
+    private static final int FAR_FROM_STREET_METRES = 2_000;
+
+    /** The distance of a pin from here, if it is so far that the kitchen should know. */
+    public Optional<Integer> metresIfFar(GeoPoint pin) {
+      int far = outcome == Outcome.HOUSE ? FAR_FROM_HOUSE_METRES : FAR_FROM_STREET_METRES;
+      return Optional.ofNullable(position).map(pin::metresTo).filter(metres -> metres > far);
+    }
+  }
+}

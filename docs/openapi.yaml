@@ -8821,6 +8821,7 @@ components:
         geometry:
           type: object
           description: A GeoJSON geometry, so longitude comes first. Shapes are kept to six decimals, and come back as a MultiPolygon.
+          additionalProperties: true
           required: [type, coordinates]
           properties: {type: {enum: [Point, Polygon, MultiPolygon]}, coordinates: {type: array, items: {}}}
         radiusMetres: {type: integer, minimum: 1, maximum: 50000, description: 'Required with a Point, which is the centre of a circle'}

@@ -403,7 +403,9 @@ class EveryOperationTest {
     done(frontEnd.get(RESTAURANT + "/delivery-zones"));
     put(RESTAURANT + "/legal", "{\"notice\":\"Vine Ltd\"}", owner);
     done(frontEnd.get(RESTAURANT + "/legal"));
-    done(frontEnd.post("/v1/address-lookups", "{\"line1\":\"1 North Road\",\"postcode\":\"DH1 3LE\"}"));
+    done(
+        frontEnd.post(
+            "/v1/address-lookups", "{\"line1\":\"1 North Road\",\"postcode\":\"DH1 3LE\"}"));
     String order = post("/v1/orders", Basket.order()).header("Location");
     post(order + "/accept", "", owner);
     post(order + "/hand-over", "{\"driver\":\"driver\"}", owner);

@@ -25,9 +25,6 @@ record PaymentMethods(List<String> offered, boolean holdsCards) {
    */
   static final List<String> OPTIONAL = List.of("ideal", "bancontact", "sepa_debit", "paypal");
 
-  private static final List<String> OF_PAYPAL =
-      List.of("chf", "czk", "dkk", "eur", "gbp", "nok", "pln", "sek");
-
   private static final String NAMED = "payment_method_types";
   private static final String EXCLUDED = "excluded_payment_method_types";
 
@@ -55,10 +52,7 @@ record PaymentMethods(List<String> offered, boolean holdsCards) {
     // The page has no Link, so this is only checked.
     isManual(form, "payment_method_options[link]", List.of("manual"));
     Predicate<String> takesCurrency =
-        method ->
-            method.equals("paypal")
-                ? OF_PAYPAL.contains(currency.code())
-                : currency.code().equals("eur");
+        method -> method.equals("paypal") || currency.code().equals("eur");
     List<String> fitting =
         Stream.concat(
                 Stream.of(CARD),

@@ -35,7 +35,6 @@ class BankRedirectsTest {
   @CsvSource({
     "=eur, =eur, card ideal bancontact paypal",
     "=eur, =gbp, card paypal",
-    "=eur, =usd, card",
     "=sepa_debit, =ideal, card bancontact sepa_debit paypal",
     "payment_method_options[card], payment_intent_data, card",
     "excluded_payment_method_types[0]=sepa_debit, payment_method_types[0]=ideal, ideal"

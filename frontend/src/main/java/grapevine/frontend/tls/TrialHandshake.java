@@ -61,7 +61,9 @@ final class TrialHandshake {
     } else if (status == HandshakeStatus.NEED_WRAP) {
       engine.wrap(NOTHING, out);
     } else if (status == HandshakeStatus.NEED_UNWRAP
-        || status == HandshakeStatus.NEED_UNWRAP_AGAIN) {
+        || status == HandshakeStatus.NEED_UNWRAP_AGAIN
+        // A client that is done must still read the session tickets, or the server cannot finish.
+        || in.position() > 0) {
       in.flip();
       engine.unwrap(in, ByteBuffer.allocate(engine.getSession().getApplicationBufferSize()));
       in.compact();

@@ -134,6 +134,7 @@ class ContractTest {
     assertThat(without)
         .containsExactlyInAnyOrder(
             "/v1/quotes",
+            "/v1/address-lookups",
             "/v1/telephone-orders/quotes",
             "/v1/telephone-orders/callers",
             "/v1/counter-orders/quotes",
@@ -165,6 +166,7 @@ class ContractTest {
           !operation.method().equals("GET")
               && !List.of(
                       "/v1/quotes",
+                      "/v1/address-lookups",
                       "/v1/telephone-orders/quotes",
                       "/v1/telephone-orders/callers",
                       "/v1/counter-orders/quotes",

@@ -21,6 +21,11 @@ public final class OnlineCurrencies {
   private static final JsonNode MINIMUMS =
       Json.resource(OnlineCurrencies.class, "minimum-charges.json", JsonNode.class);
 
+  private static final PayPal PAYPAL =
+      Json.resource(OnlineCurrencies.class, "paypal.json", PayPal.class);
+
+  private record PayPal(Set<String> countriesOutsideEu, Set<String> currencies) {}
+
   private OnlineCurrencies() {}
 
   /**
@@ -44,9 +49,8 @@ public final class OnlineCurrencies {
    * (docs.stripe.com/payments/paypal). Stripe leaves it out for an account that cannot have it.
    */
   public static boolean hasPayPal(Region region) {
-    return (region.inEuropeanUnion() || Set.of("CH", "GB", "LI", "NO").contains(region.country()))
-        && Set.of("CHF", "CZK", "DKK", "EUR", "GBP", "NOK", "PLN", "SEK")
-            .contains(region.currency());
+    return (region.inEuropeanUnion() || PAYPAL.countriesOutsideEu.contains(region.country()))
+        && PAYPAL.currencies.contains(region.currency());
   }
 
   /** How many of Stripe's units make one minor unit. */

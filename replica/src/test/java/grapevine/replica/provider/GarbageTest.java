@@ -3,6 +3,8 @@ package grapevine.replica.provider;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.ordering.Bounds;
+import grapevine.ordering.GeoPoint;
+import grapevine.ordering.places.AddressLookup;
 import grapevine.replica.provider.ProviderResult.Failed;
 import grapevine.replica.provider.ProviderResult.Found;
 import java.util.EnumMap;
@@ -22,9 +24,14 @@ class GarbageTest {
   private static final Map<ProviderId, String> WHOLE =
       new EnumMap<>(
           Map.of(
-              ProviderId.POSTCODES_IO, "postcodes.io/lookup_200.json",
-              ProviderId.OVERPASS, "overpass/around_200.json",
-              ProviderId.FSA, "fsa/establishment_200.json"));
+              ProviderId.POSTCODES_IO,
+              "postcodes.io/lookup_200.json",
+              ProviderId.OVERPASS,
+              "overpass/around_200.json",
+              ProviderId.FSA,
+              "fsa/establishment_200.json",
+              ProviderId.PHOTON,
+              "photon/search_200.json"));
 
   @ParameterizedTest
   @EnumSource
@@ -56,7 +63,7 @@ class GarbageTest {
         if (result instanceof Found<?> value) {
           found++;
           assertBounded(value.value());
-        } else {
+        } else if (!(provider == ProviderId.PHOTON && result instanceof ProviderResult.NotFound)) {
           assertThat(((Failed<?>) result).reason())
               .as(changed)
               .isIn(FailureReason.MALFORMED, FailureReason.REMARK, FailureReason.STALE_MIRROR);
@@ -88,6 +95,8 @@ class GarbageTest {
     } else if (value instanceof HygieneInspection inspection) {
       assertClean(inspection.name());
       assertThat(inspection.fhrsId()).isEqualTo(900001);
+    } else if (value instanceof AddressLookup.Result found) {
+      assertThat(found.position()).matches(GeoPoint::onEarth);
     } else {
       assertThat(((ResolvedPostcode) value).postcode()).isEqualTo(TestProviders.DURHAM);
     }

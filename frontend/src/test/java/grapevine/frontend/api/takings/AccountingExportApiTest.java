@@ -175,7 +175,7 @@ class AccountingExportApiTest {
     String file = "/takings/xero" + WEEK;
 
     assertThat(refusal(file)).contains("taxRate=13.5=NAME", "unratedTaxRate", "tipsAccount");
-    for (String wrong : List.of("13.5", "13.5%3D", "101%3DHigh", "13.5555%3DOdd", "Low%3D5")) {
+    for (String wrong : List.of("13.5", "13.5%3D", "101%3DHigh", "13.55555%3DOdd", "Low%3D5")) {
       assertThat(refusal(file + "&taxRate=" + wrong)).contains("like 13.5=Reduced rate");
     }
     String stated =

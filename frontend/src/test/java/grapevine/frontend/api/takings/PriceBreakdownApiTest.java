@@ -131,7 +131,7 @@ class PriceBreakdownApiTest {
       assertThat(refusal("{'of':'DELIVERY','percent':5,'firstDay':'" + day + "'}").text("pointer"))
           .isEqualTo("/rates/0/firstDay");
     }
-    for (String percent : List.of("-1", "100.01", "13.5555", "1e999")) {
+    for (String percent : List.of("-1", "100.01", "13.55555", "1e999")) {
       assertThat(refusal("{'of':'DELIVERY','percent':" + percent + "}").text("pointer"))
           .isEqualTo("/rates/0/percent");
     }

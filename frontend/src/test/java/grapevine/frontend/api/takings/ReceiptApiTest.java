@@ -152,7 +152,7 @@ class ReceiptApiTest {
     assertThat(receipt(placed(shop.basket(pie))).at("/seller/address").asText())
         .isEqualTo("1 Elvet Bridge, DH1 3LE");
     assertThat(refused("{'number':'GB 123 4567 8'}")).isEqualTo("/number");
-    assertThat(refused("{'rates':[{'of':'ALL_DISHES','percent':17.1255}]}"))
+    assertThat(refused("{'rates':[{'of':'ALL_DISHES','percent':17.12555}]}"))
         .isEqualTo("/rates/0/percent");
     assertThat(refused("{'rates':[{'of':'HEADING','which':'Soups','percent':5}]}"))
         .isEqualTo("/rates/0/which");

@@ -9326,8 +9326,9 @@ components:
           description: 'The pin at the customer''s door. Send the one that was quoted. Needs feature level 11'}
         metresFromAddress: {type: integer,
           description: 'In an order: present if the pin is far from where the geocoder has found the address. Ignored in a request'}
-        unlocated: {const: true,
-          description: 'In an order: present if the kitchen should check the address, because no position was checked against its zones. Ignored in a request'}
+        unlocated: {enum: [NO_PIN, PIN_REMOVED],
+          description: 'In an order: present if the kitchen should check the address, because no position was checked against its zones. With PIN_REMOVED,
+            the geocoder had found the house. Ignored in a request'}
     Order:
       type: object
       additionalProperties: false

@@ -91,6 +91,8 @@ class MapsTest {
     browser.click("#add-circle");
     browser.type(".zone:nth-child(2) [data-zone=fee]", "3");
     browser.type("[data-zone=radius]", "3.5");
+    browser.awaitText("#without-pin", "lower than in some of your zones");
+    browser.click("#without-pin a", "#to-zones");
     browser.awaitText("#zones-unsaved", "Not saved yet");
     browser.click("#save-zones");
     browser.awaitText("#zones-said", "Saved");
@@ -145,6 +147,7 @@ class MapsTest {
     browser.run(
         "navigator.geolocation.getCurrentPosition = found => found({coords: {latitude: 52.371, longitude: 4.89, accuracy: 20}})");
     browser.click("#pin-locate");
+    browser.awaitText("#pin-words", "2,1 km from the address");
     browser.awaitText("#due", "13.00");
     String order = place().path("id").asText();
     assertThat(maps.tileReferers).containsOnly(home + "/");
@@ -180,7 +183,8 @@ class MapsTest {
       JsonNode order = place();
 
       assertThat(order.path("deliveryFeePence").asInt()).isEqualTo(250);
-      assertThat(order.at("/deliverTo/unlocated").asBoolean()).isTrue();
+      assertThat(order.at("/deliverTo/unlocated").asText())
+          .isEqualTo(behaviour == Behaviour.WRONG ? "PIN_REMOVED" : "NO_PIN");
     }
   }
 

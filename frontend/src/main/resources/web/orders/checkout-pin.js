@@ -2,8 +2,8 @@
 // The pin at the customer's door. The geocoder proposes it, and the customer can move it or go without. Nothing waits for a lookup.
 
 import {handle, openMap} from '../places/leaflet.js';
-import {canLocate, devicePosition, lookUp, mapServices, nearest, positionOf} from '../places/position.js';
-import {zoneLayers} from '../places/zone-layers.js';
+import {canLocate, devicePosition, kilometres, lookUp, mapServices, metresBetween, nearest, positionOf} from '../places/position.js';
+import {zoneLayers, zoneList} from '../places/zone-layers.js';
 import {get} from '../shared/api.js';
 import {button, fill, h, setText, trying} from '../shared/dom.js';
 import {t} from '../shared/i18n.js';
@@ -19,6 +19,16 @@ import {knownProfile, knownRestaurant} from './shop-reads.js';
 
 const STREET_ZOOM = 17;
 const TOWN_ZOOM = 13;
+
+/** As in AddressLookup.java, where the kitchen's warning begins. */
+const FAR_METRES = 300;
+
+/** @type {(own: Position, found?: Api<'AddressLookup'>) => string} A phone may be somewhere else than the food should go. */
+function ownPinText(own, found) {
+  const metres = found?.outcome === 'HOUSE' && found.position ? metresBetween(own, found.position) : 0;
+  return metres <= FAR_METRES ? t('The driver will come to your pin.')
+    : t('Your pin is {{distance}} km from the address that you entered. The driver will come to the pin, so check both.', {distance: kilometres(metres)});
+}
 
 export class DoorPin {
   /**
@@ -99,7 +109,7 @@ export class DoorPin {
     this.element.hidden = !key;
     this.toMap.hidden = !this.services.tileUrl || Boolean(this.showOnMap);
     this.remove.hidden = !position;
-    setText(this.words, [own ? t('The driver will come to your pin.') : position ? t('We have found your address on the map.') : own === null ? t('Your order has no pin.')
+    setText(this.words, [own ? ownPinText(own, found) : position ? t('We have found your address on the map.') : own === null ? t('Your order has no pin.')
       : !found ? t('Looking for your address…') : found.outcome === 'STREET' ? t('We have found your street, but not the house.')
         : found.outcome === 'NOT_FOUND' ? t('We could not find your address on the map. You can still order.') : t('A pin helps the driver find you. You can also order without one.'),
     this.showOnMap && t('Tap the map to put the pin at your door.')].filter(Boolean).join(' '));
@@ -126,6 +136,7 @@ export class DoorPin {
     const town = centre ?? (typeof latitude === 'number' && typeof longitude === 'number' ? {latitude, longitude} : null);
     map.setView(town ? [town.latitude, town.longitude] : [30, 0], town ? TOWN_ZOOM : 1);
     centre && zoneLayers(opened, zones, centre).addTo(map);
+    zones.length > 0 && this.place.append(zoneList(zones));
     const marker = handle(opened, [0, 0], 'pin', t('Your door'));
     marker.on('dragend', () => this.choose(positionOf(marker.getLatLng()), false));
     map.on('click', ({latlng}) => this.choose(positionOf(latlng), false));

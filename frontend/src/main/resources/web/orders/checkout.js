@@ -284,7 +284,7 @@ class Checkout {
       isPriced && this.choice.service === 'DELIVERY' && feeChange(quote),
       quote.unlocated && h('p', {class: 'small', id: 'unlocated'}, t('Without a pin, your postcode sets the delivery fee, and the restaurant checks that it delivers to you.')),
       // Nobody has made a mistake by not having typed yet.
-      !isPriced && h('p', {id: 'needs-postcode'}, hasNamedAreas ? t('Choose your area to see the total including delivery.') : t('Enter your postcode to see the total including delivery.')),
+      quote.issues.some(({code}) => code === 'POSTCODE_REQUIRED') && h('p', {id: 'needs-postcode'}, hasNamedAreas ? t('Choose your area to see the total including delivery.') : t('Enter your postcode to see the total including delivery.')),
       // The first mistake stands beside the button.
       mistakesIn(quote.issues).slice(1).filter(issue => !isSaidAtCause(issue)).map(issue => notice('bad', h('p', {}, capital(issue.detail)))),
       isPriced && sums(quote, this.choice.service));
@@ -401,7 +401,7 @@ function showPlaced(order) {
 }
 
 /** The fee for a delivery depends on where it goes. */
-const hasPrice = quote => !quote.issues.some(({code}) => code === 'POSTCODE_REQUIRED');
+const hasPrice = quote => !quote.issues.some(({code, pointer}) => code === 'POSTCODE_REQUIRED' || pointer === '/position');
 
 const mistakesIn = issues => issues.filter(({code}) => code !== 'POSTCODE_REQUIRED');
 

@@ -56,7 +56,7 @@ export function acceptBar(tickets, stepsChanged) {
       const all = tickets().length;
       const rest = harmless().length;
       const text = ticked().length ? t('Accept {{number}} selected', {number: ticked().length})
-        : tickets().some(each => addressWarning(each.order())) ? t('Accept {{number}} without warnings', {number: rest})
+        : tickets().some(each => addressWarning(each.order())) ? t('Accept {{number}} that have no warning', {number: rest})
           : rest < all ? t('Accept {{number}} without allergy notes', {number: rest}) : t('Accept all {{number}}', {number: all});
       accept.hidden = rest < 2 && !ticked().length;
       setText(accept, text);

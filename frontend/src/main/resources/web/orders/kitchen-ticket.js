@@ -3,10 +3,10 @@
 import {isStalled, pressed} from '../offline/queue.js';
 import {dueMark} from '../payments/due.js';
 import {unlistedPostcode} from '../places/address.js';
-import {addressWarning} from '../places/map.js';
+import {addressWarning, mapLink} from '../places/map.js';
 import {call} from '../shared/dish-facts.js';
 import {button, fill, h, setText} from '../shared/dom.js';
-import {clockLeft, dishName, dueTime, ERASED, statusText, typed, when} from '../shared/format.js';
+import {addressLines, clockLeft, dishName, dueTime, ERASED, statusText, typed, when} from '../shared/format.js';
 import {t, tParts} from '../shared/i18n.js';
 import {cooksAt} from '../shared/rights.js';
 import {changesOf} from './amendments.js';
@@ -69,6 +69,7 @@ export function ticket(first, board) {
       changesOf(now, now.amendments, kitchenText).map(text => h('strong', {class: 'mark warn amended'}, text)), outdatedMark(now),
       unlisted && h('strong', {class: 'mark warn unlisted'}, t('Check the address: {{postcode}} is outside the postcodes that you list', {postcode: unlisted})),
       addressWarning(now) && h('strong', {class: 'mark warn check-address'}, addressWarning(now)),
+      addressWarning(now) && h('p', {class: 'note'}, mapLink(addressLines(now.deliverTo, now.postcode).join(', '))),
       now.wantedAt && h('strong', {class: 'mark'}, t('For {{time}}', {time: when(now.wantedAt)})),
       soldOut.length > 0 && h('strong', {class: 'mark bad sold-out'}, t('Sold out: {{dishes}}', {dishes: [...new Set(soldOut.map(dishName))].join(', ')})),
       now.note && h('p', {class: 'typed note'}, now.note),

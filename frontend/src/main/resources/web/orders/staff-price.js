@@ -175,6 +175,7 @@ function shownQuote(quote, waived, customer) {
     quote.issues.map(issue => issue.code === 'POSTCODE_REQUIRED'
       ? h('p', {}, hasNamedAreas ? t('Choose the area to get the price.') : t('Enter the postcode to get the price.')) : notice('bad', h('p', {}, named(issue)))),
     quote.unlocated === 'OTHER_POSTCODE' && notice('warn', h('p', {}, t('This postcode is not in your list. Check that the address is in one of your zones.'))),
+    quote.unlocated === 'LISTED_POSTCODE' && h('p', {class: 'soft small'}, t('A telephone order pays the fee for its postcode, and not that of a zone.')),
     waived.map(issue => notice('warn', h('p', {}, WAIVED[issue.code] ?? issue.detail, ' ', t('You can still take the order.')))),
     quote.ageConfirmationRequired && adultsNotice(customer),
     !lacksPostcode && sums(quote, customer.service()),

@@ -1,8 +1,9 @@
 // Links that open an address in the phone's map app, and the warning that an address may be wrong.
 
 import {h} from '../shared/dom.js';
-import {locale, region, t} from '../shared/i18n.js';
+import {region, t} from '../shared/i18n.js';
 import {hasDistricts} from './address.js';
+import {kilometres} from './position.js';
 
 /** Android asks which app to open. iPhones do not know such links, but open Apple's own in their app. */
 function href(place) {
@@ -23,5 +24,6 @@ export const mapLink = (text, place = inCountry(text)) =>
 
 /** Why somebody should look at a delivery's address before it is cooked; false if nothing speaks against it. */
 export const addressWarning = ({service, deliverTo: to}) => service === 'DELIVERY' && (to?.metresFromAddress
-  ? t('Check the address: the pin is {{distance}} km away from it', {distance: (to.metresFromAddress / 1000).toLocaleString(locale, {maximumFractionDigits: 1})})
-  : Boolean(to?.unlocated) && t('Check the address: it has no pin, and may be outside your zones'));
+  ? t('Check the address: the pin is {{distance}} km away from it', {distance: kilometres(to.metresFromAddress)})
+  : to?.unlocated === 'PIN_REMOVED' ? t('Check the address: the customer has removed its pin, so it may be outside your zones, or in a dearer one')
+    : Boolean(to?.unlocated) && t('Check the address: it has no pin, and may be outside your zones'));

@@ -2,10 +2,11 @@
 // The sources of a position: the geocoder, the device, and typed coordinates.
 
 import {ask, get} from '../shared/api.js';
-import {t} from '../shared/i18n.js';
+import {locale, t} from '../shared/i18n.js';
 
 /** @typedef {Api<'Position'>} Position */
 
+const METRES_A_DEGREE = 111_195;
 const DEVICE_MILLIS = 15_000;
 /** A computer that is located by its network can be kilometres out. */
 const ERROR_METRES_MAX = 200;
@@ -21,6 +22,13 @@ export const positionOf = ({lat, lng}) => ({latitude: Number(lat.toFixed(6)), lo
 
 /** @type {(longitude: number, other: number) => number} The same longitude, on the other's side of the date line. */
 export const nearest = (longitude, other) => longitude - 360 * Math.round((longitude - other) / 360);
+
+/** @type {(one: Position, other: Position) => number} Close enough within a town. */
+export const metresBetween = (one, other) => METRES_A_DEGREE
+  * Math.hypot(one.latitude - other.latitude, (nearest(one.longitude, other.longitude) - other.longitude) * Math.cos(one.latitude * Math.PI / 180));
+
+/** @param {number} metres */
+export const kilometres = metres => (metres / 1000).toLocaleString(locale, {maximumFractionDigits: 1});
 
 /** @type {(position: Position) => string} */
 export const positionText = ({latitude, longitude}) => `${latitude}, ${longitude}`;

@@ -50,7 +50,7 @@ export function zoneEditor(opened, drawing, changed) {
   const showOutlines = () => {
     const {centre, zones, chosen, draft} = drawing;
     outlines.clearLayers();
-    centre && zoneLayers(opened, zones, centre, chosen).addTo(outlines);
+    centre && zoneLayers(opened, zones, centre, {chosen, choose: zone => draft ?? (drawing.chosen = zone)}).addTo(outlines);
     draft && L.polygon(draft.map(at), {color: '#222', dashArray: '6', interactive: false}).addTo(outlines);
   };
   /** @type {(pair: number[], kind: string, title: string, move: (to: number[]) => void) => ReturnType<typeof handle>} */

@@ -1,6 +1,9 @@
 // @ts-check
-// Draws delivery zones on a map.
+// Draws delivery zones on a map, and lists their fees.
 
+import {h} from '../shared/dom.js';
+import {money} from '../shared/format.js';
+import {t} from '../shared/i18n.js';
 import {nearest} from './position.js';
 
 /**
@@ -21,19 +24,28 @@ export const latLngOf = ([longitude, latitude], centre) => [latitude, nearest(lo
 export const polygonsOf = ({type, coordinates}) => /** @type {any} */ (type === 'Polygon' ? [coordinates] : coordinates);
 
 /**
- * Taps pass through the zones to the map.
+ * A tap on a zone also reaches the map.
  *
  * @param {Opened} opened
  * @param {Outline[]} zones
  * @param {Api<'Position'>} centre
- * @param {Outline | null} [chosen]
+ * @param {{chosen: Outline | null, choose: (zone: Outline) => unknown}} [editing]
  */
-export function zoneLayers({L}, zones, centre, chosen) {
+export function zoneLayers({L}, zones, centre, editing) {
   const layers = zones.map((zone, index) => {
-    const style = {color: colourOf(index), weight: zone === chosen ? 4 : 2, fillOpacity: 0.15, interactive: false};
+    const style = {color: colourOf(index), weight: zone === editing?.chosen ? 4 : 2, fillOpacity: 0.15, interactive: Boolean(editing)};
     return zone.radiusMetres ? L.circle(latLngOf(/** @type {number[]} */ (zone.geometry.coordinates), centre), {...style, radius: zone.radiusMetres})
       : L.polygon(polygonsOf(zone.geometry).map(rings => rings.map(ring => ring.map(pair => latLngOf(pair, centre)))), style);
   });
+  layers.forEach((layer, index) => layer.on('click', () => editing?.choose(zones[index])));
   // The first zone wins, so it lies on top.
   return L.featureGroup(layers.reverse());
 }
+
+/** @param {Api<'DeliveryZone'>[]} zones */
+export const zoneList = zones => h('ul', {class: 'plain small zone-fees'}, zones.map(({name, feePence, minimumOrderPence}, index) => {
+  const item = h('li', {}, h('bdi', {}, name), ' · ', t('Delivery {{fee}}', {fee: money(feePence)}),
+    minimumOrderPence > 0 && [', ', t('minimum order {{amount}}', {amount: money(minimumOrderPence)})]);
+  item.style.setProperty('--zone', colourOf(index));
+  return item;
+}));

@@ -1,6 +1,7 @@
 // The section below a shop's menu: the restaurant's description, opening hours, address and reviews.
 
 import {orderDays} from '../orders/checkout-time.js';
+import {zoneList} from '../places/zone-layers.js';
 import {reviewList} from '../reviews/review.js';
 import {get} from '../shared/api.js';
 import {call} from '../shared/dish-facts.js';
@@ -21,8 +22,17 @@ export function about(restaurant, profile, leaving) {
       hours(restaurant),
       (address || phone) && h('p', {id: 'contact', 'data-icon': 'pin'}, address, address && phone && ' · ', phone && call(phone)),
       areaOf(profile, restaurant) && h('p', {'data-icon': 'home'}, areaOf(profile, restaurant)),
+      restaurant.hasZones && zoneFees(restaurant.id, leaving),
       tags(restaurant)),
     reviews(restaurant.id, leaving));
+}
+
+/** The zones come with their outlines, which can be large, so they are read on request. */
+function zoneFees(id, signal) {
+  const place = h('div');
+  const load = () => get(`/v1/restaurants/${encodeURIComponent(id)}/delivery-zones`, {signal})
+    .then(({zones}) => fill(place, zoneList(zones)), problem => fill(place, failed(problem, load)));
+  return h('details', {id: 'zone-fees', ontoggle: () => place.firstChild ?? load()}, h('summary', {}, t('Delivery zones')), place);
 }
 
 /** The week, and the dates that differ from it among those for which orders are taken. */

@@ -23,19 +23,25 @@ const FILE_BYTES_MAX = 20_000_000;
 const RADIUS_STEP_METRES = 2_000;
 const RADIUS_METRES_MAX = 50_000;
 
+/** @type {Map<string, ZonesForm>} By restaurant. A new order can call the owner away in the middle of drawing. */
+const forms = new Map();
+
+window.addEventListener('beforeunload', event => [...forms.values()].some(form => form.isUnsaved()) && event.preventDefault());
+
 /** @param {{argument: string, leaving: AbortSignal}} context */
 export async function zonesView({argument: id, leaving}) {
   const path = `/v1/restaurants/${encodeURIComponent(id)}`;
   const [services, saved, terms, profile] = await Promise.all([mapServices(leaving),
     ...['delivery-zones', 'terms', 'profile'].map(part => get(`${path}/${part}`, {signal: leaving}))]);
-  const form = new ZonesForm(`${path}/delivery-zones`, saved, saved.centre ?? await ownPosition(profile, services, leaving));
+  const before = forms.get(id);
+  const form = before?.isUnsaved() ? before : new ZonesForm(`${path}/delivery-zones`, saved, saved.centre ?? await ownPosition(profile, services, leaving));
+  forms.set(id, form);
+  leaving.addEventListener('abort', () => (form.editor = null), {once: true});
   openMap(form.place, services, leaving).then(opened => form.drawOn(opened), problem => fill(form.place, complaint(problem)));
   return [h('h1', {}, t('Delivery zones')),
     !services.tileUrl && notice('info', h('p', {id: 'no-tiles'}, t('The map has no streets until the operator turns it on, in the office under Settings. You can still add circles, and import a file.'))),
     !services.geocoderUrl && notice('info', h('p', {id: 'no-geocoder'}, t('Addresses are not looked up until the operator turns that on, in the office under Settings. Until then, customers have to set their pin themselves.'))),
-    form.view(h('p', {class: 'hint', id: 'without-pin'},
-      t('An order without a pin, such as one by telephone, pays the fee for its postcode. That is {{fee}} unless the postcode has its own.', {fee: money(terms.bands[0].feePence)}), ' ',
-      h('a', {href: address('terms', id)}, t('Delivery fees'))))];
+    form.view(terms.bands[0].feePence, address('terms', id))];
 }
 
 /** @type {(profile: Api<'Profile'>, services: Api<'MapServices'>, signal: AbortSignal) => Promise<Api<'Position'> | null>} */
@@ -60,6 +66,9 @@ class ZonesForm {
     this.tools = h('p', {class: 'actions'});
     this.advice = h('p', {class: 'hint', id: 'zone-advice', role: 'status'});
     this.said = h('div', {'aria-live': 'polite', id: 'zone-said'});
+    this.unsaved = h('span', {class: 'soft', id: 'zones-unsaved'});
+    this.cheaper = h('strong');
+    this.postcodeFeePence = 0;
     this.list = h('ol', {class: 'plain', id: 'zone-list'});
     this.file = h('input', {type: 'file', id: 'zone-file', hidden: true, onchange: () => trying(this.said, () => this.importFile())});
     this.centre = field(t('Position of your restaurant'), {id: 'zone-centre', autocomplete: 'off', onchange: () => this.readCentre()},
@@ -68,12 +77,19 @@ class ZonesForm {
     this.savedText = JSON.stringify(this.read());
   }
 
-  /** @param {HTMLElement} hint */
-  view(hint) {
+  /**
+   * @param {number} postcodeFeePence what an order without a pin pays
+   * @param {string} feesLink
+   */
+  view(postcodeFeePence, feesLink) {
+    this.postcodeFeePence = postcodeFeePence;
+    const hint = h('p', {class: 'hint', id: 'without-pin'},
+      t('An order without a pin, such as one by telephone, pays the fee for its postcode. That is {{fee}} unless the postcode has its own.', {fee: money(postcodeFeePence)}), ' ',
+      this.cheaper, ' ', h('a', {href: feesLink}, t('Delivery fees')));
     this.changed();
     const locate = () => trying(this.said, async () => this.moveTo(await devicePosition()));
     const form = saving({
-      id: 'zones', label: t('Save zones'), beside: h('span', {class: 'soft', id: 'zones-unsaved'}),
+      id: 'zones', label: t('Save zones'), beside: this.unsaved,
       fields: () => ({'/centre': this.centre, ...fieldsOfRows('/zones', this.drawing.zones.map(zone => zone.row))}),
       read: () => this.drawing.draft ? (fill(this.said, notice('warn', h('p', {}, t('Finish or cancel the shape that you are drawing.')))), null) : this.read(),
       save: async (/** @type {Api<'DeliveryZones'>} */ wanted, /** @type {string} */ key) => {
@@ -83,7 +99,7 @@ class ZonesForm {
         return t('Saved. These fees apply to new orders.');
       },
     }, this.centre, canLocate && h('p', {}, button(t('Use this device’s position'), locate, {class: 'quiet', id: 'zone-locate'})),
-    h('p', {class: 'hint'}, t('Where zones overlap, the first in this list applies. Customers outside all zones cannot order a delivery.')), this.list, hint);
+    h('p', {class: 'hint'}, t('Where zones overlap, the first in this list applies. A delivery to a pin outside all zones is refused.')), this.list, hint);
     form.addEventListener('input', () => this.markUnsaved());
     return h('div', {class: 'zones'}, h('div', {class: 'zone-drawing'}, this.tools, this.file, this.advice, this.said, this.place), form);
   }
@@ -101,9 +117,13 @@ class ZonesForm {
     return {centre, zones: zones.map(({row, geometry, radiusMetres}) => ({...row.read(), geometry, radiusMetres}))};
   }
 
+  isUnsaved() {
+    return JSON.stringify(this.read()) !== this.savedText;
+  }
+
   markUnsaved() {
-    const mark = document.getElementById('zones-unsaved');
-    mark && setText(mark, JSON.stringify(this.read()) === this.savedText ? '' : t('Not saved yet'));
+    setText(this.unsaved, this.isUnsaved() ? t('Not saved yet') : '');
+    setText(this.cheaper, this.read().zones.some(({feePence}) => (feePence ?? 0) > this.postcodeFeePence) ? t('That is lower than in some of your zones, and customers can remove their pin.') : '');
   }
 
   changed() {
@@ -222,6 +242,7 @@ function zoneRow(zone, value, {choose, fit, raise, remove}) {
   const up = button(t('Move up'), () => (raise(), name.input.scrollIntoView({block: 'nearest'})), {class: 'quiet', 'data-do': 'up'});
   const element = h('li', {class: 'zone', onfocusin: choose}, h('div', {class: 'pair'}, name, zone.radiusMetres ? radius : null), h('div', {class: 'pair'}, fee, minimum),
     h('p', {class: 'actions'}, button(t('Change on the map'), choose, {class: 'quiet', 'data-do': 'choose'}), up, button(t('Remove'), remove, {class: 'quiet', 'data-do': 'remove'})));
+  let shownGeometry = zone.geometry;
   return {
     element,
     fields: () => ({'/name': name, '/geometry': name, '/radiusMetres': radius, '/feePence': fee, '/minimumOrderPence': minimum}),
@@ -231,6 +252,10 @@ function zoneRow(zone, value, {choose, fit, raise, remove}) {
       element.style.setProperty('--zone', colourOf(index));
       element.classList.toggle('chosen', isChosen);
       up.disabled = index === 0;
+      if (shownGeometry !== zone.geometry) {
+        shownGeometry = zone.geometry;
+        name.say('');
+      }
       if (zone.radiusMetres && Math.round(radius.input.value * 1000) !== zone.radiusMetres) {
         radius.input.value = String(zone.radiusMetres / 1000);
       }

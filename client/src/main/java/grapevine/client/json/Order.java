@@ -66,14 +66,14 @@ public record Order(
       FreeText line2,
       FreeText phone,
       Integer metresFromAddress,
-      boolean unlocated) {
+      String unlocated) {
     /** Why somebody should look at the address before the order is cooked. */
     public Optional<String> warning() {
       if (metresFromAddress != null) {
         return Optional.of(
             "CHECK THE ADDRESS: the pin is " + metresFromAddress + " m away from it");
       }
-      return unlocated
+      return !unlocated.isEmpty()
           ? Optional.of("CHECK THE ADDRESS: it may be outside the zones")
           : Optional.empty();
     }
@@ -106,7 +106,7 @@ public record Order(
 
   /** Who gets the order; all fields are empty if that is not known. */
   public Recipient recipient() {
-    return deliverTo == null ? new Recipient(NONE, NONE, NONE, NONE, null, false) : deliverTo;
+    return deliverTo == null ? new Recipient(NONE, NONE, NONE, NONE, null, "") : deliverTo;
   }
 
   /** The newest event with the order's status; its fields are empty if there is none. */

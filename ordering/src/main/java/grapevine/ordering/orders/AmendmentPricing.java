@@ -87,6 +87,7 @@ record AmendmentPricing(BasketQueryHandler baskets) {
     Long wantedAtMillis = request.wantedAt() == null ? null : basket.wantedAtMillis();
     boolean takesSlot = baskets.facts().committed().level() >= FeatureLevel.TENTH;
     PlaceOrder placed = baskets.orders().find(order.id()).orElseThrow().placed();
+    DeliverTo to = request.recipientFor(order, baskets.facts().region());
     return new AmendOrder(
         order.id(),
         order.restaurantId(),
@@ -94,7 +95,9 @@ record AmendmentPricing(BasketQueryHandler baskets) {
         order.amendments().size() + 1,
         quote.lines(),
         quote.lines().isEmpty() ? null : quote.breakdown(),
-        request.recipientFor(order, baskets.facts().region()),
+        to != null && quote.unlocated() == Quote.Unlocated.OTHER_POSTCODE
+            ? to.needingCheck(true)
+            : to,
         moves ? Postcode.parse(basket.postcode(), baskets.facts().region()).orElse(null) : null,
         moves || fulfilment != null ? travelMinutes : null,
         wantedAtMillis,

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.GeoPoint;
+import grapevine.ordering.places.AddressLookup;
+import java.util.Objects;
 
 /**
  * The name and address for a delivery. The postcode is stored in the order itself, and {@code
@@ -13,7 +15,7 @@ import grapevine.ordering.GeoPoint;
  *
  * @param position the pin at the customer's door
  * @param metresFromAddress only if the pin is far from where the geocoder has found the address
- * @param unlocated true if nothing has checked the address against the restaurant's zones
+ * @param unlocated only if nothing has checked the address against the restaurant's zones
  */
 public record DeliverTo(
     String name,
@@ -22,7 +24,14 @@ public record DeliverTo(
     String phone,
     @JsonInclude(JsonInclude.Include.NON_NULL) GeoPoint position,
     @JsonInclude(JsonInclude.Include.NON_NULL) Integer metresFromAddress,
-    @JsonInclude(JsonInclude.Include.NON_NULL) Boolean unlocated) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) Unlocated unlocated) {
+
+  public enum Unlocated {
+    NO_PIN,
+    /** The geocoder had found the house, perhaps outside all zones or in a dearer one. */
+    PIN_REMOVED
+  }
+
   /** In place of {@code line1}, because every release requires one in a stored order. */
   public static final String NO_ADDRESS = "Collection";
 
@@ -48,8 +57,24 @@ public record DeliverTo(
   }
 
   /** The same recipient with another pin, and other warnings for the kitchen. */
-  public DeliverTo at(GeoPoint pin, Integer metres, Boolean isUnlocated) {
-    return new DeliverTo(name, line1, line2, phone, pin, metres, isUnlocated);
+  DeliverTo at(GeoPoint pin, Integer metres, Unlocated why) {
+    return new DeliverTo(name, line1, line2, phone, pin, metres, why);
+  }
+
+  /** With what the geocoder's answer for its address says about its pin. */
+  public DeliverTo comparedWith(AddressLookup.Result found) {
+    if (position != null) {
+      return at(position, found.metresIfFar(position).orElse(null), null);
+    }
+    return found.outcome() == AddressLookup.Outcome.HOUSE
+        ? at(null, null, Unlocated.PIN_REMOVED)
+        : this;
+  }
+
+  /** Says whether the kitchen must check the address against its zones. */
+  public DeliverTo needingCheck(boolean isNeeded) {
+    Unlocated why = Objects.requireNonNullElse(unlocated, Unlocated.NO_PIN);
+    return at(position, metresFromAddress, isNeeded ? why : null);
   }
 
   /** The feature level that its pin and its warnings need. */

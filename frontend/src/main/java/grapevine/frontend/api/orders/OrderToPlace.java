@@ -145,16 +145,15 @@ record OrderToPlace(
         atMillis);
   }
 
-  /** Notes it if the pin is far from the address. The request's hash stays the same. */
+  /** Compares the pin with what the geocoder has found. The request's hash stays the same. */
   OrderToPlace checkedBy(ApiCallContext call, AddressApi addresses) {
     DeliverTo to = request.deliverTo();
-    if (to == null || to.position() == null || basket.postcode() == null) {
+    if (to == null || basket.postcode() == null) {
       return this;
     }
     return addresses
         .known(call, to.line1(), new Postcode(basket.postcode()))
-        .flatMap(found -> found.metresIfFar(to.position()))
-        .map(metres -> request.withRecipient(to.at(to.position(), metres, null)))
+        .map(found -> request.withRecipient(to.comparedWith(found)))
         .map(checked -> with(customerId, isLoggedIn, checked, recorded))
         .orElse(this);
   }
@@ -277,7 +276,7 @@ record OrderToPlace(
         quote.unlocated() == Quote.Unlocated.OTHER_POSTCODE
             || (quote.unlocated() != null && channel == Channel.ONLINE);
     DeliverTo to = request.deliverTo();
-    return needsCheck && to != null ? to.at(null, null, true) : to;
+    return to == null ? null : to.needingCheck(needsCheck);
   }
 
   /** Refuses a sale whose payments do not add up to its total. */

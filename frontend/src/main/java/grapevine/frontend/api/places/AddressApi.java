@@ -92,6 +92,7 @@ public final class AddressApi {
     if (before != null && before.geocoderUrl.equals(geocoderUrl)) {
       return CompletableFuture.completedFuture(before.result);
     }
+    answers.invalidate(address);
     // A slow geocoder must not make this front end look overloaded.
     call.request().giveUpPlace();
     return view.get()

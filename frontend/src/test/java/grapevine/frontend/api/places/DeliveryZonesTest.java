@@ -70,7 +70,7 @@ class DeliveryZonesTest {
     for (String postcode : List.of("1012 AB", "3511 AA")) {
       JsonNode order = done(shop.order("ann", delivery(postcode, 1)));
       assertThat(order.path("deliveryFeePence").asInt()).isEqualTo(250);
-      assertThat(order.at("/deliverTo/unlocated").asBoolean()).isTrue();
+      assertThat(order.at("/deliverTo/unlocated").asText()).isEqualTo("NO_PIN");
       // A program may send back what the order has shown it.
       ObjectNode again = delivery(postcode, 1).set("deliverTo", order.path("deliverTo"));
       done(shop.post("/v1/orders", again.toString(), ann()));
@@ -105,6 +105,13 @@ class DeliveryZonesTest {
 
     assertThat(amended(id, "Dam 1").has("position")).isTrue();
     assertThat(amended(id, "Rokin 7").has("position")).isFalse();
+    String elsewhere =
+        "{\"postcode\":\"3511 AA\",\"deliverTo\":{\"name\":\"Bea\",\"line1\":\"Neude 1\"}}";
+    assertThat(
+            done(shop.post("/v1/orders/" + id + "/amend", elsewhere, shop.owner()))
+                .at("/deliverTo/unlocated")
+                .asText())
+        .isEqualTo("NO_PIN");
     assertThat(frontEnd.cluster().rows())
         .filteredOn(row -> textOf(row).contains("\"position\":{"))
         .hasSize(2)

@@ -7,6 +7,7 @@ import {t} from '../shared/i18n.js';
 
 /** Such as "name", "NAME", "zone_name" and "Gemeinde_name". The first pattern that a property matches wins. */
 const NAME_KEYS = [/^(name|title|label|nom|naam|nombre)$/i, /name|naam|nombre|^nom/i, /zone|district|bezirk|wijk|barrio/i];
+const TYPES = ['FeatureCollection', 'Feature', 'GeometryCollection', 'Point', 'Polygon', 'MultiPolygon'];
 const NAME_CHARS_MAX = 100;
 
 /** @type {(bytes: Uint8Array) => string} GeoJSON is UTF-8, but editors on Windows also save these. */
@@ -19,15 +20,18 @@ function decoded(bytes) {
   }
 }
 
+/** @type {(node: any) => string | undefined} A file that was written by hand may have "polygon". */
+const typeOf = node => TYPES.find(type => type.toLowerCase() === String(node?.type).normalize('NFKC').replace(/\W/g, '').toLowerCase());
+
 /** @type {(node: any, properties?: object) => {geometry: any, properties: Record<string, unknown>}[]} */
 const featuresOf = (node, properties = {}) => Array.isArray(node) ? node.flatMap(each => featuresOf(each, properties))
-  : node?.type === 'FeatureCollection' ? featuresOf(node.features)
-    : node?.type === 'Feature' ? featuresOf(node.geometry, node.properties ?? {})
-      : node?.type === 'GeometryCollection' ? featuresOf(node.geometries, properties) : [{geometry: node, properties: {...properties}}];
+  : typeOf(node) === 'FeatureCollection' ? featuresOf(node.features)
+    : typeOf(node) === 'Feature' ? featuresOf(node.geometry, node.properties ?? {})
+      : typeOf(node) === 'GeometryCollection' ? featuresOf(node.geometries, properties) : [{geometry: node, properties: {...properties}}];
 
 /** @type {(value: any) => any} Six decimals are 11 cm, and an altitude is of no use. */
-const rounded = value => !Array.isArray(value) ? value
-  : typeof value[0] === 'number' ? value.slice(0, 2).map(degrees => typeof degrees === 'number' ? Number(degrees.toFixed(6)) : degrees) : value.map(rounded);
+const rounded = value => Array.isArray(value) ? (Array.isArray(value[0]) ? value : value.slice(0, 2)).map(rounded)
+  : /^-?\d/.test(value) && Number.isFinite(Number(value)) ? Number(Number(value).toFixed(6)) : value;
 
 /** @type {(properties: Record<string, unknown>) => string} */
 function nameIn(properties) {
@@ -52,9 +56,10 @@ export function readGeoJson(bytes) {
       : t('This file is not valid GeoJSON: {{cause}}', {cause: /** @type {Error} */ (problem).message}));
   }
   const outlines = features.flatMap(({geometry, properties}) => {
-    const radiusMetres = geometry?.type === 'Point' ? Math.round(Number(properties.radius)) : undefined;
-    return ['Polygon', 'MultiPolygon'].includes(geometry?.type) || radiusMetres
-      ? [{name: nameIn(properties), geometry: {type: geometry.type, coordinates: rounded(geometry.coordinates)}, radiusMetres}] : [];
+    const type = /** @type {Outline['geometry']['type']} */ (typeOf(geometry));
+    const radiusMetres = type === 'Point' ? Math.round(Number(properties.radius)) : undefined;
+    return ['Polygon', 'MultiPolygon'].includes(type) || radiusMetres
+      ? [{name: nameIn(properties), geometry: {type, coordinates: rounded(geometry.coordinates)}, radiusMetres}] : [];
   });
   if (outlines.length === 0) {
     throw new Error(t('This file has no polygons. Lines and single points cannot be zones.'));

@@ -51,7 +51,7 @@ class BoardScreenTest {
     shop.work(shop.order(22), "accept", "prepare", "ready");
     browser.awaitText(".leaving h2", "2");
     awaitQuiet();
-    browser.picture("board");
+    browser.picture("owners-orders");
 
     assertThat(browser.run(CounterEveningTest.WHOLE_CARDS)).isEqualTo(8L);
     int forCards =

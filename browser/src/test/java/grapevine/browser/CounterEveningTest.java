@@ -164,8 +164,10 @@ class CounterEveningTest {
 
   @Test
   void no_button_moves_when_a_touch_ends_the_alarm_and_a_card_that_is_cut_off_shows_it() {
-    // Two cards of seven lines are higher than a tablet's board.
-    String[] dishes = {"Margherita", "Reine", "Kebab", "Frites", "Tiramisu", "Reine", "Kebab"};
+    // Two cards of nine lines are higher than a tablet's board.
+    String[] dishes = {
+      "Margherita", "Reine", "Kebab", "Frites", "Tiramisu", "Reine", "Kebab", "Frites", "Tiramisu"
+    };
     List<String> orders =
         IntStream.range(0, 6).mapToObj(i -> shop.order("COLLECTION", dishes)).toList();
     browser.awaitText("#calling", "6");

@@ -159,6 +159,15 @@ class CounterPageTest {
   }
 
   @Test
+  void the_counter_asks_which_is_meant_when_the_dish_may_have_been_keyed_before_the_quantity() {
+    browser.type("#find-dish", "40x4", Keys.ENTER);
+    browser.awaitText("dialog [data-portions='40']", "40 × #4 Dish Ob");
+    browser.click("dialog [data-portions='4']");
+    browser.awaitText(".basket .line", "Dish Ab");
+    browser.awaitText("#to-pay", "38.00");
+  }
+
+  @Test
   void customers_see_the_numbers_and_find_a_dish_by_its_own() {
     browser.visit(
         Customer.send(

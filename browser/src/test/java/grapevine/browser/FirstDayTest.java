@@ -133,7 +133,7 @@ class FirstDayTest {
     owner.click(Workers.press(order, "prepare"));
     owner.click(Workers.press(order, "ready"));
     owner.find(Workers.press(order, "take-out"));
-    owner.picture("owners-orders");
+    owner.picture("first-day-orders");
     owner.click(Workers.press(order, "hand-over"));
     owner.click("[data-driver=Sam]");
     owner.awaitText(Workers.card(order), "Sam is delivering");

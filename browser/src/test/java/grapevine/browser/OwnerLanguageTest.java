@@ -82,6 +82,9 @@ class OwnerLanguageTest {
     "QuickBooks",
     "grapevine serve",
     "grapevine cluster add-machine",
+    "https://tile.openstreetmap.org/{z}/{x}/{y}.png",
+    "OpenStreetMap contributors",
+    "https://photon.komoot.io",
     "http",
     "/r/chez-karim"
   };

@@ -400,14 +400,15 @@ class ShopMenuTest {
 
   @Test
   void the_fee_and_the_minimum_are_the_lowest_until_the_district_is_known() {
-    browser.awaitText("#terms", "From £2.00 delivery From £3.00 minimum order");
+    browser.awaitText(
+        "#terms", "From £2.00 delivery + £0.50–£1.99 service fee From £3.00 minimum order");
     add("Rice");
     browser.click(".to-basket .button");
     browser.type("#deliver-postcode", "DH7 8AA");
     browser.awaitText(".sums", "Delivery £3.50");
     browser.awaitText("#why-not", "Add £12.00");
     browser.click("#back");
-    browser.awaitText("#terms", "£3.50 delivery £15.00 minimum order");
+    browser.awaitText("#terms", "£3.50 delivery + £0.50–£1.99 service fee £15.00 minimum order");
   }
 
   private void filterBy(String need) {

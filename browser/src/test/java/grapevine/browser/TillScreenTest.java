@@ -66,7 +66,7 @@ class TillScreenTest {
     add(8);
     browser.click(".categories button:nth-child(2)");
     browser.find("[data-quick]");
-    browser.picture("till");
+    browser.picture("owners-counter");
 
     assertThat(Takeaway.inView(browser, ".dish-tile")).isGreaterThanOrEqualTo(24);
     assertThat(Takeaway.inView(browser, ".basket .line")).isEqualTo(8);

@@ -1,8 +1,8 @@
 // @ts-check
 // The pin at the customer's door. The geocoder proposes it, and the customer can move it or go without. Nothing waits for a lookup.
 
-import {handle, openMap} from '../places/leaflet.js';
-import {canLocate, devicePosition, kilometres, lookUp, mapServices, metresBetween, nearest, positionOf} from '../places/position.js';
+import {handle, openMap, showTown} from '../places/leaflet.js';
+import {canLocate, devicePosition, kilometres, lookUp, mapServices, metresBetween, nearest, positionOf, positionOfShop} from '../places/position.js';
 import {zoneLayers, zoneList} from '../places/zone-layers.js';
 import {get} from '../shared/api.js';
 import {button, fill, h, setText, trying} from '../shared/dom.js';
@@ -18,7 +18,6 @@ import {knownProfile, knownRestaurant} from './shop-reads.js';
  */
 
 const STREET_ZOOM = 17;
-const TOWN_ZOOM = 13;
 
 /** As in AddressLookup.java, where the kitchen's warning begins. */
 const FAR_METRES = 300;
@@ -129,12 +128,11 @@ export class DoorPin {
 
   async openMap() {
     /** @type {[Partial<Api<'DeliveryZones'>>, Partial<Api<'Profile'>>]} */
-    const [{centre, zones = []}, {latitude, longitude}] = await Promise.all([
+    const [{centre, zones = []}, profile] = await Promise.all([
       get(`/v1/restaurants/${encodeURIComponent(this.restaurantId)}/delivery-zones`, {signal: this.leaving, patience: 0}).catch(() => ({})), knownProfile(this.restaurantId)]);
     const opened = await openMap(this.place, this.services, this.leaving);
     const {map} = opened;
-    const town = centre ?? (typeof latitude === 'number' && typeof longitude === 'number' ? {latitude, longitude} : null);
-    map.setView(town ? [town.latitude, town.longitude] : [30, 0], town ? TOWN_ZOOM : 1);
+    showTown(opened, centre ?? positionOfShop(profile));
     centre && zoneLayers(opened, zones, centre).addTo(map);
     zones.length > 0 && this.place.append(zoneList(zones));
     const marker = handle(opened, [0, 0], 'pin', t('Your door'));

@@ -14,6 +14,7 @@ const SHEETS = ['/assets/leaflet/leaflet.css', '/assets/places/maps.css'];
 const TILE_PIXELS = 256;
 const TILE_MILLIS = 10_000;
 const ZOOM_MAX = 19;
+const TOWN_ZOOM = 13;
 
 /** @type {Promise<Leaflet> | null} */
 let loading = null;
@@ -100,3 +101,6 @@ const tiles = (L, template) => Object.assign(L.gridLayer({maxZoom: ZOOM_MAX, upd
  */
 export const handle = ({L}, at, kind, title) =>
   L.marker(at, {draggable: true, keyboard: false, title, icon: L.divIcon({html: h('span'), className: `map-handle ${kind}`, iconSize: [44, 44]})});
+
+/** @type {(opened: Opened, centre: Api<'Position'> | null) => void} Without a centre, it shows the world. */
+export const showTown = ({map}, centre) => void map.setView(centre ? [centre.latitude, centre.longitude] : [30, 0], centre ? TOWN_ZOOM : 1, {animate: false});

@@ -52,3 +52,6 @@ export const devicePosition = () => new Promise((resolve, reject) => navigator.g
   ({code, PERMISSION_DENIED}) => reject(new Error(code === PERMISSION_DENIED ? t('The browser does not let this site use your position. You can allow that in its settings.')
     : t('This device could not find its position.'))),
   {enableHighAccuracy: true, timeout: DEVICE_MILLIS}));
+
+/** @type {(profile: {latitude?: number | null, longitude?: number | null}) => Position | null} */
+export const positionOfShop = ({latitude, longitude}) => typeof latitude === 'number' && typeof longitude === 'number' ? {latitude, longitude} : null;

@@ -2,7 +2,7 @@
 // The owner's map: it shows the zones, gives the chosen one handles, and takes the corners of a new shape.
 
 import {t} from '../shared/i18n.js';
-import {handle} from './leaflet.js';
+import {handle, showTown} from './leaflet.js';
 import {positionOf} from './position.js';
 import {latLngOf, polygonsOf, zoneLayers} from './zone-layers.js';
 
@@ -16,8 +16,7 @@ import {latLngOf, polygonsOf, zoneLayers} from './zone-layers.js';
 /** More handles would cover each other. Such a shape comes from a file, and is changed there. */
 const HANDLES_MAX = 100;
 const RADIUS_STEP_METRES = 10;
-const RADIUS_METRES_MAX = 50_000;
-const TOWN_ZOOM = 13;
+export const RADIUS_METRES_MAX = 50_000;
 
 /** @type {(at: {lat: number, lng: number}) => number[]} */
 function pairOf(at) {
@@ -99,7 +98,7 @@ export function zoneEditor(opened, drawing, changed) {
     },
     fit() {
       const {centre, zones} = drawing;
-      map.setView(centre ? [centre.latitude, centre.longitude] : [30, 0], centre ? TOWN_ZOOM : 1, {animate: false});
+      showTown(opened, centre);
       showOutlines();
       centre && zones.length > 0 && map.fitBounds(outlines.getBounds(), {padding: [30, 30], animate: false});
     },

@@ -3,8 +3,8 @@
 
 import {readGeoJson} from '../places/geojson.js';
 import {openMap} from '../places/leaflet.js';
-import {canLocate, devicePosition, lookUp, mapServices, positionIn, positionText} from '../places/position.js';
-import {movableCorners, shapeOf, zoneEditor} from '../places/zone-editor.js';
+import {canLocate, devicePosition, lookUp, mapServices, positionIn, positionOfShop, positionText} from '../places/position.js';
+import {movableCorners, RADIUS_METRES_MAX, shapeOf, zoneEditor} from '../places/zone-editor.js';
 import {colourOf} from '../places/zone-layers.js';
 import {amountInput, penceOf, withSymbol} from '../shared/amounts.js';
 import {get, put} from '../shared/api.js';
@@ -21,7 +21,6 @@ import {fieldsOfRows, saving} from './kitchen-form.js';
 
 const FILE_BYTES_MAX = 20_000_000;
 const RADIUS_STEP_METRES = 2_000;
-const RADIUS_METRES_MAX = 50_000;
 
 /** @type {Map<string, ZonesForm>} By restaurant. A new order can call the owner away in the middle of drawing. */
 const forms = new Map();
@@ -45,9 +44,10 @@ export async function zonesView({argument: id, leaving}) {
 }
 
 /** @type {(profile: Api<'Profile'>, services: Api<'MapServices'>, signal: AbortSignal) => Promise<Api<'Position'> | null>} */
-async function ownPosition({address: street, postcode, latitude, longitude}, {geocoderUrl}, signal) {
+async function ownPosition(profile, {geocoderUrl}, signal) {
+  const {address: street, postcode} = profile;
   const found = geocoderUrl && street && postcode ? (await lookUp({line1: street.replace(/\n/g, ', ').slice(0, 100), postcode}, signal)).position : null;
-  return found ?? (typeof latitude === 'number' && typeof longitude === 'number' ? {latitude, longitude} : null);
+  return found ?? positionOfShop(profile);
 }
 
 class ZonesForm {

@@ -30,7 +30,7 @@ main() {
   "$root/launch.sh" --detach --data "$data" --port "$base" --fan-out 1 1 1 0 >"$work/out" 2>&1 || failed "the cluster did not start"
   export GRAPEVINE_FRONT_ENDS=http://$host:$base
   key=(--cluster-key "$data/cluster.key") replica=(--url "http://$host:$((base + replica_port_offset))")
-  await "the new cluster has agreed on its feature level" has_level "${levels[86e714e]}"
+  await "the new cluster has agreed on its feature level" has_level "${levels[695c12f]}"
   for commit in $(printf '%s\n' "${!levels[@]}" | sort); do
     old=$root/target/release-$commit commands=0
     accounts

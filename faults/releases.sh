@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # Sourced after lib.sh: builds released commits from the history of this checkout, each in target/release-COMMIT.
 
-declare -Ar levels=([5558f39]=1 [cb231e3]=5 [6a7846f]=6 [721e36c]=7 [8ec74d6]=8 [7908a53]=9 [86e714e]=10) # the released commits, with the feature level of each
+declare -Ar levels=([5558f39]=1 [cb231e3]=5 [6a7846f]=6 [721e36c]=7 [8ec74d6]=8 [7908a53]=9 [86e714e]=10 [695c12f]=11) # the released commits, with the feature level of each
 
 need_release() { # commit
   need_command git git

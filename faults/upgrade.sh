@@ -6,13 +6,13 @@ usage='Usage: faults/upgrade.sh [COUNT]        default 1
 Starts a cluster of the released version, which the first run builds from the history of this checkout. COUNT times,
 ./launch.sh --upgrade replaces its processes one after the other with those of this version, and then back again. In between, a
 client of the released version places, lists and accepts orders through the new front ends. At the end all processes are new.
-RELEASED names the commit to start from: 86e714e (the default), 7908a53, 8ec74d6, 721e36c, 6a7846f, cb231e3 or 5558f39.
+RELEASED names the commit to start from: 695c12f (the default), 86e714e, 7908a53, 8ec74d6, 721e36c, 6a7846f, cb231e3 or 5558f39.
 
 Example:
   faults/upgrade.sh 2           about six minutes, and the first build'
 default_cycles=1 most_cycles=1000
 held_back=''
-readonly released=${RELEASED:-86e714e} # a version in use; this version must read its files and messages
+readonly released=${RELEASED:-695c12f} # a version in use; this version must read its files and messages
 
 # shellcheck source=faults/lib.sh
 . "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/lib.sh"

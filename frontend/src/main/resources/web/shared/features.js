@@ -22,6 +22,8 @@ const LEVELS = {
   maps: 11,
   legalTexts: 11,
   withdrawals: 11,
+  accessGrants: 12,
+  voidDecisions: 12,
 };
 
 /** Until the cluster has said its level, a page offers only what works on that day. */

@@ -42,7 +42,10 @@ package grapevine.common.release;
  *   <li>11: the eighth release. Restaurants pair tablets, and staff have PINs. Discrepancies are
  *       recorded on the day on which they arrive, late cash counts in the till of its own day, and
  *       a stock count has its time. Receipts are numbered and stay as they were issued, and the
- *       last refund is rounded too if it is paid in cash.
+ *       last refund is rounded too if it is paid in cash. Restaurants have delivery zones and legal
+ *       texts, and can offer PayPal.
+ *   <li>12: the ninth release. Access records who granted it, and the events that end it. A manager
+ *       decides a tablet's void of somebody else's sale, and the books name who sold and voided.
  * </ul>
  */
 public final class FeatureLevel {
@@ -76,8 +79,14 @@ public final class FeatureLevel {
   /** What the additions of the eighth release need. */
   public static final int ELEVENTH = 11;
 
+  /** Access records who granted it, and ends as the table of access says. */
+  public static final int ACCESS_GRANTS = 12;
+
+  /** A manager decides a tablet's void or cancellation, and the books name who did what. */
+  public static final int VOID_DECISIONS = 12;
+
   /** The highest that this release knows. */
-  public static final int KNOWN = ELEVENTH;
+  public static final int KNOWN = 12;
 
   /** Sent by both ends of a link before it opens; a process of the first release sends none. */
   public static final String HEADER = "Grapevine-Level";
@@ -108,6 +117,9 @@ public final class FeatureLevel {
   /** Marks the fields of an answer that processes of level 10 would refuse. */
   public interface Eleventh extends Tenth {}
 
+  /** Marks the fields of an answer that processes of level 11 would refuse. */
+  public interface Twelfth extends Eleventh {}
+
   /** The fields that processes of this level read. Every higher level reads more. */
   public static Class<?> viewOf(int level) {
     if (level <= FIFTH) {
@@ -119,7 +131,8 @@ public final class FeatureLevel {
       case EIGHTH -> Eighth.class;
       case NINTH -> Ninth.class;
       case TENTH -> Tenth.class;
-      default -> Eleventh.class;
+      case ELEVENTH -> Eleventh.class;
+      default -> Twelfth.class;
     };
   }
 

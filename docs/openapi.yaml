@@ -904,7 +904,7 @@ paths:
           content: {application/json: {schema: {$ref: '#/components/schemas/TabletCredential'}}}
         '400': {$ref: '#/components/responses/BadWrite'}
         '401': {$ref: '#/components/responses/NoAccount'}
-        '403': {$ref: '#/components/responses/NotAllowed'}
+        '403': {$ref: '#/components/responses/NotAllowedOrPassword'}
         '404': {$ref: '#/components/responses/NoSuchRestaurant'}
         '409': {$ref: '#/components/responses/TabletRefused'}
         '413': {$ref: '#/components/responses/TooLarge'}
@@ -1002,7 +1002,7 @@ paths:
           content: {application/json: {schema: {$ref: '#/components/schemas/PinSaved'}}}
         '400': {$ref: '#/components/responses/BadPut'}
         '401': {$ref: '#/components/responses/NoAccount'}
-        '403': {$ref: '#/components/responses/NotAllowed'}
+        '403': {$ref: '#/components/responses/NotAllowedOrPassword'}
         '404': {$ref: '#/components/responses/NoSuchAccount'}
         '413': {$ref: '#/components/responses/TooLarge'}
         '415': {$ref: '#/components/responses/NotJson'}
@@ -1238,7 +1238,7 @@ paths:
           content: {application/json: {schema: {$ref: '#/components/schemas/Staff'}}}
         '400': {$ref: '#/components/responses/BadPut'}
         '401': {$ref: '#/components/responses/NoAccount'}
-        '403': {$ref: '#/components/responses/NotAllowed'}
+        '403': {$ref: '#/components/responses/NotAllowedOrPassword'}
         '404': {$ref: '#/components/responses/NoSuchOwner'}
         '409': {$ref: '#/components/responses/StaffFull'}
         '413': {$ref: '#/components/responses/TooLarge'}
@@ -4962,7 +4962,7 @@ paths:
           content: {application/json: {schema: {$ref: '#/components/schemas/Account'}}}
         '400': {$ref: '#/components/responses/BadWrite'}
         '401': {$ref: '#/components/responses/NoOperator'}
-        '403': {$ref: '#/components/responses/NotAllowed'}
+        '403': {$ref: '#/components/responses/NotAllowedOrPassword'}
         '409': {$ref: '#/components/responses/NameTaken'}
         '413': {$ref: '#/components/responses/TooLarge'}
         '415': {$ref: '#/components/responses/NotJson'}
@@ -5063,7 +5063,9 @@ paths:
       tags: [accounts]
       summary: Change your password
       x-roles: [account]
-      description: Your other sessions end. A wrong old password counts as a failed login.
+      description: >-
+        Your other sessions end, and so do your PIN and the links that you have made. The answer names what you have granted that keeps working. A
+        wrong old password counts as a failed login.
       security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
       requestBody:
@@ -5138,7 +5140,7 @@ paths:
           content: {application/json: {schema: {$ref: '#/components/schemas/Webhook'}}}
         '400': {$ref: '#/components/responses/BadWrite'}
         '401': {$ref: '#/components/responses/NoOperator'}
-        '403': {$ref: '#/components/responses/NotAllowed'}
+        '403': {$ref: '#/components/responses/NotAllowedOrPassword'}
         '404': {$ref: '#/components/responses/NoWebhookToRegister'}
         '409': {$ref: '#/components/responses/WebhooksFull'}
         '413': {$ref: '#/components/responses/TooLarge'}
@@ -5374,9 +5376,72 @@ paths:
           content: {application/json: {schema: {$ref: '#/components/schemas/IssuedLink'}}}
         '400': {$ref: '#/components/responses/BadWrite'}
         '401': {$ref: '#/components/responses/NoOperator'}
-        '403': {$ref: '#/components/responses/NotAllowed'}
+        '403': {$ref: '#/components/responses/NotAllowedOrPassword'}
         '404': {$ref: '#/components/responses/NoSuchOwner'}
         '410': {$ref: '#/components/responses/LinkGone'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  /v1/access:
+    parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    get:
+      operationId: listAccess
+      tags: [accounts]
+      summary: List who and what has access to a restaurant (owner, managers, operators), or to the whole site (operators)
+      x-roles: [its-owner, its-manager, OPERATOR]
+      description: >-
+        Lists the entries that work now, with who granted each and when. Managers see no invitations and no webhooks. At most the newest 100
+        invitations are listed, and only operators whose accounts were made from feature level 12 on; `GET /v1/accounts` has all. To remove an
+        entry, use the route of its kind. Needs feature level 12.
+      security: [{session: []}, {clusterCredential: []}]
+      parameters: [{name: restaurantId, in: query, description: 'Leave this out to list the operators, and the invitations and webhooks of the whole site',
+        schema: {$ref: '#/components/schemas/Id'}, examples: {restaurant: {value: vine}}}]
+      responses:
+        '200':
+          description: The entries.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/AccessList'}}}
+        '400': {$ref: '#/components/responses/BadRead'}
+        '401': {$ref: '#/components/responses/NoOperator'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoSuchRestaurant'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  /v1/access/kept:
+    parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    post:
+      operationId: keepAccess
+      tags: [accounts]
+      summary: Keep entries that you have checked (owner, operators)
+      x-roles: [its-owner, OPERATOR]
+      description: >-
+        Clears the entries' `reasonsToCheck`. From now on, your own new password or deleted account affects them, in place of those of whoever granted
+        them. Entries that need no check are skipped. Needs feature level 12.
+      security: [{session: []}, {clusterCredential: []}]
+      parameters: [{$ref: '#/components/parameters/OptionalKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/KeepAccessRequest'}
+            example: {restaurantId: vine, entries: [{kind: TABLET, id: tablet-5f0c2a9e41d7b3c88a16e0f29b7d4c31}]}
+      responses:
+        '200':
+          description: All entries, after the change.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/AccessList'}}}
+        '400': {$ref: '#/components/responses/BadPut'}
+        '401': {$ref: '#/components/responses/NoOperator'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoSuchRestaurant'}
         '413': {$ref: '#/components/responses/TooLarge'}
         '415': {$ref: '#/components/responses/NotJson'}
         '422': {$ref: '#/components/responses/KeyReused'}
@@ -6587,7 +6652,7 @@ paths:
         is renewed at a different front end, its open event streams still close at the original expiry time.
       security: [{session: []}]
       requestBody:
-        content: {application/json: {schema: {$ref: '#/components/schemas/NoFields'}}}
+        content: {application/json: {schema: {$ref: '#/components/schemas/RenewalRequest'}}}
       responses:
         '200':
           description: The session. Send it as a bearer token from now on.
@@ -6596,9 +6661,10 @@ paths:
           content: {application/json: {schema: {$ref: '#/components/schemas/LoggedIn'}}}
         '400': {$ref: '#/components/responses/BadBody'}
         '401': {$ref: '#/components/responses/NoAccount'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
         '413': {$ref: '#/components/responses/TooLarge'}
         '415': {$ref: '#/components/responses/NotJson'}
-        '429': {$ref: '#/components/responses/TooMany'}
+        '429': {$ref: '#/components/responses/TooManyAttempts'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/AnyRequest'}
     delete:
@@ -6617,6 +6683,33 @@ paths:
         '401': {$ref: '#/components/responses/NoSession'}
         '429': {$ref: '#/components/responses/TooMany'}
         '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  /v1/sessions/others:
+    parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    delete:
+      operationId: logOutEverywhere
+      tags: [accounts]
+      summary: Log out everywhere else
+      x-roles: [account]
+      description: >-
+        Your other sessions end within five seconds, and so do your PIN and the links that you have made. The answer names what you have granted that
+        keeps working. Needs feature level 12.
+      security: [{session: []}]
+      parameters: [{$ref: '#/components/parameters/OptionalKey'}]
+      responses:
+        '200':
+          description: Only this session is left.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/LoggedOut'}}}
+        '400': {$ref: '#/components/responses/BadDelete'}
+        '401': {$ref: '#/components/responses/NoAccount'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
         '504': {$ref: '#/components/responses/Unknown'}
         '507': {$ref: '#/components/responses/DiskFull'}
         default: {$ref: '#/components/responses/AnyRequest'}
@@ -7333,6 +7426,12 @@ components:
         Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
       content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
         {properties: {code: {enum: [NOT_ALLOWED]}}}]}}}
+    NotAllowedOrPassword:
+      description: Your role does not allow this, or your session has `reauthentication` and needs the password again.
+      headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+        Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+      content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
+        {properties: {code: {enum: [NOT_ALLOWED, PASSWORD_REQUIRED]}}}]}}}
     NotApproved:
       description: Your role does not allow this, or you are not approved as a courier.
       headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
@@ -11223,6 +11322,7 @@ components:
         id: {$ref: '#/components/schemas/Id'}
         name: {type: string}
         deleted: {const: true}
+        toCheck: {$ref: '#/components/schemas/AccessToCheck'}
     OwnerRequest:
       type: object
       additionalProperties: false
@@ -11236,6 +11336,7 @@ components:
       properties:
         restaurantId: {$ref: '#/components/schemas/Id'}
         owner: {anyOf: [{$ref: '#/components/schemas/Account'}, {type: 'null'}]}
+        toCheck: {$ref: '#/components/schemas/AccessToCheck'}
     LoginRequest:
       type: object
       additionalProperties: false
@@ -11243,6 +11344,60 @@ components:
       properties:
         name: {type: string, minLength: 1, maxLength: 254, description: 'The name of the account or, from feature level 7, its confirmed email address'}
         password: {type: string, maxLength: 500}
+        reauthentication: {$ref: '#/components/schemas/Reauthentication'}
+    Reauthentication:
+      type: boolean
+      description: >-
+        True makes a session that can grant access only for ten minutes after the password was given. Later, it gets `PASSWORD_REQUIRED` until it is
+        renewed with the password. This cannot be undone, and is ignored below feature level 12.
+    RenewalRequest:
+      type: object
+      additionalProperties: false
+      properties:
+        reauthentication: {$ref: '#/components/schemas/Reauthentication'}
+        password: {type: string, maxLength: 500, description: Answers `PASSWORD_REQUIRED`. A wrong password counts as a failed login}
+    AccessKind: {enum: [OWNER, OPERATOR, STAFF, PIN, TABLET, INVITATION, WEBHOOK, PUSH_SUBSCRIPTION]}
+    AccessEntry:
+      type: object
+      additionalProperties: false
+      required: [kind, id, reasonsToCheck]
+      properties:
+        kind: {$ref: '#/components/schemas/AccessKind'}
+        id: {type: string, description: 'The id of the tablet, invitation, webhook or subscription, or of the account'}
+        restaurantId: {$ref: '#/components/schemas/Id', description: Absent for an entry of the whole site}
+        name: {type: string, description: "The name of the person or the tablet, or the webhook's URL"}
+        job: {$ref: '#/components/schemas/Job'}
+        grantedBy: {type: string, description: "A username. Absent if it is not known, or if the cluster's credential was used"}
+        grantedAt: {$ref: '#/components/schemas/Time', description: Absent if it is not known}
+        keptBy: {type: string, description: Who last chose to keep the entry}
+        reasonsToCheck:
+          description: What has happened since the entry was granted or kept. If there is anything, the owner should keep or remove it.
+          type: array
+          items: {enum: [NEW_PASSWORD, LOGOUT_EVERYWHERE, DISMISSAL, DELETED_ACCOUNT, NEW_OWNER, RESTORE, REVOKED_KIT]}
+    AccessList:
+      type: object
+      additionalProperties: false
+      required: [items]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/AccessEntry'}}
+    AccessToCheck:
+      description: After a change, the entries that keep working and that the owner should keep or remove. Always empty below feature level 12.
+      type: array
+      items: {$ref: '#/components/schemas/AccessEntry'}
+    KeepAccessRequest:
+      type: object
+      additionalProperties: false
+      required: [entries]
+      properties:
+        restaurantId: {$ref: '#/components/schemas/Id', description: Leave this out for entries of the whole site}
+        entries:
+          type: array
+          maxItems: 300
+          items:
+            type: object
+            additionalProperties: false
+            required: [kind, id]
+            properties: {kind: {$ref: '#/components/schemas/AccessKind'}, id: {type: string, minLength: 1}}
     LoggedIn:
       type: object
       additionalProperties: false
@@ -11251,12 +11406,14 @@ components:
         session: {type: string, minLength: 1}
         expiresAt: {$ref: '#/components/schemas/Time'}
         account: {$ref: '#/components/schemas/Account'}
+        authenticatedAt: {$ref: '#/components/schemas/Time', description: When the password was last given. Only sessions with `reauthentication` have it}
     LoggedOut:
       type: object
       additionalProperties: false
       required: [loggedOut]
       properties:
         loggedOut: {const: true}
+        toCheck: {$ref: '#/components/schemas/AccessToCheck'}
     Caller:
       type: object
       additionalProperties: false
@@ -11284,6 +11441,7 @@ components:
       required: [changed]
       properties:
         changed: {const: true}
+        toCheck: {$ref: '#/components/schemas/AccessToCheck'}
 
     # Staff and links.
     Job: {enum: [MANAGER, COOK, DRIVER]}
@@ -11310,6 +11468,7 @@ components:
       properties:
         restaurantId: {$ref: '#/components/schemas/Id'}
         items: {type: array, maxItems: 200, items: {$ref: '#/components/schemas/Employee'}}
+        toCheck: {$ref: '#/components/schemas/AccessToCheck'}
     LinkPurpose: {enum: [SET_UP, OPERATOR, OWNER, STAFF, RESET],
       description: 'SET_UP creates an operator account, but only while the cluster has no operator'}
     WebhookEventType:
@@ -12169,4 +12328,4 @@ components:
         EDIT_INVALID, NOT_ORDERABLE, IDEMPOTENCY_KEY_REUSED, TOO_MANY_REQUESTS, HTTPS_REQUIRED, HEADERS_TOO_LARGE, INTERNAL_ERROR, NO_REPLICA_AVAILABLE, OVERLOADED,
         NOT_COVERED, NO_MAJORITY, PROVIDER_UNAVAILABLE, UPGRADE_UNDER_WAY, OUTCOME_UNKNOWN, INSUFFICIENT_STORAGE, CREDENTIALS_WRONG, ACCOUNT_UNKNOWN, TOO_MANY_ATTEMPTS,
         WEBHOOK_UNKNOWN, WEBHOOKS_FULL, WEBHOOK_OFF, ERASURE_UNKNOWN, ERASURE_BLOCKED, EXPORT_TOO_LARGE,
-        NOT_APPROVED, MAIL_OFF, STAFF_FULL, LINK_GONE, REGION_FIXED, GLORIAFOOD_FAILED, STRIPE_FAILED, PAYMENTS_OPEN, SETTING_REFUSED]
+        NOT_APPROVED, PASSWORD_REQUIRED, MAIL_OFF, STAFF_FULL, LINK_GONE, REGION_FIXED, GLORIAFOOD_FAILED, STRIPE_FAILED, PAYMENTS_OPEN, SETTING_REFUSED]

@@ -72,6 +72,9 @@ public sealed interface ForcedResult {
   /** Another update has changed the order's account since this one was checked against it. */
   record AccountChanged() implements ForcedResult {}
 
+  /** The caller's session or role has ended since the front end checked it. */
+  record AccessEnded() implements ForcedResult {}
+
   /** The PIN is wrong, or locked. */
   record PinRefused(int guessesLeft) implements ForcedResult {}
 }

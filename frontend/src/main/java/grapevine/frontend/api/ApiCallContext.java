@@ -414,11 +414,12 @@ public final class ApiCallContext {
     if (operation.level() > level()) {
       return whenReadable(operation).thenCompose(ready -> force(callId, requestHash, operation));
     }
+    Operation audited = PrivilegedActionAuditor.recorded(this, callId, operation);
     return loop.force(
             callId.toCallId(),
             token.orElse(Token.EMPTY),
             requestHash.low(),
-            Payload.of(Json.bytes(PrivilegedActionAuditor.recorded(this, callId, operation))))
+            Payload.of(Json.bytes(AccessGrants.recorded(this, operation, audited))))
         .thenApply(completion -> written(operation, ruled(completion)));
   }
 

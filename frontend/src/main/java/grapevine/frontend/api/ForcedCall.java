@@ -62,6 +62,11 @@ public final class ForcedCall {
       return Problem.of(
           ProblemCode.PRICE_CHANGED, "The voucher's discount has changed. Ask for a new quote.");
     }
+    if (result instanceof ForcedResult.AccessEnded) {
+      return Problem.of(
+          ProblemCode.NOT_ALLOWED,
+          "Your session or your role has just ended, so nothing was done. Log in again.");
+    }
     if (result instanceof ForcedResult.PasswordChanged) {
       return Problem.of(
           ProblemCode.CREDENTIALS_WRONG,

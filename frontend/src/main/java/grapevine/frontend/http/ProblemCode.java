@@ -61,6 +61,10 @@ public enum ProblemCode {
       403,
       "Your role does not allow this",
       "Only the restaurant or the courier assigned to the delivery can do this."),
+  PASSWORD_REQUIRED(
+      403,
+      "Enter your password again",
+      "Renew the session with your password at PUT /v1/sessions, and repeat the request."),
   NOT_APPROVED(
       403,
       "You are not approved as a courier",

@@ -9,7 +9,8 @@ import java.util.TreeMap;
  * The parts of an account that can be granted or withdrawn after its creation, such as courier
  * approval and staff roles.
  *
- * @param passwordTurn how often the password has changed. Sessions of earlier turns have ended
+ * @param passwordTurn how often the password has changed, or the account has logged out everywhere.
+ *     Sessions of earlier turns have ended
  * @param keptSession the session that made the last change, and goes on; null after a reset
  * @param jobs by restaurant
  * @param addressTurn how often the email address has changed since feature level 7; null, and then
@@ -54,7 +55,7 @@ public record AccountGrants(
   /**
    * @param turn that of the session's login; null for the first
    */
-  boolean hasEnded(String sessionId, Integer turn) {
+  public boolean hasEnded(String sessionId, Integer turn) {
     return passwordTurn > (turn == null ? 0 : turn) && !sessionId.equals(keptSession);
   }
 }

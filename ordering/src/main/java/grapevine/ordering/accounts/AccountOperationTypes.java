@@ -20,6 +20,8 @@ public final class AccountOperationTypes {
           new OperationType("end-reset-links", RevokeResetLinks.class).since(FeatureLevel.SEVENTH),
           new OperationType("withdraw-invitation", WithdrawInvitation.class)
               .since(FeatureLevel.SEVENTH),
+          new OperationType("log-out-everywhere", LogOutEverywhere.class)
+              .since(FeatureLevel.ACCESS_GRANTS),
           new OperationType("end-session", EndSession.class));
 
   private AccountOperationTypes() {}

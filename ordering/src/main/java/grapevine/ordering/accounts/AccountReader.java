@@ -105,7 +105,10 @@ public record AccountReader(CommittedState committed, FactReader facts) {
       return tablet == null
           ? new AccountQuery.FoundSession(false, null, null)
           : new AccountQuery.FoundSession(
-              tablet.removed() || isEnded(get), Role.CUSTOMER, tablet.rights());
+              tablet.<CommittedState.Outdated>hasEnded(get.accountId(), facts::remembered)
+                  || isEnded(get),
+              Role.CUSTOMER,
+              tablet.rights());
     }
     Optional<Account> account = facts.account(get.accountId()).filter(found -> !found.deleted());
     AccountGrants standing = account.map(Account::standingOrFirst).orElse(AccountGrants.FIRST);
@@ -147,7 +150,8 @@ public record AccountReader(CommittedState committed, FactReader facts) {
         account.map(Account::name).orElse(null));
   }
 
-  private Answer invitations(AccountQuery.ListInvitations list) throws CommittedState.Outdated {
+  public AccountQuery.FoundInvitations invitations(AccountQuery.ListInvitations list)
+      throws CommittedState.Outdated {
     long key = IndexKeys.of(AccountStorageSchema.invitationsKey(list.restaurantId()));
     ListCursor after = CursorCodec.decode(list.cursor());
     List<AccountQuery.FoundInvitations.Item> found = new ArrayList<>();

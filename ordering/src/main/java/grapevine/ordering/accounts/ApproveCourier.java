@@ -4,6 +4,8 @@ import grapevine.ordering.Bounds;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
+import grapevine.ordering.grants.AccessRecorder;
+import grapevine.ordering.grants.Removal;
 import java.util.Optional;
 
 /** Forced update: approves a courier for public deliveries, or withdraws the approval. */
@@ -27,6 +29,9 @@ public record ApproveCourier(String accountId, boolean approved) implements Forc
             .standingOrFirst()
             .with(approved ? CourierApproval.APPROVED : CourierApproval.WITHDRAWN);
     state.keep(AccountStorageSchema.accountKey(accountId), account.get().with(standing));
+    if (!approved) {
+      new AccessRecorder(state).removed(Removal.of(Removal.Kind.COURIER_APPROVAL, accountId));
+    }
     return ForcedResult.DONE;
   }
 

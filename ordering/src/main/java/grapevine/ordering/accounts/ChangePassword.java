@@ -4,6 +4,9 @@ import grapevine.ordering.Bounds;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
+import grapevine.ordering.grants.AccessRecorder;
+import grapevine.ordering.grants.Ending;
+import grapevine.ordering.grants.Removal;
 import java.util.Optional;
 
 /**
@@ -35,6 +38,10 @@ public record ChangePassword(
     state.keep(
         AccountStorageSchema.accountKey(accountId),
         account.get().withPassword(passwordHash, keptSession));
+    AccessRecorder access = new AccessRecorder(state);
+    access.happened(Ending.NEW_PASSWORD, accountId, null);
+    access.removed(
+        Removal.of(Removal.Kind.PASSWORD, accountId, null, keptSession).withPasswordTurn(turn + 1));
     return ForcedResult.DONE;
   }
 }

@@ -10,6 +10,9 @@ import grapevine.ordering.accounts.AccountStorageSchema.AccountFact;
 import grapevine.ordering.accounts.AccountStorageSchema.GuestFact;
 import grapevine.ordering.accounts.AccountStorageSchema.NameFact;
 import grapevine.ordering.cluster.SettingsFact;
+import grapevine.ordering.grants.AccessEntry;
+import grapevine.ordering.grants.AccessKind;
+import grapevine.ordering.grants.GrantsAccess;
 import java.util.Optional;
 
 /**
@@ -30,7 +33,7 @@ public record CreateAccount(
     String guestId,
     long createdAtMillis,
     @JsonInclude(JsonInclude.Include.NON_NULL) Boolean approved)
-    implements ForcedOperation {
+    implements ForcedOperation, GrantsAccess {
 
   public CreateAccount {
     Bounds.required("accountId", accountId, Bounds.ID_CHARS);
@@ -85,6 +88,13 @@ public record CreateAccount(
       state.keep(SettingsFact.KEY, SettingsFact.in(state).withOperator());
     }
     return ForcedResult.DONE;
+  }
+
+  @Override
+  public Optional<AccessEntry> granted() {
+    return role == Role.OPERATOR
+        ? Optional.of(new AccessEntry(AccessKind.OPERATOR, accountId, null))
+        : Optional.empty();
   }
 
   @Override

@@ -5,6 +5,9 @@ import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
 import grapevine.ordering.accounts.AccountStorageSchema.AccountFact;
+import grapevine.ordering.grants.AccessRecorder;
+import grapevine.ordering.grants.Ending;
+import grapevine.ordering.grants.Removal;
 import java.util.Optional;
 
 /** Forced update: deletes an account, so that nobody can log in to it. */
@@ -26,8 +29,18 @@ public record DeleteAccount(String accountId, long atMillis) implements ForcedOp
         new SetStaffRole(restaurantId, accountId, null).decide(state);
       }
       state.keep(AccountStorageSchema.accountKey(accountId), account.get().whenDeleted());
+      recordEndings(state);
     }
     return ForcedResult.DONE;
+  }
+
+  private void recordEndings(ForcedState state) {
+    AccessRecorder access = new AccessRecorder(state);
+    access.happened(Ending.DELETED_ACCOUNT, accountId, null);
+    for (String restaurantId : SetRestaurantOwner.owned(state, accountId).restaurantIds()) {
+      access.happened(Ending.NEW_OWNER, null, restaurantId);
+    }
+    access.removed(Removal.of(Removal.Kind.ACCOUNT, accountId));
   }
 
   @Override

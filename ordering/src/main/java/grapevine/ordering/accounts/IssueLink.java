@@ -6,9 +6,12 @@ import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
 import grapevine.ordering.cluster.KeyChangeFact;
+import grapevine.ordering.grants.AccessEntry;
+import grapevine.ordering.grants.GrantsAccess;
+import java.util.Optional;
 
 /** Forced update: creates a one-time link, such as an invitation or a password reset. */
-public record IssueLink(String linkId, OneTimeLink link) implements ForcedOperation {
+public record IssueLink(String linkId, OneTimeLink link) implements ForcedOperation, GrantsAccess {
 
   public IssueLink {
     Bounds.required("linkId", linkId, Bounds.ID_CHARS);
@@ -30,6 +33,11 @@ public record IssueLink(String linkId, OneTimeLink link) implements ForcedOperat
           new AccountStorageSchema.LinkFact(link, false, addressTurn, null, audience, clusterKey));
     }
     return ForcedResult.DONE;
+  }
+
+  @Override
+  public Optional<AccessEntry> granted() {
+    return Optional.of(link.accessEntry(linkId));
   }
 
   @Override

@@ -6,6 +6,9 @@ import grapevine.ordering.Bounds;
 import grapevine.ordering.FactSource;
 import grapevine.ordering.cluster.KeyChangeFact;
 import grapevine.ordering.cluster.SettingsFact;
+import grapevine.ordering.grants.AccessEntry;
+import grapevine.ordering.grants.AccessHistory;
+import grapevine.ordering.grants.AccessKind;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -94,7 +97,15 @@ public record OneTimeLink(
     boolean hasSameAddress = Objects.equals(fact.addressTurn(), link.addressTurn(facts));
     // Whoever had a key that is now replaced could have made the link, or computed its secret.
     boolean hasSameKey = Objects.equals(fact.key(), KeyChangeFact.from(facts).fingerprint());
-    return hasSameAddress && hasSameKey && link.holds(facts) ? Optional.of(link) : Optional.empty();
+    boolean hasEnded = new AccessHistory<>(facts).hasEnded(link.accessEntry(id), link.issuer);
+    return hasSameAddress && hasSameKey && !hasEnded && link.holds(facts)
+        ? Optional.of(link)
+        : Optional.empty();
+  }
+
+  public AccessEntry accessEntry(String id) {
+    return new AccessEntry(
+        invites() ? AccessKind.INVITATION : AccessKind.RESET_LINK, id, restaurantId);
   }
 
   /** Whether its reason is still there. */

@@ -5,6 +5,9 @@ import grapevine.ordering.Bounds;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
+import grapevine.ordering.grants.AccessEntry;
+import grapevine.ordering.grants.AccessKind;
+import grapevine.ordering.grants.AccessRecorder;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -45,11 +48,24 @@ public record RedeemLink(
     }
     ForcedResult result = use(link.get(), state);
     if (result instanceof ForcedResult.Done) {
+      roleGivenBy(link.get())
+          .ifPresent(
+              role -> new AccessRecorder(state).granted(role, link.get().issuer(), atMillis));
       state.keep(
           AccountStorageSchema.linkKey(linkId),
           new AccountStorageSchema.LinkFact(link.get(), true, null, null, null, null));
     }
     return result;
+  }
+
+  /** Whoever made the invitation has granted the role. */
+  private Optional<AccessEntry> roleGivenBy(OneTimeLink link) {
+    String account = newAccount == null ? accountId : newAccount.accountId();
+    return switch (link.purpose()) {
+      case STAFF -> Optional.of(new AccessEntry(AccessKind.STAFF, account, link.restaurantId()));
+      case SET_UP, OPERATOR -> Optional.of(new AccessEntry(AccessKind.OPERATOR, account, null));
+      case OWNER, RESET -> Optional.empty();
+    };
   }
 
   private boolean fits(OneTimeLink link, ForcedState state) {

@@ -10,6 +10,8 @@ import grapevine.common.Hash128;
  * @param customerId the customer id of the account's own orders
  * @param passwordTurn that of the {@link AccountGrants} at the login; null, and then not written,
  *     for 0
+ * @param authenticatedAtMillis when the user last typed the password. Only a session that has to
+ *     type it again before it grants access has this, from feature level 12 on
  */
 public record Session(
     String id,
@@ -19,11 +21,53 @@ public record Session(
     String customerId,
     long startedAtMillis,
     long expiresAtMillis,
-    @JsonInclude(JsonInclude.Include.NON_NULL) Integer passwordTurn) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) Integer passwordTurn,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Long authenticatedAtMillis) {
+  public Session(
+      String id,
+      String accountId,
+      String name,
+      Role role,
+      String customerId,
+      long startedAtMillis,
+      long expiresAtMillis,
+      Integer passwordTurn) {
+    this(
+        id,
+        accountId,
+        name,
+        role,
+        customerId,
+        startedAtMillis,
+        expiresAtMillis,
+        passwordTurn,
+        null);
+  }
+
+  public Session authenticatedAt(long millis) {
+    return new Session(
+        id,
+        accountId,
+        name,
+        role,
+        customerId,
+        startedAtMillis,
+        expiresAtMillis,
+        passwordTurn,
+        millis);
+  }
 
   public Session until(long millis) {
     return new Session(
-        id, accountId, name, role, customerId, startedAtMillis, millis, passwordTurn);
+        id,
+        accountId,
+        name,
+        role,
+        customerId,
+        startedAtMillis,
+        millis,
+        passwordTurn,
+        authenticatedAtMillis);
   }
 
   public Viewer viewer() {

@@ -6,6 +6,9 @@ import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
 import grapevine.ordering.accounts.AccountStorageSchema.OwnedRestaurantsFact;
 import grapevine.ordering.accounts.AccountStorageSchema.OwnerFact;
+import grapevine.ordering.grants.AccessRecorder;
+import grapevine.ordering.grants.Ending;
+import grapevine.ordering.grants.Removal;
 import java.util.Objects;
 
 /**
@@ -42,10 +45,15 @@ public record SetRestaurantOwner(String restaurantId, String accountId) implemen
       state.keep(AccountStorageSchema.ownedKey(from), owned(state, from).without(restaurantId));
     }
     state.keep(key, new OwnerFact(to));
+    AccessRecorder access = new AccessRecorder(state);
+    access.happened(Ending.NEW_OWNER, null, restaurantId);
+    if (from != null) {
+      access.removed(Removal.of(Removal.Kind.OWNER, restaurantId, null, to));
+    }
     return ForcedResult.DONE;
   }
 
-  private static OwnedRestaurantsFact owned(ForcedState state, String accountId) {
+  static OwnedRestaurantsFact owned(ForcedState state, String accountId) {
     return state
         .find(AccountStorageSchema.ownedKey(accountId), OwnedRestaurantsFact.class)
         .orElse(OwnedRestaurantsFact.NONE);

@@ -4,6 +4,11 @@ import grapevine.ordering.Bounds;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
+import grapevine.ordering.grants.AccessEntry;
+import grapevine.ordering.grants.AccessKind;
+import grapevine.ordering.grants.AccessRecorder;
+import grapevine.ordering.grants.GrantsAccess;
+import grapevine.ordering.grants.Removal;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -14,7 +19,7 @@ import java.util.TreeSet;
  * @param job null to remove the account from the staff
  */
 public record SetStaffRole(String restaurantId, String accountId, StaffRole job)
-    implements ForcedOperation {
+    implements ForcedOperation, GrantsAccess {
 
   public SetStaffRole {
     Bounds.required("restaurantId", restaurantId, Bounds.ID_CHARS);
@@ -41,7 +46,25 @@ public record SetStaffRole(String restaurantId, String accountId, StaffRole job)
     state.keep(AccountStorageSchema.accountKey(accountId), account.get().with(standing));
     state.keep(
         AccountStorageSchema.staffKey(restaurantId), new AccountStorageSchema.StaffFact(staff));
+    StaffRole before = account.get().standingOrFirst().jobs().get(restaurantId);
+    if (before != null && allowsLessThan(before)) {
+      AccessRecorder access = new AccessRecorder(state);
+      access.dismissed(accountId, restaurantId, before == StaffRole.MANAGER);
+      access.removed(
+          Removal.of(Removal.Kind.ROLE, accountId, restaurantId, job == null ? null : job.name()));
+    }
     return ForcedResult.DONE;
+  }
+
+  /** Whether somebody who has this role would lose a permission, or the job. */
+  public boolean allowsLessThan(StaffRole before) {
+    return job == null || !Permission.of(job).containsAll(Permission.of(before));
+  }
+
+  @Override
+  public Optional<AccessEntry> granted() {
+    return Optional.ofNullable(job)
+        .map(given -> new AccessEntry(AccessKind.STAFF, accountId, restaurantId));
   }
 
   static SortedSet<String> staff(ForcedState state, String restaurantId) {

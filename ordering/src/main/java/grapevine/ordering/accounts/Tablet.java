@@ -1,7 +1,11 @@
 package grapevine.ordering.accounts;
 
 import grapevine.common.Hash128;
+import grapevine.ordering.FactSource;
 import grapevine.ordering.ForcedStorageSchema;
+import grapevine.ordering.grants.AccessEntry;
+import grapevine.ordering.grants.AccessHistory;
+import grapevine.ordering.grants.AccessKind;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
@@ -29,6 +33,13 @@ public record Tablet(String restaurantId, String name, long pairedAtMillis, bool
 
   public static String key(String tabletId) {
     return ForcedStorageSchema.key("tablet", tabletId);
+  }
+
+  /** Whether it was removed, or the table of access has ended it. */
+  public <E extends Exception> boolean hasEnded(String id, FactSource<E> facts) throws E {
+    return removed
+        || new AccessHistory<>(facts)
+            .hasEnded(new AccessEntry(AccessKind.TABLET, id, restaurantId), null);
   }
 
   public Tablet whenRemoved() {

@@ -5,6 +5,8 @@ import grapevine.common.Json;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Query;
+import grapevine.ordering.access.AccessReader;
+import grapevine.ordering.access.ListAccess;
 import grapevine.ordering.accounts.AccountQuery;
 import grapevine.ordering.accounts.AccountReader;
 import grapevine.ordering.accounts.FactReader;
@@ -223,6 +225,9 @@ record QueryDispatcher(
     }
     if (query instanceof MailQuery<?> asked) {
       return new MailReader(facts, new ReceiptReader(committed, orders, restaurants)).answer(asked);
+    }
+    if (query instanceof ListAccess asked) {
+      return new AccessReader(facts, new TabletReader(facts, reader)).answer(asked);
     }
     if (query instanceof TabletQuery<?> asked) {
       return new TabletReader(facts, reader).answer(asked);

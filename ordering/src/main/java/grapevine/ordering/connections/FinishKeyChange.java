@@ -7,6 +7,9 @@ import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
 import grapevine.ordering.OperationType;
 import grapevine.ordering.cluster.KeyChangeFact;
+import grapevine.ordering.grants.AccessRecorder;
+import grapevine.ordering.grants.Ending;
+import grapevine.ordering.grants.Removal;
 
 /**
  * Forced update: chooses the cluster key that every machine has staged. That ends all one-time
@@ -25,6 +28,11 @@ public record FinishKeyChange(long attempt, String fingerprint) implements Force
     ForcedResult result =
         KeyChangeFact.keep(
             KeyChangeFact.<RuntimeException>from(state::find).finish(attempt, fingerprint), state);
+    if (result instanceof ForcedResult.Done) {
+      AccessRecorder access = new AccessRecorder(state);
+      access.happened(Ending.REVOKED_KIT, null, null);
+      access.removed(Removal.of(Removal.Kind.CLUSTER_KEY, "cluster"));
+    }
     Safeguards before = Connections.in(state).safeguardsOrNone();
     Safeguards.Backups backups = before.backups();
     return result instanceof ForcedResult.Done && backups != null

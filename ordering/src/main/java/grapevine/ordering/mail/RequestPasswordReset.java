@@ -12,6 +12,7 @@ import grapevine.ordering.accounts.AccountStorageSchema;
 import grapevine.ordering.accounts.IssueLink;
 import grapevine.ordering.accounts.OneTimeLink;
 import grapevine.ordering.accounts.Role;
+import grapevine.ordering.grants.AccessRecorder;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -81,11 +82,10 @@ public record RequestPasswordReset(
     MailRateLimit.RESET.count(account.id(), account.id(), atMillis, state);
     int turn = account.standingOrFirst().passwordTurn();
     long expiry = atMillis + LINK_LIFE.toMillis();
-    new IssueLink(
-            linkId,
-            new OneTimeLink(
-                OneTimeLink.Purpose.RESET, null, null, account.id(), turn, null, expiry))
-        .decide(state);
+    OneTimeLink link =
+        new OneTimeLink(OneTimeLink.Purpose.RESET, null, null, account.id(), turn, null, expiry);
+    new IssueLink(linkId, link).decide(state);
+    new AccessRecorder(state).granted(link.accessEntry(linkId), null, atMillis);
     AccountMailKind.RESET.want(
         call, account.id(), confirmed.get().address(), language, atMillis, state);
   }

@@ -3,6 +3,8 @@ package grapevine.ordering.registry;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.OperationType;
 import grapevine.ordering.OperationTypes;
+import grapevine.ordering.access.GrantAccess;
+import grapevine.ordering.access.KeepAccess;
 import grapevine.ordering.accounts.AccountOperationTypes;
 import grapevine.ordering.audit.AuditedOperation;
 import grapevine.ordering.cluster.ClusterOperationTypes;
@@ -84,6 +86,7 @@ public final class AllOperations implements OperationTypes.Provider {
                 RecordLogPosition.TYPE,
                 SetPin.TYPE,
                 CheckPin.TYPE),
+            List.of(GrantAccess.TYPE, KeepAccess.TYPE),
             ClusterOperationTypes.TYPES,
             List.of(
                 SetCatalogue.TYPE,

@@ -1,6 +1,7 @@
 package grapevine.ordering.registry;
 
 import grapevine.ordering.Query;
+import grapevine.ordering.access.ListAccess;
 import grapevine.ordering.accounts.AccountQuery;
 import grapevine.ordering.cluster.Settings;
 import grapevine.ordering.connections.Connections;
@@ -49,6 +50,7 @@ public final class AllQueries implements Query.Declarations {
         GetReceipt.class,
         LedgerQuery.class,
         TabletQuery.class,
+        ListAccess.class,
         MailQuery.class,
         ConsentQuery.class,
         Settings.class,

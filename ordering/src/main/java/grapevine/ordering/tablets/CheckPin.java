@@ -29,7 +29,10 @@ public record CheckPin(String accountId, String hash) implements ForcedOperation
 
   @Override
   public ForcedResult decide(ForcedState state) {
-    Pin pin = state.find(Pin.key(accountId), Pin.class).filter(Pin::hasGuessesLeft).orElse(null);
+    Pin pin =
+        Pin.<RuntimeException>working(state::find, accountId, null)
+            .filter(Pin::hasGuessesLeft)
+            .orElse(null);
     if (pin == null) {
       return new ForcedResult.PinRefused(0);
     }

@@ -7,13 +7,17 @@ import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
 import grapevine.ordering.OperationType;
 import grapevine.ordering.accounts.Tablet;
+import grapevine.ordering.grants.AccessEntry;
+import grapevine.ordering.grants.AccessKind;
+import grapevine.ordering.grants.GrantsAccess;
+import java.util.Optional;
 import java.util.SortedMap;
 import org.jspecify.annotations.NullMarked;
 
 /** Forced update: gives a tablet a name, and a cook's rights at one restaurant (T1). */
 @NullMarked
 public record PairTablet(String tabletId, String restaurantId, String name, long atMillis)
-    implements ForcedOperation {
+    implements ForcedOperation, GrantsAccess {
   public static final OperationType TYPE =
       new OperationType("pair-tablet", PairTablet.class).since(FeatureLevel.ELEVENTH);
 
@@ -24,11 +28,17 @@ public record PairTablet(String tabletId, String restaurantId, String name, long
   }
 
   @Override
+  public Optional<AccessEntry> granted() {
+    return Optional.of(new AccessEntry(AccessKind.TABLET, tabletId, restaurantId));
+  }
+
+  @Override
   public ForcedResult decide(ForcedState state) {
     if (state.get(Tablet.key(tabletId)).isPresent()) {
       return ForcedResult.DONE;
     }
-    SortedMap<String, String> names = PairedTablets.in(state, restaurantId);
+    SortedMap<String, String> names =
+        PairedTablets.<RuntimeException>working(state::find, restaurantId);
     if (names.containsValue(name)) {
       return new ForcedResult.NameTaken();
     }

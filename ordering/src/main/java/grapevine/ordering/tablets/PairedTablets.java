@@ -1,7 +1,8 @@
 package grapevine.ordering.tablets;
 
-import grapevine.ordering.ForcedState;
+import grapevine.ordering.FactSource;
 import grapevine.ordering.ForcedStorageSchema;
+import grapevine.ordering.accounts.Tablet;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
@@ -11,13 +12,23 @@ import org.jspecify.annotations.NullMarked;
 public record PairedTablets(SortedMap<String, String> names) {
   public static final int MAX = 50;
 
-  static final PairedTablets NONE = new PairedTablets(new TreeMap<>());
+  private static final PairedTablets NONE = new PairedTablets(new TreeMap<>());
 
   static String key(String restaurantId) {
     return ForcedStorageSchema.key("tablets", restaurantId);
   }
 
-  static SortedMap<String, String> in(ForcedState state, String restaurantId) {
-    return new TreeMap<>(state.find(key(restaurantId), PairedTablets.class).orElse(NONE).names);
+  /** The names of those that have not ended, by their ids. The caller may change the map. */
+  static <E extends Exception> SortedMap<String, String> working(
+      FactSource<E> facts, String restaurantId) throws E {
+    SortedMap<String, String> working = new TreeMap<>();
+    for (String id :
+        facts.find(key(restaurantId), PairedTablets.class).orElse(NONE).names.keySet()) {
+      Tablet tablet = facts.find(Tablet.key(id), Tablet.class).orElseThrow();
+      if (!tablet.hasEnded(id, facts)) {
+        working.put(id, tablet.name());
+      }
+    }
+    return working;
   }
 }

@@ -1,8 +1,14 @@
 package grapevine.ordering.tablets;
 
 import grapevine.common.Hash128;
+import grapevine.ordering.FactSource;
 import grapevine.ordering.ForcedStorageSchema;
+import grapevine.ordering.grants.AccessEntry;
+import grapevine.ordering.grants.AccessHistory;
+import grapevine.ordering.grants.AccessKind;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A stored fact: the PIN of an account (T3). Whoever holds a tablet can read its storage, so
@@ -28,6 +34,21 @@ public record Pin(String hash, int check, boolean canApprove, int wrongGuesses, 
 
   static String key(String accountId) {
     return ForcedStorageSchema.key("pin", accountId);
+  }
+
+  /**
+   * The account's PIN, unless the table of access has ended it.
+   *
+   * @param restaurantId where it is used, because a dismissal ends it only there; null to ignore
+   *     dismissals
+   */
+  static <E extends Exception> Optional<Pin> working(
+      FactSource<E> facts, String accountId, @Nullable String restaurantId) throws E {
+    Optional<Pin> pin = facts.find(key(accountId), Pin.class);
+    AccessEntry entry = new AccessEntry(AccessKind.PIN, accountId, restaurantId);
+    return pin.isEmpty() || new AccessHistory<>(facts).hasEnded(entry, accountId)
+        ? Optional.empty()
+        : pin;
   }
 
   boolean hasGuessesLeft() {

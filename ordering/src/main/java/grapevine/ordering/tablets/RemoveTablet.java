@@ -7,6 +7,8 @@ import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
 import grapevine.ordering.OperationType;
 import grapevine.ordering.accounts.Tablet;
+import grapevine.ordering.grants.AccessRecorder;
+import grapevine.ordering.grants.Removal;
 import java.util.Optional;
 import java.util.SortedMap;
 import org.jspecify.annotations.NullMarked;
@@ -33,10 +35,13 @@ public record RemoveTablet(String tabletId, String restaurantId) implements Forc
   public ForcedResult decide(ForcedState state) {
     Optional<Tablet> tablet = paired(state);
     if (tablet.isPresent()) {
-      SortedMap<String, String> names = PairedTablets.in(state, restaurantId);
+      SortedMap<String, String> names =
+          PairedTablets.<RuntimeException>working(state::find, restaurantId);
       names.remove(tabletId);
       state.keep(PairedTablets.key(restaurantId), new PairedTablets(names));
       state.keep(Tablet.key(tabletId), tablet.get().whenRemoved());
+      new AccessRecorder(state)
+          .removed(Removal.of(Removal.Kind.TABLET, tabletId, restaurantId, null));
     }
     return ForcedResult.DONE;
   }

@@ -8,12 +8,18 @@ import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
 import grapevine.ordering.OperationType;
 import grapevine.ordering.accounts.AccountStorageSchema;
+import grapevine.ordering.grants.AccessEntry;
+import grapevine.ordering.grants.AccessKind;
+import grapevine.ordering.grants.AccessRecorder;
+import grapevine.ordering.grants.GrantsAccess;
+import grapevine.ordering.grants.Removal;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /** Forced update: replaces an account's {@link Pin}, and forgets the wrong guesses. */
 @NullMarked
 public record SetPin(String accountId, String hash, int check, boolean canApprove)
-    implements ForcedOperation {
+    implements ForcedOperation, GrantsAccess {
   public static final OperationType TYPE =
       new OperationType("set-pin", SetPin.class).since(FeatureLevel.ELEVENTH);
 
@@ -28,9 +34,17 @@ public record SetPin(String accountId, String hash, int check, boolean canApprov
   }
 
   @Override
+  public Optional<AccessEntry> granted() {
+    return Optional.of(new AccessEntry(AccessKind.PIN, accountId, null));
+  }
+
+  @Override
   public ForcedResult decide(ForcedState state) {
     if (AccountStorageSchema.<RuntimeException>living(state::find, accountId).isEmpty()) {
       return new ForcedResult.AccountGone();
+    }
+    if (state.get(Pin.key(accountId)).isPresent()) {
+      new AccessRecorder(state).removed(Removal.of(Removal.Kind.PIN, accountId));
     }
     state.keep(
         Pin.key(accountId),

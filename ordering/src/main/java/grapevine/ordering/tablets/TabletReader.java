@@ -23,16 +23,20 @@ import org.jspecify.annotations.NullMarked;
 public record TabletReader(FactReader facts, OrderReader orders) {
   public Answer answer(TabletQuery<?> query) throws CommittedState.Outdated {
     if (query instanceof TabletQuery.GetTablets get) {
-      return new TabletQuery.FoundTablets(tablets(get.restaurantId()), people(get.restaurantId()));
+      return tabletsOf(get.restaurantId());
     }
     return missing((TabletQuery.FindMissingSales) query);
   }
 
+  public TabletQuery.FoundTablets tabletsOf(String restaurantId) throws CommittedState.Outdated {
+    return new TabletQuery.FoundTablets(tablets(restaurantId), people(restaurantId));
+  }
+
   private List<TabletQuery.Paired> tablets(String restaurantId) throws CommittedState.Outdated {
-    PairedTablets paired =
-        facts.find(PairedTablets.key(restaurantId), PairedTablets.class).orElse(PairedTablets.NONE);
+    Map<String, String> paired =
+        PairedTablets.<CommittedState.Outdated>working(facts::remembered, restaurantId);
     List<TabletQuery.Paired> tablets = new ArrayList<>();
-    for (String id : paired.names().keySet()) {
+    for (String id : paired.keySet()) {
       Tablet tablet = facts.tablet(id).orElseThrow();
       long pairedAt = tablet.pairedAtMillis();
       RecordLogPosition position =
@@ -62,16 +66,17 @@ public record TabletReader(FactReader facts, OrderReader orders) {
     for (Map.Entry<String, Boolean> one : manages.entrySet()) {
       Optional<Account> account = facts.account(one.getKey()).filter(it -> !it.deleted());
       if (account.isPresent()) {
-        people.add(person(account.get(), one.getValue()));
+        people.add(person(account.get(), restaurantId, one.getValue()));
       }
     }
     people.sort(Comparator.comparing(TabletQuery.Person::name, String.CASE_INSENSITIVE_ORDER));
     return people;
   }
 
-  private TabletQuery.Person person(Account account, boolean manages)
+  private TabletQuery.Person person(Account account, String restaurantId, boolean manages)
       throws CommittedState.Outdated {
-    Optional<Pin> pin = facts.find(Pin.key(account.id()), Pin.class);
+    Optional<Pin> pin =
+        Pin.<CommittedState.Outdated>working(facts::remembered, account.id(), restaurantId);
     return new TabletQuery.Person(
         account.id(),
         account.name(),

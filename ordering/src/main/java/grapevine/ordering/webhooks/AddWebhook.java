@@ -6,9 +6,13 @@ import grapevine.ordering.Bounds;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
+import grapevine.ordering.grants.AccessEntry;
+import grapevine.ordering.grants.AccessKind;
+import grapevine.ordering.grants.GrantsAccess;
 import grapevine.protocol.CallId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Forced update: registers a webhook. A new webhook is rejected if the limit on webhooks has been
@@ -26,7 +30,7 @@ public record AddWebhook(
     List<EventType> types,
     String clusterId,
     long atMillis)
-    implements ForcedOperation {
+    implements ForcedOperation, GrantsAccess {
   public AddWebhook {
     Bounds.optional("restaurantId", restaurantId, Bounds.ID_CHARS);
     Bounds.required("url", url, Webhook.URL_CHARS_MAX);
@@ -43,6 +47,11 @@ public record AddWebhook(
   @Override
   public boolean isPossible(CallId callId) {
     return Webhook.idOf(Hash128.of(callId)).equals(id);
+  }
+
+  @Override
+  public Optional<AccessEntry> granted() {
+    return Optional.of(new AccessEntry(AccessKind.WEBHOOK, id, restaurantId));
   }
 
   @Override

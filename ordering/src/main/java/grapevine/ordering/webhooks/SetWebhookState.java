@@ -4,6 +4,8 @@ import grapevine.ordering.Bounds;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
+import grapevine.ordering.grants.AccessRecorder;
+import grapevine.ordering.grants.Removal;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -29,6 +31,7 @@ public record SetWebhookState(String id, Webhook.State to) implements ForcedOper
     }
     state.keep(WebhookStorageSchema.key(id), webhook.in(to));
     if (removes) {
+      new AccessRecorder(state).removed(Removal.of(Removal.Kind.WEBHOOK, id));
       List<String> left = new ArrayList<>(facts.ids(webhook.restaurantId()));
       left.remove(id);
       state.keep(

@@ -3,6 +3,8 @@ package grapevine.ordering.webhooks;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.Hash128;
 import grapevine.ordering.IndexKeys;
+import grapevine.ordering.grants.AccessEntry;
+import grapevine.ordering.grants.AccessKind;
 import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.state.WorkListEntry;
 import grapevine.ordering.state.WorkListFact;
@@ -76,7 +78,11 @@ public record Webhook(
         : List.of();
   }
 
-  boolean canBeSwitched() {
+  public AccessEntry accessEntry() {
+    return new AccessEntry(AccessKind.WEBHOOK, id, restaurantId);
+  }
+
+  public boolean canBeSwitched() {
     return state == State.ON || state == State.OFF;
   }
 

@@ -5,6 +5,7 @@ import grapevine.ordering.ForcedState;
 import grapevine.ordering.ForcedStorageSchema;
 import grapevine.ordering.accounts.AccountStorageSchema;
 import grapevine.ordering.accounts.FactReader;
+import grapevine.ordering.grants.AccessHistory;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.WorkListRange;
 import java.util.ArrayList;
@@ -97,7 +98,11 @@ public record WebhookStorageSchema<E extends Exception>(FactSource<E> facts) {
     boolean hasSameOwner =
         webhook.restaurantId() == null
             || Objects.equals(webhook.owner(), owner(webhook.restaurantId()));
-    return Optional.of(hasSameOwner ? webhook : webhook.in(Webhook.State.OWNER_CHANGED));
+    // The owners are compared too, because no ending is recorded below feature level 12.
+    boolean hasEnded =
+        !hasSameOwner
+            || new AccessHistory<>(facts).hasEnded(webhook.accessEntry(), webhook.owner());
+    return Optional.of(hasEnded ? webhook.in(Webhook.State.OWNER_CHANGED) : webhook);
   }
 
   boolean isOn(String id) throws E {
@@ -107,7 +112,7 @@ public record WebhookStorageSchema<E extends Exception>(FactSource<E> facts) {
   /**
    * @param restaurantId null for the webhooks of all restaurants
    */
-  List<Webhook> of(String restaurantId) throws E {
+  public List<Webhook> of(String restaurantId) throws E {
     List<Webhook> webhooks = new ArrayList<>();
     for (String id : ids(restaurantId)) {
       find(id).ifPresent(webhooks::add);

@@ -34,7 +34,7 @@ class PersonalKindsTest {
   private static final String PERSONAL_REQUESTS =
       """
       create-account delete-account register-name approve-courier set-job give-restaurant
-      issue-link request-mail confirm-address recorded set-pin check-pin
+      issue-link request-mail confirm-address recorded set-pin check-pin grant-access
       """;
 
   /** Their hashes are salted, or made without the personal data. Their facts are listed below. */
@@ -64,6 +64,7 @@ class PersonalKindsTest {
       set-option-group switch-choice set-heading-rules
       set-stock set-stripe-account set-terms set-delivery-zones set-legal-texts set-vat set-offer
       pair-tablet remove-tablet record-log-position record-discrepancy settle-discrepancy record-late-cash
+      keep-access log-out-everywhere
       """;
 
   /** An erasure blanks or removes those of its people and orders. */
@@ -79,6 +80,7 @@ class PersonalKindsTest {
       last-erasure comparison money-cases quarters stock stocktake shop-address address-of-shop
       erasure-emptied record retention voucher vouchers vouchers-of webhook webhooks
       delivered last-batch journal journal-day cash-up invitations tablet tablets
+      grant access-ending removal
       """;
 
   /** These keys are made in the same way, but name threads of messages. */

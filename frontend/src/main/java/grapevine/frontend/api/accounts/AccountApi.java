@@ -82,7 +82,7 @@ public record AccountApi(
 
   public record Page(List<Listed> items, String nextCursor) {}
 
-  private record Deleted(String id, String name, boolean deleted) {}
+  private record Deleted(String id, String name, boolean deleted, List<ShownAccess> toCheck) {}
 
   private CompletableFuture<Reply> create(ApiCallContext call) {
     AccountRequest body = call.body(AccountRequest.class);
@@ -173,15 +173,19 @@ public record AccountApi(
   }
 
   private CompletableFuture<Reply> delete(ApiCallContext call, Account account) {
-    return account.deleted()
-        ? CompletableFuture.completedFuture(deleted(account))
-        : ForcedCall.decide(call, account.id(), new DeleteAccount(account.id(), call.nowMillis()))
-            .thenApply(done -> deleted(account));
-  }
-
-  private Reply deleted(Account account) {
-    calls.sessions().ended(account.id());
-    return Reply.json(200, new Deleted(account.id(), account.name(), true));
+    CompletableFuture<Void> deleted =
+        account.deleted()
+            ? CompletableFuture.completedFuture(null)
+            : ForcedCall.decide(
+                call, account.id(), new DeleteAccount(account.id(), call.nowMillis()));
+    return deleted
+        .thenRun(() -> calls.sessions().ended(account.id()))
+        .thenCompose(
+            done ->
+                AccessToCheck.ofAccount(
+                    call, account.id(), account.role(), account.standingOrFirst().jobs()))
+        .thenApply(
+            toCheck -> Reply.json(200, new Deleted(account.id(), account.name(), true, toCheck)));
   }
 
   /** The account with this name, even if it is deleted. */

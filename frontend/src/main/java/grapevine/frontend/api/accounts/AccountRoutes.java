@@ -26,6 +26,7 @@ public final class AccountRoutes {
     FailedLoginLimits attempts = new FailedLoginLimits(calls::nowMillis);
     new SessionApi(calls, passwords, attempts, keys, signer).addTo(router);
     new OwnerApi(calls, operators).addTo(router);
+    new AccessApi(calls, operators).addTo(router);
     new StaffApi(calls).addTo(router);
     new OneTimeLinkApi(calls, operators, signer).addTo(router);
     new RedeemLinkApi(calls, passwords, attempts).addTo(router);

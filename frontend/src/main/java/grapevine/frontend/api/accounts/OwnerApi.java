@@ -15,6 +15,7 @@ import grapevine.ordering.accounts.Account;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.SetRestaurantOwner;
 import grapevine.ordering.restaurants.RestaurantQuery;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -70,12 +71,15 @@ record OwnerApi(ClusterEndpointWrapper calls, OperatorPermissions operators) {
     return call.whenOn(isOperator ? FeatureLevel.SIXTH : FeatureLevel.FIRST)
         .thenCompose(
             ready -> ForcedCall.decide(call, body, new SetRestaurantOwner(restaurantId, accountId)))
+        .thenCompose(done -> AccessToCheck.ofRestaurant(call, restaurantId))
         .thenApply(
-            done ->
+            toCheck ->
                 Reply.json(
                     200,
-                    new OwnerResponse(restaurantId, account.map(AccountApi::shown).orElse(null))));
+                    new OwnerResponse(
+                        restaurantId, account.map(AccountApi::shown).orElse(null), toCheck)));
   }
 
-  private record OwnerResponse(String restaurantId, AccountApi.Shown owner) {}
+  private record OwnerResponse(
+      String restaurantId, AccountApi.Shown owner, List<ShownAccess> toCheck) {}
 }

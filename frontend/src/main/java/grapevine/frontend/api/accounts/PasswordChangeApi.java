@@ -12,7 +12,7 @@ import grapevine.ordering.accounts.AccountGrants;
 import grapevine.ordering.accounts.ChangePassword;
 import grapevine.ordering.accounts.PasswordHash;
 import grapevine.ordering.accounts.Session;
-import java.util.Map;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -44,16 +44,20 @@ record PasswordChangeApi(
                 AccountApi.living(call, session.name())
                     .thenCompose(account -> change(call, body, session, account)),
             Boolean::booleanValue)
-        .thenApply(
+        .thenCompose(
             isChanged -> {
               if (!isChanged) {
                 throw ProblemCode.FIELD_INVALID.refusedAt(
                     "/oldPassword", "The old password is wrong.");
               }
               sessions.changed(session.accountId());
-              return Reply.json(200, Map.of("changed", true));
-            });
+              return AccessToCheck.ofAccount(
+                  call, session.accountId(), session.role(), call.viewer().jobs());
+            })
+        .thenApply(toCheck -> Reply.json(200, new Changed(true, toCheck)));
   }
+
+  private record Changed(boolean changed, List<ShownAccess> toCheck) {}
 
   /** Gives false if the old password is wrong. */
   private CompletableFuture<Boolean> change(

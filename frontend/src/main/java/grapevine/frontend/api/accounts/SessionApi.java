@@ -1,11 +1,13 @@
 package grapevine.frontend.api.accounts;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.Hash128;
+import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.ApiCallContext;
 import grapevine.frontend.api.CallerPermissions;
 import grapevine.frontend.api.ClusterEndpointWrapper;
+import grapevine.frontend.api.ForcedCall;
 import grapevine.frontend.api.JsonBody;
-import grapevine.frontend.api.JsonBody.NoFields;
 import grapevine.frontend.http.ApiRequest;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
@@ -17,6 +19,7 @@ import grapevine.ordering.Rfc3339;
 import grapevine.ordering.accounts.Account;
 import grapevine.ordering.accounts.AccountQuery;
 import grapevine.ordering.accounts.EndSession;
+import grapevine.ordering.accounts.LogOutEverywhere;
 import grapevine.ordering.accounts.Permission;
 import grapevine.ordering.accounts.Session;
 import grapevine.ordering.accounts.SessionSigner;
@@ -46,6 +49,7 @@ record SessionApi(
         .bind("logIn", this::logIn)
         .bind("getSession", calls.endpoint(this::whoAmI))
         .bind("renewSession", calls.endpoint(this::renew))
+        .bind("logOutEverywhere", calls.repeatableWrite(this::logOutEverywhere))
         .bind("logOut", calls.endpoint(this::logOut))
         .bind(
             "changePassword",
@@ -58,8 +62,10 @@ record SessionApi(
    * does not match.
    *
    * @param name that of the account, or its confirmed email address
+   * @param reauthentication true for a session that needs the password again before it grants
+   *     access, as those of our pages do
    */
-  record LoginRequest(String name, String password) {
+  record LoginRequest(String name, String password, Boolean reauthentication) {
     LoginRequest {
       boolean isThere = name != null && password != null;
       if (!isThere
@@ -76,7 +82,26 @@ record SessionApi(
     }
   }
 
-  private record LoggedIn(String session, String expiresAt, AccountApi.Shown account) {}
+  /**
+   * @param reauthentication as at a login, for a session that was opened without it
+   * @param password lets such a session grant access for ten minutes
+   */
+  record RenewalRequest(Boolean reauthentication, String password) {
+    RenewalRequest {
+      Bounds.optional("password", password, Bounds.NOTE_CHARS);
+    }
+
+    @Override
+    public String toString() {
+      return "a renewal";
+    }
+  }
+
+  private record LoggedIn(
+      String session,
+      String expiresAt,
+      AccountApi.Shown account,
+      @JsonInclude(JsonInclude.Include.NON_NULL) String authenticatedAt) {}
 
   private record Me(
       String customerId,
@@ -97,41 +122,93 @@ record SessionApi(
               .thenApply(
                   account ->
                       account
-                          .map(this::loggedIn)
+                          .map(this::sessionOf)
+                          .map(
+                              opened ->
+                                  loggedIn(201, marked(call, opened, body.reauthentication())))
                           .orElseThrow(() -> ProblemCode.CREDENTIALS_WRONG.refused()));
         });
   }
 
-  private Reply loggedIn(Account account) {
+  private Session sessionOf(Account account) {
     long now = calls.nowMillis();
     int turn = account.standingOrFirst().passwordTurn();
-    return loggedIn(
-        201,
-        new Session(
-            "s-" + UUID.randomUUID(),
-            account.id(),
-            account.name(),
-            account.role(),
-            account.customerId(),
-            now,
-            now + SessionSigner.LIFETIME_MILLIS,
-            turn == 0 ? null : turn));
+    return new Session(
+        "s-" + UUID.randomUUID(),
+        account.id(),
+        account.name(),
+        account.role(),
+        account.customerId(),
+        now,
+        now + SessionSigner.LIFETIME_MILLIS,
+        turn == 0 ? null : turn);
+  }
+
+  /** Front ends of the previous release would refuse the mark (R26). Nothing ever removes it. */
+  private static Session marked(ApiCallContext call, Session session, Boolean reauthentication) {
+    return Boolean.TRUE.equals(reauthentication)
+            && session.authenticatedAtMillis() == null
+            && call.level() >= FeatureLevel.ACCESS_GRANTS
+        ? session.authenticatedAt(session.startedAtMillis())
+        : session;
   }
 
   private Reply loggedIn(int status, Session session) {
+    String authenticatedAt =
+        Optional.ofNullable(session.authenticatedAtMillis()).map(Rfc3339::ofMillis).orElse(null);
     return Reply.json(
-        status, new LoggedIn(signer.sign(session), expiry(session), accountOf(session)));
+        status,
+        new LoggedIn(signer.sign(session), expiry(session), accountOf(session), authenticatedAt));
   }
 
   /** The session keeps its id, so a logout ends it with all its renewals. */
   private CompletableFuture<Reply> renew(ApiCallContext call) {
-    var unused = JsonBody.readOr(call.request(), NoFields.class, new NoFields());
+    RenewalRequest body =
+        JsonBody.readOr(call.request(), RenewalRequest.class, new RenewalRequest(null, null));
     CallerPermissions.requireAccount(call);
-    Session session = call.customer().session().orElseThrow();
+    Session session =
+        marked(call, call.customer().session().orElseThrow(), body.reauthentication());
+    if (body.password() == null) {
+      return CompletableFuture.completedFuture(renewed(call, session));
+    }
+    requirePerson(call);
+    return new PasswordCheck(passwords, attempts)
+        .require(call, session.name(), body.password())
+        .thenApply(
+            right ->
+                renewed(
+                    call,
+                    session.authenticatedAtMillis() == null
+                        ? session
+                        : session.authenticatedAt(call.nowMillis())));
+  }
+
+  private Reply renewed(ApiCallContext call, Session session) {
     Session renewed = session.until(call.nowMillis() + SessionSigner.LIFETIME_MILLIS);
     calls.sessions().noteRenewal(renewed);
-    return CompletableFuture.completedFuture(loggedIn(200, renewed));
+    return loggedIn(200, renewed);
   }
+
+  /** A tablet can have the name of an account, but never its password or its sessions. */
+  private static void requirePerson(ApiCallContext call) {
+    CallerPermissions.require(
+        call, call.tablet().isEmpty(), "A tablet cannot do this. Log in with your password.");
+  }
+
+  private CompletableFuture<Reply> logOutEverywhere(ApiCallContext call) {
+    String accountId = CallerPermissions.requireAccount(call);
+    requirePerson(call);
+    Session session = call.customer().session().orElseThrow();
+    LogOutEverywhere operation =
+        new LogOutEverywhere(accountId, session.id(), session.passwordTurn());
+    return ForcedCall.decide(call, operation, operation)
+        .thenRun(() -> calls.sessions().changed(accountId))
+        .thenCompose(
+            done -> AccessToCheck.ofAccount(call, accountId, session.role(), call.viewer().jobs()))
+        .thenApply(toCheck -> Reply.json(200, new LoggedOut(true, toCheck)));
+  }
+
+  private record LoggedOut(boolean loggedOut, List<ShownAccess> toCheck) {}
 
   private CompletableFuture<Reply> whoAmI(ApiCallContext call) {
     Optional<Session> session = call.customer().session();

@@ -44,6 +44,9 @@ record StaffApi(ClusterEndpointWrapper calls) {
 
   private record Staff(String restaurantId, List<Employee> items) {}
 
+  private record ChangedStaff(
+      String restaurantId, List<Employee> items, List<ShownAccess> toCheck) {}
+
   private static CompletableFuture<Reply> list(ApiCallContext call) {
     String id = PathIds.restaurant(call.request());
     return CallerPermissions.require(call, Permission.COOK, id)
@@ -69,7 +72,11 @@ record StaffApi(ClusterEndpointWrapper calls) {
                   .thenRun(() -> calls.sessions().changed(account.id()));
             })
         .thenCompose(done -> call.readBack(new AccountQuery.ListStaff(id)))
-        .thenApply(seen -> Reply.json(200, new Staff(id, seen.answer().staff())));
+        .thenCompose(
+            seen ->
+                AccessToCheck.ofRestaurant(call, id)
+                    .thenApply(toCheck -> new ChangedStaff(id, seen.answer().staff(), toCheck)))
+        .thenApply(changed -> Reply.json(200, changed));
   }
 
   /**

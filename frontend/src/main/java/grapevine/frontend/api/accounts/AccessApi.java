@@ -1,0 +1,124 @@
+package grapevine.frontend.api.accounts;
+
+import grapevine.common.release.FeatureLevel;
+import grapevine.frontend.api.AccessGrants;
+import grapevine.frontend.api.ApiCallContext;
+import grapevine.frontend.api.ClusterEndpointWrapper;
+import grapevine.frontend.api.ForcedCall;
+import grapevine.frontend.api.OperatorPermissions;
+import grapevine.frontend.api.PathIds;
+import grapevine.frontend.http.Reply;
+import grapevine.frontend.http.Router;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.access.KeepAccess;
+import grapevine.ordering.access.ListAccess;
+import grapevine.ordering.accounts.Permission;
+import grapevine.ordering.grants.AccessEntry;
+import grapevine.ordering.grants.AccessKind;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * {@code /v1/access}: lists who has access to a restaurant or to the whole site, and keeps the
+ * entries that an owner has checked. Each kind of entry is removed through its own route.
+ */
+@NullMarked
+record AccessApi(ClusterEndpointWrapper calls, OperatorPermissions operators) {
+  /** Managers cannot list these elsewhere either. A webhook's address can hold a secret. */
+  private static final Set<AccessKind> ONLY_FOR_OWNERS =
+      Set.of(AccessKind.INVITATION, AccessKind.WEBHOOK);
+
+  void addTo(Router router) {
+    router
+        .bind("listAccess", calls.endpoint(this::list), "restaurantId")
+        .bind("keepAccess", calls.firstRepeatableWrite(this::keep));
+  }
+
+  /**
+   * @param restaurantId null for the entries of the whole site
+   */
+  record KeepRequest(@Nullable String restaurantId, List<Kept> entries) {
+    KeepRequest {
+      Bounds.optional("restaurantId", restaurantId, Bounds.ID_CHARS);
+      Bounds.present("entries", entries);
+      entries = Bounds.list("entries", entries, KeepAccess.ENTRIES_MAX);
+    }
+  }
+
+  record Kept(AccessKind kind, String id) {
+    Kept {
+      Bounds.present("kind", kind);
+      Bounds.required("id", id, Bounds.ID_CHARS);
+    }
+  }
+
+  private record Listing(List<ShownAccess> items) {}
+
+  private CompletableFuture<Reply> list(ApiCallContext call) {
+    // An empty parameter must not stand for the whole site.
+    String restaurantId =
+        call.request().parameters().sent("restaurantId").map(PathIds::restaurant).orElse(null);
+    return allowed(call, Permission.MANAGE, restaurantId)
+        .thenCompose(allowed -> items(call, restaurantId))
+        .thenApply(items -> listing(call, items));
+  }
+
+  /** Entries that need no check any more are skipped, so a second tap succeeds too. */
+  private CompletableFuture<Reply> keep(ApiCallContext call) {
+    KeepRequest body = call.body(KeepRequest.class);
+    return allowed(call, Permission.OWN, body.restaurantId())
+        .thenCompose(allowed -> items(call, body.restaurantId()))
+        .thenCompose(
+            items -> {
+              List<AccessEntry> kept =
+                  items.stream()
+                      .filter(item -> !item.reasonsToCheck().isEmpty())
+                      .map(ListAccess.Item::entry)
+                      .filter(entry -> body.entries().contains(new Kept(entry.kind(), entry.id())))
+                      .toList();
+              return ForcedCall.decide(
+                  call, body, new KeepAccess(kept, AccessGrants.grantor(call)));
+            })
+        .thenCompose(done -> ApiCallContext.afterAWrite(items(call, body.restaurantId())))
+        .thenApply(items -> listing(call, items));
+  }
+
+  private CompletableFuture<?> allowed(
+      ApiCallContext call, Permission permission, @Nullable String restaurantId) {
+    if (restaurantId == null) {
+      operators.require(call);
+      return call.whenOn(FeatureLevel.ACCESS_GRANTS);
+    }
+    return operators
+        .require(call, permission, restaurantId)
+        .thenCompose(allowed -> call.whenOn(FeatureLevel.ACCESS_GRANTS))
+        .thenCompose(ready -> ShownLink.restaurantName(call, restaurantId));
+  }
+
+  private static CompletableFuture<List<ListAccess.Item>> items(
+      ApiCallContext call, @Nullable String restaurantId) {
+    List<String> restaurants = restaurantId == null ? List.of() : List.of(restaurantId);
+    return call.ask(new ListAccess(restaurants, restaurantId == null, call.nowMillis()))
+        .thenApply(seen -> seen.answer().items());
+  }
+
+  private Reply listing(ApiCallContext call, List<ListAccess.Item> items) {
+    boolean isOwner =
+        operators.isOperator(call)
+            || items.stream()
+                .map(ListAccess.Item::entry)
+                .anyMatch(
+                    it ->
+                        it.kind() == AccessKind.OWNER && it.id().equals(call.viewer().accountId()));
+    return Reply.json(
+        200,
+        new Listing(
+            items.stream()
+                .filter(item -> isOwner || !ONLY_FOR_OWNERS.contains(item.entry().kind()))
+                .map(ShownAccess::of)
+                .toList()));
+  }
+}

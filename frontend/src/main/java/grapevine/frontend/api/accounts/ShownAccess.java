@@ -1,0 +1,38 @@
+package grapevine.frontend.api.accounts;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.ordering.Rfc3339;
+import grapevine.ordering.access.ListAccess;
+import grapevine.ordering.accounts.StaffRole;
+import grapevine.ordering.grants.AccessKind;
+import grapevine.ordering.grants.Ending;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** An entry of access as clients see it. {@link ListAccess.Item} explains the fields. */
+@NullMarked
+@JsonInclude(JsonInclude.Include.NON_NULL)
+record ShownAccess(
+    AccessKind kind,
+    String id,
+    @Nullable String restaurantId,
+    @Nullable String name,
+    @Nullable StaffRole job,
+    @Nullable String grantedBy,
+    @Nullable String grantedAt,
+    @Nullable String keptBy,
+    List<Ending> reasonsToCheck) {
+  static ShownAccess of(ListAccess.Item item) {
+    return new ShownAccess(
+        item.entry().kind(),
+        item.entry().id(),
+        item.entry().restaurantId(),
+        item.name(),
+        item.job(),
+        item.grantedBy(),
+        item.grantedAtMillis() == null ? null : Rfc3339.ofMillis(item.grantedAtMillis()),
+        item.keptBy(),
+        item.reasonsToCheck());
+  }
+}

@@ -1,0 +1,81 @@
+package grapevine.ordering.grants;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.ForcedStorageSchema;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Access that was taken away, and that a restore must not bring back. It holds only ids, so it may
+ * be kept longer than any backup. A later removal with the same {@link #key} replaces it.
+ *
+ * @param id what was removed; its {@link Kind} says which id that is
+ * @param restaurantId null unless the kind names it
+ * @param remains what is left in its place; null if nothing is
+ * @param passwordTurn the account's password turn after a removal of its password or sessions
+ * @param turn its place in the {@link AccessHistory}
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record Removal(
+    Kind kind,
+    String id,
+    @Nullable String restaurantId,
+    @Nullable String remains,
+    @Nullable Integer passwordTurn,
+    long turn) {
+  /** The audience under which the index lists all removals. */
+  public static final String ALL = "removals";
+
+  public enum Kind {
+    /** A tablet of a restaurant. */
+    TABLET,
+    WEBHOOK,
+    /** An account's earlier PIN. */
+    PIN,
+    /** An account's role at a restaurant. A role that allows less can remain. */
+    ROLE,
+    /** An account's earlier password. The session that changed it can remain. */
+    PASSWORD,
+    /** An account's sessions. The one that ended the others remains. */
+    SESSIONS,
+    ACCOUNT,
+    /** A restaurant's earlier owner. The id is the restaurant's, and its new owner can remain. */
+    OWNER,
+    /** A courier's approval for public deliveries. */
+    COURIER_APPROVAL,
+    /** The earlier cluster key. The id is always {@code cluster}. */
+    CLUSTER_KEY
+  }
+
+  /** The stored fact of a removal. */
+  public record Stored(Removal removal, String audience) {}
+
+  public Removal {
+    Bounds.present("kind", kind);
+    Bounds.required("id", id, Bounds.ID_CHARS);
+  }
+
+  /** A removal that has no turn yet. {@link AccessRecorder#removed} gives it one. */
+  public static Removal of(
+      Kind kind, String id, @Nullable String restaurantId, @Nullable String remains) {
+    return new Removal(kind, id, restaurantId, remains, null, 0);
+  }
+
+  public static Removal of(Kind kind, String id) {
+    return of(kind, id, null, null);
+  }
+
+  public Removal withPasswordTurn(int next) {
+    return new Removal(kind, id, restaurantId, remains, next, turn);
+  }
+
+  Removal inTurn(long next) {
+    return new Removal(kind, id, restaurantId, remains, passwordTurn, next);
+  }
+
+  public String key() {
+    return ForcedStorageSchema.key(
+        "removal", kind.name(), id, Objects.requireNonNullElse(restaurantId, ""));
+  }
+}

@@ -1,6 +1,7 @@
 // @ts-check
 // The kitchen's views that serving customers does not need. They are half of its scripts, so the page starts without them.
 
+export {accessView} from './access/access-view.js';
 export {mailingListView} from './shops/kitchen-mailing-list.js';
 export {offersView} from './offers/kitchen-offers.js';
 export {offerView} from './offers/offer-form.js';
@@ -17,14 +18,11 @@ export {fileView} from './restaurants/kitchen-menu-file.js';
 export {menuView} from './restaurants/kitchen-menu.js';
 export {paymentsView} from './restaurants/kitchen-payments.js';
 export {reviewsView} from './restaurants/kitchen-reviews.js';
-export {staffView} from './restaurants/kitchen-staff.js';
 export {termsView} from './restaurants/kitchen-terms.js';
 export {vatView} from './restaurants/kitchen-vat.js';
 export {zonesView} from './restaurants/kitchen-zones.js';
 export {legalView} from './shops/kitchen-legal.js';
 export {shopView} from './shops/kitchen-shop.js';
 export {movingView, toChecklist} from './shops/moving.js';
-export {tabletsView} from './tablets/tablets-view.js';
 export {historyView} from './takings/history.js';
 export {moneyView} from './takings/money.js';
-export {webhooksView} from './webhooks/webhooks.js';

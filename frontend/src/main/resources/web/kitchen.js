@@ -1,5 +1,6 @@
 // The entry script of the kitchen page: login, choosing a restaurant, and the views that the account has permission to use.
 
+import {watchAccess} from './access/access-status.js';
 import {beforeLogOut, loginForm, whoIsIn} from './accounts/login.js';
 import {watchProblems} from './office/problem-strip.js';
 import {mayLogOut, watchUnsent} from './offline/unsent.js';
@@ -74,14 +75,15 @@ const VIEWS = new Map([
   ['terms', {place: 'Settings', tab: t('Delivery'), needs: 'MANAGE', show: async context => (await views()).termsView(context, (await views()).driversChoice(context))}],
   ['zones', {partOf: 'terms', needs: 'MANAGE', show: later('zonesView')}],
   ['printer', {place: 'Settings', tab: t('Printer'), needs: 'COOK', show: printerView}],
-  ['tablets', {place: 'Settings', tab: t('Tablets'), needs: 'MANAGE', show: later('tabletsView')}],
+  ['access', {place: 'Settings', tab: t('Access'), needs: 'MANAGE', show: later('accessView')}],
+  ['staff', {partOf: 'access', needs: 'OWN', show: later('accessView')}],
+  ['tablets', {partOf: 'access', needs: 'MANAGE', show: later('accessView')}],
+  ['webhooks', {partOf: 'access', needs: 'OWN', show: later('accessView')}],
   ['shop', {place: 'Settings', tab: t('Shop'), needs: 'MANAGE', show: later('shopView')}],
   ['legal', {partOf: 'shop', needs: 'MANAGE', show: later('legalView')}],
   ['moving', {partOf: 'shop', needs: 'MANAGE', show: later('movingView')}],
   ['profile', {place: 'Settings', tab: t('Profile'), needs: 'MANAGE', show: profileView}],
-  ['staff', {place: 'Settings', tab: t('Staff'), needs: 'OWN', show: later('staffView')}],
   ['mailing-list', {place: 'Settings', tab: t('Mailing list'), needs: 'OWN', show: later('mailingListView')}],
-  ['webhooks', {place: 'Settings', tab: t('Webhooks'), needs: 'OWN', show: later('webhooksView')}],
 ]);
 
 /** What the last view of a restaurant was made for: {accountId, id, permissions, hasWorked}. */
@@ -253,6 +255,7 @@ keepCopies();
 beforeLogOut(mayLogOut);
 report({zone: zoneText()});
 reportPrinter();
+watchAccess(() => VIEWS.has(place().name) ? place().argument : '');
 watchConnection(document.getElementById('banner'), connection => report({connection}));
 watchUnsent(unsent => report({unsent}), order => openOrder(order, settings().minutes));
 // The board reports a pause itself, and a kitchen has no time for warnings.

@@ -1,5 +1,7 @@
 // The entry script of the office, the operators' admin page.
 
+import {entriesOf} from './accounts/access-entries.js';
+import {toCheckList} from './accounts/access-to-check.js';
 import {loginForm, whoIsIn} from './accounts/login.js';
 import {couriers, couriersView} from './office/accounts.js';
 import {backupsView} from './office/backups.js';
@@ -69,10 +71,10 @@ async function loginView({again, leaving}) {
 }
 
 async function todayView({again, leaving}) {
-  const [setUp, machines, settings] = await Promise.all([unfinished(leaving), machinesNotice(leaving), get('/v1/settings', {signal: leaving})]);
+  const [setUp, machines, settings, access] = await Promise.all([unfinished(leaving), machinesNotice(leaving), get('/v1/settings', {signal: leaving}), entriesOf([undefined], leaving)]);
   const isSingle = settings.business === 'ONE_RESTAURANT';
   return [
-    h('h1', {}, t('Office')), whoIsIn(again), setUp, machines, !settings.demo && retentionHint(settings), connectionNotices(leaving), moneyNotices(leaving), searchBox(),
+    h('h1', {}, t('Office')), whoIsIn(again), setUp, machines, toCheckList(access), !settings.demo && retentionHint(settings), connectionNotices(leaving), moneyNotices(leaving), searchBox(),
     h('p', {class: 'actions'}, button(t('Refresh'), again, {class: 'quiet', id: 'again'}),
       h('span', {class: 'soft'}, t('As of {{time}}. This page does not update automatically.', {time: clock(Date.now())}))),
     h('div', {class: 'columns'}, await stuckOrders(isSingle, leaving), !isSingle && couriers(['WAITING'], leaving)),

@@ -162,7 +162,8 @@ class SetUpPageTest {
     Workers.open(browser, "Settings", "Delivery");
     browser.find("#save-terms");
     assertThat(browser.text("body")).doesNotContainIgnoringCase("courier");
-    Workers.open(browser, "Settings", "Staff");
+    Workers.open(browser, "Settings", "Access");
+    browser.click("#add-staff summary");
     browser.find("#save-invite");
     assertThat(browser.text("body")).doesNotContainIgnoringCase("courier");
     Workers.open(browser, "Settings", "Site settings");

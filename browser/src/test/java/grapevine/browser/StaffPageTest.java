@@ -55,7 +55,7 @@ class StaffPageTest {
         .isZero();
     view("hours");
     browser.find("#pause-half");
-    assertThat(tabs()).contains("Hours").doesNotContain("Delivery", "Profile", "Staff");
+    assertThat(tabs()).contains("Hours").doesNotContain("Delivery", "Profile", "Access");
     assertThat(browser.count("#main form")).isZero();
     view("ledger");
     browser.find("#find");
@@ -66,7 +66,7 @@ class StaffPageTest {
 
     Customer.send("PUT", restaurant + "/staff/Cem", "{\"job\":\"MANAGER\"}", owner);
     browser.find("#save-terms");
-    assertThat(tabs()).contains("Delivery", "Profile").doesNotContain("Staff");
+    assertThat(tabs()).contains("Delivery", "Profile", "Access").doesNotContain("Mailing list");
     view("inbox");
     browser.click(Workers.press(order, "open"));
     browser.awaitText("[data-opened]", "1 North Road");

@@ -47,7 +47,8 @@ class TabletPageTest {
   void pair() {
     browser.keepTimeWith(cluster.clock());
     shop.openBoard(browser, "en", List.of());
-    Workers.open(browser, "Settings", "Tablets");
+    Workers.open(browser, "Settings", "Access");
+    browser.click("#add-tablets summary");
     browser.type("#tablet-name", name);
     browser.click("#save-pair");
     browser.awaitText("#sign-in", "Choose your name");

@@ -6,6 +6,7 @@ import grapevine.ordering.BusinessDay;
 import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.GeoPoint;
 import grapevine.ordering.Query;
+import grapevine.ordering.access.ListAccess;
 import grapevine.ordering.accounts.AccountQuery;
 import grapevine.ordering.accounts.NameKind;
 import grapevine.ordering.accounts.Role;
@@ -189,6 +190,7 @@ final class SampleQueries {
           new LedgerQuery.PrepareSettlement(
               restaurant, Hash128.of(Universe.CALLS.get(0)), null, Universe.NOW));
       all.add(new TabletQuery.GetTablets(restaurant));
+      all.add(new ListAccess(List.of(restaurant), true, Universe.NOW));
       all.add(
           new TabletQuery.FindMissingSales(
               restaurant,

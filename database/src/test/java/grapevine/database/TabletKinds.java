@@ -1,6 +1,12 @@
 package grapevine.database;
 
 import grapevine.ordering.Operation;
+import grapevine.ordering.access.GrantAccess;
+import grapevine.ordering.access.Grantor;
+import grapevine.ordering.access.KeepAccess;
+import grapevine.ordering.accounts.LogOutEverywhere;
+import grapevine.ordering.grants.AccessEntry;
+import grapevine.ordering.grants.AccessKind;
 import grapevine.ordering.tablets.CheckPin;
 import grapevine.ordering.tablets.PairTablet;
 import grapevine.ordering.tablets.RecordLogPosition;
@@ -13,8 +19,9 @@ import grapevine.ordering.takings.TillLog;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
-/** How to make the operations of tablets, PINs and discrepancies. */
+/** How to make the operations of tablets, PINs, access and discrepancies. */
 @NullMarked
 final class TabletKinds {
   private static final List<String> TABLETS = List.of("tablet-0", "tablet-1");
@@ -27,6 +34,22 @@ final class TabletKinds {
         (some, call) ->
             new PairTablet(
                 some.pick(TABLETS), restaurant(some), "Till " + some.below(2), some.millis()));
+    all.put(
+        GrantAccess.class,
+        (some, call) -> {
+          PairTablet pair =
+              new PairTablet(some.pick(TABLETS), restaurant(some), "Till 2", some.millis());
+          return new GrantAccess(pair.granted().orElseThrow(), grantor(some), some.millis(), pair);
+        });
+    all.put(
+        KeepAccess.class,
+        (some, call) ->
+            new KeepAccess(
+                List.of(new AccessEntry(AccessKind.TABLET, some.pick(TABLETS), restaurant(some))),
+                grantor(some)));
+    all.put(
+        LogOutEverywhere.class,
+        (some, call) -> new LogOutEverywhere(some.pick(Universe.ACCOUNTS), "s-1", null));
     all.put(
         RemoveTablet.class, (some, call) -> new RemoveTablet(some.pick(TABLETS), restaurant(some)));
     all.put(
@@ -66,6 +89,10 @@ final class TabletKinds {
         RecordLateCash.class,
         (some, call) ->
             new RecordLateCash(restaurant(some), some.below(90), some.millis(), some.millis()));
+  }
+
+  private static @Nullable Grantor grantor(Universe some) {
+    return some.chance(0.5) ? null : new Grantor(some.pick(Universe.ACCOUNTS), "s-1", null);
   }
 
   private static String restaurant(Universe some) {

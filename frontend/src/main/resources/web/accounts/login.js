@@ -1,12 +1,17 @@
 // Login, sign-up and logout, for all pages.
 
 import {signUpEmail} from '../contacts/email.js';
-import {account, logIn, logOut, signUp} from '../shared/api.js';
+import {account, logIn, logOut, onPasswordRequired, signUp} from '../shared/api.js';
 import {button, field, h, notice, submitted} from '../shared/dom.js';
+import {isAvailable} from '../shared/features.js';
 import {t, tParts} from '../shared/i18n.js';
 import {privacyLink} from '../shared/privacy-link.js';
 import {forgotten} from './forgotten.js';
+import {logOutEverywhere} from './log-out-everywhere.js';
 import {changePassword} from './password.js';
+import {askForPassword} from './reauthentication.js';
+
+onPasswordRequired(askForPassword);
 
 /**
  * A form to log in or sign up.
@@ -70,7 +75,7 @@ export function beforeLogOut(question) {
   mayLogOut = question;
 }
 
-/** Shows who is logged in, with buttons to log out and to change the password. */
+/** Shows who is logged in, with buttons to log out, here or everywhere else, and to change the password. */
 export function whoIsIn(done) {
   const me = account();
   return me && h('p', {class: 'who'}, tParts('Logged in as {{name}}', {name: h('strong', {}, me.name)}), ' ',
@@ -85,5 +90,6 @@ export function whoIsIn(done) {
       }
       done?.();
     }, {class: 'quiet'}),
-    button(t('Change password'), changePassword, {class: 'quiet', id: 'change-password', 'aria-haspopup': 'dialog'}));
+    button(t('Change password'), changePassword, {class: 'quiet', id: 'change-password', 'aria-haspopup': 'dialog'}),
+    isAvailable('accessGrants') && button(t('Log out everywhere else'), logOutEverywhere, {class: 'quiet', id: 'log-out-everywhere', 'aria-haspopup': 'dialog'}));
 }

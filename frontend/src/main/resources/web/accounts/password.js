@@ -2,8 +2,11 @@
 
 import {account, put} from '../shared/api.js';
 import {answerOf, button, checkbox, complaint, field, fill, h, notice, submitted, unlessBusy} from '../shared/dom.js';
+import {isAvailable} from '../shared/features.js';
 import {t} from '../shared/i18n.js';
+import {toCheckList} from './access-to-check.js';
 import {forgotten} from './forgotten.js';
+import {whatElseEnded} from './log-out-everywhere.js';
 
 export function changePassword() {
   const old = field(t('Current password'), {id: 'old-password', type: 'password', required: true, autocomplete: 'current-password'});
@@ -17,9 +20,10 @@ export function changePassword() {
     [old, next].forEach(each => each.say(''));
     fill(said);
     try {
-      await put('/v1/password', {oldPassword: old.input.value, password: next.input.value});
+      const {toCheck = []} = await put('/v1/password', {oldPassword: old.input.value, password: next.input.value});
       const done = close(t('Close'));
-      fill(form, notice('good', h('p', {}, t('Your password has been changed. You have been logged out on all other devices.'))), done);
+      fill(form, notice('good', h('p', {}, t('Your password has been changed. You have been logged out on all other devices.'), ' ',
+        isAvailable('accessGrants') && whatElseEnded())), toCheckList(toCheck), done);
       done.focus();
     } catch (problem) {
       const wrong = {'/oldPassword': old, '/password': next}[problem.document?.pointer];

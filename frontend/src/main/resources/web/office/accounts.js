@@ -1,5 +1,6 @@
 // The operator's view of accounts: approving couriers, resetting passwords and deleting accounts.
 
+import {toCheckList} from '../accounts/access-to-check.js';
 import {account, get, put, remove} from '../shared/api.js';
 import {confirmed, fill, h, notice} from '../shared/dom.js';
 import {typed, when, word} from '../shared/format.js';
@@ -71,12 +72,12 @@ export function accountCard(first, decided = told => told) {
       t('Nobody will be able to log in to this account again. This cannot be undone. Its data is kept until it is erased.'), t('Delete account'), t('Keep account'))) {
       return null;
     }
-    await remove(path);
+    const {toCheck = []} = await remove(path);
     fill(card);
-    return [notice('good', h('p', {}, t('{{name}} has been deleted.', {name}))), first.role === 'OPERATOR' && revocationOffer()];
+    return [notice('good', h('p', {}, t('{{name}} has been deleted.', {name}))), toCheckList(toCheck), first.role === 'OPERATOR' && revocationOffer()];
   });
   const show = ({role, approval, jobs, createdAt}) => {
-    const work = Object.entries(jobs).map(([id, job]) => [h('a', {href: `/kitchen${address('staff', id)}`}, JOBS[job] ?? word(job)), ' · ']);
+    const work = Object.entries(jobs).map(([id, job]) => [h('a', {href: `/kitchen${address('access', id)}`}, JOBS[job] ?? word(job)), ' · ']);
     const isOwnDriver = approval === 'WAITING' && Object.values(jobs).includes('DRIVER');
     // Staff have a customer's or a courier's account, but are known by their job.
     const isStaff = isOwnDriver || (role === 'CUSTOMER' && work.length > 0);

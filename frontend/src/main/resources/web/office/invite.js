@@ -1,5 +1,6 @@
 // Creates and withdraws invitation links for restaurant owners and operators.
 
+import {loadAccess} from '../accounts/access-entries.js';
 import {h} from '../shared/dom.js';
 import {t, tParts} from '../shared/i18n.js';
 import {openInvitations} from '../shared/invitations.js';
@@ -8,15 +9,23 @@ import {address} from '../shared/router.js';
 import {action, issued, saying} from './parts.js';
 
 export async function inviteView({leaving}) {
-  const invitations = openInvitations(undefined, leaving);
+  const access = await loadAccess([undefined], leaving);
+  const invitations = openInvitations(undefined, leaving, access);
+  // The invitation must be shown even if its note cannot be read.
+  const refresh = () => access.refresh().catch(() => {}).then(invitations.refresh);
   return [
-    h('h1', {}, t('Invite')), !await runsOneRestaurant() && ownerInvitation(invitations.refresh),
+    h('h1', {}, t('Invite')), !await runsOneRestaurant() && ownerInvitation(refresh),
     invitation('OPERATOR', t('An operator'), t('Join our Grapevine site as an operator.'),
-      t('Like you, operators can view any order, reset any password and change the settings.'), invitations.refresh),
-    invitations,
+      t('Like you, operators can view any order, reset any password and change the settings.'), refresh),
+    invitations, operators(access),
     h('p', {class: 'soft'}, t('Owners invite their managers, cooks and drivers in the kitchen, under Settings.')),
   ];
 }
+
+/** Accounts from before access was recorded have no entry, so the search has the last word. */
+const operators = access => h('section', {class: 'panel editor', id: 'operators'}, h('h2', {}, t('Operators')),
+  h('ul', {class: 'plain'}, access.entries().filter(({kind}) => kind === 'OPERATOR').map(({id, name}) => h('li', {}, h('strong', {}, h('bdi', {}, name)), ' ', access.note('OPERATOR', id)))),
+  h('p', {class: 'hint'}, tParts('Operators from before this was recorded are not listed. To remove an operator, {{find}} and delete it.', {find: h('a', {href: address('find')}, t('find the account'))})));
 
 export const ownerInvitation = onInvited => invitation('OWNER', t('The owner of a new restaurant'), t('Open your restaurant on Grapevine.'),
   tParts('The invited owner creates an account and adds the restaurant. If it is already listed, {{find}} and invite its owner there.',

@@ -1,12 +1,10 @@
-// The staff view, in which the owner invites staff, changes their roles and removes them.
+// The parts of the Access view in which the owner invites staff, changes their roles and removes them.
 
-import {get, post, put, remove} from '../shared/api.js';
+import {post, put, remove} from '../shared/api.js';
 import {button, complaint, confirmed, field, fill, h, notice, radio} from '../shared/dom.js';
 import {typed} from '../shared/format.js';
 import {t, tParts} from '../shared/i18n.js';
-import {openInvitations} from '../shared/invitations.js';
 import {linkBox, publicOrigin} from '../shared/link-box.js';
-import {runsOneRestaurant} from '../shared/places.js';
 import {address} from '../shared/router.js';
 import {saving} from './kitchen-form.js';
 
@@ -34,60 +32,64 @@ const JOBS = {
   },
 };
 
-export async function staffView({argument: id, leaving}) {
-  const path = `/v1/restaurants/${encodeURIComponent(id)}`;
-  const [restaurant, {items}] = await Promise.all([get(path, {signal: leaving}), get(`${path}/staff`, {signal: leaving})]);
-  const pathOf = name => `${path}/staff/${encodeURIComponent(name)}`;
-  const people = peopleList(items, pathOf, () => get(`${path}/staff`, {signal: leaving}));
-  const invitations = openInvitations(id, leaving);
-  return [h('h1', {}, t('Staff')), people.element, inviting(restaurant, invitations.refresh), invitations,
-    !await runsOneRestaurant() && takingOn(id, pathOf, people.show)];
-}
+const staffPath = (path, name) => `${path}/staff/${encodeURIComponent(name)}`;
 
-/** Returns {element, show(people)}. */
-function peopleList(first, pathOf, ask) {
+const pinState = ({manages, hasPin, canApprove, locked}) => !hasPin ? t('No PIN yet, so anybody can sign in with this name')
+  : locked ? t('PIN locked after five wrong guesses') : canApprove ? t('PIN can allow refunds and corrections') : manages ? t('PIN is too short to allow refunds') : t('Has a PIN');
+
+/**
+ * Returns a section with show(staff, tablets), which takes the answers of the two lists.
+ *
+ * @param mayChange whether the viewer can change roles and remove people
+ * @param {import('../accounts/access-entries.js').Access} access
+ * @param refresh reads everything again, and calls show
+ */
+export function peopleList(path, mayChange, access, refresh) {
   const list = h('ul', {class: 'plain', id: 'people'});
   const said = h('div', {id: 'people-said', 'aria-live': 'polite', tabindex: -1});
-  let now = first;
-  const show = people => {
-    now = people;
-    fill(list, people.length === 0 ? h('li', {class: 'none'}, t('No staff yet. Everyone you invite gets their own username and password.')) : people.map(row));
-  };
+  const hint = h('p', {class: 'hint'}, tParts('Staff tap their name and their PIN on a tablet. Each person logs in on any device, and chooses a PIN under {{link}}.',
+    {link: h('a', {href: '#/account'}, t('Account'))}));
   const change = async (work, done) => {
-    try {
-      show((await work()).items);
-      fill(said, done && notice('good', h('p', {}, done)));
-    } catch (problem) {
-      show(now);
-      fill(said, complaint(problem));
-    }
+    const outcome = await work().then(({toCheck = []}) => notice('good', h('p', {}, done, toCheck.length > 0 && [' ', t('Now check the access that is listed at the top of this page.')])), complaint);
+    await refresh();
     // The row that had the focus is replaced.
-    done && said.focus();
+    fill(said, outcome).focus();
   };
-  const row = ({name, job}) => {
+
+  const about = (name, tablets) => {
+    const pin = tablets.people.find(each => each.name === name);
+    const devices = access.entries().filter(each => each.kind === 'PUSH_SUBSCRIPTION' && each.name === name).length;
+    return h('span', {class: 'soft small'},
+      [pin && (pin.hasPin || tablets.items.length > 0) && pinState(pin), devices > 0 && t('Devices with notifications: {{number}}', {number: devices})].filter(Boolean).join(' · '));
+  };
+  const controls = (name, job) => {
     const jobs = h('select', {'aria-label': t('Role of {{name}}', {name}), onchange: () => (save.hidden = jobs.value === job)},
       Object.keys(JOBS).map(value => h('option', {value, selected: value === job}, JOBS[value].title)));
     // Not on change: with a keyboard, each job on the way would be given.
-    const save = button(t('Save'), () => change(() => put(pathOf(name), {job: jobs.value}), JOBS[jobs.value].given(typed(name))),
+    const save = button(t('Save'), () => change(() => put(staffPath(path, name), {job: jobs.value}), JOBS[jobs.value].given(typed(name))),
       {class: 'main', hidden: true, 'data-do': 'save', 'aria-label': t('Save the role of {{name}}', {name})});
     const dismiss = async () => {
       const text = [t('This person will lose access within seconds.'), job === 'DRIVER' && t('Unassign any orders they still have.')].filter(Boolean).join(' ');
       if (await confirmed(t('Remove {{name}}?', {name: typed(name)}), text, t('Remove'), t('Keep'))) {
-        await change(() => remove(pathOf(name)), t('{{name}} no longer works here.', {name: typed(name)}));
+        await change(() => remove(staffPath(path, name)), t('{{name}} no longer works here.', {name: typed(name)}));
       }
     };
-    return h('li', {class: 'person', 'data-person': name}, h('strong', {}, h('bdi', {}, name)), h('span', {class: 'field'}, jobs), save,
-      button(t('Remove'), dismiss, {class: 'quiet', 'data-do': 'remove', 'aria-label': t('Remove {{name}}', {name})}));
+    return [h('span', {class: 'field'}, jobs), save, button(t('Remove'), dismiss, {class: 'quiet', 'data-do': 'remove', 'aria-label': t('Remove {{name}}', {name})})];
   };
-  show(first);
-  return {
-    show,
-    element: h('section', {class: 'panel editor'},
-      h('div', {class: 'row'}, h('h2', {}, t('Your team')), button(t('Refresh'), () => change(ask), {class: 'quiet tiny', id: 'refresh-people'})), list, said),
+  const row = (name, details, end) => h('li', {class: 'person', 'data-person': name}, h('div', {}, h('strong', {}, h('bdi', {}, name)), details), end);
+
+  const show = (staff, tablets) => {
+    const owner = tablets.people.find(({name, manages}) => manages && !staff.some(each => each.name === name));
+    hint.hidden = tablets.items.length === 0;
+    fill(list, owner && row(owner.name, about(owner.name, tablets), h('span', {}, t('Owner'))),
+      staff.map(({id, name, job}) => row(name, [access.note('STAFF', id), about(name, tablets)], mayChange ? controls(name, job) : h('span', {}, JOBS[job].title))),
+      staff.length === 0 && h('li', {class: 'none'}, t('No staff yet. Everyone you invite gets their own username and password.')));
   };
+  return Object.assign(h('section', {class: 'panel editor'},
+    h('div', {class: 'row'}, h('h2', {}, t('Your team')), button(t('Refresh'), refresh, {class: 'quiet tiny', id: 'refresh-people'})), list, said, hint), {show});
 }
 
-function inviting({id, name}, onInvited) {
+export function inviting({id, name}, onInvited) {
   const jobs = h('fieldset', {}, h('legend', {}, t('Role')), Object.entries(JOBS).map(([value, {title, does}], index) => radio(h('span', {}, does(h('strong', {}, title))),
     {name: 'job', value, checked: index === 0})));
   return saving({
@@ -95,10 +97,10 @@ function inviting({id, name}, onInvited) {
     read: () => ({purpose: 'STAFF', restaurantId: id, job: jobs.querySelector(':checked').value}),
     save: async (wanted, key) => [JOBS[wanted.job].send,
       linkBox(await publicOrigin(), await post('/v1/links', wanted, {key}).finally(onInvited), JOBS[wanted.job].join(typed(name)))],
-  }, h('h2', {}, t('Invite a team member')), jobs);
+  }, jobs);
 }
 
-function takingOn(id, pathOf, show) {
+export function takingOn(id, onAdded) {
   const name = field(t('Courier’s username'), {id: 'courier-name', required: true, autocomplete: 'off', autocapitalize: 'off'},
     t('Check the username with the courier, because your drivers can see your customers’ addresses.'));
   return saving({
@@ -109,7 +111,8 @@ function takingOn(id, pathOf, show) {
       return wanted || null;
     },
     save: async (wanted, key) => {
-      show((await put(pathOf(wanted), {job: 'DRIVER'}, {key})).items);
+      await put(staffPath(`/v1/restaurants/${encodeURIComponent(id)}`, wanted), {job: 'DRIVER'}, {key});
+      await onAdded();
       name.input.value = '';
       return t('{{name}} is now one of your drivers.', {name: typed(wanted)});
     },

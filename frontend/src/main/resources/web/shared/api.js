@@ -1,6 +1,7 @@
 // The client for the public API. Each request carries the caller's identity and causal token (ADR 19). A request that gets no
 // response is retried, on a different front end if there is one. A write is retried with the same idempotency key.
 
+import {isAvailable, onLevel} from './features.js';
 import {answered, base, failed, SLOW_MILLIS, suspect, whileAlive} from './frontends.js';
 import {fullTag, t} from './i18n.js';
 import {timeLimit} from './old-browsers.js';
@@ -354,7 +355,21 @@ export async function call(method, path, body, options = {}) {
   await (options.isPublic || ensureGuest());
   renewCookie();
   const {isPublic, key, check, side, wantsFile, keepalive, asTablet, tap, millis = isRead ? READ_MILLIS : WRITE_MILLIS} = options;
-  return persist({method, path, body, isPublic, key, check, side, wantsFile, keepalive, asTablet, tap, millis}, full);
+  const send = () => persist({method, path, body, isPublic, key, check, side, wantsFile, keepalive, asTablet, tap, millis}, full);
+  return send().catch(async problem => problem.code === 'PASSWORD_REQUIRED' && await askForPassword() ? send() : Promise.reject(problem));
+}
+
+let askForPassword = async () => false;
+
+/** @param {() => Promise<boolean>} question asks for the password, and returns whether the call can be repeated */
+export function onPasswordRequired(question) {
+  askForPassword = question;
+}
+
+/** Lets this session grant access for ten minutes. */
+export async function reauthenticate(password) {
+  const {json} = await call('PUT', '/v1/sessions', {password, reauthentication: true});
+  write('session', {...json, renewedAt: Date.now()});
 }
 
 export const get = async (path, options) => (await call('GET', path, undefined, options)).json;
@@ -386,7 +401,9 @@ export async function logIn(name, password) {
   try {
     // Logging out needs to know whether this browser's guest belongs to the account.
     actsAsTablet() || write('guestId', (await get('/v1/sessions')).customerId);
-    const session = await ask('/v1/sessions', {name, password});
+    // During an upgrade, a front end of the previous release can answer.
+    const session = await ask('/v1/sessions', {name, password, reauthentication: true})
+      .catch(problem => problem.code === 'UNKNOWN_FIELD' ? ask('/v1/sessions', {name, password}) : Promise.reject(problem));
     write('session', {...session, renewedAt: Date.now()});
   } catch (problem) {
     if (before) {
@@ -405,11 +422,13 @@ async function renewSession() {
     forget('session');
     sessionChanged('elsewhere');
   }
-  if (!loggedIn() || Math.abs(Date.now() - (before.renewedAt ?? 0)) < RENEW_MILLIS) {
+  // A session from before the upgrade would otherwise never be asked for the password.
+  const needsMark = isAvailable('accessGrants') && !before?.authenticatedAt;
+  if (!loggedIn() || (!needsMark && Math.abs(Date.now() - (before.renewedAt ?? 0)) < RENEW_MILLIS)) {
     return;
   }
   try {
-    const {json} = await call('PUT', '/v1/sessions', undefined, {patience: 0});
+    const {json} = await call('PUT', '/v1/sessions', needsMark ? {reauthentication: true} : undefined, {patience: 0});
     // Somebody may have logged out in the meantime.
     if (read('session')?.session === before.session) {
       write('session', {...json, renewedAt: Date.now()});
@@ -423,6 +442,7 @@ setInterval(renewSession, RENEW_LOOK_MILLIS);
 // Timers stand still while a tablet sleeps.
 document.addEventListener('visibilitychange', renewSession);
 window.addEventListener('load', renewSession);
+onLevel(renewSession);
 
 let signing = null;
 

@@ -32,8 +32,18 @@ let level = read('level') ?? Math.max(...Object.values(LEVELS)) - 1;
 /** @param {keyof typeof LEVELS} feature */
 export const isAvailable = feature => level >= LEVELS[feature];
 
+/** @type {Set<() => void>} */
+const listeners = new Set();
+
+/** @param {() => void} listener is called when the page learns of another feature level */
+export function onLevel(listener) {
+  listeners.add(listener);
+}
+
 /** @param {number} agreed the cluster's feature level */
 export function setLevel(agreed) {
+  const isNew = agreed !== level;
   level = agreed;
   write('level', level);
+  isNew && listeners.forEach(listener => listener());
 }

@@ -12,8 +12,9 @@ const ROLES = {COOK: t('Cook'), MANAGER: t('Manager'), DRIVER: t('Driver'), OWNE
  * Returns a section with refresh(), which reads the list again.
  *
  * @param restaurantId whose staff is invited; undefined for the invitations of owners and operators
+ * @param {import('../accounts/access-entries.js').Access} access
  */
-export function openInvitations(restaurantId, leaving) {
+export function openInvitations(restaurantId, leaving, access) {
   const list = h('div');
   const said = h('div', {id: 'invitations-said', 'aria-live': 'polite', tabindex: -1});
   const page = cursor => get(withQuery('/v1/invitations', {restaurantId, cursor}), {signal: leaving});
@@ -45,7 +46,7 @@ export function openInvitations(restaurantId, leaving) {
     const parts = {role: h('strong', {}, role), time};
     return h('li', {class: 'actions', 'data-invitation': id},
       h('span', {}, !job && restaurantName ? tParts('{{role}} of {{restaurant}}, valid until {{time}}', {...parts, restaurant: h('bdi', {}, restaurantName)})
-        : tParts('{{role}}, valid until {{time}}', parts)),
+        : tParts('{{role}}, valid until {{time}}', parts), h('br'), access.note('INVITATION', id)),
       button(t('Withdraw'), () => withdraw(id),
         {class: 'quiet', 'data-do': 'withdraw', 'aria-label': t('Withdraw the invitation: {{role}}, valid until {{time}}', {role, time})}));
   };

@@ -26,6 +26,7 @@ import {t} from '../shared/i18n.js';
  * @property {{paused?: string | null, hours: string, resume: Work, failure?: string}} [closed]
  * @property {{noLongerPaid: string[], hasMore: boolean, isOperator: boolean}} [board]
  * @property {{text: string, href: string}} [cases] payments that need attention
+ * @property {{count: number, href: string}} [access] entries that the owner has to keep or remove
  * @property {string} [zone] the shop's time zone, if it is not this device's
  *
  * @typedef {{count: number, numbers: string, dismiss: Work, printAgain: Work}} Tickets
@@ -44,7 +45,7 @@ export function statusesOf(state) {
   const all = [
     ringing(state) || (!isCut && waiting(state)), ...[refusedTaps(state), !isCut && silence(state), ...printer(state), noLongerPaid(state)].map(withOutage),
     isCut && outage(state), isCut && !ringing(state) && waiting(state), ...isCut ? [] : [partial, paused, unsent, connectionNews].map(rule => rule(state)),
-    soundQuestion(state), problem(state), !isCut && closed(state), ...boardLimits(state), cases(state), sleeps(state), zone(state), sound(state, isCut),
+    soundQuestion(state), problem(state), !isCut && closed(state), ...boardLimits(state), access(state), cases(state), sleeps(state), zone(state), sound(state, isCut),
   ].flatMap(status => status || []);
   return [...all.filter(({level}) => level !== 'fine'), ...all.filter(({level}) => level === 'fine')];
 }
@@ -134,6 +135,10 @@ const closed = ({closed: shop}) => shop && !shop.paused
 const boardLimits = ({board}) => [
   board?.hasMore && {id: 'more', level: 'warn', text: t('There are more open orders than this board can show. The oldest will appear as you finish others.')},
   board?.isOperator && {id: 'as-operator', level: 'warn', text: t('You are viewing as an operator. Only the owner and staff can accept orders.')}];
+
+/** @type {Rule} */
+const access = ({access: open}) => open
+  && {id: 'access-to-check', level: 'warn', text: t('Check who has access to your shop: {{number}} to keep or remove.', {number: open.count}), actions: [{label: t('Show'), href: open.href}]};
 
 /** @type {Rule} */
 const cases = ({cases: open}) => open && {id: 'money-cases', level: 'warn', text: open.text, actions: [{label: t('Show'), href: open.href}]};

@@ -1,43 +1,50 @@
 // @ts-check
-// The view in which a manager pairs this device, and sees and removes the restaurant's tablets.
+// The parts of the Access view in which a manager pairs this device, and sees and removes the restaurant's tablets.
 
 import {saving} from '../restaurants/kitchen-form.js';
 import {logOut, post, remove, setTablet, tablet} from '../shared/api.js';
-import {button, confirmed, field, h, notice, trying} from '../shared/dom.js';
-import {isAvailable} from '../shared/features.js';
+import {button, confirmed, field, fill, h, notice, trying} from '../shared/dom.js';
 import {typed, when} from '../shared/format.js';
-import {t, tParts} from '../shared/i18n.js';
+import {t} from '../shared/i18n.js';
 import {address, go} from '../shared/router.js';
 import {forget} from '../shared/store.js';
-import {mayHoldText, tabletsAt} from '../takings/heard-tablets.js';
+import {mayHoldText} from '../takings/heard-tablets.js';
 
-/** @param {{argument: string, again: () => void}} context */
-export async function tabletsView({argument: id, again}) {
-  const title = h('h1', {}, t('Tablets'));
-  if (!isAvailable('tablets')) {
-    return [title, notice('info', h('p', {}, t('You can pair tablets when the upgrade has finished, usually a day after it began.')))];
-  }
-  const path = `/v1/restaurants/${encodeURIComponent(id)}`;
-  const {items, people} = await tabletsAt(path);
-  const said = h('div');
+/**
+ * Returns a section with show(tablets).
+ *
+ * @param {string} path the restaurant's
+ * @param {import('../accounts/access-entries.js').Access} access
+ * @param {() => Promise<unknown>} refresh reads everything again, and calls show
+ */
+export function tabletList(path, access, refresh) {
+  const list = h('ul', {class: 'plain', id: 'tablets'});
+  const said = h('div', {id: 'tablets-said', 'aria-live': 'polite', tabindex: -1});
   /** @param {Api<'Tablets'>['items'][number]} each */
   const row = each => {
-    const end = async () => await confirmed(t('Remove {{name}}?', {name: typed(each.name)}),
+    const name = typed(each.name);
+    const end = async () => await confirmed(t('Remove {{name}}?', {name}),
       [t('It loses its access at once, and deletes its customers’ details when it next has a connection. Its unsent sales wait until a manager logs in on it.'),
         each.mayHoldMore && mayHoldText(each), t('Anybody who was logged in on it should change their password.')].filter(Boolean).join(' '),
-      t('Remove'), t('Back'), {noFirst: true}) && trying(said, () => remove(`${path}/tablets/${encodeURIComponent(each.id)}`).then(again));
-    return h('li', {class: 'row', 'data-tablet': each.name},
-      h('span', {}, h('strong', {}, h('bdi', {}, each.name)), each.id === tablet()?.id && [' ', h('span', {class: 'tag'}, t('This device'))], h('br'),
+      t('Remove'), t('Back'), {noFirst: true}) && trying(said, async () => {
+      await remove(`${path}/tablets/${encodeURIComponent(each.id)}`);
+      await refresh();
+      // The row that had the focus is gone.
+      fill(said, notice('good', h('p', {}, t('The tablet {{name}} no longer has access.', {name})))).focus();
+    });
+    return h('li', {class: 'person', 'data-tablet': each.name},
+      h('div', {}, h('strong', {}, h('bdi', {}, each.name), each.id === tablet()?.id && [' ', h('span', {class: 'tag'}, t('This device'))]), access.note('TABLET', each.id),
         h('span', {class: 'soft small'}, t('Last heard {{time}}.', {time: when(each.heardAt)}), each.mayHoldMore && [' ', t('It may hold sales that are not sent yet.')])),
-      button(t('Remove'), end, {class: 'quiet', 'data-do': 'remove'}));
+      button(t('Remove'), end, {class: 'quiet', 'data-do': 'remove', 'aria-label': t('Remove {{name}}', {name})}));
   };
-  return [title, h('p', {class: 'soft'}, t('A paired tablet opens and sells on any day, with or without a connection, and needs no login. It can do what a cook can.')),
-    items.length > 0 && h('section', {class: 'panel'}, h('h2', {}, t('Paired tablets')), h('ul', {class: 'plain', id: 'tablets'}, items.map(row)), said),
-    !tablet() && pairing(id, path), people.length > 1 && pins(people)];
+  /** @param {Api<'Tablets'>['items']} items */
+  const show = items => fill(list, items.length === 0 ? h('li', {class: 'none'}, t('None yet.')) : items.map(row));
+  return Object.assign(h('section', {class: 'panel editor'}, h('h2', {}, t('Paired tablets')),
+    h('p', {class: 'soft'}, t('A paired tablet opens and sells on any day, with or without a connection, and needs no login. It can do what a cook can.')), list, said), {show});
 }
 
 /** @type {(id: string, path: string) => HTMLElement} */
-function pairing(id, path) {
+export function pairing(id, path) {
   const name = field(t('Name of this tablet'), {id: 'tablet-name', required: true, maxlength: 30, autocomplete: 'off'}, t('Such as Counter or Kitchen. Pairing logs you out on this device.'));
   /** @type {(body: {name: string}, key: string) => Promise<void>} */
   const save = async (body, key) => {
@@ -49,14 +56,5 @@ function pairing(id, path) {
     navigator.storage?.persist?.().catch(() => {});
     go(address('inbox', id));
   };
-  return h('section', {class: 'panel'}, h('h2', {}, t('Pair this device')), saving({id: 'pair', label: t('Pair'), read: () => ({name: name.input.value.trim()}), save}, name));
+  return saving({id: 'pair', label: t('Pair'), read: () => ({name: name.input.value.trim()}), save}, name);
 }
-
-/** @type {(person: Api<'Tablets'>['people'][number]) => string} */
-const pinState = ({manages, hasPin, canApprove, locked}) => !hasPin ? t('No PIN yet, so anybody can sign in with this name')
-  : locked ? t('PIN locked after five wrong guesses') : canApprove ? t('PIN can allow refunds and corrections') : manages ? t('PIN is too short to allow refunds') : t('Has a PIN');
-
-/** @param {Api<'Tablets'>['people']} people */
-const pins = people => h('section', {class: 'panel'}, h('h2', {}, t('PINs')),
-  h('p', {class: 'soft'}, tParts('Staff tap their name and their PIN on a tablet. Each person logs in on any device, and chooses a PIN under {{link}}.', {link: h('a', {href: '#/account'}, t('Account'))})),
-  h('ul', {class: 'plain', id: 'pins'}, people.map(person => h('li', {}, h('strong', {}, h('bdi', {}, person.name)), ' · ', pinState(person)))));

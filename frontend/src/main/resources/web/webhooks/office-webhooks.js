@@ -1,19 +1,20 @@
 // The operators' webhooks for all restaurants, and the private addresses that webhooks may call.
 
+import {loadAccess} from '../accounts/access-entries.js';
 import {saving} from '../restaurants/kitchen-form.js';
 import {get, put} from '../shared/api.js';
 import {field, h} from '../shared/dom.js';
 import {t} from '../shared/i18n.js';
-import {webhooksPanel} from './webhooks.js';
+import {webhookForm, webhookList} from './webhooks.js';
 
 const EXCEPTIONS = '/v1/address-exceptions';
 
 export async function officeWebhooksView({leaving}) {
-  const [panel, {addresses}] = await Promise.all([webhooksPanel(undefined, leaving), get(EXCEPTIONS, {signal: leaving})]);
+  const [list, {addresses}] = await Promise.all([loadAccess([undefined], leaving).then(access => webhookList(undefined, leaving, access)), get(EXCEPTIONS, {signal: leaving})]);
   return [
     h('h1', {}, t('Webhooks')),
     h('p', {class: 'soft'}, t('These webhooks receive order events from all restaurants, for example for a delivery fleet. A single restaurant’s webhooks are on its kitchen page.')),
-    panel, exceptions(addresses)];
+    h('section', {class: 'panel editor'}, h('h2', {}, t('Webhooks for all restaurants')), list), h('h2', {}, t('New webhook')), webhookForm(undefined, list.refresh), exceptions(addresses)];
 }
 
 function exceptions(addresses) {

@@ -16,24 +16,27 @@ const STOPPED = {
   KEY_REPLACED: t('The cluster key was replaced, so this webhook’s signing secret no longer works. Remove it, and add a new one.'),
 };
 
-export const webhooksView = async ({argument: id, leaving}) => [
-  h('h1', {}, t('Webhooks')),
-  h('p', {class: 'soft'}, t('A webhook sends order events to other software, such as your till.')),
-  await webhooksPanel(id, leaving)];
-
-/** @param restaurantId undefined for all restaurants */
-export async function webhooksPanel(restaurantId, leaving) {
+/**
+ * Returns a list with refresh(), which reads it again.
+ *
+ * @param restaurantId undefined for all restaurants
+ * @param {import('../accounts/access-entries.js').Access} access
+ */
+export async function webhookList(restaurantId, leaving, access) {
   const list = h('ul', {class: 'plain', id: 'webhooks', tabindex: -1});
   const ask = () => get(withQuery(ALL, {restaurantId}), {signal: leaving});
-  const show = ({items}) => fill(list, items.length === 0 ? h('li', {class: 'none'}, t('None yet.')) : items.map(webhook => card(webhook, ask, removed, leaving)));
-  // The card that had the focus is replaced.
-  const removed = answer => show(answer).focus();
-  const load = async () => show(await ask());
-  await load();
-  return [list, form(restaurantId, load)];
+  const show = ({items}) => fill(list, items.length === 0 ? h('li', {class: 'none'}, t('None yet.'))
+    : items.map(webhook => card(webhook, access.note('WEBHOOK', webhook.id), ask, removed, leaving)));
+  const removed = answer => {
+    // The card that had the focus is replaced.
+    show(answer).focus();
+    return access.refresh();
+  };
+  show(await ask());
+  return Object.assign(list, {refresh: async () => show((await Promise.all([ask(), access.refresh()]))[0])});
 }
 
-function form(restaurantId, load) {
+export function webhookForm(restaurantId, load) {
   const url = field(t('Endpoint URL'), {id: 'webhook-url', required: true, maxlength: 500, inputmode: 'url', autocomplete: 'off', autocapitalize: 'off'},
     t('Must start with https://. The endpoint receives customers’ names, addresses and phone numbers.'));
   const ticks = TYPES.map(type => checkbox(type.replaceAll('_', ' '), {value: `order.${type}`}));
@@ -54,7 +57,7 @@ function form(restaurantId, load) {
       const more = await load().then(() => '', () => ` ${t('Reload the page later to see it in the list.')}`);
       return [t('Webhook added. It will receive events for orders placed from now on.') + more, secretBox(secret)];
     },
-  }, h('h2', {}, t('New webhook')), url, h('fieldset', {}, h('legend', {}, t('Events to send')), all, some, wrong));
+  }, url, h('fieldset', {}, h('legend', {}, t('Events to send')), all, some, wrong));
 }
 
 function secretBox(value) {
@@ -63,7 +66,7 @@ function secretBox(value) {
   return h('div', {}, secret, h('p', {class: 'actions'}, copying(secret.input, 'secret')));
 }
 
-function card(first, ask, removed, leaving) {
+function card(first, origin, ask, removed, leaving) {
   const path = `${ALL}/${first.id}`;
   const head = h('div', {tabindex: -1});
   const said = h('div');
@@ -77,17 +80,17 @@ function card(first, ask, removed, leaving) {
   const turn = on => async () => show(ownIn(await put(path, {on}))).focus();
   const drop = async () => {
     if (await confirmed(t('Remove this webhook?'), t('No more events will be sent to it, including pending ones. A new webhook will have a different signing secret.'), t('Remove'), t('Keep'))) {
-      removed(await remove(path));
+      await removed(await remove(path));
     }
   };
   const show = ({url, types, state}) => fill(head,
-    h('div', {class: 'row'}, h('h2', {}, url), h('span', {class: `tag ${state === 'ON' ? 'good' : 'warn'}`}, state === 'ON' ? t('Enabled') : t('Disabled'))),
-    h('p', {class: 'soft small'}, types ? types.join(', ') : t('All events')),
+    h('div', {class: 'row'}, h('h3', {}, url), h('span', {class: `tag ${state === 'ON' ? 'good' : 'warn'}`}, state === 'ON' ? t('Enabled') : t('Disabled'))),
+    h('p', {class: 'soft small'}, types ? types.join(', ') : t('All events'), h('br'), origin),
     STOPPED[state] && h('p', {}, STOPPED[state]),
     h('p', {class: 'actions'},
       action(t('View deliveries'), 'deliveries', last.load),
       state === 'ON' && [action(t('Send test event'), 'test', last.test), action(t('Disable'), 'off', turn(false))],
       state === 'OFF' && action(t('Enable'), 'on', turn(true)),
       action(t('Remove'), 'remove', drop)));
-  return h('li', {class: 'panel editor webhook', 'data-webhook': first.id}, show(first), said, last.element);
+  return h('li', {class: 'webhook', 'data-webhook': first.id}, show(first), said, last.element);
 }

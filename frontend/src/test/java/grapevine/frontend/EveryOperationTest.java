@@ -134,6 +134,13 @@ class EveryOperationTest {
             .put("/v1/tablet/report", "{'after':0,'through':0,'last':0,'sales':[]}"));
     done(owner.put("/v1/pin", "{'pin':'402917'}"));
     done(owner.get(at + "/tablets"));
+    done(owner.delete("/v1/sessions/others"));
+    done(owner.get("/v1/access?restaurantId=" + shop.id()));
+    done(
+        owner.post(
+            "/v1/access/kept",
+            "{'restaurantId':'%s','entries':[{'kind':'TABLET','id':'%s'}]}"
+                .formatted(shop.id(), paired.text("id"))));
     done(owner.delete(at + "/tablets/" + paired.text("id")));
     Hash128 id = Hash128.ofText("discrepancy", "one");
     frontEnd

@@ -90,7 +90,10 @@ class WebPagesTest {
               Set.of("accounts", "places", "orders", "payments", "contacts", "offline")),
           Map.entry("shops", Set.of("contacts", "orders", "photos", "printing", "restaurants")),
           Map.entry("vouchers", Set.of("restaurants")),
-          Map.entry("webhooks", Set.of("restaurants")),
+          Map.entry("webhooks", Set.of("accounts", "restaurants")),
+          Map.entry(
+              "access",
+              Set.of("accounts", "restaurants", "status", "tablets", "takings", "webhooks")),
           Map.entry("takings", Set.of("orders", "payments", "restaurants", "offline", "pins")),
           Map.entry("tablets", Set.of("offline", "orders", "pins", "restaurants", "takings")),
           Map.entry("offers", Set.of("restaurants", "takings", "vouchers")),

@@ -8,9 +8,13 @@ import grapevine.common.region.Region;
 import grapevine.common.release.FeatureLevel;
 import grapevine.common.security.SecretBox;
 import grapevine.common.tls.ProcessIdentity;
+import grapevine.ordering.access.GrantAccess;
+import grapevine.ordering.access.Grantor;
+import grapevine.ordering.access.KeepAccess;
 import grapevine.ordering.accounts.AccountQuery;
 import grapevine.ordering.accounts.CourierApproval;
 import grapevine.ordering.accounts.DeleteAccount;
+import grapevine.ordering.accounts.LogOutEverywhere;
 import grapevine.ordering.accounts.NameKind;
 import grapevine.ordering.accounts.RegisterName;
 import grapevine.ordering.accounts.Role;
@@ -52,6 +56,8 @@ import grapevine.ordering.erasure.EraseRows;
 import grapevine.ordering.erasure.ErasureScope;
 import grapevine.ordering.erasure.RequestErasure;
 import grapevine.ordering.erasure.RequestRetentionErasure;
+import grapevine.ordering.grants.AccessEntry;
+import grapevine.ordering.grants.AccessKind;
 import grapevine.ordering.mail.CheckMailRateLimit;
 import grapevine.ordering.mail.ConfirmEmailAddress;
 import grapevine.ordering.mail.HashedRecipient;
@@ -137,6 +143,7 @@ import grapevine.ordering.restaurants.RestaurantSort;
 import grapevine.ordering.restaurants.SetCatalogue;
 import grapevine.ordering.restaurants.SetStock;
 import grapevine.ordering.reviews.AnswerReview;
+import grapevine.ordering.tablets.PairTablet;
 import grapevine.ordering.takings.CashUp;
 import grapevine.ordering.takings.CashUpDay;
 import grapevine.ordering.takings.HandInCash;
@@ -183,6 +190,31 @@ class VocabularyJsonTest {
         "choices":["Mild"]}],"subtotalPence":1700,"discountPence":0,"deliveryFeePence":250,"serviceFeePence":50,\
         "tipPence":0,"totalPence":2000,"voucher":null,"deliverTo":{"name":"Ann","line1":"1 Stockton Road",\
         "line2":null,"phone":"07700 900000"},"note":null}\
+        """);
+  }
+
+  @Test
+  void access_is_written_with_ids_only() {
+    AccessEntry tablet = new AccessEntry(AccessKind.TABLET, "t", "r");
+    assertReadsBack(
+        new GrantAccess(tablet, new Grantor("a", "s", 2), 5, new PairTablet("t", "r", "Till", 5)),
+        Operation.class,
+        """
+        {"op":"grant-access","entry":{"kind":"TABLET","id":"t","restaurantId":"r"},\
+        "by":{"accountId":"a","sessionId":"s","passwordTurn":2},"atMillis":5,\
+        "operation":{"op":"pair-tablet","tabletId":"t","restaurantId":"r","name":"Till","atMillis":5}}\
+        """);
+    assertReadsBack(
+        new KeepAccess(List.of(tablet), null),
+        Operation.class,
+        """
+        {"op":"keep-access","entries":[{"kind":"TABLET","id":"t","restaurantId":"r"}]}\
+        """);
+    assertReadsBack(
+        new LogOutEverywhere("a", "s", null),
+        Operation.class,
+        """
+        {"op":"log-out-everywhere","accountId":"a","keptSession":"s"}\
         """);
   }
 

@@ -13,6 +13,7 @@ import grapevine.ordering.accounts.CourierApproval;
 import grapevine.ordering.accounts.CreateAccount;
 import grapevine.ordering.accounts.Employee;
 import grapevine.ordering.accounts.IssueLink;
+import grapevine.ordering.accounts.LogOutEverywhere;
 import grapevine.ordering.accounts.OneTimeLink;
 import grapevine.ordering.accounts.RedeemLink;
 import grapevine.ordering.accounts.Role;
@@ -126,6 +127,8 @@ public final class AdminDecisionModel implements Probe {
       return Optional.of(use(use));
     } else if (operation instanceof ChangePassword change) {
       return Optional.of(changePassword(change.accountId(), change.turn(), change.keptSession()));
+    } else if (operation instanceof LogOutEverywhere logOut) {
+      return Optional.of(logOutEverywhere(people.get(logOut.accountId())));
     } else if (operation instanceof PlaceOrder order && order.restaurantId().equals(RESTAURANT)) {
       return Optional.of(redeem(order.voucher()));
     } else if (operation instanceof IssueLink issue) {
@@ -200,6 +203,14 @@ public final class AdminDecisionModel implements Probe {
         1,
         Integer::sum);
     return isKnown;
+  }
+
+  /** Only {@link #SESSION} does this, and it must not bring itself back once it has ended. */
+  private static boolean logOutEverywhere(Person person) {
+    if (!person.isSessionEnded) {
+      person.passwordTurn++;
+    }
+    return !person.isSessionEnded;
   }
 
   private boolean redeem(String code) {

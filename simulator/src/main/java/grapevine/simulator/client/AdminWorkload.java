@@ -13,6 +13,7 @@ import grapevine.ordering.accounts.ApproveCourier;
 import grapevine.ordering.accounts.ChangePassword;
 import grapevine.ordering.accounts.CreateAccount;
 import grapevine.ordering.accounts.IssueLink;
+import grapevine.ordering.accounts.LogOutEverywhere;
 import grapevine.ordering.accounts.OneTimeLink;
 import grapevine.ordering.accounts.RedeemLink;
 import grapevine.ordering.accounts.Role;
@@ -101,18 +102,24 @@ final class AdminWorkload extends Workload {
               account,
               random.chance(0.6) ? null : random.pick(List.of(StaffRole.values())));
       case 7 -> new ApproveCourier(account, random.chance(0.5));
-      case 8 ->
-          new ChangePassword(
-              account,
-              PASSWORD,
-              random.between(Math.max(0, turn - 1), turn),
-              turn == 0 ? AdminDecisionModel.SESSION : "a later session");
+      case 8 -> endingOfSessions(account, random.between(Math.max(0, turn - 1), turn), turn == 0);
       case 9 ->
           random.chance(0.5)
               ? new ChangeSettings(null, null, random.chance(0.5), null)
               : new ChangeSettings(null, new ServiceFee(random.between(0, 20), 0, 200), null, null);
       default -> aboutVouchers(clerk, key);
     };
+  }
+
+  /**
+   * @param shownTurn the password turn that the caller knows, which may be out of date
+   */
+  private Operation endingOfSessions(String account, int shownTurn, boolean isFirstPassword) {
+    if (keys % 3 == 0 && isAgreed(FeatureLevel.ACCESS_GRANTS)) {
+      return new LogOutEverywhere(account, AdminDecisionModel.SESSION, null);
+    }
+    String session = isFirstPassword ? AdminDecisionModel.SESSION : "a later session";
+    return new ChangePassword(account, PASSWORD, shownTurn, session);
   }
 
   private CreateAccount newAccount(SequentialClient clerk) {

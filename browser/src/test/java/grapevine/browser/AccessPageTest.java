@@ -1,0 +1,146 @@
+package grapevine.browser;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import grapevine.client.endtoend.RunningCluster;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.Keys;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** An owner sees who has access, and decides about what has outlived its reason. */
+@NullMarked
+class AccessPageTest {
+  @TempDir static Path folder;
+
+  @RegisterExtension
+  private static final RunningCluster cluster = new RunningCluster(() -> folder, 1, 1);
+
+  private static final AtomicInteger TESTS = new AtomicInteger();
+
+  @AutoClose private final Browser browser = Browser.open(Browser.PHONE);
+  private final String home = cluster.frontEnd(1);
+  private final String restaurant = home + "/v1/restaurants/" + Customer.RESTAURANT;
+  private final String olga = "Olga" + TESTS.incrementAndGet();
+  private final String marta = "Marta" + TESTS.get();
+
+  /** The tests share a restaurant, so each begins with its own owner and no staff or tablets. */
+  @BeforeEach
+  void open() {
+    Workers.owner(home, olga);
+    String[] owner = Workers.session(home, olga);
+    for (String id : listed("/tablets", "id")) {
+      Customer.send("DELETE", restaurant + "/tablets/" + id, "", owner);
+    }
+    for (String name : listed("/staff", "name")) {
+      Customer.send("DELETE", restaurant + "/staff/" + name, "", owner);
+    }
+    browser.keepTimeWith(cluster.clock());
+  }
+
+  @Test
+  void after_a_dismissal_the_owner_keeps_one_tablet_and_removes_another_with_one_tap_each() {
+    Workers.employ(home, marta, "MANAGER");
+    Workers.employ(home, "Cem", "COOK");
+    String[] manager = Workers.session(home, marta);
+    pair("Counter", manager);
+    pair("Her <b>laptop", manager);
+    openAccess(olga);
+    browser.awaitText("[data-tablet=Counter]", "Added by " + marta);
+    browser.awaitText("[data-person=" + olga + "]", "Owner");
+
+    browser.click("[data-person=" + marta + "] [data-do=remove]", "dialog .main");
+    browser.awaitText("#people-said", "Now check the access");
+    browser.awaitText("[data-entry=Counter]", marta + " no longer has that role here.");
+    Workers.awaitStatus(browser, "#access-to-check", "2 to keep or remove");
+    Workers.look(browser, "access to check");
+    browser.picture("access");
+
+    browser.click("[data-entry=Counter] [data-do=keep]");
+    browser.awaitText("[data-tablet=Counter]", "Kept by " + olga);
+    browser.click("[data-entry$=laptop] [data-do=remove]");
+    browser.awaitText("[data-entry$=laptop]", "Removed.");
+    browser.awaitGone("[data-tablet$=laptop]");
+    Workers.awaitNoStatus(browser, "#access-to-check");
+    assertThat(listed("/tablets", "name")).containsExactly("Counter");
+    assertThat(browser.complaints()).isEmpty();
+  }
+
+  @Test
+  void a_manager_sees_people_and_tablets_but_changes_no_role() {
+    Workers.employ(home, marta, "MANAGER");
+    pair("Counter", Workers.session(home, olga));
+    openAccess(marta);
+
+    browser.awaitText("[data-person=" + marta + "]", "No PIN yet");
+    browser.find("[data-tablet=Counter] [data-do=remove]");
+    assertThat(browser.count("#people button, #invitations, #webhooks")).isZero();
+    assertThat(browser.complaints()).isEmpty();
+  }
+
+  @Test
+  void a_new_password_and_logging_out_everywhere_name_what_still_works() {
+    String[] elsewhere = Workers.session(home, olga);
+    pair("Counter", elsewhere);
+    pair("Kitchen", elsewhere);
+    Workers.logIn(browser, home + "/kitchen#/account", olga);
+
+    browser.click("#log-out-everywhere", "#end-other-sessions");
+    browser.awaitText("dialog [data-entry=Counter]", olga + " has logged out everywhere since.");
+    Workers.look(browser, "logged out everywhere");
+    browser.picture("logged-out-everywhere");
+    assertThat(Customer.exchange("GET", restaurant + "/orders", "", elsewhere).statusCode())
+        .isEqualTo(401);
+    browser.click("dialog [data-do=keep-all]");
+    browser.awaitText("dialog [data-entry=Kitchen]", "Kept.");
+    browser.click("dialog [data-do=close]", "#change-password");
+    browser.type("#old-password", Workers.PASSWORD);
+    browser.type("#new-password", "battery staple", Keys.ENTER);
+
+    browser.awaitText("dialog [data-entry=Kitchen]", olga + " has changed the password since.");
+    assertThat(browser.text("dialog")).contains("ends your PIN").doesNotContain("everywhere since");
+  }
+
+  @Test
+  void after_ten_minutes_the_page_asks_for_the_password_and_then_carries_on() {
+    Workers.logInByForm(browser, home + "/kitchen#/account", olga);
+    browser.find("#new-pin");
+    cluster.setTimeOfDay(cluster.clock().instant().plus(Duration.ofMinutes(11)));
+    browser.keepTimeWith(cluster.clock());
+    browser.visit(home + "/kitchen#/staff/" + Customer.RESTAURANT);
+
+    browser.click("#save-invite", "dialog [data-do=close]");
+    browser.awaitText("#invite-said", "This needs your password. Nothing was changed.");
+    browser.click("#save-invite");
+    browser.type("#password-again", "a guess", Keys.ENTER);
+    browser.awaitText("dialog", "The password is wrong.");
+    Workers.look(browser, "the password again");
+    browser.type("#password-again", Workers.PASSWORD, Keys.ENTER);
+
+    browser.find(".link-box input");
+    browser.awaitText("#invitations", "Added by " + olga);
+    assertThat(browser.count("[data-invitation]")).isOne();
+  }
+
+  private void openAccess(String name) {
+    Workers.logIn(browser, home + "/kitchen#/inbox/" + Customer.RESTAURANT, name);
+    Workers.open(browser, "Settings", "Access");
+  }
+
+  private void pair(String name, String[] by) {
+    Customer.post(restaurant + "/tablets", "{\"name\":\"" + name + "\"}", by);
+  }
+
+  private List<String> listed(String path, String field) {
+    JsonNode list = Customer.send("GET", restaurant + path, "", Workers.session(home, olga));
+    return list.path("items").findValuesAsText(field);
+  }
+}

@@ -1,0 +1,70 @@
+// @ts-check
+// The one view that shows who and what has access to a restaurant: people, tablets, invitations and webhooks.
+
+import {loadAccess} from '../accounts/access-entries.js';
+import {toCheckList} from '../accounts/access-to-check.js';
+import {fold} from '../restaurants/kitchen-form.js';
+import {inviting, peopleList, takingOn} from '../restaurants/kitchen-staff.js';
+import {account, get, tablet} from '../shared/api.js';
+import {h, notice, trying} from '../shared/dom.js';
+import {isAvailable} from '../shared/features.js';
+import {t, tParts} from '../shared/i18n.js';
+import {openInvitations} from '../shared/invitations.js';
+import {runsOneRestaurant} from '../shared/places.js';
+import {may} from '../shared/rights.js';
+import {pairing, tabletList} from '../tablets/tablets-view.js';
+import {tabletsAt} from '../takings/heard-tablets.js';
+import {webhookForm, webhookList} from '../webhooks/webhooks.js';
+import {placesToCheck, reportAccess} from './access-status.js';
+
+/**
+ * The addresses staff, tablets and webhooks show this view too, with the form that adds one.
+ *
+ * @param {{name: string, argument: string, leaving: AbortSignal}} context
+ */
+export async function accessView({name, argument: id, leaving}) {
+  const path = `/v1/restaurants/${encodeURIComponent(id)}`;
+  const isOwner = may('OWN', id);
+  const readPeople = () => Promise.all([get(`${path}/staff`, {signal: leaving}), isAvailable('tablets') ? tabletsAt(path) : {items: [], people: []}]);
+  const [restaurant, access, first] = await Promise.all([get(path, {signal: leaving}), loadAccess(placesToCheck(id), leaving), readPeople()]);
+
+  const said = h('div');
+  /** @type {() => Promise<unknown>} One change can alter every list: a dismissal ends a PIN, and puts a tablet in question. */
+  const refresh = () => trying(said, async () => {
+    const [now] = await Promise.all([readPeople(), access.refresh()]);
+    show(now);
+    await invitations?.refresh();
+  });
+  const people = peopleList(path, isOwner, access, refresh);
+  const tablets = tabletList(path, access, refresh);
+  const invitations = isOwner ? openInvitations(id, leaving, access) : null;
+  const webhooks = isOwner ? await webhookList(id, leaving, access) : null;
+  const toCheck = toCheckList(access.entries(), {mayKeep: isOwner, changed: () => Promise.all([refresh(), webhooks?.refresh()])});
+  /** @param {typeof first} found */
+  const show = ([staff, paired]) => {
+    people.show(staff.items, paired);
+    tablets.show(paired.items);
+  };
+  show(first);
+  reportAccess(id, access.entries());
+  access.onRefresh(() => {
+    toCheck.show(access.entries());
+    reportAccess(id, access.entries());
+  });
+
+  /** @type {(view: string, title: string, ...forms: unknown[]) => HTMLElement} */
+  const adding = (view, title, ...forms) => {
+    const part = fold({title, gist: () => '', id: `add-${view}`, open: name === view}, forms);
+    name === view && requestAnimationFrame(() => part.scrollIntoView({block: 'center'}));
+    return part;
+  };
+  return h('div', {class: 'access'}, h('h1', {}, t('Access')), said, toCheck,
+    people, isOwner && [adding('staff', t('Invite a team member'), inviting(restaurant, refresh), !await runsOneRestaurant() && takingOn(id, refresh)), invitations],
+    isAvailable('tablets') ? [tablets, !tablet() && adding('tablets', t('Pair this device'), pairing(id, path))]
+      : notice('info', h('p', {}, t('You can pair tablets when the upgrade has finished, usually a day after it began.'))),
+    webhooks && [h('section', {class: 'panel editor'}, h('h2', {}, t('Webhooks')), h('p', {class: 'soft'}, t('A webhook sends order events to other software, such as your till.')), webhooks),
+      adding('webhooks', t('New webhook'), webhookForm(id, webhooks.refresh))],
+    h('p', {class: 'soft'}, account()?.role === 'OPERATOR'
+      ? tParts('The site’s operators, and its webhooks for all restaurants, have access too. They are in {{office}}.', {office: h('a', {href: '/office#/invite'}, t('the office'))})
+      : t('The site’s operators have access too.')));
+}

@@ -1,0 +1,120 @@
+// @ts-check
+// Lists the access that has outlived its reason, with a button to keep and one to remove each entry.
+
+import {account, post, remove} from '../shared/api.js';
+import {button, confirmed, fill, h, notice, trying} from '../shared/dom.js';
+import {typed} from '../shared/format.js';
+import {t} from '../shared/i18n.js';
+import {needsCheck, originOf} from './access-entries.js';
+
+/** @typedef {import('./access-entries.js').Entry} Entry */
+
+/** @type {Record<string, (name: string) => string>} */
+const TITLES = {
+  TABLET: name => t('The tablet {{name}}', {name}),
+  STAFF: name => t('{{name}}, on your staff', {name}),
+  OPERATOR: name => t('The operator {{name}}', {name}),
+  WEBHOOK: name => t('The webhook to {{name}}', {name}),
+};
+
+/** @type {Record<Entry['reasonsToCheck'][number], (name: string) => string>} */
+const REASONS = {
+  NEW_PASSWORD: name => t('{{name}} has changed the password since.', {name}),
+  LOGOUT_EVERYWHERE: name => t('{{name}} has logged out everywhere since.', {name}),
+  DISMISSAL: name => name ? t('{{name}} no longer has that role here.', {name}) : t('A manager has left since, and may have paired it.'),
+  DELETED_ACCOUNT: name => t('The account of {{name}} was deleted.', {name}),
+  NEW_OWNER: () => t('The restaurant’s owner has changed.'),
+  RESTORE: () => t('The shop was restored from a backup, which can bring back what you removed in its last minutes.'),
+  REVOKED_KIT: () => t('The emergency kit was revoked. Whoever had it could have added this.'),
+};
+
+/** @param {Entry} entry */
+const titleOf = ({kind, name = ''}) => TITLES[kind](typed(name));
+
+/** @param {Entry} entry */
+function whyOf({grantedBy, keptBy, reasonsToCheck}) {
+  const person = keptBy ?? grantedBy;
+  return reasonsToCheck.filter(reason => reason !== 'DISMISSAL' || !reasonsToCheck.includes('DELETED_ACCOUNT'))
+    .map(reason => REASONS[reason](person ? typed(person) : reason === 'DISMISSAL' ? '' : t('The owner'))).join(' ');
+}
+
+/** @param {Entry} entry */
+function pathOf({kind, id, restaurantId = '', name = ''}) {
+  const restaurant = `/v1/restaurants/${encodeURIComponent(restaurantId)}`;
+  return kind === 'TABLET' ? `${restaurant}/tablets/${encodeURIComponent(id)}` : kind === 'STAFF' ? `${restaurant}/staff/${encodeURIComponent(name)}`
+    : kind === 'WEBHOOK' ? `/v1/webhooks/${id}` : `/v1/accounts/${encodeURIComponent(name)}`;
+}
+
+/** @param {Entry[]} entries */
+async function keep(entries) {
+  for (const restaurantId of new Set(entries.map(each => each.restaurantId))) {
+    await post('/v1/access/kept', {restaurantId, entries: entries.filter(each => each.restaurantId === restaurantId).map(({kind, id}) => ({kind, id}))});
+  }
+}
+
+/** @type {(entry: Entry) => string} */
+const keyOf = ({kind, id, restaurantId}) => `${kind} ${id} ${restaurantId}`;
+
+/**
+ * Returns an element with show(entries). It is empty while nothing needs a check. A decided entry keeps its place and says what was
+ * done, so that the next one does not move under a finger.
+ *
+ * @param {Entry[]} first
+ * @param {{mayKeep?: boolean, changed?: () => unknown}} [options] changed is called after each decision
+ */
+export function toCheckList(first, {mayKeep = ['RESTAURANT', 'OPERATOR'].includes(account()?.role), changed = () => {}} = {}) {
+  const element = h('section', {class: 'panel editor to-check', hidden: true});
+  const list = h('ul', {class: 'plain'});
+  const said = h('div', {'aria-live': 'polite'});
+  /** @type {Map<string, {entry: Entry, row: HTMLElement, choices: HTMLElement}>} */
+  const open = new Map();
+
+  /** @type {(entries: Entry[], work: () => Promise<unknown>, done: string) => Promise<unknown>} */
+  const decide = (entries, work, done) => trying(fill(said), async () => {
+    await work();
+    for (const entry of entries) {
+      const choices = open.get(keyOf(entry))?.choices;
+      choices && fill(choices, notice('good', h('p', {}, done))).focus();
+      open.delete(keyOf(entry));
+    }
+    all.hidden ||= open.size === 0;
+    await changed();
+  });
+  /** @param {Entry[]} entries */
+  const keeping = entries => decide(entries, () => keep(entries), t('Kept.'));
+  /** @param {Entry} entry A deleted account cannot be brought back. */
+  const removing = async entry => (entry.kind !== 'OPERATOR' || await confirmed(t('Delete {{name}}?', {name: typed(entry.name)}),
+    t('Nobody will be able to log in to this account again. This cannot be undone. Its data is kept until it is erased.'), t('Delete account'), t('Keep account')))
+    && decide([entry], () => remove(pathOf(entry)), entry.kind === 'TABLET' ? t('Removed. Any unsent sales wait until a manager logs in on it.') : t('Removed.'));
+  const all = button(t('Keep all of these'), () => keeping([...open.values()].map(({entry}) => entry)), {class: 'quiet', 'data-do': 'keep-all'});
+
+  /** @param {Entry} entry */
+  const add = entry => {
+    const name = titleOf(entry);
+    const choices = h('div', {class: 'actions', tabindex: -1},
+      mayKeep && button(t('Keep'), () => keeping([entry]), {'data-do': 'keep', 'aria-label': t('Keep: {{name}}', {name})}),
+      button(t('Remove'), () => removing(entry), {class: 'quiet', 'data-do': 'remove', 'aria-label': t('Remove: {{name}}', {name})}));
+    const row = h('li', {'data-entry': entry.name}, h('div', {}, h('strong', {}, name), h('p', {class: 'soft small'}, originOf(entry), ' ', whyOf(entry))), choices);
+    open.set(keyOf(entry), {entry, row, choices});
+    list.append(row);
+  };
+  /** @param {Entry[]} entries */
+  const show = entries => {
+    const wanted = new Map(entries.filter(needsCheck).map(entry => [keyOf(entry), entry]));
+    for (const [key, {row}] of open) {
+      if (!wanted.has(key)) {
+        row.remove();
+        open.delete(key);
+      }
+    }
+    [...wanted].filter(([key]) => !open.has(key)).forEach(([, entry]) => add(entry));
+    all.hidden = !mayKeep || open.size < 2;
+    element.hidden = list.childElementCount === 0;
+  };
+
+  fill(element, h('h2', {}, t('Check this access')),
+    h('p', {}, mayKeep ? t('These still work. Keep what you know and need, and remove the rest.') : t('These still work. Remove any that you do not know. The owner is asked about the rest.')),
+    list, said, all);
+  show(first);
+  return Object.assign(element, {show});
+}

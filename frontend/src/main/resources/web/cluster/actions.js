@@ -2,9 +2,8 @@
 
 import {$, el, say} from '../diagram/dom.js';
 import {timeLimit} from '../shared/old-browsers.js';
-import {read} from '../shared/store.js';
+import {forget, read, write} from '../shared/store.js';
 
-const KEPT = 'grapevine.operator';
 const SURE_MILLIS = 4000;
 const SEND_MILLIS = 5000;
 // The status pages show a new fault within a second.
@@ -15,7 +14,7 @@ export const RESTART = 'If it does not come back within 15 seconds, run ./launch
 const DELAYS = {'500': 'delayed by 0.5 s', '3000': 'delayed by 3 s', '10000': 'delayed by 10 s'};
 
 export class Actions {
-  #rights = JSON.parse(sessionStorage.getItem(KEPT) ?? 'null');
+  #rights = read('operator');
   #faults = new Map();
   #last = Promise.resolve();
   #isForOperators;
@@ -206,13 +205,13 @@ export class Actions {
 
   #keep(rights) {
     this.#rights = rights;
-    sessionStorage.setItem(KEPT, JSON.stringify(rights));
+    write('operator', rights);
     this.#drawLogin();
   }
 
   #forget() {
     this.#rights = null;
-    sessionStorage.removeItem(KEPT);
+    forget('operator');
     this.#drawLogin();
   }
 }

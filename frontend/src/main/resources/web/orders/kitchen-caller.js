@@ -79,9 +79,15 @@ export function callerForm(services, usualChannel) {
     showIf(value('day') !== '', 'time');
   };
   for (const [key, each] of Object.entries(fields)) {
-    each.input.addEventListener('input', () => keep({channel, [key]: each.input.value}));
-    each.input.addEventListener('change', () => {
+    let isTyped = false;
+    each.input.addEventListener('input', () => {
+      isTyped = true;
       keep({channel, [key]: each.input.value});
+    });
+    each.input.addEventListener('change', () => {
+      // A field with the focus also reports a change when its view closes, which must not bring back a caller who was just deleted.
+      isTyped || keep({channel, [key]: each.input.value});
+      isTyped = false;
       each.say('');
       arrange();
       if (['service', 'day', 'time', 'area', 'postcode', 'voucher'].includes(key)) {

@@ -74,8 +74,6 @@ export const spooler = new Spooler({
   changed: tell,
 });
 
-export const forgetTickets = () => database.clear();
-
 function tell() {
   listeners.forEach(listener => listener());
 }

@@ -4,6 +4,7 @@
 import {wasSold, whyNoRoom} from '../offline/device-orders.js';
 import {hasAuthor} from '../pins/sign-in.js';
 import {hasNamedAreas} from '../places/address.js';
+import {onExpiry} from '../shared/clearing.js';
 import {copyOf, getOrCopy} from '../shared/copies.js';
 import {button, checkbox, confirmed, fill, h, notice, submitted, unlessBusy} from '../shared/dom.js';
 import {region, t} from '../shared/i18n.js';
@@ -39,6 +40,7 @@ export async function staffOrderView({name, argument: id, leaving, again}, moveC
   if (basketNow()?.id && await wasSold(basketNow().id)) {
     forgetOrder();
   }
+  onExpiry('caller', redraw, leaving);
   const told = takeOutcome(leaving);
   window.scrollTo(0, 0);
   limitBy(menu);
@@ -150,7 +152,7 @@ function orderForm({restaurant, cashStepPence, dishes, settings}, customer, told
     t('Grapevine is not a certified till. Where the law requires one, also record this sale in yours.'));
   const regular = regularOf(restaurant, customer, dishes.menu, leaving);
   const all = h('fieldset', {class: 'bare'}, h('div', {class: 'till'}, customer.channels, customer.element,
-    h('div', {class: 'entered'}, told, parkedOrders(restaurantId, redraw), regular, lines, said, price.element, customer.extras, h('p', {class: 'actions'}, moveCash(restaurantId, said))),
+    h('div', {class: 'entered'}, told, parkedOrders(restaurantId, redraw, leaving), regular, lines, said, price.element, customer.extras, h('p', {class: 'actions'}, moveCash(restaurantId, said))),
     h('div', {class: 'tools'}, button(t('Park'), putAside, {class: 'quiet', id: 'park'}), allergens, button(t('Start again'), clear, {class: 'quiet'})),
     h('div', {class: 'placing'}, uncertified, price.offersOff, h('div', {class: 'beside'}, handedOver, price.fee, price.total), quick, h('div', {class: 'tools'}, accept, cash, card, both))));
   const form = h('form', {onsubmit: submitted(() => customer.isInPerson() || unlessBusy(accept, placeForCaller))}, all);

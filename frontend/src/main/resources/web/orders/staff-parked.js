@@ -1,11 +1,11 @@
 // @ts-check
-// Orders that staff have put aside half entered, for example to answer the telephone. They stay on this device.
+// Orders that staff have put aside half entered, for example to answer the telephone. They stay on this device, until they expire.
 
 import {newKey} from '../shared/api.js';
 import {button, h} from '../shared/dom.js';
 import {clock, dishName} from '../shared/format.js';
 import {t} from '../shared/i18n.js';
-import {read, write} from '../shared/store.js';
+import {onChange, read, write} from '../shared/store.js';
 import {basketNow, keep} from './basket.js';
 import {forgetOrder} from './staff-sending.js';
 
@@ -59,12 +59,18 @@ function resume(id) {
  *
  * @param {string} restaurantId
  * @param {() => void} redraw
+ * @param {AbortSignal} leaving
  */
-export const parkedOrders = (restaurantId, redraw) => h('div', {id: 'parked'},
-  parked().filter(each => each.restaurantId === restaurantId).map(({id, at, basket, caller}) => button(
+export function parkedOrders(restaurantId, redraw, leaving) {
+  const buttons = () => parked().filter(each => each.restaurantId === restaurantId).map(({id, at, basket, caller}) => button(
     h('span', {}, h('strong', {}, t('Parked at {{time}}', {time: clock(at)})), ' ',
       h('bdi', {}, [whose(caller), ...(basket?.lines ?? []).map(line => `${line.quantity} × ${dishName(line)}`)].filter(Boolean).join(', '))),
-    () => (resume(id), redraw()))));
+    () => (resume(id), redraw())));
+  const list = h('div', {id: 'parked'}, buttons());
+  // Only the list is drawn again, because an order can expire while somebody pays for another.
+  onChange(['caller-parked'], () => list.replaceChildren(...buttons()), leaving);
+  return list;
+}
 
 /** @param {Parked['caller']} caller */
 const whose = ({channel, name, phone, table, guest}) => channel === 'TELEPHONE' ? name || phone : channel === 'TABLE' ? table : guest;

@@ -1,11 +1,13 @@
 // The client for the public API. Each request carries the caller's identity and causal token (ADR 19). A request that gets no
 // response is retried, on a different front end if there is one. A write is retried with the same idempotency key.
 
+import {clearAt} from './clearing.js';
 import {isAvailable, onLevel} from './features.js';
 import {answered, base, failed, SLOW_MILLIS, suspect, whileAlive} from './frontends.js';
 import {fullTag, t} from './i18n.js';
 import {timeLimit} from './old-browsers.js';
 import {forget, onChange, read, write} from './store.js';
+import {LOGIN_END, LOGOUT, UNPAIRING} from './stored.js';
 import {words} from './words.js';
 
 const READ_MILLIS = 8_000;
@@ -22,12 +24,6 @@ const RENEW_LOOK_MILLIS = 120_000;
 const SAFE = new Set(['GET', 'HEAD']);
 /** In place of a guest who has logged out, so that a cookie that is still there does not bring them back. */
 const LEFT = '';
-/** Stored data that belongs to one person. Logging out removes it. */
-const PERSONAL = ['details', 'note', 'doorNote', 'pin', 'placing', 'basket', 'checkout', 'missing', 'postcode', 'doorWay', 'paymentMethod', 'unpaid', 'caller', 'caller-basket', 'caller-parked', 'caller-sent', 'erasure', 'consent'];
-
-/** The database of shared/copies.js. It has customers' details, so any page deletes it when the session ends. */
-export const COPIES = 'grapevine-copies';
-export const dropCopies = () => window.indexedDB?.deleteDatabase(COPIES);
 /** On other pages, a paired tablet is a browser like any other. */
 const IS_STAFF_PAGE = /^\/(kitchen|receipt)\b/.test(location.pathname);
 
@@ -70,7 +66,7 @@ export const account = () => actsAsTablet() ? {id: tablet().id, name: tablet().n
 
 /** @param {Api<'TabletCredential'> | null} credential null ends the pairing */
 export function setTablet(credential) {
-  credential ? write('tablet', credential) : forget('tablet');
+  credential ? write('tablet', credential) : clearAt(UNPAIRING);
   sessionChanged('elsewhere');
 }
 
@@ -91,7 +87,7 @@ const loggedInId = () => read('session')?.account.id;
 let toldId = loggedInId();
 
 function sessionChanged(why = '') {
-  toldId && toldId !== loggedInId() && dropCopies();
+  toldId && toldId !== loggedInId() && clearAt(LOGIN_END);
   toldId = loggedInId();
   renewCookie();
   sessionListeners.forEach(listener => listener(account(), why));
@@ -470,19 +466,16 @@ export async function logOut() {
   try {
     await call('DELETE', '/v1/sessions', undefined, {patience: 3_000});
   } finally {
-    forget('session');
-    PERSONAL.forEach(forget);
     if (mine === undefined || mine === read('guestId')) {
       write('guest', LEFT);
     }
-    forget('guestId');
+    clearAt(LOGOUT);
     sessionChanged();
   }
 }
 
 /** After an erasure, which ends the sessions itself. Scripts cannot remove the cookie, so a new guest takes its place. */
 export async function leaveForGood(keepsGuest) {
-  forget('session');
   if (!keepsGuest) {
     write('guest', LEFT);
   }

@@ -2,20 +2,22 @@
 // Keeps a copy of what the kitchen's page has read, so that it opens without a connection. Logging out deletes the copies, except
 // those of a paired tablet's restaurant.
 
-import {account, COPIES, dropCopies, get, loggedIn, tablet} from './api.js';
+import {account, get, loggedIn, tablet} from './api.js';
+import {clearAt} from './clearing.js';
 import {Database} from './database.js';
 import {isSettledIn} from './frontends.js';
+import {LOGIN_END} from './stored.js';
 
 /** A connection that drops packets never says so. */
 const PATIENCE_MILLIS = 1_000;
 
-const copies = new Database(COPIES, 'relaxed');
-export const tabletCopies = new Database('grapevine-tablet-copies', 'relaxed');
+const copies = new Database('grapevine-copies', 'relaxed');
+const tabletCopies = new Database('grapevine-tablet-copies', 'relaxed');
 const [navigation] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType('navigation'));
 /** After one late answer, which can be the page itself, further reads do not wait until the server has answered again. */
 let isSilent = navigation?.responseStart > PATIENCE_MILLIS;
 
-loggedIn() || dropCopies();
+loggedIn() || clearAt(LOGIN_END);
 
 /** @type {(name: string) => [Database, string]} A tablet's copies stay fresh while a manager is logged in on it. */
 const placeOf = name => tablet() && (name === '/v1/settings' || name.split(/[ /]/).includes(tablet()?.restaurantId ?? '')) ? [tabletCopies, name] : [copies, `${account().id} ${name}`];

@@ -46,10 +46,6 @@ export class Database {
     return values;
   }
 
-  async clear() {
-    await this.#run('readwrite', store => store.clear());
-  }
-
   /** @type {<T>(mode: IDBTransactionMode, work: (store: IDBObjectStore) => T) => Promise<T>} Returns when the transaction is complete. */
   async #run(mode, work) {
     try {

@@ -4,6 +4,7 @@ import {h} from './dom.js';
 import {capital} from './format.js';
 import {region, t, tParts} from './i18n.js';
 import {dial} from './phone.js';
+import {read, write} from './store.js';
 
 export const DIETS = ['vegetarian', 'vegan', 'halal', 'kosher'];
 
@@ -122,24 +123,12 @@ export const callLine = (phone, attributes = {}) => phone && h('p', attributes, 
 /** Tells customers to ask, and where if the restaurant has given its number. */
 export const askBy = phone => isInKitchen ? t('Allergens not stated') : [t('Allergens: ask the restaurant'), phone && [', ', call(phone)]];
 
-const NEEDS = 'grapevine.needs';
-
 /** What the customer filters menus by. It tells of health and faith, so it lasts only as long as the tab. */
 export const needs = keptNeeds();
 
 function keptNeeds() {
-  try {
-    const {diets, avoided} = JSON.parse(sessionStorage.getItem(NEEDS)) ?? {};
-    return {diets: new Set(diets), avoided: new Set(avoided)};
-  } catch {
-    return {diets: new Set(), avoided: new Set()};
-  }
+  const {diets, avoided} = read('needs') ?? {};
+  return {diets: new Set(diets), avoided: new Set(avoided)};
 }
 
-export function keepNeeds() {
-  try {
-    sessionStorage.setItem(NEEDS, JSON.stringify({diets: [...needs.diets], avoided: [...needs.avoided]}));
-  } catch {
-    // Storage is not allowed, so the filters last as long as the page.
-  }
-}
+export const keepNeeds = () => write('needs', {diets: [...needs.diets], avoided: [...needs.avoided]});

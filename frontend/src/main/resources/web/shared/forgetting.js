@@ -2,21 +2,20 @@
 // guest identity and notifications are kept while an order is open, so that it can still be tracked.
 
 import {account, get, leaveForGood, wait} from './api.js';
+import {clearAt} from './clearing.js';
 import {h} from './dom.js';
 import {isOver} from './format.js';
 import {t} from './i18n.js';
-import {forgetAllBut, read, write} from './store.js';
+import {read, write} from './store.js';
+import {ERASED, ERASURE} from './stored.js';
 
 const LOOK_MILLIS = 20_000;
-/** What belongs to the device and says nothing of a person. A kitchen's tablet must go on ringing and printing. */
-const OF_THE_DEVICE = ['frontEnds', 'tokens', 'alarm', 'accept', 'printer', 'seen', 'tablet', 'tablet-clock', 'tablet-people'];
-const FOR_OPEN_ORDERS = ['guest', 'guestId', 'session', 'push', 'pressed'];
 
 export const progressUrl = id => `/privacy#/erasure/${encodeURIComponent(id)}`;
 
 /** @param me the account that has asked; null for a guest */
 export function beginForgetting(erasure, me) {
-  forgetAllBut([...OF_THE_DEVICE, ...FOR_OPEN_ORDERS]);
+  clearAt(ERASURE);
   // Whoever loses a guest that is not erased could never erase it.
   write('erasure', {id: erasure.id, accountId: me?.id, keepsGuest: Boolean(me) && me.customerId !== read('guestId')});
 }
@@ -30,7 +29,9 @@ export async function forgetIfDue(erasure) {
     return false;
   }
   const {keepsGuest} = read('erasure');
-  forgetAllBut([...OF_THE_DEVICE, 'guest']);
+  // Again, because the person may have typed more while the erasure waited.
+  clearAt(ERASURE);
+  clearAt(ERASED);
   await Promise.allSettled([leaveForGood(keepsGuest), endNotifications()]);
   return true;
 }

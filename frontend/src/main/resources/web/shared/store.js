@@ -1,14 +1,21 @@
-// Stores data in localStorage under a common key prefix. If storage is disabled or full, the data is kept in memory while the
-// page is open.
+// Stores values under a common key prefix, in localStorage or sessionStorage as their rows in stored.js say. If storage is disabled or
+// full, the values are kept in memory while the page is open.
+
+import {rowOf} from './stored.js';
 
 const PREFIX = 'grapevine.';
 const fallback = new Map();
+
+const storageOf = name => rowOf(name)?.place === 'sessionStorage' ? sessionStorage : localStorage;
+
+/** The name under which a row with expiryHours has the time of its last change. */
+export const changedAtOf = name => `changed-at.${rowOf(name).names[0]}`;
 
 export function read(name, otherwise = null) {
   let text = fallback.get(name);
   try {
     // After a failed write, the storage still has the older value.
-    text ??= localStorage.getItem(PREFIX + name);
+    text ??= storageOf(name).getItem(PREFIX + name);
   } catch {
     // Storage is not allowed: use the data of this page.
   }
@@ -23,9 +30,14 @@ export function read(name, otherwise = null) {
 }
 
 export function write(name, value) {
+  const row = rowOf(name);
+  if (!row) {
+    throw new Error(`Add a row for ${name} to shared/stored.js.`);
+  }
+  row.expiryHours && write(changedAtOf(name), Date.now());
   const text = JSON.stringify(value);
   try {
-    localStorage.setItem(PREFIX + name, text);
+    storageOf(name).setItem(PREFIX + name, text);
     fallback.delete(name);
   } catch {
     fallback.set(name, text);
@@ -35,25 +47,33 @@ export function write(name, value) {
 export function forget(name) {
   fallback.delete(name);
   try {
-    localStorage.removeItem(PREFIX + name);
+    storageOf(name).removeItem(PREFIX + name);
   } catch {
     // Storage is not allowed, so there is nothing to remove.
   }
 }
 
-/** Also empties what only this tab has stored. */
-export function forgetAllBut(kept) {
+/** @return {string[]} The names of all values that this tab can read. */
+export function storedNames() {
   const names = [...fallback.keys()];
   try {
-    names.push(...Object.keys(localStorage).filter(key => key.startsWith(PREFIX)).map(key => key.slice(PREFIX.length)));
-    sessionStorage.clear();
+    names.push(...[localStorage, sessionStorage].flatMap(Object.keys).filter(key => key.startsWith(PREFIX)).map(key => key.slice(PREFIX.length)));
   } catch {
     // Storage is not allowed, so only this page has data.
   }
-  names.filter(name => !kept.includes(name)).forEach(forget);
+  return names;
 }
 
-/** Calls the listener when another tab changes one of these names, until the signal aborts. */
+/** Calls this tab's listeners of onChange, for a change that none of its views has made. */
+export const tellThisTab = name => window.dispatchEvent(new StorageEvent('storage', {key: PREFIX + name}));
+
+/**
+ * Calls the listener when another tab changes one of these names, until the signal aborts.
+ *
+ * @param {string[]} names
+ * @param {() => void} listener
+ * @param {AbortSignal} [signal]
+ */
 export function onChange(names, listener, signal = undefined) {
   window.addEventListener('storage', event => {
     if (event.key === null || names.some(name => event.key === PREFIX + name)) {

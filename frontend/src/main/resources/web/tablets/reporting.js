@@ -4,16 +4,15 @@
 import {now} from '../offline/clock.js';
 import {withoutCustomers} from '../offline/log-rules.js';
 import {added, changeLane, lanes, loaded, log, onQueue} from '../offline/queue.js';
-import {forgetTickets} from '../orders/kitchen-print.js';
 import {onOrders} from '../orders/kitchen-watch.js';
-import {forgetOrder} from '../orders/staff-sending.js';
 import {setPeople} from '../pins/author.js';
 import {call, loggedIn, logOut, onLoss, onSession, setTablet, tablet} from '../shared/api.js';
-import {tabletCopies} from '../shared/copies.js';
+import {clearAt} from '../shared/clearing.js';
 import {h, notice} from '../shared/dom.js';
 import {isOffline, onOfflineChange} from '../shared/frontends.js';
 import {t} from '../shared/i18n.js';
 import {read, write} from '../shared/store.js';
+import {REMOVAL, UNPAIRING} from '../shared/stored.js';
 
 const REPORT_MILLIS = 20_000;
 /** Longer than the next tap of a busy counter takes to follow. */
@@ -49,16 +48,14 @@ async function report() {
 
 /** @param {boolean} wasRemoved false if a restore has lost the pairing. The sales are then kept for the next one */
 async function unpair(wasRemoved) {
-  const forget = () => Promise.allSettled([tabletCopies.clear(), ...wasRemoved ? [forgetTickets(), log.forgetSales(), ...lanes().map(({id}) => changeLane(id, withoutCustomers))] : []]);
+  const forget = () => wasRemoved && Promise.allSettled([clearAt(REMOVAL), log.forgetSales(), ...lanes().map(({id}) => changeLane(id, withoutCustomers))]);
   // Before, in case the page is closed now; and after, because a paired page makes new copies.
   await forget();
-  wasRemoved && forgetOrder();
   // A manager may have been logged in when it was stolen. The session ends here even if no server answers.
   await (wasRemoved && loggedIn() ? logOut().catch(() => {}) : null);
-  setPeople([]);
   write('unpaired', wasRemoved ? 'removed' : 'lost');
   setTablet(null);
-  await forget();
+  await Promise.all([forget(), clearAt(UNPAIRING)]);
   // A reload also empties the page's memory.
   location.reload();
 }

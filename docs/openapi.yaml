@@ -32,6 +32,7 @@ info:
     | value | who |
     |---|---|
     | `anybody` | anyone, with or without an account |
+    | `any-person` | the same, but no paired tablet |
     | `account` | all accounts |
     | `RESTAURANT`, `COURIER`, `OPERATOR` | all accounts with this role |
     | `approved-courier` | couriers who may claim the deliveries that are offered to all couriers |
@@ -39,7 +40,7 @@ info:
     | `its-courier` | the courier assigned to the order. If that is one of the restaurant's own staff, also the owner, managers and cooks |
     | `its-owner` | the owner of the restaurant in the path, or of the order's restaurant |
     | `its-manager`, `its-cook`, `its-driver` | staff with this job at that restaurant |
-    | `its-tablet` | a paired tablet. It also counts as `its-cook`, and as `account` only for its own session |
+    | `its-tablet` | a paired tablet. It also counts as `anybody` and `its-cook`, and not as `account` or `its-customer`. A refund or a correction also needs a PIN |
     | `stripe` | requests that are signed with the secret of Stripe's webhook |
     | `itself` | the account in the path |
 
@@ -2543,7 +2544,7 @@ paths:
       operationId: listFavourites
       tags: [restaurants]
       summary: List your favourite restaurants, newest first
-      x-roles: [anybody]
+      x-roles: [any-person]
       description: '`distanceMetres` is null, because there is no postcode to measure from.'
       responses:
         '200':
@@ -2563,7 +2564,7 @@ paths:
       operationId: addFavourite
       tags: [restaurants]
       summary: Add a favourite
-      x-roles: [anybody]
+      x-roles: [any-person]
       description: The body is optional. Guests can have favourites too.
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
       requestBody:
@@ -2590,7 +2591,7 @@ paths:
       operationId: removeFavourite
       tags: [restaurants]
       summary: Remove a favourite
-      x-roles: [anybody]
+      x-roles: [any-person]
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
       responses:
         '200':
@@ -2771,7 +2772,7 @@ paths:
       operationId: placeOrder
       tags: [orders]
       summary: Place an order
-      x-roles: [anybody]
+      x-roles: [any-person]
       description: >-
         If you send no identity, a new guest id is derived from the idempotency key, so that a retry comes from the same guest. The order is placed at
         the current price. If you send `expectedTotalPence` and the total is different, the order is refused.
@@ -2813,7 +2814,7 @@ paths:
       operationId: listOrders
       tags: [orders]
       summary: List your own orders, newest first
-      x-roles: [anybody]
+      x-roles: [any-person]
       description: A scheduled order is sorted by the time at which the kitchen has to see it.
       parameters: [{$ref: '#/components/parameters/Limit'}, {$ref: '#/components/parameters/Cursor'}]
       responses:
@@ -3539,7 +3540,7 @@ paths:
       operationId: correctPayments
       tags: [payments]
       summary: Correct what was paid at the door or the counter (owner, managers, operators)
-      x-roles: [its-owner, its-manager, OPERATOR]
+      x-roles: [its-owner, its-manager, OPERATOR, its-tablet]
       description: >-
         Replaces all payments of a sale that were not made online, until its day is cashed up. The audit log keeps the old and the new ones. It needs
         a majority of the replica managers.
@@ -3878,7 +3879,7 @@ paths:
       operationId: refundOrder
       tags: [payments]
       summary: Refund an order (owner, operators)
-      x-roles: [its-owner, OPERATOR]
+      x-roles: [its-owner, OPERATOR, its-tablet]
       description: >-
         An online payment is refunded through Stripe. For money that was paid in person, this request records a refund that the restaurant pays
         itself. One request can return both. A retry with the same idempotency key refunds only once. This request needs a majority of the replica managers. Manual refunds are
@@ -3913,7 +3914,7 @@ paths:
       operationId: createRefundQuote
       tags: [payments]
       summary: Ask what a refund would return, and by which methods (owner, operators)
-      x-roles: [its-owner, OPERATOR]
+      x-roles: [its-owner, OPERATOR, its-tablet]
       description: This request takes the body of `refundOrder`, has the same refusals, and changes nothing.
       requestBody:
         required: true
@@ -4081,7 +4082,7 @@ paths:
       operationId: streamChanges
       tags: [orders]
       summary: Stream incremental changes to orders and lists
-      x-roles: [its-customer, account]
+      x-roles: [its-customer, account, its-tablet]
       description: >-
         Sends server-sent events for up to 16 watches, each of which is an order or a list. Each watch starts with a `list` event, or with a
         `messages` event. After that, the events `order`, `gone` and `more` describe the changes. Events that are sent together share one id, which is
@@ -4138,7 +4139,7 @@ paths:
       operationId: registerName
       tags: [scarce]
       summary: Register a unique name
-      x-roles: [anybody]
+      x-roles: [any-person]
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
@@ -4463,7 +4464,7 @@ paths:
       operationId: postNotice
       tags: [talk]
       summary: Post a notice (anyone)
-      x-roles: [anybody]
+      x-roles: [any-person]
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
@@ -4938,7 +4939,7 @@ paths:
       operationId: createAccount
       tags: [accounts]
       summary: Sign up, or create an account for somebody else (operators)
-      x-roles: [anybody]
+      x-roles: [any-person]
       description: >-
         A guest who signs up keeps their orders, because `customerId` stays the guest's id. Only operators can create accounts with the roles
         RESTAURANT and OPERATOR. Create the first operator with the cluster's credential. A courier who signs up must wait for an operator's approval,
@@ -5540,7 +5541,7 @@ paths:
       operationId: redeemOneTimeLink
       tags: [accounts]
       summary: Redeem a single-use link
-      x-roles: [anybody]
+      x-roles: [any-person]
       description: >-
         Send `name` and `password` to create an account, only `password` to reset a password, or neither to join with the account that is logged in.
         This request does not log you in. If it is refused, the link stays valid.
@@ -5576,7 +5577,7 @@ paths:
       operationId: getEmail
       tags: [mail]
       summary: Get your email address and its delivery status
-      x-roles: [anybody]
+      x-roles: [any-person]
       description: An account has its own email address, which cannot be read with a guest id.
       responses:
         '200':
@@ -5593,7 +5594,7 @@ paths:
       operationId: setEmail
       tags: [mail]
       summary: Set your email address
-      x-roles: [anybody]
+      x-roles: [any-person]
       description: Emails about your open and future orders go to this address. They contain a link that confirms the address.
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
       requestBody:
@@ -5622,7 +5623,7 @@ paths:
       operationId: removeEmail
       tags: [mail]
       summary: Remove your email address
-      x-roles: [anybody]
+      x-roles: [any-person]
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
       responses:
         '200':
@@ -5644,7 +5645,7 @@ paths:
       operationId: requestEmailConfirmation
       tags: [mail]
       summary: Set your email address, and request a confirmation link
-      x-roles: [anybody]
+      x-roles: [any-person]
       description: If a sending limit blocks the email, the response contains `keptBack`.
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
@@ -5768,7 +5769,7 @@ paths:
       operationId: listOwnConsents
       tags: [mail]
       summary: List the mailing lists that you are on
-      x-roles: [anybody]
+      x-roles: [any-person]
       description: >-
         An account also has the agreements of the guest from which it was made.
       responses:
@@ -5788,7 +5789,7 @@ paths:
       operationId: withdrawConsent
       tags: [mail]
       summary: Take an address that you have entered off a restaurant's mailing list
-      x-roles: [anybody]
+      x-roles: [any-person]
       description: >-
         This also ends the agreements that other browsers have given for the address at this restaurant. An address that you have not entered stays.
         Needs feature level 10.
@@ -5909,7 +5910,7 @@ paths:
       operationId: confirmEmail
       tags: [mail]
       summary: Confirm an email address with the link from an email
-      x-roles: [anybody]
+      x-roles: [any-person]
       description: To confirm an account's address, also send the account's password. A wrong password counts as a failed login.
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
@@ -5941,7 +5942,7 @@ paths:
       operationId: unsubscribeFromMail
       tags: [mail]
       summary: Unsubscribe from emails or resubscribe, with the link from an email
-      x-roles: [anybody]
+      x-roles: [any-person]
       description: Password reset emails are still sent after unsubscribing.
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
@@ -6379,7 +6380,7 @@ paths:
       operationId: requestErasure
       tags: [privacy]
       summary: Erase your personal data, or somebody else's (operators)
-      x-roles: [anybody]
+      x-roles: [any-person]
       description: >-
         A guest sends `{}`, and an account sends its password. An operator specifies an account or orders. The erasure waits for open orders to
         finish, and then closes the account. Amounts, dishes and VAT are kept. A second request returns the erasure that is in progress. A retry works
@@ -6485,7 +6486,7 @@ paths:
       operationId: exportPersonalData
       tags: [privacy]
       summary: Export your personal data, or somebody else's (operators)
-      x-roles: [anybody]
+      x-roles: [any-person]
       security: [{}, {guest: []}, {session: []}, {clusterCredential: []}]
       description: >-
         When an operator exports somebody else's data, an entry is added to the audit log (`/v1/record`), so the request needs a majority of the
@@ -6646,7 +6647,7 @@ paths:
       operationId: renewSession
       tags: [accounts]
       summary: Renew your session
-      x-roles: [account]
+      x-roles: [account, its-tablet]
       description: >-
         Returns the same session, valid for 12 hours from now. Logging out ends the session and all its renewals. The body is optional. If a session
         is renewed at a different front end, its open event streams still close at the original expiry time.
@@ -6671,7 +6672,7 @@ paths:
       operationId: logOut
       tags: [accounts]
       summary: Log out
-      x-roles: [account]
+      x-roles: [account, its-tablet]
       security: [{session: []}]
       responses:
         '200':

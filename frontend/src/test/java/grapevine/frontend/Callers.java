@@ -59,12 +59,12 @@ final class Callers {
     add(account("another courier", Role.COURIER, "approved-courier"), Scene.OTHER_COURIER);
     add(account("an operator", Role.OPERATOR), Scene.OPERATOR);
     add(
-        new Caller("the cluster's credential", Set.of("anybody"), "clusterCredential", null),
+        new Caller("the cluster's credential", roles(), "clusterCredential", null),
         scene -> List.of(CREDENTIAL, RunningFrontEnd.KEY.linkCredential()));
     add(
         new Caller(
             "the credential for metrics",
-            Set.of("anybody"),
+            roles(),
             "metricsCredential",
             ProblemCode.SESSION_INVALID),
         scene -> List.of(SESSION, BEARER + RunningFrontEnd.KEY.metricsCredential()));
@@ -133,23 +133,23 @@ final class Callers {
   }
 
   private static Caller guest(String name, String... more) {
-    return new Caller(name, roles("anybody", more), null, null);
+    return new Caller(name, roles(more), null, null);
   }
 
   private static Caller account(String name, Role role, String... more) {
-    Set<String> roles = roles("anybody", more);
+    Set<String> roles = roles(more);
     roles.addAll(List.of(Caller.ACCOUNT, role.name()));
     return new Caller(name, roles, null, null);
   }
 
   /** Where operations do not read the credential, this caller is nobody. */
   private static Caller wrong(String name, ProblemCode refusal) {
-    return new Caller(name, Set.of("anybody"), null, refusal);
+    return new Caller(name, roles(), null, refusal);
   }
 
-  private static Set<String> roles(String first, String... more) {
+  private static Set<String> roles(String... more) {
     Set<String> roles = new HashSet<>(List.of(more));
-    roles.add(first);
+    roles.addAll(List.of("anybody", "any-person"));
     return roles;
   }
 }

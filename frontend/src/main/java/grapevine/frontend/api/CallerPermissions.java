@@ -6,25 +6,34 @@ import grapevine.ordering.accounts.AccountQuery;
 import grapevine.ordering.accounts.Permission;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.Viewer;
+import java.util.Collections;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.regex.Pattern;
 
 /**
  * Checks that the caller has an account or a required role. The response is 401 if the caller is
  * not logged in, and 403 if the account lacks the permission.
  */
 public final class CallerPermissions {
-  /** What a kitchen's page needs. A tablet has no password, addresses, messages or orders. */
-  private static final Pattern FOR_TABLETS =
-      Pattern.compile(
-          "(?!.*\\.\\.)/v1/(restaurants/|orders/|(counter|telephone|device)-orders|tablet/|events"
-              + "|sessions|settings|cluster|postcodes|push-).*");
+  /** The values of the contract's x-roles that include a paired tablet. */
+  private static final Set<String> ROLES_OF_TABLETS =
+      Set.of("anybody", "its-tablet", "its-cook", "its-courier");
 
   private CallerPermissions() {}
 
-  /** Keeps a paired tablet from what only a person can do (T1). */
+  /**
+   * Keeps a paired tablet from the operations that the contract does not give to tablets (T1). The
+   * endpoint still checks that the restaurant or the order is the tablet's own.
+   */
   static void requireForTablets(ApiCallContext call) {
-    if (call.tablet().isPresent() && !FOR_TABLETS.matcher(call.request().path()).matches()) {
+    if (Collections.disjoint(call.request().roles(), ROLES_OF_TABLETS)) {
+      requirePerson(call);
+    }
+  }
+
+  /** Refuses a paired tablet, which has no password, addresses, messages or orders of its own. */
+  public static void requirePerson(ApiCallContext call) {
+    if (call.tablet().isPresent()) {
       throw ProblemCode.NOT_ALLOWED.refused("A tablet cannot do this. Log in with your password.");
     }
   }

@@ -94,8 +94,7 @@ final class ApiHandler extends Handler.Abstract.NonBlocking {
         body ->
             admit(
                 match,
-                new ApiRequest(
-                    request, match.captures(), body, upload, new AdmissionPermit(admission)));
+                new ApiRequest(request, match, body, upload, new AdmissionPermit(admission)));
     if (match.bodyBytesMax() == 0 || upload.isPresent()) {
       return withBody.apply(new byte[0]);
     }

@@ -29,6 +29,7 @@ public final class ApiRequest {
   public static final String IDEMPOTENCY_KEY = "Idempotency-Key";
 
   private final List<String> captures;
+  private final List<String> roles;
   private final HttpFields headers;
   private final List<HttpCookie> cookies;
   private final QueryParameters parameters;
@@ -41,11 +42,12 @@ public final class ApiRequest {
 
   ApiRequest(
       Request request,
-      List<String> captures,
+      Router.Match match,
       byte[] body,
       Optional<DeferredUpload> upload,
       AdmissionPermit place) {
-    this.captures = List.copyOf(captures);
+    this.captures = List.copyOf(match.captures());
+    this.roles = match.roles();
     this.headers = request.getHeaders().asImmutable();
     this.cookies =
         headers.contains(HttpHeader.COOKIE) ? List.copyOf(Request.getCookies(request)) : List.of();
@@ -105,6 +107,11 @@ public final class ApiRequest {
   /** The path segment that matched the route's n-th variable, counted from 0. */
   public String capture(int n) {
     return captures.get(n);
+  }
+
+  /** Who may call this operation, as in the contract's x-roles. */
+  public List<String> roles() {
+    return roles;
   }
 
   public QueryParameters parameters() {

@@ -51,6 +51,7 @@ public final class Router {
   record Match(
       Endpoint endpoint,
       List<String> captures,
+      List<String> roles,
       int bodyBytesMax,
       boolean isOpen,
       Priority priority,
@@ -71,6 +72,7 @@ public final class Router {
    */
   private record MethodHandler(
       Endpoint endpoint,
+      List<String> roles,
       Priority priority,
       RequestMetrics.Route meters,
       boolean isStream,
@@ -140,6 +142,7 @@ public final class Router {
         return new Match(
             served.endpoint,
             captures,
+            served.roles,
             served.bodyBytesMax,
             route.isOpen,
             served.priority,
@@ -177,7 +180,12 @@ public final class Router {
     unbound.remove(operationId);
     MethodHandler served =
         new MethodHandler(
-            endpoint, Priority.of(operationId), requests.route(declared), isStream, bodyBytesMax);
+            endpoint,
+            declared.roles(),
+            Priority.of(operationId),
+            requests.route(declared),
+            isStream,
+            bodyBytesMax);
     for (Route route : routes) {
       if (route.path.equals(declared.path())) {
         route.methods.put(declared.method(), served);

@@ -94,9 +94,9 @@ class ContractTest {
   @Test
   void the_front_end_reads_the_same_routes_as_a_yaml_parser() {
     assertThat(OpenApiRoute.ALL.values())
-        .map(route -> route.method() + " " + route.path())
+        .map(route -> route.method() + " " + route.path() + " " + route.roles())
         .containsExactlyInAnyOrderElementsOf(
-            Contract.shipped().operations().stream().map(Operation::toString).toList());
+            Contract.shipped().operations().stream().map(it -> it + " " + it.roles()).toList());
   }
 
   /** RolesTest checks that it is true. */
@@ -104,7 +104,8 @@ class ContractTest {
   void every_operation_says_who_may_call_it() {
     List<String> known = new ArrayList<>();
     document.at("/components/schemas/Role/enum").forEach(role -> known.add(role.asText()));
-    known.addAll(List.of("anybody", "account", "itself", "its-customer", "its-courier"));
+    known.addAll(
+        List.of("anybody", "any-person", "account", "itself", "its-customer", "its-courier"));
     known.addAll(
         List.of(
             "its-owner",

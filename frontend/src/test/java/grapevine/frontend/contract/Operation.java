@@ -27,7 +27,7 @@ public record Operation(String method, String path, List<String> pattern, Part i
   }
 
   /** Who may call it, by the contract's x-roles. */
-  List<String> roles() {
+  public List<String> roles() {
     return part().child("x-roles").words();
   }
 

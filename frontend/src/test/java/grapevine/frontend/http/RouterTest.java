@@ -3,6 +3,7 @@ package grapevine.frontend.http;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import grapevine.common.metrics.ProcessMetrics;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -14,7 +15,7 @@ class RouterTest {
   private final Router router =
       new Router(
           new RequestMetrics(new ProcessMetrics()),
-          Map.of("getMenu", new OpenApiRoute("GET", "/menu")));
+          Map.of("getMenu", new OpenApiRoute("GET", "/menu", List.of())));
 
   @Test
   void an_operation_needs_an_endpoint() {

@@ -14,6 +14,7 @@ import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -70,7 +71,11 @@ class SlowHttpsClientsTest {
     connector.addBean(streams);
     slowClients = new SlowClientGuard(connector, streams);
     Map<String, OpenApiRoute> routes =
-        Map.of("post", new OpenApiRoute("POST", "/"), "stream", new OpenApiRoute("GET", "/"));
+        Map.of(
+            "post",
+            new OpenApiRoute("POST", "/", List.of()),
+            "stream",
+            new OpenApiRoute("GET", "/", List.of()));
     Router router =
         new Router(new RequestMetrics(new ProcessMetrics()), routes)
             .bind("post", request -> CompletableFuture.completedFuture(Reply.json(200, Map.of())))

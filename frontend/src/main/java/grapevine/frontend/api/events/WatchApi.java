@@ -240,6 +240,7 @@ public final class WatchApi {
   private static CompletableFuture<WatchTarget> checkMessages(
       ApiCallContext call, boolean isUnread, int limit) {
     CallerPermissions.requireAccount(call);
+    CallerPermissions.requirePerson(call);
     Viewer viewer = call.viewer();
     Query<?> inbox = new MessageQuery.ListMessages(viewer, isUnread, limit, null);
     return call.ask(

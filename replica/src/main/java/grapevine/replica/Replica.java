@@ -140,6 +140,10 @@ public final class Replica implements AutoCloseable {
     return current == null ? FeatureLevel.FIRST : current.level();
   }
 
+  Optional<Duration> heldBelow(int level) {
+    return tls.level().heldBelow(level);
+  }
+
   /** Opens the port. */
   public static Replica listen(ReplicaConfiguration configuration) {
     return listen(

@@ -151,6 +151,11 @@ public final class ReplicaProcess implements LocalReplica, AutoCloseable {
   }
 
   @Override
+  public Optional<Duration> heldBelow(int level) {
+    return Optional.ofNullable(running).flatMap(replica -> replica.heldBelow(level));
+  }
+
+  @Override
   public Link link(ProcessIdentity frontEnd, LinkClient.Listener listener) {
     return new LocalLink(
         () -> Optional.ofNullable(running).flatMap(Replica::entrance), frontEnd, listener);

@@ -7,6 +7,10 @@ import grapevine.common.machine.MachineSettings;
 import grapevine.common.release.FeatureLevel;
 import grapevine.serve.Commands.Running;
 import grapevine.serve.host.ShopDirectory;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -37,6 +41,12 @@ class UpgradeProcessTest {
       LocalApi api = new LocalApi(settings, directory.key());
       await().atMost(Commands.PATIENCE).until(() -> api.upgrade().level() > FeatureLevel.SEVENTH);
       assertThat(api.upgrade().level()).isEqualTo(FeatureLevel.EIGHTH);
+      URI ofLevel11 = URI.create(settings.localUrl() + "/v1/restaurants/any/legal");
+      HttpResponse<String> refused =
+          HttpClient.newHttpClient()
+              .send(
+                  HttpRequest.newBuilder(ofLevel11).build(), HttpResponse.BodyHandlers.ofString());
+      assertThat(refused.headers().firstValue("Retry-After")).as(refused.body()).contains("9999");
 
       Path count = folder.resolve("shop/upgrade-wait.json");
       await().atMost(Commands.PATIENCE).until(() -> Files.exists(count));

@@ -1,5 +1,7 @@
 package grapevine.common.release;
 
+import java.time.Duration;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -18,6 +20,7 @@ public final class ClusterFeatureLevel {
   private final AtomicReference<CompletableFuture<Void>> nextRise =
       new AtomicReference<>(new CompletableFuture<>());
   private volatile OptionalInt hold = OptionalInt.empty();
+  private volatile Duration holdLeft = Duration.ZERO;
 
   /** For a process that learns the agreed level only from others. */
   public ClusterFeatureLevel(int known) {
@@ -38,9 +41,24 @@ public final class ClusterFeatureLevel {
     return known;
   }
 
-  /** This process proposes no higher level for a cluster with data, but follows one. */
-  public void holdAt(int level) {
+  /**
+   * This process proposes no higher level for a cluster with data, but follows one.
+   *
+   * @param left how long the hold lasts if all goes well
+   */
+  public void holdAt(int level, Duration left) {
+    holdLeft = left;
     hold = OptionalInt.of(level);
+  }
+
+  /**
+   * How much longer this process keeps the cluster below this level; empty if it does not. A new
+   * cluster is at the first level, and rises in spite of a hold.
+   */
+  public Optional<Duration> heldBelow(int level) {
+    int agreed = agreed();
+    boolean isHeld = agreed > FeatureLevel.FIRST && level > agreed && level > wanted();
+    return isHeld && hold.isPresent() ? Optional.of(holdLeft) : Optional.empty();
   }
 
   /** The highest level that this process proposes for a cluster with data. */

@@ -470,7 +470,8 @@ public final class ApiCallContext {
 
   /**
    * Completes when all processes can read the operation (R26). A new cluster agrees on its level in
-   * its first seconds, so this waits. During an upgrade it refuses the request.
+   * its first seconds, so this waits. During an upgrade it refuses the request, and on the waiting
+   * day it does so at once.
    */
   public CompletableFuture<Void> whenReadable(Operation operation) {
     return whenOn(operation.level());
@@ -480,6 +481,9 @@ public final class ApiCallContext {
   public CompletableFuture<Void> whenOn(int wanted) {
     if (wanted <= level()) {
       return CompletableFuture.completedFuture(null);
+    }
+    if (loop.heldBelow(wanted).isPresent()) {
+      return CompletableFuture.failedFuture(ProblemCode.UPGRADE_UNDER_WAY.refused());
     }
     return loop.view()
         .thenCompose(

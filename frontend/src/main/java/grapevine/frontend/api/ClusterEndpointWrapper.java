@@ -11,6 +11,7 @@ import grapevine.frontend.http.AdmissionControl;
 import grapevine.frontend.http.ApiRequest;
 import grapevine.frontend.http.Endpoint;
 import grapevine.frontend.http.ExceptionMapper;
+import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.watch.WatchedOrders;
@@ -29,6 +30,9 @@ import java.util.function.Supplier;
  */
 public final class ClusterEndpointWrapper {
   private static final Duration PAGE_PATIENCE = Duration.ofSeconds(2);
+
+  /** The contract allows four digits, and released clients ignore a longer Retry-After. */
+  private static final long RETRY_AFTER_SECONDS_MAX = 9_999;
 
   private final FrontEndLoop loop;
   private final Authenticator authenticator;
@@ -231,8 +235,20 @@ public final class ClusterEndpointWrapper {
     }
     return begin(() -> withRegion(call, work))
         .whenComplete((reply, failure) -> admission.leaveCustomer(customer.id()))
-        .exceptionally(failure -> ExceptionMapper.toProblem(failure).toReply(request))
+        .exceptionally(
+            failure -> withWaitingDay(ExceptionMapper.toProblem(failure)).toReply(request))
         .thenCompose(reply -> withTrace(call, close(call, reply)));
+  }
+
+  /** Tells a request that has to wait for the next feature level how long that will take. */
+  private Problem withWaitingDay(Problem problem) {
+    if (problem.code() != ProblemCode.UPGRADE_UNDER_WAY) {
+      return problem;
+    }
+    return loop.heldBelow(loop.level().known())
+        .map(left -> Math.min(left.toSeconds() + 1, RETRY_AFTER_SECONDS_MAX))
+        .map(problem::withRetryAfterSeconds)
+        .orElse(problem);
   }
 
   private CompletableFuture<Reply> withRegion(ApiCallContext call, Work work) {

@@ -215,6 +215,11 @@ public final class FrontEndLoop implements ReplicaLinks.Listener, AutoCloseable 
     return cluster.level();
   }
 
+  /** As {@link ReplicaLinks#heldBelow}. Safe on any thread. */
+  public Optional<Duration> heldBelow(int level) {
+    return cluster.heldBelow(level);
+  }
+
   /** Safe on any thread. */
   public ClusterRegion region() {
     return region;

@@ -183,6 +183,11 @@ public final class NetworkReplicaLinks implements ReplicaLinks {
   }
 
   @Override
+  public Optional<Duration> heldBelow(int level) {
+    return local.flatMap(replica -> replica.heldBelow(level));
+  }
+
+  @Override
   public ReplicaHttpClient newPort() {
     return new ReplicaHttpClient(tls, UnaryOperator.identity());
   }

@@ -4,8 +4,10 @@ import grapevine.common.HostPort;
 import grapevine.common.link.LinkCounters;
 import grapevine.common.link.LinkMessage;
 import grapevine.common.release.ClusterFeatureLevel;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
@@ -53,6 +55,12 @@ public interface ReplicaLinks extends AutoCloseable {
 
   /** The feature level that the cluster has agreed on, as far as any link has reported it. */
   ClusterFeatureLevel level();
+
+  /**
+   * How much longer the waiting day of an upgrade keeps the cluster below this feature level. Only
+   * a replica manager in this process can tell, and every machine with a waiting day has one.
+   */
+  Optional<Duration> heldBelow(int level);
 
   /** Makes the client with which this front end calls replica managers over HTTP. */
   ReplicaHttpClient newPort();

@@ -63,6 +63,7 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -277,6 +278,18 @@ public final class FakeCluster implements ReplicaLinks {
   public void levelIsAboutToRise() {
     upgradeIsUnderWay();
     replicas.keySet().forEach(name -> tellRelease(name, FeatureLevel.FIRST));
+  }
+
+  /** As if all processes ran this release, and this machine kept the level down for so long. */
+  public void isOnWaitingDay(int agreed, Duration left) {
+    hasLevel(agreed);
+    level.holdAt(FeatureLevel.EIGHTH, left);
+    replicas.keySet().forEach(name -> tellRelease(name, agreed));
+  }
+
+  @Override
+  public Optional<Duration> heldBelow(int wanted) {
+    return level.heldBelow(wanted);
   }
 
   /** Lets a replica manager report its release, and the level that the cluster has agreed on. */

@@ -48,10 +48,10 @@ public final class LevelHold {
     copy = MarkedBackup.localCopy(data);
     file = new UpgradeFile(data);
     lookedNanos = clock.nanos();
-    level.holdAt(LOWEST);
     waitFile = new UpgradeWaitFile(data);
     Optional<UpgradeWaitFile.Saved> saved = waitFile.read();
     wait = new UpgradeWait(saved.map(UpgradeWaitFile.Saved::count).orElse(UpgradeWait.Count.ZERO));
+    level.holdAt(LOWEST, wait.left());
     cause = saved.map(UpgradeWaitFile.Saved::cause).orElse(null);
     if (waitFile.exists()) {
       waitFile.saveForCrash(wait.count());
@@ -118,7 +118,7 @@ public final class LevelHold {
   }
 
   private void holdOrRelease() {
-    level.holdAt(finishers > 0 || wait.isOver() ? level.known() : LOWEST);
+    level.holdAt(finishers > 0 || wait.isOver() ? level.known() : LOWEST, wait.left());
   }
 
   private boolean hasRisen() {

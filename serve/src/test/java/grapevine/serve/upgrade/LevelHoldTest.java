@@ -43,9 +43,12 @@ class LevelHoldTest {
     run(Duration.ofHours(23), UpgradeWait.Health.WELL);
     assertThat(level.wanted()).isEqualTo(FeatureLevel.EIGHTH);
     assertThat(hold.risesAt()).contains(time.instant().plus(Duration.ofHours(1)));
+    assertThat(level.heldBelow(FeatureLevel.KNOWN)).contains(Duration.ofHours(1));
+    assertThat(level.heldBelow(FeatureLevel.EIGHTH)).isEmpty();
     assertThat(copy).exists();
 
     run(Duration.ofHours(1), UpgradeWait.Health.WELL);
+    assertThat(level.heldBelow(FeatureLevel.KNOWN)).isEmpty();
     assertThat(level.wanted()).isEqualTo(FeatureLevel.KNOWN);
     assertThat(level.isHoldLifted()).isTrue();
   }

@@ -1183,7 +1183,7 @@ paths:
           content: {application/json: {schema: {$ref: '#/components/schemas/Owner'}}}
         '400': {$ref: '#/components/responses/BadPut'}
         '401': {$ref: '#/components/responses/NoOperator'}
-        '403': {$ref: '#/components/responses/NotAllowed'}
+        '403': {$ref: '#/components/responses/NotAllowedOrPassword'}
         '404': {$ref: '#/components/responses/NoSuchOwner'}
         '413': {$ref: '#/components/responses/TooLarge'}
         '415': {$ref: '#/components/responses/NotJson'}
@@ -5426,7 +5426,7 @@ paths:
         Clears the entries' `reasonsToCheck`. From now on, your own new password or deleted account affects them, in place of those of whoever granted
         them. Entries that need no check are skipped. Needs feature level 12.
       security: [{session: []}, {clusterCredential: []}]
-      parameters: [{$ref: '#/components/parameters/OptionalKey'}]
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
         content:
@@ -5439,7 +5439,7 @@ paths:
           headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
             Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/AccessList'}}}
-        '400': {$ref: '#/components/responses/BadPut'}
+        '400': {$ref: '#/components/responses/BadWrite'}
         '401': {$ref: '#/components/responses/NoOperator'}
         '403': {$ref: '#/components/responses/NotAllowed'}
         '404': {$ref: '#/components/responses/NoSuchRestaurant'}
@@ -6239,7 +6239,7 @@ paths:
         '200': {$ref: '#/components/responses/EmergencyKit'}
         '400': {$ref: '#/components/responses/BadRead'}
         '401': {$ref: '#/components/responses/NoOperator'}
-        '403': {$ref: '#/components/responses/NotAllowed'}
+        '403': {$ref: '#/components/responses/NotAllowedOrPassword'}
         '409': {$ref: '#/components/responses/SettingRefused'}
         '429': {$ref: '#/components/responses/TooMany'}
         '503': {$ref: '#/components/responses/Undecided'}

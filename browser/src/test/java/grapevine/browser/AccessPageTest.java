@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** An owner sees who has access, and decides about what has outlived its reason. */
 @NullMarked
@@ -62,7 +63,7 @@ class AccessPageTest {
     browser.awaitText("[data-entry=Counter]", marta + " no longer has that role here.");
     Workers.awaitStatus(browser, "#access-to-check", "2 to keep or remove");
     Workers.look(browser, "access to check");
-    browser.picture("access");
+    browser.picture("access-to-check");
 
     browser.click("[data-entry=Counter] [data-do=keep]");
     browser.awaitText("[data-tablet=Counter]", "Kept by " + olga);
@@ -97,8 +98,8 @@ class AccessPageTest {
     browser.awaitText("dialog [data-entry=Counter]", olga + " has logged out everywhere since.");
     Workers.look(browser, "logged out everywhere");
     browser.picture("logged-out-everywhere");
-    assertThat(Customer.exchange("GET", restaurant + "/orders", "", elsewhere).statusCode())
-        .isEqualTo(401);
+    assertThatThrownBy(() -> Customer.send("GET", restaurant + "/orders", "", elsewhere))
+        .hasMessageContaining("SESSION_INVALID");
     browser.click("dialog [data-do=keep-all]");
     browser.awaitText("dialog [data-entry=Kitchen]", "Kept.");
     browser.click("dialog [data-do=close]", "#change-password");
@@ -131,7 +132,8 @@ class AccessPageTest {
   }
 
   private void openAccess(String name) {
-    Workers.logIn(browser, home + "/kitchen#/inbox/" + Customer.RESTAURANT, name);
+    Workers.logIn(browser, home + "/kitchen", name);
+    browser.visit(home + "/kitchen#/inbox/" + Customer.RESTAURANT);
     Workers.open(browser, "Settings", "Access");
   }
 

@@ -50,10 +50,12 @@ export function peopleList(path, mayChange, access, refresh) {
   const hint = h('p', {class: 'hint'}, tParts('Staff tap their name and their PIN on a tablet. Each person logs in on any device, and chooses a PIN under {{link}}.',
     {link: h('a', {href: '#/account'}, t('Account'))}));
   const change = async (work, done) => {
-    const outcome = await work().then(({toCheck = []}) => notice('good', h('p', {}, done, toCheck.length > 0 && [' ', t('Now check the access that is listed at the top of this page.')])), complaint);
+    const {toCheck = [], problem} = await work().catch(thrown => ({problem: thrown}));
     await refresh();
+    const next = toCheck.length > 0 && [' ', t('Now check the access that is listed at the top of this page.')];
     // The row that had the focus is replaced.
-    fill(said, outcome).focus();
+    fill(said, problem ? complaint(problem) : notice('good', h('p', {}, done, next))).focus();
+    next && window.scrollTo(0, 0);
   };
 
   const about = (name, tablets) => {

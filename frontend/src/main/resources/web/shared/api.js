@@ -365,7 +365,8 @@ export function onPasswordRequired(question) {
 /** Lets this session grant access for ten minutes. */
 export async function reauthenticate(password) {
   const {json} = await call('PUT', '/v1/sessions', {password, reauthentication: true});
-  write('session', {...json, renewedAt: Date.now()});
+  // Somebody may have logged out in the meantime.
+  loggedInId() === json.account.id && write('session', {...json, renewedAt: Date.now()});
 }
 
 export const get = async (path, options) => (await call('GET', path, undefined, options)).json;

@@ -12,7 +12,7 @@ const ROLES = {COOK: t('Cook'), MANAGER: t('Manager'), DRIVER: t('Driver'), OWNE
  * Returns a section with refresh(), which reads the list again.
  *
  * @param restaurantId whose staff is invited; undefined for the invitations of owners and operators
- * @param {import('../accounts/access-entries.js').Access} access
+ * @param access says who made each invitation: see loadAccess
  */
 export function openInvitations(restaurantId, leaving, access) {
   const list = h('div');

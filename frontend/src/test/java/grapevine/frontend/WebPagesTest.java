@@ -84,7 +84,8 @@ class WebPagesTest {
                   "status",
                   "printing")),
           Map.entry(
-              "restaurants", Set.of("dishes", "photos", "places", "reviews", "orders", "payments")),
+              "restaurants",
+              Set.of("accounts", "dishes", "photos", "places", "reviews", "orders", "payments")),
           Map.entry(
               "deliveries",
               Set.of("accounts", "places", "orders", "payments", "contacts", "offline")),
@@ -95,7 +96,8 @@ class WebPagesTest {
               "access",
               Set.of("accounts", "restaurants", "status", "tablets", "takings", "webhooks")),
           Map.entry("takings", Set.of("orders", "payments", "restaurants", "offline", "pins")),
-          Map.entry("tablets", Set.of("offline", "orders", "pins", "restaurants", "takings")),
+          Map.entry(
+              "tablets", Set.of("accounts", "offline", "orders", "pins", "restaurants", "takings")),
           Map.entry("offers", Set.of("restaurants", "takings", "vouchers")),
           Map.entry("erasure", Set.of("orders", "payments")),
           Map.entry(

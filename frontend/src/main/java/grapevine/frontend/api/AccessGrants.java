@@ -35,9 +35,7 @@ public final class AccessGrants {
     if (entry.isEmpty() || call.level() < FeatureLevel.ACCESS_GRANTS) {
       return audited;
     }
-    if (!call.hasShownCredential()) {
-      requireRecentPassword(call);
-    }
+    requireRecentPassword(call);
     return new GrantAccess(entry.get(), grantor(call), call.nowMillis(), audited);
   }
 
@@ -48,9 +46,13 @@ public final class AccessGrants {
         : Grantor.of(call.customer().session().orElseThrow());
   }
 
-  private static void requireRecentPassword(ApiCallContext call) {
+  /** Also for what gives access without making an entry, such as a download of the kit. */
+  public static void requireRecentPassword(ApiCallContext call) {
     Optional<Long> authenticatedAt = call.customer().session().map(Session::authenticatedAtMillis);
-    if (authenticatedAt.filter(at -> call.nowMillis() - at >= AUTHENTICATED_MILLIS).isPresent()) {
+    if (!call.hasShownCredential()
+        && authenticatedAt
+            .filter(at -> call.nowMillis() - at >= AUTHENTICATED_MILLIS)
+            .isPresent()) {
       throw ProblemCode.PASSWORD_REQUIRED.refused();
     }
   }

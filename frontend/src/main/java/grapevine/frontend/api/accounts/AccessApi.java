@@ -34,7 +34,7 @@ record AccessApi(ClusterEndpointWrapper calls, OperatorPermissions operators) {
   void addTo(Router router) {
     router
         .bind("listAccess", calls.endpoint(this::list), "restaurantId")
-        .bind("keepAccess", calls.firstRepeatableWrite(this::keep));
+        .bind("keepAccess", calls.firstWrite(this::keep));
   }
 
   /**

@@ -2,6 +2,7 @@ package grapevine.frontend.api.accounts;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import grapevine.common.release.FeatureLevel;
+import grapevine.frontend.api.AccessGrants;
 import grapevine.frontend.api.ApiCallContext;
 import grapevine.frontend.api.ClusterEndpointWrapper;
 import grapevine.frontend.api.ForcedCall;
@@ -37,6 +38,9 @@ record OwnerApi(ClusterEndpointWrapper calls, OperatorPermissions operators) {
   private CompletableFuture<Reply> give(ApiCallContext call) {
     operators.require(call);
     OwnerRequest body = call.body(OwnerRequest.class);
+    if (body.account() != null) {
+      AccessGrants.requireRecentPassword(call);
+    }
     String restaurantId = PathIds.restaurant(call.request());
     return call.ask(new RestaurantQuery.GetRestaurant(restaurantId, calls.nowMillis()))
         .thenCompose(known -> account(call, body))

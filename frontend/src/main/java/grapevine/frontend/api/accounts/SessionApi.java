@@ -171,7 +171,8 @@ record SessionApi(
     if (body.password() == null) {
       return CompletableFuture.completedFuture(renewed(call, session));
     }
-    requirePerson(call);
+    // A tablet can have the name of an account.
+    CallerPermissions.requirePerson(call);
     return new PasswordCheck(passwords, attempts)
         .require(call, session.name(), body.password())
         .thenApply(
@@ -189,15 +190,8 @@ record SessionApi(
     return loggedIn(200, renewed);
   }
 
-  /** A tablet can have the name of an account, but never its password or its sessions. */
-  private static void requirePerson(ApiCallContext call) {
-    CallerPermissions.require(
-        call, call.tablet().isEmpty(), "A tablet cannot do this. Log in with your password.");
-  }
-
   private CompletableFuture<Reply> logOutEverywhere(ApiCallContext call) {
     String accountId = CallerPermissions.requireAccount(call);
-    requirePerson(call);
     Session session = call.customer().session().orElseThrow();
     LogOutEverywhere operation =
         new LogOutEverywhere(accountId, session.id(), session.passwordTurn());

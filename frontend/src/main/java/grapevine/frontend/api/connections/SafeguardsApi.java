@@ -6,6 +6,7 @@ import grapevine.common.kitchen.Side;
 import grapevine.common.machine.OfficeCall;
 import grapevine.common.machine.OfficeCall.Kind;
 import grapevine.common.region.Language;
+import grapevine.frontend.api.AccessGrants;
 import grapevine.frontend.api.ApiCallContext;
 import grapevine.frontend.api.ClusterEndpointWrapper;
 import grapevine.frontend.api.PrivilegedActionAuditor;
@@ -41,13 +42,18 @@ record SafeguardsApi(ClusterEndpointWrapper calls, ConnectionClient cluster) {
         "setBackups",
         call -> ask(call, Kind.SET_BACKUPS, call.body(OfficeCall.BackupEdit.class), null));
     bind(router, "declineBackups", call -> ask(call, Kind.DECLINE_BACKUPS));
-    bind(router, "fetchEmergencyKit", call -> ask(call, Kind.KIT));
+    bind(router, "fetchEmergencyKit", this::fetchKit);
     bind(router, "revokeEmergencyKit", call -> ask(call, Kind.REVOKE_KIT));
     bind(router, "startDrill", call -> ask(call, Kind.DRILL));
   }
 
   private void bind(Router router, String operationId, ClusterEndpointWrapper.Work work) {
     router.bind(operationId, calls.endpoint(cluster.office(work)));
+  }
+
+  private CompletableFuture<Reply> fetchKit(ApiCallContext call) {
+    AccessGrants.requireRecentPassword(call);
+    return ask(call, Kind.KIT);
   }
 
   private CompletableFuture<Reply> ask(ApiCallContext call, Kind kind) {

@@ -239,7 +239,7 @@ class AccessApiTest {
   @Test
   void a_session_of_a_page_needs_the_password_after_ten_minutes_and_that_of_a_program_does_not() {
     employ("kim", "COOK");
-    Person page = pageOfOlga();
+    Person page = pageOf("olga");
     frontEnd.advance(Duration.ofMinutes(9));
     done(setPin(page));
     frontEnd.advance(Duration.ofMinutes(1));
@@ -255,10 +255,25 @@ class AccessApiTest {
   }
 
   @Test
+  void an_operators_page_needs_the_password_for_an_operator_an_owner_and_the_kit() {
+    signUp("boss", Role.OPERATOR);
+    Person page = pageOf("boss");
+    frontEnd.advance(Duration.ofHours(1));
+
+    assertThat(
+            List.of(
+                page.post("/v1/accounts", account("ghost", Role.OPERATOR)),
+                page.put(AT + "/owner", "{'account':'boss'}"),
+                page.ask("/v1/office/backups/kit", "{}")))
+        .map(it -> it.text("code"))
+        .containsOnly("PASSWORD_REQUIRED");
+  }
+
+  @Test
   void removing_access_never_needs_the_password() {
     employ("kim", "COOK");
     String tablet = pair(olga, "Counter").text("id");
-    Person page = pageOfOlga();
+    Person page = pageOf("olga");
     frontEnd.advance(Duration.ofHours(1));
 
     done(page.delete(AT + "/staff/kim"));
@@ -277,7 +292,7 @@ class AccessApiTest {
 
   @Test
   void on_the_day_of_the_upgrade_access_works_as_released() {
-    Person page = pageOfOlga();
+    Person page = pageOf("olga");
     employ("kim", "COOK");
     frontEnd.advance(Duration.ofHours(1));
 
@@ -290,7 +305,7 @@ class AccessApiTest {
 
   @Test
   void entries_from_before_the_upgrade_keep_working_and_follow_the_table() {
-    Person page = pageOfOlga();
+    Person page = pageOf("olga");
     Person tablet = olga.withSessionOf(pair(employ("mia", "MANAGER"), "Laptop"));
     done(setPin(olga));
     done(invite(olga, "COOK"));
@@ -316,11 +331,9 @@ class AccessApiTest {
     frontEnd.cluster().hasLevel(level);
   }
 
-  private Person pageOfOlga() {
-    return olga.withSessionOf(
-        olga.ask(
-            "/v1/sessions",
-            "{'name':'olga','password':'" + PASSWORD + "','reauthentication':true}"));
+  private Person pageOf(String name) {
+    String login = "{'name':'%s','password':'%s','reauthentication':true}";
+    return site.withSessionOf(site.ask("/v1/sessions", login.formatted(name, PASSWORD)));
   }
 
   private static List<HttpAnswer> grants(Person by) {

@@ -49,8 +49,13 @@ info:
 
     **Paired tablets.** A tablet sends its session like an account. With a sale, a command for an order, or a till movement, it adds the
     header `Grapevine-Tap`, a JSON object with these optional fields. `author` is the account id of the person who has signed in.
-    `agoMillis` is the tap's age. `atMillis` is its time by the server's clock, if the age may be wrong. `pin` is the PIN of the author, who
-    must be the owner or a manager, and allows one refund, correction or void. A wrong PIN gets 403, and five lock it.
+    `agoMillis` is the tap's age. `atMillis` is its time by the server's clock, if the age may be wrong. `pin` is the PIN of the owner or a
+    manager, and allows one refund, refund quote, correction, void or cancellation. It is that of the account in `approver` (feature level 12),
+    or else the author's. A wrong PIN gets 403, and five lock it.
+
+    From feature level 12 on, a tablet's void or cancellation of a paid sale at the counter needs a PIN if somebody else has made the sale, or
+    if its day is cashed up. Without one, the answer is still 200, and an open order becomes CANCELLED. But the sale keeps counting, as
+    `authors.saleStands` says, until a manager decides with `settleDiscrepancy`.
 
     **Idempotency.** A POST that writes needs an `Idempotency-Key`, such as a new UUID. If you repeat the request with the same key, at
     any front end, it takes effect only once. Reusing a key for a different request is an error.
@@ -436,6 +441,7 @@ paths:
         The export contains all orders of the chosen days, up to 20,000, as they are now. Its completed orders add up to the takings, unless an
         operator has corrected an order on a later day. The VAT columns describe each order's total before refunds, whatever its
         status, and `VAT before refunds (£)` is empty if no part has a stated rate. For a tax return, use `exportTakings` or `exportLedgerEntries`.
+        The last columns have the `authors` of a sale at the counter: `Sold by`, `Voided by`, `Voided on` and `Allowed by`.
       x-roles: [its-owner, its-manager, OPERATOR]
       security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/FromDay'}, {$ref: '#/components/parameters/ToDay'}, {$ref: '#/components/parameters/DecimalComma'}]
@@ -721,7 +727,8 @@ paths:
       description: >-
         Each entry has one row for each of its parts, with the columns of `exportTakings`. The other columns are `Time (London)`, `Kind`, `Order`,
         `Driver` and `Driver id` (who holds a payment), `Adjusted day`, `Entry id`, `Order id`, `Refund id` and `Credit note`. The rows add up to
-        `ledger.totals` of the takings. Later releases add columns only at the end.
+        `ledger.totals` of the takings. The last columns have the `authors` of a sale at the counter: `Sold by`, `Voided by`, `Voided on` and
+        `Allowed by`. Later releases add columns only at the end.
       x-roles: [its-owner, its-manager, OPERATOR]
       security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/FromDay'}, {$ref: '#/components/parameters/ToDay'}, {$ref: '#/components/parameters/DecimalComma'}]
@@ -1023,7 +1030,7 @@ paths:
       x-roles: [its-owner, its-manager, OPERATOR]
       description: >-
         The item stays in the list, as settled. A discrepancy is settled once, and a later request returns the first settlement. Needs feature
-        level 11.
+        level 11. To allow a void needs level 12, and a majority of the replica managers.
       security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
       requestBody:
@@ -1042,6 +1049,7 @@ paths:
         '401': {$ref: '#/components/responses/NoAccount'}
         '403': {$ref: '#/components/responses/NotAllowed'}
         '404': {$ref: '#/components/responses/NoSuchDiscrepancy'}
+        '409': {$ref: '#/components/responses/NotCorrected'}
         '413': {$ref: '#/components/responses/TooLarge'}
         '415': {$ref: '#/components/responses/NotJson'}
         '422': {$ref: '#/components/responses/KeyReused'}
@@ -3321,7 +3329,8 @@ paths:
       x-roles: [its-customer, its-owner, its-manager, its-cook, OPERATOR]
       description: >-
         Repeating the command returns 200 and changes nothing. The body is optional. An operator must give a reason, and can also cancel a COMPLETED
-        order, which needs a majority of the replica managers.
+        order, which needs a majority of the replica managers. A paired tablet's cancellation of a paid sale can wait for a manager; see the
+        introduction.
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}, {$ref: '#/components/parameters/Tap'}]
       requestBody:
         content:
@@ -3577,7 +3586,7 @@ paths:
       description: >-
         Cancels an order that was paid at the counter, and records that its payments were given back. A cook can void only their own sales. That is
         possible until the day is cashed up, unless the order has a refund. The takings list all voids in `ledger.till`. It needs a majority of the
-        replica managers.
+        replica managers. A paired tablet's void can wait for a manager instead of being refused; see the introduction.
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}, {$ref: '#/components/parameters/Tap'}]
       requestBody:
         required: true
@@ -3878,8 +3887,8 @@ paths:
     post:
       operationId: refundOrder
       tags: [payments]
-      summary: Refund an order (owner, operators)
-      x-roles: [its-owner, OPERATOR, its-tablet]
+      summary: Refund an order (owner, managers, operators)
+      x-roles: [its-owner, its-manager, OPERATOR, its-tablet]
       description: >-
         An online payment is refunded through Stripe. For money that was paid in person, this request records a refund that the restaurant pays
         itself. One request can return both. A retry with the same idempotency key refunds only once. This request needs a majority of the replica managers. Manual refunds are
@@ -3913,9 +3922,10 @@ paths:
     post:
       operationId: createRefundQuote
       tags: [payments]
-      summary: Ask what a refund would return, and by which methods (owner, operators)
-      x-roles: [its-owner, OPERATOR, its-tablet]
-      description: This request takes the body of `refundOrder`, has the same refusals, and changes nothing.
+      summary: Ask what a refund would return, and by which methods (owner, managers, operators)
+      x-roles: [its-owner, its-manager, OPERATOR, its-tablet]
+      description: This request takes the body of `refundOrder`, has the same refusals, and changes nothing. A paired tablet needs a manager's PIN.
+      parameters: [{$ref: '#/components/parameters/Tap'}]
       requestBody:
         required: true
         content:
@@ -3945,8 +3955,8 @@ paths:
     post:
       operationId: markRefundRepaid
       tags: [payments]
-      summary: Mark a failed refund as repaid by other means (owner, operators)
-      x-roles: [its-owner, OPERATOR]
+      summary: Mark a failed refund as repaid by other means (owner, managers, operators)
+      x-roles: [its-owner, its-manager, OPERATOR]
       description: Repeating the request returns 200 and changes nothing. It needs a majority of the replica managers. The body is optional.
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
@@ -9498,6 +9508,7 @@ components:
         byTelephone: {const: true, description: Present if the restaurant entered the order for a telephone customer}
         atCounter: {const: true, description: Present if the restaurant entered the order for a customer at the counter or at a table}
         table: {type: string, description: The name of the order's table}
+        authors: {$ref: '#/components/schemas/SaleAuthors'}
         takenOffline:
           description: Present if a device has sent the order late. It may have been cooked already
           type: object
@@ -9943,6 +9954,7 @@ components:
         creditNotes: {type: array, items: {type: string}, description: The numbers of the credit notes that the entry has caused. Absent if there are none}
         adjustedDay: {type: string, format: date, description: The cashed-up day that an ADJUSTMENT is for}
         amounts: {$ref: '#/components/schemas/LedgerAmounts'}
+        authors: {$ref: '#/components/schemas/SaleAuthors'}
     LedgerEntries:
       type: object
       additionalProperties: false
@@ -9982,11 +9994,12 @@ components:
                 required: [kind, at, pence]
                 properties:
                   kind: {enum: [CASH_MOVED, VOID, CROSSED_AMENDMENT, METHOD_NOT_STATED, UNPAID, OVERPAID, OTHER_PRICE, OFF_MENU, MISSING_SALES,
-                    PAYMENT_REPLACED, OTHER_TAX, OTHER_ROUNDING, OTHER_DAY, AFTER_CASH_UP, VOID_AFTER_CASH_UP, VOID_REFUSED, SECOND_HAND_OVER],
+                    PAYMENT_REPLACED, OTHER_TAX, OTHER_ROUNDING, OTHER_DAY, AFTER_CASH_UP, VOID_AFTER_CASH_UP, VOID_REFUSED, SECOND_HAND_OVER,
+                    VOID_OF_OTHERS_SALE, VOID_OF_CLOSED_DAY],
                     description: 'From METHOD_NOT_STATED on, they need feature level 10, and name an order of the period that is in that state now.
                       OTHER_PRICE has what a device charged beyond the menu, and OFF_MENU the price of its lines that the menu lacks.
                       MISSING_SALES names the sale after a gap in the numbers of a device. The kinds after it need feature level 11, and rule T6 in
-                      protocol.md explains them'}
+                      protocol.md explains them. The last two need level 12'}
                   discrepancy:
                     description: Present if a manager can settle the item. It is then listed on the day on which it arrived
                     type: object
@@ -10000,6 +10013,20 @@ components:
                       first: {$ref: '#/components/schemas/DoorPayments', description: 'Of a second hand-over, what was recorded before'}
                       second: {$ref: '#/components/schemas/DoorPayments'}
                       happened: {$ref: '#/components/schemas/Ruling'}
+                      decision: {$ref: '#/components/schemas/VoidDecision'}
+                  authors: {$ref: '#/components/schemas/SaleAuthors'}
+                  handOvers:
+                    description: Of an order that was handed over more than once, the earliest first. Needs feature level 12
+                    type: array
+                    items:
+                      type: object
+                      additionalProperties: false
+                      required: [at, payments]
+                      properties:
+                        by: {$ref: '#/components/schemas/Author'}
+                        tablet: {type: string, description: "The paired tablet's name"}
+                        at: {$ref: '#/components/schemas/Time'}
+                        payments: {$ref: '#/components/schemas/RecordedPayments'}
                   count: {type: integer, description: How many sales are missing}
                   at: {$ref: '#/components/schemas/Time'}
                   pence: {type: integer, description: "The cash that was moved, the sum that was given back, or the added dishes' price"}
@@ -10279,11 +10306,32 @@ components:
         required: [pence]
         properties: {method: {enum: [CASH, CARD_AT_DOOR, null]}, pence: {type: integer}}
     Ruling: {enum: [FIRST, SECOND, BOTH], description: Which of two hand-overs the customer has paid}
+    VoidDecision: {enum: [SALE_STANDS, VOIDED, VOIDED_BEFORE_CASH_UP],
+      description: 'Whether the money of a void that has waited was given back. For VOID_OF_CLOSED_DAY, VOIDED takes the cash from the till of the
+        next open day, and VOIDED_BEFORE_CASH_UP from the one that was counted'}
+    Author:
+      type: object
+      additionalProperties: false
+      description: An account, or a paired tablet on which nobody had signed in
+      required: [id]
+      properties: {id: {type: string}, name: {type: string}}
+    SaleAuthors:
+      type: object
+      additionalProperties: false
+      description: Who did what to a sale at the counter. Needs feature level 12. The answer that places an order does not have it yet
+      properties:
+        soldBy: {$ref: '#/components/schemas/Author'}
+        voidedBy: {$ref: '#/components/schemas/Author', description: Who has voided the sale or cancelled it after it was paid}
+        voidedOn: {type: string, description: "The paired tablet's name"}
+        allowedBy: {$ref: '#/components/schemas/Author', description: The manager who has entered a PIN or has decided later}
+        saleStands: {const: true, description: 'Present if the void has only stopped the cooking, and no manager has allowed it'}
     Settlement:
       type: object
       additionalProperties: false
       properties:
         happened: {anyOf: [{$ref: '#/components/schemas/Ruling'}, {type: 'null'}], description: 'Required for a second hand-over, and not allowed otherwise'}
+        decision: {anyOf: [{$ref: '#/components/schemas/VoidDecision'}, {type: 'null'}],
+          description: 'Required for VOID_OF_OTHERS_SALE and VOID_OF_CLOSED_DAY, and not allowed otherwise'}
     TabletPairing:
       type: object
       additionalProperties: false
@@ -10336,7 +10384,7 @@ components:
         sales:
           type: array
           maxItems: 500
-          description: The counter sales and voids among the taps after `after`, up to `through`
+          description: The counter sales, and their voids and cancellations, among the taps after `after`, up to `through`
           items:
             type: object
             additionalProperties: false

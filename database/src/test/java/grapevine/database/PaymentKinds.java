@@ -265,7 +265,8 @@ final class PaymentKinds {
         voids ? some.text() : null,
         some.millis(),
         some.chance(0.5) ? null : new Postings(version, seen(some), List.of(entry)),
-        (voids && some.chance(0.3)) ? true : null);
+        (voids && some.chance(0.3)) ? true : null,
+        null);
   }
 
   private static Operation correction(Universe some, CallId call) {

@@ -188,7 +188,7 @@ final class SampleQueries {
       all.add(new LedgerQuery.GetCashUpTime(restaurant, Universe.NOW));
       all.add(
           new LedgerQuery.PrepareSettlement(
-              restaurant, Hash128.of(Universe.CALLS.get(0)), null, Universe.NOW));
+              restaurant, Hash128.of(Universe.CALLS.get(0)), null, null, Universe.NOW));
       all.add(new TabletQuery.GetTablets(restaurant));
       all.add(new ListAccess(List.of(restaurant), true, Universe.NOW));
       all.add(

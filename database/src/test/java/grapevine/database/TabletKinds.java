@@ -84,7 +84,7 @@ final class TabletKinds {
         SettleDiscrepancy.class,
         (some, call) ->
             new SettleDiscrepancy(
-                restaurant(some), null, some.pick(Universe.ACCOUNTS), some.millis()));
+                restaurant(some), null, null, some.pick(Universe.ACCOUNTS), some.millis()));
     all.put(
         RecordLateCash.class,
         (some, call) ->

@@ -231,6 +231,7 @@ class AnswerJsonTest {
         null,
         List.of(),
         null,
+        null,
         null);
   }
 

@@ -108,6 +108,7 @@ import grapevine.ordering.orders.RefundOrder;
 import grapevine.ordering.orders.RemoveOrderItems;
 import grapevine.ordering.orders.Shown;
 import grapevine.ordering.orders.StartNotifications;
+import grapevine.ordering.orders.VoidTap;
 import grapevine.ordering.outbox.Action;
 import grapevine.ordering.outbox.AttemptResult;
 import grapevine.ordering.outbox.Batch;
@@ -149,6 +150,10 @@ import grapevine.ordering.takings.CashUpDay;
 import grapevine.ordering.takings.HandInCash;
 import grapevine.ordering.takings.LedgerAmounts;
 import grapevine.ordering.takings.MoveTillCash;
+import grapevine.ordering.takings.RecordDiscrepancy;
+import grapevine.ordering.takings.SettleDiscrepancy;
+import grapevine.ordering.takings.TillLog;
+import grapevine.ordering.takings.VoidDecision;
 import grapevine.ordering.vouchers.EndVoucher;
 import grapevine.ordering.vouchers.GetVoucher;
 import grapevine.ordering.vouchers.IssueVoucher;
@@ -522,11 +527,38 @@ class VocabularyJsonTest {
     Postings none = new Postings(0, List.of(), List.of());
     assertNeedsLevelTen(
         new CorrectPayments(
-            PAID, "r", "d", 1, List.of(), List.of(), true, null, null, 5, none, null),
+            PAID, "r", "d", 1, List.of(), List.of(), true, null, null, 5, none, null, null),
         """
         {"op":"correct-payments","orderId":"PAID","restaurantId":"r","day":"d","number":1,"before":[],\
         "payments":[],"afterHandOver":true,"atMillis":5,"postings":{"version":0,"seen":[],"entries":[]}}\
         """);
+  }
+
+  @Test
+  void who_voided_and_what_a_manager_decided_need_level_twelve() {
+    VoidTap tap = new VoidTap("a", "Till", "m", "d");
+    HandOver onTablet = new HandOver(List.of(), true, 0, 0).madeBy("a", "Till");
+    assertThat(Json.text(tap))
+        .isEqualTo(
+            "{\"by\":\"a\",\"tablet\":\"Till\",\"allowedBy\":\"m\",\"discrepancyId\":\"d\"}");
+    List<Operation> all =
+        List.of(
+            new CorrectPayments(PAID, "r", "d", 1, List.of(), List.of(), true, "a", "Wrong", 5)
+                .madeBy(tap, false),
+            closing(OrderCommandKind.CANCEL, new OrderCommand.Closing(List.of(), null, null, tap)),
+            closing(OrderCommandKind.COLLECT, new OrderCommand.Closing(List.of(), null, onTablet)),
+            new RecordDiscrepancy(
+                "r", TillLog.Kind.VOID_OF_CLOSED_DAY, PAID, 1, "a", null, 5, null, 5),
+            new SettleDiscrepancy("r", null, VoidDecision.VOIDED, "m", 5));
+    for (Operation operation : all) {
+      assertThat(operation.level()).isEqualTo(FeatureLevel.VOID_DECISIONS);
+      assertThat(Json.read(Json.bytes(operation), Operation.class)).isEqualTo(operation);
+    }
+  }
+
+  private static OrderCommand closing(OrderCommandKind kind, OrderCommand.Closing closing) {
+    return new OrderCommand(
+        PAID, null, ActorRole.RESTAURANT, kind, null, 5, null, null, null, null, null, closing);
   }
 
   @Test

@@ -6,27 +6,44 @@ import grapevine.frontend.http.ProblemCode;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.tablets.CheckPin;
 import grapevine.ordering.tablets.TabletQuery;
-import java.util.Objects;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.NullMarked;
 
 /** Lets a manager's PIN allow one refund or correction on a paired tablet (T3). */
 @NullMarked
 public record PinCheck(GuestIdSigner keys) {
-  /** Refuses the request unless the tap has the right PIN of the owner or a manager. */
-  public CompletableFuture<Void> require(ApiCallContext call, Tap tap, String restaurantId) {
-    String hash = keys.pinHashOf(tap.author(), Objects.requireNonNull(tap.pin()));
+  /** Refuses the request unless the approval has the right PIN of the owner or a manager. */
+  public CompletableFuture<Void> require(
+      ApiCallContext call, Tap.Approval approval, String restaurantId) {
+    String hash = keys.pinHashOf(approval.manager(), approval.pin());
     // A retry is no new guess, but another PIN under the same key is.
-    Hash128 callId = call.callIdOfStep("pin " + hash);
+    return check(call, approval.manager(), hash, restaurantId, call.callIdOfStep("pin " + hash));
+  }
+
+  /** The same for a request without an idempotency key, of which each try is a guess. */
+  public CompletableFuture<Void> requireForRead(
+      ApiCallContext call, Tap.Approval approval, String restaurantId) {
+    Hash128 callId = Hash128.ofText("grapevine/pin-guess/1", UUID.randomUUID().toString());
+    return check(
+        call,
+        approval.manager(),
+        keys.pinHashOf(approval.manager(), approval.pin()),
+        restaurantId,
+        callId);
+  }
+
+  private static CompletableFuture<Void> check(
+      ApiCallContext call, String manager, String hash, String restaurantId, Hash128 callId) {
     return call.ask(new TabletQuery.GetTablets(restaurantId))
         .thenCompose(
             seen -> {
               if (seen.answer().people().stream()
-                  .noneMatch(it -> it.id().equals(tap.author()) && it.canApprove())) {
+                  .noneMatch(it -> it.id().equals(manager) && it.canApprove())) {
                 throw ProblemCode.NOT_ALLOWED.refused(
                     "This needs the owner or a manager, with a PIN of at least six digits.");
               }
-              return call.force(callId, callId, new CheckPin(tap.author(), hash));
+              return call.force(callId, callId, new CheckPin(manager, hash));
             })
         .thenAccept(
             ruled -> {

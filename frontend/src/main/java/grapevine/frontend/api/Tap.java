@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param atMillis by this front end's clock
  * @param isLate whether it has waited on its device, so that nobody is there to hear a refusal
  * @param isFromLog whether the header has said when it was
- * @param pin the author's, to allow a refund or a correction; else null
+ * @param approval null unless the header has a PIN
  */
 @NullMarked
 public record Tap(
@@ -30,7 +30,7 @@ public record Tap(
     long atMillis,
     boolean isLate,
     boolean isFromLog,
-    @Nullable String pin) {
+    @Nullable Approval approval) {
   public static final String HEADER = "Grapevine-Tap";
 
   /** Longer than a move can be undone, and than a slow answer takes. */
@@ -38,17 +38,28 @@ public record Tap(
 
   private static final long AGE_MILLIS_MAX = TimeUnit.DAYS.toMillis(31);
 
+  /** The PIN with which a manager allows a refund or a correction. {@link PinCheck} checks it. */
+  public record Approval(String manager, String pin) {
+    @Override
+    public String toString() {
+      return "a PIN of " + manager;
+    }
+  }
+
   /**
    * A tablet measures a tap's age, which does not depend on the date that it is set to.
    *
    * @param atMillis only if the tablet has slept or its clock has changed since the tap
+   * @param approver whose PIN it is; null if it is the author's
    */
   record Header(
       @Nullable String author,
       @Nullable Long agoMillis,
       @Nullable Long atMillis,
-      @Nullable String pin) {
+      @Nullable String pin,
+      @Nullable String approver) {
     Header {
+      Bounds.optional("approver", approver, Bounds.ID_CHARS);
       Bounds.optional("author", author, Bounds.ID_CHARS);
       Bounds.optional("pin", pin, Bounds.ID_CHARS);
     }
@@ -67,14 +78,19 @@ public record Tap(
       return CompletableFuture.completedFuture(new Tap(caller, tablet, now, false, false, null));
     }
     String author = Objects.requireNonNullElse(header.author(), caller);
-    Tap fresh = new Tap(author, tablet, now, false, header.agoMillis() != null, header.pin());
+    // Only a tablet's requests have their PINs checked.
+    Approval approval =
+        header.pin() == null || tablet == null
+            ? null
+            : new Approval(Objects.requireNonNullElse(header.approver(), author), header.pin());
+    Tap fresh = new Tap(author, tablet, now, false, header.agoMillis() != null, approval);
     long byAge = now - Math.max(0, Objects.requireNonNullElse(header.agoMillis(), 0L));
     long at = header.atMillis() != null && header.atMillis() <= now ? header.atMillis() : byAge;
     return CallerPermissions.require(
             call, tablet == null ? Permission.MANAGE : Permission.COOK, restaurantId)
         .thenApply(
             allowed -> {
-              call.actFor(author);
+              call.actFor(approval == null ? author : approval.manager());
               return fresh.at(at, now);
             });
   }
@@ -83,7 +99,12 @@ public record Tap(
   public Tap at(long millis, long nowMillis) {
     boolean isPossible = millis <= nowMillis && millis >= nowMillis - AGE_MILLIS_MAX;
     long at = isPossible ? millis : nowMillis;
-    return new Tap(author, tablet, at, millis < nowMillis - FRESH_MILLIS, isFromLog, pin);
+    return new Tap(author, tablet, at, millis < nowMillis - FRESH_MILLIS, isFromLog, approval);
+  }
+
+  /** Whether a paired tablet has made it. A manager sends what a removed one has left (T2). */
+  public boolean isOfTablet() {
+    return tablet != null || isFromLog;
   }
 
   @Override
@@ -96,7 +117,7 @@ public record Tap(
       return Json.read(json, Header.class);
     } catch (InvalidJsonException e) {
       throw ProblemCode.BAD_REQUEST.refused(
-          "The header Grapevine-Tap must be a JSON object with author, agoMillis, atMillis or pin.");
+          "The header Grapevine-Tap must be a JSON object with author, agoMillis, atMillis, pin or approver.");
     }
   }
 }

@@ -17,10 +17,12 @@ public enum Permission {
       StaffRole.MANAGER,
       StaffRole.COOK),
 
-  /** Change the menu, prices, hours and terms; see the takings; speak for the restaurant. */
+  /**
+   * Change the menu, prices, hours and terms; see the takings; refund; speak for the restaurant.
+   */
   MANAGE("Only a restaurant's owner and managers can do this.", StaffRole.MANAGER),
 
-  /** What only the owner does: invite and remove staff, register webhooks, and refund. */
+  /** What only the owner does: invite and remove staff, and register webhooks. */
   OWN("Only a restaurant's owner can do this.");
 
   private final String rule;

@@ -22,8 +22,9 @@ import org.jspecify.annotations.Nullable;
  * @param afterHandOver false if what is collected at the hand-over comes on top
  * @param voidedBy the account that voids the sale; null for other corrections, like the reason
  * @param postings null below feature level 10
- * @param late true for a void that a tablet made offline. It counts even if its day is cashed up,
- *     because the money has been given back (T6). Else null
+ * @param late true for a void that counts although its day is cashed up; else null. At feature
+ *     level 11, that is one that a tablet made offline. Later, it is one that a manager has allowed
+ * @param voidTap null for other corrections, and below feature level 12
  */
 @NullMarked
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -39,7 +40,8 @@ public record CorrectPayments(
     @Nullable String reason,
     long atMillis,
     @Nullable Postings postings,
-    @Nullable Boolean late)
+    @Nullable Boolean late,
+    @Nullable VoidTap voidTap)
     implements ForcedOperation, OrderEvent {
   public static final String EVENT = "PAYMENTS_CORRECTED";
 
@@ -67,6 +69,7 @@ public record CorrectPayments(
         reason,
         atMillis,
         null,
+        null,
         null);
   }
 
@@ -80,16 +83,24 @@ public record CorrectPayments(
   }
 
   CorrectPayments with(Postings made) {
-    return with(made, voidedBy, late);
+    return with(made, voidedBy, late, voidTap);
+  }
+
+  /** Only for a void at feature level 11 or below. */
+  public CorrectPayments madeBy(String author, boolean isLate) {
+    return with(postings, author, isLate ? true : null, null);
   }
 
   /** Only for a void. */
-  public CorrectPayments madeBy(String author, boolean isLate) {
-    return with(postings, author, isLate ? true : null);
+  public CorrectPayments madeBy(VoidTap tap, boolean isDayClosed) {
+    return with(postings, tap.by(), isDayClosed ? true : null, tap);
   }
 
   private CorrectPayments with(
-      @Nullable Postings made, @Nullable String by, @Nullable Boolean isLate) {
+      @Nullable Postings made,
+      @Nullable String by,
+      @Nullable Boolean isLate,
+      @Nullable VoidTap tap) {
     return new CorrectPayments(
         orderId,
         restaurantId,
@@ -102,11 +113,15 @@ public record CorrectPayments(
         reason,
         atMillis,
         made,
-        isLate);
+        isLate,
+        tap);
   }
 
   @Override
   public int level() {
+    if (voidTap != null) {
+      return FeatureLevel.VOID_DECISIONS;
+    }
     if (late != null) {
       return FeatureLevel.ELEVENTH;
     }

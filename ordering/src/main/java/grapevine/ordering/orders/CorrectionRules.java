@@ -4,7 +4,6 @@ import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.BusinessDay;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.Operation;
-import grapevine.ordering.Rfc3339;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.books.Balance;
 import grapevine.ordering.books.CashRounding;
@@ -52,7 +51,7 @@ public record CorrectionRules(
   }
 
   /** The decision with its postings. */
-  static PreparedCorrection decide(
+  public static PreparedCorrection decide(
       OrderReader.Found found, OrderQuery.PrepareCorrection command, ZoneId zone, int level) {
     OrderAccount account = found.account();
     PreparedCorrection decided =
@@ -267,14 +266,14 @@ public record CorrectionRules(
   }
 
   private PreparedCorrection voidSale(Correction.Voiding request) {
-    if (order.atCounter() == null || !(order.wasPaidAtOnce() || order.isCompleted())) {
+    if (!order.isPaidSale()) {
       return refused(
           CommandRefusal.illegal("Only a sale at the counter can be voided. Cancel the order."));
     }
     return order.refunds().isEmpty()
         ? replacing(List.of(), request.reason())
         : refused(
-            CommandRefusal.illegal("This sale has a refund, so the owner has to refund the rest."));
+            CommandRefusal.illegal("This sale has a refund, so the rest has to be refunded too."));
   }
 
   /**
@@ -285,7 +284,7 @@ public record CorrectionRules(
         new CorrectPayments(
             order.id(),
             order.restaurantId(),
-            BusinessDay.at(soldAtMillis(), zone).date().toString(),
+            BusinessDay.at(order.soldAtMillis(), zone).date().toString(),
             corrections() + 1,
             order.paidAtDoor(),
             payments,
@@ -294,14 +293,6 @@ public record CorrectionRules(
             reason,
             command.atMillis());
     return new PreparedCorrection(correction, List.of(), null);
-  }
-
-  /** An order that is handed over ahead of its day counts on the day of the hand-over. */
-  private long soldAtMillis() {
-    return order.events().stream()
-        .filter(event -> event.status().equals(OrderStatus.COMPLETED.publicName()))
-        .mapToLong(event -> Rfc3339.toMillis(event.at()))
-        .reduce(order.dueAtMillis(), Math::min);
   }
 
   private int corrections() {

@@ -16,8 +16,10 @@ import org.jspecify.annotations.Nullable;
  * @param stated false if nobody has said how the customer paid, so that it is what was shown
  * @param tipPence the part of the payments that is a tip
  * @param roundingPence what the payments exceed their price by, because cash is rounded
- * @param by who has recorded it on a paired tablet; else null. Needs feature level 11
+ * @param by which of the staff has recorded it; else null. Feature level 11 has it only from
+ *     tablets
  * @param ruling null unless a manager has said that this second hand-over counts (T6)
+ * @param tablet the name of the tablet on which it was recorded; else null. Needs feature level 12
  */
 @NullMarked
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -27,7 +29,8 @@ public record HandOver(
     long tipPence,
     long roundingPence,
     @Nullable String by,
-    @Nullable Ruling ruling) {
+    @Nullable Ruling ruling,
+    @Nullable String tablet) {
   /** Which of two hand-overs has happened. */
   public enum Ruling {
     FIRST,
@@ -46,7 +49,7 @@ public record HandOver(
   }
 
   public HandOver(List<PaymentPart> payments, boolean stated, long tipPence, long roundingPence) {
-    this(payments, stated, tipPence, roundingPence, null, null);
+    this(payments, stated, tipPence, roundingPence, null, null, null);
   }
 
   /**
@@ -68,15 +71,18 @@ public record HandOver(
     return new HandOver(payments, stated, tipPence, roundingPence);
   }
 
-  public HandOver madeBy(String author) {
-    return new HandOver(payments, stated, tipPence, roundingPence, author, ruling);
+  public HandOver madeBy(String author, @Nullable String onTablet) {
+    return new HandOver(payments, stated, tipPence, roundingPence, author, ruling, onTablet);
   }
 
   public HandOver ruled(Ruling happened) {
-    return new HandOver(payments, stated, tipPence, roundingPence, by, happened);
+    return new HandOver(payments, stated, tipPence, roundingPence, by, happened, tablet);
   }
 
   int level() {
+    if (tablet != null) {
+      return FeatureLevel.VOID_DECISIONS;
+    }
     return by == null && ruling == null ? FeatureLevel.TENTH : FeatureLevel.ELEVENTH;
   }
 

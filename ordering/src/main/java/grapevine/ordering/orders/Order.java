@@ -44,6 +44,7 @@ import java.util.stream.Stream;
  * @param amendments the oldest first; empty, and then not written, if there are none
  * @param balance the sums of its account. A cluster below feature level 10 does not send them
  * @param takenOffline null, and then not written, unless a device has sent it late
+ * @param authors null, and then not written, unless staff have entered it at the counter
  */
 public record Order(
     String id,
@@ -90,7 +91,9 @@ public record Order(
     @JsonView(FeatureLevel.Ninth.class) @JsonInclude(JsonInclude.Include.NON_EMPTY)
         List<Amendment> amendments,
     @JsonView(FeatureLevel.Tenth.class) Balance balance,
-    @JsonInclude(JsonInclude.Include.NON_NULL) TakenOffline takenOffline)
+    @JsonInclude(JsonInclude.Include.NON_NULL) TakenOffline takenOffline,
+    @JsonView(FeatureLevel.Twelfth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
+        SaleAuthors authors)
     implements Prices {
   static final String BY_CUSTOMER = "customer";
   static final String BY_RESTAURANT = "restaurant";
@@ -180,7 +183,8 @@ public record Order(
         facts.counter() == null ? null : facts.counter().table(),
         contents.amendments(),
         account.balance(),
-        facts.takenOffline());
+        facts.takenOffline(),
+        null);
   }
 
   /** The lines of the order's total as it is now, with their discounts and taxes. */
@@ -235,6 +239,12 @@ public record Order(
 
   public List<String> amendmentIds() {
     return amendments.stream().map(Amendment::id).toList();
+  }
+
+  Order withAuthors(SaleAuthors named) {
+    Copy copy = new Copy();
+    copy.authors = named;
+    return copy.order();
   }
 
   Order withBalance(Balance sums) {
@@ -310,6 +320,26 @@ public record Order(
    */
   public boolean wasPaidAtOnce() {
     return atCounter != null && paymentOrAtDoor().collectedPence() != null;
+  }
+
+  /** Whether it is an order at the counter that has been paid, at once or at its hand-over. */
+  @JsonIgnore
+  public boolean isPaidSale() {
+    return atCounter != null && (wasPaidAtOnce() || isCompleted());
+  }
+
+  /** The account that has entered it at the counter; null for other orders. */
+  public String soldBy() {
+    OrderPayment.Door door = paymentOrAtDoor().door();
+    return door == null ? null : door.soldBy();
+  }
+
+  /** An order that is handed over ahead of its day counts on the day of the hand-over. */
+  public long soldAtMillis() {
+    return events.stream()
+        .filter(event -> event.status().equals(OrderStatus.COMPLETED.publicName()))
+        .mapToLong(event -> Rfc3339.toMillis(event.at()))
+        .reduce(dueAtMillis(), Math::min);
   }
 
   /** Whether the sale stands: the order is completed, or was paid at once and is not lost. */
@@ -434,6 +464,7 @@ public record Order(
         events.stream().filter(event -> !event.status().equals(RefundOrder.EVENT)).toList();
     copy.payment = payment.forCourier();
     copy.balance = balance.withoutRefunds();
+    copy.authors = null;
     return copy.order();
   }
 
@@ -478,6 +509,7 @@ public record Order(
     PriceBreakdown compactBreakdown = Order.this.compactBreakdown;
     List<Amendment> amendments = Order.this.amendments;
     Balance balance = Order.this.balance;
+    SaleAuthors authors = Order.this.authors;
 
     Order order() {
       return new Order(
@@ -515,7 +547,8 @@ public record Order(
           table,
           amendments,
           balance,
-          takenOffline);
+          takenOffline,
+          authors);
     }
   }
 }

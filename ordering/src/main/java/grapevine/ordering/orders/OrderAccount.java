@@ -369,6 +369,10 @@ public final class OrderAccount {
    */
   private void post(OrderProgress.Event event, @Nullable Cause dated) {
     OrderEvent operation = event.operation();
+    if (VoidTap.waitsForManager(operation)) {
+      // T9: the order is cancelled for the kitchen, but its sale still counts.
+      return;
+    }
     if (operation instanceof CorrectPayments correction) {
       correct(correction);
     } else if (operation instanceof PayAtDoor) {

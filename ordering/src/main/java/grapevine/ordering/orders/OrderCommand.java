@@ -45,9 +45,15 @@ public record OrderCommand(
    * @param payments what the customer has paid at the hand-over; null if nobody has said, and from
    *     feature level 10 on
    * @param handOver null for other commands, and below feature level 10
+   * @param voidTap null unless staff cancel a paid sale, and below feature level 12
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
-  public record Closing(List<String> amendments, List<PaymentPart> payments, HandOver handOver) {
+  public record Closing(
+      List<String> amendments, List<PaymentPart> payments, HandOver handOver, VoidTap voidTap) {
+    public Closing(List<String> amendments, List<PaymentPart> payments, HandOver handOver) {
+      this(amendments, payments, handOver, null);
+    }
+
     public Closing(List<String> amendments, List<PaymentPart> payments) {
       this(amendments, payments, null);
     }
@@ -106,6 +112,23 @@ public record OrderCommand(
     this(orderId, customerId, by, kind, reason, atMillis, null, null, null, null);
   }
 
+  /** Staff cancel a paid sale. The tap says whether its money waits for a manager. */
+  public static OrderCommand cancelling(Order sale, String reason, VoidTap tap, long atMillis) {
+    return new OrderCommand(
+        sale.id(),
+        null,
+        ActorRole.RESTAURANT,
+        OrderCommandKind.CANCEL,
+        reason,
+        atMillis,
+        null,
+        null,
+        null,
+        null,
+        null,
+        new Closing(sale.amendmentIds(), null, null, tap));
+  }
+
   /** Null unless the command says what was paid. */
   List<PaymentPart> payments() {
     return closing == null ? null : closing.payments;
@@ -139,6 +162,9 @@ public record OrderCommand(
 
   @Override
   public int level() {
+    if (VoidTap.of(this) != null) {
+      return FeatureLevel.VOID_DECISIONS;
+    }
     if (closing != null) {
       return closing.handOver == null ? FeatureLevel.NINTH : closing.handOver.level();
     }

@@ -47,7 +47,7 @@ public record OrderQueryHandler(CommittedState committed, OrderReader orders, Fa
   /** The same, also for an order that only its customer sees. */
   public Optional<Found> findAny(String orderId) throws CommittedState.Outdated {
     Optional<Found> found = orders.find(orderId);
-    return found.isPresent() ? Optional.of(withCourierName(found.get())) : found;
+    return found.isPresent() ? Optional.of(withNames(found.get())) : found;
   }
 
   /** Empty if there is no such order, or the viewer may not see it. */
@@ -89,7 +89,7 @@ public record OrderQueryHandler(CommittedState committed, OrderReader orders, Fa
   /** Finds an order of this customer. Empty if it belongs to another customer. */
   public Optional<Found> own(String orderId, String customerId) throws CommittedState.Outdated {
     Optional<Found> found = orders.find(orderId, customerId);
-    return found.isPresent() ? Optional.of(withCourierName(found.get())) : found;
+    return found.isPresent() ? Optional.of(withNames(found.get())) : found;
   }
 
   /**
@@ -117,7 +117,7 @@ public record OrderQueryHandler(CommittedState committed, OrderReader orders, Fa
         if (shown.size() == list.limit()) {
           return new OrderQuery.FoundOrders(new OrderPage(shown, CursorCodec.encode(lastShown)));
         }
-        shown.add(OrderFieldVisibility.CUSTOMER.show(withCourierName(found.get()).order()));
+        shown.add(OrderFieldVisibility.CUSTOMER.show(withNames(found.get()).order()));
         lastShown = at;
       }
       if (rows.size() < atOnce) {
@@ -125,6 +125,27 @@ public record OrderQueryHandler(CommittedState committed, OrderReader orders, Fa
       }
     }
     return new OrderQuery.FoundOrders(new OrderPage(shown, CursorCodec.encode(at)));
+  }
+
+  private Found withNames(Found found) throws CommittedState.Outdated {
+    return withAuthors(withCourierName(found));
+  }
+
+  private Found withAuthors(Found found) throws CommittedState.Outdated {
+    SaleAuthors authors = SaleAuthors.of(found.account());
+    if (authors == null) {
+      return found;
+    }
+    // As for the courier, an erased name has to change the version.
+    long version = found.version();
+    for (String id : authors.accountIds()) {
+      version += facts.account(id).filter(Account::hasLostName).isPresent() ? 1 : 0;
+    }
+    return new Found(
+        found.order().withAuthors(authors.named(facts)),
+        found.progress(),
+        found.account(),
+        version);
   }
 
   private Found withCourierName(Found found) throws CommittedState.Outdated {

@@ -7,6 +7,7 @@ import grapevine.ordering.accounts.Employee;
 import grapevine.ordering.accounts.FactReader;
 import grapevine.ordering.accounts.Permission;
 import grapevine.ordering.accounts.Tablet;
+import grapevine.ordering.orders.OrderAccount;
 import grapevine.ordering.orders.OrderReader;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.LastWriteRegisters;
@@ -93,12 +94,19 @@ public record TabletReader(FactReader facts, OrderReader orders) {
           orders
               .account(sale.orderId())
               .filter(order -> order.placed().restaurantId().equals(find.restaurantId()))
-              .filter(order -> !sale.voided() || order.status().isLost())
+              .filter(order -> !sale.voided() || hasVoid(order))
               .isPresent();
       if (!isThere) {
         missing.add(sale.orderId());
       }
     }
     return new TabletQuery.FoundMissingSales(missing);
+  }
+
+  /**
+   * The status does not tell, because a sale that was handed over keeps it while its void waits.
+   */
+  private static boolean hasVoid(OrderAccount order) {
+    return order.operations().stream().anyMatch(event -> event.target().isLost());
   }
 }

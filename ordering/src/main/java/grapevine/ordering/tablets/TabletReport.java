@@ -21,6 +21,9 @@ public record TabletReport(long after, long through, long last, List<Sale> sales
   /** A row for every report would be larger than the shop's orders. */
   private static final long STORE_MILLIS = TimeUnit.MINUTES.toMillis(5);
 
+  /**
+   * @param voided whether the tap voids or cancels the sale, and does not make it
+   */
   public record Sale(String orderId, boolean voided) {
     public Sale {
       DerivedIds.requireOrderId(orderId);

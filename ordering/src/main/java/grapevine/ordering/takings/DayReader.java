@@ -7,6 +7,7 @@ import grapevine.ordering.Operation;
 import grapevine.ordering.OperationKind;
 import grapevine.ordering.orders.OrderAccount;
 import grapevine.ordering.orders.OrderReader;
+import grapevine.ordering.orders.SaleAuthors;
 import grapevine.ordering.payments.MoneyJournal;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.Fact;
@@ -61,7 +62,9 @@ record DayReader(
         RecordDiscrepancy::restaurantId,
         (found, callId) -> {
           Hash128 id = Hash128.of(callId);
-          sum.add(TillLog.of(found, id, SettleDiscrepancy.of(id, committed)));
+          sum.add(
+              TillLog.of(
+                  found, id, SettleDiscrepancy.of(id, committed), orders.account(found.order())));
         });
     return sum.takings();
   }
@@ -82,7 +85,12 @@ record DayReader(
     List<LedgerEntry> entries = new ArrayList<>();
     String name = day.date().toString();
     read(
-        order -> order.entries().stream().filter(it -> it.day().equals(name)).forEach(entries::add),
+        order -> {
+          SaleAuthors authors = SaleAuthors.of(order.order());
+          order.entries().stream()
+              .filter(it -> it.day().equals(name))
+              .forEach(it -> entries.add(it.with(authors)));
+        },
         entries::add);
     return entries;
   }

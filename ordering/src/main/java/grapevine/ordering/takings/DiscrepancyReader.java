@@ -1,15 +1,23 @@
 package grapevine.ordering.takings;
 
+import grapevine.common.Hash128;
 import grapevine.ordering.Answer;
 import grapevine.ordering.BusinessDay;
 import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.accounts.FactReader;
+import grapevine.ordering.accounts.Viewer;
+import grapevine.ordering.orders.CorrectPayments;
+import grapevine.ordering.orders.Correction;
+import grapevine.ordering.orders.CorrectionRules;
 import grapevine.ordering.orders.HandOver;
 import grapevine.ordering.orders.OrderAccount;
 import grapevine.ordering.orders.OrderCommand;
+import grapevine.ordering.orders.OrderEvent;
+import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderQueryHandler;
 import grapevine.ordering.orders.OrderReader;
 import grapevine.ordering.orders.PaymentPart;
+import grapevine.ordering.orders.VoidTap;
 import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.state.CommittedState;
 import java.util.Optional;
@@ -36,15 +44,23 @@ public record DiscrepancyReader(FactReader facts, OrderReader orders) {
     }
     Optional<SettleDiscrepancy> earlier = SettleDiscrepancy.of(prepare.id(), facts.committed());
     if (earlier.isPresent()) {
-      return new LedgerQuery.PreparedSettlement(earlier.get(), null, null);
+      return new LedgerQuery.PreparedSettlement(earlier.get(), null, null, null);
+    }
+    LedgerQuery.DecidedVoid decided = prepare.decided();
+    if (found.kind().isWaitingVoid() != (decided != null)) {
+      return invalidDecision(
+          "decision is required for a void that waits for a manager, and not allowed otherwise.");
     }
     RecordDiscrepancy.SecondHandOver second = found.second();
     HandOver.Ruling happened = prepare.happened();
     if ((second == null) != (happened == null)) {
       return invalid("happened is required for a second hand-over, and not allowed otherwise.");
     }
+    if (decided != null) {
+      return deciding(found, prepare, decided);
+    }
     return second == null || happened == null || happened == HandOver.Ruling.FIRST
-        ? new LedgerQuery.PreparedSettlement(null, null, null)
+        ? LedgerQuery.PreparedSettlement.NO_EFFECT
         : counting(second.given(), happened, prepare.atMillis());
   }
 
@@ -74,7 +90,90 @@ public record DiscrepancyReader(FactReader facts, OrderReader orders) {
         second.with(second.handOver().ruled(happened)),
         latePence == 0
             ? null
-            : new RecordLateCash(restaurantId, latePence, nowMillis, ledger.soldAtMillis()));
+            : new RecordLateCash(restaurantId, latePence, nowMillis, ledger.soldAtMillis()),
+        null);
+  }
+
+  /** T9. An allowed void takes two rounds: first the void, and then the till that its cash left. */
+  private Answer deciding(
+      RecordDiscrepancy waiting,
+      LedgerQuery.PrepareSettlement prepare,
+      LedgerQuery.DecidedVoid decided)
+      throws CommittedState.Outdated {
+    OrderReader.Found sale = orders.find(waiting.order()).orElse(null);
+    if (sale == null) {
+      return OrderQueryHandler.unknown();
+    }
+    CorrectPayments made = voidFor(prepare.id(), sale.account());
+    if (decided.decision() == VoidDecision.SALE_STANDS) {
+      return made == null
+          ? LedgerQuery.PreparedSettlement.NO_EFFECT
+          : invalidDecision("A manager has already allowed this void, so the sale cannot stand.");
+    }
+    long soldAtMillis = sale.order().soldAtMillis();
+    if (made == null) {
+      return voiding(
+          waiting,
+          prepare,
+          decided.manager(),
+          sale,
+          cashedUpAt(waiting.restaurantId(), soldAtMillis) != null);
+    }
+    // The server itself has seen that a tap of the other kind came before the cash-up.
+    boolean isBeforeCashUp =
+        waiting.kind() == TillLog.Kind.VOID_OF_OTHERS_SALE
+            || decided.decision() == VoidDecision.VOIDED_BEFORE_CASH_UP;
+    long cashPence = PaymentPart.sum(made.before(), PaymentMethod.CASH);
+    return made.late() == null || !isBeforeCashUp || cashPence == 0
+        ? LedgerQuery.PreparedSettlement.NO_EFFECT
+        : new LedgerQuery.PreparedSettlement(
+            null,
+            null,
+            new RecordLateCash(
+                waiting.restaurantId(), -cashPence, prepare.atMillis(), soldAtMillis),
+            null);
+  }
+
+  /** The void that a manager has allowed for this discrepancy; null if there is none. */
+  private static @Nullable CorrectPayments voidFor(Hash128 discrepancy, OrderAccount sale) {
+    return OrderEvent.ofType(CorrectPayments.class, sale.operations())
+        .filter(
+            it -> it.voidTap() != null && discrepancy.base32().equals(it.voidTap().discrepancyId()))
+        .findFirst()
+        .orElse(null);
+  }
+
+  private Answer voiding(
+      RecordDiscrepancy waiting,
+      LedgerQuery.PrepareSettlement prepare,
+      Viewer manager,
+      OrderReader.Found sale,
+      boolean isDayClosed)
+      throws CommittedState.Outdated {
+    String id = prepare.id().base32();
+    // A cancellation need not have a reason, but a void must.
+    String reason =
+        waiting
+            .waitingTap(prepare.id(), sale.account())
+            .map(OrderCommand::reason)
+            .filter(it -> !it.isBlank())
+            .orElse("-");
+    OrderQuery.PrepareCorrection command =
+        new OrderQuery.PrepareCorrection(
+            new OrderQuery.GetOrder(waiting.order(), manager),
+            id,
+            new Correction.Voiding(reason, null),
+            prepare.atMillis());
+    OrderQuery.PreparedCorrection prepared =
+        CorrectionRules.decide(sale, command, facts.region().zone(), facts.committed().level());
+    if (prepared.refusal() != null) {
+      return invalidDecision(prepared.refusal().detail());
+    }
+    VoidTap allowed = new VoidTap(waiting.by(), waiting.tablet(), manager.accountId(), id);
+    // There is no update if somebody has voided the sale meanwhile.
+    return prepared.update() instanceof CorrectPayments plain
+        ? new LedgerQuery.PreparedSettlement(null, null, null, plain.madeBy(allowed, isDayClosed))
+        : LedgerQuery.PreparedSettlement.NO_EFFECT;
   }
 
   private @Nullable Long cashedUpAt(String restaurantId, long dayMillis)
@@ -88,6 +187,10 @@ public record DiscrepancyReader(FactReader facts, OrderReader orders) {
 
   private static long cashOf(@Nullable HandOver handOver) {
     return handOver == null ? 0 : PaymentPart.sum(handOver.payments(), PaymentMethod.CASH);
+  }
+
+  private static Answer invalidDecision(String detail) {
+    return new Answer.Invalid("FIELD_INVALID", "/decision", detail);
   }
 
   private static Answer invalid(String detail) {

@@ -1,9 +1,12 @@
 package grapevine.ordering.takings;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonView;
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.BusinessDay;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.books.EntryKind;
+import grapevine.ordering.orders.SaleAuthors;
 import java.time.ZoneId;
 import java.util.List;
 
@@ -18,6 +21,7 @@ import java.util.List;
  * @param refundId null unless the entry is about a refund
  * @param creditNotes the numbers of those that the entry has caused
  * @param adjustedDay the cashed-up day that an adjustment is for; else null
+ * @param authors those of its order, if that is a sale at the counter; else null
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record LedgerEntry(
@@ -30,7 +34,8 @@ public record LedgerEntry(
     String refundId,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> creditNotes,
     String adjustedDay,
-    LedgerAmounts amounts) {
+    LedgerAmounts amounts,
+    @JsonView(FeatureLevel.Twelfth.class) SaleAuthors authors) {
 
   public LedgerEntry {
     creditNotes = creditNotes == null ? List.of() : List.copyOf(creditNotes);
@@ -55,7 +60,23 @@ public record LedgerEntry(
         null,
         List.of(),
         adjustedDay,
-        amounts);
+        amounts,
+        null);
+  }
+
+  LedgerEntry with(SaleAuthors ofOrder) {
+    return new LedgerEntry(
+        id,
+        kind,
+        at,
+        day,
+        orderId,
+        orderNumber,
+        refundId,
+        creditNotes,
+        adjustedDay,
+        amounts,
+        ofOrder);
   }
 
   public long atMillis() {

@@ -1,7 +1,9 @@
 package grapevine.ordering.takings;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonView;
 import grapevine.common.Hash128;
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.BusinessDay;
@@ -83,9 +85,14 @@ public sealed interface LedgerQuery<A extends Answer> extends Query<A> {
    * Asked before a discrepancy is settled. Needs feature level 11.
    *
    * @param happened as in {@link SettleDiscrepancy}
+   * @param decided null unless a manager decides a void, which needs feature level 12
    */
   record PrepareSettlement(
-      String restaurantId, Hash128 id, @Nullable Ruling happened, long atMillis)
+      String restaurantId,
+      Hash128 id,
+      @Nullable Ruling happened,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable DecidedVoid decided,
+      long atMillis)
       implements LedgerQuery<PreparedSettlement> {
     public PrepareSettlement {
       Bounds.required("restaurantId", restaurantId, Bounds.ID_CHARS);
@@ -93,13 +100,24 @@ public sealed interface LedgerQuery<A extends Answer> extends Query<A> {
     }
   }
 
+  /** A decision, and the manager who makes it. */
+  record DecidedVoid(VoidDecision decision, Viewer manager) {}
+
   /**
    * @param earlier null unless the discrepancy is settled already
    * @param handOver null unless a second hand-over is to count
    * @param lateCash null unless that changes the till of a day that is cashed up
+   * @param voiding null unless this forced update has to void the sale first. Ask again after it
    */
-  record PreparedSettlement(SettleDiscrepancy earlier, Operation handOver, RecordLateCash lateCash)
-      implements Answer {}
+  record PreparedSettlement(
+      SettleDiscrepancy earlier,
+      Operation handOver,
+      RecordLateCash lateCash,
+      @JsonView(FeatureLevel.Twelfth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
+          Operation voiding)
+      implements Answer {
+    static final PreparedSettlement NO_EFFECT = new PreparedSettlement(null, null, null, null);
+  }
 
   /**
    * The cash that drivers have not handed in, from the last {@link GetTakings#DAYS_MAX} days. A

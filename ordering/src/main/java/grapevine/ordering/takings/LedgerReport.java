@@ -7,8 +7,10 @@ import com.fasterxml.jackson.annotation.Nulls;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.BusinessDay;
 import grapevine.ordering.Rfc3339;
+import grapevine.ordering.accounts.FactReader;
 import grapevine.ordering.books.EntryKind;
 import grapevine.ordering.books.ReportedPaymentMethod;
+import grapevine.ordering.state.CommittedState;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -189,6 +191,12 @@ public record LedgerReport(
     Sum atLevel(int level) {
       tills.replaceAll(till -> till.atLevel(level));
       return this;
+    }
+
+    void nameAuthors(FactReader facts) throws CommittedState.Outdated {
+      for (int i = 0; i < tills.size(); i++) {
+        tills.set(i, tills.get(i).named(facts));
+      }
     }
 
     void name(String accountId, String name) {

@@ -51,7 +51,8 @@ public record OrderLedger(OrderAccount order, ZoneId zone) {
                 entry.cause().refundId(),
                 notes.getOrDefault(entry.cause(), List.of()),
                 null,
-                amounts));
+                amounts,
+                null));
       }
     }
     return entries;

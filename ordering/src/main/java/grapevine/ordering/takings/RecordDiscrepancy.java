@@ -1,15 +1,20 @@
 package grapevine.ordering.takings;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.common.Hash128;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Operation;
 import grapevine.ordering.OperationKind;
 import grapevine.ordering.OperationType;
+import grapevine.ordering.orders.OrderAccount;
 import grapevine.ordering.orders.OrderCommand;
+import grapevine.ordering.orders.OrderEvent;
 import grapevine.ordering.orders.PaymentPart;
+import grapevine.ordering.orders.VoidTap;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -65,5 +70,22 @@ public record RecordDiscrepancy(
     Bounds.present("kind", kind);
     DerivedIds.requireOrderId(order);
     Bounds.required("by", by, Bounds.ID_CHARS);
+  }
+
+  @Override
+  public int level() {
+    return kind.isWaitingVoid() ? FeatureLevel.VOID_DECISIONS : FeatureLevel.ELEVENTH;
+  }
+
+  /**
+   * The command that has stopped the cooking, if this is a void that waits for a manager.
+   *
+   * @param id this discrepancy's
+   */
+  Optional<OrderCommand> waitingTap(Hash128 id, OrderAccount sale) {
+    VoidTap waiting = new VoidTap(by, tablet, null, id.base32());
+    return OrderEvent.ofType(OrderCommand.class, sale.operations())
+        .filter(command -> waiting.equals(VoidTap.of(command)))
+        .findFirst();
   }
 }

@@ -18,11 +18,17 @@ import org.jspecify.annotations.Nullable;
  * only one.
  *
  * @param happened null unless it is about a second hand-over
+ * @param decision null unless it is about a void that has waited
  */
 @NullMarked
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record SettleDiscrepancy(
-    String restaurantId, @Nullable Ruling happened, String by, long atMillis) implements Operation {
+    String restaurantId,
+    @Nullable Ruling happened,
+    @Nullable VoidDecision decision,
+    String by,
+    long atMillis)
+    implements Operation {
   private static final OperationKind KIND = new OperationKind(94, "discrepancy_settled");
 
   public static final OperationType TYPE =
@@ -36,6 +42,11 @@ public record SettleDiscrepancy(
   public SettleDiscrepancy {
     Bounds.required("restaurantId", restaurantId, Bounds.ID_CHARS);
     Bounds.required("by", by, Bounds.ID_CHARS);
+  }
+
+  @Override
+  public int level() {
+    return decision == null ? FeatureLevel.ELEVENTH : FeatureLevel.VOID_DECISIONS;
   }
 
   public static Hash128 callIdFor(Hash128 discrepancy) {

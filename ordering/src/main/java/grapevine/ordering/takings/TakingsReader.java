@@ -66,7 +66,7 @@ public record TakingsReader(
           if (page.size() == list.limit()) {
             return found(page, after);
           }
-          page.add(entry);
+          page.add(entry.authors() == null ? entry : entry.with(entry.authors().named(facts)));
           after = positionOf(entry);
         }
       }
@@ -155,6 +155,7 @@ public record TakingsReader(
         ledger.name(item.accountId(), nameOf(item.accountId()));
       }
     }
+    ledger.nameAuthors(facts);
     return takings.with(takings.dishes(), takings.money().with(named), ledger.report());
   }
 

@@ -1,19 +1,24 @@
 package grapevine.ordering.takings;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonView;
 import grapevine.common.Hash128;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Rfc3339;
+import grapevine.ordering.accounts.FactReader;
 import grapevine.ordering.books.ReportedPaymentMethod;
 import grapevine.ordering.orders.Amendment;
 import grapevine.ordering.orders.CorrectPayments;
 import grapevine.ordering.orders.DeviceSale;
 import grapevine.ordering.orders.HandOver;
 import grapevine.ordering.orders.OrderAccount;
+import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.OrderEvent;
 import grapevine.ordering.orders.OrderFold;
 import grapevine.ordering.orders.OrderNumber;
 import grapevine.ordering.orders.PaymentPart;
+import grapevine.ordering.orders.SaleAuthors;
+import grapevine.ordering.state.CommittedState;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -63,7 +68,14 @@ public record TillLog(long movedPence, List<Item> items, int omitted) {
     VOID_AFTER_CASH_UP,
     /** Staff have given money back offline, but the order had changed. */
     VOID_REFUSED,
-    SECOND_HAND_OVER;
+    SECOND_HAND_OVER,
+    /** This and the next need feature level 12. Each is a void that waits for a manager (T9). */
+    VOID_OF_OTHERS_SALE,
+    VOID_OF_CLOSED_DAY;
+
+    boolean isWaitingVoid() {
+      return this == VOID_OF_OTHERS_SALE || this == VOID_OF_CLOSED_DAY;
+    }
 
     boolean needsLook() {
       return compareTo(METHOD_NOT_STATED) >= 0;
@@ -82,6 +94,8 @@ public record TillLog(long movedPence, List<Item> items, int omitted) {
    * @param accountName null if the account is not known
    * @param count null, except for missing sales
    * @param discrepancy null unless a manager can settle the item
+   * @param authors null unless the item is about a sale at the counter
+   * @param handOvers null unless the order was handed over more than once
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record Item(
@@ -94,7 +108,9 @@ public record TillLog(long movedPence, List<Item> items, int omitted) {
       @Nullable String orderId,
       @Nullable String orderNumber,
       @Nullable Integer count,
-      @Nullable Discrepancy discrepancy) {
+      @Nullable Discrepancy discrepancy,
+      @JsonView(FeatureLevel.Twelfth.class) @Nullable SaleAuthors authors,
+      @JsonView(FeatureLevel.Twelfth.class) @Nullable List<HandOverTap> handOvers) {
     static Item missing(int count, String nextOrderId, long atMillis) {
       return new Item(
           Kind.MISSING_SALES,
@@ -106,19 +122,54 @@ public record TillLog(long movedPence, List<Item> items, int omitted) {
           nextOrderId,
           OrderNumber.of(nextOrderId),
           count,
+          null,
+          null,
           null);
     }
 
     Item by(@Nullable String name) {
       return new Item(
-          kind, at, pence, reason, accountId, name, orderId, orderNumber, count, discrepancy);
+          kind,
+          at,
+          pence,
+          reason,
+          accountId,
+          name,
+          orderId,
+          orderNumber,
+          count,
+          discrepancy,
+          authors,
+          handOvers);
+    }
+
+    /** The same with the names of its authors, and of those who have handed the order over. */
+    Item named(FactReader facts) throws CommittedState.Outdated {
+      List<HandOverTap> taps = new ArrayList<>();
+      for (HandOverTap tap : handOvers == null ? List.<HandOverTap>of() : handOvers) {
+        taps.add(tap.named(facts));
+      }
+      return new Item(
+          kind,
+          at,
+          pence,
+          reason,
+          accountId,
+          accountName,
+          orderId,
+          orderNumber,
+          count,
+          discrepancy,
+          authors == null ? null : authors.named(facts),
+          handOvers == null ? null : taps);
     }
   }
 
   /**
    * What the takings show of a {@link RecordDiscrepancy}, besides its item.
    *
-   * @param first this and the rest are null unless it is a second hand-over
+   * @param first this and the next two are null unless it is a second hand-over
+   * @param decision null unless a manager has decided a void
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record Discrepancy(
@@ -128,7 +179,8 @@ public record TillLog(long movedPence, List<Item> items, int omitted) {
       boolean settled,
       @Nullable List<PaymentPart> first,
       @Nullable List<PaymentPart> second,
-      HandOver.@Nullable Ruling happened) {}
+      HandOver.@Nullable Ruling happened,
+      @JsonView(FeatureLevel.Twelfth.class) @Nullable VoidDecision decision) {}
 
   public TillLog {
     items = List.copyOf(items);
@@ -147,11 +199,20 @@ public record TillLog(long movedPence, List<Item> items, int omitted) {
             null,
             null,
             null,
+            null,
+            null,
             null);
     return new TillLog(moved.pence(), List.of(item), 0);
   }
 
-  static TillLog of(RecordDiscrepancy found, Hash128 id, Optional<SettleDiscrepancy> settlement) {
+  /**
+   * @param order empty if it has not arrived, or is gone
+   */
+  static TillLog of(
+      RecordDiscrepancy found,
+      Hash128 id,
+      Optional<SettleDiscrepancy> settlement,
+      Optional<OrderAccount> order) {
     RecordDiscrepancy.SecondHandOver second = found.second();
     Discrepancy discrepancy =
         new Discrepancy(
@@ -161,19 +222,22 @@ public record TillLog(long movedPence, List<Item> items, int omitted) {
             settlement.isPresent(),
             second == null ? null : second.recorded(),
             second == null ? null : second.given().handOver().payments(),
-            settlement.map(SettleDiscrepancy::happened).orElse(null));
+            settlement.map(SettleDiscrepancy::happened).orElse(null),
+            settlement.map(SettleDiscrepancy::decision).orElse(null));
     Item item =
         new Item(
             found.kind(),
             Rfc3339.ofMillis(found.atMillis()),
             found.pence(),
-            null,
+            order.flatMap(it -> found.waitingTap(id, it)).map(OrderCommand::reason).orElse(null),
             found.by(),
             null,
             found.order(),
             OrderNumber.of(found.order()),
             null,
-            discrepancy);
+            discrepancy,
+            order.map(SaleAuthors::of).orElse(null),
+            second == null ? null : order.map(it -> HandOverTap.allOf(it, found)).orElse(null));
     return new TillLog(0, List.of(item), 0);
   }
 
@@ -248,7 +312,17 @@ public record TillLog(long movedPence, List<Item> items, int omitted) {
         id,
         OrderNumber.of(id),
         null,
-        null);
+        null,
+        SaleAuthors.of(order),
+        kind == Kind.PAYMENT_REPLACED ? HandOverTap.allOf(order, null) : null);
+  }
+
+  TillLog named(FactReader facts) throws CommittedState.Outdated {
+    List<Item> named = new ArrayList<>();
+    for (Item item : items) {
+      named.add(item.named(facts));
+    }
+    return new TillLog(movedPence, named, omitted);
   }
 
   /** The same without the kinds that processes of this feature level would refuse. */

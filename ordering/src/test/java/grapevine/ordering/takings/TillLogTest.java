@@ -31,6 +31,9 @@ class TillLogTest {
   private static TillLog logOf(TillLog.Kind kind, int minute) {
     String at = Rfc3339.ofMillis(minute * 60_000L);
     return new TillLog(
-        0, List.of(new TillLog.Item(kind, at, 500, null, null, null, "o-1", "A1", null, null)), 0);
+        0,
+        List.of(
+            new TillLog.Item(kind, at, 500, null, null, null, "o-1", "A1", null, null, null, null)),
+        0);
   }
 }

@@ -193,7 +193,8 @@ class LedgerCheckerTest {
         null,
         List.of(),
         null,
-        amounts);
+        amounts,
+        null);
   }
 
   private static LedgerReport.Day day(long pence, Long countedPence) {

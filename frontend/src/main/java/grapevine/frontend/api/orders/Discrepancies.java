@@ -37,6 +37,12 @@ public record Discrepancies(ApiCallContext call, Tap tap, String restaurantId, S
     return done;
   }
 
+  /** Gives the discrepancy's id, which stays the same if the day is cashed up before a retry. */
+  CompletableFuture<Hash128> recordWaitingVoid(TillLog.Kind kind, long pence) {
+    String step = "waiting void";
+    return update(step, discrepancy(kind, pence, null)).thenApply(done -> idOf(step));
+  }
+
   CompletableFuture<Void> recordSecondHandOver(Order order, OrderCommand second) {
     return record(
         TillLog.Kind.SECOND_HAND_OVER,
@@ -48,7 +54,7 @@ public record Discrepancies(ApiCallContext call, Tap tap, String restaurantId, S
    * Records the money of a late tap if its day is cashed up, and tells whether it has. A sale that
    * was made after the cash-up is not late for it, and its cash is in the next day's till.
    *
-   * @param kind AFTER_CASH_UP or VOID_AFTER_CASH_UP
+   * @param kind AFTER_CASH_UP; or VOID_AFTER_CASH_UP, which T9 replaces from feature level 12 on
    * @param dayMillis a time on the order's day
    * @param payments what was put into the till or taken on the terminal, or else given back
    */
@@ -81,23 +87,30 @@ public record Discrepancies(ApiCallContext call, Tap tap, String restaurantId, S
 
   private CompletableFuture<Void> record(
       TillLog.Kind kind, long pence, RecordDiscrepancy.@Nullable SecondHandOver second) {
-    return update(
-        kind.name(),
-        new RecordDiscrepancy(
-            restaurantId,
-            kind,
-            orderId,
-            pence,
-            tap.author(),
-            tap.tablet(),
-            tap.atMillis(),
-            second,
-            call.nowMillis()));
+    return update(kind.name(), discrepancy(kind, pence, second));
+  }
+
+  private RecordDiscrepancy discrepancy(
+      TillLog.Kind kind, long pence, RecordDiscrepancy.@Nullable SecondHandOver second) {
+    return new RecordDiscrepancy(
+        restaurantId,
+        kind,
+        orderId,
+        pence,
+        tap.author(),
+        tap.tablet(),
+        tap.atMillis(),
+        second,
+        call.nowMillis());
   }
 
   /** The call id does not depend on the caller, because a manager may send a tablet's retry. */
+  private Hash128 idOf(String what) {
+    return Hash128.ofText("grapevine/discrepancy/1", orderId, call.idempotencyKey(), what);
+  }
+
   private CompletableFuture<Void> update(String what, Operation operation) {
-    Hash128 id = Hash128.ofText("grapevine/discrepancy/1", orderId, call.idempotencyKey(), what);
+    Hash128 id = idOf(what);
     return call.update(id, id, operation).thenAccept(acknowledged -> {});
   }
 }

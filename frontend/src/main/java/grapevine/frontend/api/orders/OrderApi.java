@@ -47,7 +47,6 @@ public final class OrderApi {
         .bind("failIdCheck", calls.write(OrderItemRemovalApi::failIdCheck))
         .bind("getOrderBasket", this::basket)
         .bind("listRestaurantOrders", this::inbox, "status", "limit", "cursor");
-    new OrderCommandApi(calls).addTo(router);
   }
 
   static String pathOf(String orderId) {

@@ -8,6 +8,7 @@ import grapevine.frontend.api.ApiCallContext.QueryResult;
 import grapevine.frontend.api.ClusterEndpointWrapper;
 import grapevine.frontend.api.ForcedCall;
 import grapevine.frontend.api.PathIds;
+import grapevine.frontend.api.PinCheck;
 import grapevine.frontend.api.ReadRetry;
 import grapevine.frontend.api.Tap;
 import grapevine.frontend.http.Endpoint;
@@ -52,7 +53,7 @@ import org.slf4j.LoggerFactory;
  * allowed. A concurrent command may still override an accepted command, so the response contains
  * {@code "settled":false}.
  */
-record OrderCommandApi(ClusterEndpointWrapper calls) {
+record OrderCommandApi(ClusterEndpointWrapper calls, PinCheck pins) {
   private static final Logger LOG = LoggerFactory.getLogger(OrderCommandApi.class);
 
   private static final Set<OrderCommandKind> STEPS =
@@ -109,6 +110,13 @@ record OrderCommandApi(ClusterEndpointWrapper calls) {
       return make(call, command, found, ActorRole.OPERATOR);
     }
     CommandAuthorization ruling = ruling(call, command.kind, found);
+    if (command.kind == OrderCommandKind.CANCEL
+        && order.isPaidSale()
+        && ruling.by() == ActorRole.RESTAURANT
+        && call.level() >= FeatureLevel.VOID_DECISIONS) {
+      return Tap.of(call, order.restaurantId())
+          .thenCompose(tap -> cancelSale(call, command, seen, ruling.verdict(), tap));
+    }
     boolean isLate =
         ruling.verdict() == Verdict.ALREADY_DONE || ruling.verdict() == Verdict.ILLEGAL_MOVE;
     if (isLate && command.body.handOver() != null && command.body.handOver().bringsMoneyTo(order)) {
@@ -126,6 +134,47 @@ record OrderCommandApi(ClusterEndpointWrapper calls) {
       case TOO_LATE_TO_CANCEL -> throw refusal(ProblemCode.TOO_LATE_TO_CANCEL, order);
       case NOT_ALLOWED -> throw refusal(ProblemCode.NOT_ALLOWED, order);
     };
+  }
+
+  /**
+   * T9. A tablet that was cut off can cancel a sale that has been handed over since. That cannot
+   * take effect, but a manager still has to hear of it if the rule says so.
+   */
+  private CompletableFuture<Reply> cancelSale(
+      ApiCallContext call,
+      Command command,
+      QueryResult<OrderQuery.FoundOrder> seen,
+      Verdict verdict,
+      Tap tap) {
+    Order sale = seen.answer().order();
+    if (verdict == Verdict.ALREADY_DONE
+        || (tap.isOfTablet() && seen.answer().exactStatus().isLost())) {
+      return CompletableFuture.completedFuture(OrderApi.unchanged(seen));
+    }
+    if (verdict != Verdict.LEGAL && !tap.isLate()) {
+      throw refusal(ProblemCode.ILLEGAL_MOVE, sale);
+    }
+    String reason = command.body.reason();
+    SaleVoid.Effect<Reply> cancel =
+        (authors, isDayClosed) ->
+            verdict == Verdict.LEGAL
+                ? write(
+                    call,
+                    command,
+                    seen.answer(),
+                    OrderCommand.cancelling(sale, reason, authors, call.nowMillis()))
+                : CompletableFuture.failedFuture(refusal(ProblemCode.ILLEGAL_MOVE, sale));
+    CompletableFuture<Void> checked =
+        tap.approval() == null
+            ? CompletableFuture.completedFuture(null)
+            : pins.require(call, tap.approval(), sale.restaurantId());
+    return checked
+        .thenCompose(done -> new SaleVoid(call, tap, sale, reason).makeOrLeaveToManager(cancel))
+        .thenCompose(
+            reply ->
+                reply
+                    .map(CompletableFuture::completedFuture)
+                    .orElseGet(() -> OrderApi.changed(call)));
   }
 
   /** Only an operator can change an order that is completed. */
@@ -196,8 +245,13 @@ record OrderCommandApi(ClusterEndpointWrapper calls) {
     if (request == null) {
       return write(call, command, found, plain);
     }
+    boolean namesStaff =
+        call.level() >= FeatureLevel.VOID_DECISIONS
+            && found.actors().contains(ActorRole.RESTAURANT);
     OrderCommand facts =
-        tap.isFromLog() ? plain.with(plain.handOver().madeBy(tap.author())) : plain;
+        namesStaff || tap.isFromLog()
+            ? plain.with(plain.handOver().madeBy(tap.author(), namesStaff ? tap.tablet() : null))
+            : plain;
     Discrepancies discrepancies = new Discrepancies(call, tap, order.restaurantId(), order.id());
     if (request.contradicts(order)) {
       return discrepancies

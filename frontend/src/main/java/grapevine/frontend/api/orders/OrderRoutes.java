@@ -3,6 +3,7 @@ package grapevine.frontend.api.orders;
 import grapevine.common.security.GuestIdSigner;
 import grapevine.frontend.api.ClusterEndpointWrapper;
 import grapevine.frontend.api.OperatorPermissions;
+import grapevine.frontend.api.PinCheck;
 import grapevine.frontend.api.places.AddressApi;
 import grapevine.frontend.api.places.OpenDataQueries;
 import grapevine.frontend.http.Router;
@@ -25,6 +26,7 @@ public final class OrderRoutes {
     router.bind("placeOrder", calls.firstWrite(placing::answer));
     router.bind("amendOrder", calls.write(new AmendmentApi(openData)::answer));
     new OrderApi(calls).addTo(router);
+    new OrderCommandApi(calls, new PinCheck(guests)).addTo(router);
     new StaffOrderApi(calls, placing, openData).addTo(router);
     new CallerApi(calls, callers).addTo(router);
     new SlotApi(calls, operators).addTo(router);

@@ -12,6 +12,7 @@ import grapevine.frontend.api.PinCheck;
 import grapevine.frontend.api.Tap;
 import grapevine.frontend.api.orders.Discrepancies;
 import grapevine.frontend.api.orders.OrderApi;
+import grapevine.frontend.api.orders.SaleVoid;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
@@ -25,7 +26,6 @@ import grapevine.ordering.orders.CorrectPayments;
 import grapevine.ordering.orders.Correction;
 import grapevine.ordering.orders.CorrectionRules;
 import grapevine.ordering.orders.Order;
-import grapevine.ordering.orders.OrderPayment;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.PaymentPart;
 import grapevine.ordering.orders.Refundable;
@@ -39,6 +39,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -53,7 +54,7 @@ record CorrectionApi(ClusterEndpointWrapper calls, PinCheck pins) {
         .bind("refundOrder", calls.write(call -> answer(call, Correction.Refunding.class)))
         .bind("correctPayments", calls.write(call -> answer(call, Correction.OfPayments.class)))
         .bind("voidSale", calls.write(call -> answer(call, Correction.Voiding.class)))
-        .bind("createRefundQuote", calls.endpoint(CorrectionApi::quote))
+        .bind("createRefundQuote", calls.endpoint(this::quote))
         .bind("markRefundRepaid", calls.write(CorrectionApi::repaid));
   }
 
@@ -64,6 +65,12 @@ record CorrectionApi(ClusterEndpointWrapper calls, PinCheck pins) {
     /** The money has been given back, and nobody is there to hear a refusal (T6). */
     boolean isLateVoid() {
       return request instanceof Correction.Voiding && tap.isFromLog() && tap.isLate();
+    }
+
+    boolean isUnderVoidRule(ApiCallContext call) {
+      return request instanceof Correction.Voiding
+          && tap.isOfTablet()
+          && call.level() >= FeatureLevel.VOID_DECISIONS;
     }
 
     Discrepancies discrepancies(ApiCallContext call) {
@@ -96,14 +103,21 @@ record CorrectionApi(ClusterEndpointWrapper calls, PinCheck pins) {
             prepared ->
                 prepared.update() == null
                     ? CompletableFuture.completedFuture(ForcedResult.DONE)
-                    : merged(call, command, prepared.update())
-                        .thenCompose(
-                            update ->
-                                call.force(callId, call.requestHash(call.salted(request)), update))
-                        .thenApply(ApiCallContext.ForcedOutcome::result))
+                    : carryOut(
+                        call,
+                        command,
+                        prepared.update(),
+                        update ->
+                            call.force(callId, call.requestHash(call.salted(request)), update)
+                                .thenApply(ApiCallContext.ForcedOutcome::result)))
         .thenCompose(
             result -> {
-              if (CorrectionRules.isRetried(request, result, tries)) {
+              // If the day was cashed up just now, the second try leaves the void to a manager.
+              boolean hasJustClosed =
+                  result instanceof ForcedResult.Superseded
+                      && tries == 0
+                      && command.isUnderVoidRule(call);
+              if (hasJustClosed || CorrectionRules.isRetried(request, result, tries)) {
                 return make(call, command, tries + 1);
               }
               requireDone(call, command.order, request, result);
@@ -112,17 +126,26 @@ record CorrectionApi(ClusterEndpointWrapper calls, PinCheck pins) {
   }
 
   /** A void names the author of its tap, who need not be the caller. */
-  private static CompletableFuture<Operation> merged(
-      ApiCallContext call, Command command, Operation update) {
+  private static CompletableFuture<ForcedResult> carryOut(
+      ApiCallContext call,
+      Command command,
+      Operation update,
+      Function<Operation, CompletableFuture<ForcedResult>> force) {
     if (!(update instanceof CorrectPayments plain) || plain.voidedBy() == null) {
-      return CompletableFuture.completedFuture(update);
+      return force.apply(update);
+    }
+    if (call.level() >= FeatureLevel.VOID_DECISIONS) {
+      return new SaleVoid(call, command.tap, command.order, plain.reason())
+          .makeOrLeaveToManager(
+              (authors, isDayClosed) -> force.apply(plain.madeBy(authors, isDayClosed)))
+          .thenApply(result -> result.orElse(ForcedResult.DONE));
     }
     CorrectPayments voiding = plain.madeBy(command.tap.author(), command.isLateVoid());
     return command
         .discrepancies(call)
         .recordIfCashedUp(
             TillLog.Kind.VOID_AFTER_CASH_UP, command.order.dueAtMillis(), voiding.before())
-        .thenApply(isRecorded -> voiding);
+        .thenCompose(isRecorded -> force.apply(voiding));
   }
 
   private static void requireDone(
@@ -140,14 +163,18 @@ record CorrectionApi(ClusterEndpointWrapper calls, PinCheck pins) {
     ForcedCall.requireDone(result);
   }
 
-  private static CompletableFuture<Reply> quote(ApiCallContext call) {
-    // A tablet shows what a refund would return before it asks for a manager's PIN.
-    Permission needed = call.tablet().isPresent() ? Permission.COOK : Permission.OWN;
+  private CompletableFuture<Reply> quote(ApiCallContext call) {
     return command(call, call.body(Correction.Refunding.class))
         .thenCompose(
-            command ->
-                CallerPermissions.require(call, needed, command.order.restaurantId())
-                    .thenCompose(allowed -> prepare(call, command, "quote")))
+            command -> {
+              String restaurantId = command.order.restaurantId();
+              Tap.Approval approval = command.tap.approval();
+              CompletableFuture<Void> allowed =
+                  approval == null
+                      ? CallerPermissions.require(call, Permission.MANAGE, restaurantId)
+                      : pins.requireForRead(call, approval, restaurantId);
+              return allowed.thenCompose(ready -> prepare(call, command, "quote"));
+            })
         .thenApply(
             prepared -> {
               Map<ReportedPaymentMethod, Long> ways = new EnumMap<>(ReportedPaymentMethod.class);
@@ -211,10 +238,10 @@ record CorrectionApi(ClusterEndpointWrapper calls, PinCheck pins) {
   private static CompletableFuture<Reply> repaid(ApiCallContext call) {
     Repayment body = JsonBody.readOr(call.request(), Repayment.class, new Repayment(null));
     String id = call.request().capture(1);
-    return order(call, Permission.OWN)
+    return order(call)
         .thenCompose(
             order ->
-                CallerPermissions.require(call, Permission.OWN, order.restaurantId())
+                CallerPermissions.require(call, Permission.MANAGE, order.restaurantId())
                     .thenApply(allowed -> order))
         .thenCompose(
             order -> {
@@ -238,45 +265,40 @@ record CorrectionApi(ClusterEndpointWrapper calls, PinCheck pins) {
 
   private static CompletableFuture<Command> command(ApiCallContext call, Correction request) {
     return call.whenOn(request.level())
-        .thenCompose(ready -> order(call, usualPermission(request)))
+        .thenCompose(ready -> order(call))
         .thenCompose(
             order ->
                 Tap.of(call, order.restaurantId())
                     .thenApply(tap -> new Command(request, order, tap)));
   }
 
-  /** Whoever has made a sale may void it, and a manager's PIN allows anything on a tablet. */
+  /**
+   * Whoever has made a sale may void it, and a manager's PIN allows anything on a tablet. A tablet
+   * may tap any void, because {@link SaleVoid} leaves it to a manager if need be.
+   */
   private CompletableFuture<Void> allowed(ApiCallContext call, Command command) {
     String restaurantId = command.order.restaurantId();
-    if (command.tap.pin() != null && call.tablet().isPresent()) {
-      return pins.require(call, command.tap, restaurantId);
+    Tap.Approval approval = command.tap.approval();
+    if (approval != null) {
+      return pins.require(call, approval, restaurantId);
     }
-    boolean isOwnSale = command.request instanceof Correction.Voiding && isSeller(command);
+    boolean isOwnSale =
+        command.request instanceof Correction.Voiding
+            && command.tap.author().equals(command.order.soldBy());
     return CallerPermissions.require(
-        call, isOwnSale ? Permission.COOK : usualPermission(command.request), restaurantId);
+        call,
+        isOwnSale || command.isUnderVoidRule(call) ? Permission.COOK : Permission.MANAGE,
+        restaurantId);
   }
 
-  private static Permission usualPermission(Correction request) {
-    return request instanceof Correction.Refunding ? Permission.OWN : Permission.MANAGE;
-  }
-
-  /**
-   * @param usual the permission whose rule a guest is told
-   */
-  private static CompletableFuture<Order> order(ApiCallContext call, Permission usual) {
+  private static CompletableFuture<Order> order(ApiCallContext call) {
     return call.ask(OrderApi.query(call))
         .thenApply(
             seen -> {
               if (call.viewer().accountId() == null) {
-                throw ProblemCode.NOT_ALLOWED.refused(usual.rule());
+                throw ProblemCode.NOT_ALLOWED.refused(Permission.MANAGE.rule());
               }
               return seen.answer().order();
             });
-  }
-
-  private static boolean isSeller(Command command) {
-    OrderPayment payment = command.order.payment();
-    OrderPayment.Door door = payment == null ? null : payment.door();
-    return door != null && command.tap.author().equals(door.soldBy());
   }
 }

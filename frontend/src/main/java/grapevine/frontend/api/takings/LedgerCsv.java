@@ -14,7 +14,6 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /**
  * Writes ledger entries, or their sums by day, as a CSV file. Each amount is in exactly one row, so
@@ -102,18 +101,18 @@ final class LedgerCsv {
     format = new CsvCells(region);
     file =
         new CsvFileWriter(
-            format.headings(joined(BEFORE_AMOUNTS, AMOUNTS, AFTER_AMOUNTS, ADDED_TAX)), dialect);
+            format.headings(
+                joined(BEFORE_AMOUNTS, AMOUNTS, AFTER_AMOUNTS, ADDED_TAX, AuthorColumns.HEADINGS)),
+            dialect);
     takings.money().drivers().forEach(driver -> driverNames.put(driver.id(), driver.name()));
     takings.ledger().drivers().forEach(driver -> driverNames.put(driver.id(), driver.name()));
   }
 
   static byte[] ofDays(Region region, List<LedgerReport.Day> days, CsvDialect dialect) {
-    CsvFileWriter file =
-        new CsvFileWriter(joined(List.of("Day"), AMOUNTS, List.of(), ADDED_TAX), dialect);
+    CsvFileWriter file = new CsvFileWriter(joined(List.of("Day"), AMOUNTS, ADDED_TAX), dialect);
     for (LedgerReport.Day day : days) {
       parts(new CsvCells(region), day.totals())
-          .forEach(
-              part -> file.add(joined(List.of(day.day()), part.cells, List.of(), part.addedTax)));
+          .forEach(part -> file.add(joined(List.of(day.day()), part.cells, part.addedTax)));
     }
     return file.bytes();
   }
@@ -131,7 +130,8 @@ final class LedgerCsv {
               entry.orderId(),
               entry.refundId(),
               String.join(", ", entry.creditNotes()));
-      file.add(joined(before, part.cells, after, part.addedTax));
+      file.add(
+          joined(before, part.cells, after, part.addedTax, AuthorColumns.cells(entry.authors())));
     }
   }
 
@@ -161,7 +161,12 @@ final class LedgerCsv {
     return parts.isEmpty() ? List.of(Part.sold(format, "NOTHING", null, 0, 0L)) : parts;
   }
 
-  private static <T> List<T> joined(List<T> first, List<T> second, List<T> third, List<T> fourth) {
-    return Stream.of(first, second, third, fourth).flatMap(List::stream).toList();
+  @SafeVarargs
+  private static <T> List<T> joined(List<T>... parts) {
+    List<T> all = new ArrayList<>();
+    for (List<T> part : parts) {
+      all.addAll(part);
+    }
+    return all;
   }
 }

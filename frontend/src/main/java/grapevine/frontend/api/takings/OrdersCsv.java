@@ -18,6 +18,7 @@ import grapevine.ordering.takings.MoneyReceivedReport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Writes a restaurant's orders as a CSV file, one line per order. Other programs parse the CSV
@@ -75,7 +76,11 @@ final class OrdersCsv {
   OrdersCsv(Region region, CsvDialect dialect) {
     this.dialect = dialect;
     format = new CsvCells(region);
-    file = new CsvFileWriter(format.headings(HEADINGS), dialect);
+    file =
+        new CsvFileWriter(
+            format.headings(
+                Stream.concat(HEADINGS.stream(), AuthorColumns.HEADINGS.stream()).toList()),
+            dialect);
   }
 
   void add(Order order) {
@@ -120,6 +125,7 @@ final class OrdersCsv {
         added == null
             ? null
             : added.taxes().stream().map(this::tax).collect(Collectors.joining("; ")));
+    cells.addAll(AuthorColumns.cells(order.authors()));
     file.add(cells);
   }
 

@@ -49,6 +49,19 @@ class MergeRuleTest {
   }
 
   @Test
+  void t6_both_hand_overs_are_named_with_person_tablet_and_time_and_the_earlier_comes_first() {
+    String order = collectedInCash();
+
+    done(two.tap(two.kitchen, by("lee", 3), order + "/collect", BY_CARD));
+
+    JsonNode both = two.shop.get("/takings").at("/ledger/till/items/0/handOvers");
+    assertThat(both.findValuesAsText("name")).containsExactly("lee", "kim");
+    assertThat(both.findValuesAsText("tablet")).containsExactly("Kitchen", "Counter");
+    assertThat(both.findValuesAsText("method")).containsExactly("CARD_AT_DOOR", "CASH");
+    assertThat(both.findValuesAsText("at")).doesNotHaveDuplicates().isSorted();
+  }
+
+  @Test
   void t6_a_cook_cannot_reverse_cash_through_the_api_after_the_cash_up() {
     String order = collectedInCash();
     cashUp();
@@ -160,7 +173,17 @@ class MergeRuleTest {
           .isEqualTo("CANCELLED");
     }
 
-    assertThat(two.listed()).contains("AFTER_CASH_UP 600 kim", "VOID_AFTER_CASH_UP 600 kim");
+    assertThat(two.listed()).contains("AFTER_CASH_UP 600 kim", "VOID_OF_CLOSED_DAY 600 kim");
+    for (JsonNode item : two.shop.get("/takings").at("/ledger/till/items")) {
+      if (item.path("kind").asText().equals("VOID_OF_CLOSED_DAY")) {
+        String id = item.at("/discrepancy/id").asText();
+        done(
+            two.person("mia")
+                .put(
+                    two.at + "/discrepancies/" + id + "/settlement",
+                    "{'decision':'VOIDED_BEFORE_CASH_UP'}"));
+      }
+    }
     assertThat(till("?from=" + today)).isEqualTo(1200);
     frontEnd.setClock(frontEnd.nowMillis() + Duration.ofDays(1).toMillis());
     assertThat(till("")).isZero();

@@ -123,8 +123,29 @@ class TabletTest {
 
     assertThat(refund(sale, "kim", "402917").text("detail")).contains("owner or a manager");
     assertThat(refund(sale, "mia", "4029").text("detail")).contains("six digits");
-    assertThat(two.tap(two.counter, by("lee", 0), sale + "/void", "{'reason':'Mine now'}").status())
+    assertThat(
+            two.tap(
+                    two.counter,
+                    "{'author':'kim','pin':'402917'}",
+                    sale + "/void",
+                    "{'reason':'Mine'}")
+                .status())
         .isEqualTo(403);
+  }
+
+  @Test
+  void t3_a_refund_and_its_quote_need_a_manager_by_pin_or_by_login() {
+    setPin("mia", "402917");
+    String sale = two.sell(by("kim", 0));
+
+    assertThat(quote(sale, bearer(two.counter), by("mia", 0)).status()).isEqualTo(403);
+    assertThat(quote(sale, bearer(two.counter), "{'author':'mia','pin':'402918'}").text("detail"))
+        .contains("PIN is wrong");
+    done(quote(sale, bearer(two.counter), "{'author':'mia','pin':'402917'}"));
+    assertThat(quote(sale, frontEnd.bearer("kim", Role.CUSTOMER), "{}").status()).isEqualTo(403);
+    done(quote(sale, frontEnd.bearer("mia", Role.CUSTOMER), "{}"));
+    assertThat(two.person("kim").post(sale + "/refunds", REFUND).status()).isEqualTo(403);
+    done(two.person("mia").post(sale + "/refunds", REFUND));
   }
 
   @Test
@@ -264,6 +285,16 @@ class TabletTest {
         "{'author':'%s','pin':'%s'}".formatted(author, pin),
         sale + "/refunds",
         REFUND);
+  }
+
+  private HttpAnswer quote(String sale, String bearer, String tap) {
+    return frontEnd.post(
+        sale + "/refunds/quotes",
+        REFUND.replace('\'', '"'),
+        "Authorization",
+        bearer,
+        "Grapevine-Tap",
+        tap.replace('\'', '"'));
   }
 
   private HttpAnswer get(String path) {

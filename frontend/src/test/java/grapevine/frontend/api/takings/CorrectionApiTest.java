@@ -6,6 +6,7 @@ import static grapevine.frontend.fake.Shop.done;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.fake.DutchShop;
 import grapevine.frontend.fake.HttpAnswer;
@@ -149,7 +150,11 @@ class CorrectionApiTest {
     frontEnd.cluster().hasLevel(FeatureLevel.KNOWN);
 
     assertThat(oak.ledger().path("totals")).isEqualTo(totals);
-    assertThat(oak.shop.get("/ledger").path("items")).isEqualTo(entries);
+    JsonNode named = oak.shop.get("/ledger").path("items");
+    // The higher level adds who has sold, and changes nothing else.
+    assertThat(named.at("/0/authors/soldBy/name").asText()).isEqualTo("owner");
+    named.forEach(entry -> ((ObjectNode) entry).remove("authors"));
+    assertThat(named).isEqualTo(entries);
     assertThat(oak.read(refunded, "/credit-notes").path("items")).isEqualTo(notes);
     oak.refundAll(refunded);
     assertThat(oak.ways()).isEqualTo("CARD_AT_DOOR 1521");

@@ -1,0 +1,76 @@
+package grapevine.ordering.orders;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.ordering.accounts.FactReader;
+import grapevine.ordering.state.CommittedState;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Who has made a sale at the counter, who has voided or cancelled it, and who has allowed that.
+ * Answers have it from feature level 12 on. Whatever is unknown, or has not happened, is null.
+ *
+ * @param voidedOn the tablet's name
+ * @param saleStands true if the void has only stopped the cooking, and no manager has allowed it
+ */
+@NullMarked
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record SaleAuthors(
+    @Nullable Author soldBy,
+    @Nullable Author voidedBy,
+    @Nullable String voidedOn,
+    @Nullable Author allowedBy,
+    @Nullable Boolean saleStands) {
+
+  /** Without names. Null unless the order was entered at the counter by somebody who is known. */
+  public static @Nullable SaleAuthors of(OrderAccount order) {
+    Counter counter = order.placed().counter();
+    if (counter == null) {
+      return null;
+    }
+    Author seller = Author.of(counter.soldBy());
+    // A void outranks a cancellation, which outranks a tap that waits for a manager.
+    VoidTap tap = null;
+    boolean isWaiting = false;
+    for (OrderEvent event : order.operations()) {
+      VoidTap next = VoidTap.of(event);
+      if (event instanceof CorrectPayments voiding && voiding.voidedBy() != null) {
+        return of(
+            seller, next == null ? new VoidTap(voiding.voidedBy(), null, null, null) : next, false);
+      }
+      if (next != null && (tap == null || isWaiting)) {
+        tap = next;
+        isWaiting = VoidTap.waitsForManager(event);
+      }
+    }
+    if (tap != null) {
+      return of(seller, tap, isWaiting);
+    }
+    return seller == null ? null : new SaleAuthors(seller, null, null, null, null);
+  }
+
+  private static SaleAuthors of(@Nullable Author seller, VoidTap tap, boolean isWaiting) {
+    return new SaleAuthors(
+        seller,
+        Author.of(tap.by()),
+        tap.tablet(),
+        Author.of(tap.allowedBy()),
+        isWaiting ? true : null);
+  }
+
+  public SaleAuthors named(FactReader facts) throws CommittedState.Outdated {
+    return new SaleAuthors(
+        Author.named(soldBy, facts),
+        Author.named(voidedBy, facts),
+        voidedOn,
+        Author.named(allowedBy, facts),
+        saleStands);
+  }
+
+  List<String> accountIds() {
+    return Stream.of(soldBy, voidedBy, allowedBy).filter(Objects::nonNull).map(Author::id).toList();
+  }
+}

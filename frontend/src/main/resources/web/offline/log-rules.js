@@ -9,7 +9,7 @@ import {PLACE} from './queue-rules.js';
  * @typedef {import('./queue-rules.js').Tap} Tap
  * @typedef {import('./clock-rules.js').Moment} Moment
  * @typedef {{last: number, after: number}} Log the number of the newest tap, and how far the server has said that it has the log
- * @typedef {Omit<Lane, 'order'> & {isOver?: boolean, hadNotes?: boolean}} Sale a counter sale, or its void, that the server has answered
+ * @typedef {Omit<Lane, 'order'> & {isOver?: boolean, hadNotes?: boolean}} Sale a counter sale, or its void or cancellation, that the server has answered
  */
 
 /** @type {Log} */
@@ -49,11 +49,14 @@ export const withoutCustomers = lane => ({...lane, order: undefined, taps: lane.
 /** @type {(sale: Sale | undefined, lane: Lane, tap: Tap) => Sale | undefined} After the server has answered the tap. */
 export function kept(sale, {id, number, restaurantId}, tap) {
   const {counter} = tap.body;
-  if (!tap.stamp || !(counter || tap.command === 'void')) {
+  const cancelsSale = tap.command === 'cancel' && Boolean(sale || tap.endsSale);
+  if (!tap.stamp || !(counter || tap.command === 'void' || cancelsSale)) {
     return sale && tap.command === 'collect' ? {...sale, isOver: true} : sale;
   }
   const others = sale?.taps.filter(each => each.key !== tap.key) ?? [];
-  return {...sale, id, number, restaurantId, taps: [...others, withoutCustomer(tap)].sort((one, other) => numberOf(one) - numberOf(other)),
+  // Staff type the reason for a cancellation, so it can name the customer.
+  const next = cancelsSale ? {...tap, body: {}} : withoutCustomer(tap);
+  return {...sale, id, number, restaurantId, taps: [...others, next].sort((one, other) => numberOf(one) - numberOf(other)),
     hadNotes: sale?.hadNotes || [counter, ...counter?.lines ?? []].some(each => each?.note)};
 }
 
@@ -69,7 +72,7 @@ export function reportOf({last, after}, lanes, sales) {
   const news = sales.flatMap(({id, taps}) => taps.map(tap => ({id, tap}))).filter(({tap}) => numberOf(tap) > after && numberOf(tap) <= answered)
     .sort((one, other) => numberOf(one.tap) - numberOf(other.tap));
   return {after, through: news.length > SALES_MAX ? numberOf(news[SALES_MAX - 1].tap) : answered, last,
-    sales: news.slice(0, SALES_MAX).map(({id, tap}) => ({orderId: id, voided: tap.command === 'void'}))};
+    sales: news.slice(0, SALES_MAX).map(({id, tap}) => ({orderId: id, voided: tap.command !== PLACE}))};
 }
 
 /**
@@ -83,7 +86,9 @@ export function reportOf({last, after}, lanes, sales) {
  */
 export function requeued(lane, sale, now, lostNotes) {
   const {id, number, restaurantId} = sale;
-  const isOver = sale.isOver || ageOf(sale, now) > OPEN_MILLIS_MAX;
+  // An order that is handed over can no longer be cancelled.
+  const isCancelled = [...sale.taps, ...lane?.taps ?? []].some(tap => tap.command === 'cancel');
+  const isOver = !isCancelled && (sale.isOver || ageOf(sale, now) > OPEN_MILLIS_MAX);
   const more = isOver ? {handedOver: true} : sale.hadNotes && {note: lostNotes};
   const again = sale.taps.map(tap => tap.command === PLACE ? {...tap, body: {...tap.body, counter: {...tap.body.counter, ...more}}} : tap);
   return {id, number, restaurantId, taps: [...again, ...lane?.taps ?? []].map(tap => ({...tap, refusal: undefined}))};

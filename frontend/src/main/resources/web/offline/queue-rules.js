@@ -13,6 +13,7 @@
  * @property {boolean} [isContinuation] whether one touch made it and the tap before it. They are then undone together
  * @property {import('../payments/hand-over.js').Seen} [seen] only for a hand-over
  * @property {boolean} [isAnswered] whether somebody has chosen to send a hand-over as it was
+ * @property {boolean} [endsSale] whether it voids or cancels a paid sale
  * @property {number} [changePence] only for the receipt of a sale
  * @property {string} [path] only for an order that release 0.5.0 has left unsent
  * @property {import('./clock-rules.js').Moment & {author?: string, number?: number}} [stamp] only if it is in a paired tablet's log
@@ -80,7 +81,7 @@ export function nextIn(lane, {accountId, cooksAt, sendsLogOf}, now) {
 }
 
 /** @type {(tap: Tap) => boolean} */
-const movesMoney = ({command, body, seen}) => command === PLACE || command === 'void' || Boolean(body.payments?.length || seen?.toCollectPence);
+const movesMoney = ({command, body, seen, endsSale}) => command === PLACE || command === 'void' || endsSale || Boolean(body.payments?.length || seen?.toCollectPence);
 
 /**
  * What becomes of a tap that was not accepted. A refused move is dropped, because the order shows how things stand. But only this

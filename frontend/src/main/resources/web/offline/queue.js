@@ -120,8 +120,8 @@ export async function press(order, tap) {
   takeTurn();
   const {id, number, restaurantId} = order;
   const head = {id, number, restaurantId};
-  // Only a manager's own login can void another person's sale without a PIN.
-  const made = tap.command === 'void' && !isOwnSale(order) ? tap : stamped(tap, restaurantId);
+  // Until the server can leave it to a manager, a void of another person's sale has to be sent with a manager's own login.
+  const made = tap.command === 'void' && !isOwnSale(order) && !isAvailable('voidDecisions') ? tap : stamped(tap, restaurantId);
   await queue.add(head, made).catch(() => sendUnstored({...head, taps: [made]}));
 }
 

@@ -131,7 +131,7 @@ const refusedTaps = () => lanes().filter(mayRead).flatMap(lane => lane.taps.filt
 
 /** @type {(refused: Refused) => string} */
 const titleOf = ({lane: {number = ''}, tap: {command}}) => command === PLACE ? t('Order {{number}} is not recorded', {number})
-  : command === 'void' ? t('Order {{number}} is not voided', {number}) : t('The payment for order {{number}} is not recorded', {number});
+  : ['void', 'cancel'].includes(command) ? t('Order {{number}} is not voided', {number}) : t('The payment for order {{number}} is not recorded', {number});
 
 const showRefused = () => choiceOf('refused-list', t('Refused by the server'), (/** @type {(nothing: null) => void} */ choose) => [
   h('div', {id: 'refused-taps'}, refusedTaps().map(each => refusal(each, () => choose(null)))),

@@ -94,13 +94,14 @@ export function cards(make, listOf, leaving = () => {}) {
  * Sends commands for one order. A second click without an answer repeats the same command.
  *
  * @param {(order: any, command: string) => void} [done] also gets the order as it is now, if the command was refused because that has changed
- * @return (command, body) => whether it was done; if body is a function, its result is kept for the second click
+ * @return (command, body, approved) => whether it was done; if body is a function, its result is kept for the second click. approved is
+ *   the result of approval(), if the caller has asked already
  */
 export function commander(id, said, done = undefined) {
   const open = new Map();
   const path = `/v1/orders/${encodeURIComponent(id)}`;
-  return async (command, body = {}) => {
-    const allowed = CORRECTIONS.includes(command) ? await approval() : {};
+  return async (command, body = {}, approved = undefined) => {
+    const allowed = approved ?? (CORRECTIONS.includes(command) ? await approval() : {});
     if (!allowed) {
       return false;
     }

@@ -1,6 +1,7 @@
 // The kitchen's delivery actions: assigning one of its drivers, delivering the order itself, or unassigning the driver.
 
 import {authorId} from '../pins/author.js';
+import {hasAuthor} from '../pins/sign-in.js';
 import {getOrCopy} from '../shared/copies.js';
 import {answerOf, button, complaint, confirmed, fill, h} from '../shared/dom.js';
 import {typed} from '../shared/format.js';
@@ -43,7 +44,7 @@ function steps(order, command, isOpened) {
     const done = completion(order, command, isOpened);
     return [way, (isOurs || isOpened) && h('p', {class: 'actions'}, isOurs && [done.buttons, failed.open], isOpened && hand), isOurs && [done.form, failed.form]];
   }
-  const takeOut = async () => await command('hand-over') && command('pick-up');
+  const takeOut = async () => await hasAuthor() && await command('hand-over') && command('pick-up');
   // A card that is being cooked has one button, so that it keeps its height.
   return (isOpened ? IN_KITCHEN.includes(order.status) : order.status === 'READY') && [way, h('p', {class: 'actions'},
     order.status === 'READY' && (order.courier ? isOurs && main(t('Out for delivery'), 'pick-up') : main(t('Deliver it myself'), 'take-out', takeOut)),
@@ -59,7 +60,8 @@ const maySnatch = order => !order.courier || isInHouse(order)
 
 async function handOver(order, command) {
   const body = await maySnatch(order) && await chosenDriver(order);
-  if (body) {
+  // Without a driver's name, the delivery and its cash go to whoever has signed in.
+  if (body && (body.driver || await hasAuthor())) {
     await command('hand-over', body);
   }
 }

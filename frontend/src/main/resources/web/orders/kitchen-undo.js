@@ -2,12 +2,17 @@
 // Sends a kitchen's commands through the queue. A move on the board is held back for some seconds, so that a wrong tap can be undone.
 
 import {AFTER, movedTo} from '../offline/expected.js';
-import {isStalled, isUndoable, onQueue, press, pressAndWait, pressed, tapOf, undo} from '../offline/queue.js';
+import {isStalled, isUndoable, onQueue, press, pressAndWait, pressed, tabletAt, tapOf, undo} from '../offline/queue.js';
+import {isPaidAtCounter} from '../payments/due.js';
 import {isOwnSale} from '../pins/author.js';
+import {approval, hasAuthor} from '../pins/sign-in.js';
 import {printerSettings} from '../printing/printer.js';
 import {actsAsTablet, get} from '../shared/api.js';
 import {button, complaint, fill} from '../shared/dom.js';
+import {isAvailable} from '../shared/features.js';
+import {isOffline} from '../shared/frontends.js';
 import {t} from '../shared/i18n.js';
+import {may} from '../shared/rights.js';
 
 const UNDO_MILLIS = 4_000;
 const MOVES = ['accept', 'prepare', 'ready', 'pick-up', 'collect', 'deliver'];
@@ -23,21 +28,40 @@ const holdFor = move => move === 'accept' && printerSettings().kinds.includes('k
 const made = body => typeof body === 'function' ? body() : body;
 
 /**
+ * Asks who voids or cancels a paid sale on a paired tablet, and for a manager if it is somebody else's sale (T9).
+ *
+ * @type {(order: Api<'Order'>) => ReturnType<typeof approval>} waits if the tap goes into the queue, and the server applies its rule
+ */
+async function approvalOfVoid(order) {
+  if (!await hasAuthor()) {
+    return null;
+  }
+  const isManagerHere = actsAsTablet() || (may('MANAGE', order.restaurantId) && !isOffline());
+  return isOwnSale(order) || !isManagerHere ? {waits: true} : approval(true);
+}
+
+/**
  * Queues the commands that work without a connection, and does not hold them back.
  *
  * @param {Api<'Order'>} order
- * @param {Command} atOnce sends the others
+ * @param {(name: string, body: object, approved?: object) => Promise<boolean>} atOnce sends the others
  * @param {HTMLElement} said
  * @param {(order: Api<'Order'>) => void} [changed] gets the order, if a command was refused because that has changed
  * @return {Command} true if the command is done or waits
  */
 export const queued = (order, atOnce, said, changed) => async (name, body = {}, seen = undefined) => {
-  const needsPin = name === 'void' && actsAsTablet() && !isOwnSale(order);
-  if (needsPin || (!(name in AFTER) && name !== 'hand-over')) {
+  const endsSale = name === 'void' || (name === 'cancel' && isPaidAtCounter(order));
+  if (endsSale && tabletAt(order.restaurantId) && isAvailable('voidDecisions')) {
+    const approved = await approvalOfVoid(order);
+    // The same tap then follows without the PIN. It changes nothing, but the log can send it again after a restore (T5).
+    if (!approved || (!approved.waits && !await atOnce(name, body, approved))) {
+      return false;
+    }
+  } else if ((name === 'void' && actsAsTablet() && !isOwnSale(order)) || (!(name in AFTER) && name !== 'hand-over')) {
     return atOnce(name, body);
   }
   try {
-    await pressAndWait(order, {...tapOf(name, made(body)), seen, isAnswered: true});
+    await pressAndWait(order, {...tapOf(name, made(body)), seen, isAnswered: true, endsSale});
     fill(said);
     return true;
   } catch (problem) {

@@ -5,6 +5,7 @@ import {takeCheckedOrder, takeOrder} from '../offline/device-orders.js';
 import {isUnplaced} from '../offline/expected.js';
 import {isStalled, laneOf, pressAndWait, tapOf} from '../offline/queue.js';
 import {onUnsent} from '../offline/unsent.js';
+import {saleStandsText} from '../payments/due.js';
 import {paymentsText} from '../payments/in-person.js';
 import {shownOf} from '../payments/shown.js';
 import {isOwnSale} from '../pins/author.js';
@@ -105,15 +106,16 @@ function undoSale(made, basket) {
       `${order.lines.filter(line => line.quantity > 0).map(line => `${line.quantity} × ${dishName(line)}`).join(', ')}. ${t('Taken: {{payments}}.', values)}`, t('Void sale'), t('Back'))) {
       return;
     }
+    let answer;
     try {
-      await pressAndWait(made, tapOf('void', {reason: t('Undone at once'), shown: shownOf(order)}));
+      answer = await pressAndWait(made, tapOf('void', {reason: t('Undone at once'), shown: shownOf(order)}));
     } catch (problem) {
       if (/** @type {{code: string}} */ (problem).code !== 'ORDER_CHANGED') {
         throw problem;
       }
       return voidAs(await get(`/v1/orders/${encodeURIComponent(made.id)}`));
     }
-    said.closest('.notice').before(notice('warn', h('p', {id: 'undone'}, t('Order {{number}} is voided. If you have taken {{payments}}, give it back.', values))));
+    said.closest('.notice').before(notice('warn', h('p', {id: 'undone'}, saleStandsText(answer) || t('Order {{number}} is voided. If you have taken {{payments}}, give it back.', values))));
     keep({...basket, id: newKey()});
   };
   const ofAnother = () => said.replaceChildren(t('Somebody else has made this sale. Open it under History to void it.'));

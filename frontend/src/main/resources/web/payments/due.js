@@ -24,6 +24,8 @@ export const isNoLongerPaid = order => order.payment?.method === 'ONLINE' && Boo
 /** What staff have to give back. A front end of the previous release sends no balance. */
 export const overpaid = order => order.balance?.overpaidPence ?? 0;
 
+export const saleStandsText = order => order?.authors?.saleStands && t('This sale still counts, because no manager has allowed its void. A manager decides that under Money.');
+
 /** PAID, or the sum with its way if one is stated. Empty if nothing will be handed over. */
 export function dueText(order) {
   const how = [...new Set(order.payment?.door?.recorded?.map(({method}) => method) ?? [order.payment?.method])].map(method => HOW[method]).filter(Boolean).join(' + ');
@@ -81,12 +83,13 @@ export const isShort = order => Boolean(order.amendments || order.payment?.door?
 /** What somebody has to act on, in whole sentences. */
 export function moneyTrouble(order) {
   const all = [
+    saleStandsText(order),
     isNoLongerPaid(order) && t('The online payment for this order no longer covers it. Take {{amount}} when you hand it over.', {amount: money(toCollect(order))}),
     isCrossed(order) && t('This order was changed just as it was handed over or cancelled. Check what the customer got and paid.'),
     order.unpaidPence > 0 && (isShort(order) ? t('The customer has paid {{amount}} less than the total.', {amount: money(order.unpaidPence)})
       : t('Unpaid order: it was handed over as paid, but {{amount}} was released or refunded.', {amount: money(order.unpaidPence)})),
     overpaid(order) > 0 && (order.status === 'CANCELLED'
-      ? t('The order was cancelled after it was paid. Refund the customer {{amount}}. The owner then records the refund.', {amount: money(overpaid(order))})
+      ? t('The order was cancelled after it was paid. Refund the customer {{amount}}. A manager then records the refund.', {amount: money(overpaid(order))})
       : t('The customer has paid more than the total. Refund the customer {{amount}}, and record the refund.', {amount: money(overpaid(order))})),
     order.owedPence > 0 && t('A refund has failed. The restaurant owes the customer {{amount}}.', {amount: money(order.owedPence)}),
     order.payment?.dispute && t('The customer has disputed the payment. Status in Stripe: {{status}}.', {status: order.payment.dispute.replaceAll('_', ' ')}),

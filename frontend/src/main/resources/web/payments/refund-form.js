@@ -1,10 +1,10 @@
 // @ts-check
-// The form with which owners and operators refund an order. The server says what a refund comes to, and by which methods it goes back.
+// The form with which owners, managers and operators refund an order. The server says what a refund comes to, and by which methods it goes back.
 
 import {approval} from '../pins/sign-in.js';
 import {amountInput, penceOf, withSymbol, written} from '../shared/amounts.js';
-import {ask, get, newKey, post} from '../shared/api.js';
-import {button, collapsible, field, fill, h, notice, select, setText, submitted, unlessBusy} from '../shared/dom.js';
+import {actsAsTablet, ask, get, newKey, post} from '../shared/api.js';
+import {button, collapsible, complaint, confirmed, field, fill, h, notice, select, setText, submitted, unlessBusy} from '../shared/dom.js';
 import {isAvailable} from '../shared/features.js';
 import {dishName, money, typed} from '../shared/format.js';
 import {isOffline} from '../shared/frontends.js';
@@ -100,6 +100,9 @@ function methodChoice(/** @type {() => void} */ changed) {
   };
 }
 
+/** @type {(path: string, what: object, allowed?: object) => Promise<Quote>} A quote has the refusals of a refund, so it needs a reason too. */
+const quoteOf = (path, what, allowed) => ask(`${path}/refunds/quotes`, {...what, reason: '-'}, {...allowed, patience: QUOTE_PATIENCE_MILLIS});
+
 /**
  * Returns an element with ask(what) and newest(), the promise of the last quote. That is null if there is none.
  *
@@ -114,8 +117,7 @@ function quoting(path, arrived) {
   /** @type {(what: object, mine: number) => Promise<Quote | null>} */
   const load = async (what, mine) => {
     try {
-      // A quote has the refusals of a refund, so it needs a reason too.
-      const quote = await ask(`${path}/refunds/quotes`, {...what, reason: '-'}, {patience: QUOTE_PATIENCE_MILLIS});
+      const quote = await quoteOf(path, what);
       mine === turn && (fill(element, outlook(quote, what)), arrived(quote));
       return quote;
     } catch (problem) {
@@ -261,12 +263,15 @@ export class RefundForm {
 
   #requote(afterMillis = 0) {
     this.#amount.input.required = !this.#items.chosen();
-    this.#quote.ask(this.#what(), afterMillis);
+    // A tablet gets its quote with the PIN, when the form is sent.
+    this.#quote.ask(actsAsTablet() ? null : this.#what(), afterMillis);
   }
 
   async #submit() {
     if (this.#sent) {
-      return this.#send(this.#sent);
+      const again = this.#sent;
+      const allowed = await approval();
+      return allowed && this.#send(again, allowed);
     }
     const reason = this.#why.input.value.trim();
     this.#amount.say(this.#isTooMuch() ? t('At most {{amount}} can be refunded.', {amount: money(this.#balance?.refundablePence ?? 0)}) : '');
@@ -277,7 +282,16 @@ export class RefundForm {
       return (wrong ?? this.#amount.input).focus();
     }
     const body = {...what, reason, shown: this.#shown};
-    return this.#send({key: newKey(), body, quote: await this.#quote.newest(), isOpen: false});
+    return actsAsTablet() ? this.#sendWithPin(what, body) : this.#send({key: newKey(), body, quote: await this.#quote.newest(), isOpen: false}, {});
+  }
+
+  /** @type {(what: object, body: object) => Promise<void>} One PIN shows the manager what goes back, and allows just that. */
+  async #sendWithPin(what, body) {
+    const allowed = await approval();
+    const quote = allowed && await quoteOf(this.#path, what, allowed).catch(problem => (fill(this.#said, complaint(problem)), null));
+    if (allowed && quote && await confirmed(t('Refund_verb'), outlook(quote, what), t('Refund_verb'), t('Back'))) {
+      await this.#send({key: newKey(), body, quote, isOpen: false}, allowed);
+    }
   }
 
   /** @param {Request | null} request */
@@ -287,12 +301,8 @@ export class RefundForm {
       .forEach(each => (each.disabled = request !== null));
   }
 
-  /** @param {Request} request */
-  async #send(request) {
-    const allowed = await approval();
-    if (!allowed) {
-      return;
-    }
+  /** @type {(request: Request, allowed: object) => Promise<void>} allowed is the result of approval(). */
+  async #send(request, allowed) {
     this.#keep(request);
     try {
       const order = await post(`${this.#path}/refunds`, request.body, {...allowed, key: request.key, waiting: (/** @type {Problem} */ problem) => (request.isOpen ||= problem.isOpen)});

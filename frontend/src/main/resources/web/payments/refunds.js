@@ -1,4 +1,4 @@
-// An order's refunds: the list that everyone sees, and the panel in which owners and operators issue one.
+// An order's refunds: the list that everyone sees, and the panel in which owners, managers and operators issue one.
 
 import {actsAsTablet, get, newKey, post} from '../shared/api.js';
 import {button, choiceOf, complaint, fill, h} from '../shared/dom.js';

@@ -3,10 +3,11 @@
 
 import {actsAsTablet, onSession} from '../shared/api.js';
 import {button, choiceOf, field, fill, h, submitted} from '../shared/dom.js';
+import {isAvailable} from '../shared/features.js';
 import {isOffline} from '../shared/frontends.js';
 import {t} from '../shared/i18n.js';
 import {read, write} from '../shared/store.js';
-import {onAuthor, people, setSignedIn, signedIn} from './author.js';
+import {authorId, onAuthor, people, setSignedIn, signedIn} from './author.js';
 import {mustWait, passes} from './pin-rules.js';
 
 /**
@@ -67,17 +68,24 @@ export const hasAuthor = async () => !actsAsTablet() || people().length === 0 ||
 /**
  * On a paired tablet, asks for a manager's PIN. It is never stored, so it needs a connection.
  *
- * @return {Promise<{tap?: {author: string, pin: string}} | null>} options for one request; null if staff have gone back
+ * @param {boolean} [mayWait] whether staff can leave it to a manager instead (T9)
+ * @return {Promise<{tap?: {author?: string, approver?: string, pin: string}, waits?: true} | null>} options for one request; null if staff have gone back
  */
-export async function approval() {
+export async function approval(mayWait = false) {
   if (!actsAsTablet()) {
     return {};
   }
   const managers = isOffline() ? [] : people().filter(person => person.canApprove);
   const text = isOffline() ? t('Without a connection, a PIN cannot allow this. Try again when it is back.') : managers.length > 0 ? t('Tap your name, and enter your PIN.')
     : t('Nobody has a PIN that can allow this. The owner or a manager can log in under Account, and choose a PIN of at least six digits there.');
-  const proof = await askWho(t('This needs the owner or a manager'), text, managers);
-  return proof && {tap: {author: proof.person.id, pin: proof.pin}};
+  let waits = false;
+  const proof = await askWho(t('This needs the owner or a manager'), text, managers,
+    close => mayWait && button(t('Stop the order, and let a manager decide later'), () => ((waits = true), close()), {id: 'decide-later'}));
+  if (!proof) {
+    return waits ? {waits} : null;
+  }
+  const {person: {id}, pin} = proof;
+  return {tap: isAvailable('voidDecisions') ? {author: authorId(), approver: id, pin} : {author: id, pin}};
 }
 
 /** Shows who has signed in, and lets the next person do so. */

@@ -50,5 +50,5 @@ export async function paymentsView({argument: id, leaving}) {
       await put(path, wanted, {key});
       return t('Saved. This applies to new orders.');
     },
-  }, ways, rounds, h('p', {class: 'hint'}, t('To refund an order, the owner can open it under Orders or Takings.')))];
+  }, ways, rounds, h('p', {class: 'hint'}, t('To refund an order, open it under History or Money.')))];
 }

@@ -57,8 +57,8 @@ const mayAsInsider = (permission, id) => mine().restaurants.includes(id) || (min
 /** @param permission COOK, MANAGE or OWN */
 export const may = (permission, id) => account()?.role === 'OPERATOR' || mayAsInsider(permission, id);
 
-/** Managers may not, except with their PIN on a paired tablet. */
-export const mayRefund = id => actsAsTablet() || account()?.role === 'OPERATOR' || mine().restaurants.includes(id);
+/** A paired tablet asks for a manager's PIN. */
+export const mayRefund = id => actsAsTablet() || may('MANAGE', id);
 
 /** Whether the account answers this restaurant's orders. Operators of other restaurants only watch. */
 export const cooksAt = id => mayAsInsider('COOK', id);

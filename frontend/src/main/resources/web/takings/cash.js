@@ -10,7 +10,7 @@ import {isAvailable} from '../shared/features.js';
 import {money, when} from '../shared/format.js';
 import {t, tParts} from '../shared/i18n.js';
 import {address} from '../shared/router.js';
-import {tabletWarnings} from './heard-tablets.js';
+import {tabletsForCashUp} from './heard-tablets.js';
 import {paidBy} from './methods.js';
 import {shortDay} from './periods.js';
 import {tableRow} from './tables.js';
@@ -128,7 +128,8 @@ export function cashUpPanel({ledger, open, money: received}, day) {
   const isCounted = countedCashPence !== undefined;
   const tablets = h('div', {id: 'silent-tablets'});
   // If this fails, the question before the cash-up asks again.
-  tabletWarnings(day.path, day.day).then(texts => texts.length > 0 && fill(tablets, notice('warn', texts.map(text => h('p', {}, text)))), () => {});
+  tabletsForCashUp(day.path, day.day).then(({warnings, heard}) =>
+    fill(tablets, warnings.length > 0 && notice('warn', warnings.map(text => h('p', {}, text))), !cashedUpAt && heard.map(text => h('p', {class: 'hint'}, text))), () => {});
   return h('section', {class: 'panel', id: 'cash-up-panel'},
     h('h2', {id: 'cash-up-title', tabindex: -1}, t('Cash up'), ' ', cashedUpAt && h('span', {class: 'tag good'}, t('Done {{time}}', {time: when(cashedUpAt)}))),
     h('table', {}, h('tbody', {}, tableRow(t('Expected in the till'), [expectedPence]), isCounted && tableRow(t('Counted'), [countedCashPence]))),
@@ -152,8 +153,9 @@ function cashUpForm(expectedPence, {path, day, read, changed}) {
     // The view can be hours old, and a cash-up cannot be undone.
     const {takings, entries} = await read();
     const owedPence = owedByDrivers(driversOf(takings, entries));
+    const {warnings, heard} = await tabletsForCashUp(path, day);
     const question = [t('The till should have {{amount}}.', {amount: money(takings.ledger.cashInTillPence)}), differs(takings.ledger.cashInTillPence) || t('You have not entered a count.'),
-      await unsentWarning(), ...await tabletWarnings(path, day), noMethodHint(takings.ledger), ...ordersAmiss(takings.ledger).map(text => `${text}.`),
+      await unsentWarning(), ...warnings, ...heard, noMethodHint(takings.ledger), ...ordersAmiss(takings.ledger).map(text => `${text}.`),
       owedPence > 0 && t('Drivers still owe {{amount}}.', {amount: money(owedPence)}), takings.open > 0 && t('{{count}} orders are still open.', {count: takings.open}),
       t('Cashing up makes the totals of this day final, and cannot be undone. Later changes count on the next open day.')].filter(Boolean).join(' ');
     if (await confirmed(t('Cash up {{day}}?', {day: shortDay(day)}), question, t('Cash up'), t('Not yet'), {noFirst: true})) {

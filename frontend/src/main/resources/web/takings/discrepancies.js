@@ -1,5 +1,5 @@
 // @ts-check
-// What the server could not refuse of a device, and the buttons with which a manager settles it (T6).
+// What the server could not refuse of a device, and the buttons with which a manager settles it (T6, T9).
 
 import {paymentsText} from '../payments/in-person.js';
 import {get, put, withQuery} from '../shared/api.js';
@@ -9,6 +9,7 @@ import {typed, when} from '../shared/format.js';
 import {t} from '../shared/i18n.js';
 import {today} from '../shared/opening.js';
 import {address} from '../shared/router.js';
+import {personAt} from './authors.js';
 import {plusDays} from './periods.js';
 
 /**
@@ -21,6 +22,13 @@ const EARLIER_DAYS = 7;
 
 /** @type {(item: Item) => boolean} */
 export const isUnsettled = item => item.discrepancy?.settled === false;
+
+/** @type {(item: Item) => boolean} Whether a manager has to say what has happened, and cannot just mark it as checked. */
+export const needsAnswer = ({kind}) => ['SECOND_HAND_OVER', 'VOID_OF_OTHERS_SALE', 'VOID_OF_CLOSED_DAY'].includes(kind);
+
+/** @type {(item: Item) => HTMLElement | false} */
+export const handOverList = ({handOvers = []}) => handOvers.length > 1 && h('div', {}, handOvers.map(({at, by, tablet, payments}) =>
+  h('p', {class: 'soft small', 'data-hand-over': ''}, [when(at), personAt(by, tablet), paymentsText(payments)].filter(Boolean).join(' · '))));
 
 /** @type {(discrepancy: Discrepancy) => string} */
 export const whereAndWhen = ({tablet, tappedAt}) => [when(tappedAt), tablet && typed(tablet)].filter(Boolean).join(' · ');
@@ -39,20 +47,34 @@ export function unsettledBefore(restaurantId, leaving) {
   return element;
 }
 
-/** @type {(label: string, ids: string[], shop: Shop, happened?: string) => HTMLElement[]} */
-function settling(label, ids, {path, changed}, happened) {
+/** @type {(label: string, ids: string[], shop: Shop, body?: {happened?: string, decision?: string}) => HTMLElement[]} */
+function settling(label, ids, {path, changed}, body = {}) {
   const said = h('span', {role: 'alert'});
   const settle = async () => {
     for (const id of ids) {
-      await put(`${path}/discrepancies/${encodeURIComponent(id)}/settlement`, {happened});
+      await put(`${path}/discrepancies/${encodeURIComponent(id)}/settlement`, body);
     }
     await changed('till-log-title');
   };
-  return [button(label, () => trying(said, settle), {'data-settle': happened ?? (ids.length > 1 ? 'ALL' : '')}), said];
+  return [button(label, () => trying(said, settle), {'data-settle': body.happened ?? body.decision ?? (ids.length > 1 ? 'ALL' : '')}), said];
 }
 
-/** @type {(discrepancy: Discrepancy, shop: Shop) => HTMLElement} */
-export function settlement({id, settled, first, second, happened}, shop) {
+/** @type {(isDayClosed: boolean, discrepancy: Discrepancy, shop: Shop) => HTMLElement} A tablet can claim any time, so the manager chooses the till. */
+function voidDecision(isDayClosed, {id, decision}, shop) {
+  /** @type {Record<string, string>} */
+  const answers = {SALE_STANDS: t('The sale stands'), ...isDayClosed
+    ? {VOIDED_BEFORE_CASH_UP: t('The money went back before the cash-up'), VOIDED: t('The money went back after the cash-up')} : {VOIDED: t('The money went back')}};
+  return decision ? h('p', {class: 'actions'}, h('span', {class: 'tag good'}, answers[decision] ?? t('The money went back')))
+    : h('div', {}, h('p', {}, t('The sale counts until you say what happened. Your answer is final.')),
+      h('p', {class: 'actions'}, Object.entries(answers).map(([answer, label]) => settling(label, [id], shop, {decision: answer}))));
+}
+
+/** @type {(item: Item, discrepancy: Discrepancy, shop: Shop) => HTMLElement} */
+export function settlement(item, discrepancy, shop) {
+  const {id, settled, first, second, happened} = discrepancy;
+  if (needsAnswer(item) && !second) {
+    return voidDecision(item.kind === 'VOID_OF_CLOSED_DAY', discrepancy, shop);
+  }
   if (!first || !second) {
     return h('p', {class: 'actions'}, settled ? h('span', {class: 'tag good'}, t('Checked')) : settling(t('Mark as checked'), [id], shop));
   }
@@ -60,11 +82,11 @@ export function settlement({id, settled, first, second, happened}, shop) {
     BOTH: t('The customer paid twice')};
   return happened ? h('p', {class: 'actions'}, h('span', {class: 'tag good'}, answers[happened]))
     : h('div', {}, h('p', {}, t('{{payments}} counts until you say what happened. Your answer is final.', {payments: paymentsText(first)})),
-      h('p', {class: 'actions'}, Object.entries(answers).map(([answer, label]) => settling(label, [id], shop, answer))));
+      h('p', {class: 'actions'}, Object.entries(answers).map(([answer, label]) => settling(label, [id], shop, {happened: answer}))));
 }
 
 /** @type {(items: Item[], shop: Shop) => HTMLElement | false} A changed price can bring dozens. */
 export function settleAll(items, shop) {
-  const ids = items.filter(isUnsettled).flatMap(({discrepancy}) => discrepancy && !discrepancy.second ? discrepancy.id : []);
+  const ids = items.filter(item => isUnsettled(item) && !needsAnswer(item)).flatMap(({discrepancy}) => discrepancy?.id ?? []);
   return ids.length > 1 && h('p', {class: 'actions'}, settling(t('Mark all {{number}} as checked', {number: ids.length}), ids, shop));
 }

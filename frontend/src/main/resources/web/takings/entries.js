@@ -7,6 +7,7 @@ import {money, when, word} from '../shared/format.js';
 import {t, tParts} from '../shared/i18n.js';
 import {inSteps} from '../shared/paged.js';
 import {TAX_TITLE} from '../shared/tax-name.js';
+import {authorsText} from './authors.js';
 import {METHOD_LABELS} from './methods.js';
 import {shortDay} from './periods.js';
 
@@ -83,7 +84,7 @@ export function entriesPanel(path, period, drivers, signal) {
     h('p', {}, h('strong', {}, KINDS[entry.kind]?.[0] ?? word(entry.kind)), entry.orderNumber && ` · ${entry.orderNumber}`,
       entry.adjustedDay ? move(entry) : ` · ${when(entry.at)}`,
       entry.kind === 'REFUND' && [' · ', creditNoteLink(entry)]),
-    h('p', {class: 'soft small'}, effects(change(entry), drivers)));
+    h('p', {class: 'soft small'}, effects(change(entry), drivers)), entry.authors && h('p', {class: 'soft small'}, authorsText(entry.authors)));
   const load = ({target}) => target.open && trying(list, async () => fill(list, await inSteps(ENTRIES_AT_ONCE, loader(path, period, signal), row, t('No entries.'))));
   return h('details', {class: 'panel', id: 'entries', ontoggle: load}, h('summary', {}, h('h2', {}, t('Ledger entries'))), list);
 }

@@ -22,8 +22,13 @@ export async function tabletsAt(path) {
 /** @param {Api<'Tablets'>['items'][number]} tablet */
 export const mayHoldText = ({name, completeAt}) => t('The tablet {{name}} may hold sales that it has made since {{time}}.', {name: typed(name), time: when(completeAt)});
 
-/** @type {(path: string, day: string) => Promise<string[]>} A sentence for each tablet that may hold sales of this day. */
-export async function tabletWarnings(path, day) {
+/**
+ * Sentences for a cash-up. A tablet that was cut off a moment ago does not count as silent yet, so heard names every tablet.
+ *
+ * @type {(path: string, day: string) => Promise<{warnings: string[], heard: string[]}>} warnings name those that may hold sales of this day
+ */
+export async function tabletsForCashUp(path, day) {
   const {items} = isAvailable('tablets') ? await tabletsAt(path) : {items: []};
-  return items.filter(each => each.mayHoldMore && today(Date.parse(each.completeAt)) <= day).map(mayHoldText);
+  return {warnings: items.filter(each => each.mayHoldMore && today(Date.parse(each.completeAt)) <= day).map(mayHoldText),
+    heard: items.map(({name, heardAt}) => t('The tablet {{name}} was last heard {{time}}.', {name: typed(name), time: when(heardAt)}))};
 }

@@ -14,6 +14,7 @@ import {today} from '../shared/opening.js';
 import {inSteps} from '../shared/paged.js';
 import {may, mayRefund} from '../shared/rights.js';
 import {address, progress} from '../shared/router.js';
+import {authorsText} from './authors.js';
 
 const ORDERS_AT_ONCE = 10;
 
@@ -97,4 +98,5 @@ const brief = order => [
       when(order.placedAt), statusText(order.status), methodsOf(order), refundsInBrief(order), order.byTelephone && t('By telephone')]
       .filter(Boolean).map(text => ` · ${text}`).join('')),
   h('p', {class: 'soft small'}, order.lines.filter(line => line.quantity > 0).map(line => `${line.quantity} × ${dishName(line)}`).join(', ')),
+  order.authors && h('p', {class: 'soft small'}, authorsText(order.authors)),
 ];

@@ -10,7 +10,8 @@ import {answerOf, button, field, fill, h, notice, radio} from '../shared/dom.js'
 import {money, when} from '../shared/format.js';
 import {t} from '../shared/i18n.js';
 import {hasConnection} from '../shared/needs-connection.js';
-import {isUnsettled, settleAll, settlement, whereAndWhen} from './discrepancies.js';
+import {authorsText} from './authors.js';
+import {handOverList, isUnsettled, needsAnswer, settleAll, settlement, whereAndWhen} from './discrepancies.js';
 
 /**
  * @param {string} restaurantId
@@ -58,7 +59,9 @@ const OF_ORDER = {
   AFTER_CASH_UP: values => t('Order {{number}}: a payment of {{amount}} arrived after its day was cashed up', values),
   VOID_AFTER_CASH_UP: values => t('Sale {{number}} of {{amount}}: its void arrived after its day was cashed up', values),
   VOID_REFUSED: values => t('Sale {{number}} of {{amount}} was voided offline, but it had changed, so it still counts. Void or refund it if the money was given back', values),
-  SECOND_HAND_OVER: values => t('Order {{number}} was handed over a second time, with a payment of {{amount}}', values),
+  SECOND_HAND_OVER: values => t('Order {{number}} was handed over twice, with different payments', values),
+  VOID_OF_OTHERS_SALE: values => t('Sale {{number}} of {{amount}}: somebody other than its seller asks to void it', values),
+  VOID_OF_CLOSED_DAY: values => t('Sale {{number}} of {{amount}}: somebody asks to void it, but its day was cashed up', values),
 };
 
 /** @param {Item} item */
@@ -66,7 +69,7 @@ const what = ({kind, pence, orderNumber: number, count}) => kind === 'CASH_MOVED
 
 /** @type {(ledger: Api<'LedgerReport'>) => string[]} The orders that should be put right before the day is cashed up. */
 export const ordersAmiss = ({till}) => (till?.items ?? [])
-  .filter(item => ['METHOD_NOT_STATED', 'UNPAID', 'OVERPAID', 'MISSING_SALES', 'PAYMENT_REPLACED'].includes(item.kind) || (item.kind === 'SECOND_HAND_OVER' && isUnsettled(item))).map(what);
+  .filter(item => ['METHOD_NOT_STATED', 'UNPAID', 'OVERPAID', 'MISSING_SALES', 'PAYMENT_REPLACED'].includes(item.kind) || (needsAnswer(item) && isUnsettled(item))).map(what);
 
 /** @param {Api<'LedgerReport'>} ledger */
 export function unsettledNotice({till}) {
@@ -79,6 +82,7 @@ export function unsettledNotice({till}) {
 export const tillPanel = ({till}, shop) => till && h('section', {class: 'panel', id: 'till-log'},
   h('h2', {id: 'till-log-title', tabindex: -1}, t('Voids, cash in or out, and orders to check')), settleAll(till.items, shop),
   h('ul', {class: 'plain'}, till.items.map(item => h('li', {'data-kind': item.kind}, h('strong', {}, what(item)),
-    h('p', {class: 'soft small typed'}, [item.discrepancy ? whereAndWhen(item.discrepancy) : when(item.at), item.accountName, item.reason].filter(Boolean).join(' · ')),
-    item.discrepancy && settlement(item.discrepancy, shop)))),
+    handOverList(item) || h('p', {class: 'soft small typed'}, [item.discrepancy ? whereAndWhen(item.discrepancy) : when(item.at), item.accountName, item.reason].filter(Boolean).join(' · ')),
+    item.authors?.voidedBy && h('p', {class: 'soft small'}, authorsText(item.authors)),
+    item.discrepancy && settlement(item, item.discrepancy, shop)))),
   till.omitted > 0 && h('p', {class: 'soft'}, t('And {{number}} more.', {number: till.omitted})));

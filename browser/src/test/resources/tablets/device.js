@@ -89,9 +89,11 @@ export class Device {
     await Promise.all([this.queue.load(), this.spooler.load()]);
   }
 
-  /** @type {(id: string, command: string, body: object, author: string, key: string) => Promise<void>} */
-  async tap(id, command, body, author, key) {
-    await this.queue.add({id, restaurantId: this.credential.restaurantId}, {key, command, body, at: this.wall(), heldUntil: 0, stamp: {author, ...this.now()}});
+  /** @type {(id: string, command: string, body: object, author: string, key: string, forgedMillis?: number) => Promise<void>} A cook can make a tap look older. */
+  async tap(id, command, body, author, key, forgedMillis = 0) {
+    const now = this.now();
+    const stamp = {author, ...now, steady: now.steady - forgedMillis, at: now.at && now.at - forgedMillis};
+    await this.queue.add({id, restaurantId: this.credential.restaurantId}, {key, command, body, at: this.wall(), heldUntil: 0, stamp, endsSale: ['void', 'cancel'].includes(command)});
     await this.#rest();
   }
 

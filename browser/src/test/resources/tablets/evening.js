@@ -17,7 +17,9 @@ import {Device} from './device.js';
  * @property {number} day
  * @property {number} cashPence
  * @property {string} [cheat] the kind of discrepancy that it is
- * @property {'open' | 'handed over' | 'voided'} state
+ * @property {'open' | 'handed over' | 'voided' | 'cancelled'} state
+ * @property {Cook} [voider] who has tapped its void or its cancellation
+ * @property {boolean} [isFalseVoid] whether the cook has kept the money that the void claims to give back
  * @property {number} cooked how often
  * @property {boolean} [hasArrived]
  * @property {boolean} [wasFinishedFirst] before the server heard of it
@@ -25,6 +27,7 @@ import {Device} from './device.js';
 
 const PENCE = 620;
 const DAY_MILLIS = 86_400_000;
+const FORGED_MILLIS = 60_000;
 
 export class Evening extends SeededTime {
   /** @type {Device[]} The first one is the kitchen's, and prints. */
@@ -35,6 +38,7 @@ export class Evening extends SeededTime {
   twice = new Map();
   drawers = [0, 0];
   day = 0;
+  isCashedUp = false;
   keys = 0;
   restaurantId = '';
   itemId = '';
@@ -125,11 +129,26 @@ export class Evening extends SeededTime {
     const [id, sale] = this.pick([...this.sales].filter(([, each]) => each.device === device && each.day === this.day && each.state === 'open')) ?? [];
     if (sale) {
       this.drawers[this.day] -= state === 'voided' ? sale.cashPence : 0;
-      for (const command of state === 'voided' ? ['void'] : ['prepare', 'ready', 'collect']) {
-        // The order may reach the server between two taps, and is open until the last.
-        sale.state = ['void', 'collect'].includes(command) ? state : 'open';
-        await this.tap(device, id, command, command === 'void' ? {reason: 'Undone'} : {}, sale.cook);
+      if (state === 'handed over') {
+        for (const command of ['prepare', 'ready', 'collect']) {
+          // The order may reach the server between two taps, and is open until the last.
+          sale.state = command === 'collect' ? state : 'open';
+          await this.tap(device, id, command, {}, sale.cook);
+        }
+      } else {
+        // Nobody gives money back for a cancellation, because a manager has to record that refund.
+        Object.assign(sale, {state, voider: state === 'voided' && this.random(3) === 0 ? this.pick(this.server.cooks) : sale.cook});
+        await this.tap(device, id, state === 'voided' ? 'void' : 'cancel', {reason: state === 'voided' ? 'Undone' : 'Ada has left'}, sale.voider ?? sale.cook);
       }
+    }
+  }
+
+  /** The till is counted, and a cook voids a sale of her own to pocket its cash. She may also claim to have done so before the cash-up. */
+  async voidAfterCashUp() {
+    const [id, sale] = this.pick([...this.sales].filter(([, each]) => each.cashPence > 0 && !each.voider)) ?? [];
+    if (sale) {
+      Object.assign(sale, {voider: sale.cook, isFalseVoid: true});
+      await sale.device.tap(id, 'void', {reason: 'Undone'}, sale.cook.id, `tap-${this.seed}-${++this.keys}`, this.pick([0, FORGED_MILLIS]));
     }
   }
 
@@ -170,7 +189,7 @@ export class Evening extends SeededTime {
     }
   }
 
-  /** @param {boolean} mayBeLost whether a restore is still to come. Only sales and their voids survive that */
+  /** @param {boolean} mayBeLost whether a restore is still to come. Only sales, and their voids and cancellations, survive that */
   async step(mayBeLost) {
     // An open page reads its clock every few seconds.
     this.devices.forEach(device => device.now());
@@ -178,7 +197,8 @@ export class Evening extends SeededTime {
     const sell = () => this.sell(device);
     await this.pick([() => {}, () => this.connect(device, 'cut'), () => this.connect(device, 'cut'), () => this.connect(device, 'mute'), () => this.connect(device, 'up'),
       () => this.connect(device, 'up'), () => device.reload(), () => this.changeDate(device)])();
-    await this.pick([sell, sell, sell, () => this.finish(device, 'handed over'), () => this.finish(device, 'voided'), () => mayBeLost || this.handOverTwice()])();
+    await this.pick([sell, sell, sell, () => this.finish(device, 'handed over'), () => this.finish(device, this.pick(['voided', 'voided', 'cancelled'])),
+      () => mayBeLost || this.handOverTwice()])();
   }
 
   /** On a phone, whatever the tablets hold. */
@@ -193,7 +213,11 @@ export class Evening extends SeededTime {
       this.check('the cash-up does not name a tablet with unsent taps', isNamed || queue.lanes.size === 0);
       this.check('the cash-up names a tablet that has sent everything', !isNamed || network !== 'up');
     }
-    this.random(4) > 0 && await this.at('POST', '/cash-ups', {day: this.server.days[0]});
+    this.isCashedUp = this.random(4) > 0;
+    if (this.isCashedUp) {
+      await this.at('POST', '/cash-ups', {day: this.server.days[0]});
+      await this.voidAfterCashUp();
+    }
   }
 
   /** The pages were closed for the night. */
@@ -207,6 +231,16 @@ export class Evening extends SeededTime {
   /** @return {Promise<Api<'LedgerReport'>[]>} */
   ledgers() {
     return Promise.all(this.server.days.map(async day => (await this.at('GET', `/takings?from=${day}&to=${day}`)).ledger));
+  }
+
+  /** @param {NonNullable<Api<'LedgerReport'>['till']>['items']} waiting The manager finds out whether the money was given back. */
+  async decideVoids(waiting) {
+    for (const {orderId, kind, discrepancy, authors} of waiting) {
+      const sale = this.sales.get(orderId ?? '');
+      this.check('a sale stops counting before a manager decides', authors?.saleStands);
+      const voided = kind === 'VOID_OF_CLOSED_DAY' ? 'VOIDED_BEFORE_CASH_UP' : 'VOIDED';
+      await this.at('PUT', `/discrepancies/${discrepancy?.id}/settlement`, {decision: sale?.state === 'voided' ? voided : 'SALE_STANDS'});
+    }
   }
 
   /** The broadband is back, and the manager settles what is listed. */
@@ -224,12 +258,20 @@ export class Evening extends SeededTime {
       this.check('a departure is not listed with its author', discrepancy);
       discrepancy && await this.at('PUT', `/discrepancies/${discrepancy.id}/settlement`, {happened});
     }
+    const waiting = items.filter(item => item.kind.startsWith('VOID_OF_'));
+    await this.decideVoids(waiting);
     /** @type {Api<'Order'>[]} */
     const orders = (await this.at('GET', '/orders?status=all&limit=100')).items;
-    for (const [id, {cook, cheat, state, cooked}] of this.sales) {
-      this.check('a sale or its void is lost', orders.some(order => order.id === id && (order.status === 'CANCELLED') === (state === 'voided')));
+    for (const [id, {cook, voider, isFalseVoid, cheat, state, cooked}] of this.sales) {
+      const order = orders.find(each => each.id === id);
+      const hasWaited = waiting.some(item => item.orderId === id && item.accountName === voider?.name);
+      this.check('a sale or its void is lost', order && (isFalseVoid ? state !== 'open' || order.status === 'CANCELLED' : (order.status === 'CANCELLED') === Boolean(voider)));
+      this.check('a void after the cash-up does not wait', hasWaited || !isFalseVoid);
+      this.check('a void of another person’s sale does not wait', hasWaited || !voider || voider === cook);
+      this.check('a seller’s void of an open day waits', !hasWaited || voider !== cook || this.isCashedUp);
       this.check('a dish is cooked twice', cooked === 1);
-      this.check('a departure is not listed with its author', (!cheat || listed(id, cheat, cook)) && (state !== 'voided' || listed(id, 'VOID', cook)));
+      this.check('a departure is not listed with its author', (!cheat || listed(id, cheat, cook))
+        && order?.authors?.soldBy?.name === cook.name && order.authors.voidedBy?.name === voider?.name);
       this.check('an honest sale is listed', !items.some(item => item.orderId === id && item.kind.startsWith('OTHER_') && item.kind !== cheat));
     }
     (await this.ledgers()).forEach((ledger, day) => this.check('a drawer does not match', ledger.cashInTillPence === this.drawers[day]));

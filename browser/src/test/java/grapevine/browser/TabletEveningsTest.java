@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.client.endtoend.RunningCluster;
 import grapevine.common.Json;
+import grapevine.common.release.FeatureLevel;
 import grapevine.database.ClusterRestore;
 import grapevine.protocol.MemberId;
 import java.io.BufferedReader;
@@ -50,6 +51,7 @@ class TabletEveningsTest {
           "../shared/hash.js");
 
   @TempDir private Path folder;
+  private int level = FeatureLevel.KNOWN;
 
   @Test
   void each_dish_is_cooked_once_each_drawer_matches_and_each_departure_has_its_author()
@@ -70,6 +72,13 @@ class TabletEveningsTest {
     assertThat(play(seed, 1, code -> code)).isEmpty();
   }
 
+  /** In these evenings, a sale is made after the backup, and is cancelled around the restore. */
+  @ParameterizedTest
+  @ValueSource(ints = {2, 6})
+  void t5_a_cancelled_sale_stays_cancelled_after_a_restore(int seed) throws Exception {
+    assertThat(play(seed, 1, code -> code)).isEmpty();
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '@',
@@ -81,11 +90,22 @@ class TabletEveningsTest {
           a drawer does not match @ ...timeOf(stamp, readClock()) @ agoMillis: 0
           a sale or its void is lost @ new Set(answer.missing) @ []
           a departure is not listed with its author @ author: stamp.author, @ ""
-          a tablet keeps a customer’s details @ [...others, withoutCustomer(tap)] @ [...others, tap]
+          a tablet keeps a customer’s details @ [...others, next] @ [...others, tap]
+          a sale or its void is lost @ Boolean(sale || tap.endsSale) @ false
           """)
   void a_planted_bug_is_caught(String promise, String right, String wrong) throws Exception {
     assertThat(play(1, 5, code -> code.replace(right, wrong)))
         .anyMatch(line -> line.endsWith(promise));
+  }
+
+  /** Below its feature level, the server lacks rule T9, and believes the age that a tap claims. */
+  @Test
+  void a_server_that_lets_a_cook_void_after_the_cash_up_is_caught() throws Exception {
+    level = FeatureLevel.VOID_DECISIONS - 1;
+
+    assertThat(play(1, 5, code -> code))
+        .anyMatch(line -> line.endsWith("a void after the cash-up does not wait"))
+        .anyMatch(line -> line.endsWith("a drawer does not match"));
   }
 
   private List<String> play(int first, int count, UnaryOperator<String> change) throws Exception {
@@ -102,7 +122,8 @@ class TabletEveningsTest {
                         "credential",
                         RunningCluster.KEY.linkCredential())));
     List<String> violations = new ArrayList<>();
-    RunningCluster cluster = new RunningCluster(batch.resolve("old"), 1, 1);
+    RunningCluster cluster =
+        new RunningCluster(() -> batch.resolve("old"), 1, 1).atLevel(level).started();
     try (BufferedReader lines = node.inputReader(UTF_8);
         Writer answers = node.outputWriter(UTF_8)) {
       cluster.setTimeOfDay(
@@ -123,14 +144,14 @@ class TabletEveningsTest {
     return violations;
   }
 
-  private static RunningCluster afterRequest(String request, RunningCluster cluster, Path batch)
+  private RunningCluster afterRequest(String request, RunningCluster cluster, Path batch)
       throws Exception {
     Path backup = batch.resolve("backup.db");
     if (request.equals("restore")) {
       cluster.close();
       ClusterRestore.prepare(backup, batch.resolve("prepared.db"))
           .plant(batch.resolve("new/rm1"), new MemberId("rm1", 77));
-      RunningCluster restored = new RunningCluster(() -> batch.resolve("new"), 1, 1);
+      RunningCluster restored = new RunningCluster(() -> batch.resolve("new"), 1, 1).atLevel(level);
       restored.setTimeOfDay(cluster.clock().instant());
       return restored.started();
     }

@@ -93,12 +93,78 @@ class TabletPageTest {
     String sale = shop.sell("Reine", "CASH");
 
     browser.click(Workers.press(sale, "open"), Workers.pressOpened(sale, "void"), "[data-void]");
+    enterPin("Noor", "8052");
+    browser.find("#decide-later");
     assertThat(browser.count("[data-person]")).isOne();
     look("approval");
     enterPin("Karim", OWNERS_PIN);
 
     await().until(() -> shop.seen(sale).path("status").asText().equals("CANCELLED"));
+    assertThat(shop.seen(sale).path("authors").findValuesAsText("name"))
+        .containsExactly("Karim", "Noor", "Karim");
+    // The log keeps the void, to send it again after a restore.
+    await().pollInSameThread().until(() -> stored().contains("Entered by mistake"));
     assertThat(stored()).doesNotContain('"' + OWNERS_PIN + '"');
+  }
+
+  @Test
+  void a_void_without_a_pin_stops_the_order_and_the_owner_decides_under_money() {
+    String sale = shop.sell("Reine", "CASH");
+
+    browser.click(Workers.press(sale, "open"), Workers.pressOpened(sale, "void"), "[data-void]");
+    enterPin("Noor", "8052");
+    browser.click("#decide-later");
+
+    browser.awaitText(".money-trouble", "This sale still counts");
+    browser.click("[data-do=close]");
+    Workers.logInByForm(browser, shop.home + "/kitchen#/account", "Karim");
+    browser.visit(shop.home + "/kitchen#/money/" + shop.id);
+    browser.awaitText("#silent-tablets", "was last heard");
+    browser.awaitText("[data-kind=VOID_OF_OTHERS_SALE]", "Void asked for by");
+    look("void-waits");
+    browser.click("[data-kind=VOID_OF_OTHERS_SALE] [data-settle=VOIDED]");
+    browser.awaitText("[data-kind=VOID_OF_OTHERS_SALE]", "Allowed by");
+    assertThat(shop.seen(sale).at("/balance/collectedPence").asInt(-1)).isZero();
+  }
+
+  @Test
+  void t5_an_old_sale_is_sent_again_as_handed_over_unless_it_was_cancelled() {
+    String script =
+        """
+        const {requeued} = await $modules.load('offline/log-rules.js');
+        const [place, cancel] = ['place', 'cancel'].map(command => ({command, body: {counter: {}}, stamp: {steady: 0}}));
+        return [[place], [place, cancel]].map(taps => Boolean(requeued(undefined, {taps}, {steady: 7200000}, '').taps[0].body.counter.handedOver)).join();
+        """;
+
+    assertThat(browser.run(script)).isEqualTo("true,false");
+  }
+
+  @Test
+  void one_pin_shows_what_a_refund_returns_and_allows_it() {
+    String sale = shop.sell("Reine", "CASH");
+    browser.click(
+        Workers.press(sale, "open"), Workers.pressOpened(sale, "refund"), "[data-do=refund-all]");
+    browser.type("[data-refund=reason]", "Cold");
+
+    browser.click("[data-do=send-refund]");
+    enterPin("Karim", OWNERS_PIN);
+    browser.awaitText("[aria-labelledby=question]", "The customer gets back");
+    browser.click("[aria-labelledby=question] .main");
+
+    browser.awaitText("[data-refund=to-do]", "in cash");
+  }
+
+  @Test
+  void the_tablet_asks_who_it_is_before_somebody_takes_a_delivery_out() {
+    String order = shop.order("DELIVERY", "Reine", "Reine");
+    for (String step : List.of("accept", "prepare", "ready")) {
+      shop.send("POST", "/v1/orders/" + order + "/" + step, "{}");
+    }
+
+    browser.click(Workers.press(order, "take-out"));
+    enterPin("Noor", "8052");
+
+    await().until(() -> shop.seen(order).path("courierName").asText().equals("Noor"));
   }
 
   @Test

@@ -14,6 +14,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import grapevine.ordering.accounts.Session;
+import grapevine.ordering.accounts.StaffRole;
 
 /**
  * Applies {@link VoidRule} to one void or cancellation of a paid sale (T9). Needs feature level 12.
@@ -36,7 +38,7 @@ public record SaleVoid(ApiCallContext call, Tap tap, Order sale, @Nullable Strin
     Tap.Approval approval = tap.approval();
     VoidTap authors =
         new VoidTap(tap.author(), tap.tablet(), approval == null ? null : approval.manager(), null);
-    if (!tap.isOfTablet()) {
+    if (!tap.isOfTablet() && !isCookAtAPage()) {
       return effect.make(authors, false).thenApply(Optional::of);
     }
     return call.ask(new LedgerQuery.GetCashUpTime(sale.restaurantId(), sale.soldAtMillis()))
@@ -51,6 +53,12 @@ public record SaleVoid(ApiCallContext call, Tap tap, Order sale, @Nullable Strin
                   .thenCompose(listed -> effect.make(authors, isDayClosed))
                   .thenApply(Optional::of);
             });
+  }
+
+  /** Otherwise a cook could avoid the rule by logging in. Programs' sessions have no such time. */
+  private boolean isCookAtAPage() {
+    return call.viewer().jobs().get(sale.restaurantId()) == StaffRole.COOK
+        && call.customer().session().map(Session::authenticatedAtMillis).isPresent();
   }
 
   /** Nobody looks at a closed day again, so today's list has to show that it has changed. */

@@ -19,6 +19,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import grapevine.ordering.accounts.Session;
+import grapevine.ordering.accounts.Role;
 
 /** Rule T9: a manager decides a void of somebody else's sale, or of a closed day. */
 @NullMarked
@@ -39,6 +41,20 @@ class VoidRuleTest {
     today = two.shop.get("/takings").path("from").asText();
     sale = two.sell(by("kim", 0));
     frontEnd.advance(Duration.ofMinutes(30));
+  }
+
+  @Test
+  void t9_a_cook_cannot_avoid_the_rule_by_logging_in_on_a_page() {
+    long now = frontEnd.nowMillis();
+    Session page =
+        new Session("s-page", "lee", "lee", Role.CUSTOMER, "lee", now, now + 60_000, null, now);
+
+    HttpAnswer cancelled =
+        frontEnd.post(
+            sale + "/cancel", "{}", "Authorization", frontEnd.bearer(page), "Idempotency-Key", "c");
+
+    assertThat(done(cancelled).at("/authors/saleStands").asBoolean()).isTrue();
+    assertThat(two.listed()).containsExactly("VOID_OF_OTHERS_SALE 600 lee");
   }
 
   @ParameterizedTest

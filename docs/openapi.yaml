@@ -12343,6 +12343,7 @@ components:
         pointer: {type: string, description: 'JSON Pointer (RFC 6901) to the field that is not valid'}
         suggestion: {type: string, description: 'The postcode that was probably meant'}
         tabletRemoved: {const: true, description: Present if the session is that of a tablet which a manager has removed}
+        kitRevoked: {const: true, description: Present if the session is that of a tablet which was paired before the emergency kit was revoked}
         watch: {type: string, description: The value of the parameter `watch` that was refused}
         orderStatus: {$ref: '#/components/schemas/Status', description: 'The current status of the order'}
         issues: {type: array, minItems: 1, items: {$ref: '#/components/schemas/QuoteIssue'}}

@@ -100,6 +100,9 @@ public final class SessionChecks {
       AccountQuery.FoundSession found, Session session, long now, long before) {
     if (found.ended() || found.role() != session.role()) {
       valid.remove(session.id());
+      if (found.equals(AccountQuery.FoundSession.KIT_REVOKED) && Tablet.isId(session.accountId())) {
+        throw kitRevoked();
+      }
       // A tablet deletes its customers' details only if it was removed, not if a restore forgot it.
       throw found.ended() && Tablet.isId(session.accountId())
           ? Problem.of(ProblemCode.SESSION_INVALID, "This tablet was removed. Pair it again.")
@@ -144,6 +147,15 @@ public final class SessionChecks {
   public synchronized long expiryMillis(Session session) {
     Long later = renewed.get(session.id());
     return later == null ? session.expiresAtMillis() : Math.max(later, session.expiresAtMillis());
+  }
+
+  /** Such a tablet keeps its sales, and sends them when it is paired again. */
+  static RuntimeException kitRevoked() {
+    return Problem.of(
+            ProblemCode.SESSION_INVALID,
+            "The emergency kit was revoked, which unpairs all tablets. Pair this one again.")
+        .with("kitRevoked", true)
+        .refused();
   }
 
   private static RuntimeException refusal() {

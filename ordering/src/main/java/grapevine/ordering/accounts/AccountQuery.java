@@ -58,7 +58,13 @@ public sealed interface AccountQuery<A extends Answer> extends Query<A> {
       boolean ended,
       Role role,
       @JsonInclude(JsonInclude.Include.NON_NULL) AccountPermissions rights)
-      implements Answer {}
+      implements Answer {
+    /**
+     * For a tablet that a revoked kit has unpaired. A removed tablet has a role. Front ends get
+     * this answer in the seconds before they restart with the new key.
+     */
+    public static final FoundSession KIT_REVOKED = new FoundSession(true, null, null);
+  }
 
   /**
    * Lists accounts, most recently changed first.

@@ -102,13 +102,14 @@ public record AccountReader(CommittedState committed, FactReader facts) {
       throws CommittedState.Outdated {
     if (Tablet.isId(get.accountId())) {
       Tablet tablet = facts.tablet(get.accountId()).orElse(null);
-      return tablet == null
-          ? new AccountQuery.FoundSession(false, null, null)
-          : new AccountQuery.FoundSession(
-              tablet.<CommittedState.Outdated>hasEnded(get.accountId(), facts::remembered)
-                  || isEnded(get),
-              Role.CUSTOMER,
-              tablet.rights());
+      if (tablet == null) {
+        return new AccountQuery.FoundSession(false, null, null);
+      }
+      boolean isRemoved = tablet.removed() || isEnded(get);
+      return !isRemoved
+              && tablet.<CommittedState.Outdated>hasEnded(get.accountId(), facts::remembered)
+          ? AccountQuery.FoundSession.KIT_REVOKED
+          : new AccountQuery.FoundSession(isRemoved, Role.CUSTOMER, tablet.rights());
     }
     Optional<Account> account = facts.account(get.accountId()).filter(found -> !found.deleted());
     AccountGrants standing = account.map(Account::standingOrFirst).orElse(AccountGrants.FIRST);

@@ -1,6 +1,8 @@
 package grapevine.database;
 
 import grapevine.ordering.ForcedOperation;
+import grapevine.ordering.access.RemovalReplay;
+import grapevine.ordering.access.RestoredAccess;
 import grapevine.ordering.erasure.ErasureList;
 import grapevine.ordering.erasure.ErasureReplay;
 import grapevine.ordering.execution.OrderingState;
@@ -42,6 +44,7 @@ public final class ClusterRestore {
   private final int executed;
   private final int incomplete;
   private final RepeatedErasures repeated;
+  private final RestoredAccess access;
   private final long backupDigest;
   private final long digest;
   private final long generation;
@@ -61,6 +64,7 @@ public final class ClusterRestore {
       int executed,
       int incomplete,
       RepeatedErasures repeated,
+      RestoredAccess access,
       long backupDigest,
       long digest,
       long generation) {
@@ -68,6 +72,7 @@ public final class ClusterRestore {
     this.executed = executed;
     this.incomplete = incomplete;
     this.repeated = repeated;
+    this.access = access;
     this.backupDigest = backupDigest;
     this.digest = digest;
     this.generation = generation;
@@ -86,10 +91,11 @@ public final class ClusterRestore {
 
   /**
    * Verifies the backup and prepares the state that all replica managers begin with. It holds
-   * nothing that the listed erasures, or the open ones of the backup, remove (R30).
+   * nothing that the listed erasures, or the open ones of the backup, remove, and no access that
+   * the list has removed (R30).
    *
    * @param prepared a new file for this state; the caller deletes it after the last {@link #plant}
-   * @param first run before the erasures; they must be the same on all machines
+   * @param first run before the removals and the erasures; they must be the same on all machines
    * @param generation the least that {@link #generation} will be
    * @throws DatabaseRefusedException it is not a backup that this program can read
    * @throws DamagedRecordException a row of it is damaged
@@ -102,7 +108,7 @@ public final class ClusterRestore {
       copyDatabase(backup, prepared);
       ClusterRestore cluster;
       try (SqliteConnection connection = SqliteConnection.openWriter(prepared)) {
-        cluster = executeAll(connection, prepared, first, new ErasureReplay(erasures), generation);
+        cluster = executeAll(connection, prepared, first, erasures, generation);
         purge(prepared, connection, cluster.repeated.erasures() > 0);
         connection.gather();
       }
@@ -139,6 +145,10 @@ public final class ClusterRestore {
 
   public RepeatedErasures repeated() {
     return repeated;
+  }
+
+  public RestoredAccess access() {
+    return access;
   }
 
   /** The digest that the backup's replica manager had when the backup was made. */
@@ -224,7 +234,7 @@ public final class ClusterRestore {
       SqliteConnection connection,
       Path prepared,
       Steps first,
-      ErasureReplay erasures,
+      ErasureList list,
       long generationMin) {
     AppliedStateRow state = AppliedStateRow.read(connection);
     LogTable log = new LogTable(connection, state.logFirst());
@@ -262,7 +272,12 @@ public final class ClusterRestore {
     }
     Schema.requireKnown(value.level());
     OfflineErasures offline = new OfflineErasures(connection, table, value);
-    all = offline.run(erasures::next, offline.run(first, all));
+    RemovalReplay removals = new RemovalReplay(list.removals());
+    ErasureReplay erasures = new ErasureReplay(list);
+    for (Steps steps : List.<Steps>of(first, removals::next, erasures::next)) {
+      all = offline.run(steps, all);
+    }
+    RestoredAccess access = offline.read(removals::outcome, all);
     // Every member begins with all of these records, so they are settled. Nobody has made a new
     // record yet. The forced log begins anew.
     long generation = Math.max(generationMin, generationOf(all) + 1);
@@ -284,6 +299,7 @@ public final class ClusterRestore {
         unexecuted.size(),
         incomplete,
         repeated,
+        access,
         backupDigest,
         value.digest(),
         generation);

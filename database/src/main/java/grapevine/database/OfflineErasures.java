@@ -29,6 +29,10 @@ final class OfflineErasures {
   private final OrderingState value;
   private final OperationTable rows;
 
+  interface Reading<T> {
+    T from(CommittedState state) throws CommittedState.Outdated;
+  }
+
   OfflineErasures(
       SqliteConnection connection, BloomFilteredOperationTable table, OrderingState value) {
     this.connection = connection;
@@ -43,9 +47,9 @@ final class OfflineErasures {
    */
   VectorTimestamp run(ClusterRestore.Steps steps, VectorTimestamp executed) {
     VectorTimestamp all = executed;
-    for (Optional<ForcedOperation> step = next(steps, all);
+    for (Optional<ForcedOperation> step = read(steps::next, all);
         step.isPresent();
-        step = next(steps, all)) {
+        step = read(steps::next, all)) {
       long n = all.forced() + 1;
       Hash128 callId =
           Hash128.of("grapevine/restore/1", Long.toString(n).getBytes(StandardCharsets.US_ASCII));
@@ -58,7 +62,7 @@ final class OfflineErasures {
   }
 
   /** Writes the tables first, so that memory holds the rows of one step at most. */
-  private Optional<ForcedOperation> next(ClusterRestore.Steps steps, VectorTimestamp all) {
+  <T> T read(Reading<T> reading, VectorTimestamp all) {
     Timestamps settled = new Timestamps(all, all.withForced(0), all, 0, 0, 0);
     AppliedStateRow written = new AppliedStateRow(settled, value.digest(), value.sequence(), 1, 0);
     table.write(value.recent(), written, value.openWork().hasOrphans());
@@ -71,7 +75,7 @@ final class OfflineErasures {
         new ReadView(
             settled, List.of(), value.sequence(), value.sequence(), value.level(), value.recent());
     try {
-      return steps.next(new CommittedState(rows, view));
+      return reading.from(new CommittedState(rows, view));
     } catch (CommittedState.Outdated e) {
       throw new IllegalStateException("the tables were changed by a concurrent writer", e);
     }

@@ -4,9 +4,11 @@ import grapevine.ordering.Operation;
 import grapevine.ordering.access.GrantAccess;
 import grapevine.ordering.access.Grantor;
 import grapevine.ordering.access.KeepAccess;
+import grapevine.ordering.access.RepeatRemovals;
 import grapevine.ordering.accounts.LogOutEverywhere;
 import grapevine.ordering.grants.AccessEntry;
 import grapevine.ordering.grants.AccessKind;
+import grapevine.ordering.grants.Removal;
 import grapevine.ordering.tablets.CheckPin;
 import grapevine.ordering.tablets.PairTablet;
 import grapevine.ordering.tablets.RecordLogPosition;
@@ -52,6 +54,12 @@ final class TabletKinds {
         (some, call) -> new LogOutEverywhere(some.pick(Universe.ACCOUNTS), "s-1", null));
     all.put(
         RemoveTablet.class, (some, call) -> new RemoveTablet(some.pick(TABLETS), restaurant(some)));
+    all.put(
+        RepeatRemovals.class,
+        (some, call) ->
+            new RepeatRemovals(
+                List.of(
+                    Removal.of(Removal.Kind.TABLET, some.pick(TABLETS), restaurant(some), null))));
     all.put(
         RecordLogPosition.class,
         (some, call) ->

@@ -111,7 +111,7 @@ function revocationPanel({revocation}, leaving) {
   const said = h('div', {id: 'revocation-said', 'aria-live': 'polite'});
   const revoke = button(t('Revoke the kit'), () => trying(said, async () => {
     if (await confirmed(t('Revoke the kit?'),
-      t('The shop restarts, which takes a few seconds. No order is lost. Then everybody must log in again, so tell your kitchens first. Open invitations and reset links stop working.'),
+      t('The shop restarts, which takes a few seconds. No order is lost. Then everybody must log in again, so tell your kitchens first. Tablets must be paired again, and PINs chosen again. Open invitations and reset links stop working.'),
       t('Revoke the kit'), t('Go back'), {noFirst: true})) {
       await post(`${BACKUPS}/revocation`, {}, {millis: 30_000});
       revoke.remove();

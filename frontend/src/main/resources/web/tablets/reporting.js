@@ -37,9 +37,9 @@ async function report() {
     setPeople(people);
   } catch (thrown) {
     // The next report is soon, and the banner tells of connection problems.
-    const {code, document} = /** @type {{code?: string, document?: {tabletRemoved?: boolean}}} */ (thrown);
+    const {code, document} = /** @type {{code?: string, document?: {tabletRemoved?: boolean, kitRevoked?: boolean}}} */ (thrown);
     if (code === 'SESSION_INVALID' && tablet()?.id === asTablet.id) {
-      await unpair(Boolean(document?.tabletRemoved));
+      await unpair(Boolean(document?.tabletRemoved), document?.kitRevoked);
     }
   } finally {
     isReporting = false;
@@ -63,6 +63,8 @@ async function unpair(wasRemoved) {
 /** Says above the login form why a tablet needs one. */
 export const unpairedNotice = () => read('unpaired') && notice('warn', h('p', {id: 'unpaired'}, read('unpaired') === 'removed'
   ? t('This tablet was removed, and its customers’ details are deleted. The owner or a manager can log in and pair it again.')
+  : read('unpaired') === 'revoked'
+  ? t('The shop’s emergency kit was revoked, which unpairs all tablets. The owner or a manager has to log in and pair this one again. It then sends any sales that are waiting.')
   : t('The server no longer knows this tablet, perhaps after a restore. The owner or a manager has to log in and pair it again. It then sends any sales that were lost.')));
 
 export async function startReporting() {

@@ -33,10 +33,12 @@ class RealClockRuleTest {
   private static final List<String> WITH_REAL_CLOCK =
       List.of(
           // Real processes.
+          "AccessScene",
           "BackupProcessTest",
           "BackupsPageTest",
           "FridayNightTest",
           "KeepReleasedData",
+          "RestoredAccessTest",
           "RevokeKitPageTest",
           "RevokeKitTest",
           "TerminalTest",

@@ -11,6 +11,7 @@ import grapevine.common.tls.ProcessIdentity;
 import grapevine.ordering.access.GrantAccess;
 import grapevine.ordering.access.Grantor;
 import grapevine.ordering.access.KeepAccess;
+import grapevine.ordering.access.RepeatRemovals;
 import grapevine.ordering.accounts.AccountQuery;
 import grapevine.ordering.accounts.CourierApproval;
 import grapevine.ordering.accounts.DeleteAccount;
@@ -58,6 +59,7 @@ import grapevine.ordering.erasure.RequestErasure;
 import grapevine.ordering.erasure.RequestRetentionErasure;
 import grapevine.ordering.grants.AccessEntry;
 import grapevine.ordering.grants.AccessKind;
+import grapevine.ordering.grants.Removal;
 import grapevine.ordering.mail.CheckMailRateLimit;
 import grapevine.ordering.mail.ConfirmEmailAddress;
 import grapevine.ordering.mail.HashedRecipient;
@@ -882,6 +884,15 @@ class VocabularyJsonTest {
             "{'op':'begin-key-change','attempt':1}",
             "{'op':'finish-key-change','attempt':1,'fingerprint':'f'}",
             "{'op':'note-kit-download','entryId':'e','by':'a','atMillis':5}");
+  }
+
+  @Test
+  void a_repeated_removal_is_written_with_only_ids() {
+    Removal password = new Removal(Removal.Kind.PASSWORD, "a", null, "s", 2, 7);
+    assertThat(Json.text(new RepeatRemovals(List.of(password))).replace('"', '\''))
+        .isEqualTo(
+            "{'op':'repeat-removals','removals':[{'kind':'PASSWORD','id':'a','remains':'s',"
+                + "'passwordTurn':2,'turn':7}]}");
   }
 
   @Test

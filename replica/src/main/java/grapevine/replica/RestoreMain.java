@@ -1,5 +1,6 @@
 package grapevine.replica;
 
+import grapevine.common.Json;
 import grapevine.common.ServerCommand;
 import grapevine.common.security.ClusterKey;
 import grapevine.database.ClusterRestore;
@@ -7,6 +8,7 @@ import grapevine.database.DamagedRecordException;
 import grapevine.database.DatabaseRefusedException;
 import grapevine.database.DiskFullCheck;
 import grapevine.database.StorageFailedException;
+import grapevine.ordering.access.RestoredAccess;
 import grapevine.ordering.erasure.ErasureListFormat;
 import grapevine.protocol.DiskFullException;
 import grapevine.protocol.MemberId;
@@ -28,7 +30,9 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -46,9 +50,9 @@ import picocli.CommandLine.Parameters;
       "",
       "For automatic backups and their emergency kit, see: restore --kit FILE --help",
       "",
-      "People who were erased after the backup are erased again. The lists for that are",
-      "the files erasures*.txt beside FILE, beside the cluster key, and in the old",
-      "replica managers' directories there."
+      "People who were erased after the backup are erased again, and access that was",
+      "removed is removed again. The lists for that are the files erasures*.txt beside",
+      "FILE, beside the cluster key, and in the old replica managers' directories there."
     },
     exitCodeListHeading = "Exit codes:%n",
     exitCodeList = {
@@ -219,6 +223,7 @@ final class RestoreMain extends ServerCommand {
               + " says that this is a real shop. If it is, restore again with --catalogue none, on"
               + " every machine.");
     }
+    reportAccess(cluster.access());
     reportErasures(cluster, erasures);
     if (photos.restored() > 0) {
       say("Photos restored: " + photos.restored());
@@ -261,6 +266,25 @@ final class RestoreMain extends ServerCommand {
       // launch.sh would start a cluster without the members on other machines.
       members.forEach(member -> say("Start " + member + ": " + startOf(member)));
     }
+  }
+
+  private void reportAccess(RestoredAccess access) {
+    access.removalLines().forEach(this::say);
+    access
+        .recoveryLines(
+            name ->
+                linkCommand(Json.text(new TreeMap<>(Map.of("purpose", "RESET", "account", name)))),
+            linkCommand(Json.text(Map.of("purpose", "OPERATOR"))))
+        .forEach(this::say);
+    say(access.requestToCheck());
+  }
+
+  /** It works for a shop of {@code serve}, and for any other cluster. */
+  private String linkCommand(String body) {
+    return "./grapevine api POST /v1/links "
+        + quoted(body)
+        + " --cluster-key "
+        + quoted(data.resolve(KEY_FILE));
   }
 
   private void reportErasures(ClusterRestore cluster, ErasureListFinder erasures) {

@@ -10,6 +10,7 @@ import grapevine.ordering.DerivedIds;
 import grapevine.ordering.erasure.ErasureList;
 import grapevine.ordering.erasure.ErasureListFormat;
 import grapevine.ordering.erasure.ErasureScope;
+import grapevine.ordering.grants.Removal;
 import grapevine.protocol.CallId;
 import grapevine.protocol.CallOutcome;
 import grapevine.protocol.ReplicaReply.QueryReply;
@@ -105,6 +106,17 @@ class RestoreMainTest {
     assertThat(restore()).isEqualTo(5);
     assertThat(errors.toString()).contains("damaged");
     assertThat(directory.resolve("new").resolve("rm1")).doesNotExist();
+  }
+
+  @Test
+  void a_list_beside_the_backup_removes_access_again() throws IOException {
+    Removal stolen = new Removal(Removal.Kind.TABLET, "tablet-1", "vine", null, null, 1);
+    Files.write(
+        directory.resolve(ErasureListFormat.NAME),
+        new ErasureListFormat("0123abcd", new ErasureList(List.of(), List.of(stolen))).bytes());
+
+    assertThat(restore()).isZero();
+    assertThat(said.toString()).contains("removed again:", "tablets: 1", "Settings > Access");
   }
 
   @Test

@@ -26,7 +26,7 @@ final class AccessRecovery {
   @Option(
       names = "--revoke-kit",
       description =
-          "make all emergency kits and copies of the cluster key useless; the shop restarts, and everybody must log in again, also the kitchens")
+          "make all emergency kits and copies of the cluster key useless; the shop restarts, everybody must log in again, tablets must be paired again, and PINs chosen again")
   private boolean isRevocation;
 
   @Option(
@@ -60,7 +60,7 @@ final class AccessRecovery {
   private static void revoke(ShopDirectory directory, MachineSettings settings, String dataOption)
       throws IOException, InterruptedException {
     System.out.println(
-        "The shop restarts, which takes a few seconds. Then everybody must log in again, also the kitchens.");
+        "The shop restarts, which takes a few seconds. Then everybody must log in again, also the kitchens. Tablets must be paired again, and PINs chosen again.");
     int before = directory.key().revision();
     try {
       new LocalApi(settings, directory.key())
@@ -120,7 +120,15 @@ final class AccessRecovery {
   private static void printResetLink(LocalApi api, String given, String dataOption)
       throws IOException {
     try {
-      String name = given.isEmpty() ? onlyOperator(api.operators(), dataOption) : given;
+      List<String> operators = given.isEmpty() ? api.operators() : List.of();
+      // A restore can delete the last operator again, and lack the account of their successor.
+      if (given.isEmpty() && operators.isEmpty() && !api.needsSetUp()) {
+        String invitation = api.newOperatorLink();
+        System.out.println("No operator is left. Open this link to create one. It works once.");
+        System.out.println(invitation);
+        return;
+      }
+      String name = given.isEmpty() ? onlyOperator(operators, dataOption) : given;
       String link = api.newResetLink(name);
       System.out.println(
           "Open this link to choose a new password for " + name + ". It works once.");

@@ -148,6 +148,8 @@ final class KitRestoreCommand extends ShopCommand {
       standing.saveIn(directory.path());
       directory.save(shop.settings());
       RestoreReport.printData(shop, true);
+      RestoreReport.printRecovery(shop, dataOption());
+      System.out.println(shop.access().requestToCheck());
       RestoreReport.printPayments(shop);
       Optional<Obstacle> obstacle = Obstacle.of(standing, directory.path(), dataOption());
       if (obstacle.isPresent()) {
@@ -173,15 +175,16 @@ final class KitRestoreCommand extends ShopCommand {
     return 0;
   }
 
-  private static int keepAsCopy(RestoredShop shop, String start) throws IOException {
+  private int keepAsCopy(RestoredShop shop, String start) throws IOException {
     MachineSettings local = new MachineSettings(1, null, Map.of(MachineSettings.PORT, COPY_PORT));
     new Standing(Standing.Kind.COPY, 0).saveIn(shop.directory().path());
     shop.directory().save(local);
     RestoreReport.printData(shop, false);
+    RestoreReport.printRecovery(shop, dataOption());
     System.out.printf(
         "This is a copy. It replaces nothing, makes no backups, and calls neither Stripe nor a mail server.%n"
             + "To look at it at %s, run: %s%n"
-            + "It has the logins of that time. For a new password, add --reset-password while it runs.%n"
+            + "It has the logins of that time, unless they were removed since. For a new password, add --reset-password while it runs.%n"
             + "Delete %s afterwards, because erasures do not reach it.%n",
         local.publicUrl(), start, shop.directory());
     return 0;

@@ -87,6 +87,10 @@ final class LocalApi {
     return send("GET", "/v1/settings", Map.of());
   }
 
+  boolean needsSetUp() throws IOException {
+    return shopSettings().path("needsSetUp").asBoolean();
+  }
+
   int machines() throws IOException {
     return cluster().at("/machines/total").asInt();
   }
@@ -106,12 +110,18 @@ final class LocalApi {
 
   /** The first person to open it becomes the operator. */
   String newSetUpLink() throws IOException {
-    return settings.publicUrl()
-        + send("POST", "/v1/links", Map.of("purpose", "SET_UP")).path("path").asText();
+    return newLink(Map.of("purpose", "SET_UP"));
+  }
+
+  String newOperatorLink() throws IOException {
+    return newLink(Map.of("purpose", "OPERATOR"));
   }
 
   String newResetLink(String username) throws IOException {
-    Map<String, String> link = Map.of("purpose", "RESET", "account", username);
+    return newLink(Map.of("purpose", "RESET", "account", username));
+  }
+
+  private String newLink(Map<String, String> link) throws IOException {
     return settings.publicUrl() + send("POST", "/v1/links", link).path("path").asText();
   }
 

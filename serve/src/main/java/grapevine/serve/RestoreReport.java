@@ -12,6 +12,7 @@ import grapevine.serve.backup.KitRestore;
 import grapevine.serve.backup.LostPayments;
 import grapevine.serve.backup.MarkedBackup;
 import grapevine.serve.backup.RestoredShop;
+import grapevine.serve.host.Programs;
 import java.io.IOException;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
@@ -69,10 +70,20 @@ final class RestoreReport {
       System.out.println(
           "Erasures that came after this backup, and were repeated: " + shop.repeatedErasures());
     }
+    shop.access().removalLines().forEach(System.out::println);
     if (shop.photos().lacking() > 0) {
       System.out.println(
           "Photos that the backup lacks: " + shop.photos().lacking() + ". Upload them again.");
     }
+  }
+
+  static void printRecovery(RestoredShop shop, String dataOption) {
+    String reset = Programs.grapevine() + " serve --reset-password";
+    shop.access()
+        .recoveryLines(
+            name -> reset + " '" + name.replace("'", "'\\''") + "'" + dataOption,
+            reset + dataOption)
+        .forEach(System.out::println);
   }
 
   static void printPayments(RestoredShop shop) throws IOException {

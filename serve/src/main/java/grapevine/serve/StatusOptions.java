@@ -57,7 +57,7 @@ final class StatusOptions {
 
   private static int printSetUpLink(ShopCommand command, LocalApi api, MachineSettings settings)
       throws IOException {
-    if (!api.shopSettings().path("needsSetUp").asBoolean()) {
+    if (!api.needsSetUp()) {
       return command.fail(
           "The shop is set up. Log in at %s/office. If you have forgotten the password, run: grapevine serve --reset-password%s"
               .formatted(settings.publicUrl(), command.dataOption()));

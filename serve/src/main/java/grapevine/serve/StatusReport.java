@@ -92,7 +92,7 @@ final class StatusReport {
   /** The whole report. It fails while the front end starts, so that nobody sees half of one. */
   String text(MachineStatus status) throws IOException {
     // A machine that is still copying cannot tell, and its front end may not answer for long.
-    boolean needsSetUp = status.active() && api.shopSettings().path("needsSetUp").asBoolean();
+    boolean needsSetUp = status.active() && api.needsSetUp();
     List<String> lines = new ArrayList<>();
     if (!status.active()) {
       lines.add(status.machine() + " is still copying the shop's data.");

@@ -7,8 +7,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.common.Json;
 import grapevine.common.security.ClusterKey;
 import grapevine.database.DurableFiles;
+import grapevine.database.Folders;
 import grapevine.serve.Commands.Running;
 import grapevine.serve.host.Programs;
+import grapevine.serve.host.ShopDirectory;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -131,16 +133,30 @@ final class BackedUpShop implements AutoCloseable {
 
   JsonNode call(String method, String path, String body, String header, String value)
       throws Exception {
-    HttpRequest request =
-        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + ports.get("--port") + path))
-            .header(header, value)
-            .header("Content-Type", "application/json")
-            .header("Idempotency-Key", UUID.randomUUID().toString())
-            .method(method, HttpRequest.BodyPublishers.ofString(body))
-            .build();
-    HttpResponse<String> response = http.send(request, HttpResponse.BodyHandlers.ofString());
+    HttpResponse<String> response = send(method, path, body, Map.of(header, value));
     assertThat(response.statusCode()).as(response.body()).isBetween(200, 299);
     return Json.read(response.body(), JsonNode.class);
+  }
+
+  HttpResponse<String> send(String method, String path, String body, Map<String, String> headers)
+      throws IOException, InterruptedException {
+    HttpRequest.Builder request =
+        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + ports.get("--port") + path))
+            .header("Content-Type", "application/json")
+            .header("Idempotency-Key", UUID.randomUUID().toString())
+            .method(method, HttpRequest.BodyPublishers.ofString(body));
+    headers.forEach(request::header);
+    return http.send(request.build(), HttpResponse.BodyHandlers.ofString());
+  }
+
+  ShopDirectory directory() {
+    return new ShopDirectory(folder.resolve("shop"));
+  }
+
+  /** Restores the stopped shop in the place of its directory, and returns the output. */
+  String restoreInPlace(String options) throws IOException, InterruptedException {
+    Folders.delete(folder.resolve("shop"));
+    return restore(0, ("--data shop " + options).strip());
   }
 
   @Override

@@ -133,9 +133,13 @@ public record Authenticator(GuestIdSigner signer, SessionSigner sessions, LongSu
 
   private Session verified(String text) {
     SessionSigner.Verdict verdict = sessions.verify(text, nowMillis.getAsLong());
-    return verdict instanceof SessionSigner.Verdict.Valid valid
-        ? valid.session()
-        : refuse(((SessionSigner.Verdict.Refused) verdict).refusal());
+    if (verdict instanceof SessionSigner.Verdict.Valid valid) {
+      return valid.session();
+    }
+    if (sessions.isOfTabletBeforeRevocation(text, nowMillis.getAsLong())) {
+      throw SessionChecks.kitRevoked();
+    }
+    return refuse(((SessionSigner.Verdict.Refused) verdict).refusal());
   }
 
   private static Session refuse(TokenRefusal refusal) {

@@ -34,6 +34,14 @@ public record Account(
     return !deleted && passwordHash != null;
   }
 
+  /**
+   * Whether a restore has taken its password, because that was replaced after the backup. Only for
+   * an account that was read with its hash.
+   */
+  public boolean needsPasswordReset() {
+    return !deleted && passwordHash == null;
+  }
+
   /** A living account can have the same word as its name. */
   public boolean hasLostName() {
     return deleted && ErasedValues.TEXT.equals(name);

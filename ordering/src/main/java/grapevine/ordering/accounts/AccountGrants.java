@@ -44,7 +44,11 @@ public record AccountGrants(
   }
 
   AccountGrants withNextPassword(String session) {
-    return new AccountGrants(passwordTurn + 1, session, approval, jobs, addressTurn);
+    return withPasswordTurn(passwordTurn + 1, session);
+  }
+
+  AccountGrants withPasswordTurn(int turn, String session) {
+    return new AccountGrants(turn, session, approval, jobs, addressTurn);
   }
 
   AccountGrants withNextAddress() {

@@ -54,6 +54,10 @@ public final class AccountStorageSchema {
           name, role, passwordHash, customerId, createdAtMillis, deleted, changed);
     }
 
+    AccountFact withoutPassword() {
+      return new AccountFact(name, role, null, customerId, createdAtMillis, deleted, standing);
+    }
+
     AccountFact withPassword(PasswordHash hash, String keptSession) {
       AccountGrants next = standingOrFirst().withNextPassword(keptSession);
       return new AccountFact(name, role, hash, customerId, createdAtMillis, deleted, next);

@@ -24,6 +24,7 @@ public final class SessionSigner {
   private static final int LINK_BYTES = 16;
 
   private final MacKey key;
+  private final Optional<SessionSigner> ofPreviousKey;
 
   /** The result of verifying a client's session. */
   public sealed interface Verdict {
@@ -34,6 +35,7 @@ public final class SessionSigner {
 
   public SessionSigner(ClusterKey clusterKey) {
     key = clusterKey.keyFor(KeyPurpose.SESSION);
+    ofPreviousKey = clusterKey.previous().map(SessionSigner::new);
   }
 
   public String sign(Session session) {
@@ -46,6 +48,17 @@ public final class SessionSigner {
    */
   public String linkSecret(Hash128 callId) {
     return HexFormat.of().formatHex(key.mac("link/" + callId.hex()), 0, LINK_BYTES);
+  }
+
+  /** Whether this is a tablet's session that was valid until the kit was revoked. */
+  public boolean isOfTabletBeforeRevocation(String text, long nowMillis) {
+    return ofPreviousKey
+        .filter(
+            previous ->
+                previous.verify(text, nowMillis) instanceof Verdict.Valid valid
+                    ? Tablet.isId(valid.session().accountId())
+                    : previous.isOfTabletBeforeRevocation(text, nowMillis))
+        .isPresent();
   }
 
   public Verdict verify(String text, long nowMillis) {

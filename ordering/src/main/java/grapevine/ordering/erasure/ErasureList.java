@@ -2,6 +2,7 @@ package grapevine.ordering.erasure;
 
 import grapevine.ordering.Bounds;
 import grapevine.ordering.accounts.AccountStorageSchema;
+import grapevine.ordering.grants.Removal;
 import grapevine.ordering.state.CommittedState;
 import java.util.Comparator;
 import java.util.List;
@@ -10,17 +11,20 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 
 /**
- * The erasures that must be repeated after a backup is restored (R30). The erasure list contains no
- * personal data, so it may be kept longer than any backup. Copies of the erasure list, however old,
- * can be merged in any order. {@link ErasureListFormat} defines the list's file format.
+ * The erasures, and the removals of access, that must be repeated after a backup is restored (R30).
+ * The erasure list contains no personal data, so it may be kept longer than any backup. Copies of
+ * the erasure list, however old, can be merged in any order. {@link ErasureListFormat} defines the
+ * list's file format.
  *
  * @param entries the oldest first, each id once, and of retention only the one that reaches
  *     furthest
+ * @param removals in the order of their turns, and of each {@link Removal#key} only the latest
  */
-public record ErasureList(List<Entry> entries) {
+public record ErasureList(List<Entry> entries, List<Removal> removals) {
   /** Where a replica manager serves its list. */
   public static final String PATH = "/internal/erasures";
 
@@ -93,9 +97,27 @@ public record ErasureList(List<Entry> entries) {
                 .thenComparing(oldestFirst))
         .ifPresent(entry -> byId.put(entry.id(), entry));
     entries = byId.values().stream().sorted(oldestFirst).toList();
+    removals = latestOf(removals);
+  }
+
+  /** A list without removals. */
+  public ErasureList(List<Entry> entries) {
+    this(entries, List.of());
   }
 
   public ErasureList plus(ErasureList other) {
-    return new ErasureList(Stream.concat(entries.stream(), other.entries.stream()).toList());
+    return new ErasureList(
+        Stream.concat(entries.stream(), other.entries.stream()).toList(),
+        Stream.concat(removals.stream(), other.removals.stream()).toList());
+  }
+
+  private static List<Removal> latestOf(List<Removal> removals) {
+    // A replaced shop and its successor can use the same turn. The text then decides, so that the
+    // order of merging does not.
+    Comparator<Removal> byTurn =
+        Comparator.comparingLong(Removal::turn).thenComparing(Removal::toString);
+    Map<String, Removal> byKey = new TreeMap<>();
+    removals.forEach(removal -> byKey.merge(removal.key(), removal, BinaryOperator.maxBy(byTurn)));
+    return byKey.values().stream().sorted(byTurn).toList();
   }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import grapevine.common.InvalidJsonException;
 import grapevine.common.Json;
+import grapevine.ordering.grants.Removal;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -24,6 +25,9 @@ import java.util.zip.CRC32C;
  * so the intact lines of a damaged file are still read. Later releases must be able to read this
  * file format.
  *
+ * <p>Removals of access have such lines too, and a count of their own. Those begin with {@code #},
+ * so releases before 0.8.0 take them for comments.
+ *
  * @param clusterId of the cluster whose list it is
  * @param damage what is wrong with the file, as in "is cut off"; empty if it is whole
  */
@@ -41,6 +45,8 @@ public record ErasureListFormat(String clusterId, ErasureList list, Optional<Str
   private static final Pattern HEADING =
       Pattern.compile("Grapevine erasures, format (\\d{1,4}), cluster (\\w+)");
   private static final Pattern ENTRY = Pattern.compile("(\\{.*\\})\\s+(\\p{XDigit}{8})");
+  private static final String REMOVAL = "#removed ";
+  private static final Pattern REMOVALS_END = Pattern.compile("#End of (\\d{1,9}) removals");
   private static final Pattern END = Pattern.compile("End of (\\d{1,9})");
 
   /**
@@ -78,13 +84,16 @@ public record ErasureListFormat(String clusterId, ErasureList list, Optional<Str
     List<String> lines = linesOf(in.readNBytes(BYTES_MAX));
     String clusterId = clusterIn(lines);
     List<ErasureList.Entry> entries = new ArrayList<>();
+    List<Removal> removals = new ArrayList<>();
     List<String> damage = new ArrayList<>();
     int counted = 0;
+    int countedRemovals = 0;
     boolean hasEnded = true;
     for (int i = 0; i < lines.size(); i++) {
       String line = lines.get(i);
       Matcher heading = HEADING.matcher(line);
       Matcher end = END.matcher(line);
+      Matcher removalsEnd = REMOVALS_END.matcher(line);
       if (heading.matches()) {
         requireKnown(heading, clusterId);
         if (!hasEnded) {
@@ -92,13 +101,25 @@ public record ErasureListFormat(String clusterId, ErasureList list, Optional<Str
         }
         hasEnded = false;
         counted = 0;
+        countedRemovals = 0;
+      } else if (line.startsWith(REMOVAL)) {
+        Optional<Removal> removal = valueIn(line.substring(REMOVAL.length()), Removal.class);
+        removal.ifPresent(removals::add);
+        if (removal.isEmpty()) {
+          damage.add("is damaged in line " + (i + 1));
+        }
+        countedRemovals++;
+      } else if (removalsEnd.matches()) {
+        if (Integer.parseInt(removalsEnd.group(1)) != countedRemovals) {
+          damage.add("has " + countedRemovals + " removals, but counts " + removalsEnd.group(1));
+        }
       } else if (end.matches()) {
         if (Integer.parseInt(end.group(1)) != counted) {
           damage.add("has " + counted + " erasures, but its last line counts " + end.group(1));
         }
         hasEnded = true;
       } else if (!isComment(line)) {
-        Optional<ErasureList.Entry> entry = entryIn(line);
+        Optional<ErasureList.Entry> entry = valueIn(line, ErasureList.Entry.class);
         entry.ifPresent(entries::add);
         if (entry.isEmpty()) {
           damage.add("is damaged in line " + (i + 1));
@@ -108,7 +129,7 @@ public record ErasureListFormat(String clusterId, ErasureList list, Optional<Str
     }
     return new ErasureListFormat(
         clusterId,
-        new ErasureList(entries),
+        new ErasureList(entries, removals),
         hasEnded ? damage.stream().findFirst() : Optional.of("is cut off"));
   }
 
@@ -116,9 +137,10 @@ public record ErasureListFormat(String clusterId, ErasureList list, Optional<Str
     StringBuilder text =
         new StringBuilder("Grapevine erasures, format " + FORMAT + ", cluster " + clusterId + "\n")
             .append("# It names nobody. Keep it with the backups: a restore erases these again.\n");
-    for (ErasureList.Entry entry : list.entries()) {
-      String json = asciiJson(entry);
-      text.append(json).append(' ').append(checksum(json)).append('\n');
+    list.entries().forEach(entry -> text.append(lineOf(entry)));
+    list.removals().forEach(removal -> text.append(REMOVAL).append(lineOf(removal)));
+    if (!list.removals().isEmpty()) {
+      text.append("#End of ").append(list.removals().size()).append(" removals\n");
     }
     text.append("End of ").append(list.entries().size()).append('\n');
     return text.toString().getBytes(StandardCharsets.US_ASCII);
@@ -157,23 +179,28 @@ public record ErasureListFormat(String clusterId, ErasureList list, Optional<Str
     return line.isEmpty() || line.startsWith("#");
   }
 
-  private static Optional<ErasureList.Entry> entryIn(String line) {
+  private static <T> Optional<T> valueIn(String line, Class<T> type) {
     Matcher entry = ENTRY.matcher(line);
     try {
       return entry.matches() && entry.group(2).equals(checksum(entry.group(1)))
-          ? Optional.of(Json.read(entry.group(1), ErasureList.Entry.class))
+          ? Optional.of(Json.read(entry.group(1), type))
           : Optional.empty();
     } catch (InvalidJsonException e) {
       return Optional.empty();
     }
   }
 
-  private static String asciiJson(ErasureList.Entry entry) {
+  private static String lineOf(Record value) {
+    String json = asciiJson(value);
+    return json + ' ' + checksum(json) + '\n';
+  }
+
+  private static String asciiJson(Record value) {
     try {
       return Json.mapper()
           .writer()
           .with(JsonWriteFeature.ESCAPE_NON_ASCII)
-          .writeValueAsString(entry);
+          .writeValueAsString(value);
     } catch (JsonProcessingException e) {
       throw new UncheckedIOException(e);
     }

@@ -54,6 +54,16 @@ public record AccessRecorder(ForcedState state) {
     keep(removal.key(), new Removal.Stored(removal.inTurn(nextTurn()), Removal.ALL));
   }
 
+  /**
+   * Lists a removal that a restore has repeated. It keeps its turn, so that a later restore knows
+   * that it is done. All later turns are higher, so that they replace it in the list.
+   */
+  public void repeated(Removal removal) {
+    long newest = Math.max(history().newestTurn(), removal.turn());
+    keep(AccessHistory.NEWEST_KEY, new AccessHistory.Turn(newest));
+    keep(removal.key(), new Removal.Stored(removal, Removal.ALL));
+  }
+
   private long nextTurn() {
     long next = history().newestTurn() + 1;
     keep(AccessHistory.NEWEST_KEY, new AccessHistory.Turn(next));

@@ -5,6 +5,7 @@ import grapevine.ordering.OperationType;
 import grapevine.ordering.OperationTypes;
 import grapevine.ordering.access.GrantAccess;
 import grapevine.ordering.access.KeepAccess;
+import grapevine.ordering.access.RepeatRemovals;
 import grapevine.ordering.accounts.AccountOperationTypes;
 import grapevine.ordering.audit.AuditedOperation;
 import grapevine.ordering.cluster.ClusterOperationTypes;
@@ -86,7 +87,7 @@ public final class AllOperations implements OperationTypes.Provider {
                 RecordLogPosition.TYPE,
                 SetPin.TYPE,
                 CheckPin.TYPE),
-            List.of(GrantAccess.TYPE, KeepAccess.TYPE),
+            List.of(GrantAccess.TYPE, KeepAccess.TYPE, RepeatRemovals.TYPE),
             ClusterOperationTypes.TYPES,
             List.of(
                 SetCatalogue.TYPE,

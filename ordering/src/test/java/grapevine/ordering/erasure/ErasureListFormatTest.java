@@ -3,6 +3,7 @@ package grapevine.ordering.erasure;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import grapevine.ordering.grants.Removal;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -80,6 +81,32 @@ class ErasureListFormatTest {
   }
 
   @Test
+  void removals_are_comments_to_earlier_releases_and_their_damage_is_noticed() throws IOException {
+    ErasureList list = new ErasureList(ALL.entries(), List.of(role("COOK", 4)));
+    String text = textOf(list);
+
+    assertThat(text.replaceAll("(?m)^#(removed|End) .*\n", "")).isEqualTo(TEXT);
+    assertThat(text)
+        .containsPattern(
+            "\n#removed \\{\"kind\":\"ROLE\",\"id\":\"a\",\"restaurantId\":\"r\",\"remains\":\"COOK\","
+                + "\"turn\":4} \\p{XDigit}{8}\n#End of 1 removals\nEnd of 3\n");
+    assertThat(read(text)).isEqualTo(new ErasureListFormat("0123abcd", list));
+    assertThat(read(text + text).damage()).isEmpty();
+    assertThat(read(text.replace("COOK", "CHEF")).damage()).contains("is damaged in line 6");
+    assertThat(read(text.replace("#removed", "#remowed")).damage())
+        .contains("has 0 removals, but counts 1");
+  }
+
+  @Test
+  void of_two_removals_of_one_thing_the_later_counts() {
+    ErasureList demoted = new ErasureList(List.of(), List.of(role("COOK", 4)));
+    ErasureList dismissed = new ErasureList(List.of(), List.of(role(null, 9)));
+
+    assertThat(demoted.plus(dismissed)).isEqualTo(dismissed);
+    assertThat(dismissed.plus(demoted)).isEqualTo(dismissed);
+  }
+
+  @Test
   void what_is_no_list_is_refused_with_its_cause() {
     assertThatThrownBy(() -> read("\uFEFF\r\n")).hasMessage("is empty");
     assertThatThrownBy(() -> read("SQLite format 3\0"))
@@ -88,6 +115,10 @@ class ErasureListFormatTest {
         .hasMessageContaining("newer release");
     assertThatThrownBy(() -> read(TEXT + TEXT.replace("0123abcd", "ffff0000")))
         .hasMessageContaining("several clusters");
+  }
+
+  private static Removal role(String remains, long turn) {
+    return new Removal(Removal.Kind.ROLE, "a", "r", remains, null, turn);
   }
 
   private static ErasureList listOf(ErasureList.Entry... entries) {

@@ -55,7 +55,7 @@ class PersonalKindsTest {
       tick-off issue-voucher end-voucher change-settings raise-level retire-process set-catalogue
       add-webhook switch-webhook test-webhook resend-delivery set-address-exceptions
       set-mail-server set-safeguards set-stripe-connection
-      begin-key-change finish-key-change note-kit-download
+      begin-key-change finish-key-change note-kit-download repeat-removals
       area-wanted area-loaded ratings-wanted ratings-loaded postcode-wanted postcode-resolved
       restaurant-found provider-silenced
       add-dish edit-dish switch-dish set-dish-photo set-drivers set-hours set-listed set-look

@@ -10,6 +10,7 @@ import grapevine.ordering.cluster.SettingsFact;
 import grapevine.ordering.erasure.Eraser;
 import grapevine.ordering.erasure.Erasure;
 import grapevine.ordering.erasure.ErasureRowFinder;
+import grapevine.ordering.grants.Removal;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.CommittedStateSource;
 import grapevine.ordering.state.Fact;
@@ -95,7 +96,11 @@ public final class ErasureJob {
   public void start(Scheduler scheduler, JobWakeups wakeups) {
     purge.start(scheduler);
     Runnable wake = scheduler.pace("erasure", Duration.ZERO, this::look);
-    for (long key : List.of(IndexKeys.of(Erasure.ALL), Fact.callId(SettingsFact.KEY).high())) {
+    for (long key :
+        List.of(
+            IndexKeys.of(Erasure.ALL),
+            IndexKeys.of(Removal.ALL),
+            Fact.callId(SettingsFact.KEY).high())) {
       wakeups.on(
           key,
           () -> {

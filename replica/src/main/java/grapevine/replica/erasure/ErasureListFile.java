@@ -7,6 +7,7 @@ import grapevine.ordering.OperationKind;
 import grapevine.ordering.erasure.Erasure;
 import grapevine.ordering.erasure.ErasureList;
 import grapevine.ordering.erasure.ErasureListFormat;
+import grapevine.ordering.grants.Removal;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.Fact;
 import grapevine.ordering.state.ListCursor;
@@ -22,11 +23,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the list of erasures as a plain file in a replica manager's directory, where a restore
- * finds it even if the database is lost (R30). Only one thread may call {@link #keep}.
+ * Keeps the list of erasures and removals as a plain file in a replica manager's directory, where a
+ * restore finds it even if the database is lost (R30). Thread-safe.
  */
 public final class ErasureListFile {
-  private static final long ALL = IndexKeys.of(Erasure.ALL);
   private static final int PAGE = 100;
   private static final Logger LOG = LoggerFactory.getLogger(ErasureListFile.class);
 
@@ -44,14 +44,14 @@ public final class ErasureListFile {
   }
 
   /**
-   * Returns whether the file has all erasures of this state. It reads only those that have changed.
-   * If the file cannot be written, the next call tries again.
+   * Returns whether the file has all erasures and removals of this state. It reads only those that
+   * have changed. If the file cannot be written, the next call tries again.
    */
-  public boolean keep(CommittedState state) throws CommittedState.Outdated {
+  public synchronized boolean keep(CommittedState state) throws CommittedState.Outdated {
     long forced = state.timestamps().value().forced();
-    List<ErasureList.Entry> changed = forced == seenForced ? List.of() : changed(state);
-    if (list == null || !changed.isEmpty()) {
-      ErasureList now = (list == null ? listInFile() : list).plus(new ErasureList(changed));
+    ErasureList changed = forced == seenForced ? ErasureList.EMPTY : changed(state);
+    if (list == null || !changed.equals(ErasureList.EMPTY)) {
+      ErasureList now = (list == null ? listInFile() : list).plus(changed);
       if (!now.equals(list)) {
         list = now;
         text = new ErasureListFormat(clusterId, now).bytes();
@@ -84,20 +84,29 @@ public final class ErasureListFile {
     return isWritten;
   }
 
+  private ErasureList changed(CommittedState state) throws CommittedState.Outdated {
+    List<ErasureList.Entry> entries = new ArrayList<>();
+    for (Erasure erasure : changed(Erasure.ALL, Erasure.class, state)) {
+      ErasureList.Entry.of(erasure, state).ifPresent(entries::add);
+    }
+    List<Removal.Stored> removals = changed(Removal.ALL, Removal.Stored.class, state);
+    return new ErasureList(entries, removals.stream().map(Removal.Stored::removal).toList());
+  }
+
   /** The index has the place in the forced sequence at which a fact was last written. */
-  private List<ErasureList.Entry> changed(CommittedState state) throws CommittedState.Outdated {
-    List<ErasureList.Entry> changed = new ArrayList<>();
+  private <T> List<T> changed(String audience, Class<T> type, CommittedState state)
+      throws CommittedState.Outdated {
+    List<T> changed = new ArrayList<>();
     ListCursor after = ListCursor.START;
     // Mostly nothing has changed, and the first row tells that.
     for (int limit = 1; ; limit = PAGE) {
       List<OperationRow> page =
-          state.newest(RowIndex.AUDIENCE, ALL, OperationKind.FACT, after, limit);
+          state.newest(RowIndex.AUDIENCE, IndexKeys.of(audience), OperationKind.FACT, after, limit);
       for (OperationRow row : page) {
         if (row.indexEntry().atMillis() <= seenForced) {
           return changed;
         }
-        Erasure erasure = Fact.read(row, Erasure.class);
-        ErasureList.Entry.of(erasure, state).ifPresent(changed::add);
+        changed.add(Fact.read(row, type));
         after = ListCursor.at(row);
       }
       if (page.size() < limit) {

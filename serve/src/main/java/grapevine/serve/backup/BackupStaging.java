@@ -82,12 +82,10 @@ final class BackupStaging {
         Json.bytes(
             new BackupFiles.Manifest(
                 atMillis, digest, ProcessRelease.HERE, replica.database().level())));
+    // No further backup may follow this one, so its list must have every removal that its data has.
+    var unused = states.newest(replica.erasureList()::keep);
     DurableFiles.write(
-        files.root().resolve(BackupFiles.ERASURES),
-        replica
-            .erasureList()
-            .text()
-            .orElseThrow(() -> new IOException("the erasure list is not loaded yet")));
+        files.root().resolve(BackupFiles.ERASURES), replica.erasureList().text().orElseThrow());
     for (Map.Entry<String, String> option : settings.options().entrySet()) {
       if (option.getKey().endsWith("-file")) {
         DurableFiles.write(

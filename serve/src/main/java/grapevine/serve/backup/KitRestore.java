@@ -219,7 +219,7 @@ public final class KitRestore implements AutoCloseable {
       Optional<String> text = fetchText(plan, BackupFiles.ERASURES);
       if (text.isEmpty() || plan.hasFallenBack()) {
         say.accept(
-            "WARNING: The erasure list of %s is damaged. If you erased somebody shortly before, erase them again."
+            "WARNING: The erasure list of %s is damaged. If you erased somebody shortly before, erase them again. Do the same for access that you removed."
                 .formatted(describe(newest)));
       }
       if (text.isPresent()) {

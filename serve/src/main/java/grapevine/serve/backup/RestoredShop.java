@@ -8,6 +8,7 @@ import grapevine.common.upkeep.Generation;
 import grapevine.database.ClusterRestore;
 import grapevine.database.DurableFiles;
 import grapevine.ordering.IndexKeys;
+import grapevine.ordering.access.RestoredAccess;
 import grapevine.ordering.accounts.FactReader;
 import grapevine.ordering.erasure.ErasureList;
 import grapevine.ordering.erasure.ErasureListFormat;
@@ -49,6 +50,7 @@ public record RestoredShop(
     long atMillis,
     int lateRecords,
     int repeatedErasures,
+    RestoredAccess access,
     PhotoRestorer photos) {
   private static final int ACCOUNTS_MAX = 10_000;
 
@@ -124,6 +126,7 @@ public record RestoredShop(
         manifest.atMillis(),
         cluster.executed(),
         cluster.repeated().erasures(),
+        cluster.access(),
         photos);
   }
 

@@ -67,6 +67,12 @@ public record Revocation(String at, List<String> steps) {
               "Backups fail until this line replaces the old one in the SFTP user's authorized_keys: {{line}}",
               Map.of("line", EmergencyKit.sshPublicKey(EmergencyKit.passwordOf(key)))));
     }
+    steps.add(
+        Phrase.of(
+            "Ask each restaurant to pair its tablets again, and its staff to choose their PINs again. A tablet keeps its unsent sales until then."));
+    steps.add(
+        Phrase.of(
+            "Ask each owner to check their staff and webhooks in the kitchen, under Settings, Access."));
     steps.add(Phrase.of("Look in the audit log for accounts and changes that you do not know."));
     settings.options().keySet().stream()
         .filter(option -> option.endsWith("-file"))

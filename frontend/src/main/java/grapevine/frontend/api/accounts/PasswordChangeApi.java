@@ -62,6 +62,7 @@ record PasswordChangeApi(
   /** Gives false if the old password is wrong. */
   private CompletableFuture<Boolean> change(
       ApiCallContext call, Body body, Session session, Account account) {
+    PasswordCheck.requireHasPassword(call, account, "/oldPassword");
     call.request().giveUpPlace();
     Optional<PasswordHash> hash = Optional.of(account.passwordHash());
     AccountGrants standing = account.standingOrFirst();

@@ -27,10 +27,20 @@ public record PasswordCheck(PasswordHasher passwords, FailedLoginLimits attempts
             });
   }
 
+  /** Only somebody who is logged in to the account learns that it has no password. */
+  static void requireHasPassword(ApiCallContext call, Account account, String pointer) {
+    if (account.needsPasswordReset() && account.id().equals(call.viewer().accountId())) {
+      throw ProblemCode.FIELD_INVALID.refusedAt(
+          pointer,
+          "A restore has removed your password, because you changed it after the backup. Log out and use “Forgot your password?”, or ask the operator for a reset link.");
+    }
+  }
+
   private CompletableFuture<Boolean> isRight(ApiCallContext call, String name, String password) {
     return AccountApi.find(call, name)
         .thenCompose(
             found -> {
+              found.ifPresent(account -> requireHasPassword(call, account, "/password"));
               call.request().giveUpPlace();
               return passwords.isRight(
                   password, found.filter(Account::canLogIn).map(Account::passwordHash));

@@ -3,6 +3,8 @@ package grapevine.frontend.api.orders;
 import grapevine.common.Hash128;
 import grapevine.frontend.api.ApiCallContext;
 import grapevine.frontend.api.Tap;
+import grapevine.ordering.accounts.Session;
+import grapevine.ordering.accounts.StaffRole;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.PaymentPart;
@@ -14,8 +16,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
-import grapevine.ordering.accounts.Session;
-import grapevine.ordering.accounts.StaffRole;
 
 /**
  * Applies {@link VoidRule} to one void or cancellation of a paid sale (T9). Needs feature level 12.

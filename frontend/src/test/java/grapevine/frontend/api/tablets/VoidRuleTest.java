@@ -8,6 +8,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.fake.HttpAnswer;
 import grapevine.frontend.fake.RunningFrontEnd;
+import grapevine.ordering.accounts.Role;
+import grapevine.ordering.accounts.Session;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -19,8 +21,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import grapevine.ordering.accounts.Session;
-import grapevine.ordering.accounts.Role;
 
 /** Rule T9: a manager decides a void of somebody else's sale, or of a closed day. */
 @NullMarked

@@ -1,0 +1,362 @@
+package grapevine.database;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import grapevine.common.Hash128;
+import grapevine.common.release.FeatureLevel;
+import grapevine.ordering.ForcedOperation;
+import grapevine.ordering.ForcedResult;
+import grapevine.ordering.IndexKeys;
+import grapevine.ordering.OperationKind;
+import grapevine.ordering.access.GrantAccess;
+import grapevine.ordering.access.RestoredAccess;
+import grapevine.ordering.accounts.Account;
+import grapevine.ordering.accounts.AccountQuery;
+import grapevine.ordering.accounts.AccountReader;
+import grapevine.ordering.accounts.ApproveCourier;
+import grapevine.ordering.accounts.ChangePassword;
+import grapevine.ordering.accounts.CourierApproval;
+import grapevine.ordering.accounts.CreateAccount;
+import grapevine.ordering.accounts.DeleteAccount;
+import grapevine.ordering.accounts.FactReader;
+import grapevine.ordering.accounts.IssueLink;
+import grapevine.ordering.accounts.LogOutEverywhere;
+import grapevine.ordering.accounts.OneTimeLink;
+import grapevine.ordering.accounts.PasswordHash;
+import grapevine.ordering.accounts.Role;
+import grapevine.ordering.accounts.SetRestaurantOwner;
+import grapevine.ordering.accounts.SetStaffRole;
+import grapevine.ordering.accounts.StaffRole;
+import grapevine.ordering.cluster.RaiseFeatureLevel;
+import grapevine.ordering.connections.BeginKeyChange;
+import grapevine.ordering.connections.FinishKeyChange;
+import grapevine.ordering.erasure.ErasureList;
+import grapevine.ordering.erasure.ErasureScope;
+import grapevine.ordering.grants.GrantsAccess;
+import grapevine.ordering.grants.Removal;
+import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.Fact;
+import grapevine.ordering.state.ListCursor;
+import grapevine.ordering.state.RowIndex;
+import grapevine.ordering.tablets.CheckPin;
+import grapevine.ordering.tablets.PairTablet;
+import grapevine.ordering.tablets.RemoveTablet;
+import grapevine.ordering.tablets.SetPin;
+import grapevine.ordering.webhooks.AddWebhook;
+import grapevine.ordering.webhooks.SetWebhookState;
+import grapevine.ordering.webhooks.Webhook;
+import grapevine.ordering.webhooks.WebhookStorageSchema;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** R30: a restore does not bring back access that was removed after the backup. */
+@NullMarked
+class RepeatedRemovalsTest {
+  private static final String SHOP = "chipper";
+  private static final String TABLET = "tablet-1";
+  private static final String WEBHOOK = Webhook.idOf(Hash128.of(Samples.callId("hook")));
+  private static final PasswordHash HASH = new PasswordHash("$argon2id$");
+  private static final int RECENT_MAX = 50;
+
+  @TempDir Path folder;
+  private ErasingDatabase shop;
+  private int names;
+
+  /**
+   * @param works whether the access that the removal takes away can be used
+   */
+  private record Story(Runnable removal, BooleanSupplier works) {}
+
+  @BeforeEach
+  void open() {
+    shop = new ErasingDatabase(newPath(), Samples.ME, RECENT_MAX);
+    force(new RaiseFeatureLevel(FeatureLevel.ELEVENTH));
+    signUp("olga", Role.RESTAURANT);
+    signUp("nina", Role.RESTAURANT);
+    signUp("mia", Role.CUSTOMER);
+    signUp("cora", Role.COURIER);
+    force(new ApproveCourier("cora", true));
+    force(new SetRestaurantOwner(SHOP, "olga"));
+    force(new SetStaffRole(SHOP, "mia", StaffRole.MANAGER));
+    force(new PairTablet(TABLET, SHOP, "Counter", 1));
+    force(new SetPin("mia", "first", 1, true));
+    shop.force(
+        "hook", new AddWebhook(WEBHOOK, null, null, "https://example.org/", List.of(), "c", 1));
+  }
+
+  @AfterEach
+  void close() {
+    shop.close();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void r30_a_removal_outlasts_a_restore_and_is_repeated_only_once(Removal.Kind kind)
+      throws IOException {
+    Story story = storyOf(kind);
+    raiseLevel();
+    Path backup = backUp();
+    story.removal.run();
+    ErasureList list = list();
+
+    restore(backup, ErasureList.EMPTY);
+    assertThat(story.works.getAsBoolean()).as("without the list").isTrue();
+
+    assertThat(restore(backup, list).repeated()).map(RestoredAccess.Repeated::kind).contains(kind);
+    assertThat(story.works.getAsBoolean()).isFalse();
+    assertThat(list()).isEqualTo(list);
+
+    assertThat(restore(backUp(), list).repeated()).isEmpty();
+    assertThat(story.works.getAsBoolean()).isFalse();
+  }
+
+  private Story storyOf(Removal.Kind kind) {
+    return switch (kind) {
+      case TABLET ->
+          new Story(() -> force(new RemoveTablet(TABLET, SHOP)), () -> isLoggedIn(TABLET, "s"));
+      case WEBHOOK ->
+          new Story(
+              () -> force(new SetWebhookState(WEBHOOK, Webhook.State.REMOVED)),
+              () -> !read(state -> WebhookStorageSchema.in(state).of(null)).isEmpty());
+      case PIN ->
+          new Story(
+              () -> grant(new SetPin("mia", "second", 2, true)),
+              () -> decide(new CheckPin("mia", "first")).equals(ForcedResult.DONE));
+      case ROLE ->
+          new Story(() -> force(new SetStaffRole(SHOP, "mia", null)), () -> !jobs().isEmpty());
+      case PASSWORD ->
+          new Story(
+              () -> force(new ChangePassword("olga", HASH, 0, "kept")),
+              () -> account("olga").canLogIn() || isLoggedIn("olga", "stolen"));
+      case SESSIONS ->
+          new Story(
+              () -> force(new LogOutEverywhere("olga", "kept", null)),
+              () -> isLoggedIn("olga", "stolen"));
+      case ACCOUNT ->
+          new Story(() -> force(new DeleteAccount("mia", 1)), () -> account("mia").canLogIn());
+      case OWNER ->
+          new Story(
+              () -> force(new SetRestaurantOwner(SHOP, "nina")),
+              () -> !owner().equals(Optional.of("nina")));
+      case COURIER_APPROVAL ->
+          new Story(
+              () -> force(new ApproveCourier("cora", false)),
+              () -> account("cora").standingOrFirst().approval() == CourierApproval.APPROVED);
+      case CLUSTER_KEY -> new Story(this::revokeKit, () -> isLoggedIn(TABLET, "s"));
+    };
+  }
+
+  @Test
+  void a_password_that_is_reset_after_one_restore_is_kept_or_removed_by_the_next()
+      throws IOException {
+    raiseLevel();
+    Path morning = backUp();
+    force(new ChangePassword("olga", HASH, 0, "first"));
+    force(new ChangePassword("olga", HASH, 1, "kept"));
+    ErasureList list = list();
+
+    assertThat(restore(morning, list).staffWithoutPassword()).containsExactly("olga");
+    assertThat(isLoggedIn("olga", "kept")).isTrue();
+    assertThat(isLoggedIn("olga", "first")).isFalse();
+    Path beforeReset = backUp();
+    force(new ChangePassword("olga", HASH, 2, null));
+    Path afterReset = backUp();
+    list = list.plus(list());
+
+    assertThat(restore(afterReset, list).staffWithoutPassword()).isEmpty();
+    assertThat(account("olga").canLogIn()).isTrue();
+    assertThat(restore(beforeReset, list).staffWithoutPassword()).containsExactly("olga");
+    assertThat(isLoggedIn("olga", "kept")).isFalse();
+  }
+
+  @Test
+  void a_repeated_demotion_grants_nothing_that_the_backup_lacks() throws IOException {
+    raiseLevel();
+    Path asManager = backUp();
+    force(new SetStaffRole(SHOP, "mia", StaffRole.DRIVER));
+    Path asDriver = backUp();
+    force(new SetStaffRole(SHOP, "mia", StaffRole.MANAGER));
+    force(new SetStaffRole(SHOP, "mia", StaffRole.COOK));
+    ErasureList list = list();
+
+    restore(asManager, list);
+    assertThat(jobs()).containsEntry(SHOP, StaffRole.COOK);
+    restore(asDriver, list);
+    assertThat(jobs()).doesNotContainValue(StaffRole.COOK);
+  }
+
+  @Test
+  void what_the_backup_does_not_know_is_removed_all_the_same() throws IOException {
+    raiseLevel();
+    Path backup = backUp();
+    signUp("paul", Role.RESTAURANT);
+    force(new SetRestaurantOwner(SHOP, "paul"));
+    force(new PairTablet("tablet-2", SHOP, "Stolen", 1));
+    force(new RemoveTablet("tablet-2", SHOP));
+
+    assertThat(restore(backup, list()).ownerless()).containsExactly(SHOP);
+    assertThat(owner()).isEmpty();
+    assertThat(session("tablet-2", "s").ended()).isTrue();
+    assertThat(session("tablet-2", "s")).isNotEqualTo(AccountQuery.FoundSession.KIT_REVOKED);
+  }
+
+  @Test
+  void a_tablet_is_not_called_removed_while_the_machines_switch_to_a_new_key() {
+    raiseLevel();
+    revokeKit();
+
+    assertThat(session(TABLET, "s")).isEqualTo(AccountQuery.FoundSession.KIT_REVOKED);
+  }
+
+  @Test
+  void r26_a_backup_of_the_previous_release_keeps_its_level_unless_a_removal_is_listed()
+      throws IOException {
+    Path backup = backUp();
+    long digest = shop.database.value().digest();
+    raiseLevel();
+    force(new RemoveTablet(TABLET, SHOP));
+    ErasureList list = list();
+
+    restore(backup, ErasureList.EMPTY);
+    assertThat(shop.database.value().digest()).isEqualTo(digest);
+    restore(backup, list);
+    assertThat(shop.database.level()).isEqualTo(FeatureLevel.ACCESS_GRANTS);
+    assertThat(isLoggedIn(TABLET, "s")).isFalse();
+  }
+
+  @Test
+  void more_removals_than_one_step_holds_are_repeated_and_no_erased_person_is_named()
+      throws IOException {
+    raiseLevel();
+    Path backup = backUp();
+    force(new ChangePassword("mia", HASH, 0, null));
+    for (int i = 0; i < 120; i++) {
+      grant(new PairTablet("tablet-x" + i, SHOP, "Spare", 1));
+      force(new RemoveTablet("tablet-x" + i, SHOP));
+    }
+    force(new DeleteAccount("mia", 1));
+    ErasureList.Entry erasure = new ErasureList.Entry("e", 1, ErasureScope.ofAccount("mia"));
+
+    RestoredAccess access = restore(backup, list().plus(new ErasureList(List.of(erasure))));
+
+    assertThat(access.removalLines()).contains("  tablets: 120", "  accounts: 1");
+    assertThat(access.toString()).doesNotContain("mia");
+  }
+
+  @Test
+  void a_restore_ends_the_set_up_link_but_not_the_one_that_the_next_start_makes()
+      throws IOException {
+    raiseLevel();
+    OneTimeLink link = new OneTimeLink(OneTimeLink.Purpose.SET_UP, null, null, null, null, null, 9);
+    grant(new IssueLink("before", link));
+    restore(backUp(), ErasureList.EMPTY);
+    grant(new IssueLink("after", link));
+
+    assertThat(usableLink("before")).isEmpty();
+    assertThat(usableLink("after")).isPresent();
+  }
+
+  private Optional<OneTimeLink> usableLink(String id) {
+    return read(state -> OneTimeLink.<CommittedState.Outdated>usable(id, 1, state::fact));
+  }
+
+  private void raiseLevel() {
+    force(new RaiseFeatureLevel(FeatureLevel.ACCESS_GRANTS));
+  }
+
+  private void revokeKit() {
+    force(new BeginKeyChange(1));
+    force(new FinishKeyChange(1, "second"));
+  }
+
+  private void signUp(String name, Role role) {
+    force(new CreateAccount(name, name, name, role, HASH, null, 1));
+  }
+
+  private <T extends ForcedOperation & GrantsAccess> void grant(T operation) {
+    force(new GrantAccess(operation.granted().orElseThrow(), null, 1, operation));
+  }
+
+  private void force(ForcedOperation operation) {
+    assertThat(decide(operation)).isEqualTo(ForcedResult.DONE);
+  }
+
+  private ForcedResult decide(ForcedOperation operation) {
+    return shop.force("call" + ++names, operation);
+  }
+
+  private Account account(String id) {
+    return read(state -> new FactReader(state, false).account(id)).orElseThrow();
+  }
+
+  private Map<String, StaffRole> jobs() {
+    return account("mia").standingOrFirst().jobs();
+  }
+
+  private Optional<String> owner() {
+    return read(state -> new FactReader(state, false).ownerOf(SHOP));
+  }
+
+  private boolean isLoggedIn(String accountId, String sessionId) {
+    return !session(accountId, sessionId).ended();
+  }
+
+  /** One that was opened with the account's first password. */
+  private AccountQuery.FoundSession session(String accountId, String sessionId) {
+    AccountQuery.GetSession query = new AccountQuery.GetSession(sessionId, accountId, null);
+    return (AccountQuery.FoundSession)
+        read(state -> new AccountReader(state, new FactReader(state, false)).answer(query));
+  }
+
+  private ErasureList list() {
+    long all = IndexKeys.of(Removal.ALL);
+    return new ErasureList(
+        List.of(),
+        read(
+                state ->
+                    state.newest(RowIndex.AUDIENCE, all, OperationKind.FACT, ListCursor.START, 200))
+            .stream()
+            .map(row -> Fact.read(row, Removal.Stored.class).removal())
+            .toList());
+  }
+
+  private <T> T read(OfflineErasures.Reading<T> reading) {
+    shop.commit();
+    try (QueryReader reader = shop.database.newReader()) {
+      return reader.newest(reading::from);
+    }
+  }
+
+  private Path backUp() {
+    Path backup = newPath();
+    shop.commit();
+    shop.database.copyTo(backup);
+    return backup;
+  }
+
+  /** The restored data becomes the shop. */
+  private RestoredAccess restore(Path backup, ErasureList list) throws IOException {
+    shop.close();
+    Path directory = Files.createDirectory(newPath());
+    ClusterRestore restored = ClusterRestore.prepare(backup, newPath(), list);
+    restored.plant(directory, Samples.ME);
+    shop = new ErasingDatabase(directory, Samples.ME, RECENT_MAX);
+    return restored.access();
+  }
+
+  private Path newPath() {
+    return folder.resolve("file" + ++names);
+  }
+}

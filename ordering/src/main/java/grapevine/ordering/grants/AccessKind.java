@@ -40,6 +40,8 @@ public enum AccessKind {
   ORDER_LINK(STAYS, STAYS, STAYS, STAYS, STAYS, STAYS, FADES),
   /** The link that confirms an email address. */
   CONFIRMATION_LINK(STAYS, STAYS, STAYS, ENDS, STAYS, STAYS, ENDS),
+  /** An account's confirmed address, which gets the links that reset its password. */
+  EMAIL_ADDRESS(STAYS, STAYS, STAYS, ENDS, STAYS, STAYS, STAYS),
   UNSUBSCRIBE_LINK(STAYS, STAYS, STAYS, STAYS, STAYS, STAYS, STAYS),
   /** The code with which a machine joins the shop. */
   JOIN_CODE(STAYS, STAYS, STAYS, STAYS, STAYS, ENDS, ENDS),

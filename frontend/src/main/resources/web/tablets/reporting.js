@@ -46,14 +46,17 @@ async function report() {
   }
 }
 
-/** @param {boolean} wasRemoved false if a restore has lost the pairing. The sales are then kept for the next one */
-async function unpair(wasRemoved) {
+/**
+ * @param {boolean} wasRemoved false if a restore or a revoked kit has ended the pairing. The sales are then kept for the next one
+ * @param {boolean} [wasKitRevoked]
+ */
+async function unpair(wasRemoved, wasKitRevoked) {
   const forget = () => wasRemoved && Promise.allSettled([clearAt(REMOVAL), log.forgetSales(), ...lanes().map(({id}) => changeLane(id, withoutCustomers))]);
   // Before, in case the page is closed now; and after, because a paired page makes new copies.
   await forget();
   // A manager may have been logged in when it was stolen. The session ends here even if no server answers.
   await (wasRemoved && loggedIn() ? logOut().catch(() => {}) : null);
-  write('unpaired', wasRemoved ? 'removed' : 'lost');
+  write('unpaired', wasRemoved ? 'removed' : wasKitRevoked ? 'revoked' : 'lost');
   setTablet(null);
   await Promise.all([forget(), clearAt(UNPAIRING)]);
   // A reload also empties the page's memory.

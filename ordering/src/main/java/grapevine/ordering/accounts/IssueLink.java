@@ -7,6 +7,7 @@ import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
 import grapevine.ordering.cluster.KeyChangeFact;
 import grapevine.ordering.grants.AccessEntry;
+import grapevine.ordering.grants.AccessRecorder;
 import grapevine.ordering.grants.GrantsAccess;
 import java.util.Optional;
 
@@ -31,6 +32,9 @@ public record IssueLink(String linkId, OneTimeLink link) implements ForcedOperat
       state.keep(
           key,
           new AccountStorageSchema.LinkFact(link, false, addressTurn, null, audience, clusterKey));
+      // A front end that has not heard of feature level 12 yet sends no grant. Without one, all
+      // earlier endings would end the new link.
+      new AccessRecorder(state).granted(link.accessEntry(linkId), link.issuer(), null);
     }
     return ForcedResult.DONE;
   }

@@ -11,8 +11,9 @@ import org.jspecify.annotations.Nullable;
 public record AccessRecorder(ForcedState state) {
   /**
    * @param by null for the cluster's credential
+   * @param atMillis null if it is not known
    */
-  public void granted(AccessEntry entry, @Nullable String by, long atMillis) {
+  public void granted(AccessEntry entry, @Nullable String by, @Nullable Long atMillis) {
     String audience = entry.kind() == AccessKind.OPERATOR ? Grant.OPERATORS : null;
     keep(entry.grantKey(), new Grant(by, atMillis, null, history().newestTurn(), false, audience));
   }

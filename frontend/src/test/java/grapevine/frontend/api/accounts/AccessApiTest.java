@@ -333,7 +333,8 @@ class AccessApiTest {
 
   private Person pageOf(String name) {
     String login = "{'name':'%s','password':'%s','reauthentication':true}";
-    return site.withSessionOf(site.ask("/v1/sessions", login.formatted(name, PASSWORD)));
+    return site.withSessionOf(
+        Person.guest(frontEnd).ask("/v1/sessions", login.formatted(name, PASSWORD)));
   }
 
   private static List<HttpAnswer> grants(Person by) {

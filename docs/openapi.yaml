@@ -5434,7 +5434,7 @@ paths:
       x-roles: [its-owner, OPERATOR]
       description: >-
         Clears the entries' `reasonsToCheck`. From now on, your own new password or deleted account affects them, in place of those of whoever granted
-        them. Entries that need no check are skipped. Needs feature level 12.
+        them. Entries that need no check are skipped, and so is your own account. Needs feature level 12.
       security: [{session: []}, {clusterCredential: []}]
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
@@ -6102,7 +6102,7 @@ paths:
         '200': {$ref: '#/components/responses/MailServer'}
         '400': {$ref: '#/components/responses/BadPut'}
         '401': {$ref: '#/components/responses/NoOperator'}
-        '403': {$ref: '#/components/responses/NotAllowed'}
+        '403': {$ref: '#/components/responses/NotAllowedOrPassword'}
         '413': {$ref: '#/components/responses/TooLarge'}
         '415': {$ref: '#/components/responses/NotJson'}
         '422': {$ref: '#/components/responses/KeyReused'}
@@ -6209,7 +6209,7 @@ paths:
         '200': {$ref: '#/components/responses/Backups'}
         '400': {$ref: '#/components/responses/BadPut'}
         '401': {$ref: '#/components/responses/NoOperator'}
-        '403': {$ref: '#/components/responses/NotAllowed'}
+        '403': {$ref: '#/components/responses/NotAllowedOrPassword'}
         '409': {$ref: '#/components/responses/SettingRefused'}
         '413': {$ref: '#/components/responses/TooLarge'}
         '415': {$ref: '#/components/responses/NotJson'}
@@ -6333,7 +6333,7 @@ paths:
         '200': {$ref: '#/components/responses/StripeConnection'}
         '400': {$ref: '#/components/responses/BadPut'}
         '401': {$ref: '#/components/responses/NoOperator'}
-        '403': {$ref: '#/components/responses/NotAllowed'}
+        '403': {$ref: '#/components/responses/NotAllowedOrPassword'}
         '409': {$ref: '#/components/responses/StripeFailed'}
         '413': {$ref: '#/components/responses/TooLarge'}
         '415': {$ref: '#/components/responses/NotJson'}

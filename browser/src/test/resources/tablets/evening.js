@@ -235,11 +235,10 @@ export class Evening extends SeededTime {
 
   /** @param {NonNullable<Api<'LedgerReport'>['till']>['items']} waiting The manager finds out whether the money was given back. */
   async decideVoids(waiting) {
-    for (const {orderId, kind, discrepancy, authors} of waiting) {
+    for (const {orderId, discrepancy, authors} of waiting) {
       const sale = this.sales.get(orderId ?? '');
       this.check('a sale stops counting before a manager decides', authors?.saleStands);
-      const voided = kind === 'VOID_OF_CLOSED_DAY' ? 'VOIDED_BEFORE_CASH_UP' : 'VOIDED';
-      await this.at('PUT', `/discrepancies/${discrepancy?.id}/settlement`, {decision: sale?.state === 'voided' ? voided : 'SALE_STANDS'});
+      await this.at('PUT', `/discrepancies/${discrepancy?.id}/settlement`, {decision: sale?.state === 'voided' ? 'VOIDED_BEFORE_CASH_UP' : 'SALE_STANDS'});
     }
   }
 

@@ -159,6 +159,17 @@ class RepeatedRemovalsTest {
   }
 
   @Test
+  void a_restaurant_that_had_no_owner_in_between_keeps_its_new_one() throws IOException {
+    raiseLevel();
+    Path morning = backUp();
+    force(new SetRestaurantOwner(SHOP, null));
+    force(new SetRestaurantOwner(SHOP, "nina"));
+
+    assertThat(restore(morning, list()).ownerless()).isEmpty();
+    assertThat(owner()).contains("nina");
+  }
+
+  @Test
   void a_password_that_is_reset_after_one_restore_is_kept_or_removed_by_the_next()
       throws IOException {
     raiseLevel();

@@ -12,7 +12,7 @@ import {report} from '../status/status-line.js';
 const LOOK_MILLIS = 300_000;
 
 /** @param {string} id The owner of a single shop is its operator too. */
-export const placesToCheck = id => account()?.role === 'OPERATOR' ? [id, undefined] : [id];
+export const restaurantAndSite = id => account()?.role === 'OPERATOR' ? [id, undefined] : [id];
 
 /** @type {(id: string, entries: import('../accounts/access-entries.js').Entry[]) => void} */
 export function reportAccess(id, entries) {
@@ -31,7 +31,7 @@ export function watchAccess(restaurant) {
       return;
     }
     // After a failure, the status stays as it is. The banner tells of connection problems.
-    await entriesOf(placesToCheck(id)).then(entries => reportAccess(id, entries), () => {});
+    await entriesOf(restaurantAndSite(id)).then(entries => reportAccess(id, entries), () => {});
   };
   const lookIfMoved = () => asked !== (may('OWN', restaurant()) ? restaurant() : '') && look();
   window.addEventListener('hashchange', lookIfMoved);

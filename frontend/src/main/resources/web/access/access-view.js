@@ -15,7 +15,7 @@ import {may} from '../shared/rights.js';
 import {pairing, tabletList} from '../tablets/tablets-view.js';
 import {tabletsAt} from '../takings/heard-tablets.js';
 import {webhookForm, webhookList} from '../webhooks/webhooks.js';
-import {placesToCheck, reportAccess} from './access-status.js';
+import {restaurantAndSite, reportAccess} from './access-status.js';
 
 /**
  * The addresses staff, tablets and webhooks show this view too, with the form that adds one.
@@ -26,7 +26,7 @@ export async function accessView({name, argument: id, leaving}) {
   const path = `/v1/restaurants/${encodeURIComponent(id)}`;
   const isOwner = may('OWN', id);
   const readPeople = () => Promise.all([get(`${path}/staff`, {signal: leaving}), isAvailable('tablets') ? tabletsAt(path) : {items: [], people: []}]);
-  const [restaurant, access, first] = await Promise.all([get(path, {signal: leaving}), loadAccess(placesToCheck(id), leaving), readPeople()]);
+  const [restaurant, access, first] = await Promise.all([get(path, {signal: leaving}), loadAccess(restaurantAndSite(id), leaving), readPeople()]);
 
   const said = h('div');
   /** @type {() => Promise<unknown>} One change can alter every list: a dismissal ends a PIN, and puts a tablet in question. */

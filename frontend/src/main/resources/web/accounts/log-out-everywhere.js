@@ -22,6 +22,6 @@ export function logOutEverywhere() {
   return answerOf(dialog);
 }
 
-/** Customers have neither. Staff have a customer's account, so the kitchen's page is what tells them apart. */
+/** Customers have no PIN and no invitations, so they are not told. Staff have a customer's account, so the kitchen's page is what tells them apart. */
 export const whatElseEnded = () => (['RESTAURANT', 'OPERATOR'].includes(account()?.role) || location.pathname.startsWith('/kitchen'))
   && t('This also ends your PIN for tablets, and your unused invitations.');

@@ -36,8 +36,8 @@ async function approvalOfVoid(order) {
   if (!await hasAuthor()) {
     return null;
   }
-  const isManagerHere = actsAsTablet() || (may('MANAGE', order.restaurantId) && !isOffline());
-  return isOwnSale(order) || !isManagerHere ? {waits: true} : approval(true);
+  const canAskManager = actsAsTablet() || (may('MANAGE', order.restaurantId) && !isOffline());
+  return isOwnSale(order) || !canAskManager ? {waits: true} : approval(true);
 }
 
 /**

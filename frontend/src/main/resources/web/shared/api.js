@@ -420,12 +420,12 @@ async function renewSession() {
     sessionChanged('elsewhere');
   }
   // A session from before the upgrade would otherwise never be asked for the password.
-  const needsMark = isAvailable('accessGrants') && !before?.authenticatedAt;
-  if (!loggedIn() || (!needsMark && Math.abs(Date.now() - (before.renewedAt ?? 0)) < RENEW_MILLIS)) {
+  const lacksReauthentication = isAvailable('accessGrants') && !before?.authenticatedAt;
+  if (!loggedIn() || (!lacksReauthentication && Math.abs(Date.now() - (before.renewedAt ?? 0)) < RENEW_MILLIS)) {
     return;
   }
   try {
-    const {json} = await call('PUT', '/v1/sessions', needsMark ? {reauthentication: true} : undefined, {patience: 0});
+    const {json} = await call('PUT', '/v1/sessions', lacksReauthentication ? {reauthentication: true} : undefined, {patience: 0});
     // Somebody may have logged out in the meantime.
     if (read('session')?.session === before.session) {
       write('session', {...json, renewedAt: Date.now()});

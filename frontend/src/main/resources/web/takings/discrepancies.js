@@ -69,11 +69,12 @@ function voidDecision(isDayClosed, {id, decision}, shop) {
       h('p', {class: 'actions'}, Object.entries(answers).map(([answer, label]) => settling(label, [id], shop, {decision: answer}))));
 }
 
-/** @type {(item: Item, discrepancy: Discrepancy, shop: Shop) => HTMLElement} */
-export function settlement(item, discrepancy, shop) {
+/** @type {(item: Item, discrepancy: Discrepancy, shop: Shop, days: Api<'LedgerReport'>['days']) => HTMLElement} */
+export function settlement(item, discrepancy, shop, days) {
   const {id, settled, first, second, happened} = discrepancy;
   if (needsAnswer(item) && !second) {
-    return voidDecision(item.kind === 'VOID_OF_CLOSED_DAY', discrepancy, shop);
+    const wasCashedUpSince = days.some(({day, cashedUpAt}) => cashedUpAt && day === today(Date.parse(item.at)));
+    return voidDecision(item.kind === 'VOID_OF_CLOSED_DAY' || wasCashedUpSince, discrepancy, shop);
   }
   if (!first || !second) {
     return h('p', {class: 'actions'}, settled ? h('span', {class: 'tag good'}, t('Checked')) : settling(t('Mark as checked'), [id], shop));

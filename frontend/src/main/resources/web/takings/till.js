@@ -79,10 +79,10 @@ export function unsettledNotice({till}) {
 }
 
 /** @type {(ledger: Api<'LedgerReport'>, shop: import('./discrepancies.js').Shop) => HTMLElement | undefined} */
-export const tillPanel = ({till}, shop) => till && h('section', {class: 'panel', id: 'till-log'},
+export const tillPanel = ({till, days}, shop) => till && h('section', {class: 'panel', id: 'till-log'},
   h('h2', {id: 'till-log-title', tabindex: -1}, t('Voids, cash in or out, and orders to check')), settleAll(till.items, shop),
   h('ul', {class: 'plain'}, till.items.map(item => h('li', {'data-kind': item.kind}, h('strong', {}, what(item)),
     handOverList(item) || h('p', {class: 'soft small typed'}, [item.discrepancy ? whereAndWhen(item.discrepancy) : when(item.at), item.accountName, item.reason].filter(Boolean).join(' · ')),
     item.authors?.voidedBy && h('p', {class: 'soft small'}, authorsText(item.authors)),
-    item.discrepancy && settlement(item, item.discrepancy, shop)))),
+    item.discrepancy && settlement(item, item.discrepancy, shop, days)))),
   till.omitted > 0 && h('p', {class: 'soft'}, t('And {{number}} more.', {number: till.omitted})));

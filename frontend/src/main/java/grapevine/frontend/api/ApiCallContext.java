@@ -419,7 +419,7 @@ public final class ApiCallContext {
             callId.toCallId(),
             token.orElse(Token.EMPTY),
             requestHash.low(),
-            Payload.of(Json.bytes(AccessGrants.recorded(this, operation, audited))))
+            Payload.of(Json.bytes(GrantWrapper.wrapped(this, operation, audited))))
         .thenApply(completion -> written(operation, ruled(completion)));
   }
 

@@ -47,7 +47,7 @@ public record GrantAccess(
     }
     ForcedResult result = ((ForcedOperation) operation).decide(state);
     if (result instanceof ForcedResult.Done) {
-      new AccessRecorder(state).granted(entry, by == null ? null : by.accountId(), atMillis);
+      new AccessRecorder(state).recordGrant(entry, by == null ? null : by.accountId(), atMillis);
     }
     return result;
   }

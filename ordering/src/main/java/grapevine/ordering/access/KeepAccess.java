@@ -39,7 +39,11 @@ public record KeepAccess(List<AccessEntry> entries, @Nullable Grantor by)
       }
     }
     for (AccessEntry entry : entries) {
-      new AccessRecorder(state).kept(entry, by == null ? null : by.accountId());
+      String keeper = by == null ? null : by.accountId();
+      // An operator who is in question must not answer that question.
+      if (!entry.id().equals(keeper)) {
+        new AccessRecorder(state).recordKept(entry, keeper);
+      }
     }
     return ForcedResult.DONE;
   }

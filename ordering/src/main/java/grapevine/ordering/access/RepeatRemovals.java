@@ -48,9 +48,9 @@ public record RepeatRemovals(List<Removal> removals) implements ForcedOperation 
     for (Removal removal : removals) {
       // A result does not matter: a refusal means that the backup has nothing to remove.
       var unused = repeat(removal, state);
-      access.repeated(removal);
+      access.recordRepeatedRemoval(removal);
     }
-    access.happened(Ending.RESTORE, null, null);
+    access.recordEnding(Ending.RESTORE, null, null);
     return ForcedResult.DONE;
   }
 
@@ -82,7 +82,7 @@ public record RepeatRemovals(List<Removal> removals) implements ForcedOperation 
   }
 
   private static ForcedResult endPin(String accountId, ForcedState state) {
-    new AccessRecorder(state).end(new AccessEntry(AccessKind.PIN, accountId, null));
+    new AccessRecorder(state).endEntry(new AccessEntry(AccessKind.PIN, accountId, null));
     return ForcedResult.DONE;
   }
 
@@ -95,7 +95,7 @@ public record RepeatRemovals(List<Removal> removals) implements ForcedOperation 
             .orElse(null);
     StaffRole remaining = removal.remains() == null ? null : StaffRole.valueOf(removal.remains());
     if (inBackup == null || (remaining != null && includes(remaining, inBackup))) {
-      new AccessRecorder(state).dismissed(removal.id(), restaurantId, false);
+      new AccessRecorder(state).recordDismissal(removal.id(), restaurantId, false);
       return ForcedResult.DONE;
     }
     StaffRole next = remaining != null && includes(inBackup, remaining) ? remaining : null;
@@ -108,14 +108,14 @@ public record RepeatRemovals(List<Removal> removals) implements ForcedOperation 
 
   private static ForcedResult endLogins(Removal removal, Ending ending, ForcedState state) {
     ReplacedLogins.end(removal, state);
-    new AccessRecorder(state).happened(ending, removal.id(), null);
+    new AccessRecorder(state).recordEnding(ending, removal.id(), null);
     return ForcedResult.DONE;
   }
 
   /** The restaurant is left without an owner if the backup lacks the new owner's account. */
   private static ForcedResult replaceOwner(Removal removal, ForcedState state) {
     // It also counts if the restaurant has gone back to the backup's owner since.
-    new AccessRecorder(state).happened(Ending.NEW_OWNER, null, removal.id());
+    new AccessRecorder(state).recordEnding(Ending.NEW_OWNER, null, removal.id());
     ForcedResult result = new SetRestaurantOwner(removal.id(), removal.remains()).decide(state);
     return result instanceof ForcedResult.Done
         ? result
@@ -124,7 +124,7 @@ public record RepeatRemovals(List<Removal> removals) implements ForcedOperation 
 
   /** The key itself is a file, which a restore takes from the newest backup. */
   private static ForcedResult revokeKit(ForcedState state) {
-    new AccessRecorder(state).happened(Ending.REVOKED_KIT, null, null);
+    new AccessRecorder(state).recordEnding(Ending.REVOKED_KIT, null, null);
     return ForcedResult.DONE;
   }
 }

@@ -43,7 +43,7 @@ public record AccountGrants(
     return new AccountGrants(passwordTurn, keptSession, approval, changed, addressTurn);
   }
 
-  AccountGrants withNextPassword(String session) {
+  AccountGrants withNextPasswordTurn(String session) {
     return withPasswordTurn(passwordTurn + 1, session);
   }
 

@@ -59,7 +59,7 @@ public final class AccountStorageSchema {
     }
 
     AccountFact withPassword(PasswordHash hash, String keptSession) {
-      AccountGrants next = standingOrFirst().withNextPassword(keptSession);
+      AccountGrants next = standingOrFirst().withNextPasswordTurn(keptSession);
       return new AccountFact(name, role, hash, customerId, createdAtMillis, deleted, next);
     }
   }

@@ -30,7 +30,7 @@ public record ApproveCourier(String accountId, boolean approved) implements Forc
             .with(approved ? CourierApproval.APPROVED : CourierApproval.WITHDRAWN);
     state.keep(AccountStorageSchema.accountKey(accountId), account.get().with(standing));
     if (!approved) {
-      new AccessRecorder(state).removed(Removal.of(Removal.Kind.COURIER_APPROVAL, accountId));
+      new AccessRecorder(state).recordRemoval(Removal.of(Removal.Kind.COURIER_APPROVAL, accountId));
     }
     return ForcedResult.DONE;
   }

@@ -39,8 +39,8 @@ public record ChangePassword(
         AccountStorageSchema.accountKey(accountId),
         account.get().withPassword(passwordHash, keptSession));
     AccessRecorder access = new AccessRecorder(state);
-    access.happened(Ending.NEW_PASSWORD, accountId, null);
-    access.removed(
+    access.recordEnding(Ending.NEW_PASSWORD, accountId, null);
+    access.recordRemoval(
         Removal.of(Removal.Kind.PASSWORD, accountId, null, keptSession).withPasswordTurn(turn + 1));
     return ForcedResult.DONE;
   }

@@ -36,11 +36,11 @@ public record DeleteAccount(String accountId, long atMillis) implements ForcedOp
 
   private void recordEndings(ForcedState state) {
     AccessRecorder access = new AccessRecorder(state);
-    access.happened(Ending.DELETED_ACCOUNT, accountId, null);
+    access.recordEnding(Ending.DELETED_ACCOUNT, accountId, null);
     for (String restaurantId : SetRestaurantOwner.owned(state, accountId).restaurantIds()) {
-      access.happened(Ending.NEW_OWNER, null, restaurantId);
+      access.recordEnding(Ending.NEW_OWNER, null, restaurantId);
     }
-    access.removed(Removal.of(Removal.Kind.ACCOUNT, accountId));
+    access.recordRemoval(Removal.of(Removal.Kind.ACCOUNT, accountId));
   }
 
   @Override

@@ -34,7 +34,7 @@ public record IssueLink(String linkId, OneTimeLink link) implements ForcedOperat
           new AccountStorageSchema.LinkFact(link, false, addressTurn, null, audience, clusterKey));
       // A front end that has not heard of feature level 12 yet sends no grant. Without one, all
       // earlier endings would end the new link.
-      new AccessRecorder(state).granted(link.accessEntry(linkId), link.issuer(), null);
+      new AccessRecorder(state).recordGrant(link.accessEntry(linkId), link.issuer(), null);
     }
     return ForcedResult.DONE;
   }

@@ -36,11 +36,11 @@ public record LogOutEverywhere(String accountId, String keptSession, @Nullable I
     if (account.isEmpty()) {
       return new ForcedResult.AccessEnded();
     }
-    AccountGrants next = account.get().standingOrFirst().withNextPassword(keptSession);
+    AccountGrants next = account.get().standingOrFirst().withNextPasswordTurn(keptSession);
     state.keep(AccountStorageSchema.accountKey(accountId), account.get().with(next));
     AccessRecorder access = new AccessRecorder(state);
-    access.happened(Ending.LOGOUT_EVERYWHERE, accountId, null);
-    access.removed(
+    access.recordEnding(Ending.LOGOUT_EVERYWHERE, accountId, null);
+    access.recordRemoval(
         Removal.of(Removal.Kind.SESSIONS, accountId, null, keptSession)
             .withPasswordTurn(next.passwordTurn()));
     return ForcedResult.DONE;

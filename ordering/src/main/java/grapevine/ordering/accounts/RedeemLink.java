@@ -50,7 +50,7 @@ public record RedeemLink(
     if (result instanceof ForcedResult.Done) {
       roleGivenBy(link.get())
           .ifPresent(
-              role -> new AccessRecorder(state).granted(role, link.get().issuer(), atMillis));
+              role -> new AccessRecorder(state).recordGrant(role, link.get().issuer(), atMillis));
       state.keep(
           AccountStorageSchema.linkKey(linkId),
           new AccountStorageSchema.LinkFact(link.get(), true, null, null, null, null));

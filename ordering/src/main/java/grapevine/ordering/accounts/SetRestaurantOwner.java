@@ -46,9 +46,11 @@ public record SetRestaurantOwner(String restaurantId, String accountId) implemen
     }
     state.keep(key, new OwnerFact(to));
     AccessRecorder access = new AccessRecorder(state);
-    access.happened(Ending.NEW_OWNER, null, restaurantId);
-    if (from != null) {
-      access.removed(Removal.of(Removal.Kind.OWNER, restaurantId, null, to));
+    access.recordEnding(Ending.NEW_OWNER, null, restaurantId);
+    Removal removal = Removal.of(Removal.Kind.OWNER, restaurantId, null, to);
+    // An earlier removal names no successor if the restaurant had no owner in between.
+    if (from != null || state.get(removal.key()).isPresent()) {
+      access.recordRemoval(removal);
     }
     return ForcedResult.DONE;
   }

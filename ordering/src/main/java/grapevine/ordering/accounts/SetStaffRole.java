@@ -49,8 +49,8 @@ public record SetStaffRole(String restaurantId, String accountId, StaffRole job)
     StaffRole before = account.get().standingOrFirst().jobs().get(restaurantId);
     if (before != null && allowsLessThan(before)) {
       AccessRecorder access = new AccessRecorder(state);
-      access.dismissed(accountId, restaurantId, before == StaffRole.MANAGER);
-      access.removed(
+      access.recordDismissal(accountId, restaurantId, before == StaffRole.MANAGER);
+      access.recordRemoval(
           Removal.of(Removal.Kind.ROLE, accountId, restaurantId, job == null ? null : job.name()));
     }
     return ForcedResult.DONE;

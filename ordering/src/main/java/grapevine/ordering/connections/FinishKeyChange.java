@@ -30,8 +30,8 @@ public record FinishKeyChange(long attempt, String fingerprint) implements Force
             KeyChangeFact.<RuntimeException>from(state::find).finish(attempt, fingerprint), state);
     if (result instanceof ForcedResult.Done) {
       AccessRecorder access = new AccessRecorder(state);
-      access.happened(Ending.REVOKED_KIT, null, null);
-      access.removed(Removal.of(Removal.Kind.CLUSTER_KEY, "cluster"));
+      access.recordEnding(Ending.REVOKED_KIT, null, null);
+      access.recordRemoval(Removal.of(Removal.Kind.CLUSTER_KEY, "cluster"));
     }
     Safeguards before = Connections.in(state).safeguardsOrNone();
     Safeguards.Backups backups = before.backups();

@@ -12,9 +12,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param id what was removed; its {@link Kind} says which id that is
  * @param restaurantId null unless the kind names it
- * @param remains what is left in its place; null if nothing is
+ * @param remains the role, the session id or the account id that its {@link Kind} says can remain;
+ *     null if nothing does
  * @param passwordTurn the account's password turn after a removal of its password or sessions
- * @param turn its place in the {@link AccessHistory}
+ * @param turn its number in the {@link AccessHistory}, which is unrelated to the password turn
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Removal(
@@ -56,7 +57,7 @@ public record Removal(
     Bounds.required("id", id, Bounds.ID_CHARS);
   }
 
-  /** A removal that has no turn yet. {@link AccessRecorder#removed} gives it one. */
+  /** A removal that has no turn yet. {@link AccessRecorder#recordRemoval} gives it one. */
   public static Removal of(
       Kind kind, String id, @Nullable String restaurantId, @Nullable String remains) {
     return new Removal(kind, id, restaurantId, remains, null, 0);

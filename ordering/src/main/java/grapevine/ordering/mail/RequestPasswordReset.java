@@ -85,7 +85,7 @@ public record RequestPasswordReset(
     OneTimeLink link =
         new OneTimeLink(OneTimeLink.Purpose.RESET, null, null, account.id(), turn, null, expiry);
     new IssueLink(linkId, link).decide(state);
-    new AccessRecorder(state).granted(link.accessEntry(linkId), null, atMillis);
+    new AccessRecorder(state).recordGrant(link.accessEntry(linkId), null, atMillis);
     AccountMailKind.RESET.want(
         call, account.id(), confirmed.get().address(), language, atMillis, state);
   }

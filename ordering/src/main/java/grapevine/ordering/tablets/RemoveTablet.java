@@ -41,7 +41,7 @@ public record RemoveTablet(String tabletId, String restaurantId) implements Forc
       state.keep(PairedTablets.key(restaurantId), new PairedTablets(names));
       state.keep(Tablet.key(tabletId), tablet.get().whenRemoved());
       new AccessRecorder(state)
-          .removed(Removal.of(Removal.Kind.TABLET, tabletId, restaurantId, null));
+          .recordRemoval(Removal.of(Removal.Kind.TABLET, tabletId, restaurantId, null));
     }
     return ForcedResult.DONE;
   }

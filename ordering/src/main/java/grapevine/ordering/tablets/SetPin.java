@@ -44,7 +44,7 @@ public record SetPin(String accountId, String hash, int check, boolean canApprov
       return new ForcedResult.AccountGone();
     }
     if (state.get(Pin.key(accountId)).isPresent()) {
-      new AccessRecorder(state).removed(Removal.of(Removal.Kind.PIN, accountId));
+      new AccessRecorder(state).recordRemoval(Removal.of(Removal.Kind.PIN, accountId));
     }
     state.keep(
         Pin.key(accountId),

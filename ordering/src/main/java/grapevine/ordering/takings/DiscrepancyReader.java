@@ -119,10 +119,8 @@ public record DiscrepancyReader(FactReader facts, OrderReader orders) {
           sale,
           cashedUpAt(waiting.restaurantId(), soldAtMillis) != null);
     }
-    // The server itself has seen that a tap of the other kind came before the cash-up.
-    boolean isBeforeCashUp =
-        waiting.kind() == TillLog.Kind.VOID_OF_OTHERS_SALE
-            || decided.decision() == VoidDecision.VOIDED_BEFORE_CASH_UP;
+    // Even if the tap came before the cash-up, only the manager knows when the cash was paid out.
+    boolean isBeforeCashUp = decided.decision() == VoidDecision.VOIDED_BEFORE_CASH_UP;
     long cashPence = PaymentPart.sum(made.before(), PaymentMethod.CASH);
     return made.late() == null || !isBeforeCashUp || cashPence == 0
         ? LedgerQuery.PreparedSettlement.NO_EFFECT

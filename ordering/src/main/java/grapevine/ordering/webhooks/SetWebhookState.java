@@ -31,7 +31,7 @@ public record SetWebhookState(String id, Webhook.State to) implements ForcedOper
     }
     state.keep(WebhookStorageSchema.key(id), webhook.in(to));
     if (removes) {
-      new AccessRecorder(state).removed(Removal.of(Removal.Kind.WEBHOOK, id));
+      new AccessRecorder(state).recordRemoval(Removal.of(Removal.Kind.WEBHOOK, id));
       List<String> left = new ArrayList<>(facts.ids(webhook.restaurantId()));
       left.remove(id);
       state.keep(

@@ -1,10 +1,10 @@
 package grapevine.frontend.api.accounts;
 
 import grapevine.common.release.FeatureLevel;
-import grapevine.frontend.api.AccessGrants;
 import grapevine.frontend.api.ApiCallContext;
 import grapevine.frontend.api.ClusterEndpointWrapper;
 import grapevine.frontend.api.ForcedCall;
+import grapevine.frontend.api.GrantWrapper;
 import grapevine.frontend.api.OperatorPermissions;
 import grapevine.frontend.api.PathIds;
 import grapevine.frontend.http.Reply;
@@ -80,7 +80,7 @@ record AccessApi(ClusterEndpointWrapper calls, OperatorPermissions operators) {
                       .filter(entry -> body.entries().contains(new Kept(entry.kind(), entry.id())))
                       .toList();
               return ForcedCall.decide(
-                  call, body, new KeepAccess(kept, AccessGrants.grantor(call)));
+                  call, body, new KeepAccess(kept, GrantWrapper.grantor(call)));
             })
         .thenCompose(done -> ApiCallContext.afterAWrite(items(call, body.restaurantId())))
         .thenApply(items -> listing(call, items));

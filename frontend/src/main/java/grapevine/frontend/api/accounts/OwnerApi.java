@@ -2,12 +2,12 @@ package grapevine.frontend.api.accounts;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import grapevine.common.release.FeatureLevel;
-import grapevine.frontend.api.AccessGrants;
 import grapevine.frontend.api.ApiCallContext;
 import grapevine.frontend.api.ClusterEndpointWrapper;
 import grapevine.frontend.api.ForcedCall;
 import grapevine.frontend.api.OperatorPermissions;
 import grapevine.frontend.api.PathIds;
+import grapevine.frontend.api.Reauthentication;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
@@ -39,7 +39,7 @@ record OwnerApi(ClusterEndpointWrapper calls, OperatorPermissions operators) {
     operators.require(call);
     OwnerRequest body = call.body(OwnerRequest.class);
     if (body.account() != null) {
-      AccessGrants.requireRecentPassword(call);
+      Reauthentication.require(call);
     }
     String restaurantId = PathIds.restaurant(call.request());
     return call.ask(new RestaurantQuery.GetRestaurant(restaurantId, calls.nowMillis()))

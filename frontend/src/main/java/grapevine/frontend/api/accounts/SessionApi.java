@@ -125,7 +125,9 @@ record SessionApi(
                           .map(this::sessionOf)
                           .map(
                               opened ->
-                                  loggedIn(201, marked(call, opened, body.reauthentication())))
+                                  loggedIn(
+                                      201,
+                                      withReauthentication(call, opened, body.reauthentication())))
                           .orElseThrow(() -> ProblemCode.CREDENTIALS_WRONG.refused()));
         });
   }
@@ -144,8 +146,12 @@ record SessionApi(
         turn == 0 ? null : turn);
   }
 
-  /** Front ends of the previous release would refuse the mark (R26). Nothing ever removes it. */
-  private static Session marked(ApiCallContext call, Session session, Boolean reauthentication) {
+  /**
+   * Gives the session its time of authentication, if the client asks for that. Nothing removes it
+   * again. Front ends of the previous release would refuse such a session (R26).
+   */
+  private static Session withReauthentication(
+      ApiCallContext call, Session session, Boolean reauthentication) {
     return Boolean.TRUE.equals(reauthentication)
             && session.authenticatedAtMillis() == null
             && call.level() >= FeatureLevel.ACCESS_GRANTS
@@ -167,7 +173,8 @@ record SessionApi(
         JsonBody.readOr(call.request(), RenewalRequest.class, new RenewalRequest(null, null));
     CallerPermissions.requireAccount(call);
     Session session =
-        marked(call, call.customer().session().orElseThrow(), body.reauthentication());
+        withReauthentication(
+            call, call.customer().session().orElseThrow(), body.reauthentication());
     if (body.password() == null) {
       return CompletableFuture.completedFuture(renewed(call, session));
     }

@@ -6,10 +6,10 @@ import grapevine.common.kitchen.Side;
 import grapevine.common.machine.OfficeCall;
 import grapevine.common.machine.OfficeCall.Kind;
 import grapevine.common.region.Language;
-import grapevine.frontend.api.AccessGrants;
 import grapevine.frontend.api.ApiCallContext;
 import grapevine.frontend.api.ClusterEndpointWrapper;
 import grapevine.frontend.api.PrivilegedActionAuditor;
+import grapevine.frontend.api.Reauthentication;
 import grapevine.frontend.cluster.ClusterView;
 import grapevine.frontend.cluster.ReplicaHttpClient;
 import grapevine.frontend.http.ProblemCode;
@@ -37,10 +37,7 @@ record SafeguardsApi(ClusterEndpointWrapper calls, ConnectionClient cluster) {
         calls.endpoint(cluster.operators().office(call -> ask(call, Kind.PROBLEMS))));
     bind(router, "setPing", call -> ask(call, Kind.SET_PING, null, call.body(Ping.class).url()));
     bind(router, "getBackups", call -> ask(call, Kind.BACKUPS));
-    bind(
-        router,
-        "setBackups",
-        call -> ask(call, Kind.SET_BACKUPS, call.body(OfficeCall.BackupEdit.class), null));
+    bind(router, "setBackups", this::setBackups);
     bind(router, "declineBackups", call -> ask(call, Kind.DECLINE_BACKUPS));
     bind(router, "fetchEmergencyKit", this::fetchKit);
     bind(router, "revokeEmergencyKit", call -> ask(call, Kind.REVOKE_KIT));
@@ -51,8 +48,13 @@ record SafeguardsApi(ClusterEndpointWrapper calls, ConnectionClient cluster) {
     router.bind(operationId, calls.endpoint(cluster.office(work)));
   }
 
+  private CompletableFuture<Reply> setBackups(ApiCallContext call) {
+    Reauthentication.require(call);
+    return ask(call, Kind.SET_BACKUPS, call.body(OfficeCall.BackupEdit.class), null);
+  }
+
   private CompletableFuture<Reply> fetchKit(ApiCallContext call) {
-    AccessGrants.requireRecentPassword(call);
+    Reauthentication.require(call);
     return ask(call, Kind.KIT);
   }
 

@@ -33,7 +33,7 @@ public record SaleVoid(ApiCallContext call, Tap tap, Order sale, @Nullable Strin
     CompletableFuture<T> make(VoidTap authors, boolean isAllowedOnClosedDay);
   }
 
-  /** Has the effect now, and gives its result. Empty if the tap is left to a manager instead. */
+  /** Makes the void and gives its result, or leaves the tap to a manager and gives nothing. */
   public <T> CompletableFuture<Optional<T>> makeOrLeaveToManager(Effect<T> effect) {
     Tap.Approval approval = tap.approval();
     VoidTap authors =
@@ -55,7 +55,10 @@ public record SaleVoid(ApiCallContext call, Tap tap, Order sale, @Nullable Strin
             });
   }
 
-  /** Otherwise a cook could avoid the rule by logging in. Programs' sessions have no such time. */
+  /**
+   * Otherwise a cook could avoid the rule by logging in. Only the sessions of our pages record when
+   * the password was entered.
+   */
   private boolean isCookAtAPage() {
     return call.viewer().jobs().get(sale.restaurantId()) == StaffRole.COOK
         && call.customer().session().map(Session::authenticatedAtMillis).isPresent();

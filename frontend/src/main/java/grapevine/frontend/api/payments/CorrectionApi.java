@@ -163,6 +163,13 @@ record CorrectionApi(ClusterEndpointWrapper calls, PinCheck pins) {
     ForcedCall.requireDone(result);
   }
 
+  /** On the day after an upgrade, a tablet can still have the page that asks without a PIN. */
+  private static Permission neededForQuote(ApiCallContext call) {
+    return call.tablet().isPresent() && call.level() < FeatureLevel.VOID_DECISIONS
+        ? Permission.COOK
+        : Permission.MANAGE;
+  }
+
   private CompletableFuture<Reply> quote(ApiCallContext call) {
     return command(call, call.body(Correction.Refunding.class))
         .thenCompose(
@@ -171,7 +178,7 @@ record CorrectionApi(ClusterEndpointWrapper calls, PinCheck pins) {
               Tap.Approval approval = command.tap.approval();
               CompletableFuture<Void> allowed =
                   approval == null
-                      ? CallerPermissions.require(call, Permission.MANAGE, restaurantId)
+                      ? CallerPermissions.require(call, neededForQuote(call), restaurantId)
                       : pins.requireForRead(call, approval, restaurantId);
               return allowed.thenCompose(ready -> prepare(call, command, "quote"));
             })

@@ -17,8 +17,12 @@ final class AuthorColumns {
   private AuthorColumns() {}
 
   static List<Object> cells(@Nullable SaleAuthors authors) {
-    return authors == null
-        ? Collections.nCopies(HEADINGS.size(), "")
+    if (authors == null) {
+      return Collections.nCopies(HEADINGS.size(), "");
+    }
+    // A void that no manager has allowed has not happened, as far as the books go.
+    return Boolean.TRUE.equals(authors.saleStands())
+        ? List.of(nameOf(authors.soldBy()), "", "", "")
         : Arrays.asList(
             nameOf(authors.soldBy()),
             nameOf(authors.voidedBy()),

@@ -188,6 +188,12 @@ class AccessApiTest {
     assertThat(toCheck(done(site.delete("/v1/accounts/boss"))))
         .containsExactly(
             "OPERATOR ghost boss DELETED_ACCOUNT", "WEBHOOK " + HOOK + " boss DELETED_ACCOUNT");
+
+    Person ghost = site.logIn("ghost", PASSWORD);
+    String own = done(ghost.get("/v1/sessions")).at("/account/id").asText();
+    JsonNode left =
+        done(ghost.post("/v1/access/kept", "{'entries':[{'kind':'OPERATOR','id':'" + own + "'}]}"));
+    assertThat(lines(left.path("items"))).contains("OPERATOR ghost boss DELETED_ACCOUNT");
   }
 
   @Test
@@ -255,7 +261,7 @@ class AccessApiTest {
   }
 
   @Test
-  void an_operators_page_needs_the_password_for_an_operator_an_owner_and_the_kit() {
+  void an_operators_page_needs_the_password_for_operators_owners_the_kit_and_connections() {
     signUp("boss", Role.OPERATOR);
     Person page = pageOf("boss");
     frontEnd.advance(Duration.ofHours(1));
@@ -264,7 +270,10 @@ class AccessApiTest {
             List.of(
                 page.post("/v1/accounts", account("ghost", Role.OPERATOR)),
                 page.put(AT + "/owner", "{'account':'boss'}"),
-                page.ask("/v1/office/backups/kit", "{}")))
+                page.ask("/v1/office/backups/kit", "{}"),
+                page.put("/v1/office/backups", "{}"),
+                page.put("/v1/office/mail-server", "{}"),
+                page.put("/v1/office/stripe", "{}")))
         .map(it -> it.text("code"))
         .containsOnly("PASSWORD_REQUIRED");
   }

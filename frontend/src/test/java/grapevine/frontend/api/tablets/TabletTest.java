@@ -149,6 +149,14 @@ class TabletTest {
   }
 
   @Test
+  void t3_on_the_day_of_the_upgrade_the_released_page_gets_its_quote_without_a_pin() {
+    String sale = two.sell(by("kim", 0));
+    frontEnd.cluster().hasLevel(FeatureLevel.ELEVENTH);
+
+    done(quote(sale, bearer(two.counter), by("kim", 0)));
+  }
+
+  @Test
   void t3_five_guesses_lock_a_pin_until_its_owner_chooses_a_new_one() {
     setPin("mia", "402917");
     String sale = two.sell(by("kim", 0));

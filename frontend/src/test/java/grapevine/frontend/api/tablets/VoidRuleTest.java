@@ -127,8 +127,8 @@ class VoidRuleTest {
     done(tap(by("lee", 0), "void"));
     cashUp();
 
-    done(decide(0, "VOIDED"));
-    done(decide(1, "VOIDED"));
+    done(decide(0, "VOIDED_BEFORE_CASH_UP"));
+    done(decide(1, "VOIDED_BEFORE_CASH_UP"));
 
     assertThat(booksOfBothDays()).containsExactly(600, 0, -600, 0);
   }
@@ -201,6 +201,28 @@ class VoidRuleTest {
     }
 
     assertThat(two.listed()).containsExactly("VOID_OF_OTHERS_SALE 600 lee");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"VOIDED, 600, -600", "VOIDED_BEFORE_CASH_UP, 0, 0"})
+  void t8_the_manager_also_chooses_the_till_for_a_tap_that_came_before_the_cash_up(
+      String decision, int closedTill, int nextTill) {
+    done(tap(by("lee", 0), "void"));
+    cashUp();
+
+    done(decide(0, decision));
+
+    assertThat(booksOfBothDays()).containsExactly(600, closedTill, -600, nextTill);
+  }
+
+  @Test
+  void t9_the_exports_name_nobody_as_the_voider_of_a_sale_that_stands() throws IOException {
+    done(tap(by("lee", 0), "void"));
+    done(decide(0, "SALE_STANDS"));
+
+    assertThat(two.person("mia").rows(two.at + "/orders/export"))
+        .map(row -> row.get("Sold by") + "/" + row.get("Voided by"))
+        .containsExactly("kim/");
   }
 
   @Test

@@ -10372,7 +10372,8 @@ components:
             type: object
             additionalProperties: false
             required: [name, manages, hasPin, canApprove, locked]
-            properties: {name: {type: string}, manages: {type: boolean}, hasPin: {type: boolean}, canApprove: {type: boolean}, locked: {type: boolean}}
+            properties: {name: {type: string}, manages: {type: boolean}, hasPin: {type: boolean}, canApprove: {type: boolean}, locked: {type: boolean},
+              pinEnded: {type: boolean}}
     TabletReport:
       type: object
       additionalProperties: false
@@ -10410,6 +10411,7 @@ components:
         pinCheck: {type: integer, description: 'A number from 0 to 999 that follows from the PIN, as rule T3 in protocol.md says. Absent without a PIN'}
         canApprove: {type: boolean, description: Whether the PIN can allow a refund or a correction}
         locked: {type: boolean}
+        pinEnded: {const: true, description: 'Present if the PIN has ended, for example with a new password, and no other has been chosen'}
     PinChoice:
       type: object
       additionalProperties: false

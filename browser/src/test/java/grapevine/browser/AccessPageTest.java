@@ -60,7 +60,7 @@ class AccessPageTest {
 
     browser.click("[data-person=" + marta + "] [data-do=remove]", "dialog .main");
     browser.awaitText("#people-said", "Now check the access");
-    browser.awaitText("[data-entry=Counter]", marta + " no longer has that role here.");
+    browser.awaitText("[data-entry=Counter]", marta + " is no longer a manager here.");
     Workers.awaitStatus(browser, "#access-to-check", "2 to keep or remove");
     Workers.look(browser, "access to check");
     browser.picture("access-to-check");

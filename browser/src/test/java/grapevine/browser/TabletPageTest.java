@@ -242,6 +242,21 @@ class TabletPageTest {
     return Workers.pressOpened(order, "print");
   }
 
+  @Test
+  void a_new_pin_signs_out_whoever_has_signed_in_without_it() {
+    Workers.employ(shop.home, shop.id, "Yann", "COOK");
+    browser.driver().navigate().refresh();
+    browser.awaitTrue("localStorage['grapevine.tablet-people'].includes('Yann')");
+    browser.click("#sign-in", "[data-person=Yann]");
+    browser.awaitText("#sign-in", "Yann");
+
+    Customer.send(
+        "PUT", shop.home + "/v1/pin", "{\"pin\":\"6193\"}", Workers.session(shop.home, "Yann"));
+    browser.driver().navigate().refresh();
+
+    browser.awaitText("#sign-in", "Choose your name");
+  }
+
   private void enterPin(String person, String digits) {
     browser.click("[data-person=" + person + "]");
     digits.chars().forEach(digit -> browser.click("[data-digit='" + (char) digit + "']"));

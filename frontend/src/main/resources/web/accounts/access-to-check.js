@@ -2,7 +2,7 @@
 // Lists the access that has outlived its reason, with a button to keep and one to remove each entry.
 
 import {account, post, remove} from '../shared/api.js';
-import {button, confirmed, fill, h, notice, trying} from '../shared/dom.js';
+import {button, confirmed, fill, h, notice, setText, trying} from '../shared/dom.js';
 import {typed} from '../shared/format.js';
 import {t} from '../shared/i18n.js';
 import {needsCheck, originOf} from './access-entries.js';
@@ -11,7 +11,7 @@ import {needsCheck, originOf} from './access-entries.js';
 
 /** @type {Record<string, (name: string) => string>} */
 const TITLES = {
-  TABLET: name => t('The tablet {{name}}', {name}),
+  TABLET: name => t('Tablet: {{name}}', {name}),
   STAFF: name => t('{{name}}, on your staff', {name}),
   OPERATOR: name => t('The operator {{name}}', {name}),
   WEBHOOK: name => t('The webhook to {{name}}', {name}),
@@ -21,7 +21,7 @@ const TITLES = {
 const REASONS = {
   NEW_PASSWORD: name => t('{{name}} has changed the password since.', {name}),
   LOGOUT_EVERYWHERE: name => t('{{name}} has logged out everywhere since.', {name}),
-  DISMISSAL: name => name ? t('{{name}} no longer has that role here.', {name}) : t('A manager has left since, and may have paired it.'),
+  DISMISSAL: name => name ? t('{{name}} is no longer a manager here.', {name}) : t('A manager has left since, and may have paired it.'),
   DELETED_ACCOUNT: name => t('The account of {{name}} was deleted.', {name}),
   NEW_OWNER: () => t('The restaurant’s owner has changed.'),
   RESTORE: () => t('The shop was restored from a backup, which can bring back what you removed in its last minutes.'),
@@ -64,10 +64,14 @@ const keyOf = ({kind, id, restaurantId}) => `${kind} ${id} ${restaurantId}`;
  */
 export function toCheckList(first, {mayKeep = ['RESTAURANT', 'OPERATOR'].includes(account()?.role), changed = () => {}} = {}) {
   const element = h('section', {class: 'panel editor to-check', hidden: true});
+  const lead = h('p');
   const list = h('ul', {class: 'plain'});
   const said = h('div', {'aria-live': 'polite'});
   /** @type {Map<string, {entry: Entry, row: HTMLElement, choices: HTMLElement}>} */
   const open = new Map();
+
+  const showLead = () => setText(lead, open.size === 0 ? t('You have checked everything.')
+    : mayKeep ? t('These still work. Keep what you know and need, and remove the rest.') : t('These still work. Remove any that you do not know. The owner is asked about the rest.'));
 
   /** @type {(entries: Entry[], work: () => Promise<unknown>, done: string) => Promise<unknown>} */
   const decide = (entries, work, done) => trying(fill(said), async () => {
@@ -78,6 +82,7 @@ export function toCheckList(first, {mayKeep = ['RESTAURANT', 'OPERATOR'].include
       open.delete(keyOf(entry));
     }
     all.hidden ||= open.size === 0;
+    showLead();
     await changed();
   });
   /** @param {Entry[]} entries */
@@ -109,12 +114,11 @@ export function toCheckList(first, {mayKeep = ['RESTAURANT', 'OPERATOR'].include
     }
     [...wanted].filter(([key]) => !open.has(key)).forEach(([, entry]) => add(entry));
     all.hidden = !mayKeep || open.size < 2;
+    showLead();
     element.hidden = list.childElementCount === 0;
   };
 
-  fill(element, h('h2', {}, t('Check this access')),
-    h('p', {}, mayKeep ? t('These still work. Keep what you know and need, and remove the rest.') : t('These still work. Remove any that you do not know. The owner is asked about the rest.')),
-    list, said, all);
+  fill(element, h('h2', {}, t('Check this access')), lead, list, said, all);
   show(first);
   return Object.assign(element, {show});
 }

@@ -24,7 +24,7 @@ export const isNoLongerPaid = order => order.payment?.method === 'ONLINE' && Boo
 /** What staff have to give back. A front end of the previous release sends no balance. */
 export const overpaid = order => order.balance?.overpaidPence ?? 0;
 
-export const saleStandsText = order => order?.authors?.saleStands && t('This sale still counts, because no manager has allowed its void. Its entry under Money has the details.');
+export const saleStandsText = order => order?.authors?.saleStands && t('This sale still counts, and its money stays in the till, because no manager has allowed its void.');
 
 /** PAID, or the sum with its way if one is stated. Empty if nothing will be handed over. */
 export function dueText(order) {

@@ -20,6 +20,10 @@ export const people = () => read('tablet-people') ?? [];
 
 /** @param {Person[]} all */
 export function setPeople(all) {
+  const before = signedIn();
+  const pinCheck = all.find(person => person.id === before?.id)?.pinCheck;
+  // Whoever has signed in without the new PIN may be somebody else.
+  pinCheck !== undefined && pinCheck !== before?.pinCheck && forget('signed-in');
   write('tablet-people', all);
   tell();
 }

@@ -34,7 +34,8 @@ const JOBS = {
 
 const staffPath = (path, name) => `${path}/staff/${encodeURIComponent(name)}`;
 
-const pinState = ({manages, hasPin, canApprove, locked}) => !hasPin ? t('No PIN yet, so anybody can sign in with this name')
+const pinState = ({manages, hasPin, canApprove, locked, pinEnded}) => pinEnded ? t('PIN has ended. Anybody can sign in with this name, but its voids wait for a manager')
+  : !hasPin ? t('No PIN yet, so anybody can sign in with this name')
   : locked ? t('PIN locked after five wrong guesses') : canApprove ? t('PIN can allow refunds and corrections') : manages ? t('PIN is too short to allow refunds') : t('Has a PIN');
 
 /**

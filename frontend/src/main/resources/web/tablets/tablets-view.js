@@ -25,12 +25,12 @@ export function tabletList(path, access, refresh) {
     const name = typed(each.name);
     const end = async () => await confirmed(t('Remove {{name}}?', {name}),
       [t('It loses its access at once, and deletes its customers’ details when it next has a connection. Its unsent sales wait until a manager logs in on it.'),
-        each.mayHoldMore && mayHoldText(each), t('Anybody who was logged in on it should change their password.')].filter(Boolean).join(' '),
+        each.mayHoldMore && mayHoldText(each), t('Anybody who was logged in on it should tap “Log out everywhere else” under Account.')].filter(Boolean).join(' '),
       t('Remove'), t('Back'), {noFirst: true}) && trying(said, async () => {
       await remove(`${path}/tablets/${encodeURIComponent(each.id)}`);
       await refresh();
       // The row that had the focus is gone.
-      fill(said, notice('good', h('p', {}, t('The tablet {{name}} no longer has access.', {name})))).focus();
+      fill(said, notice('good', h('p', {}, t('The tablet {{name}} no longer has access. If it was stolen, the owner and the managers should choose new PINs.', {name})))).focus();
     });
     return h('li', {class: 'person', 'data-tablet': each.name},
       h('div', {}, h('strong', {}, h('bdi', {}, each.name), each.id === tablet()?.id && [' ', h('span', {class: 'tag'}, t('This device'))]), access.note('TABLET', each.id),

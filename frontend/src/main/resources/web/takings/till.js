@@ -60,7 +60,7 @@ const OF_ORDER = {
   VOID_AFTER_CASH_UP: values => t('Sale {{number}} of {{amount}}: its void arrived after its day was cashed up', values),
   VOID_REFUSED: values => t('Sale {{number}} of {{amount}} was voided offline, but it had changed, so it still counts. Void or refund it if the money was given back', values),
   SECOND_HAND_OVER: values => t('Order {{number}} was handed over twice, with different payments', values),
-  VOID_OF_OTHERS_SALE: values => t('Sale {{number}} of {{amount}}: somebody other than its seller asks to void it', values),
+  VOID_OF_OTHERS_SALE: values => t('Sale {{number}} of {{amount}}: a void was left to a manager', values),
   VOID_OF_CLOSED_DAY: values => t('Sale {{number}} of {{amount}}: somebody asks to void it, but its day was cashed up', values),
 };
 

@@ -65,7 +65,9 @@ final class RestoreReport {
         shop.settings().publicUrl(),
         english.date(shop.atMillis(), "dMMMMy"),
         english.clock(shop.atMillis()),
-        isReal ? " Any later orders are lost." : "");
+        isReal
+            ? " Any later orders are lost. Paired tablets send their counter sales again when they are opened."
+            : "");
     if (shop.repeatedErasures() > 0) {
       System.out.println(
           "Erasures that came after this backup, and were repeated: " + shop.repeatedErasures());

@@ -83,7 +83,7 @@ class RestoredAccessTest {
     running.kill();
 
     assertThat(shop.restoreInPlace("--at " + earlier.plusDays(1)))
-        .contains("tablets: 1 (Terrace)", "roles of staff: 1 (Kim)", "Settings > Access")
+        .contains("tablets: 1 (Terrace)", "dismissed or demoted: 1 (Kim)", "Settings > Access")
         .contains("serve --reset-password 'Olga' --data shop", "If no operator is left");
     shop.start("shop");
 

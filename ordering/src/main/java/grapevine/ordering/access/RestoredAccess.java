@@ -123,7 +123,7 @@ public record RestoredAccess(
   /** A removal does not wait for a backup, so the list can lack the last ones. */
   public String requestToCheck() {
     return hasAccessPage
-        ? "A removal of access that no backup has recorded is undone. Ask each owner to check Settings > Access in the kitchen (/kitchen), and to repeat any change of a password since then."
+        ? "Access that was removed after the newest backup is back. Ask each owner to check Settings > Access in the kitchen (/kitchen), and to repeat any change of a password since then."
         : "Access that was removed after this backup is back. Ask each owner to check their tablets and staff, and to repeat any change of a password since then.";
   }
 
@@ -148,7 +148,7 @@ public record RestoredAccess(
       case TABLET -> "tablets";
       case WEBHOOK -> "webhooks";
       case PIN -> "replaced PINs";
-      case ROLE -> "roles of staff";
+      case ROLE -> "staff who were dismissed or demoted";
       case PASSWORD -> "replaced passwords";
       case SESSIONS -> "logins of people who logged out everywhere";
       case ACCOUNT -> "accounts";

@@ -1,6 +1,8 @@
 package grapevine.ordering.tablets;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonView;
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.Query;
@@ -37,6 +39,7 @@ public sealed interface TabletQuery<A extends Answer> extends Query<A> {
    * @param manages true for the owner and for managers
    * @param pinCheck as in {@link Pin}; null without a PIN
    * @param canApprove whether this person's PIN can allow a refund or a correction
+   * @param pinEnded true if the table of access has ended the PIN; else null
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   record Person(
@@ -45,7 +48,8 @@ public sealed interface TabletQuery<A extends Answer> extends Query<A> {
       boolean manages,
       @Nullable Integer pinCheck,
       boolean canApprove,
-      boolean locked) {}
+      boolean locked,
+      @JsonView(FeatureLevel.Twelfth.class) @Nullable Boolean pinEnded) {}
 
   /** Which of these sales the cluster lacks, or has without their void. */
   record FindMissingSales(String restaurantId, List<TabletReport.Sale> sales)

@@ -78,13 +78,16 @@ public record TabletReader(FactReader facts, OrderReader orders) {
       throws CommittedState.Outdated {
     Optional<Pin> pin =
         Pin.<CommittedState.Outdated>working(facts::remembered, account.id(), restaurantId);
+    boolean hasEnded =
+        pin.isEmpty() && facts.remembered(Pin.key(account.id()), Pin.class).isPresent();
     return new TabletQuery.Person(
         account.id(),
         account.name(),
         manages,
         pin.map(Pin::check).orElse(null),
         manages && pin.filter(Pin::canApprove).isPresent(),
-        pin.filter(it -> !it.hasGuessesLeft()).isPresent());
+        pin.filter(it -> !it.hasGuessesLeft()).isPresent(),
+        hasEnded ? true : null);
   }
 
   private Answer missing(TabletQuery.FindMissingSales find) throws CommittedState.Outdated {

@@ -18,16 +18,18 @@ public final class VoidRule {
    *
    * @param soldBy null if the order does not say who has sold it
    * @param isDayClosed whether the sale's day is cashed up when the tap arrives
+   * @param hasPinEnded whether the author's PIN has ended. Anybody can then sign in with that name,
+   *     so the tap is not known to be the seller's
    */
   public static Optional<TillLog.Kind> whyItWaits(
-      VoidTap tap, @Nullable String soldBy, boolean isDayClosed) {
+      VoidTap tap, @Nullable String soldBy, boolean isDayClosed, boolean hasPinEnded) {
     if (tap.allowedBy() != null) {
       return Optional.empty();
     }
     if (isDayClosed) {
       return Optional.of(TillLog.Kind.VOID_OF_CLOSED_DAY);
     }
-    return tap.by().equals(soldBy)
+    return tap.by().equals(soldBy) && !hasPinEnded
         ? Optional.empty()
         : Optional.of(TillLog.Kind.VOID_OF_OTHERS_SALE);
   }

@@ -118,6 +118,15 @@ public final class KitRestore implements AutoCloseable {
     }
     if (wanted.isEmpty()) {
       passOver(unread, plan.backup().get());
+    } else {
+      backups.stream()
+          .filter(later -> wanted.get().namesMinuteOf(later.time(), now))
+          .findFirst()
+          .ifPresent(
+              later ->
+                  say.accept(
+                      "The backup of %s is seconds too late for this time. If you want that one, restore again with its seconds."
+                          .formatted(describe(later))));
     }
     Optional<String> key = newestKey();
     while (true) {

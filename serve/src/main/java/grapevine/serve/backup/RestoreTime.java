@@ -8,6 +8,7 @@ import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
+import java.time.temporal.ChronoUnit;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.regex.Matcher;
@@ -63,6 +64,13 @@ public record RestoreTime(@Nullable LocalDate day, LocalTime time, @Nullable Zon
         ZonedDateTime.of(day == null ? LocalDate.ofInstant(now, zone) : day, time, zone);
     boolean isYesterday = day == null && wanted.toInstant().isAfter(now);
     return wanted.minusDays(isYesterday ? 1 : 0).toInstant();
+  }
+
+  /** Pages show a backup's time without seconds, so people type a time just before the backup. */
+  boolean namesMinuteOf(ZonedDateTime backup, Instant now) {
+    Instant moment = in(backup.getZone(), now);
+    Instant made = backup.toInstant();
+    return made.isAfter(moment) && made.truncatedTo(ChronoUnit.MINUTES).equals(moment);
   }
 
   private static int number(Matcher parts, int group) {

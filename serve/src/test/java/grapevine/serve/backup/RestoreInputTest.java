@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import java.time.Instant;
 import java.time.ZoneId;
+import java.time.ZonedDateTime;
 import java.time.temporal.ChronoUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,6 +21,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RestoreInputTest {
   private static final ZoneId SHOP = ZoneId.of("Europe/Amsterdam");
   private static final Instant NOW = Instant.parse("2027-01-31T12:00:00Z");
+
+  @Test
+  void a_backup_in_the_minute_that_was_typed_is_noticed() {
+    ZonedDateTime backup = ZonedDateTime.of(2027, 1, 4, 16, 41, 6, 0, SHOP);
+
+    assertThat(Stream.of("16:40", "16:41", "16:41:06", "16:42"))
+        .filteredOn(time -> RestoreTime.parse("2027-01-04 " + time).namesMinuteOf(backup, NOW))
+        .containsExactly("16:41");
+  }
 
   @ParameterizedTest
   @CsvSource(

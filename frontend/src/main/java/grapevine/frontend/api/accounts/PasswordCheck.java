@@ -32,7 +32,7 @@ public record PasswordCheck(PasswordHasher passwords, FailedLoginLimits attempts
     if (account.needsPasswordReset() && account.id().equals(call.viewer().accountId())) {
       throw ProblemCode.FIELD_INVALID.refusedAt(
           pointer,
-          "A restore has removed your password, because you changed it after the backup. Log out and use “Forgot your password?”, or ask the operator for a reset link.");
+          "A restore has removed your password, because you changed it after the backup. Use “Forgot your password?”. If you run the server, 'grapevine serve --reset-password' prints a reset link there.");
     }
   }
 

@@ -9,6 +9,7 @@ import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.PaymentPart;
 import grapevine.ordering.orders.VoidTap;
+import grapevine.ordering.tablets.TabletQuery;
 import grapevine.ordering.takings.LedgerQuery;
 import grapevine.ordering.takings.TillLog;
 import grapevine.ordering.takings.VoidRule;
@@ -41,11 +42,17 @@ public record SaleVoid(ApiCallContext call, Tap tap, Order sale, @Nullable Strin
     if (!tap.isOfTablet() && !isCookAtAPage()) {
       return effect.make(authors, false).thenApply(Optional::of);
     }
+    return hasPinEnded().thenCompose(hasPinEnded -> byTheRule(authors, hasPinEnded, effect));
+  }
+
+  private <T> CompletableFuture<Optional<T>> byTheRule(
+      VoidTap authors, boolean hasPinEnded, Effect<T> effect) {
     return call.ask(new LedgerQuery.GetCashUpTime(sale.restaurantId(), sale.soldAtMillis()))
         .thenCompose(
             seen -> {
               boolean isDayClosed = seen.answer().atMillis() != null;
-              Optional<TillLog.Kind> why = VoidRule.whyItWaits(authors, sale.soldBy(), isDayClosed);
+              Optional<TillLog.Kind> why =
+                  VoidRule.whyItWaits(authors, sale.soldBy(), isDayClosed, hasPinEnded);
               if (why.isPresent()) {
                 return leaveToManager(why.get()).thenApply(recorded -> Optional.<T>empty());
               }
@@ -53,6 +60,18 @@ public record SaleVoid(ApiCallContext call, Tap tap, Order sale, @Nullable Strin
                   .thenCompose(listed -> effect.make(authors, isDayClosed))
                   .thenApply(Optional::of);
             });
+  }
+
+  /** Somebody who is logged in has shown a password, so their PIN does not matter. */
+  private CompletableFuture<Boolean> hasPinEnded() {
+    if (tap.author().equals(call.viewer().accountId())) {
+      return CompletableFuture.completedFuture(false);
+    }
+    return call.ask(new TabletQuery.GetTablets(sale.restaurantId()))
+        .thenApply(
+            seen ->
+                seen.answer().people().stream()
+                    .anyMatch(it -> it.id().equals(tap.author()) && it.pinEnded() != null));
   }
 
   /**

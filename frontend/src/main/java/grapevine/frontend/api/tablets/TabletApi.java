@@ -83,7 +83,12 @@ public final class TabletApi {
       boolean mayHoldMore) {}
 
   private record Member(
-      String name, boolean manages, boolean hasPin, boolean canApprove, boolean locked) {}
+      String name,
+      boolean manages,
+      boolean hasPin,
+      boolean canApprove,
+      boolean locked,
+      boolean pinEnded) {}
 
   private record Listing(List<Listed> items, List<Member> people) {}
 
@@ -220,6 +225,7 @@ public final class TabletApi {
         person.manages(),
         person.pinCheck() != null,
         person.canApprove(),
-        person.locked());
+        person.locked(),
+        person.pinEnded() != null);
   }
 }

@@ -44,6 +44,19 @@ class VoidRuleTest {
   }
 
   @Test
+  void t9_a_void_in_the_name_of_a_seller_whose_pin_has_ended_waits_until_a_new_pin_is_chosen() {
+    done(two.person("kim").put("/v1/pin", "{'pin':'8052'}"));
+    done(two.person("kim").delete("/v1/sessions/others"));
+
+    assertThat(done(tap(by("kim", 0), "void")).at("/authors/saleStands").asBoolean()).isTrue();
+    assertThat(two.shop.get("/tablets").at("/people/0/pinEnded").asBoolean()).isTrue();
+
+    done(two.person("kim").put("/v1/pin", "{'pin':'6193'}"));
+    sale = two.sell(by("kim", 0));
+    assertThat(done(tap(by("kim", 0), "void")).at("/authors/saleStands").asBoolean()).isFalse();
+  }
+
+  @Test
   void t9_a_cook_cannot_avoid_the_rule_by_logging_in_on_a_page() {
     long now = frontEnd.nowMillis();
     Session page =

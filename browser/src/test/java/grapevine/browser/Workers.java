@@ -89,7 +89,9 @@ final class Workers {
   }
 
   private static HttpResponse<String> newSession(String frontEnd, String name, boolean isOfPage) {
-    String login = "{\"name\":\"%s\",\"password\":\"%s\",\"reauthentication\":%b}".formatted(name, PASSWORD, isOfPage);
+    String login =
+        "{\"name\":\"%s\",\"password\":\"%s\",\"reauthentication\":%b}"
+            .formatted(name, PASSWORD, isOfPage);
     return done(() -> Customer.exchange("POST", frontEnd + "/v1/sessions", login));
   }
 
@@ -216,7 +218,8 @@ final class Workers {
       logInByForm(browser, page, name);
       return;
     }
-    HttpResponse<String> answer = newSession(origin.replace(Browser.PLAIN_HOST, "127.0.0.1"), name, true);
+    HttpResponse<String> answer =
+        newSession(origin.replace(Browser.PLAIN_HOST, "127.0.0.1"), name, true);
     String guest = answer.headers().firstValue("Grapevine-Guest").orElseThrow();
     String tokens = Json.text(answer.headers().allValues("Causal-Token"));
     browser.visitAfter(LOGGED_IN.formatted(answer.body(), guest, tokens), page);

@@ -105,7 +105,7 @@ export class Device {
       this.queue.sendDue();
       await this.#rest();
       isDone = true;
-      await this.#log.report(this.credential.restaurantId, {now: () => this.now(), lostNotes: 'Lost', send: body => this.#report(body), requeued: lane => {
+      await this.#log.report(this.credential.restaurantId, {readClock: () => this.#readClock(), lostNotes: 'Lost', send: body => this.#report(body), requeued: lane => {
         isDone = false;
         this.queue.note(lane.id, lane);
       }}).catch(problem => problem === NO_ANSWER || Promise.reject(problem));

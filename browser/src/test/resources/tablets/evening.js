@@ -82,6 +82,8 @@ export class Evening extends SeededTime {
     if (sale && !sale.hasArrived) {
       Object.assign(sale, {hasArrived: true, wasFinishedFirst: sale.state !== 'open'});
     }
+    // An evening lasts less than an hour, so only a sale of yesterday is old enough to count as handed over (T5).
+    this.check('an open sale is sent again as handed over', !sale || order.status !== 'COMPLETED' || sale.state === 'handed over' || sale.day < this.day);
     this.devices[0].network === 'up' && await this.devices[0].see(order);
   }
 
@@ -264,7 +266,9 @@ export class Evening extends SeededTime {
     for (const [id, {cook, voider, isFalseVoid, cheat, state, cooked}] of this.sales) {
       const order = orders.find(each => each.id === id);
       const hasWaited = waiting.some(item => item.orderId === id && item.accountName === voider?.name);
-      this.check('a sale or its void is lost', order && (isFalseVoid ? state !== 'open' || order.status === 'CANCELLED' : (order.status === 'CANCELLED') === Boolean(voider)));
+      // A sale that stands is not cancelled if it was handed over, or was sent again as handed over on the next day.
+      const isStopped = order?.events.some(event => event.status === 'CANCELLED') && ['CANCELLED', 'COMPLETED'].includes(order.status);
+      this.check('a sale or its void is lost', order && (isFalseVoid ? isStopped : (order.status === 'CANCELLED') === Boolean(voider)));
       this.check('a void after the cash-up does not wait', hasWaited || !isFalseVoid);
       this.check('a void of another person’s sale does not wait', hasWaited || !voider || voider === cook);
       this.check('a seller’s void of an open day waits', !hasWaited || voider !== cook || this.isCashedUp);

@@ -72,6 +72,13 @@ class TabletEveningsTest {
     assertThat(play(seed, 1, code -> code)).isEmpty();
   }
 
+  /** The date is put forward by a day, and a restore makes the tablet send an open sale again. */
+  @ParameterizedTest
+  @ValueSource(ints = {111059, 111327})
+  void t5_a_wrong_date_does_not_make_an_open_sale_count_as_handed_over(int seed) throws Exception {
+    assertThat(play(seed, 1, code -> code)).isEmpty();
+  }
+
   /** In these evenings, a sale is made after the backup, and is cancelled around the restore. */
   @ParameterizedTest
   @ValueSource(ints = {2, 6})

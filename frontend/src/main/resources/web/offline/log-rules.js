@@ -2,12 +2,13 @@
 // The rules of a paired tablet's log: how it numbers its taps, what it reports, and which sales it keeps to send them again (T2, T4, T5).
 // These functions are pure.
 
+import {momentOf, timeOf} from './clock-rules.js';
 import {PLACE} from './queue-rules.js';
 
 /**
  * @typedef {import('./queue-rules.js').Lane} Lane
  * @typedef {import('./queue-rules.js').Tap} Tap
- * @typedef {import('./clock-rules.js').Moment} Moment
+ * @typedef {import('./clock-rules.js').Clock} Clock
  * @typedef {{last: number, after: number}} Log the number of the newest tap, and how far the server has said that it has the log
  * @typedef {Omit<Lane, 'order'> & {isOver?: boolean, hadNotes?: boolean}} Sale a counter sale, or its void or cancellation, that the server has answered
  */
@@ -60,11 +61,15 @@ export function kept(sale, {id, number, restaurantId}, tap) {
     hadNotes: sale?.hadNotes || [counter, ...counter?.lines ?? []].some(each => each?.note)};
 }
 
-/** @type {(sale: Sale, now: Moment) => number} */
-const ageOf = ({taps}, now) => now.steady - (taps[taps.length - 1].stamp?.steady ?? 0);
+/** @type {(sale: Sale, clock: Clock) => number} As the server dates its last tap. A date that is put forward adds to the steady time. */
+function ageOf({taps}, clock) {
+  const {agoMillis, atMillis} = timeOf(taps[taps.length - 1].stamp ?? {steady: 0, era: clock.era}, clock);
+  const now = momentOf(clock).at;
+  return atMillis !== undefined && now !== undefined && atMillis <= now ? now - atMillis : agoMillis;
+}
 
-/** @type {(sale: Sale, log: Log, now: Moment) => boolean} */
-export const isExpired = (sale, {after}, now) => ageOf(sale, now) > KEEP_MILLIS && sale.taps.every(tap => numberOf(tap) <= after);
+/** @type {(sale: Sale, log: Log, clock: Clock) => boolean} */
+export const isExpired = (sale, {after}, clock) => ageOf(sale, clock) > KEEP_MILLIS && sale.taps.every(tap => numberOf(tap) <= after);
 
 /** @type {(log: Log, lanes: Lane[], sales: Sale[]) => Api<'TabletReport'>} */
 export function reportOf({last, after}, lanes, sales) {
@@ -80,15 +85,15 @@ export function reportOf({last, after}, lanes, sales) {
  *
  * @param {Lane | undefined} lane
  * @param {Sale} sale
- * @param {Moment} now
+ * @param {Clock} clock
  * @param {string} lostNotes tells the cook that the order had notes, which may have named an allergy
  * @return {Lane}
  */
-export function requeued(lane, sale, now, lostNotes) {
+export function requeued(lane, sale, clock, lostNotes) {
   const {id, number, restaurantId} = sale;
   // An order that is handed over can no longer be cancelled.
   const isCancelled = [...sale.taps, ...lane?.taps ?? []].some(tap => tap.command === 'cancel');
-  const isOver = !isCancelled && (sale.isOver || ageOf(sale, now) > OPEN_MILLIS_MAX);
+  const isOver = !isCancelled && (sale.isOver || ageOf(sale, clock) > OPEN_MILLIS_MAX);
   const more = isOver ? {handedOver: true} : sale.hadNotes && {note: lostNotes};
   const again = sale.taps.map(tap => tap.command === PLACE ? {...tap, body: {...tap.body, counter: {...tap.body.counter, ...more}}} : tap);
   return {id, number, restaurantId, taps: [...again, ...lane?.taps ?? []].map(tap => ({...tap, refusal: undefined}))};

@@ -12,7 +12,7 @@ import {EMPTY_LOG, isExpired, kept, numbered, reportOf, requeued, SALES_MAX} fro
  *
  * @typedef {object} Ports
  * @property {(report: Api<'TabletReport'>) => Promise<Api<'TabletReportAnswer'>>} send
- * @property {() => import('./clock-rules.js').Moment} now
+ * @property {() => import('./clock-rules.js').Clock} readClock
  * @property {(lane: Lane) => void} requeued is told of each sale that has to be sent again
  * @property {string} lostNotes as for requeued() in log-rules.js
  */
@@ -63,7 +63,7 @@ export class TabletLog {
     const report = reportOf(log, lanes, sales.filter(sale => sale.restaurantId === restaurantId));
     const answer = await ports.send(report);
     for (const id of new Set(answer.missing)) {
-      const [lane] = await this.#storage.change([keyOfLane(id), SALE + id], ([before, sale]) => [sale ? requeued(before, sale, ports.now(), ports.lostNotes) : before, undefined]);
+      const [lane] = await this.#storage.change([keyOfLane(id), SALE + id], ([before, sale]) => [sale ? requeued(before, sale, ports.readClock(), ports.lostNotes) : before, undefined]);
       lane && ports.requeued(lane);
     }
     if (answer.through !== log.after) {
@@ -72,8 +72,8 @@ export class TabletLog {
     if (answer.through < log.after || (answer.through > log.after && report.sales.length === SALES_MAX)) {
       return this.report(restaurantId, ports);
     }
-    const now = ports.now();
-    await this.#forget(sales.filter(sale => isExpired(sale, log, now)));
+    const clock = ports.readClock();
+    await this.#forget(sales.filter(sale => isExpired(sale, log, clock)));
     return answer;
   }
 

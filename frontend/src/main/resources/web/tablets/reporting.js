@@ -1,7 +1,7 @@
 // @ts-check
 // Has a paired tablet report its log to the server. That is also how it learns the time, its people, and that it was removed.
 
-import {now} from '../offline/clock.js';
+import {now, readClock} from '../offline/clock.js';
 import {withoutCustomers} from '../offline/log-rules.js';
 import {added, changeLane, lanes, loaded, log, onQueue} from '../offline/queue.js';
 import {onOrders} from '../orders/kitchen-watch.js';
@@ -33,7 +33,7 @@ async function report() {
     return json;
   };
   try {
-    const {people} = await log.report(asTablet.restaurantId, {send, now, requeued: added, lostNotes: t('The notes of this order were lost. Ask the customer about allergies.')});
+    const {people} = await log.report(asTablet.restaurantId, {send, readClock, requeued: added, lostNotes: t('The notes of this order were lost. Ask the customer about allergies.')});
     setPeople(people);
   } catch (thrown) {
     // The next report is soon, and the banner tells of connection problems.

@@ -197,7 +197,8 @@ class StoredPageTest {
   }
 
   private void pair() {
-    Workers.open(browser, "Settings", "Tablets");
+    Workers.open(browser, "Settings", "Access");
+    browser.click("#add-tablets summary");
     browser.type("#tablet-name", "Till " + shop.at("GET", "/tablets", "").path("items").size());
     browser.click("#save-pair");
     browser.awaitText("#live", "Live");

@@ -5,7 +5,6 @@ import grapevine.ordering.Bounds;
 import grapevine.ordering.ForcedState;
 import grapevine.ordering.accounts.AccountPermissions;
 import grapevine.ordering.accounts.AccountStorageSchema;
-import grapevine.ordering.accounts.AccountStorageSchema.OwnerFact;
 import grapevine.ordering.accounts.Permission;
 import grapevine.ordering.accounts.Session;
 import grapevine.ordering.accounts.Viewer;
@@ -49,10 +48,7 @@ public record Grantor(String accountId, String sessionId, @Nullable Integer pass
       return viewer.isPresent();
     }
     String owner =
-        state
-            .find(AccountStorageSchema.ownerKey(restaurantId), OwnerFact.class)
-            .map(OwnerFact::accountId)
-            .orElse(null);
+        AccountStorageSchema.<RuntimeException>owner(state::find, restaurantId).orElse(null);
     return viewer.get().may(permission, restaurantId, owner);
   }
 }

@@ -9,7 +9,6 @@ import grapevine.ordering.OperationType;
 import grapevine.ordering.accounts.AccountStorageSchema;
 import grapevine.ordering.accounts.ApproveCourier;
 import grapevine.ordering.accounts.DeleteAccount;
-import grapevine.ordering.accounts.Permission;
 import grapevine.ordering.accounts.ReplacedLogins;
 import grapevine.ordering.accounts.SetRestaurantOwner;
 import grapevine.ordering.accounts.SetStaffRole;
@@ -94,16 +93,12 @@ public record RepeatRemovals(List<Removal> removals) implements ForcedOperation 
             .map(fact -> fact.toAccount(removal.id()).standingOrFirst().jobs().get(restaurantId))
             .orElse(null);
     StaffRole remaining = removal.remains() == null ? null : StaffRole.valueOf(removal.remains());
-    if (inBackup == null || (remaining != null && includes(remaining, inBackup))) {
+    if (inBackup == null || (remaining != null && remaining.includes(inBackup))) {
       new AccessRecorder(state).recordDismissal(removal.id(), restaurantId, false);
       return ForcedResult.DONE;
     }
-    StaffRole next = remaining != null && includes(inBackup, remaining) ? remaining : null;
+    StaffRole next = remaining != null && inBackup.includes(remaining) ? remaining : null;
     return new SetStaffRole(restaurantId, removal.id(), next).decide(state);
-  }
-
-  private static boolean includes(StaffRole role, StaffRole other) {
-    return Permission.of(role).containsAll(Permission.of(other));
   }
 
   private static ForcedResult endLogins(Removal removal, Ending ending, ForcedState state) {

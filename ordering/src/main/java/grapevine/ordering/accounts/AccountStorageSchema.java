@@ -177,4 +177,10 @@ public final class AccountStorageSchema {
         .find(accountKey(accountId), AccountFact.class)
         .filter(account -> !account.deleted());
   }
+
+  /** The id of the owner's account, also if that account was deleted. */
+  public static <E extends Exception> Optional<String> owner(
+      FactSource<E> facts, String restaurantId) throws E {
+    return facts.find(ownerKey(restaurantId), OwnerFact.class).map(OwnerFact::accountId);
+  }
 }

@@ -152,8 +152,6 @@ public record OneTimeLink(
   }
 
   private <E extends Exception> Optional<String> owner(FactSource<E> facts) throws E {
-    return facts
-        .find(AccountStorageSchema.ownerKey(restaurantId), AccountStorageSchema.OwnerFact.class)
-        .map(AccountStorageSchema.OwnerFact::accountId);
+    return AccountStorageSchema.owner(facts, restaurantId);
   }
 }

@@ -47,18 +47,13 @@ public record SetStaffRole(String restaurantId, String accountId, StaffRole job)
     state.keep(
         AccountStorageSchema.staffKey(restaurantId), new AccountStorageSchema.StaffFact(staff));
     StaffRole before = account.get().standingOrFirst().jobs().get(restaurantId);
-    if (before != null && allowsLessThan(before)) {
+    if (before != null && (job == null || !job.includes(before))) {
       AccessRecorder access = new AccessRecorder(state);
       access.recordDismissal(accountId, restaurantId, before == StaffRole.MANAGER);
       access.recordRemoval(
           Removal.of(Removal.Kind.ROLE, accountId, restaurantId, job == null ? null : job.name()));
     }
     return ForcedResult.DONE;
-  }
-
-  /** Whether somebody who has this role would lose a permission, or the job. */
-  public boolean allowsLessThan(StaffRole before) {
-    return job == null || !Permission.of(job).containsAll(Permission.of(before));
   }
 
   @Override

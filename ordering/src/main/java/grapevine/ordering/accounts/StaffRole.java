@@ -4,5 +4,10 @@ package grapevine.ordering.accounts;
 public enum StaffRole {
   MANAGER,
   COOK,
-  DRIVER
+  DRIVER;
+
+  /** Whether this role has every permission of the other one. */
+  public boolean includes(StaffRole other) {
+    return Permission.of(this).containsAll(Permission.of(other));
+  }
 }

@@ -181,11 +181,7 @@ public final class AuditedActions {
 
   private static Optional<AuditedAction> ownership(SetRestaurantOwner give, ForcedState before) {
     String owner =
-        before
-            .find(
-                AccountStorageSchema.ownerKey(give.restaurantId()),
-                AccountStorageSchema.OwnerFact.class)
-            .map(AccountStorageSchema.OwnerFact::accountId)
+        AccountStorageSchema.<RuntimeException>owner(before::find, give.restaurantId())
             .orElse(null);
     return when(
         !Objects.equals(owner, give.accountId()),

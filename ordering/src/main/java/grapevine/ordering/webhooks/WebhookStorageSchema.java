@@ -136,11 +136,7 @@ public record WebhookStorageSchema<E extends Exception>(FactSource<E> facts) {
 
   /** Null if nobody owns it, or the owner's account is deleted. */
   String owner(String restaurantId) throws E {
-    String owner =
-        facts
-            .find(AccountStorageSchema.ownerKey(restaurantId), AccountStorageSchema.OwnerFact.class)
-            .map(AccountStorageSchema.OwnerFact::accountId)
-            .orElse(null);
+    String owner = AccountStorageSchema.owner(facts, restaurantId).orElse(null);
     return owner == null || AccountStorageSchema.living(facts, owner).isEmpty() ? null : owner;
   }
 }

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which changes of an order belong on its receipt, and issues the receipts, while {@link
@@ -20,6 +21,11 @@ final class ReceiptIssuer {
   private final List<OrderEvent> invoicedChanges = new ArrayList<>(0);
 
   private boolean hasCreditedChange;
+
+  /** The order after {@link #invoicedChanges} and with {@link #pricedTipPence}; null if stale. */
+  private @Nullable OrderContents priced;
+
+  private long pricedTipPence;
 
   /** Whether the food has been both handed over and paid for. Only for fixed receipts. */
   private boolean isSaleClosed;
@@ -42,6 +48,7 @@ final class ReceiptIssuer {
       hasCreditedChange = true;
     } else {
       invoicedChanges.add(change);
+      priced = null;
     }
     return isCredited;
   }
@@ -54,13 +61,19 @@ final class ReceiptIssuer {
     if (rules.isHeld()) {
       return;
     }
-    OrderContents invoiced =
-        hasCreditedChange
-            ? OrderContents.of(placed, invoicedChanges).plusTip(tipAtDoorPence)
-            : contents;
+    OrderContents invoiced = hasCreditedChange ? withoutCreditedChanges(tipAtDoorPence) : contents;
     IssuedReceipt next = IssuedReceipt.of(invoiced, rules.account().payments(), isHandedOver);
     if (issued.isEmpty() || !issued.get(issued.size() - 1).saysTheSameAs(next)) {
       issued.add(next);
     }
+  }
+
+  /** Most later events are refunds, which change no price, so the last result is kept. */
+  private OrderContents withoutCreditedChanges(long tipAtDoorPence) {
+    if (priced == null || pricedTipPence != tipAtDoorPence) {
+      priced = OrderContents.of(placed, invoicedChanges).plusTip(tipAtDoorPence);
+      pricedTipPence = tipAtDoorPence;
+    }
+    return priced;
   }
 }

@@ -34,15 +34,11 @@ public final class PostingRules {
   /** A refund's effect on the sale, and its credit note. */
   private record Refunded(Credit credit, SaleParts offSale) {}
 
-  /** The overpayment that a refund returns in place of the failed refund {@code debtId}. */
-  private record TakenOver(@Nullable String debtId, long pence) {
-    static final TakenOver NOTHING = new TakenOver(null, 0);
-  }
-
   private final Account account = new Account();
   private final CashRounding cash;
   private final Map<Integer, Integer> refundedPortions = new TreeMap<>();
   private final Map<String, Refunded> refunds = new HashMap<>();
+  private final OverpaymentDebts overpaymentDebts = new OverpaymentDebts();
   private final boolean netsTax;
   private final Goods placed;
   private Goods goods;
@@ -63,19 +59,6 @@ public final class PostingRules {
 
   /** What reversed refunds had given back of an overpayment, and no later refund has. */
   private long reversedOverpaymentPence;
-
-  /**
-   * When another refund pays a part of a failed one's debt, the journal first lowers that debt. If
-   * the failed refund was for an overpayment, this holds the difference until the other refund is
-   * posted, which then returns the overpayment and takes nothing off the sale.
-   */
-  private long takenOverSurplusPence;
-
-  /** The failed refund whose debt was last lowered in that way. */
-  private @Nullable String loweredDebtId;
-
-  /** By refund. If that is cancelled, the debt takes the amount back, unless it is repaid. */
-  private final Map<String, TakenOver> takenOverByRefund = new HashMap<>();
 
   private boolean isOnlineReturned;
 
@@ -289,7 +272,7 @@ public final class PostingRules {
   public void postRefund(
       Cause cause, List<Transfer> transfers, List<Credit.Line> lines, boolean isAutomatic) {
     long pence = -Transfer.sum(transfers);
-    long surplusPence = takeOverSurplus(cause, pence);
+    long surplusPence = overpaymentDebts.takeOver(Objects.requireNonNull(cause.refundId()), pence);
     post(refund(cause, transfers, lines, isAutomatic ? pence : surplusPence));
   }
 
@@ -348,10 +331,11 @@ public final class PostingRules {
    */
   public void follow(
       Cause cause, Transfer before, Transfer now, boolean isAutomatic, boolean keepsSurplus) {
+    String refundId = Objects.requireNonNull(cause.refundId());
     List<Transfer> transfers = List.of(before.reversed(), now);
     boolean isOwed = now.method() == ReportedPaymentMethod.UNPAID;
     if (!isOwed) {
-      takenOverByRefund.values().removeIf(it -> Objects.equals(it.debtId, cause.refundId()));
+      overpaymentDebts.closeDebt(refundId);
     }
     if (Transfer.sum(transfers) == 0) {
       EntryKind kind = isOwed ? EntryKind.REFUND_FAILED : EntryKind.REFUND_REPAID;
@@ -363,21 +347,22 @@ public final class PostingRules {
     long replacedPence = Transfer.sum(transfers) + Math.min(0, account.leftOf(ONLINE));
     long surplusPence = 0;
     if (before.pence() != 0) {
-      long offSalePence =
-          Objects.requireNonNull(refunds.get(cause.refundId())).offSale.totalPence();
+      long offSalePence = Objects.requireNonNull(refunds.get(refundId)).offSale.totalPence();
       long blockedPence = reverse(cause, before.reversed());
       surplusPence = keepsSurplus ? Math.max(0, -before.pence() - offSalePence) + blockedPence : 0;
     }
     long freedPence = Math.max(0, Math.min(surplusPence + now.pence(), replacedPence));
-    TakenOver takenOver =
-        Objects.requireNonNullElse(takenOverByRefund.remove(cause.refundId()), TakenOver.NOTHING);
-    takenOverSurplusPence += isOwed ? freedPence : Math.min(freedPence, takenOver.pence);
-    loweredDebtId = isOwed && freedPence > 0 ? cause.refundId() : loweredDebtId;
+    if (isOwed) {
+      overpaymentDebts.changeDebt(refundId, freedPence);
+    } else {
+      overpaymentDebts.changeRefund(refundId, freedPence);
+    }
     if (now.pence() != 0) {
       // If it takes over a part of another refund, or is made although it was stopped, it can
       // exceed the surplus.
       boolean hasGrown = now.pence() < before.pence();
-      surplusPence += hasGrown ? takeOverSurplus(cause, before.pence() - now.pence()) : 0;
+      surplusPence +=
+          hasGrown ? overpaymentDebts.takeOver(refundId, before.pence() - now.pence()) : 0;
       surplusPence =
           isAutomatic && !hasGrown && !keepsSurplus
               ? -now.pence()
@@ -414,14 +399,6 @@ public final class PostingRules {
             new Refunded(credit, SaleParts.of(entry.sales()).negated()));
       }
     }
-  }
-
-  private long takeOverSurplus(Cause cause, long mostPence) {
-    long pence = Math.min(takenOverSurplusPence, mostPence);
-    takenOverSurplusPence -= pence;
-    takenOverByRefund.put(
-        Objects.requireNonNull(cause.refundId()), new TakenOver(loweredDebtId, pence));
-    return pence;
   }
 
   /** Returns what is not sold again, because those portions were refunded by their line since. */

@@ -1,9 +1,12 @@
 package grapevine.ordering.books;
 
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Follows an overpayment from a refund that has failed to the refund that returns it instead.
@@ -14,52 +17,68 @@ import org.jspecify.annotations.Nullable;
  * thread-safe.
  */
 final class OverpaymentDebts {
-  /** The overpayment that a refund returns in place of the failed refund {@code debtId}. */
-  private record TakenOver(@Nullable String debtId, long pence) {}
+  /** A part of the overpayment that the failed refund {@code debtId} was meant to return. */
+  private record Share(String debtId, long pence) {}
 
-  private final Map<String, TakenOver> takenOverByRefund = new HashMap<>();
+  /** The shares that have left one refund, and that no other has taken over yet. */
+  private final Deque<Share> unassigned = new ArrayDeque<>(0);
 
-  /** The overpayment that has left one refund, and that no other has taken over yet. */
-  private long freePence;
-
-  private @Nullable String lastLoweredDebtId;
+  private final Map<String, List<Share>> takenOverByRefund = new HashMap<>();
 
   /**
    * Notes that a debt has a new amount.
    *
-   * @param freedPence the overpayment that it no longer covers
+   * @param releasedPence the overpayment that it no longer covers
    */
-  void changeDebt(String debtId, long freedPence) {
+  void changeDebt(String debtId, long releasedPence) {
     takenOverByRefund.remove(debtId);
-    if (freedPence > 0) {
-      freePence += freedPence;
-      lastLoweredDebtId = debtId;
+    release(debtId, releasedPence);
+  }
+
+  /**
+   * Notes that a refund that has not failed has a new amount, or is cancelled. It releases what it
+   * had taken over, so that the debts can take that back.
+   *
+   * @param releasedPence the overpayment that it no longer returns
+   */
+  void changeRefund(String refundId, long releasedPence) {
+    long leftPence = releasedPence;
+    for (Share share :
+        Objects.requireNonNullElse(takenOverByRefund.remove(refundId), List.<Share>of())) {
+      long pence = Math.min(leftPence, share.pence);
+      release(share.debtId, pence);
+      leftPence -= pence;
     }
   }
 
   /**
-   * Notes that a refund that has not failed has a new amount, or is cancelled. What it had taken
-   * over is free again, so that the debt can take it back.
-   *
-   * @param freedPence the overpayment that it no longer returns
+   * Notes that a debt is repaid. If a refund that has paid a part of it is cancelled later, that
+   * part does not return to the debt. Does nothing for a refund that has never failed.
    */
-  void changeRefund(String refundId, long freedPence) {
-    TakenOver takenOver = takenOverByRefund.remove(refundId);
-    if (takenOver != null) {
-      freePence += Math.min(freedPence, takenOver.pence);
-    }
-  }
-
-  /** Notes that this refund is not owed, and so takes nothing back from the others. */
   void closeDebt(String debtId) {
-    takenOverByRefund.values().removeIf(it -> Objects.equals(it.debtId, debtId));
+    takenOverByRefund.values().forEach(shares -> shares.removeIf(it -> it.debtId.equals(debtId)));
   }
 
-  /** Returns how much of the free overpayment this refund takes over. */
+  /** Assigns the oldest unassigned shares to this refund, and returns their sum. */
   long takeOver(String refundId, long mostPence) {
-    long pence = Math.min(freePence, mostPence);
-    freePence -= pence;
-    takenOverByRefund.put(refundId, new TakenOver(lastLoweredDebtId, pence));
-    return pence;
+    long leftPence = mostPence;
+    while (leftPence > 0 && !unassigned.isEmpty()) {
+      Share share = unassigned.removeFirst();
+      long pence = Math.min(leftPence, share.pence);
+      if (pence < share.pence) {
+        unassigned.addFirst(new Share(share.debtId, share.pence - pence));
+      }
+      takenOverByRefund
+          .computeIfAbsent(refundId, any -> new ArrayList<>())
+          .add(new Share(share.debtId, pence));
+      leftPence -= pence;
+    }
+    return mostPence - leftPence;
+  }
+
+  private void release(String debtId, long pence) {
+    if (pence > 0) {
+      unassigned.addLast(new Share(debtId, pence));
+    }
   }
 }

@@ -57,8 +57,11 @@ public final class PostingRules {
    */
   private long unrestoredPence;
 
-  /** What reversed refunds had given back of an overpayment, and no later refund has. */
-  private long reversedOverpaymentPence;
+  /**
+   * What is known to be overpaid even if something is due, and no refund returns yet: what reversed
+   * refunds had given back of an overpayment, or an online payment that pays for nothing.
+   */
+  private long unreturnedPence;
 
   private boolean isOnlineReturned;
 
@@ -114,16 +117,19 @@ public final class PostingRules {
       long byHandPence = Math.max(0, paidAtDoorPence() - tipPence);
       // The door may have been asked for money because a refund to the card was under way. If that
       // refund is then reversed, the card has paid it twice.
-      long paidTwicePence = Math.min(overpaidPence, reversedOverpaymentPence);
+      long paidTwicePence = Math.min(overpaidPence, unreturnedPence);
       pence = Math.min(pence, Math.max(overpaidPence - byHandPence, paidTwicePence));
     }
     return Math.max(0, pence);
   }
 
-  /** What people can refund. A hold cannot be, and what Stripe has refunded too much counts. */
+  /**
+   * What people can refund. That is never more than counts as paid, because a refund takes only
+   * that off the sale. A hold cannot be refunded.
+   */
   public long refundablePence() {
-    long countedPence = isOnlineRefundable() ? onlinePence() : Math.min(0, onlinePence());
-    return Math.max(0, account.leftAtDoorPence() + countedPence);
+    long onlinePence = heldPence == 0 ? paidOnlinePence() : Math.min(0, paidOnlinePence());
+    return Math.max(0, account.leftAtDoorPence() + onlinePence);
   }
 
   /** The payments, the oldest first, with what a refund can return of each. */
@@ -197,6 +203,7 @@ public final class PostingRules {
   /** From now on, all that is taken online goes back, and so pays for nothing. */
   public void returnOnlinePayment() {
     isOnlineReturned = true;
+    unreturnedPence = Math.max(0, onlinePence());
   }
 
   /** No event can be posted before this point any more, so the credit notes so far are final. */
@@ -268,11 +275,23 @@ public final class PostingRules {
     return refund(cause, transfers, lines, isAutomatic ? -Transfer.sum(transfers) : 0);
   }
 
-  /** Posts a refund whose update has no postings, such as one that the provider has reported. */
+  /**
+   * Posts a refund whose update has no postings, such as one that the provider has reported.
+   *
+   * @param keepsSurplus whether it first returns an online payment that pays for nothing. Below
+   *     feature level 12, it lowers the sale instead, as far as that is still due at the door
+   */
   public void postRefund(
-      Cause cause, List<Transfer> transfers, List<Credit.Line> lines, boolean isAutomatic) {
+      Cause cause,
+      List<Transfer> transfers,
+      List<Credit.Line> lines,
+      boolean isAutomatic,
+      boolean keepsSurplus) {
     long pence = -Transfer.sum(transfers);
     long surplusPence = overpaymentDebts.takeOver(Objects.requireNonNull(cause.refundId()), pence);
+    if (keepsSurplus && isOnlineReturned) {
+      surplusPence = Math.max(surplusPence, Math.min(pence, unreturnedPence));
+    }
     post(refund(cause, transfers, lines, isAutomatic ? pence : surplusPence));
   }
 
@@ -389,8 +408,7 @@ public final class PostingRules {
         // A refund that takes less off the sale than it returns has paid that money back again.
         long surplusPence = credit.pence() + SaleParts.of(entry.sales()).totalPence();
         unrestoredPence = Math.max(0, unrestoredPence - Math.max(0, surplusPence));
-        reversedOverpaymentPence =
-            Math.max(0, reversedOverpaymentPence - Math.max(0, surplusPence));
+        unreturnedPence = Math.max(0, unreturnedPence - Math.max(0, surplusPence));
         credit
             .lines()
             .forEach(it -> refundedPortions.merge(it.line(), it.quantity(), Integer::sum));
@@ -406,7 +424,7 @@ public final class PostingRules {
     Refunded refund = Objects.requireNonNull(refunds.get(cause.refundId()));
     long pence = transfer.pence();
     List<Credit.Line> lines = refund.credit.lines();
-    reversedOverpaymentPence += Math.max(0, pence - refund.offSale.totalPence());
+    unreturnedPence += Math.max(0, pence - refund.offSale.totalPence());
     // A later refund that found nothing left to reduce takes over a part of this one.
     long offSalePence = Math.min(pence, refund.offSale.totalPence()) + Math.min(0, paidPence());
     SaleParts back = refund.offSale.share(offSalePence);
@@ -425,7 +443,7 @@ public final class PostingRules {
     SaleParts restored = sold.within(unrefunded(), soldPence);
     long blockedPence = sold.within(goods.prices, soldPence).totalPence() - restored.totalPence();
     // What a removal or a refund by line has taken over since was an overpayment too.
-    reversedOverpaymentPence += Math.max(0, sold.totalPence() - restored.totalPence());
+    unreturnedPence += Math.max(0, sold.totalPence() - restored.totalPence());
     unrestoredPence = blockedPence + (lines.isEmpty() ? unrestoredPence : 0);
     Credit credit =
         credit(-pence, lines, back.byRate().plus(repaid).negated(), refund.credit.number());
@@ -498,10 +516,12 @@ public final class PostingRules {
   }
 
   private long paidPence() {
-    long onlinePence = account.leftOf(ONLINE);
-    // What Stripe has refunded too much always counts.
-    return paidAtDoorPence()
-        + (isOnlineReturned ? Math.min(0, onlinePence) : onlinePence + heldPence);
+    return paidAtDoorPence() + paidOnlinePence();
+  }
+
+  /** Negative if Stripe has refunded too much, which counts even if the door pays instead. */
+  private long paidOnlinePence() {
+    return isOnlineReturned ? Math.min(0, account.leftOf(ONLINE)) : onlinePence();
   }
 
   private boolean isOnlineRefundable() {

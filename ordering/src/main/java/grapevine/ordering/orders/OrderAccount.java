@@ -550,7 +550,12 @@ public final class OrderAccount {
           ReleasedOrders.isByHand(item)
               ? ReleasedOrders.refundByHand(account(), item.pence())
               : List.of(now);
-      rules.postRefund(cause, transfers, linesOf(item.lines()), item.isAutomaticRefund());
+      rules.postRefund(
+          cause,
+          transfers,
+          linesOf(item.lines()),
+          item.isAutomaticRefund(),
+          paying.hasAccountRule());
       refunds.put(item.id(), transfers.get(0));
     } else if (before.method() == ReportedPaymentMethod.ONLINE
         || before.method() == ReportedPaymentMethod.UNPAID) {

@@ -75,14 +75,14 @@ class CancellationsTest {
         PostingRules.payment(
             Cause.undated("paid"), List.of(Transfer.payment(ONLINE, null, 266)), 0));
     rules.change(Cause.undated("no tea"), EntryKind.SHORTENING, goods(0), false);
-    rules.postRefund(new Cause("auto", 1L, "auto"), List.of(back(266)), List.of(), true);
+    rules.postRefund(new Cause("auto", 1L, "auto"), List.of(back(266)), List.of(), true, true);
     Transfer owed = Transfer.returning(ONLINE, ReportedPaymentMethod.UNPAID, 266);
     rules.follow(new Cause("failed", 2L, "auto"), back(266), owed, true, true);
     rules.change(Cause.undated("one tea"), EntryKind.AMENDMENT, goods(1), false);
 
     Transfer nothingOwed = Transfer.returning(ONLINE, ReportedPaymentMethod.UNPAID, 0);
     rules.follow(new Cause("paid by another", 3L, "auto"), owed, nothingOwed, true, true);
-    rules.postRefund(new Cause("other", 3L, "other"), List.of(back(266)), List.of(), false);
+    rules.postRefund(new Cause("other", 3L, "other"), List.of(back(266)), List.of(), false, true);
 
     assertThat(rules.openPence()).isEqualTo(133);
   }

@@ -6,6 +6,7 @@ import grapevine.ordering.payments.Payment;
 import grapevine.ordering.payments.ProviderStatus;
 import grapevine.ordering.payments.Refund;
 import java.math.BigDecimal;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -42,16 +43,26 @@ final class CardRules {
             refund.failedPence() != null ? freedPence : Math.min(freedPence, back.debtPence());
       }
     }
-    for (Refund refund : now.refunds()) {
+    // A refund that has shrunk keeps its purpose, before the others take over the rest.
+    Comparator<Refund> shrunkFirst =
+        Comparator.comparing(
+            refund ->
+                find(refund.id(), before).map(Refund::countedPence).orElse(0L)
+                    <= refund.countedPence());
+    for (Refund refund : now.refunds().stream().sorted(shrunkFirst).toList()) {
       if (refund.countedPence() > 0
           && isOfCard(refund)
           && customer.refunds.stream().noneMatch(it -> it.id().equals(refund.id()))) {
         // A refund that comes back after it was stopped is a surprise, like one from the dashboard.
-        boolean isNewAutomatic = refund.isAutomatic() && find(refund.id(), before).isEmpty();
+        boolean isNew = find(refund.id(), before).isEmpty();
+        boolean isNewAutomatic = isNew && refund.isAutomatic();
         long surplusPence = surpluses.getOrDefault(refund.id(), 0L);
         long morePence = Math.max(0, Math.min(takenOverPence, refund.pence() - surplusPence));
         takenOverPence -= morePence;
         surplusPence = isNewAutomatic ? refund.pence() : surplusPence + morePence;
+        if (isNew && customer.paysAtDoor) {
+          surplusPence = Math.max(surplusPence, Math.min(refund.pence(), customer.withheldPence));
+        }
         customer.getBack(refund.id(), refund.pence(), 0, false, surplusPence, morePence);
         hasGivenBack |= isNewAutomatic;
       }
@@ -90,7 +101,7 @@ final class CardRules {
       return "The card is still charged " + amount(surplusPence) + " too much.";
     }
     Balance shown = order.account().balance();
-    if (!customer.paysAtDoor && shown.overpaidPence() - shown.duePence() != overpaidPence) {
+    if (shown.overpaidPence() - shown.duePence() != overpaidPence) {
       return "The order shows %s as overpaid, and not %s."
           .formatted(amount(shown.overpaidPence() - shown.duePence()), amount(overpaidPence));
     }

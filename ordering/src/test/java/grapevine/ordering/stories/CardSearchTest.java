@@ -327,6 +327,50 @@ class CardSearchTest {
     assertThat(refunded.balance().duePence()).isEqualTo(story.balance().duePence());
   }
 
+  @Test
+  void a_repaid_debt_leaves_another_one_its_overpayment_if_one_refund_has_lowered_both() {
+    CardStory owed =
+        told(
+            FeatureLevel.KNOWN,
+            Start.Paying.IDEAL,
+            READY,
+            REMOVE_COLA,
+            REFUND_FAILS,
+            REMOVE_COLA,
+            REFUND_FAILS);
+    long pence = owed.balance().refundablePence() + Dish.COLA.pence * 3 / 2;
+    CardStory lowered =
+        continued(requireNonNull(owed.thenDashboardRefund(pence)), REPAY, ADD_JUICE);
+
+    CardStory story = continued(lowered, REFUND_IS_CANCELLED);
+
+    assertThat(story.balance().owedPence()).isEqualTo(Dish.COLA.pence);
+    assertThat(story.balance().duePence()).isEqualTo(Dish.JUICE.pence - Dish.COLA.pence / 2);
+  }
+
+  /** Until then the account counts that money as refunded, so the sale would not be lowered. */
+  @Test
+  void money_from_the_door_is_refundable_only_once_the_hold_of_a_released_order_is_captured() {
+    CardStory held =
+        told(
+            RELEASED, Start.Paying.CARD_HOLD, STRIPE_GOES_SILENT, READY, SWITCH_TO_DOOR, HAND_OVER);
+
+    assertThat(held.balance().refundablePence()).isZero();
+    assertThat(continued(held, CATCH_UP, REFUND_MORE_THAN_A_COLA).balance().duePence()).isZero();
+  }
+
+  @Test
+  void a_refund_in_the_dashboard_lowers_no_price_that_is_to_be_paid_at_the_door() {
+    CardStory switched =
+        told(FeatureLevel.KNOWN, Start.Paying.IDEAL, STRIPE_GOES_SILENT, SWITCH_TO_DOOR);
+    long pence = switched.balance().refundingPence();
+
+    CardStory story = continued(requireNonNull(switched.thenDashboardRefund(pence)), CATCH_UP);
+
+    assertThat(story.balance().refundedPence()).isEqualTo(pence);
+    assertThat(story.balance().duePence()).isEqualTo(pence);
+  }
+
   /** The stories that go wrong, in words. */
   private static List<String> search(
       int level, int length, Set<CardEvent> events, Map<CardEvent.Kind, Integer> caps) {
@@ -352,8 +396,13 @@ class CardSearchTest {
   }
 
   private static CardStory told(int level, Start.Paying paying, CardEvent... events) {
-    CardStory story =
-        new CardStory(new Start(Start.Channel.WEBSITE, true, paying, 1, Dish.JUICE), level);
+    return continued(
+        new CardStory(new Start(Start.Channel.WEBSITE, true, paying, 1, Dish.JUICE), level),
+        events);
+  }
+
+  private static CardStory continued(CardStory before, CardEvent... events) {
+    CardStory story = before;
     for (CardEvent event : events) {
       story = requireNonNull(story.then(event), event.words);
       assertThat(story.fault()).as("%s", story).isNull();

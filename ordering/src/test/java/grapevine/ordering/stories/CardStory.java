@@ -111,9 +111,18 @@ final class CardStory {
 
   /** Null if the event cannot happen now, or the product refuses it. */
   @Nullable CardStory then(CardEvent event) {
+    return then(event, next -> next.happen(event));
+  }
+
+  /** A refund in the dashboard of an amount that the search does not try. */
+  @Nullable CardStory thenDashboardRefund(long pence) {
+    return then(CardEvent.DASHBOARD_REFUND, next -> next.refundInDashboard(pence));
+  }
+
+  private @Nullable CardStory then(CardEvent event, Predicate<CardStory> happens) {
     CardStory next = new CardStory(this, event);
     try {
-      if (!next.happen(event)) {
+      if (!happens.test(next)) {
         return null;
       }
       next.runOutbox();
@@ -197,8 +206,7 @@ final class CardStory {
       case CATCH_UP -> catchUp(false);
       case CATCH_UP_WITHOUT_UPDATE -> lateUpdate != null && catchUp(true);
       case HOLD_EXPIRES -> atStripe(it -> it.lapse(stripe().checkoutId()));
-      case DASHBOARD_REFUND ->
-          atStripe(it -> it.refundAtProvider(stripe().checkoutId(), DASHBOARD_PENCE));
+      case DASHBOARD_REFUND -> refundInDashboard(DASHBOARD_PENCE);
       case STOPPED_REFUND_IS_MADE -> atStripe(this::makeStoppedRefund);
       case REFUND_FAILS -> atStripe(it -> undoRefund(it, Refund.State.FAILED));
       case REFUND_IS_CANCELLED -> atStripe(it -> undoRefund(it, Refund.State.CANCELLED));
@@ -253,7 +261,7 @@ final class CardStory {
 
   private boolean switchToDoor() {
     return !customer.paysAtDoor
-        && make(new PayAtDoor(ORDER, PaymentMethod.CASH, NOW), it -> it.paysAtDoor = true);
+        && make(new PayAtDoor(ORDER, PaymentMethod.CASH, NOW), Customer::switchToDoor);
   }
 
   /** The driver takes in cash what the order shows. The outbox need not have seen it as ready. */
@@ -372,6 +380,10 @@ final class CardStory {
     atStripe = stripe.ledger().get(0);
     order.needsStripe = true;
     return hasHappened;
+  }
+
+  private boolean refundInDashboard(long pence) {
+    return atStripe(it -> it.refundAtProvider(stripe().checkoutId(), pence));
   }
 
   private boolean makeStoppedRefund(InMemoryPaymentProvider stripe) {

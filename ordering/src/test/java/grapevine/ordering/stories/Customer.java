@@ -29,7 +29,7 @@ final class Customer {
   /** What was paid at the door, and not given back. */
   long doorPence;
 
-  /** What stopped refunds were to return of an overpayment, and no later refund has. */
+  /** What is overpaid whatever is due, after a stopped refund or a switch, and not yet returned. */
   long withheldPence;
 
   /** What the price could not rise by, because the cola that it was for is refunded. */
@@ -44,6 +44,11 @@ final class Customer {
   /** Negative if something is due. Nobody is asked for what went back beyond the payments. */
   long overpaidPence() {
     return Math.max(0, keptPence()) - (isCancelled ? 0 : worthPence() - goodwillPence);
+  }
+
+  void switchToDoor() {
+    paysAtDoor = true;
+    withheldPence = returningPence();
   }
 
   /** A cola that was refunded goes first. Goodwill counts towards what the removal gives back. */
@@ -72,9 +77,12 @@ final class Customer {
       long surplusPence,
       long debtPence) {
     long pence = ofCardPence + ofDoorPence;
-    long returnedPence = Math.max(surplusPence, overpaidPence());
+    long returningPence = ofCardPence > 0 ? returningPence() : 0;
+    long returnedPence = Math.max(surplusPence, overpaidPence() + returningPence);
     long offPricePence =
-        isForCola ? pence : Math.max(0, Math.min(pence, keptPence()) - returnedPence);
+        isForCola
+            ? pence
+            : Math.max(0, Math.min(pence, keptPence() + returningPence) - returnedPence);
     // What a cola's refund is short of its price was given back earlier, as goodwill.
     goodwillPence += offPricePence - (isForCola ? Dish.COLA.pence : 0);
     refundedColas += isForCola ? 1 : 0;
@@ -113,8 +121,13 @@ final class Customer {
     return dishesPence - refundedColas * Dish.COLA.pence + tipPence;
   }
 
+  /** After a switch to the door, the card pays for nothing. */
   long keptPence() {
-    return keptOnCardPence() + doorPence;
+    return keptOnCardPence() - returningPence() + doorPence;
+  }
+
+  private long returningPence() {
+    return paysAtDoor ? Math.max(0, keptOnCardPence()) : 0;
   }
 
   Customer copy() {

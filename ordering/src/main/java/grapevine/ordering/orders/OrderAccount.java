@@ -400,7 +400,7 @@ public final class OrderAccount {
   private void change(OrderEvent event, EntryKind kind, Cause cause) {
     changes.add(event);
     contents = OrderContents.of(placed, changes).plusTip(tipAtDoorPence());
-    boolean isCredited = receipts.follow(event, kind);
+    boolean isCredited = receipts.recordChange(event, kind);
     rules.change(cause, kind, numbers.goodsOf(contents), isCredited);
   }
 

@@ -71,7 +71,7 @@ final class PostingSequence {
     for (OrderProgress.Event event : others) {
       beforeItems.computeIfAbsent(placeOf(event), any -> new ArrayList<>()).add(event);
     }
-    beforeItems.forEach((place, before) -> before.sort(sequenceOf(before, place)));
+    beforeItems.forEach((place, before) -> before.sort(comparatorFor(before, place)));
   }
 
   /** All that is posted after the sale and its first payments. */
@@ -116,11 +116,11 @@ final class PostingSequence {
   }
 
   /**
-   * The sequence of the first item from this place on that names all these events. Their Lamport
-   * timestamps count only until there is one, because a retried event can get a lower timestamp
-   * when its first attempt arrives.
+   * Sorts these events as the first item from this place on does that names them all. Without such
+   * an item, it sorts by Lamport timestamp, which can fall when the first attempt of a retried
+   * event arrives.
    */
-  private Comparator<? super OrderProgress.Event> sequenceOf(
+  private Comparator<? super OrderProgress.Event> comparatorFor(
       List<OrderProgress.Event> some, int place) {
     for (int item = place; keepsNamedSequence && item < items.size(); item++) {
       List<Long> seen = items.get(item).seen();
@@ -132,7 +132,7 @@ final class PostingSequence {
   }
 
   private boolean precedes(OrderProgress.Event event, OrderProgress.Event other) {
-    return sequenceOf(List.of(event, other), 0).compare(event, other) < 0;
+    return comparatorFor(List.of(event, other), 0).compare(event, other) < 0;
   }
 
   /** -1 if there is none. */

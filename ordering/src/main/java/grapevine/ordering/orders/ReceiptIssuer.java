@@ -22,10 +22,10 @@ final class ReceiptIssuer {
 
   private boolean hasCreditedChange;
 
-  /** The order after {@link #invoicedChanges} and with {@link #pricedTipPence}; null if stale. */
-  private @Nullable OrderContents priced;
+  /** The order after {@link #invoicedChanges} and with {@link #cachedTipPence}; null if stale. */
+  private @Nullable OrderContents cachedContents;
 
-  private long pricedTipPence;
+  private long cachedTipPence;
 
   /** Whether the food has been both handed over and paid for. Only for fixed receipts. */
   private boolean isSaleClosed;
@@ -38,8 +38,8 @@ final class ReceiptIssuer {
     return Collections.unmodifiableList(issued);
   }
 
-  /** Returns whether this change leaves the receipt alone, because a credit note will show it. */
-  boolean follow(OrderEvent change, EntryKind kind) {
+  /** Records the change. Returns true if a credit note shows it instead of the receipt. */
+  boolean recordChange(OrderEvent change, EntryKind kind) {
     boolean isCredited =
         placed.hasFixedReceipts()
             ? isSaleClosed && change instanceof RemoveOrderItems
@@ -48,7 +48,7 @@ final class ReceiptIssuer {
       hasCreditedChange = true;
     } else {
       invoicedChanges.add(change);
-      priced = null;
+      cachedContents = null;
     }
     return isCredited;
   }
@@ -70,10 +70,10 @@ final class ReceiptIssuer {
 
   /** Most later events are refunds, which change no price, so the last result is kept. */
   private OrderContents withoutCreditedChanges(long tipAtDoorPence) {
-    if (priced == null || pricedTipPence != tipAtDoorPence) {
-      priced = OrderContents.of(placed, invoicedChanges).plusTip(tipAtDoorPence);
-      pricedTipPence = tipAtDoorPence;
+    if (cachedContents == null || cachedTipPence != tipAtDoorPence) {
+      cachedContents = OrderContents.of(placed, invoicedChanges).plusTip(tipAtDoorPence);
+      cachedTipPence = tipAtDoorPence;
     }
-    return priced;
+    return cachedContents;
   }
 }

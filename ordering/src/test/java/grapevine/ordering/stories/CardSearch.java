@@ -19,7 +19,10 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class CardSearch {
-  /** Enough stories to keep the cores busy, and few enough for their next steps to die young. */
+  /**
+   * Enough stories to keep the cores busy, and few enough for their next steps to be collected in
+   * the young generation.
+   */
   private static final int BATCH = 64;
 
   private static final Comparator<CardStory> BY_LENGTH =
@@ -53,7 +56,7 @@ final class CardSearch {
     for (int depth = 1; depth <= length - 2; depth++) {
       walk(first, depth, false);
     }
-    // As if the round between had been made.
+    // The round that is skipped would have reached each known state with one more event to go.
     reached.replaceAll((key, eventsLeft) -> eventsLeft + 1);
     walk(first, length, true);
     return this;

@@ -103,7 +103,10 @@ final class PayingCustomer {
     return isAnnounced;
   }
 
-  /** The total of the try that has become this order, before any change. */
+  /**
+   * The total when the order was placed. Retries differ only in the pie's price, so that price
+   * identifies the attempt that counted.
+   */
   long placedPence(Order order) {
     return totalsByPiePrice.get(order.lines().get(0).unitPricePence());
   }

@@ -28,25 +28,25 @@ final class OverpaymentDebts {
   /**
    * Notes that a debt has a new amount.
    *
-   * @param releasedPence the overpayment that it no longer covers
+   * @param freedPence the overpayment that it no longer covers
    */
-  void changeDebt(String debtId, long releasedPence) {
+  void changeDebt(String debtId, long freedPence) {
     takenOverByRefund.remove(debtId);
-    release(debtId, releasedPence);
+    free(debtId, freedPence);
   }
 
   /**
-   * Notes that a refund that has not failed has a new amount, or is cancelled. It releases what it
-   * had taken over, so that the debts can take that back.
+   * Notes that a refund that has not failed has a new amount, or is cancelled. It frees what it had
+   * taken over, so that the debts can take that back.
    *
-   * @param releasedPence the overpayment that it no longer returns
+   * @param freedPence the overpayment that it no longer returns
    */
-  void changeRefund(String refundId, long releasedPence) {
-    long leftPence = releasedPence;
+  void changeRefund(String refundId, long freedPence) {
+    long leftPence = freedPence;
     for (Share share :
         Objects.requireNonNullElse(takenOverByRefund.remove(refundId), List.<Share>of())) {
       long pence = Math.min(leftPence, share.pence);
-      release(share.debtId, pence);
+      free(share.debtId, pence);
       leftPence -= pence;
     }
   }
@@ -76,7 +76,7 @@ final class OverpaymentDebts {
     return mostPence - leftPence;
   }
 
-  private void release(String debtId, long pence) {
+  private void free(String debtId, long pence) {
     if (pence > 0) {
       unassigned.addLast(new Share(debtId, pence));
     }

@@ -40,6 +40,7 @@ public final class PostingRules {
   private final Map<String, Refunded> refunds = new HashMap<>();
   private final OverpaymentDebts overpaymentDebts = new OverpaymentDebts();
   private final boolean netsTax;
+  private final boolean keepsSurplus;
   private final Goods placed;
   private Goods goods;
 
@@ -58,10 +59,10 @@ public final class PostingRules {
   private long unrestoredPence;
 
   /**
-   * What is known to be overpaid even if something is due, and no refund returns yet: what reversed
-   * refunds had given back of an overpayment, or an online payment that pays for nothing.
+   * The overpayment that stays one even if something is due, until a refund returns it. It comes
+   * from reversed refunds of an overpayment, and from {@link #returnOnlinePayment}.
    */
-  private long unreturnedPence;
+  private long knownSurplusPence;
 
   private boolean isOnlineReturned;
 
@@ -73,9 +74,18 @@ public final class PostingRules {
    *
    * @param netsTax whether a change of the dishes keeps each added tax close to its prices. False
    *     for an order from below feature level 12
+   * @param keepsSurplus whether a refund that Stripe reports or changes returns a known overpayment
+   *     even if something else is due by now. A payment record from below feature level 12 takes
+   *     that amount off the sale instead
    */
   public PostingRules(
-      Cause cause, Goods placed, CashRounding cash, long heldPence, boolean netsTax) {
+      Cause cause,
+      Goods placed,
+      CashRounding cash,
+      long heldPence,
+      boolean netsTax,
+      boolean keepsSurplus) {
+    this.keepsSurplus = keepsSurplus;
     this.netsTax = netsTax;
     this.cash = cash;
     this.heldPence = heldPence;
@@ -117,19 +127,16 @@ public final class PostingRules {
       long byHandPence = Math.max(0, paidAtDoorPence() - tipPence);
       // The door may have been asked for money because a refund to the card was under way. If that
       // refund is then reversed, the card has paid it twice.
-      long paidTwicePence = Math.min(overpaidPence, unreturnedPence);
+      long paidTwicePence = Math.min(overpaidPence, knownSurplusPence);
       pence = Math.min(pence, Math.max(overpaidPence - byHandPence, paidTwicePence));
     }
     return Math.max(0, pence);
   }
 
-  /**
-   * What people can refund. That is never more than counts as paid, because a refund takes only
-   * that off the sale. A hold cannot be refunded.
-   */
+  /** What people can refund. A hold cannot be, and online refunds beyond the payment lower it. */
   public long refundablePence() {
-    long onlinePence = heldPence == 0 ? paidOnlinePence() : Math.min(0, paidOnlinePence());
-    return Math.max(0, account.leftAtDoorPence() + onlinePence);
+    long countedPence = isOnlineRefundable() ? onlinePence() : Math.min(0, onlinePence());
+    return Math.max(0, account.leftAtDoorPence() + countedPence);
   }
 
   /** The payments, the oldest first, with what a refund can return of each. */
@@ -200,10 +207,10 @@ public final class PostingRules {
     creditMovedRefunds(cause, kind);
   }
 
-  /** From now on, all that is taken online goes back, and so pays for nothing. */
+  /** The order is paid at the door instead, or has expired. All that is taken online goes back. */
   public void returnOnlinePayment() {
     isOnlineReturned = true;
-    unreturnedPence = Math.max(0, onlinePence());
+    knownSurplusPence = Math.max(0, onlinePence());
   }
 
   /** No event can be posted before this point any more, so the credit notes so far are final. */
@@ -275,23 +282,11 @@ public final class PostingRules {
     return refund(cause, transfers, lines, isAutomatic ? -Transfer.sum(transfers) : 0);
   }
 
-  /**
-   * Posts a refund whose update has no postings, such as one that the provider has reported.
-   *
-   * @param keepsSurplus whether it first returns an online payment that pays for nothing. Below
-   *     feature level 12, it lowers the sale instead, as far as that is still due at the door
-   */
+  /** Posts a refund whose update has no postings, such as one that the provider has reported. */
   public void postRefund(
-      Cause cause,
-      List<Transfer> transfers,
-      List<Credit.Line> lines,
-      boolean isAutomatic,
-      boolean keepsSurplus) {
+      Cause cause, List<Transfer> transfers, List<Credit.Line> lines, boolean isAutomatic) {
     long pence = -Transfer.sum(transfers);
     long surplusPence = overpaymentDebts.takeOver(Objects.requireNonNull(cause.refundId()), pence);
-    if (keepsSurplus && isOnlineReturned) {
-      surplusPence = Math.max(surplusPence, Math.min(pence, unreturnedPence));
-    }
     post(refund(cause, transfers, lines, isAutomatic ? pence : surplusPence));
   }
 
@@ -302,9 +297,11 @@ public final class PostingRules {
       Cause cause, List<Transfer> transfers, List<Credit.Line> lines, long surplusPence) {
     long movedPence = -Transfer.sum(transfers);
     long pence = movedPence + Transfer.sumOfRounding(transfers);
-    boolean returnsOnline = transfers.stream().anyMatch(it -> it.payment() == ONLINE);
-    long uncounted = returnsOnline && isOnlineReturned ? Math.max(0, account.leftOf(ONLINE)) : 0;
+    long uncounted =
+        returnsOnline(transfers) && isOnlineReturned ? Math.max(0, account.leftOf(ONLINE)) : 0;
     long overpaid = Math.max(0, paidPence() + uncounted - account.sold().totalPence());
+    // An online payment that goes back is a surplus, also while the price is still due at the door.
+    overpaid = Math.max(overpaid, keepsSurplus ? Math.min(uncounted, knownSurplusPence) : 0);
 
     List<Credit.Line> taken = new ArrayList<>();
     SaleParts named = SaleParts.NONE;
@@ -341,15 +338,12 @@ public final class PostingRules {
 
   /**
    * Posts what the provider or a person has done with a refund since. If its amount has changed, it
-   * is reversed and made again.
+   * is reversed and made again. The part that has returned an overpayment does so again, as does
+   * the part that cannot be sold again.
    *
    * @param before the newest transfer of the refund
-   * @param keepsSurplus whether the part that has returned an overpayment does so again, as does
-   *     the part that cannot be sold again. Below feature level 12, that part is taken off the sale
-   *     if something else is due by now
    */
-  public void follow(
-      Cause cause, Transfer before, Transfer now, boolean isAutomatic, boolean keepsSurplus) {
+  public void follow(Cause cause, Transfer before, Transfer now, boolean isAutomatic) {
     String refundId = Objects.requireNonNull(cause.refundId());
     List<Transfer> transfers = List.of(before.reversed(), now);
     boolean isOwed = now.method() == ReportedPaymentMethod.UNPAID;
@@ -408,7 +402,9 @@ public final class PostingRules {
         // A refund that takes less off the sale than it returns has paid that money back again.
         long surplusPence = credit.pence() + SaleParts.of(entry.sales()).totalPence();
         unrestoredPence = Math.max(0, unrestoredPence - Math.max(0, surplusPence));
-        unreturnedPence = Math.max(0, unreturnedPence - Math.max(0, surplusPence));
+        if (!isOnlineReturned || returnsOnline(entry.transfers())) {
+          knownSurplusPence = Math.max(0, knownSurplusPence - Math.max(0, surplusPence));
+        }
         credit
             .lines()
             .forEach(it -> refundedPortions.merge(it.line(), it.quantity(), Integer::sum));
@@ -424,7 +420,7 @@ public final class PostingRules {
     Refunded refund = Objects.requireNonNull(refunds.get(cause.refundId()));
     long pence = transfer.pence();
     List<Credit.Line> lines = refund.credit.lines();
-    unreturnedPence += Math.max(0, pence - refund.offSale.totalPence());
+    knownSurplusPence += Math.max(0, pence - refund.offSale.totalPence());
     // A later refund that found nothing left to reduce takes over a part of this one.
     long offSalePence = Math.min(pence, refund.offSale.totalPence()) + Math.min(0, paidPence());
     SaleParts back = refund.offSale.share(offSalePence);
@@ -443,7 +439,7 @@ public final class PostingRules {
     SaleParts restored = sold.within(unrefunded(), soldPence);
     long blockedPence = sold.within(goods.prices, soldPence).totalPence() - restored.totalPence();
     // What a removal or a refund by line has taken over since was an overpayment too.
-    unreturnedPence += Math.max(0, sold.totalPence() - restored.totalPence());
+    knownSurplusPence += Math.max(0, sold.totalPence() - restored.totalPence());
     unrestoredPence = blockedPence + (lines.isEmpty() ? unrestoredPence : 0);
     Credit credit =
         credit(-pence, lines, back.byRate().plus(repaid).negated(), refund.credit.number());
@@ -516,12 +512,8 @@ public final class PostingRules {
   }
 
   private long paidPence() {
-    return paidAtDoorPence() + paidOnlinePence();
-  }
-
-  /** Negative if Stripe has refunded too much, which counts even if the door pays instead. */
-  private long paidOnlinePence() {
-    return isOnlineReturned ? Math.min(0, account.leftOf(ONLINE)) : onlinePence();
+    // What Stripe has refunded too much always counts.
+    return paidAtDoorPence() + (isOnlineReturned ? Math.min(0, onlinePence()) : onlinePence());
   }
 
   private boolean isOnlineRefundable() {
@@ -543,6 +535,10 @@ public final class PostingRules {
 
   private Entry selling(Cause cause, EntryKind kind, SaleParts change) {
     return new Entry(cause, kind, account.sold().postings(change), List.of(), null);
+  }
+
+  private static boolean returnsOnline(List<Transfer> transfers) {
+    return transfers.stream().anyMatch(it -> it.payment() == ONLINE);
   }
 
   private static boolean hasCash(List<Transfer> transfers) {

@@ -117,7 +117,8 @@ public final class OrderAccount {
             numbers.goodsOf(contents),
             placed.cashRounding(),
             heldPence,
-            placed.hasBooksOf(FeatureLevel.NETTED_TAX));
+            placed.hasBooksOf(FeatureLevel.NETTED_TAX),
+            paying.hasAccountRule());
     postFirstPayments();
     if (paying.isOnline() && !paying.wasPaidInTime()) {
       rules.returnOnlinePayment();
@@ -550,16 +551,11 @@ public final class OrderAccount {
           ReleasedOrders.isByHand(item)
               ? ReleasedOrders.refundByHand(account(), item.pence())
               : List.of(now);
-      rules.postRefund(
-          cause,
-          transfers,
-          linesOf(item.lines()),
-          item.isAutomaticRefund(),
-          paying.hasAccountRule());
+      rules.postRefund(cause, transfers, linesOf(item.lines()), item.isAutomaticRefund());
       refunds.put(item.id(), transfers.get(0));
     } else if (before.method() == ReportedPaymentMethod.ONLINE
         || before.method() == ReportedPaymentMethod.UNPAID) {
-      rules.follow(cause, before, now, item.isAutomaticRefund(), paying.hasAccountRule());
+      rules.follow(cause, before, now, item.isAutomaticRefund());
       refunds.put(item.id(), now);
     }
   }

@@ -116,9 +116,9 @@ final class PostingSequence {
   }
 
   /**
-   * Sorts these events as the first item from this place on does that names them all. Without such
-   * an item, it sorts by Lamport timestamp, which can fall when the first attempt of a retried
-   * event arrives.
+   * Finds the first item from this place on that names all these events, and sorts them as it does.
+   * Without such an item, it sorts by Lamport timestamp, which can fall when the first attempt of a
+   * retried event arrives.
    */
   private Comparator<? super OrderProgress.Event> comparatorFor(
       List<OrderProgress.Event> some, int place) {

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 @NullMarked
 class CancellationsTest {
   private final PostingRules rules =
-      new PostingRules(Cause.undated("0"), goods(0), CashRounding.to(null), 0, true);
+      new PostingRules(Cause.undated("0"), goods(0), CashRounding.to(null), 0, true, true);
 
   CancellationsTest() {
     rules.post(
@@ -49,7 +49,7 @@ class CancellationsTest {
   void a_refund_whose_amount_changes_is_reversed_in_full_and_gets_a_new_note() {
     refund("cold", 300, List.of());
 
-    rules.follow(new Cause("less", 2L, "cold"), back(300), back(120), false, true);
+    rules.follow(new Cause("less", 2L, "cold"), back(300), back(120), false);
 
     assertThat(rules.account().entries())
         .map(Entry::credit)
@@ -75,14 +75,14 @@ class CancellationsTest {
         PostingRules.payment(
             Cause.undated("paid"), List.of(Transfer.payment(ONLINE, null, 266)), 0));
     rules.change(Cause.undated("no tea"), EntryKind.SHORTENING, goods(0), false);
-    rules.postRefund(new Cause("auto", 1L, "auto"), List.of(back(266)), List.of(), true, true);
+    rules.postRefund(new Cause("auto", 1L, "auto"), List.of(back(266)), List.of(), true);
     Transfer owed = Transfer.returning(ONLINE, ReportedPaymentMethod.UNPAID, 266);
-    rules.follow(new Cause("failed", 2L, "auto"), back(266), owed, true, true);
+    rules.follow(new Cause("failed", 2L, "auto"), back(266), owed, true);
     rules.change(Cause.undated("one tea"), EntryKind.AMENDMENT, goods(1), false);
 
     Transfer nothingOwed = Transfer.returning(ONLINE, ReportedPaymentMethod.UNPAID, 0);
-    rules.follow(new Cause("paid by another", 3L, "auto"), owed, nothingOwed, true, true);
-    rules.postRefund(new Cause("other", 3L, "other"), List.of(back(266)), List.of(), false, true);
+    rules.follow(new Cause("paid by another", 3L, "auto"), owed, nothingOwed, true);
+    rules.postRefund(new Cause("other", 3L, "other"), List.of(back(266)), List.of(), false);
 
     assertThat(rules.openPence()).isEqualTo(133);
   }
@@ -102,7 +102,7 @@ class CancellationsTest {
   }
 
   private void cancel(String id, long pence) {
-    rules.follow(new Cause(id + " cancelled", 2L, id), back(pence), back(0), false, true);
+    rules.follow(new Cause(id + " cancelled", 2L, id), back(pence), back(0), false);
   }
 
   private static Transfer back(long pence) {

@@ -73,7 +73,7 @@ class NettedTaxTest {
       pence[2 * line + 1] = SALES.percent().taxOn(pricesPence) - taxBefore;
     }
     PostingRules rules =
-        new PostingRules(Cause.undated("0"), goods(pence), CashRounding.to(null), 0, netsTax);
+        new PostingRules(Cause.undated("0"), goods(pence), CashRounding.to(null), 0, netsTax, true);
     long paidPence = random.nextLong(1, pricesPence / 2);
     List<Transfer> paid = List.of(Transfer.payment(ONLINE, null, paidPence));
     rules.post(PostingRules.payment(Cause.undated("1"), paid, 0));
@@ -86,7 +86,8 @@ class NettedTaxTest {
 
   private static SaleParts soldAfterRefundAndTea(boolean netsTax) {
     PostingRules rules =
-        new PostingRules(Cause.undated("0"), goods(410, 21), CashRounding.to(null), 0, netsTax);
+        new PostingRules(
+            Cause.undated("0"), goods(410, 21), CashRounding.to(null), 0, netsTax, true);
     rules.post(
         PostingRules.payment(Cause.undated("1"), List.of(Transfer.payment(ONLINE, null, 431)), 0));
     List<Transfer> back = List.of(Transfer.returning(ONLINE, ONLINE, 431));

@@ -54,15 +54,11 @@ final class CardRules {
           && isOfCard(refund)
           && customer.refunds.stream().noneMatch(it -> it.id().equals(refund.id()))) {
         // A refund that comes back after it was stopped is a surprise, like one from the dashboard.
-        boolean isNew = find(refund.id(), before).isEmpty();
-        boolean isNewAutomatic = isNew && refund.isAutomatic();
+        boolean isNewAutomatic = refund.isAutomatic() && find(refund.id(), before).isEmpty();
         long surplusPence = surpluses.getOrDefault(refund.id(), 0L);
         long morePence = Math.max(0, Math.min(takenOverPence, refund.pence() - surplusPence));
         takenOverPence -= morePence;
         surplusPence = isNewAutomatic ? refund.pence() : surplusPence + morePence;
-        if (isNew && customer.paysAtDoor) {
-          surplusPence = Math.max(surplusPence, Math.min(refund.pence(), customer.withheldPence));
-        }
         customer.getBack(refund.id(), refund.pence(), 0, false, surplusPence, morePence);
         hasGivenBack |= isNewAutomatic;
       }

@@ -19,6 +19,7 @@ import static grapevine.ordering.stories.CardEvent.REFUND_MORE_THAN_A_COLA;
 import static grapevine.ordering.stories.CardEvent.REMOVE_COLA;
 import static grapevine.ordering.stories.CardEvent.REOPEN;
 import static grapevine.ordering.stories.CardEvent.REPAY;
+import static grapevine.ordering.stories.CardEvent.STOPPED_REFUND_IS_MADE;
 import static grapevine.ordering.stories.CardEvent.STRIPE_GOES_SILENT;
 import static grapevine.ordering.stories.CardEvent.STRIPE_REFUSES;
 import static grapevine.ordering.stories.CardEvent.SWITCH_TO_DOOR;
@@ -348,15 +349,14 @@ class CardSearchTest {
     assertThat(story.balance().duePence()).isEqualTo(Dish.JUICE.pence - Dish.COLA.pence / 2);
   }
 
-  /** Until then the account counts that money as refunded, so the sale would not be lowered. */
   @Test
-  void money_from_the_door_is_refundable_only_once_the_hold_of_a_released_order_is_captured() {
+  void money_from_the_door_counts_as_paid_while_a_released_order_waits_for_its_capture() {
     CardStory held =
         told(
             RELEASED, Start.Paying.CARD_HOLD, STRIPE_GOES_SILENT, READY, SWITCH_TO_DOOR, HAND_OVER);
 
-    assertThat(held.balance().refundablePence()).isZero();
-    assertThat(continued(held, CATCH_UP, REFUND_MORE_THAN_A_COLA).balance().duePence()).isZero();
+    assertThat(held.balance().duePence()).isZero();
+    assertThat(continued(held, REFUND_MORE_THAN_A_COLA, CATCH_UP).balance().duePence()).isZero();
   }
 
   @Test
@@ -368,6 +368,20 @@ class CardSearchTest {
     CardStory story = continued(requireNonNull(switched.thenDashboardRefund(pence)), CATCH_UP);
 
     assertThat(story.balance().refundedPence()).isEqualTo(pence);
+    assertThat(story.balance().duePence()).isEqualTo(pence);
+  }
+
+  @Test
+  void a_stopped_refund_that_is_made_lowers_no_price_that_is_to_be_paid_at_the_door() {
+    CardStory switched =
+        told(FeatureLevel.KNOWN, Start.Paying.IDEAL, STRIPE_GOES_SILENT, SWITCH_TO_DOOR);
+    long pence = switched.balance().refundingPence();
+    CardStory stopped = continued(requireNonNull(switched.thenDashboardRefund(pence)), CATCH_UP);
+
+    CardStory story =
+        continued(
+            stopped, STRIPE_GOES_SILENT, REFUND_IS_CANCELLED, STOPPED_REFUND_IS_MADE, CATCH_UP);
+
     assertThat(story.balance().duePence()).isEqualTo(pence);
   }
 

@@ -50,7 +50,6 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 final class CardStory {
   private static final int COLA_LINE = 2;
-  private static final long DASHBOARD_PENCE = 30;
   private static final int ROUNDS_MAX = 10;
 
   /** What is late. */
@@ -69,6 +68,7 @@ final class CardStory {
   private InMemoryPaymentProvider.Entry atStripe;
   private Customer customer;
   private Delay delay = Delay.NOTHING;
+  private long dashboardPence = 30;
 
   /** The update that is held up: the outbox's own, or its report of Stripe's answer. */
   private @Nullable ForcedOperation lateUpdate;
@@ -104,6 +104,7 @@ final class CardStory {
     events = Food.with(before.events, event);
     atStripe = before.atStripe;
     delay = before.delay;
+    dashboardPence = before.dashboardPence;
     lateUpdate = before.lateUpdate;
     unseen = before.unseen;
     beforeUnseen = before.beforeUnseen;
@@ -181,7 +182,7 @@ final class CardStory {
     String paid = start.paying() == Start.Paying.IDEAL ? "charged at once" : "held on a card";
     List<String> sentences = new ArrayList<>();
     sentences.add(CardRules.amount(Food.of(start).pence()) + " is " + paid);
-    events.forEach(event -> sentences.add(event.words));
+    events.forEach(event -> sentences.add(event.words.formatted(CardRules.amount(dashboardPence))));
     return String.join("; ", sentences) + (fault == null ? "." : ". " + fault);
   }
 
@@ -206,7 +207,7 @@ final class CardStory {
       case CATCH_UP -> catchUp(false);
       case CATCH_UP_WITHOUT_UPDATE -> lateUpdate != null && catchUp(true);
       case HOLD_EXPIRES -> atStripe(it -> it.lapse(stripe().checkoutId()));
-      case DASHBOARD_REFUND -> refundInDashboard(DASHBOARD_PENCE);
+      case DASHBOARD_REFUND -> refundInDashboard(dashboardPence);
       case STOPPED_REFUND_IS_MADE -> atStripe(this::makeStoppedRefund);
       case REFUND_FAILS -> atStripe(it -> undoRefund(it, Refund.State.FAILED));
       case REFUND_IS_CANCELLED -> atStripe(it -> undoRefund(it, Refund.State.CANCELLED));
@@ -383,6 +384,7 @@ final class CardStory {
   }
 
   private boolean refundInDashboard(long pence) {
+    dashboardPence = pence;
     return atStripe(it -> it.refundAtProvider(stripe().checkoutId(), pence));
   }
 

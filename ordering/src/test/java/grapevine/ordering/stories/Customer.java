@@ -78,7 +78,8 @@ final class Customer {
       long debtPence) {
     long pence = ofCardPence + ofDoorPence;
     long returningPence = ofCardPence > 0 ? returningPence() : 0;
-    long returnedPence = Math.max(surplusPence, overpaidPence() + returningPence);
+    long knownPence = Math.max(surplusPence, Math.min(returningPence, withheldPence));
+    long returnedPence = Math.max(knownPence, overpaidPence() + returningPence);
     long offPricePence =
         isForCola
             ? pence
@@ -86,7 +87,9 @@ final class Customer {
     // What a cola's refund is short of its price was given back earlier, as goodwill.
     goodwillPence += offPricePence - (isForCola ? Dish.COLA.pence : 0);
     refundedColas += isForCola ? 1 : 0;
-    withheldPence = Math.max(0, withheldPence - (pence - offPricePence));
+    if (ofCardPence > 0 || !paysAtDoor) {
+      withheldPence = Math.max(0, withheldPence - (pence - offPricePence));
+    }
     blockedPence = Math.max(0, blockedPence - (pence - offPricePence));
     doorPence -= ofDoorPence;
     if (ofCardPence > 0) {

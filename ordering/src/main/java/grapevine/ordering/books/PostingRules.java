@@ -232,7 +232,7 @@ public final class PostingRules {
   }
 
   public void cancel(Cause cause) {
-    withdrawn = unpaid();
+    withdrawn = unpaid(openPence());
     cancelled = account.sold();
     account.add(selling(cause, EntryKind.CANCELLATION, cancelled.negated()));
   }
@@ -301,7 +301,10 @@ public final class PostingRules {
         returnsOnline(transfers) && isOnlineReturned ? Math.max(0, account.leftOf(ONLINE)) : 0;
     long overpaid = Math.max(0, paidPence() + uncounted - account.sold().totalPence());
     // An online payment that goes back is a surplus, also while the price is still due at the door.
-    overpaid = Math.max(overpaid, keepsSurplus ? Math.min(uncounted, knownSurplusPence) : 0);
+    long knownPence = keepsSurplus ? Math.min(uncounted, knownSurplusPence) : 0;
+    overpaid = Math.max(overpaid, knownPence);
+    // Its rest is from reversed refunds, and has paid for dishes that this refund can take off.
+    long unpaidPence = openPence() - (keepsSurplus ? uncounted - knownPence : 0);
 
     List<Credit.Line> taken = new ArrayList<>();
     SaleParts named = SaleParts.NONE;
@@ -327,7 +330,8 @@ public final class PostingRules {
             : Math.min(exact, paidPence() + uncounted)
                 - named.totalPence()
                 - Math.max(overpaid, surplusPence);
-    SaleParts offSale = named.plus(account.sold().minus(named).minus(unpaid()).share(byAmount));
+    SaleParts offSale =
+        named.plus(account.sold().minus(named).minus(unpaid(unpaidPence)).share(byAmount));
     Credit credit =
         credit(movedPence, taken, offSale.plus(repaying(exact - offSale.totalPence())), null);
     List<Sale> sales = account.sold().postings(offSale.negated());
@@ -503,8 +507,8 @@ public final class PostingRules {
   }
 
   /** The added dishes, as far as they are still due. */
-  private SaleParts unpaid() {
-    return added(account.sold()).share(openPence());
+  private SaleParts unpaid(long duePence) {
+    return added(account.sold()).share(duePence);
   }
 
   private SaleParts added(SaleParts parts) {

@@ -385,6 +385,22 @@ class CardSearchTest {
     assertThat(story.balance().duePence()).isEqualTo(pence);
   }
 
+  @Test
+  void a_debt_that_shrinks_after_a_switch_to_the_door_sells_no_refunded_dish_again() {
+    CardStory story =
+        told(
+            FeatureLevel.KNOWN,
+            Start.Paying.IDEAL,
+            ADD_JUICE,
+            HAND_OVER,
+            REFUND_ALL,
+            SWITCH_TO_DOOR,
+            REFUND_FAILS,
+            DASHBOARD_REFUND);
+
+    assertThat(story.balance().duePence()).isZero();
+  }
+
   /** The stories that go wrong, in words. */
   private static List<String> search(
       int level, int length, Set<CardEvent> events, Map<CardEvent.Kind, Integer> caps) {

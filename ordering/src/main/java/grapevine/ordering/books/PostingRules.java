@@ -302,8 +302,14 @@ public final class PostingRules {
     long overpaid = Math.max(0, paidPence() + uncounted - account.sold().totalPence());
     // An online payment that goes back is a surplus, also while the price is still due at the door.
     long knownPence = keepsSurplus ? Math.min(uncounted, knownSurplusPence) : 0;
-    overpaid = Math.max(overpaid, knownPence);
-    // Its rest is from reversed refunds, and has paid for dishes that this refund can take off.
+    // A debt that changes keeps its purpose, so it returns that surplus last.
+    boolean isChangedDebt =
+        refunds.containsKey(cause.refundId())
+            && transfers.stream().anyMatch(it -> it.method() == ReportedPaymentMethod.UNPAID);
+    long lastPence = Math.min(knownPence, movedPence - (uncounted - knownPence));
+    overpaid = Math.max(overpaid, isChangedDebt ? lastPence : knownPence);
+    // The rest of the online payment is from reversed refunds, so the dishes that it has paid for
+    // can be taken off.
     long unpaidPence = openPence() - (keepsSurplus ? uncounted - knownPence : 0);
 
     List<Credit.Line> taken = new ArrayList<>();
@@ -516,8 +522,10 @@ public final class PostingRules {
   }
 
   private long paidPence() {
-    // What Stripe has refunded too much always counts.
-    return paidAtDoorPence() + (isOnlineReturned ? Math.min(0, onlinePence()) : onlinePence());
+    // What Stripe has refunded too much always counts. A hold does not make up for it here, because
+    // that would change the receipts of released orders whose hold has lapsed.
+    return paidAtDoorPence()
+        + (isOnlineReturned ? Math.min(0, account.leftOf(ONLINE)) : onlinePence());
   }
 
   private boolean isOnlineRefundable() {

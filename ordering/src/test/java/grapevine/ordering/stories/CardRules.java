@@ -59,6 +59,13 @@ final class CardRules {
         long morePence = Math.max(0, Math.min(takenOverPence, refund.pence() - surplusPence));
         takenOverPence -= morePence;
         surplusPence = isNewAutomatic ? refund.pence() : surplusPence + morePence;
+        long knownPence = Math.min(customer.returningPence(), customer.withheldPence);
+        if (refund.failedPence() != null && find(refund.id(), before).isPresent()) {
+          // A debt that changes returns the surplus of a switch last.
+          knownPence =
+              Math.min(knownPence, refund.pence() - (customer.returningPence() - knownPence));
+        }
+        surplusPence = Math.max(surplusPence, knownPence);
         customer.getBack(refund.id(), refund.pence(), 0, false, surplusPence, morePence);
         hasGivenBack |= isNewAutomatic;
       }

@@ -350,13 +350,16 @@ class CardSearchTest {
   }
 
   @Test
-  void money_from_the_door_counts_as_paid_while_a_released_order_waits_for_its_capture() {
+  void a_released_order_keeps_its_receipt_if_its_hold_lapses_after_a_switch_to_the_door() {
     CardStory held =
         told(
             RELEASED, Start.Paying.CARD_HOLD, STRIPE_GOES_SILENT, READY, SWITCH_TO_DOOR, HAND_OVER);
 
-    assertThat(held.balance().duePence()).isZero();
-    assertThat(continued(held, REFUND_MORE_THAN_A_COLA, CATCH_UP).balance().duePence()).isZero();
+    CardStory lapsed = continued(held, REMOVE_COLA, HOLD_EXPIRES, CATCH_UP);
+
+    assertThat(lapsed.receipts())
+        .map(receipt -> receipt.contents().totalPence())
+        .containsExactly(held.balance().collectedPence() - Dish.COLA.pence);
   }
 
   @Test
@@ -399,6 +402,25 @@ class CardSearchTest {
             DASHBOARD_REFUND);
 
     assertThat(story.balance().duePence()).isZero();
+  }
+
+  @Test
+  void a_debt_that_returns_after_a_switch_to_the_door_still_lowers_the_price() {
+    CardStory switched =
+        told(
+            FeatureLevel.KNOWN,
+            Start.Paying.IDEAL,
+            REFUND_MORE_THAN_A_COLA,
+            REFUND_FAILS,
+            STRIPE_GOES_SILENT,
+            SWITCH_TO_DOOR);
+    long pence = switched.balance().refundingPence() + switched.balance().owedPence();
+
+    CardStory story =
+        continued(
+            requireNonNull(switched.thenDashboardRefund(pence)), CATCH_UP, REFUND_IS_CANCELLED);
+
+    assertThat(story.balance().duePence()).isEqualTo(switched.balance().duePence());
   }
 
   /** The stories that go wrong, in words. */

@@ -17,6 +17,7 @@ import grapevine.ordering.orders.CorrectSale;
 import grapevine.ordering.orders.Correction;
 import grapevine.ordering.orders.CorrectionRules;
 import grapevine.ordering.orders.HandOverRequest;
+import grapevine.ordering.orders.IssuedReceipt;
 import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.OrderCommandKind;
 import grapevine.ordering.orders.OrderQuery;
@@ -147,6 +148,10 @@ final class CardStory {
 
   Balance balance() {
     return order.account().balance();
+  }
+
+  List<IssuedReceipt> receipts() {
+    return order.account().receipts();
   }
 
   List<Entry> entries() {

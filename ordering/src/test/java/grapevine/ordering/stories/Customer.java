@@ -78,8 +78,7 @@ final class Customer {
       long debtPence) {
     long pence = ofCardPence + ofDoorPence;
     long returningPence = ofCardPence > 0 ? returningPence() : 0;
-    long knownPence = Math.max(surplusPence, Math.min(returningPence, withheldPence));
-    long returnedPence = Math.max(knownPence, overpaidPence() + returningPence);
+    long returnedPence = Math.max(surplusPence, overpaidPence() + returningPence);
     long offPricePence =
         isForCola
             ? pence
@@ -129,7 +128,7 @@ final class Customer {
     return keptOnCardPence() - returningPence() + doorPence;
   }
 
-  private long returningPence() {
+  long returningPence() {
     return paysAtDoor ? Math.max(0, keptOnCardPence()) : 0;
   }
 

@@ -5,6 +5,7 @@ import static grapevine.ordering.books.ReportedPaymentMethod.ONLINE;
 
 import grapevine.ordering.Money;
 import grapevine.ordering.books.Entry.Cause;
+import grapevine.ordering.books.ReversedRefunds.Replacement;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -38,9 +39,9 @@ public final class PostingRules {
   private final CashRounding cash;
   private final Map<Integer, Integer> refundedPortions = new TreeMap<>();
   private final Map<String, Refunded> refunds = new HashMap<>();
-  private final OverpaymentDebts overpaymentDebts = new OverpaymentDebts();
+  private final ReversedRefunds reversedRefunds = new ReversedRefunds();
   private final boolean netsTax;
-  private final boolean keepsSurplus;
+  private final boolean hasAccountRule;
   private final Goods placed;
   private Goods goods;
 
@@ -58,10 +59,7 @@ public final class PostingRules {
    */
   private long unrestoredPence;
 
-  /**
-   * The overpayment that stays one even if something is due, until a refund returns it. It comes
-   * from reversed refunds of an overpayment, and from {@link #returnOnlinePayment}.
-   */
+  /** The overpayments whose refunds were reversed, until other refunds have returned them. */
   private long knownSurplusPence;
 
   private boolean isOnlineReturned;
@@ -74,9 +72,9 @@ public final class PostingRules {
    *
    * @param netsTax whether a change of the dishes keeps each added tax close to its prices. False
    *     for an order from below feature level 12
-   * @param keepsSurplus whether a refund that Stripe reports or changes returns a known overpayment
-   *     even if something else is due by now. A payment record from below feature level 12 takes
-   *     that amount off the sale instead
+   * @param hasAccountRule false for a payment record from below feature level 12. It keeps the
+   *     released rules for the refunds that Stripe reports or changes. See "Orders of earlier
+   *     releases" in docs/money.md
    */
   public PostingRules(
       Cause cause,
@@ -84,8 +82,8 @@ public final class PostingRules {
       CashRounding cash,
       long heldPence,
       boolean netsTax,
-      boolean keepsSurplus) {
-    this.keepsSurplus = keepsSurplus;
+      boolean hasAccountRule) {
+    this.hasAccountRule = hasAccountRule;
     this.netsTax = netsTax;
     this.cash = cash;
     this.heldPence = heldPence;
@@ -210,7 +208,6 @@ public final class PostingRules {
   /** The order is paid at the door instead, or has expired. All that is taken online goes back. */
   public void returnOnlinePayment() {
     isOnlineReturned = true;
-    knownSurplusPence = Math.max(0, onlinePence());
   }
 
   /** No event can be posted before this point any more, so the credit notes so far are final. */
@@ -232,7 +229,7 @@ public final class PostingRules {
   }
 
   public void cancel(Cause cause) {
-    withdrawn = unpaid(openPence());
+    withdrawn = unpaid(account.sold(), openPence());
     cancelled = account.sold();
     account.add(selling(cause, EntryKind.CANCELLATION, cancelled.negated()));
   }
@@ -279,38 +276,56 @@ public final class PostingRules {
    */
   public List<Entry> refund(
       Cause cause, List<Transfer> transfers, List<Credit.Line> lines, boolean isAutomatic) {
-    return refund(cause, transfers, lines, isAutomatic ? -Transfer.sum(transfers) : 0);
+    return refund(cause, transfers, lines, isAutomatic, Replacement.NONE);
   }
 
   /** Posts a refund whose update has no postings, such as one that the provider has reported. */
   public void postRefund(
       Cause cause, List<Transfer> transfers, List<Credit.Line> lines, boolean isAutomatic) {
     long pence = -Transfer.sum(transfers);
-    long surplusPence = overpaymentDebts.takeOver(Objects.requireNonNull(cause.refundId()), pence);
-    post(refund(cause, transfers, lines, isAutomatic ? pence : surplusPence));
+    if (isAutomatic) {
+      reversedRefunds.replaceWithAutomatic(pence);
+      post(refund(cause, transfers, lines, true));
+      return;
+    }
+    Replacement replacement =
+        reversedRefunds.replaceWith(Objects.requireNonNull(cause.refundId()), pence);
+    if (cancelled == null) {
+      post(refund(cause, transfers, lines, false, replacement));
+    } else {
+      // The whole sale is off already, so the replacement only lowers what a reopening would sell.
+      cancelled = cancelled.minus(replacement.offSale());
+      post(refund(cause, transfers, lines, false), replacement.offSale());
+    }
   }
 
-  /**
-   * @param surplusPence the part that is known to return an overpayment, even if something is due
-   */
+  /** All of one update is posted. A refund replaces only those that its own update has reversed. */
+  public void endUpdate() {
+    reversedRefunds.endReport();
+  }
+
   private List<Entry> refund(
-      Cause cause, List<Transfer> transfers, List<Credit.Line> lines, long surplusPence) {
+      Cause cause,
+      List<Transfer> transfers,
+      List<Credit.Line> lines,
+      boolean isAutomatic,
+      Replacement replacement) {
     long movedPence = -Transfer.sum(transfers);
     long pence = movedPence + Transfer.sumOfRounding(transfers);
-    long uncounted =
+    // After a switch to the door, the online payment does not count as paid, but can be refunded.
+    long uncountedPence =
         returnsOnline(transfers) && isOnlineReturned ? Math.max(0, account.leftOf(ONLINE)) : 0;
-    long overpaid = Math.max(0, paidPence() + uncounted - account.sold().totalPence());
-    // An online payment that goes back is a surplus, also while the price is still due at the door.
-    long knownPence = keepsSurplus ? Math.min(uncounted, knownSurplusPence) : 0;
-    // A debt that changes keeps its purpose, so it returns that surplus last.
-    boolean isChangedDebt =
-        refunds.containsKey(cause.refundId())
-            && transfers.stream().anyMatch(it -> it.method() == ReportedPaymentMethod.UNPAID);
-    long lastPence = Math.min(knownPence, movedPence - (uncounted - knownPence));
-    overpaid = Math.max(overpaid, isChangedDebt ? lastPence : knownPence);
-    // The rest of the online payment is from reversed refunds, so the dishes that it has paid for
-    // can be taken off.
-    long unpaidPence = openPence() - (keepsSurplus ? uncounted - knownPence : 0);
+    long paymentsPence = paidPence() + uncountedPence;
+
+    // The rest of the refund finds the account as the replacement leaves it.
+    SaleParts sold = account.sold().minus(replacement.offSale());
+    long restOfPaymentsPence = paymentsPence - replacement.pence();
+    long restOfUncountedPence = Math.max(0, uncountedPence - replacement.pence());
+    long duePence = sold.totalPence() - Math.max(0, restOfPaymentsPence - restOfUncountedPence);
+    // What goes back before anything comes off the sale.
+    long surplusPence =
+        Math.max(
+            restOfPaymentsPence - sold.totalPence(), hasAccountRule ? restOfUncountedPence : 0);
 
     List<Credit.Line> taken = new ArrayList<>();
     SaleParts named = SaleParts.NONE;
@@ -324,20 +339,20 @@ public final class PostingRules {
       }
     }
 
-    long price = taken.isEmpty() ? overpaid : named.totalPence();
+    long price = taken.isEmpty() ? surplusPence : named.totalPence();
     // A line's last cents can be due in cash, and be rounded to nothing.
     boolean isRounded = hasCash(transfers) || !taken.isEmpty();
-    long exact = exactly(pence, isRounded ? price : 0, paidPence() + uncounted);
+    long exact = exactly(pence, isRounded ? price : 0, paymentsPence);
     named = named.share(exact);
     // Stripe can report more than is left of the payments, but only what was paid for comes off.
     long byAmount =
-        surplusPence > 0 && surplusPence == movedPence
+        isAutomatic
             ? 0
-            : Math.min(exact, paidPence() + uncounted)
+            : Math.min(exact - replacement.pence(), restOfPaymentsPence)
                 - named.totalPence()
-                - Math.max(overpaid, surplusPence);
-    SaleParts offSale =
-        named.plus(account.sold().minus(named).minus(unpaid(unpaidPence)).share(byAmount));
+                - surplusPence;
+    SaleParts paidFor = sold.minus(named).minus(unpaid(sold, duePence));
+    SaleParts offSale = replacement.offSale().plus(named).plus(paidFor.share(byAmount));
     Credit credit =
         credit(movedPence, taken, offSale.plus(repaying(exact - offSale.totalPence())), null);
     List<Sale> sales = account.sold().postings(offSale.negated());
@@ -348,49 +363,27 @@ public final class PostingRules {
 
   /**
    * Posts what the provider or a person has done with a refund since. If its amount has changed, it
-   * is reversed and made again. The part that has returned an overpayment does so again, as does
-   * the part that cannot be sold again.
+   * is reversed and made again.
    *
    * @param before the newest transfer of the refund
    */
   public void follow(Cause cause, Transfer before, Transfer now, boolean isAutomatic) {
-    String refundId = Objects.requireNonNull(cause.refundId());
     List<Transfer> transfers = List.of(before.reversed(), now);
     boolean isOwed = now.method() == ReportedPaymentMethod.UNPAID;
-    if (!isOwed) {
-      overpaymentDebts.closeDebt(refundId);
-    }
     if (Transfer.sum(transfers) == 0) {
       EntryKind kind = isOwed ? EntryKind.REFUND_FAILED : EntryKind.REFUND_REPAID;
       account.add(Entry.moving(cause, kind, transfers));
       return;
     }
     Cause last = before.pence() != 0 && now.pence() != 0 ? cause.and("again") : cause;
-    // As far as too much has gone back, this refund shrinks without another one taking its place.
-    long replacedPence = Transfer.sum(transfers) + Math.min(0, account.leftOf(ONLINE));
-    long surplusPence = 0;
     if (before.pence() != 0) {
-      long offSalePence = Objects.requireNonNull(refunds.get(refundId)).offSale.totalPence();
-      long blockedPence = reverse(cause, before.reversed());
-      surplusPence = keepsSurplus ? Math.max(0, -before.pence() - offSalePence) + blockedPence : 0;
-    }
-    long freedPence = Math.max(0, Math.min(surplusPence + now.pence(), replacedPence));
-    if (isOwed) {
-      overpaymentDebts.changeDebt(refundId, freedPence);
-    } else {
-      overpaymentDebts.changeRefund(refundId, freedPence);
+      reverse(cause, before.reversed(), hasAccountRule && isOwed);
     }
     if (now.pence() != 0) {
-      // If it takes over a part of another refund, or is made although it was stopped, it can
-      // exceed the surplus.
+      // The released rule has no replacements, and keeps only the purpose of an automatic refund.
+      // If that has grown, or is made although it was stopped, it can exceed the surplus.
       boolean hasGrown = now.pence() < before.pence();
-      surplusPence +=
-          hasGrown ? overpaymentDebts.takeOver(refundId, before.pence() - now.pence()) : 0;
-      surplusPence =
-          isAutomatic && !hasGrown && !keepsSurplus
-              ? -now.pence()
-              : Math.min(surplusPence, -now.pence());
-      post(refund(last, List.of(now), List.of(), surplusPence));
+      postRefund(last, List.of(now), List.of(), !hasAccountRule && isAutomatic && !hasGrown);
     }
     creditMovedRefunds(last, EntryKind.REFUND_CANCELLED);
   }
@@ -405,34 +398,47 @@ public final class PostingRules {
 
   /** Posts entries that these rules have made for the account as it is now. */
   public void post(List<Entry> entries) {
+    post(entries, SaleParts.NONE);
+  }
+
+  /**
+   * @param offCancelledSale what a refund takes off a cancelled sale, which has no posting
+   */
+  private void post(List<Entry> entries, SaleParts offCancelledSale) {
     for (Entry entry : entries) {
       account.add(entry);
       Credit credit = entry.credit();
       if (credit != null) {
+        SaleParts offSale = SaleParts.of(entry.sales()).negated().plus(offCancelledSale);
         // A refund that takes less off the sale than it returns has paid that money back again.
-        long surplusPence = credit.pence() + SaleParts.of(entry.sales()).totalPence();
+        long surplusPence = credit.pence() - offSale.totalPence();
         unrestoredPence = Math.max(0, unrestoredPence - Math.max(0, surplusPence));
-        if (!isOnlineReturned || returnsOnline(entry.transfers())) {
-          knownSurplusPence = Math.max(0, knownSurplusPence - Math.max(0, surplusPence));
-        }
+        knownSurplusPence = Math.max(0, knownSurplusPence - Math.max(0, surplusPence));
         credit
             .lines()
             .forEach(it -> refundedPortions.merge(it.line(), it.quantity(), Integer::sum));
         refunds.put(
-            Objects.requireNonNull(entry.cause().refundId()),
-            new Refunded(credit, SaleParts.of(entry.sales()).negated()));
+            Objects.requireNonNull(entry.cause().refundId()), new Refunded(credit, offSale));
       }
     }
   }
 
-  /** Returns what is not sold again, because those portions were refunded by their line since. */
-  private long reverse(Cause cause, Transfer transfer) {
-    Refunded refund = Objects.requireNonNull(refunds.get(cause.refundId()));
+  /**
+   * @param isDebt true if the refund has failed. The customer is still to get its money, so what
+   *     was taken off its lines by other refunds stays off
+   */
+  private void reverse(Cause cause, Transfer transfer, boolean isDebt) {
+    String refundId = Objects.requireNonNull(cause.refundId());
+    Refunded refund = Objects.requireNonNull(refunds.get(refundId));
     long pence = transfer.pence();
     List<Credit.Line> lines = refund.credit.lines();
-    knownSurplusPence += Math.max(0, pence - refund.offSale.totalPence());
-    // A later refund that found nothing left to reduce takes over a part of this one.
-    long offSalePence = Math.min(pence, refund.offSale.totalPence()) + Math.min(0, paidPence());
+    // What has gone back beyond the payments has neither lowered the sale nor returned a surplus.
+    long excessPence = Math.max(0, -paidPence());
+    knownSurplusPence += Math.max(0, pence - excessPence - refund.offSale.totalPence());
+    long offSalePence =
+        hasAccountRule
+            ? Math.min(pence - excessPence, refund.offSale.totalPence())
+            : Math.min(pence, refund.offSale.totalPence()) - excessPence;
     SaleParts back = refund.offSale.share(offSalePence);
     SaleParts repaid = SaleParts.of(refund.credit.sales()).minus(refund.offSale.byRate());
     lines.forEach(
@@ -442,20 +448,25 @@ public final class PostingRules {
 
     SaleParts sold = standing().plus(back);
     // While these portions were refunded, the reversal of another refund could not restore them.
+    boolean restoresLines = !lines.isEmpty() && !isDebt;
     long soldPence =
-        lines.isEmpty()
-            ? Math.max(0, sold.totalPence())
-            : Math.max(sold.totalPence() + unrestoredPence, paidPence() + pence);
+        restoresLines
+            ? Math.max(sold.totalPence() + unrestoredPence, paidPence() + pence)
+            : Math.max(0, sold.totalPence());
     SaleParts restored = sold.within(unrefunded(), soldPence);
     long blockedPence = sold.within(goods.prices, soldPence).totalPence() - restored.totalPence();
     // What a removal or a refund by line has taken over since was an overpayment too.
     knownSurplusPence += Math.max(0, sold.totalPence() - restored.totalPence());
-    unrestoredPence = blockedPence + (lines.isEmpty() ? unrestoredPence : 0);
+    unrestoredPence = blockedPence + (restoresLines ? 0 : unrestoredPence);
     Credit credit =
         credit(-pence, lines, back.byRate().plus(repaid).negated(), refund.credit.number());
+    if (hasAccountRule) {
+      // As far as too much has gone back, no other refund takes the place of this one.
+      long replaceablePence = Math.max(0, pence + Math.min(0, onlinePence()));
+      reversedRefunds.add(refundId, replaceablePence, restored.minus(standing()));
+    }
     List<Sale> sales = account.sold().postings(restate(restored));
     account.add(new Entry(cause, EntryKind.REFUND_CANCELLED, sales, List.of(transfer), credit));
-    return blockedPence;
   }
 
   /**
@@ -512,9 +523,9 @@ public final class PostingRules {
     return left;
   }
 
-  /** The added dishes, as far as they are still due. */
-  private SaleParts unpaid(long duePence) {
-    return added(account.sold()).share(duePence);
+  /** The added dishes of a sale, as far as they are still due. */
+  private SaleParts unpaid(SaleParts sold, long duePence) {
+    return added(sold).share(duePence);
   }
 
   private SaleParts added(SaleParts parts) {
@@ -522,8 +533,8 @@ public final class PostingRules {
   }
 
   private long paidPence() {
-    // What Stripe has refunded too much always counts. A hold does not make up for it here, because
-    // that would change the receipts of released orders whose hold has lapsed.
+    // After a switch to the door, only what Stripe has refunded beyond the charge counts. A hold is
+    // left out then, because counting it would change the receipts of released orders.
     return paidAtDoorPence()
         + (isOnlineReturned ? Math.min(0, account.leftOf(ONLINE)) : onlinePence());
   }

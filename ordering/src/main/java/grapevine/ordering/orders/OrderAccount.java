@@ -126,7 +126,11 @@ public final class OrderAccount {
     issueReceipt();
     for (PostingSequence.Step step : steps) {
       post(step);
-      issueReceipt();
+      // Between the items of one report, an order can look paid although it is not.
+      if (!continuesInNextStep(step)) {
+        rules.endUpdate();
+        issueReceipt();
+      }
     }
     balance = new OrderBalance(this, rules).balance();
   }
@@ -343,6 +347,11 @@ public final class OrderAccount {
   /** The order's events, as an item of the journal names those that it follows. */
   List<Long> seen() {
     return MoneyJournal.seen(events);
+  }
+
+  private boolean continuesInNextStep(PostingSequence.Step step) {
+    return step instanceof PostingSequence.Journalled journalled
+        && journal.items().get(journalled.item()).continuesInNextItem();
   }
 
   private void postFirstPayments() {

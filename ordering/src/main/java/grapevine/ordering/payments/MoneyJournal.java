@@ -2,6 +2,8 @@ package grapevine.ordering.payments;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.ForcedState;
 import grapevine.ordering.ForcedStorageSchema;
@@ -61,6 +63,8 @@ public record MoneyJournal(List<Item> items) {
    * @param lines what a refund is for; empty for a refund by amount
    * @param seen as in {@link Cause}
    * @param method as in {@link Cause}
+   * @param continuesInNextItem whether the next item is about another refund that the same update
+   *     has changed. Only for a payment record from feature level 12 on
    */
   public record Item(
       Kind kind,
@@ -69,9 +73,11 @@ public record MoneyJournal(List<Item> items) {
       @JsonInclude(JsonInclude.Include.NON_NULL) Long atMillis,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) List<RefundedLine> lines,
       @JsonInclude(JsonInclude.Include.NON_NULL) List<Long> seen,
-      @JsonInclude(JsonInclude.Include.NON_NULL) PaymentMethod method) {
+      @JsonInclude(JsonInclude.Include.NON_NULL) PaymentMethod method,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
+          boolean continuesInNextItem) {
     public Item(Kind kind, String id, long pence, Long atMillis, List<RefundedLine> lines) {
-      this(kind, id, pence, atMillis, lines, null, null);
+      this(kind, id, pence, atMillis, lines, null, null, false);
     }
 
     public Item {
@@ -91,6 +97,10 @@ public record MoneyJournal(List<Item> items) {
     public boolean isAutomaticRefund() {
       return id.startsWith(Refund.AUTOMATIC);
     }
+
+    private Item continuing() {
+      return new Item(kind, id, pence, atMillis, lines, seen, method, true);
+    }
   }
 
   /**
@@ -108,8 +118,8 @@ public record MoneyJournal(List<Item> items) {
     }
 
     private Item item(Kind kind, String id, long pence) {
-      return new Item(
-          kind, id, pence, atMillis, lines, seen, kind == Kind.REFUND_BY_HAND ? method : null);
+      PaymentMethod repaidBy = kind == Kind.REFUND_BY_HAND ? method : null;
+      return new Item(kind, id, pence, atMillis, lines, seen, repaidBy, false);
     }
   }
 
@@ -233,12 +243,13 @@ public record MoneyJournal(List<Item> items) {
   /** A refund can reduce only what is sold, so one that it replaces must restore the sale first. */
   private Payment reducedFirst(Payment payment) {
     Comparator<Refund> cancelled = Comparator.comparing(refund -> refund.countedPence() > 0);
-    Comparator<Refund> reduced = cancelled.thenComparing(refund -> !isOwedLess(refund));
+    Comparator<Refund> reduced = cancelled.thenComparing(refund -> !hasShrunk(refund, payment));
     return payment.with(payment.refunds().stream().sorted(reduced).toList());
   }
 
-  private boolean isOwedLess(Refund refund) {
-    return refund.failedPence() != null
+  /** The released rule looks only at the debts of failed refunds. */
+  private boolean hasShrunk(Refund refund, Payment payment) {
+    return (payment.hasAccountRule() || refund.failedPence() != null)
         && refund.countedPence() < last(refund.id(), Kind.REFUND_CANCELLED).pence;
   }
 
@@ -267,6 +278,9 @@ public record MoneyJournal(List<Item> items) {
       if (last.pence != refund.countedPence() || (last.pence > 0 && last.kind != kind)) {
         longer.add(cause.item(kind, refund.id(), refund.countedPence()));
       }
+    }
+    for (int i = items.size(); payment.hasAccountRule() && i < longer.size() - 1; i++) {
+      longer.set(i, longer.get(i).continuing());
     }
     if (last("", Kind.DISPUTED).pence != payment.disputedPence()) {
       longer.add(new Item(Kind.DISPUTED, "", payment.disputedPence(), cause.atMillis, List.of()));

@@ -1,6 +1,7 @@
 package grapevine.ordering.books;
 
 import static grapevine.ordering.books.ReportedPaymentMethod.ONLINE;
+import static grapevine.ordering.books.ReportedPaymentMethod.UNPAID;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.ordering.Tax;
@@ -46,8 +47,8 @@ class NettedTaxTest {
   void a_removal_after_a_refund_by_amount_leaves_the_tax_within_a_cent() {
     int offUnderReleasedRule = 0;
     for (int seed = 0; seed < 5_000; seed++) {
-      SaleParts sold = soldAfterRefundAndRemoval(seed, true);
-      SaleParts released = soldAfterRefundAndRemoval(seed, false);
+      SaleParts sold = afterRefundAndRemoval(seed, true).account().sold();
+      SaleParts released = afterRefundAndRemoval(seed, false).account().sold();
 
       assertThat(taxError(sold)).as("seed %d", seed).isLessThanOrEqualTo(1);
       assertThat(sold.totalPence()).as("seed %d", seed).isEqualTo(released.totalPence());
@@ -56,13 +57,30 @@ class NettedTaxTest {
     assertThat(offUnderReleasedRule).isPositive();
   }
 
+  @Test
+  void a_refund_that_pays_a_part_of_a_debt_moves_no_cent_of_a_price_or_a_tax() {
+    for (int seed = 0; seed < 2_000; seed++) {
+      PostingRules rules = afterRefundAndRemoval(seed, true);
+      SaleParts before = rules.account().sold();
+      Transfer refund = rules.account().entries().get(2).transfers().get(0);
+      long paidPence = new SplittableRandom(seed).nextLong(-refund.pence()) + 1;
+
+      Transfer debt = Transfer.returning(ONLINE, UNPAID, -refund.pence() - paidPence);
+      rules.follow(new Cause("4", 1L, "cold"), refund, debt, false);
+      List<Transfer> inDashboard = List.of(Transfer.returning(ONLINE, ONLINE, paidPence));
+      rules.postRefund(new Cause("5", 1L, "re_1"), inDashboard, List.of(), false);
+
+      assertThat(rules.account().sold()).as("seed %d", seed).isEqualTo(before);
+    }
+  }
+
   private static long taxError(SaleParts sold) {
     long prices = sold.pricesPence();
     return Math.abs(sold.totalPence() - prices - SALES.percent().taxOn(prices));
   }
 
   /** A part of four dishes is paid and refunded. Then the last dish is removed. */
-  private static SaleParts soldAfterRefundAndRemoval(int seed, boolean netsTax) {
+  private static PostingRules afterRefundAndRemoval(int seed, boolean netsTax) {
     SplittableRandom random = new SplittableRandom(seed);
     long[] pence = new long[8];
     long pricesPence = 0;
@@ -81,7 +99,7 @@ class NettedTaxTest {
     rules.post(rules.refund(new Cause("2", 1L, "cold"), back, List.of(), false));
 
     rules.change(Cause.undated("3"), EntryKind.AMENDMENT, goods(Arrays.copyOf(pence, 6)), false);
-    return rules.account().sold();
+    return rules;
   }
 
   private static SaleParts soldAfterRefundAndTea(boolean netsTax) {

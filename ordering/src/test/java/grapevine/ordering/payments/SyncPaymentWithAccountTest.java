@@ -54,7 +54,24 @@ class SyncPaymentWithAccountTest {
         .containsExactly("auto-1 STOPPED", "re_1 DONE");
   }
 
-  /** Seeds 11507970 and 11508093: the stopped refund's call arrived after its replacement. */
+  @Test
+  void the_stored_journal_lists_the_refunds_of_one_report_together_and_those_that_shrink_first() {
+    capture();
+    sync(0L, 2000L, 0).decide(state);
+    report(Stage.TAKEN, new ProviderStatus.Refunded("re_1", 30, Refund.State.DONE, 1));
+    Refund waiting = new Refund("cold", 400, Refund.State.WANTED, "Cold", 1);
+    new PaymentRules(state).refund(ORDER, "r", List.of(waiting), List.of());
+
+    report(
+        Stage.TAKEN,
+        new ProviderStatus.Refunded("re_1", 30, Refund.State.DONE, 1),
+        new ProviderStatus.Refunded("re_2", 50, Refund.State.DONE, 1));
+
+    assertThat(MoneyJournal.in(state, ORDER).items())
+        .extracting(it -> it.id() + " " + it.pence() + " " + it.continuesInNextItem())
+        .containsExactly("re_1 30 false", "cold 400 false", "cold 0 true", "re_2 50 false");
+  }
+
   /** Seed 12002670. */
   @Test
   void a_lost_refund_stops_those_that_wait_although_a_new_one_has_its_id() {
@@ -70,6 +87,7 @@ class SyncPaymentWithAccountTest {
         .containsExactly("auto-1 267 DONE", "again 267 STOPPED");
   }
 
+  /** Seeds 11507970 and 11508093: the stopped refund's call arrived after its replacement. */
   @Test
   void a_refund_that_replaces_a_stopped_one_has_its_idempotency_key() {
     capture();

@@ -25,7 +25,10 @@ enum CardEvent {
   CATCH_UP_WITHOUT_UPDATE(
       Kind.CATCHING_UP, "the update that was held up is lost, and the outbox goes on"),
   HOLD_EXPIRES(Kind.EXPIRY, "the hold expires"),
-  DASHBOARD_REFUND(Kind.STRIPE_REFUNDS, "somebody refunds %s in Stripe's dashboard"),
+  DASHBOARD_REFUND(Kind.STRIPE_REFUNDS, "somebody refunds 0.30 in Stripe's dashboard"),
+  DASHBOARD_REFUND_MOST(Kind.STRIPE_REFUNDS, "somebody refunds all but 1.50 in Stripe's dashboard"),
+  DASHBOARD_REFUND_ALL(
+      Kind.STRIPE_REFUNDS, "somebody refunds all that is left in Stripe's dashboard"),
   STOPPED_REFUND_IS_MADE(Kind.STRIPE_REFUNDS, "Stripe makes a stopped refund all the same"),
   REFUND_FAILS(Kind.STRIPE_UNDOES, "the newest refund fails at Stripe"),
   REFUND_IS_CANCELLED(Kind.STRIPE_UNDOES, "the oldest refund is cancelled at Stripe"),

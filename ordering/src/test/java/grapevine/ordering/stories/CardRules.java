@@ -1,15 +1,14 @@
 package grapevine.ordering.stories;
 
 import grapevine.ordering.books.Balance;
+import grapevine.ordering.books.Sale;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.payments.Payment;
 import grapevine.ordering.payments.ProviderStatus;
 import grapevine.ordering.payments.Refund;
+import grapevine.ordering.stories.Customer.Promise;
 import java.math.BigDecimal;
 import java.util.Comparator;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -29,46 +28,33 @@ final class CardRules {
     customer.cardPence = isHeld && now.decision() == null ? customer.cardPence : now.takePence();
     boolean hasGivenBack =
         isHeld && before.decision() == null && customer.cardPence < now.checkout().pence();
-    // The part of each changed refund that does not lower the price when it is promised again.
-    Map<String, Long> surpluses = new HashMap<>();
-    // A refund that pays such a part of a debt does not lower the price either.
-    long takenOverPence = 0;
-    for (Customer.Back back : customer.refunds) {
-      Refund refund = find(back.id(), now).orElseThrow();
-      if (refund.countedPence() != back.pence()) {
-        long surplusPence = back.pence() - back.offPricePence() + customer.lose(back);
-        surpluses.put(back.id(), surplusPence);
-        long freedPence = Math.max(0, surplusPence - refund.countedPence());
-        takenOverPence +=
-            refund.failedPence() != null ? freedPence : Math.min(freedPence, back.debtPence());
-      }
-    }
-    // A refund that has shrunk keeps its purpose, before the others take over the rest.
+    // Refunds that shrink go first, so that those that grow can keep their promises.
+    Promise broken = Promise.NONE;
     Comparator<Refund> shrunkFirst =
-        Comparator.comparing(
-            refund ->
-                find(refund.id(), before).map(Refund::countedPence).orElse(0L)
-                    <= refund.countedPence());
+        Comparator.<Refund, Boolean>comparing(it -> it.countedPence() > 0)
+            .thenComparing(it -> it.countedPence() >= countedPence(it.id(), before));
     for (Refund refund : now.refunds().stream().sorted(shrunkFirst).toList()) {
-      if (refund.countedPence() > 0
-          && isOfCard(refund)
-          && customer.refunds.stream().noneMatch(it -> it.id().equals(refund.id()))) {
-        // A refund that comes back after it was stopped is a surprise, like one from the dashboard.
-        boolean isNewAutomatic = refund.isAutomatic() && find(refund.id(), before).isEmpty();
-        long surplusPence = surpluses.getOrDefault(refund.id(), 0L);
-        long morePence = Math.max(0, Math.min(takenOverPence, refund.pence() - surplusPence));
-        takenOverPence -= morePence;
-        surplusPence = isNewAutomatic ? refund.pence() : surplusPence + morePence;
-        long knownPence = Math.min(customer.returningPence(), customer.withheldPence);
-        if (refund.failedPence() != null && find(refund.id(), before).isPresent()) {
-          // A debt that changes returns the surplus of a switch last.
-          knownPence =
-              Math.min(knownPence, refund.pence() - (customer.returningPence() - knownPence));
-        }
-        surplusPence = Math.max(surplusPence, knownPence);
-        customer.getBack(refund.id(), refund.pence(), 0, false, surplusPence, morePence);
-        hasGivenBack |= isNewAutomatic;
+      if (!isOfCard(refund) || refund.countedPence() == countedPence(refund.id(), before)) {
+        continue;
       }
+      for (Customer.Back back : customer.refunds) {
+        if (back.id().equals(refund.id())) {
+          broken = broken.plus(customer.lose(back, refund.failedPence() != null));
+        }
+      }
+      // A refund that comes back after it was stopped is a surprise, like one from the dashboard.
+      boolean isNewAutomatic =
+          refund.isAutomatic()
+              && before.refunds().stream().noneMatch(it -> it.id().equals(refund.id()));
+      long pence = refund.countedPence();
+      if (isNewAutomatic) {
+        customer.getBack(refund.id(), pence, 0, false, new Promise(pence, 0));
+      } else if (pence > 0) {
+        Promise kept = customer.keep(refund.id(), pence, broken);
+        broken = broken.minus(kept);
+        customer.getBack(refund.id(), pence, 0, false, kept);
+      }
+      hasGivenBack |= isNewAutomatic;
     }
     long missingPence = -customer.overpaidPence();
     if (!hasGivenBack || missingPence <= 0 || customer.paysAtDoor || customer.isCancelled) {
@@ -77,11 +63,47 @@ final class CardRules {
     return "The card gets " + amount(missingPence) + " too much back.";
   }
 
+  /**
+   * Needs no model: if Stripe reports that as much goes back as before, or more, the customer owes
+   * the same and has the same receipts. If it is as much, they have also overpaid the same. That
+   * does not hold once more has gone back than the card paid, because the excess uses up other
+   * payments.
+   */
+  static @Nullable String faultOfReport(CardOrder before, CardOrder now) {
+    long earlierPence = before.payment().refundedPence(any -> true);
+    long morePence = now.payment().refundedPence(any -> true) - earlierPence;
+    if (morePence < 0
+        || earlierPence > before.payment().takePence()
+        || now.payment().stage() != before.payment().stage()
+        || now.payment().refunds().equals(before.payment().refunds())) {
+      return null;
+    }
+    Balance was = before.account().balance();
+    Balance shown = now.account().balance();
+    if (shown.duePence() != was.duePence()) {
+      return "Stripe's report changes what is due from %s to %s."
+          .formatted(amount(was.duePence()), amount(shown.duePence()));
+    }
+    if (morePence == 0 && shown.overpaidPence() != was.overpaidPence()) {
+      return "Stripe's report changes what is overpaid from %s to %s."
+          .formatted(amount(was.overpaidPence()), amount(shown.overpaidPence()));
+    }
+    boolean hasNewReceipt = now.account().receipts().size() > before.account().receipts().size();
+    return hasNewReceipt ? "Stripe's report of a refund issues a receipt." : null;
+  }
+
+  /** Needs no model: a refund in the dashboard that is cancelled at once leaves the sale alone. */
+  static @Nullable String faultOfUndoing(CardOrder before, CardOrder undone) {
+    long lostPence = soldPence(before) - soldPence(undone);
+    return lostPence == 0
+        ? null
+        : "If that refund is cancelled, the sale stays " + amount(lostPence) + " lower.";
+  }
+
   /** Nothing is late, and the outbox has nothing more to do. */
   static @Nullable String faultAtRest(Customer customer, CardOrder order, ProviderStatus stripe) {
     long promisedPence = order.payment().refundedPence(it -> it.state() == Refund.State.DONE);
-    long sentPence =
-        stripe.refunds().stream().filter(it -> it.movesMoney()).mapToLong(it -> it.pence()).sum();
+    long sentPence = sentPence(stripe);
     if (sentPence != promisedPence
         || order.payment().refundedPence(it -> it.state() == Refund.State.WANTED) > 0) {
       return "Stripe has sent " + amount(sentPence) + " back, which is not what the order lists.";
@@ -114,8 +136,22 @@ final class CardRules {
     return null;
   }
 
-  private static Optional<Refund> find(String id, Payment payment) {
-    return payment.refunds().stream().filter(refund -> refund.id().equals(id)).findAny();
+  private static long soldPence(CardOrder order) {
+    return order.account().account().entries().stream()
+        .flatMap(entry -> entry.sales().stream())
+        .mapToLong(Sale::grossPence)
+        .sum();
+  }
+
+  private static long countedPence(String refundId, Payment payment) {
+    return payment.refundedPence(it -> it.id().equals(refundId));
+  }
+
+  static long sentPence(ProviderStatus stripe) {
+    return stripe.refunds().stream()
+        .filter(it -> it.movesMoney())
+        .mapToLong(it -> it.pence())
+        .sum();
   }
 
   static boolean isOfCard(Refund refund) {

@@ -5,6 +5,8 @@ import static grapevine.ordering.stories.CardEvent.ANSWER_IS_LATE;
 import static grapevine.ordering.stories.CardEvent.CANCEL;
 import static grapevine.ordering.stories.CardEvent.CATCH_UP;
 import static grapevine.ordering.stories.CardEvent.DASHBOARD_REFUND;
+import static grapevine.ordering.stories.CardEvent.DASHBOARD_REFUND_ALL;
+import static grapevine.ordering.stories.CardEvent.DASHBOARD_REFUND_MOST;
 import static grapevine.ordering.stories.CardEvent.HAND_OVER;
 import static grapevine.ordering.stories.CardEvent.HAND_OVER_WITH_TIP;
 import static grapevine.ordering.stories.CardEvent.HOLD_EXPIRES;
@@ -42,6 +44,8 @@ import org.junit.jupiter.api.Test;
 class CardSearchTest {
   private static final int RELEASED = FeatureLevel.REFUNDS_FROM_ACCOUNT - 1;
   private static final Set<CardEvent> ALL = EnumSet.allOf(CardEvent.class);
+  private static final Set<CardEvent> WITHOUT_LARGE_DASHBOARD_REFUNDS =
+      EnumSet.complementOf(EnumSet.of(DASHBOARD_REFUND_MOST, DASHBOARD_REFUND_ALL));
   private static final String TOO_HIGH_BY_THE_TIP = "The card gets 1.00 too much back.";
 
   @Test
@@ -52,7 +56,31 @@ class CardSearchTest {
   @Test
   @Tag("long")
   void no_story_of_six_events_has_a_fault() {
-    assertThat(search(FeatureLevel.KNOWN, 6, ALL, Map.of())).isEmpty();
+    assertThat(search(FeatureLevel.KNOWN, 6, WITHOUT_LARGE_DASHBOARD_REFUNDS, Map.of())).isEmpty();
+  }
+
+  /** These are the events that make the debts of failed refunds shrink and return. */
+  @Test
+  @Tag("long")
+  void no_story_of_six_events_with_large_refunds_in_the_dashboard_has_a_fault() {
+    Set<CardEvent> events =
+        Set.of(
+            READY,
+            REMOVE_COLA,
+            ADD_JUICE,
+            SWITCH_TO_DOOR,
+            HAND_OVER,
+            REFUND_COLA,
+            REFUND_MORE_THAN_A_COLA,
+            CANCEL,
+            REOPEN,
+            DASHBOARD_REFUND_MOST,
+            DASHBOARD_REFUND_ALL,
+            REFUND_FAILS,
+            REFUND_IS_CANCELLED,
+            REPAY);
+
+    assertThat(search(FeatureLevel.KNOWN, 6, events, Map.of())).isEmpty();
   }
 
   /** Each hand-over has a tip, no refund is for all that is left, and Stripe refuses none. */
@@ -61,7 +89,8 @@ class CardSearchTest {
   void no_story_of_eight_events_with_one_event_of_each_kind_has_a_fault() {
     Map<CardEvent.Kind, Integer> caps = new EnumMap<>(CardEvent.Kind.class);
     Stream.of(CardEvent.Kind.values()).forEach(kind -> caps.put(kind, 1));
-    Set<CardEvent> fixed = EnumSet.complementOf(EnumSet.of(HAND_OVER, REFUND_ALL, STRIPE_REFUSES));
+    Set<CardEvent> fixed = EnumSet.copyOf(WITHOUT_LARGE_DASHBOARD_REFUNDS);
+    fixed.removeAll(Set.of(HAND_OVER, REFUND_ALL, STRIPE_REFUSES));
 
     assertThat(search(FeatureLevel.KNOWN, 8, fixed, caps)).isEmpty();
   }
@@ -69,7 +98,7 @@ class CardSearchTest {
   @Test
   @Tag("long")
   void the_full_search_finds_that_the_released_rule_refunds_a_tip_twice() {
-    assertThat(search(RELEASED, 5, ALL, Map.of()))
+    assertThat(search(RELEASED, 5, WITHOUT_LARGE_DASHBOARD_REFUNDS, Map.of()))
         .anyMatch(story -> story.endsWith(TOO_HIGH_BY_THE_TIP));
   }
 
@@ -339,9 +368,7 @@ class CardSearchTest {
             REFUND_FAILS,
             REMOVE_COLA,
             REFUND_FAILS);
-    long pence = owed.balance().refundablePence() + Dish.COLA.pence * 3 / 2;
-    CardStory lowered =
-        continued(requireNonNull(owed.thenDashboardRefund(pence)), REPAY, ADD_JUICE);
+    CardStory lowered = continued(owed, DASHBOARD_REFUND_MOST, REPAY, ADD_JUICE);
 
     CardStory story = continued(lowered, REFUND_IS_CANCELLED);
 
@@ -368,7 +395,7 @@ class CardSearchTest {
         told(FeatureLevel.KNOWN, Start.Paying.IDEAL, STRIPE_GOES_SILENT, SWITCH_TO_DOOR);
     long pence = switched.balance().refundingPence();
 
-    CardStory story = continued(requireNonNull(switched.thenDashboardRefund(pence)), CATCH_UP);
+    CardStory story = continued(switched, DASHBOARD_REFUND_ALL, CATCH_UP);
 
     assertThat(story.balance().refundedPence()).isEqualTo(pence);
     assertThat(story.balance().duePence()).isEqualTo(pence);
@@ -379,7 +406,7 @@ class CardSearchTest {
     CardStory switched =
         told(FeatureLevel.KNOWN, Start.Paying.IDEAL, STRIPE_GOES_SILENT, SWITCH_TO_DOOR);
     long pence = switched.balance().refundingPence();
-    CardStory stopped = continued(requireNonNull(switched.thenDashboardRefund(pence)), CATCH_UP);
+    CardStory stopped = continued(switched, DASHBOARD_REFUND_ALL, CATCH_UP);
 
     CardStory story =
         continued(
@@ -414,13 +441,117 @@ class CardSearchTest {
             REFUND_FAILS,
             STRIPE_GOES_SILENT,
             SWITCH_TO_DOOR);
-    long pence = switched.balance().refundingPence() + switched.balance().owedPence();
 
-    CardStory story =
-        continued(
-            requireNonNull(switched.thenDashboardRefund(pence)), CATCH_UP, REFUND_IS_CANCELLED);
+    CardStory story = continued(switched, DASHBOARD_REFUND_ALL, CATCH_UP, REFUND_IS_CANCELLED);
 
     assertThat(story.balance().duePence()).isEqualTo(switched.balance().duePence());
+  }
+
+  @Test
+  void a_debt_that_returns_after_the_door_has_paid_still_lowers_the_price() {
+    CardStory story =
+        told(
+            FeatureLevel.KNOWN,
+            Start.Paying.IDEAL,
+            REFUND_MORE_THAN_A_COLA,
+            REFUND_FAILS,
+            STRIPE_GOES_SILENT,
+            SWITCH_TO_DOOR,
+            HAND_OVER,
+            DASHBOARD_REFUND_ALL,
+            CATCH_UP,
+            REFUND_IS_CANCELLED);
+
+    assertThat(story.balance().duePence()).isZero();
+    assertThat(story.balance().overpaidPence()).isZero();
+  }
+
+  @Test
+  void a_debt_that_shrinks_after_a_removal_forgives_no_dish_that_was_added_since() {
+    CardStory story =
+        told(
+            FeatureLevel.KNOWN,
+            Start.Paying.IDEAL,
+            REFUND_ALL,
+            REMOVE_COLA,
+            ADD_JUICE,
+            REFUND_FAILS,
+            DASHBOARD_REFUND);
+
+    assertThat(story.balance().duePence()).isEqualTo(Dish.JUICE.pence);
+  }
+
+  @Test
+  void a_refund_that_lowers_two_debts_makes_nothing_due() {
+    CardStory story =
+        told(
+            FeatureLevel.KNOWN,
+            Start.Paying.IDEAL,
+            REMOVE_COLA,
+            STRIPE_REFUSES,
+            REFUND_COLA,
+            READY,
+            DASHBOARD_REFUND_MOST,
+            CATCH_UP);
+
+    assertThat(story.balance().duePence()).isZero();
+  }
+
+  @Test
+  void a_debt_that_shrinks_while_its_order_is_cancelled_still_lowers_the_price_after_a_reopening() {
+    CardStory owed =
+        told(FeatureLevel.KNOWN, Start.Paying.IDEAL, READY, REFUND_MORE_THAN_A_COLA, REFUND_FAILS);
+
+    CardStory story = continued(owed, CANCEL, DASHBOARD_REFUND, REOPEN);
+
+    assertThat(story.balance().duePence()).isEqualTo(owed.balance().refundablePence());
+  }
+
+  @Test
+  void a_refund_that_pays_a_debt_issues_no_receipt_for_an_unpaid_dish() {
+    CardStory owed =
+        told(
+            FeatureLevel.KNOWN,
+            Start.Paying.IDEAL,
+            HAND_OVER,
+            REMOVE_COLA,
+            REFUND_FAILS,
+            ADD_JUICE);
+
+    assertThat(continued(owed, DASHBOARD_REFUND_ALL).receipts()).isEqualTo(owed.receipts());
+  }
+
+  @Test
+  void a_refund_beyond_the_payment_that_is_cancelled_causes_no_automatic_refund() {
+    CardStory repaid =
+        told(
+            FeatureLevel.KNOWN,
+            Start.Paying.IDEAL,
+            READY,
+            REFUND_MORE_THAN_A_COLA,
+            REFUND_FAILS,
+            REPAY);
+
+    CardStory story = continued(repaid, DASHBOARD_REFUND_ALL, REFUND_IS_CANCELLED);
+
+    assertThat(story.balance()).isEqualTo(repaid.balance());
+  }
+
+  @Test
+  void a_dish_whose_refund_has_failed_stays_free_when_that_debt_shrinks() {
+    CardStory owed =
+        told(
+            FeatureLevel.KNOWN,
+            Start.Paying.IDEAL,
+            ADD_JUICE,
+            REFUND_MORE_THAN_A_COLA,
+            REFUND_COLA,
+            REFUND_FAILS,
+            REFUND_IS_CANCELLED);
+
+    CardStory story = continued(owed, DASHBOARD_REFUND_MOST);
+
+    assertThat(story.balance().duePence()).isEqualTo(owed.balance().duePence());
   }
 
   /** The stories that go wrong, in words. */

@@ -33,6 +33,7 @@ import grapevine.ordering.payments.Payment;
 import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.payments.PaymentProvider;
 import grapevine.ordering.payments.ProviderStatus;
+import grapevine.ordering.payments.RecordProviderStatus;
 import grapevine.ordering.payments.Refund;
 import grapevine.ordering.payments.RefundedLine;
 import java.util.ArrayList;
@@ -69,7 +70,6 @@ final class CardStory {
   private InMemoryPaymentProvider.Entry atStripe;
   private Customer customer;
   private Delay delay = Delay.NOTHING;
-  private long dashboardPence = 30;
 
   /** The update that is held up: the outbox's own, or its report of Stripe's answer. */
   private @Nullable ForcedOperation lateUpdate;
@@ -105,7 +105,6 @@ final class CardStory {
     events = Food.with(before.events, event);
     atStripe = before.atStripe;
     delay = before.delay;
-    dashboardPence = before.dashboardPence;
     lateUpdate = before.lateUpdate;
     unseen = before.unseen;
     beforeUnseen = before.beforeUnseen;
@@ -113,23 +112,17 @@ final class CardStory {
 
   /** Null if the event cannot happen now, or the product refuses it. */
   @Nullable CardStory then(CardEvent event) {
-    return then(event, next -> next.happen(event));
-  }
-
-  /** A refund in the dashboard of an amount that the search does not try. */
-  @Nullable CardStory thenDashboardRefund(long pence) {
-    return then(CardEvent.DASHBOARD_REFUND, next -> next.refundInDashboard(pence));
-  }
-
-  private @Nullable CardStory then(CardEvent event, Predicate<CardStory> happens) {
     CardStory next = new CardStory(this, event);
     try {
-      if (!happens.test(next)) {
+      if (!next.happen(event)) {
         return null;
       }
       next.runOutbox();
       if (next.delay == Delay.NOTHING) {
         next.report(CardRules.faultAtRest(next.customer, next.order, next.stripe()));
+        if (event == CardEvent.DASHBOARD_REFUND_MOST || event == CardEvent.DASHBOARD_REFUND_ALL) {
+          next.report(CardRules.faultOfUndoing(order, next.withNewestRefundCancelled()));
+        }
       }
       return next;
     } catch (RuntimeException failure) {
@@ -187,7 +180,7 @@ final class CardStory {
     String paid = start.paying() == Start.Paying.IDEAL ? "charged at once" : "held on a card";
     List<String> sentences = new ArrayList<>();
     sentences.add(CardRules.amount(Food.of(start).pence()) + " is " + paid);
-    events.forEach(event -> sentences.add(event.words.formatted(CardRules.amount(dashboardPence))));
+    events.forEach(event -> sentences.add(event.words));
     return String.join("; ", sentences) + (fault == null ? "." : ". " + fault);
   }
 
@@ -212,10 +205,12 @@ final class CardStory {
       case CATCH_UP -> catchUp(false);
       case CATCH_UP_WITHOUT_UPDATE -> lateUpdate != null && catchUp(true);
       case HOLD_EXPIRES -> atStripe(it -> it.lapse(stripe().checkoutId()));
-      case DASHBOARD_REFUND -> refundInDashboard(dashboardPence);
+      case DASHBOARD_REFUND -> refundInDashboard(30);
+      case DASHBOARD_REFUND_MOST -> refundInDashboard(leftAtStripePence() - 150);
+      case DASHBOARD_REFUND_ALL -> refundInDashboard(leftAtStripePence());
       case STOPPED_REFUND_IS_MADE -> atStripe(this::makeStoppedRefund);
-      case REFUND_FAILS -> atStripe(it -> undoRefund(it, Refund.State.FAILED));
-      case REFUND_IS_CANCELLED -> atStripe(it -> undoRefund(it, Refund.State.CANCELLED));
+      case REFUND_FAILS -> atStripe(it -> undoRefund(it, Refund.State.FAILED, true));
+      case REFUND_IS_CANCELLED -> atStripe(it -> undoRefund(it, Refund.State.CANCELLED, false));
       case REPAY -> repay();
     };
   }
@@ -267,7 +262,7 @@ final class CardStory {
 
   private boolean switchToDoor() {
     return !customer.paysAtDoor
-        && make(new PayAtDoor(ORDER, PaymentMethod.CASH, NOW), Customer::switchToDoor);
+        && make(new PayAtDoor(ORDER, PaymentMethod.CASH, NOW), it -> it.paysAtDoor = true);
   }
 
   /** The driver takes in cash what the order shows. The outbox need not have seen it as ready. */
@@ -318,8 +313,7 @@ final class CardStory {
         ofCardPence,
         refund.pence() - ofCardPence,
         lines != null,
-        0,
-        0);
+        Customer.Promise.NONE);
     return true;
   }
 
@@ -389,8 +383,18 @@ final class CardStory {
   }
 
   private boolean refundInDashboard(long pence) {
-    dashboardPence = pence;
-    return atStripe(it -> it.refundAtProvider(stripe().checkoutId(), pence));
+    return pence > 0 && atStripe(it -> it.refundAtProvider(stripe().checkoutId(), pence));
+  }
+
+  private long leftAtStripePence() {
+    return stripe().takenPence() - CardRules.sentPence(stripe());
+  }
+
+  private CardOrder withNewestRefundCancelled() {
+    CardStory undone = new CardStory(this, CardEvent.REFUND_IS_CANCELLED);
+    undone.atStripe(it -> undone.undoRefund(it, Refund.State.CANCELLED, true));
+    undone.runOutbox();
+    return undone.order;
   }
 
   private boolean makeStoppedRefund(InMemoryPaymentProvider stripe) {
@@ -407,11 +411,11 @@ final class CardStory {
     return false;
   }
 
-  private boolean undoRefund(InMemoryPaymentProvider stripe, Refund.State state) {
+  private boolean undoRefund(InMemoryPaymentProvider stripe, Refund.State state, boolean isNewest) {
     List<ProviderStatus.Refunded> made =
         stripe().refunds().stream().filter(ProviderStatus.Refunded::movesMoney).toList();
     if (!made.isEmpty()) {
-      int which = state == Refund.State.FAILED ? made.size() - 1 : 0;
+      int which = isNewest ? made.size() - 1 : 0;
       stripe.endRefund(stripe().checkoutId(), made.get(which).id(), state);
     }
     return !made.isEmpty();
@@ -452,9 +456,14 @@ final class CardStory {
 
   /** Decides an update of the outbox, and tells the model what it has charged and promised. */
   private void force(ForcedOperation update) {
+    CardOrder earlier = order.copy();
     Payment before = order.payment();
     long chargedPence = customer.cardPence;
     order.force(nextId(), update);
+    // A late report is posted before the updates that it has missed, and can change their effect.
+    if (update instanceof RecordProviderStatus && unseen.isEmpty()) {
+      report(CardRules.faultOfReport(earlier, order));
+    }
     report(CardRules.follow(customer, before, order.payment()));
     if (customer.cardPence != chargedPence || !before.refunds().equals(order.payment().refunds())) {
       unseen = List.of();
@@ -528,10 +537,11 @@ final class CardStory {
             it.doorPence,
             it.withheldPence,
             it.blockedPence,
+            it.lostGoodwill.hashCode(),
             it.paysAtDoor ? 1 : 0,
             it.isCancelled ? 1 : 0);
     for (Customer.Back refund : it.refunds) {
-      key = mix(key, refund.offPricePence(), refund.isForCola() ? 1 : 0, refund.debtPence());
+      key = mix(key, refund.offPricePence(), refund.isForCola() ? 1 : 0);
     }
     return key;
   }

@@ -279,7 +279,7 @@ public final class PostingRules {
     return refund(cause, transfers, lines, isAutomatic, Replacement.NONE);
   }
 
-  /** Posts a refund whose update has no postings, such as one that the provider has reported. */
+  /** Posts a refund whose update stores no postings, such as one that the provider has reported. */
   public void postRefund(
       Cause cause, List<Transfer> transfers, List<Credit.Line> lines, boolean isAutomatic) {
     long pence = -Transfer.sum(transfers);
@@ -301,7 +301,7 @@ public final class PostingRules {
 
   /** All of one update is posted. A refund replaces only those that its own update has reversed. */
   public void endUpdate() {
-    reversedRefunds.endReport();
+    reversedRefunds.endUpdate();
   }
 
   private List<Entry> refund(
@@ -380,8 +380,8 @@ public final class PostingRules {
       reverse(cause, before.reversed(), hasAccountRule && isOwed);
     }
     if (now.pence() != 0) {
-      // The released rule has no replacements, and keeps only the purpose of an automatic refund.
-      // If that has grown, or is made although it was stopped, it can exceed the surplus.
+      // Today, the refund keeps its purpose by replacing its own reversal. Under the released rule,
+      // only an automatic refund keeps it, unless it has grown and so may exceed the surplus.
       boolean hasGrown = now.pence() < before.pence();
       postRefund(last, List.of(now), List.of(), !hasAccountRule && isAutomatic && !hasGrown);
     }
@@ -424,21 +424,21 @@ public final class PostingRules {
   }
 
   /**
-   * @param isDebt true if the refund has failed. The customer is still to get its money, so what
-   *     was taken off its lines by other refunds stays off
+   * @param keepsLinesFree true if what other refunds took off this one's lines stays off. That is
+   *     for a failed refund, whose money the customer is still to get
    */
-  private void reverse(Cause cause, Transfer transfer, boolean isDebt) {
+  private void reverse(Cause cause, Transfer transfer, boolean keepsLinesFree) {
     String refundId = Objects.requireNonNull(cause.refundId());
     Refunded refund = Objects.requireNonNull(refunds.get(refundId));
     long pence = transfer.pence();
     List<Credit.Line> lines = refund.credit.lines();
     // What has gone back beyond the payments has neither lowered the sale nor returned a surplus.
-    long excessPence = Math.max(0, -paidPence());
-    knownSurplusPence += Math.max(0, pence - excessPence - refund.offSale.totalPence());
+    long beyondPaymentsPence = Math.max(0, -paidPence());
+    knownSurplusPence += Math.max(0, pence - beyondPaymentsPence - refund.offSale.totalPence());
     long offSalePence =
         hasAccountRule
-            ? Math.min(pence - excessPence, refund.offSale.totalPence())
-            : Math.min(pence, refund.offSale.totalPence()) - excessPence;
+            ? Math.min(pence - beyondPaymentsPence, refund.offSale.totalPence())
+            : Math.min(pence, refund.offSale.totalPence()) - beyondPaymentsPence;
     SaleParts back = refund.offSale.share(offSalePence);
     SaleParts repaid = SaleParts.of(refund.credit.sales()).minus(refund.offSale.byRate());
     lines.forEach(
@@ -448,7 +448,7 @@ public final class PostingRules {
 
     SaleParts sold = standing().plus(back);
     // While these portions were refunded, the reversal of another refund could not restore them.
-    boolean restoresLines = !lines.isEmpty() && !isDebt;
+    boolean restoresLines = !lines.isEmpty() && !keepsLinesFree;
     long soldPence =
         restoresLines
             ? Math.max(sold.totalPence() + unrestoredPence, paidPence() + pence)
@@ -461,9 +461,8 @@ public final class PostingRules {
     Credit credit =
         credit(-pence, lines, back.byRate().plus(repaid).negated(), refund.credit.number());
     if (hasAccountRule) {
-      // As far as too much has gone back, no other refund takes the place of this one.
-      long replaceablePence = Math.max(0, pence + Math.min(0, onlinePence()));
-      reversedRefunds.add(refundId, replaceablePence, restored.minus(standing()));
+      reversedRefunds.add(
+          refundId, Math.max(0, pence - beyondPaymentsPence), restored.minus(standing()));
     }
     List<Sale> sales = account.sold().postings(restate(restored));
     account.add(new Entry(cause, EntryKind.REFUND_CANCELLED, sales, List.of(transfer), credit));

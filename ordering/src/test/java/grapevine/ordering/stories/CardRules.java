@@ -1,6 +1,7 @@
 package grapevine.ordering.stories;
 
 import grapevine.ordering.books.Balance;
+import grapevine.ordering.books.ReportedPaymentMethod;
 import grapevine.ordering.books.Sale;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.payments.Payment;
@@ -65,17 +66,15 @@ final class CardRules {
 
   /**
    * Needs no model: if Stripe reports that as much goes back as before, or more, the customer owes
-   * the same and has the same receipts. If it is as much, they have also overpaid the same. That
-   * does not hold once more has gone back than the card paid, because the excess uses up other
-   * payments.
+   * the same and has the same receipts. If it is as much, they have also overpaid the same.
    */
   static @Nullable String faultOfReport(CardOrder before, CardOrder now) {
-    long earlierPence = before.payment().refundedPence(any -> true);
-    long morePence = now.payment().refundedPence(any -> true) - earlierPence;
+    long morePence =
+        now.payment().refundedPence(any -> true) - before.payment().refundedPence(any -> true);
     if (morePence < 0
-        || earlierPence > before.payment().takePence()
         || now.payment().stage() != before.payment().stage()
-        || now.payment().refunds().equals(before.payment().refunds())) {
+        || now.payment().refunds().equals(before.payment().refunds())
+        || stoppedRefundsByLine(now) > stoppedRefundsByLine(before)) {
       return null;
     }
     Balance was = before.account().balance();
@@ -134,6 +133,16 @@ final class CardRules {
       return "Staff can refund more than the customer has paid.";
     }
     return null;
+  }
+
+  /** Such a refund sells its dish again at the full price, which can be more than its amount. */
+  private static long stoppedRefundsByLine(CardOrder order) {
+    return order.account().account().entries().stream()
+        .filter(entry -> entry.credit() != null && !entry.credit().lines().isEmpty())
+        .flatMap(entry -> entry.transfers().stream())
+        .filter(
+            transfer -> transfer.pence() > 0 && transfer.method() == ReportedPaymentMethod.ONLINE)
+        .count();
   }
 
   private static long soldPence(CardOrder order) {

@@ -538,6 +538,43 @@ class CardSearchTest {
   }
 
   @Test
+  void a_debt_for_an_overpayment_lowers_no_price_when_a_refund_beyond_the_payment_is_cancelled() {
+    CardStory owed =
+        told(
+            FeatureLevel.KNOWN,
+            Start.Paying.IDEAL,
+            SWITCH_TO_DOOR,
+            REFUND_FAILS,
+            HAND_OVER,
+            DASHBOARD_REFUND_MOST,
+            REPAY,
+            REFUND_FAILS);
+
+    CardStory story = continued(owed, DASHBOARD_REFUND_ALL, REFUND_IS_CANCELLED);
+
+    assertThat(story.balance()).isEqualTo(owed.balance());
+  }
+
+  @Test
+  void a_debt_that_has_returned_whole_takes_no_more_off_the_sale_when_it_returns_again() {
+    CardStory owed =
+        told(
+            FeatureLevel.KNOWN,
+            Start.Paying.IDEAL,
+            DASHBOARD_REFUND_MOST,
+            REFUND_FAILS,
+            HAND_OVER_WITH_TIP,
+            DASHBOARD_REFUND_ALL,
+            REFUND_COLA,
+            ADD_JUICE,
+            REFUND_IS_CANCELLED);
+
+    CardStory story = continued(owed, DASHBOARD_REFUND_ALL, REFUND_IS_CANCELLED);
+
+    assertThat(story.balance()).isEqualTo(owed.balance());
+  }
+
+  @Test
   void a_dish_whose_refund_has_failed_stays_free_when_that_debt_shrinks() {
     CardStory owed =
         told(

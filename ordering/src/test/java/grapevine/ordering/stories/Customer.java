@@ -106,7 +106,6 @@ final class Customer {
    * Returns the promise that another refund can keep instead.
    */
   Promise lose(Back refund, boolean isDebt) {
-    long promisedPence = Math.max(0, refund.pence + Math.min(0, keptOnCardPence()));
     long oldPricePence = worthPence() - goodwillPence;
     long withinPaymentsPence = Math.max(0, refund.pence + Math.min(0, keptPence()));
     long pricePence = oldPricePence + Math.min(withinPaymentsPence, refund.offPricePence);
@@ -124,7 +123,7 @@ final class Customer {
     goodwillPence = Math.max(0, worthPence() - pricePence);
     long risePence = worthPence() - goodwillPence - oldPricePence;
     addLostGoodwill(refund.id, risePence);
-    return new Promise(promisedPence - risePence, risePence);
+    return new Promise(withinPaymentsPence - risePence, risePence);
   }
 
   /** The part of the broken promises that a refund keeps: its own goodwill, then overpayments. */
@@ -134,7 +133,7 @@ final class Customer {
     long keptPence =
         Math.min(
             Math.min(pence, broken.goodwillPence), Math.max(ownPence, pence - broken.surplusPence));
-    addLostGoodwill(id, -keptPence);
+    addLostGoodwill(id, -refundPence);
     return new Promise(pence - keptPence, keptPence);
   }
 

@@ -22,6 +22,15 @@ final class ReversedRefunds {
     static final Replacement NONE = new Replacement(0, SaleParts.NONE);
   }
 
+  /**
+   * What a refund is to take off the sale again. It ends when the refund has its whole amount back.
+   *
+   * @param wholePence the amount before it shrank
+   */
+  private record Claim(long wholePence, long offSalePence) {
+    static final Claim NONE = new Claim(0, 0);
+  }
+
   /** How much of this update's reversed refunds is not replaced yet. */
   private long unreplacedPence;
 
@@ -29,10 +38,10 @@ final class ReversedRefunds {
   private SaleParts restored = SaleParts.NONE;
 
   /**
-   * For each refund, what its reversals have restored beyond its new amount. This outlasts the
-   * update, so that a debt that returns later lowers the price by as much as at first.
+   * By refund id. This outlasts the update, so that a debt that returns later takes back its part
+   * of the sale from the refund that had paid it.
    */
-  private final Map<String, Long> restoredPenceByRefund = new HashMap<>();
+  private final Map<String, Claim> claims = new HashMap<>();
 
   /**
    * @param pence how much of the reversed refund others can replace
@@ -41,7 +50,11 @@ final class ReversedRefunds {
   void add(String refundId, long pence, SaleParts restoredSale) {
     unreplacedPence += pence;
     restored = restored.plus(restoredSale);
-    restoredPenceByRefund.merge(refundId, restoredSale.totalPence(), Long::sum);
+    Claim claim = claims.getOrDefault(refundId, Claim.NONE);
+    claims.put(
+        refundId,
+        new Claim(
+            Math.max(claim.wholePence, pence), claim.offSalePence + restoredSale.totalPence()));
   }
 
   /**
@@ -50,12 +63,18 @@ final class ReversedRefunds {
    */
   Replacement replaceWith(String refundId, long refundPence) {
     long pence = Math.min(refundPence, unreplacedPence);
-    long ownPence = restoredPenceByRefund.getOrDefault(refundId, 0L);
+    Claim claim = claims.getOrDefault(refundId, Claim.NONE);
     SaleParts offSale =
-        restored.share(Math.min(pence, Math.max(ownPence, pence - unreplacedOverpaymentsPence())));
+        restored.share(
+            Math.min(pence, Math.max(claim.offSalePence, pence - unreplacedOverpaymentsPence())));
     unreplacedPence -= pence;
     restored = restored.minus(offSale);
-    restoredPenceByRefund.put(refundId, Math.max(0, ownPence - refundPence));
+    long stillClaimedPence = Math.max(0, claim.offSalePence - offSale.totalPence());
+    claims.put(
+        refundId,
+        refundPence >= claim.wholePence
+            ? Claim.NONE
+            : new Claim(claim.wholePence, stillClaimedPence));
     return new Replacement(pence, offSale);
   }
 

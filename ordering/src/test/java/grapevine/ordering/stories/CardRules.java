@@ -51,7 +51,8 @@ final class CardRules {
       if (isNewAutomatic) {
         customer.getBack(refund.id(), pence, 0, false, new Promise(pence, 0));
       } else if (pence > 0) {
-        Promise kept = customer.keep(refund.id(), pence, broken);
+        boolean isWhole = refund.failedPence() == null || refund.failedPence() == pence;
+        Promise kept = customer.keep(refund.id(), pence, isWhole, broken);
         broken = broken.minus(kept);
         customer.getBack(refund.id(), pence, 0, false, kept);
       }

@@ -575,6 +575,26 @@ class CardSearchTest {
   }
 
   @Test
+  void a_debt_that_returns_in_two_steps_lowers_the_price_as_much_as_at_first() {
+    CardStory owed =
+        told(
+            FeatureLevel.KNOWN,
+            Start.Paying.IDEAL,
+            REMOVE_COLA,
+            REMOVE_COLA,
+            REFUND_MORE_THAN_A_COLA,
+            READY,
+            REFUND_ALL,
+            REFUND_FAILS,
+            DASHBOARD_REFUND_ALL);
+
+    CardStory story =
+        continued(owed, REFUND_IS_CANCELLED, REFUND_IS_CANCELLED, REFUND_IS_CANCELLED);
+
+    assertThat(story.balance().refundablePence()).isZero();
+  }
+
+  @Test
   void a_dish_whose_refund_has_failed_stays_free_when_that_debt_shrinks() {
     CardStory owed =
         told(

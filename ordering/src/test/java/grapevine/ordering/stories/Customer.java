@@ -127,13 +127,13 @@ final class Customer {
   }
 
   /** The part of the broken promises that a refund keeps: its own goodwill, then overpayments. */
-  Promise keep(String id, long refundPence, Promise broken) {
+  Promise keep(String id, long refundPence, boolean isWhole, Promise broken) {
     long pence = Math.min(refundPence, broken.surplusPence + broken.goodwillPence);
     long ownPence = lostGoodwill.getOrDefault(id, 0L);
     long keptPence =
         Math.min(
             Math.min(pence, broken.goodwillPence), Math.max(ownPence, pence - broken.surplusPence));
-    addLostGoodwill(id, -refundPence);
+    addLostGoodwill(id, isWhole ? -ownPence : -keptPence);
     return new Promise(pence - keptPence, keptPence);
   }
 

@@ -87,6 +87,16 @@ class PayOnlineTest {
     assertThat(worker.complaints()).isEmpty();
   }
 
+  /** This marketplace offers no method that charges at once, so the order is made up. */
+  @Test
+  void a_customer_who_was_charged_at_once_learns_when_a_removed_dish_is_refunded() {
+    Customer.fillBasket(customer, home);
+
+    assertThat(statusOfChargedOrder("ACCEPTED", 1535)).endsWith("when your food is ready.");
+    assertThat(statusOfChargedOrder("ACCEPTED", 1260)).isEqualTo("Paid online: \u00a315.35.");
+    assertThat(statusOfChargedOrder("READY", 1535)).isEqualTo("Paid online: \u00a315.35.");
+  }
+
   @Test
   void a_hold_that_lapses_is_told_to_kitchen_and_customer_and_outdates_the_ticket() {
     openBoard();
@@ -308,15 +318,32 @@ class PayOnlineTest {
   }
 
   private void failAndRepay(String order) {
+    worker.awaitText("[data-refund=to-do]", "Stripe sends \u00a30.60");
     ledger.failRefund(order);
     customer.awaitText("#owed", "The restaurant owes you \u00a30.60");
     look(customer, "owed");
     worker.awaitText(".money-trouble", "owes the customer \u00a30.60");
+    worker.awaitGone("[data-refund=to-do]");
     worker.click(Workers.pressOpened(order, "repaid"));
     look(worker, "repaid");
     worker.click("#repaid-other");
     customer.awaitText(".refunds", "refunded directly by the restaurant");
     assertThat(customer.isShown("#owed")).isFalse();
+  }
+
+  private String statusOfChargedOrder(String status, int refundablePence) {
+    return (String)
+        customer.run(
+            """
+            const [status, refundablePence] = arguments;
+            const payment = {method: 'ONLINE', online: 'TAKEN', onlinePence: 1535, takenPence: 1535};
+            const order = {status, payment, totalPence: 1260, toCollectPence: 0, balance: {refundablePence}};
+            // The page's bundle has this policy already, and a second copy of its module would fail.
+            trustedTypes.createPolicy = () => null;
+            return import('/assets/payments/payment-status.js').then(it => it.paymentStatus(order)[0].textContent);
+            """,
+            status,
+            refundablePence);
   }
 
   private String print(String order) {

@@ -52,14 +52,15 @@ function sentences(order) {
   if (method !== 'ONLINE') {
     return [toCollect(order) > 0 ? t('You pay {{how}}: {{amount}}.', {how: whereAndHow(order.service, method), amount}) : t('There is nothing to pay.'), OF_A_HOLD[online]];
   }
+  const isReady = ['READY', 'OUT_FOR_DELIVERY', 'COMPLETED'].includes(order.status);
   if (online === 'HELD') {
-    const isReady = ['READY', 'OUT_FOR_DELIVERY', 'COMPLETED'].includes(order.status);
     const total = money(order.totalPence);
     return isReady ? [t('{{total}} is being charged to your card.', {total})]
       : [t('{{amount}} is held on your card.', {amount: money(onlinePence)}),
         onlinePence > order.totalPence ? t('Only {{total}} will be charged when your food is ready.', {total}) : t('It will be charged when your food is ready.')];
   }
-  return [ofCard];
+  const isRefundWaiting = !isReady && order.balance?.refundablePence > order.totalPence;
+  return [ofCard, isRefundWaiting && t('The difference will be refunded when your food is ready.')];
 }
 
 /** A few words for the list of orders. Empty if the status says it all. */

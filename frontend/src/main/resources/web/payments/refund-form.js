@@ -39,9 +39,9 @@ const partsOf = quote => quote.ways.map(({way, pence}) => ({method: way, pence: 
 /** @param {Quote} quote */
 const isByHand = quote => quote.ways.some(({way}) => way !== 'ONLINE');
 
-/** @param {Quote} quote */
-const toDo = quote => notice(isByHand(quote) ? 'warn' : 'good',
-  partsOf(quote).map(({method, pence}) => h('p', {class: 'stands', 'data-refund': 'to-do'}, TO_DO[method]({amount: money(pence)}))));
+/** @type {(kind: string, parts: ReturnType<typeof partsOf>) => HTMLElement | null} */
+const toDo = (kind, parts) => parts.length === 0 ? null
+  : notice(kind, parts.map(({method, pence}) => h('p', {class: 'stands', 'data-refund': 'to-do'}, TO_DO[method]({amount: money(pence)}))));
 
 /**
  * @param {Quote} quote
@@ -185,6 +185,9 @@ export class RefundForm {
   #turn;
   /** Whether the form has been opened, and still waits for the items that give it its full height. */
   #isOpening = false;
+  /** @type {HTMLElement | null} Says that Stripe sends the last refund, until a refund fails or is stopped. */
+  #stripeNotice = null;
+  #refundsNotMade = 0;
 
   /**
    * @param {string} path of the order
@@ -211,6 +214,8 @@ export class RefundForm {
         turn(false);
         fill(said, notice('warn', h('p', {id: 'refund-waits'}, t('Refunds have to wait until the connection is back. Note the order’s number.'))));
       } else {
+        // What was said about the last refund would be read as being about this one.
+        this.#sent || fill(said);
         this.#method.offer(this.#balance);
         this.#isOpening = true;
         this.#form.scrollIntoView();
@@ -241,6 +246,9 @@ export class RefundForm {
   show(order) {
     const isNews = JSON.stringify(order.balance) !== JSON.stringify(this.#balance);
     const {refundablePence = 0, overpaidPence = 0} = order.balance ?? {};
+    const notMade = (order.payment?.refunds ?? []).filter(({state}) => state === 'FAILED' || state === 'STOPPED').length;
+    notMade > this.#refundsNotMade && this.#stripeNotice?.remove();
+    this.#refundsNotMade = notMade;
     this.#balance = order.balance;
     this.#live = shownOf(order);
     if (!this.#amount.input.value && !this.#items.chosen()) {
@@ -343,7 +351,9 @@ export class RefundForm {
       this.#choose(0);
       this.#turn(false);
       this.#changed(order);
-      fill(this.#said, request.quote && toDo(request.quote)).scrollIntoView({block: 'nearest'});
+      const parts = request.quote ? partsOf(request.quote) : [];
+      this.#stripeNotice = toDo('good', parts.filter(({method}) => method === 'ONLINE'));
+      fill(this.#said, toDo('warn', parts.filter(({method}) => method !== 'ONLINE')), this.#stripeNotice).scrollIntoView({block: 'nearest'});
     } catch (thrown) {
       const problem = /** @type {Problem} */ (thrown);
       // A temporary refusal says nothing about earlier tries.

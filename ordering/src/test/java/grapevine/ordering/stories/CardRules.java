@@ -74,7 +74,7 @@ final class CardRules {
         now.payment().refundedPence(any -> true) - before.payment().refundedPence(any -> true);
     if (morePence < 0
         || now.payment().stage() != before.payment().stage()
-        || now.payment().refunds().equals(before.payment().refunds())
+        || !hasOtherAmounts(before.payment(), now.payment())
         || stoppedRefundsByLine(now) > stoppedRefundsByLine(before)) {
       return null;
     }
@@ -134,6 +134,12 @@ final class CardRules {
       return "Staff can refund more than the customer has paid.";
     }
     return null;
+  }
+
+  /** Most reports only confirm a refund, and the search is faster if it skips their accounts. */
+  private static boolean hasOtherAmounts(Payment before, Payment now) {
+    return now.refunds().stream()
+        .anyMatch(it -> it.countedPence() != countedPence(it.id(), before));
   }
 
   /** Such a refund sells its dish again at the full price, which can be more than its amount. */

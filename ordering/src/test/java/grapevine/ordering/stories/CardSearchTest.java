@@ -118,6 +118,19 @@ class CardSearchTest {
     assertThat(search(FeatureLevel.KNOWN, 6, events, Map.of())).isEmpty();
   }
 
+  @Test
+  void the_events_of_seed_12331533_forgive_an_unpaid_dish_only_under_the_released_rule() {
+    CardEvent[] events = {
+      ADD_JUICE, HAND_OVER, ADD_JUICE, DASHBOARD_REFUND_ALL, REFUND_COLA, REFUND_FAILS
+    };
+
+    CardStory released = told(RELEASED, Start.Paying.IDEAL, events).then(DASHBOARD_REFUND);
+    assertThat(requireNonNull(released).balance().duePence()).isLessThan(Dish.JUICE.pence);
+    CardStory story =
+        continued(told(FeatureLevel.KNOWN, Start.Paying.IDEAL, events), DASHBOARD_REFUND);
+    assertThat(story.balance().duePence()).isEqualTo(Dish.JUICE.pence);
+  }
+
   /** Seed 3980658. */
   @Test
   void a_hold_that_was_never_captured_gets_no_automatic_refund() {

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * returns entries changes nothing, so that a forced update can store them before they are posted.
  * Not thread-safe.
  */
-public final class PostingRules {
+public sealed class PostingRules permits ReleasedPostingRules {
   /**
    * What an order contains.
    *
@@ -41,7 +41,6 @@ public final class PostingRules {
   private final Map<String, Refunded> refunds = new HashMap<>();
   private final ReversedRefunds reversedRefunds = new ReversedRefunds();
   private final boolean netsTax;
-  private final boolean hasAccountRule;
   private final Goods placed;
   private Goods goods;
 
@@ -72,18 +71,9 @@ public final class PostingRules {
    *
    * @param netsTax whether a change of the dishes keeps each added tax close to its prices. False
    *     for an order from below feature level 12
-   * @param hasAccountRule false for a payment record from below feature level 12. It keeps the
-   *     released rules for the refunds that Stripe reports or changes. See "Orders of earlier
-   *     releases" in docs/money.md
    */
   public PostingRules(
-      Cause cause,
-      Goods placed,
-      CashRounding cash,
-      long heldPence,
-      boolean netsTax,
-      boolean hasAccountRule) {
-    this.hasAccountRule = hasAccountRule;
+      Cause cause, Goods placed, CashRounding cash, long heldPence, boolean netsTax) {
     this.netsTax = netsTax;
     this.cash = cash;
     this.heldPence = heldPence;
@@ -272,30 +262,31 @@ public final class PostingRules {
 
   /**
    * @param lines empty for a refund by amount
-   * @param isAutomatic true if it only returns a surplus, and so leaves the sale alone
    */
-  public List<Entry> refund(
-      Cause cause, List<Transfer> transfers, List<Credit.Line> lines, boolean isAutomatic) {
-    return refund(cause, transfers, lines, isAutomatic, Replacement.NONE);
+  public List<Entry> refund(Cause cause, List<Transfer> transfers, List<Credit.Line> lines) {
+    return refund(cause, transfers, lines, false, Replacement.NONE);
   }
 
-  /** Posts a refund whose update stores no postings, such as one that the provider has reported. */
+  /**
+   * Posts a refund whose update stores no postings, such as one that the provider has reported.
+   *
+   * @param isAutomatic true if it only returns a surplus, and so leaves the sale alone
+   */
   public void postRefund(
       Cause cause, List<Transfer> transfers, List<Credit.Line> lines, boolean isAutomatic) {
     long pence = -Transfer.sum(transfers);
     if (isAutomatic) {
       reversedRefunds.replaceWithAutomatic(pence);
-      post(refund(cause, transfers, lines, true));
+      post(refund(cause, transfers, lines, true, Replacement.NONE));
       return;
     }
-    Replacement replacement =
-        reversedRefunds.replaceWith(Objects.requireNonNull(cause.refundId()), pence);
+    Replacement replacement = reversedRefunds.replaceWith(refundIdOf(cause), pence);
     if (cancelled == null) {
       post(refund(cause, transfers, lines, false, replacement));
     } else {
       // The whole sale is off already, so the replacement only lowers what a reopening would sell.
       cancelled = cancelled.minus(replacement.offSale());
-      post(refund(cause, transfers, lines, false), replacement.offSale());
+      post(refund(cause, transfers, lines), replacement.offSale());
     }
   }
 
@@ -322,10 +313,7 @@ public final class PostingRules {
     long restOfPaymentsPence = paymentsPence - replacement.pence();
     long restOfUncountedPence = Math.max(0, uncountedPence - replacement.pence());
     long duePence = sold.totalPence() - Math.max(0, restOfPaymentsPence - restOfUncountedPence);
-    // What goes back before anything comes off the sale.
-    long surplusPence =
-        Math.max(
-            restOfPaymentsPence - sold.totalPence(), hasAccountRule ? restOfUncountedPence : 0);
+    long surplusPence = surplusPence(restOfPaymentsPence - sold.totalPence(), restOfUncountedPence);
 
     List<Credit.Line> taken = new ArrayList<>();
     SaleParts named = SaleParts.NONE;
@@ -362,6 +350,16 @@ public final class PostingRules {
   }
 
   /**
+   * What a refund returns before it takes anything off the sale.
+   *
+   * @param overpaidPence negative if something is due
+   * @param uncountedPence what is left of the online payment after a switch to the door
+   */
+  long surplusPence(long overpaidPence, long uncountedPence) {
+    return Math.max(overpaidPence, uncountedPence);
+  }
+
+  /**
    * Posts what the provider or a person has done with a refund since. If its amount has changed, it
    * is reversed and made again.
    *
@@ -377,15 +375,28 @@ public final class PostingRules {
     }
     Cause last = before.pence() != 0 && now.pence() != 0 ? cause.and("again") : cause;
     if (before.pence() != 0) {
-      reverse(cause, before.reversed(), hasAccountRule && isOwed);
+      reverseChanged(cause, before.reversed(), isOwed);
     }
     if (now.pence() != 0) {
-      // Today, the refund keeps its purpose by replacing its own reversal. Under the released rule,
-      // only an automatic refund keeps it, unless it has grown and so may exceed the surplus.
-      boolean hasGrown = now.pence() < before.pence();
-      postRefund(last, List.of(now), List.of(), !hasAccountRule && isAutomatic && !hasGrown);
+      repostChanged(last, before, now, isAutomatic);
     }
     creditMovedRefunds(last, EntryKind.REFUND_CANCELLED);
+  }
+
+  /** Reverses a refund whose amount has changed, and lets the same update's refunds replace it. */
+  void reverseChanged(Cause cause, Transfer reversal, boolean isOwed) {
+    long withinPaymentsPence = reversal.pence() - beyondPaymentsPence();
+    long backPence = Math.min(withinPaymentsPence, offSalePence(cause));
+    SaleParts restored = reverse(cause, reversal, backPence, isOwed);
+    reversedRefunds.add(refundIdOf(cause), Math.max(0, withinPaymentsPence), restored);
+  }
+
+  /**
+   * Posts the new amount of a refund. It keeps its purpose by replacing its own reversal, so it
+   * does not matter here whether it was automatic.
+   */
+  void repostChanged(Cause cause, Transfer before, Transfer now, boolean isAutomatic) {
+    postRefund(cause, List.of(now), List.of(), false);
   }
 
   /**
@@ -417,29 +428,24 @@ public final class PostingRules {
         credit
             .lines()
             .forEach(it -> refundedPortions.merge(it.line(), it.quantity(), Integer::sum));
-        refunds.put(
-            Objects.requireNonNull(entry.cause().refundId()), new Refunded(credit, offSale));
+        refunds.put(refundIdOf(entry.cause()), new Refunded(credit, offSale));
       }
     }
   }
 
   /**
+   * Posts the reversal of a refund, and returns what that has added to the sale.
+   *
+   * @param backPence how much to put back of what the refund took off the sale
    * @param keepsLinesFree true if what other refunds took off this one's lines stays off. That is
    *     for a failed refund, whose money the customer is still to get
    */
-  private void reverse(Cause cause, Transfer transfer, boolean keepsLinesFree) {
-    String refundId = Objects.requireNonNull(cause.refundId());
-    Refunded refund = Objects.requireNonNull(refunds.get(refundId));
+  final SaleParts reverse(Cause cause, Transfer transfer, long backPence, boolean keepsLinesFree) {
+    Refunded refund = refundOf(cause);
     long pence = transfer.pence();
     List<Credit.Line> lines = refund.credit.lines();
-    // What has gone back beyond the payments has neither lowered the sale nor returned a surplus.
-    long beyondPaymentsPence = Math.max(0, -paidPence());
-    knownSurplusPence += Math.max(0, pence - beyondPaymentsPence - refund.offSale.totalPence());
-    long offSalePence =
-        hasAccountRule
-            ? Math.min(pence - beyondPaymentsPence, refund.offSale.totalPence())
-            : Math.min(pence, refund.offSale.totalPence()) - beyondPaymentsPence;
-    SaleParts back = refund.offSale.share(offSalePence);
+    knownSurplusPence += Math.max(0, pence - beyondPaymentsPence() - refund.offSale.totalPence());
+    SaleParts back = refund.offSale.share(backPence);
     SaleParts repaid = SaleParts.of(refund.credit.sales()).minus(refund.offSale.byRate());
     lines.forEach(
         it ->
@@ -460,12 +466,30 @@ public final class PostingRules {
     unrestoredPence = blockedPence + (restoresLines ? 0 : unrestoredPence);
     Credit credit =
         credit(-pence, lines, back.byRate().plus(repaid).negated(), refund.credit.number());
-    if (hasAccountRule) {
-      reversedRefunds.add(
-          refundId, Math.max(0, pence - beyondPaymentsPence), restored.minus(standing()));
-    }
+    SaleParts added = restored.minus(standing());
     List<Sale> sales = account.sold().postings(restate(restored));
     account.add(new Entry(cause, EntryKind.REFUND_CANCELLED, sales, List.of(transfer), credit));
+    return added;
+  }
+
+  /** What the refund that this cause names has taken off the sale. */
+  final long offSalePence(Cause cause) {
+    return refundOf(cause).offSale.totalPence();
+  }
+
+  /**
+   * What has gone back beyond the payments. It has neither lowered the sale nor returned a surplus.
+   */
+  final long beyondPaymentsPence() {
+    return Math.max(0, -paidPence());
+  }
+
+  private Refunded refundOf(Cause cause) {
+    return Objects.requireNonNull(refunds.get(refundIdOf(cause)));
+  }
+
+  private static String refundIdOf(Cause cause) {
+    return Objects.requireNonNull(cause.refundId());
   }
 
   /**

@@ -9,6 +9,7 @@ import grapevine.ordering.books.Entry;
 import grapevine.ordering.books.Entry.Cause;
 import grapevine.ordering.books.EntryKind;
 import grapevine.ordering.books.PostingRules;
+import grapevine.ordering.books.ReleasedPostingRules;
 import grapevine.ordering.books.ReportedPaymentMethod;
 import grapevine.ordering.books.Transfer;
 import grapevine.ordering.payments.IssueCreditNotes;
@@ -111,14 +112,7 @@ public final class OrderAccount {
         steps.contains(new PostingSequence.Lapse())
             ? paying.lapsedPence()
             : paying.heldPence() + journal.endedHoldPence();
-    rules =
-        new PostingRules(
-            Cause.undated(EntryIds.SALE),
-            numbers.goodsOf(contents),
-            placed.cashRounding(),
-            heldPence,
-            placed.hasBooksOf(FeatureLevel.NETTED_TAX),
-            paying.hasAccountRule());
+    rules = openAccount(heldPence);
     postFirstPayments();
     if (paying.isOnline() && !paying.wasPaidInTime()) {
       rules.returnOnlinePayment();
@@ -330,7 +324,7 @@ public final class OrderAccount {
     Cause cause =
         new Cause(
             EntryIds.ofJournalItem(journal.items().size()), refund.atMillis(), refund.refundId());
-    return refund.with(postings(rules.refund(cause, transfers, linesOf(refund.lines()), false)));
+    return refund.with(postings(rules.refund(cause, transfers, linesOf(refund.lines()))));
   }
 
   /** The correction with the postings that it adds to this account. */
@@ -347,6 +341,16 @@ public final class OrderAccount {
   /** The order's events, as an item of the journal names those that it follows. */
   List<Long> seen() {
     return MoneyJournal.seen(events);
+  }
+
+  /** Both classes post alike for an order that has no payment record. */
+  private PostingRules openAccount(long heldPence) {
+    Cause cause = Cause.undated(EntryIds.SALE);
+    PostingRules.Goods goods = numbers.goodsOf(contents);
+    boolean netsTax = placed.hasBooksOf(FeatureLevel.NETTED_TAX);
+    return paying.hasAccountRule()
+        ? new PostingRules(cause, goods, placed.cashRounding(), heldPence, netsTax)
+        : new ReleasedPostingRules(cause, goods, placed.cashRounding(), heldPence, netsTax);
   }
 
   private boolean continuesInNextStep(PostingSequence.Step step) {

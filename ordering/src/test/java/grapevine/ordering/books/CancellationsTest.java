@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 @NullMarked
 class CancellationsTest {
   private final PostingRules rules =
-      new PostingRules(Cause.undated("0"), goods(0), CashRounding.to(null), 0, true, true);
+      new PostingRules(Cause.undated("0"), goods(0), CashRounding.to(null), 0, true);
 
   CancellationsTest() {
     rules.post(
@@ -61,7 +61,7 @@ class CancellationsTest {
 
   @Test
   void a_refund_beyond_the_payment_does_not_lower_what_is_unpaid() {
-    rules.post(rules.refund(new Cause("auto", 1L, "auto"), List.of(back(420)), List.of(), true));
+    rules.postRefund(new Cause("auto", 1L, "auto"), List.of(back(420)), List.of(), true);
 
     refund("at the dashboard", 30, List.of());
 
@@ -98,7 +98,7 @@ class CancellationsTest {
   }
 
   private void refund(String id, long pence, List<Credit.Line> lines) {
-    rules.post(rules.refund(new Cause(id, 1L, id), List.of(back(pence)), lines, false));
+    rules.post(rules.refund(new Cause(id, 1L, id), List.of(back(pence)), lines));
   }
 
   private void cancel(String id, long pence) {

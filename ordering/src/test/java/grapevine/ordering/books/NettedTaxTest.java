@@ -91,12 +91,12 @@ class NettedTaxTest {
       pence[2 * line + 1] = SALES.percent().taxOn(pricesPence) - taxBefore;
     }
     PostingRules rules =
-        new PostingRules(Cause.undated("0"), goods(pence), CashRounding.to(null), 0, netsTax, true);
+        new PostingRules(Cause.undated("0"), goods(pence), CashRounding.to(null), 0, netsTax);
     long paidPence = random.nextLong(1, pricesPence / 2);
     List<Transfer> paid = List.of(Transfer.payment(ONLINE, null, paidPence));
     rules.post(PostingRules.payment(Cause.undated("1"), paid, 0));
     List<Transfer> back = List.of(Transfer.returning(ONLINE, ONLINE, paidPence));
-    rules.post(rules.refund(new Cause("2", 1L, "cold"), back, List.of(), false));
+    rules.post(rules.refund(new Cause("2", 1L, "cold"), back, List.of()));
 
     rules.change(Cause.undated("3"), EntryKind.AMENDMENT, goods(Arrays.copyOf(pence, 6)), false);
     return rules;
@@ -104,12 +104,11 @@ class NettedTaxTest {
 
   private static SaleParts soldAfterRefundAndTea(boolean netsTax) {
     PostingRules rules =
-        new PostingRules(
-            Cause.undated("0"), goods(410, 21), CashRounding.to(null), 0, netsTax, true);
+        new PostingRules(Cause.undated("0"), goods(410, 21), CashRounding.to(null), 0, netsTax);
     rules.post(
         PostingRules.payment(Cause.undated("1"), List.of(Transfer.payment(ONLINE, null, 431)), 0));
     List<Transfer> back = List.of(Transfer.returning(ONLINE, ONLINE, 431));
-    rules.post(rules.refund(new Cause("2", 1L, "cold"), back, List.of(), false));
+    rules.post(rules.refund(new Cause("2", 1L, "cold"), back, List.of()));
 
     rules.change(Cause.undated("3"), EntryKind.AMENDMENT, goods(410, 20, 133, 7), false);
     return rules.account().sold();

@@ -1,0 +1,36 @@
+package grapevine.ordering.books;
+
+import grapevine.ordering.books.Entry.Cause;
+import java.util.List;
+
+/**
+ * The postings of an order whose payment record was opened below feature level 12. They differ only
+ * for the refunds of an online payment. "Orders of earlier releases" in docs/money.md lists their
+ * faults, which stay because a fix would rewrite released books.
+ */
+public final class ReleasedPostingRules extends PostingRules {
+  public ReleasedPostingRules(
+      Cause cause, Goods placed, CashRounding cash, long heldPence, boolean netsTax) {
+    super(cause, placed, cash, heldPence, netsTax);
+  }
+
+  /** Also after a switch to the door, a refund first returns only what is overpaid. */
+  @Override
+  long surplusPence(long overpaidPence, long uncountedPence) {
+    return Math.max(overpaidPence, 0);
+  }
+
+  /** No refund replaces a reversed one, and a refund by line always sells its dishes again. */
+  @Override
+  void reverseChanged(Cause cause, Transfer reversal, boolean isOwed) {
+    long backPence = Math.min(reversal.pence(), offSalePence(cause)) - beyondPaymentsPence();
+    reverse(cause, reversal, backPence, false);
+  }
+
+  /** Only an automatic refund keeps its purpose, unless it has grown and may exceed the surplus. */
+  @Override
+  void repostChanged(Cause cause, Transfer before, Transfer now, boolean isAutomatic) {
+    boolean hasGrown = now.pence() < before.pence();
+    postRefund(cause, List.of(now), List.of(), isAutomatic && !hasGrown);
+  }
+}

@@ -35,7 +35,7 @@ final class CardRules {
         Comparator.<Refund, Boolean>comparing(it -> it.countedPence() > 0)
             .thenComparing(it -> it.countedPence() >= countedPence(it.id(), before));
     for (Refund refund : now.refunds().stream().sorted(shrunkFirst).toList()) {
-      if (!isOfCard(refund) || refund.countedPence() == countedPence(refund.id(), before)) {
+      if (!isOfCard(refund) || !hasOtherAmount(refund, before)) {
         continue;
       }
       for (Customer.Back back : customer.refunds) {
@@ -74,7 +74,8 @@ final class CardRules {
         now.payment().refundedPence(any -> true) - before.payment().refundedPence(any -> true);
     if (morePence < 0
         || now.payment().stage() != before.payment().stage()
-        || !hasOtherAmounts(before.payment(), now.payment())
+        // Most reports only confirm a refund, and the search is faster if it skips their accounts.
+        || now.payment().refunds().stream().noneMatch(it -> hasOtherAmount(it, before.payment()))
         || stoppedRefundsByLine(now) > stoppedRefundsByLine(before)) {
       return null;
     }
@@ -136,10 +137,8 @@ final class CardRules {
     return null;
   }
 
-  /** Most reports only confirm a refund, and the search is faster if it skips their accounts. */
-  private static boolean hasOtherAmounts(Payment before, Payment now) {
-    return now.refunds().stream()
-        .anyMatch(it -> it.countedPence() != countedPence(it.id(), before));
+  private static boolean hasOtherAmount(Refund refund, Payment before) {
+    return refund.countedPence() != countedPence(refund.id(), before);
   }
 
   /** Such a refund sells its dish again at the full price, which can be more than its amount. */

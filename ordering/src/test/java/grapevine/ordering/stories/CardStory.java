@@ -209,8 +209,8 @@ final class CardStory {
       case DASHBOARD_REFUND_MOST -> refundInDashboard(leftAtStripePence() - 150);
       case DASHBOARD_REFUND_ALL -> refundInDashboard(leftAtStripePence());
       case STOPPED_REFUND_IS_MADE -> atStripe(this::makeStoppedRefund);
-      case REFUND_FAILS -> atStripe(it -> undoRefund(it, Refund.State.FAILED, true));
-      case REFUND_IS_CANCELLED -> atStripe(it -> undoRefund(it, Refund.State.CANCELLED, false));
+      case REFUND_FAILS -> endRefund(sentRefunds().size() - 1, Refund.State.FAILED);
+      case REFUND_IS_CANCELLED -> endRefund(0, Refund.State.CANCELLED);
       case REPAY -> repay();
     };
   }
@@ -392,7 +392,7 @@ final class CardStory {
 
   private CardOrder withNewestRefundCancelled() {
     CardStory undone = new CardStory(this, CardEvent.REFUND_IS_CANCELLED);
-    undone.atStripe(it -> undone.undoRefund(it, Refund.State.CANCELLED, true));
+    undone.endRefund(sentRefunds().size() - 1, Refund.State.CANCELLED);
     undone.runOutbox();
     return undone.order;
   }
@@ -411,14 +411,22 @@ final class CardStory {
     return false;
   }
 
-  private boolean undoRefund(InMemoryPaymentProvider stripe, Refund.State state, boolean isNewest) {
-    List<ProviderStatus.Refunded> made =
-        stripe().refunds().stream().filter(ProviderStatus.Refunded::movesMoney).toList();
-    if (!made.isEmpty()) {
-      int which = isNewest ? made.size() - 1 : 0;
-      stripe.endRefund(stripe().checkoutId(), made.get(which).id(), state);
-    }
-    return !made.isEmpty();
+  /** The oldest first. */
+  private List<ProviderStatus.Refunded> sentRefunds() {
+    return stripe().refunds().stream().filter(ProviderStatus.Refunded::movesMoney).toList();
+  }
+
+  /**
+   * @param index the refund's place in {@link #sentRefunds}
+   */
+  private boolean endRefund(int index, Refund.State state) {
+    List<ProviderStatus.Refunded> sent = sentRefunds();
+    return !sent.isEmpty()
+        && atStripe(
+            stripe -> {
+              stripe.endRefund(stripe().checkoutId(), sent.get(index).id(), state);
+              return true;
+            });
   }
 
   private void runOutbox() {

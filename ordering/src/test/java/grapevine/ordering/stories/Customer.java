@@ -153,7 +153,7 @@ final class Customer {
     return keptOnCardPence() - returningPence() + doorPence;
   }
 
-  long returningPence() {
+  private long returningPence() {
     return paysAtDoor ? Math.max(0, keptOnCardPence()) : 0;
   }
 

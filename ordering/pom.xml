@@ -17,8 +17,8 @@
     <profile>
       <id>long</id>
       <!-- The search of online payments makes millions of steps, so the second compiler pays off. With a smaller young generation, it spends a
-           quarter of its time on garbage collection. -->
-      <properties><test.compilers>${test.compilers.long}</test.compilers><argLine>-Xmn1g</argLine></properties>
+           quarter of its time on garbage collection. It keeps all cores busy, so they also share that work. -->
+      <properties><test.compilers>${test.compilers.long}</test.compilers><argLine>-Xmn1g -XX:-UseSerialGC -XX:+UseParallelGC</argLine></properties>
     </profile>
   </profiles>
 </project>

@@ -21,7 +21,7 @@ import org.openqa.selenium.Keys;
  * library.
  */
 class PayOnlineTest {
-  /** The next refund reaches the cluster, and its answer is lost. */
+  /** The next refund reaches the cluster, and its answer is lost after {@code window.delay}. */
   private static final String LOSE_ANSWER =
       """
       const real = fetch;
@@ -29,6 +29,7 @@ class PayOnlineTest {
       window.fetch = async (url, options) => {
         const answer = await real(url, options);
         if (url.endsWith('/refunds') && window.refunds++ === 0) {
+          await window.delay;
           throw new TypeError('lost');
         }
         return answer;
@@ -83,6 +84,7 @@ class PayOnlineTest {
     customer.click(".receipt-link");
     customer.awaitShown(pounds(takenPence));
     assertThat(customer.url()).endsWith("/receipt#" + order);
+    failRefundBeforeItIsConfirmed(order);
     assertThat(customer.complaints()).isEmpty();
     assertThat(worker.complaints()).isEmpty();
   }
@@ -329,6 +331,21 @@ class PayOnlineTest {
     worker.click("#repaid-other");
     customer.awaitText(".refunds", "refunded directly by the restaurant");
     assertThat(customer.isShown("#owed")).isFalse();
+  }
+
+  private void failRefundBeforeItIsConfirmed(String order) {
+    worker.click(Workers.pressOpened(order, "refund"));
+    worker.type("[data-refund=amount]", "70p");
+    worker.run("refunds = 0; window.delay = new Promise(end => (window.endDelay = end))");
+    worker.type("[data-refund=reason]", "Late", Keys.ENTER);
+    worker.awaitText(".refunds", "Refund of \u00a30.70: sent back by Stripe");
+    ledger.failRefund(order);
+    worker.awaitText(".money-trouble", "owes the customer \u00a30.70");
+
+    worker.run("endDelay()");
+
+    worker.awaitGone("[data-refund=amount]");
+    assertThat(worker.count("[data-refund=to-do]")).isZero();
   }
 
   private String statusOfChargedOrder(String status, int refundablePence) {

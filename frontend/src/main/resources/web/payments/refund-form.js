@@ -18,7 +18,7 @@ import {shownOf} from './shown.js';
  * @typedef {Api<'RefundQuote'>} Quote
  * @typedef {{line: number | null, quantity: number, pence: number, dish: {name: string, choices: string[]}}} Item The delivery fee has no line.
  * @typedef {{message: string, code: string, isOpen: boolean, retryable: boolean}} Problem
- * @typedef {{key: string, body: object, quote: Quote | null, isOpen: boolean}} Request
+ * @typedef {{key: string, body: object, quote: Quote | null, isOpen: boolean, refundsNotMade: number}} Request
  */
 
 const REASON_CHARS_MAX = 500;
@@ -320,7 +320,7 @@ export class RefundForm {
       return (wrong ?? this.#amount.input).focus();
     }
     const body = {...what, reason, shown: this.#shown};
-    return actsAsTablet() ? this.#sendWithPin(what, body) : this.#send({key: newKey(), body, quote: await this.#quote.newest(), isOpen: false}, {});
+    return actsAsTablet() ? this.#sendWithPin(what, body) : this.#send(this.#request(body, await this.#quote.newest()), {});
   }
 
   /** @type {(what: object, body: object) => Promise<void>} One PIN shows the manager what goes back, and allows just that. */
@@ -328,8 +328,13 @@ export class RefundForm {
     const allowed = await approval();
     const quote = allowed && await quoteOf(this.#path, what, allowed).catch(problem => (fill(this.#said, complaint(problem)), null));
     if (allowed && quote && await confirmed(t('Refund_verb'), outlook(quote, what), t('Refund_verb'), t('Back'))) {
-      await this.#send({key: newKey(), body, quote, isOpen: false}, allowed);
+      await this.#send(this.#request(body, quote), allowed);
     }
+  }
+
+  /** @type {(body: object, quote: Quote | null) => Request} */
+  #request(body, quote) {
+    return {key: newKey(), body, quote, isOpen: false, refundsNotMade: this.#refundsNotMade};
   }
 
   /** @param {Request | null} request */
@@ -352,7 +357,9 @@ export class RefundForm {
       this.#turn(false);
       this.#changed(order);
       const parts = request.quote ? partsOf(request.quote) : [];
-      this.#stripeNotice = toDo('good', parts.filter(({method}) => method === 'ONLINE'));
+      // If the answer was late, the refund may have failed already.
+      const mayHaveFailed = this.#refundsNotMade > request.refundsNotMade;
+      this.#stripeNotice = mayHaveFailed ? null : toDo('good', parts.filter(({method}) => method === 'ONLINE'));
       fill(this.#said, toDo('warn', parts.filter(({method}) => method !== 'ONLINE')), this.#stripeNotice).scrollIntoView({block: 'nearest'});
     } catch (thrown) {
       const problem = /** @type {Problem} */ (thrown);

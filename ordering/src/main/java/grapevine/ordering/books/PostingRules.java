@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  * docs/money.md. Each event sees only the account as the earlier ones have left it. A method that
  * returns entries changes nothing, so that a forced update can store them before they are posted.
  * Not thread-safe.
+ *
+ * <p>{@link ReleasedPostingRules} overrides three steps. An edit to any other step also changes the
+ * books of released orders.
  */
 public sealed class PostingRules permits ReleasedPostingRules {
   /**
@@ -313,7 +316,8 @@ public sealed class PostingRules permits ReleasedPostingRules {
     long restOfPaymentsPence = paymentsPence - replacement.pence();
     long restOfUncountedPence = Math.max(0, uncountedPence - replacement.pence());
     long duePence = sold.totalPence() - Math.max(0, restOfPaymentsPence - restOfUncountedPence);
-    long surplusPence = surplusPence(restOfPaymentsPence - sold.totalPence(), restOfUncountedPence);
+    long surplusPence =
+        returnedFirstPence(restOfPaymentsPence - sold.totalPence(), restOfUncountedPence);
 
     List<Credit.Line> taken = new ArrayList<>();
     SaleParts named = SaleParts.NONE;
@@ -355,7 +359,7 @@ public sealed class PostingRules permits ReleasedPostingRules {
    * @param overpaidPence negative if something is due
    * @param uncountedPence what is left of the online payment after a switch to the door
    */
-  long surplusPence(long overpaidPence, long uncountedPence) {
+  long returnedFirstPence(long overpaidPence, long uncountedPence) {
     return Math.max(overpaidPence, uncountedPence);
   }
 
@@ -375,19 +379,19 @@ public sealed class PostingRules permits ReleasedPostingRules {
     }
     Cause last = before.pence() != 0 && now.pence() != 0 ? cause.and("again") : cause;
     if (before.pence() != 0) {
-      reverseChanged(cause, before.reversed(), isOwed);
+      reverseChangedRefund(cause, before.reversed(), isOwed);
     }
     if (now.pence() != 0) {
-      repostChanged(last, before, now, isAutomatic);
+      repostChangedRefund(last, before, now, isAutomatic);
     }
     creditMovedRefunds(last, EntryKind.REFUND_CANCELLED);
   }
 
   /** Reverses a refund whose amount has changed, and lets the same update's refunds replace it. */
-  void reverseChanged(Cause cause, Transfer reversal, boolean isOwed) {
+  void reverseChangedRefund(Cause cause, Transfer reversal, boolean isOwed) {
     long withinPaymentsPence = reversal.pence() - beyondPaymentsPence();
-    long backPence = Math.min(withinPaymentsPence, offSalePence(cause));
-    SaleParts restored = reverse(cause, reversal, backPence, isOwed);
+    long restoredSalePence = Math.min(withinPaymentsPence, offSalePence(cause));
+    SaleParts restored = reverse(cause, reversal, restoredSalePence, isOwed);
     reversedRefunds.add(refundIdOf(cause), Math.max(0, withinPaymentsPence), restored);
   }
 
@@ -395,7 +399,7 @@ public sealed class PostingRules permits ReleasedPostingRules {
    * Posts the new amount of a refund. It keeps its purpose by replacing its own reversal, so it
    * does not matter here whether it was automatic.
    */
-  void repostChanged(Cause cause, Transfer before, Transfer now, boolean isAutomatic) {
+  void repostChangedRefund(Cause cause, Transfer before, Transfer now, boolean isAutomatic) {
     postRefund(cause, List.of(now), List.of(), false);
   }
 
@@ -436,16 +440,17 @@ public sealed class PostingRules permits ReleasedPostingRules {
   /**
    * Posts the reversal of a refund, and returns what that has added to the sale.
    *
-   * @param backPence how much to put back of what the refund took off the sale
+   * @param restoredSalePence how much to put back of what the refund took off the sale
    * @param keepsLinesFree true if what other refunds took off this one's lines stays off. That is
    *     for a failed refund, whose money the customer is still to get
    */
-  final SaleParts reverse(Cause cause, Transfer transfer, long backPence, boolean keepsLinesFree) {
+  final SaleParts reverse(
+      Cause cause, Transfer transfer, long restoredSalePence, boolean keepsLinesFree) {
     Refunded refund = refundOf(cause);
     long pence = transfer.pence();
     List<Credit.Line> lines = refund.credit.lines();
     knownSurplusPence += Math.max(0, pence - beyondPaymentsPence() - refund.offSale.totalPence());
-    SaleParts back = refund.offSale.share(backPence);
+    SaleParts back = refund.offSale.share(restoredSalePence);
     SaleParts repaid = SaleParts.of(refund.credit.sales()).minus(refund.offSale.byRate());
     lines.forEach(
         it ->

@@ -16,20 +16,22 @@ public final class ReleasedPostingRules extends PostingRules {
 
   /** Also after a switch to the door, a refund first returns only what is overpaid. */
   @Override
-  long surplusPence(long overpaidPence, long uncountedPence) {
+  long returnedFirstPence(long overpaidPence, long uncountedPence) {
     return Math.max(overpaidPence, 0);
   }
 
   /** No refund replaces a reversed one, and a refund by line always sells its dishes again. */
   @Override
-  void reverseChanged(Cause cause, Transfer reversal, boolean isOwed) {
-    long backPence = Math.min(reversal.pence(), offSalePence(cause)) - beyondPaymentsPence();
-    reverse(cause, reversal, backPence, false);
+  void reverseChangedRefund(Cause cause, Transfer reversal, boolean isOwed) {
+    long restoredSalePence =
+        Math.min(reversal.pence(), offSalePence(cause)) - beyondPaymentsPence();
+    reverse(cause, reversal, restoredSalePence, false);
   }
 
   /** Only an automatic refund keeps its purpose, unless it has grown and may exceed the surplus. */
   @Override
-  void repostChanged(Cause cause, Transfer before, Transfer now, boolean isAutomatic) {
+  void repostChangedRefund(Cause cause, Transfer before, Transfer now, boolean isAutomatic) {
+    // A refund's amount is negative.
     boolean hasGrown = now.pence() < before.pence();
     postRefund(cause, List.of(now), List.of(), isAutomatic && !hasGrown);
   }

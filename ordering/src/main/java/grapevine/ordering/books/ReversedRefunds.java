@@ -23,11 +23,12 @@ final class ReversedRefunds {
   }
 
   /**
-   * What a refund is to take off the sale again. It ends when the refund has its whole amount back.
+   * How much a refund that has shrunk takes off the sale if it grows again. The claim ends when the
+   * refund is back at its full amount.
    *
-   * @param wholePence the amount before it shrank
+   * @param fullAmountPence the largest amount that it had, without what went beyond the payments
    */
-  private record Claim(long wholePence, long offSalePence) {
+  private record Claim(long fullAmountPence, long offSalePence) {
     static final Claim NONE = new Claim(0, 0);
   }
 
@@ -38,8 +39,8 @@ final class ReversedRefunds {
   private SaleParts restored = SaleParts.NONE;
 
   /**
-   * By refund id. This outlasts the update, so that a debt that returns later takes back its part
-   * of the sale from the refund that had paid it.
+   * By refund id. They are kept across updates, because a failed refund's debt can shrink in one
+   * report and grow again in a later one.
    */
   private final Map<String, Claim> claims = new HashMap<>();
 
@@ -54,7 +55,8 @@ final class ReversedRefunds {
     claims.put(
         refundId,
         new Claim(
-            Math.max(claim.wholePence, pence), claim.offSalePence + restoredSale.totalPence()));
+            Math.max(claim.fullAmountPence, pence),
+            claim.offSalePence + restoredSale.totalPence()));
   }
 
   /**
@@ -72,9 +74,9 @@ final class ReversedRefunds {
     long stillClaimedPence = Math.max(0, claim.offSalePence - offSale.totalPence());
     claims.put(
         refundId,
-        refundPence >= claim.wholePence
+        refundPence >= claim.fullAmountPence
             ? Claim.NONE
-            : new Claim(claim.wholePence, stillClaimedPence));
+            : new Claim(claim.fullAmountPence, stillClaimedPence));
     return new Replacement(pence, offSale);
   }
 

@@ -343,7 +343,7 @@ public final class OrderAccount {
     return MoneyJournal.seen(events);
   }
 
-  /** Both classes post alike for an order that has no payment record. */
+  /** Chooses the rules by the payment record. Without a record, both post the same. */
   private PostingRules openAccount(long heldPence) {
     Cause cause = Cause.undated(EntryIds.SALE);
     PostingRules.Goods goods = numbers.goodsOf(contents);

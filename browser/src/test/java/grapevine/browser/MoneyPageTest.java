@@ -54,7 +54,7 @@ class MoneyPageTest {
     browser.awaitText(".differences", "in a second payment for this order");
     Workers.look(browser, "money");
     browser.picture("office-money");
-    tickOff("SECOND_PAYMENT");
+    tickOff("SECOND_PAYMENT", "dialog button.main");
 
     browser.clearStorage();
     browser.driver().manage().deleteAllCookies();
@@ -63,9 +63,11 @@ class MoneyPageTest {
     browser.awaitText("#cases", "A refund of £3.00 has failed.");
     assertThat(browser.count("#cases [data-kind]")).isOne();
     Workers.look(browser, "cases");
-    tickOff("OWED");
+    tickOff("OWED", "#repaid-cash");
 
+    assertThat(browser.text("#cases")).doesNotContain("still owed");
     awaitOrder(order, owner, "/payment/refunds/0/state", "BY_HAND");
+    awaitOrder(order, owner, "/payment/refunds/0/method", "CASH");
     topUpAndSeeBothPayments(paidAndCooked(owner), owner);
     assertThat(browser.complaints()).isEmpty();
   }
@@ -82,10 +84,10 @@ class MoneyPageTest {
     browser.awaitText("[data-opened] .due", "Paid " + online + " online + £");
   }
 
-  private void tickOff(String kind) {
+  private void tickOff(String kind, String answer) {
     String found = "#cases [data-kind=" + kind + "]";
     browser.click(found + " [data-do=tick-off]");
-    browser.click("dialog button.main");
+    browser.click(answer);
     browser.awaitText(found, "Resolved.");
   }
 

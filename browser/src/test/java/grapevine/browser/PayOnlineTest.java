@@ -151,17 +151,31 @@ class PayOnlineTest {
   }
 
   @Test
-  void a_tip_in_cash_does_not_hide_the_online_payment() {
+  void a_tip_in_cash_hides_neither_the_online_payment_nor_its_automatic_refund() {
     String order = goToPay();
     pay();
     String[] owner = Workers.session(home, "Olga");
     List.of("accept", "prepare", "ready", "hand-over", "pick-up")
         .forEach(step -> Workers.move(home, order, step, owner));
+    customer.awaitText("#how-to-pay", "Paid online");
 
     String tip = "{\"payments\":[{\"method\":\"CASH\",\"pence\":200}],\"tipPence\":200}";
     Workers.move(home, order, "deliver", tip, owner);
 
-    customer.awaitText("#how-to-pay", "online, and \u00a32.00 in person");
+    String charged = pounds(ledger.payment(order).capturedPence());
+    String paid = "You paid " + charged + " online, and \u00a32.00 in person";
+    customer.awaitText("#how-to-pay", paid);
+
+    Workers.logIn(worker, home + "/office", "Boss");
+    worker.type("#q", Workers.seen(home, order, owner).path("number").asText(), Keys.ENTER);
+    String card = "[data-id='" + order + "'] ";
+    worker.click(card + "[data-do=shorten]");
+    worker.awaitText(card + "form.reason", "Stripe may refund the overpayment automatically");
+    worker.type(card + "[data-left]", "1");
+    worker.type("#short-" + order + "-why", "It was not in the bag", Keys.ENTER);
+
+    customer.awaitText(".refunds", "sent back by Stripe");
+    assertThat(customer.text("#how-to-pay")).startsWith(paid);
   }
 
   @Test

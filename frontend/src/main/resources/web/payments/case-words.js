@@ -48,7 +48,7 @@ const WORDS = {
       : words ? t('The customer’s bank has also opened an inquiry. Answer it in the Stripe Dashboard before you repay the customer another way.')
         : `${t('Ring the customer and refund them another way.')} ${t('Do not use the Stripe Dashboard: a refund there counts as a further one, and does not settle this one.')}`],
   REFUND_STOPPED: ({pence}) => [t('A refund of {{amount}} was not made.', {amount: money(pence)}),
-    t('Either Stripe already had a refund that was missing from our records, or the payment was never captured. Check the order, and refund it again if needed.')],
+    t('Either Stripe already had a refund that was missing from our records, or the payment was never captured. Before you refund again, check what has gone back since, including automatic refunds.')],
   REFUND_PENDING: ({pence}) => [t('A refund of {{amount}} is waiting, because the Stripe account’s available balance is too low.', {amount: money(pence)}),
     t('Stripe sends it when enough payments have become available, or when you add funds in the Stripe Dashboard. Do not refund the customer another way.')],
   REFUND_COVERED: ({pence, totals}) => [t('{{amount}} of a failed refund is no longer owed, because other refunds cover it.', {amount: money(pence)}),

@@ -6,6 +6,7 @@ import {money, when} from '../shared/format.js';
 import {t} from '../shared/i18n.js';
 import {paged} from '../shared/paged.js';
 import {caseWords} from './case-words.js';
+import {askRepayment, refundState} from './refunds.js';
 
 const LOOK_MILLIS = 60_000;
 
@@ -28,22 +29,22 @@ function oneCase(path, order, found) {
   const key = newKey();
   const said = h('div', {'aria-live': 'polite', tabindex: '-1'});
   const isOwed = found.kind === 'OWED';
-  const send = () => isOwed
-    ? post(`/v1/orders/${encodeURIComponent(order.orderId)}/refunds/${encodeURIComponent(found.about)}/repaid`, {}, {key})
-    : post(`${path}/tick-off`, {orderId: order.orderId, caseId: found.id}, {key});
-  const isSure = () => isOwed
-    ? confirmed(t('Has the customer received {{amount}}?', {amount: money(found.pence)}),
-      t('This only records that you refunded the customer another way. No money will be sent.'), t('Yes, mark as refunded'), t('Not yet'))
-    : confirmed(t('Mark this issue as resolved?'), t('It will be removed from the restaurant’s list and the operators’ list. No money will be sent.'), t('Yes, it is resolved'), t('Not yet'));
+  const story = h('div', {}, h('p', {class: 'typed'}, h('strong', {}, what)), h('p', {}, advice));
+  const ask = async () => isOwed ? askRepayment(found.pence)
+    : await confirmed(t('Mark this issue as resolved?'), t('It will be removed from the restaurant’s list and the operators’ list. No money will be sent.'), t('Yes, it is resolved'), t('Not yet'))
+      && {orderId: order.orderId, caseId: found.id};
+  const target = isOwed ? `/v1/orders/${encodeURIComponent(order.orderId)}/refunds/${encodeURIComponent(found.about)}/repaid` : `${path}/tick-off`;
   const tick = button(isOwed ? t('Mark as refunded manually') : t('Mark as resolved'), async () => {
-    if (await isSure()) {
-      await send().then(() => {
+    const body = await ask();
+    if (body) {
+      await post(target, body, {key}).then(() => {
         tick.remove();
+        isOwed && fill(story, h('p', {}, t('Refund of {{amount}}: {{state}}', {amount: money(found.pence), state: refundState('BY_HAND', order)})));
         fill(said, notice('good', h('p', {}, t('Resolved.')))).focus();
       }, problem => fill(said, complaint(problem)));
     }
   }, {class: 'quiet', 'data-do': 'tick-off'});
-  return h('div', {'data-kind': found.kind}, h('p', {class: 'typed'}, h('strong', {}, what)), h('p', {}, advice), h('p', {class: 'actions'}, tick), said);
+  return h('div', {'data-kind': found.kind}, story, h('p', {class: 'actions'}, tick), said);
 }
 
 /** Empty while the list is. */

@@ -12,6 +12,9 @@ export const toCollect = order => order.toCollectPence ?? order.totalPence;
 /** The API's `paid` is also true of a completed order whose money was collected at the door. */
 export const isPaidOnline = order => order.paid === true && toCollect(order) === 0 && order.payment?.onlinePence > 0;
 
+/** What the customer's bank shows. `onlinePence` falls with each automatic refund, which the order lists too. */
+export const chargedOnline = ({payment}) => payment.takenPence || payment.onlinePence;
+
 export const isPaidAtCounter = order => Boolean(order.atCounter && order.payment?.method);
 
 /** Whether dishes were added to an order that is paid online. */
@@ -51,7 +54,7 @@ export function dueText(order) {
   if (isNoLongerPaid(order)) {
     return t('NO LONGER PAID: {{amount}} to pay', {amount});
   }
-  const paid = order.payment?.onlinePence > 0 ? t('Paid {{online}} online + {{amount}}', {online: money(order.payment.onlinePence), amount}) : t('Paid {{amount}}', {amount});
+  const paid = order.payment?.onlinePence > 0 ? t('Paid {{online}} online + {{amount}}', {online: money(chargedOnline(order)), amount}) : t('Paid {{amount}}', {amount});
   return [order.status === 'COMPLETED' ? paid : t('To pay: {{amount}}', {amount}), how].filter(Boolean).join(', ');
 }
 

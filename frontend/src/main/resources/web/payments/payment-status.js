@@ -3,7 +3,7 @@
 import {h, notice} from '../shared/dom.js';
 import {endedUnpaid, isOver, money} from '../shared/format.js';
 import {t, tParts} from '../shared/i18n.js';
-import {isNoLongerPaid, isShort, isToppedUp, overpaid, toCollect} from './due.js';
+import {chargedOnline, isNoLongerPaid, isShort, isToppedUp, overpaid, toCollect} from './due.js';
 import {receiptLink, refundList, refundsInBrief} from './refunds.js';
 import {whereAndHow} from './methods.js';
 
@@ -42,9 +42,8 @@ function sentences(order) {
   }
   // A tip is paid in person too.
   if (isToppedUp(order) || (order.status === 'COMPLETED' && onlinePence > 0 && toCollect(order) > 0)) {
-    const covered = money(onlinePence);
-    return [order.status === 'COMPLETED' ? t('You paid {{online}} online, and {{amount}} in person.', {online: covered, amount})
-      : t('Your online payment covers {{online}}. You pay the rest {{how}}: {{amount}}.', {online: covered, how: whereAndHow(order.service), amount})];
+    return [order.status === 'COMPLETED' ? t('You paid {{online}} online, and {{amount}} in person.', {online: money(chargedOnline(order)), amount})
+      : t('Your online payment covers {{online}}. You pay the rest {{how}}: {{amount}}.', {online: money(onlinePence), how: whereAndHow(order.service), amount})];
   }
   if (order.status === 'COMPLETED' && toCollect(order) > 0) {
     return [order.service === 'DELIVERY' ? t('Paid at the door: {{amount}}.', {amount}) : t('Paid at the counter: {{amount}}.', {amount}), OF_A_HOLD[online]];

@@ -57,7 +57,7 @@ const isNoteFor = (note, refundId) => [refundId, refundId.replace(/-\d$/, '')].i
 export const isRefundable = order => order.balance?.refundablePence > 0;
 
 /** Asks whether and how a failed refund was repaid. Returns the body of the request, or null. */
-const askRepayment = refund => choiceOf('repaid', t('Has the customer received {{amount}}?', {amount: money(refund.pence)}), choose => [
+export const askRepayment = pence => choiceOf('repaid', t('Has the customer received {{amount}}?', {amount: money(pence)}), choose => [
   h('p', {}, t('This only records that the restaurant has refunded the customer directly. No money will be sent.')),
   h('p', {class: 'answers-below'}, isAvailable('refundMethods') ? [
     button(t('Yes, in cash from the till'), () => choose({method: 'CASH'}), {id: 'repaid-cash'}),
@@ -79,7 +79,7 @@ export function refundPanel(orderId, changed) {
   const repaid = refund => {
     const key = newKey();
     return refund.state === 'FAILED' && !actsAsTablet() && button(t('Mark as refunded manually'), async () => {
-      const body = await askRepayment(refund);
+      const body = await askRepayment(refund.pence);
       if (body) {
         await post(`${path}/refunds/${encodeURIComponent(refund.id)}/repaid`, body, {key}).then(order => (fill(said), changed(order)),
           problem => fill(said, complaint(problem)));

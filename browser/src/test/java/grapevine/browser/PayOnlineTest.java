@@ -176,6 +176,9 @@ class PayOnlineTest {
 
     customer.awaitText(".refunds", "sent back by Stripe");
     assertThat(customer.text("#how-to-pay")).startsWith(paid);
+    worker.driver().navigate().refresh();
+    worker.awaitText(card + ".refunds", "sent back by Stripe");
+    assertThat(worker.text(card + ".due")).startsWith("Paid " + charged + " online + ");
   }
 
   @Test
@@ -343,6 +346,7 @@ class PayOnlineTest {
     worker.click(Workers.pressOpened(order, "repaid"));
     look(worker, "repaid");
     worker.click("#repaid-other");
+    worker.awaitText(".refunds", "refunded directly by the restaurant");
     customer.awaitText(".refunds", "refunded directly by the restaurant");
     assertThat(customer.isShown("#owed")).isFalse();
   }

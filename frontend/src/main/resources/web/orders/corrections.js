@@ -62,7 +62,7 @@ function soldOutOffer({restaurantId, lines}) {
 
 const refundAdvice = order => [
   isPaidOnline(order) ? t('The overpayment is refunded automatically, the way that it was paid.')
-    : order.payment?.onlinePence > 0 ? t('Part of this order was paid online, so Stripe may refund the overpayment automatically. Give back only what the order asks for afterwards.')
+    : order.payment?.onlinePence > 0 ? t('Part of this order was paid online, so Stripe may refund the overpayment automatically. The restaurant gives back only what Stripe does not.')
       : t('No automatic refund is made: the restaurant must refund the overpayment itself.'),
   order.balance?.refundedPence > 0 && t('{{amount}} has already been refunded and will not be refunded again.', {amount: money(order.balance.refundedPence)}),
 ].filter(Boolean).join(' ');

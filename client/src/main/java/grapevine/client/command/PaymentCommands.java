@@ -50,8 +50,8 @@ final class PaymentCommands {
         "  grapevine refund ORDER --amount 4.50 --reason \"the rice was missing\"",
         "  grapevine refund ORDER --all --reason \"it arrived cold\"",
         "",
-        "An online payment is refunded automatically. If the customer paid at the",
-        "door, return the money yourself; this command only records the refund."
+        "What was paid online goes back through Stripe. What was paid in person,",
+        "you return yourself; this command only records that part."
       })
   static void refund(
       @Mixin OrderArgument order,

@@ -90,6 +90,13 @@ public record OrderStatusText(
 
   private static String moneyDue(Order order, Translator translator) {
     if (order.toCollectPence() > 0) {
+      if (order.isCompleted() && isCharged(order) && order.payment().onlinePence() > 0) {
+        return translator.text(
+            "You paid {{online}} online, and {{amount}} in person.",
+            Map.of(
+                "online", translator.money(order.payment().takenPence()),
+                "amount", translator.money(order.toCollectPence())));
+      }
       Map<String, String> due = amount(order.toCollectPence(), translator);
       if (order.service() == FulfilmentType.DELIVERY) {
         return order.isCompleted()
@@ -105,7 +112,7 @@ public record OrderStatusText(
           ? translator.text("There is nothing to pay at the door. See the receipt.")
           : translator.text("There is nothing to pay now.");
     }
-    return order.payment().online() == OrderPayment.Online.TAKEN
+    return isCharged(order)
         ? paidOnline(order, translator)
         : translator.text(
             "{{amount}} is held on your card. What you owe is taken when the food is ready.",
@@ -114,9 +121,17 @@ public record OrderStatusText(
 
   private static String moneyBack(Order order, Translator translator) {
     if (order.balance().collectedPence() > 0) {
-      return translator.text(
-          "You have paid {{amount}}. Ask the restaurant about a refund.",
-          amount(order.balance().collectedPence(), translator));
+      Map<String, String> inPerson = amount(order.balance().collectedPence(), translator);
+      return isCharged(order)
+          ? String.join(
+              " ",
+              paidOnline(order, translator),
+              refunds(order, translator),
+              translator.text(
+                  "You have also paid {{amount}} in person. Ask the restaurant about that money.",
+                  inPerson))
+          : translator.text(
+              "You have paid {{amount}}. Ask the restaurant about a refund.", inPerson);
     }
     OrderPayment payment = order.payment();
     if (payment == null || payment.online() == null) {
@@ -130,6 +145,10 @@ public record OrderStatusText(
               "Nothing is taken from your card. Your bank may still show the hold for some days.");
       case TAKEN -> paidOnline(order, translator) + " " + refunds(order, translator);
     };
+  }
+
+  private static boolean isCharged(Order order) {
+    return order.payment() != null && order.payment().online() == OrderPayment.Online.TAKEN;
   }
 
   private static String paidOnline(Order order, Translator translator) {

@@ -100,6 +100,24 @@ class MoneyMailTest {
   }
 
   @Test
+  void a_tip_in_cash_does_not_hide_the_online_payment() {
+    String id = payments.held(ann);
+    owner.work(id, "accept", "prepare", "ready");
+    Person cat = Person.account(frontEnd, "cat", Role.COURIER);
+    cat.work(id, "claim", "pick-up");
+    sent();
+    after(cat, id, "deliver", "{'payments':[{'method':'CASH','pence':200}],'tipPence':200}");
+
+    assertThat(after(operator, id, "shorten", ONE_LESS))
+        .anyMatch(text -> text.contains("You paid £20.35 online, and £2.00 in person."));
+    assertThat(after(operator, id, "cancel", "{'reason':'The wrong house'}"))
+        .anySatisfy(
+            text ->
+                assertThat(text)
+                    .contains("You have paid £20.35 online.", "also paid £2.00 in person"));
+  }
+
+  @Test
   void a_correction_of_a_cash_order_says_what_was_paid_too_much() {
     String id = inCash();
     owner.work(id, "accept");

@@ -436,7 +436,8 @@ public record MoneyChecker(ObservedPurchase purchase, List<ProviderStatus> pages
   /**
    * What was booked as going back since a cancellation that was overruled. The customer can owe
    * that. The cluster can hear of a refund from the dashboard at any later time. The clocks of two
-   * front ends cannot order a refund and a cancellation that are close together.
+   * front ends cannot order a refund and a cancellation that are close together. An automatic
+   * refund has the time of a replica manager, whose clock can be minutes off.
    */
   long reopenedPence(Order order) {
     OptionalLong lost = lostAtMillis(order);
@@ -445,6 +446,7 @@ public record MoneyChecker(ObservedPurchase purchase, List<ProviderStatus> pages
         .filter(
             it ->
                 it.id().startsWith(BY_DASHBOARD)
+                    || it.automatic()
                     || purchase.mayFollowEnding(it.id())
                     || Rfc3339.toMillis(it.at()) >= lost.getAsLong())
         .mapToLong(OrderPayment.Refunded::pence)

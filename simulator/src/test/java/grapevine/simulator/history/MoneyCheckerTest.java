@@ -135,6 +135,17 @@ class MoneyCheckerTest {
         .hasMessageContaining("paid-twice");
   }
 
+  /** Seed 12401925. */
+  @Test
+  void an_automatic_refund_can_follow_a_cancellation_that_its_clock_puts_later() {
+    String cancelled = "{\"status\":\"CANCELLED\",\"at\":\"2023-11-15T04:26:00Z\"}";
+    String refund =
+        "{\"id\":\"auto-1\",\"pence\":800,\"state\":\"DONE\",\"automatic\":true,\"at\":\"2023-11-15T04:20:00Z\"}";
+
+    assertThat(checker().reopenedPence(order(cancelled, refund, 0, 0, 0))).isEqualTo(800);
+    assertThat(checker().reopenedPence(order("", refund, 0, 0, 0))).isZero();
+  }
+
   private void handOver(Order screen) {
     purchase.handOver(
         new ObservedPurchase.HandedOver(screen, new HandOverRequest(null, null, null)));
@@ -143,19 +154,28 @@ class MoneyCheckerTest {
   /** An order that was paid online, and refunded in part before its cancellation was overruled. */
   private static Order reopened(
       String refundState, long duePence, long collectedPence, long overpaidPence) {
+    String refund =
+        "{\"id\":\"first\",\"pence\":100,\"state\":\"%s\",\"automatic\":false}"
+            .formatted(refundState);
+    return order("", refund, duePence, collectedPence, overpaidPence);
+  }
+
+  private static Order order(
+      String events, String refund, long duePence, long collectedPence, long overpaidPence) {
     String json =
         """
         {"id":"order","status":"%s","settled":true,"durability":2,"service":"COLLECTION",
-         "lines":[],"events":[],"subtotalPence":800,"discountPence":0,"deliveryFeePence":0,
+         "lines":[],"events":[%s],"subtotalPence":800,"discountPence":0,"deliveryFeePence":0,
          "serviceFeePence":0,"tipPence":0,"totalPence":800,
          "payment":{"method":"ONLINE","online":"TAKEN","onlinePence":800,"takenPence":800,
-          "refunds":[{"id":"first","pence":100,"state":"%s","automatic":false}]},
+          "refunds":[%s]},
          "balance":{"duePence":%d,"dueInCashPence":%<d,"collectedPence":%d,"payablePence":%<d,
           "overpaidPence":%d,"refundablePence":0,"refundedPence":0,"refundingPence":0,
           "owedPence":0,"ways":[]}}"""
             .formatted(
                 duePence > 0 ? "READY" : "COMPLETED",
-                refundState,
+                events,
+                refund,
                 duePence,
                 collectedPence,
                 overpaidPence);

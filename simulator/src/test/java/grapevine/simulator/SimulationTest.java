@@ -124,7 +124,7 @@ class SimulationTest {
   }
 
   @ParameterizedTest
-  @ValueSource(longs = {9510030, 9516630, 9600819})
+  @ValueSource(longs = {9510030, 9516630, 9600819, 12401925})
   void what_went_back_for_an_overruled_cancellation_stays_sold(long seed) {
     assertThat(new SeedCheck.Payments().apply(seed)).isNull();
   }

@@ -437,7 +437,8 @@ public record MoneyChecker(ObservedPurchase purchase, List<ProviderStatus> pages
    * What was booked as going back since a cancellation that was overruled. The customer can owe
    * that. The cluster can hear of a refund from the dashboard at any later time. The clocks of two
    * front ends cannot order a refund and a cancellation that are close together. An automatic
-   * refund has the time of a replica manager, whose clock can be minutes off.
+   * refund has the time of a replica manager, whose clock can be minutes off, so the provider's
+   * time counts too.
    */
   long reopenedPence(Order order) {
     OptionalLong lost = lostAtMillis(order);
@@ -446,11 +447,15 @@ public record MoneyChecker(ObservedPurchase purchase, List<ProviderStatus> pages
         .filter(
             it ->
                 it.id().startsWith(BY_DASHBOARD)
-                    || it.automatic()
+                    || (it.automatic() && !wasMadeBefore(it.id(), lost.getAsLong()))
                     || purchase.mayFollowEnding(it.id())
                     || Rfc3339.toMillis(it.at()) >= lost.getAsLong())
         .mapToLong(OrderPayment.Refunded::pence)
         .sum();
+  }
+
+  private boolean wasMadeBefore(String refundId, long millis) {
+    return made().anyMatch(it -> it.id().equals(refundId) && it.atMillis() < millis);
   }
 
   private long takenPence() {

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import grapevine.common.Json;
+import grapevine.ordering.Rfc3339;
 import grapevine.ordering.books.Transfer;
 import grapevine.ordering.orders.Correction;
 import grapevine.ordering.orders.HandOverRequest;
@@ -135,15 +136,22 @@ class MoneyCheckerTest {
         .hasMessageContaining("paid-twice");
   }
 
-  /** Seed 12401925. */
   @Test
-  void an_automatic_refund_can_follow_a_cancellation_that_its_clock_puts_later() {
+  void the_providers_clock_tells_whether_an_automatic_refund_followed_a_cancellation() {
     String cancelled = "{\"status\":\"CANCELLED\",\"at\":\"2023-11-15T04:26:00Z\"}";
     String refund =
         "{\"id\":\"auto-1\",\"pence\":800,\"state\":\"DONE\",\"automatic\":true,\"at\":\"2023-11-15T04:20:00Z\"}";
+    Order order = order(cancelled, refund, 0, 0, 0);
 
-    assertThat(checker().reopenedPence(order(cancelled, refund, 0, 0, 0))).isEqualTo(800);
-    assertThat(checker().reopenedPence(order("", refund, 0, 0, 0))).isZero();
+    assertThat(refundedAt("2023-11-15T04:26:01Z").reopenedPence(order)).isEqualTo(800);
+    assertThat(refundedAt("2023-11-15T04:20:01Z").reopenedPence(order)).isZero();
+    assertThat(refundedAt("2023-11-15T04:26:01Z").reopenedPence(order("", refund, 0, 0, 0)))
+        .isZero();
+  }
+
+  private MoneyChecker refundedAt(String time) {
+    return checker(
+        taken(800, new Refunded("auto-1", 800, Refund.State.DONE, Rfc3339.toMillis(time))));
   }
 
   private void handOver(Order screen) {

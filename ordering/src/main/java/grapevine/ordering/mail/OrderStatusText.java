@@ -6,10 +6,13 @@ import grapevine.common.region.Translator;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.Rfc3339;
+import grapevine.ordering.books.Balance;
+import grapevine.ordering.books.ReportedPaymentMethod;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderPayment;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.orders.PresetReasons;
+import grapevine.ordering.payments.Refund;
 import grapevine.ordering.takings.CreditNote;
 import grapevine.ordering.takings.Receipt;
 import java.util.List;
@@ -90,11 +93,13 @@ public record OrderStatusText(
 
   private static String moneyDue(Order order, Translator translator) {
     if (order.toCollectPence() > 0) {
-      if (order.isCompleted() && isCharged(order) && order.payment().onlinePence() > 0) {
+      OrderPayment payment = order.payment();
+      if (order.isCompleted() && payment != null && payment.onlinePence() > 0) {
+        long onlinePence = isCharged(order) ? payment.takenPence() : payment.onlinePence();
         return translator.text(
             "You paid {{online}} online, and {{amount}} in person.",
             Map.of(
-                "online", translator.money(order.payment().takenPence()),
+                "online", translator.money(onlinePence),
                 "amount", translator.money(order.toCollectPence())));
       }
       Map<String, String> due = amount(order.toCollectPence(), translator);
@@ -120,31 +125,44 @@ public record OrderStatusText(
   }
 
   private static String moneyBack(Order order, Translator translator) {
-    if (order.balance().collectedPence() > 0) {
-      Map<String, String> inPerson = amount(order.balance().collectedPence(), translator);
-      return isCharged(order)
-          ? String.join(
-              " ",
-              paidOnline(order, translator),
-              refunds(order, translator),
-              translator.text(
-                  "You have also paid {{amount}} in person. Ask the restaurant about that money.",
-                  inPerson))
-          : translator.text(
-              "You have paid {{amount}}. Ask the restaurant about a refund.", inPerson);
+    OrderPayment.Online online = order.payment() == null ? null : order.payment().online();
+    if (order.balance().collectedPence() == 0) {
+      return online == null
+          ? translator.text("You have paid nothing, and there is nothing to pay.")
+          : onlineMoneyBack(order, translator);
     }
-    OrderPayment payment = order.payment();
-    if (payment == null || payment.online() == null) {
-      return translator.text("You have paid nothing, and there is nothing to pay.");
-    }
-    return switch (payment.online()) {
+    return online == null || online == OrderPayment.Online.UNPAID
+        ? inPersonMoneyBack(order, translator)
+        : onlineMoneyBack(order, translator) + " " + inPersonMoneyBack(order, translator);
+  }
+
+  private static String onlineMoneyBack(Order order, Translator translator) {
+    return switch (order.payment().online()) {
       case UNPAID -> translator.text("You have not paid anything.");
-      case HELD -> translator.text("The hold on your card will be released.");
+      // A capture that is already decided is made, and then refunded.
+      case HELD -> translator.text("The amount held on your card will be returned to you.");
       case RELEASING, RELEASED ->
           translator.text(
               "Nothing is taken from your card. Your bank may still show the hold for some days.");
-      case TAKEN -> paidOnline(order, translator) + " " + refunds(order, translator);
+      case TAKEN -> paidOnline(order, translator) + " " + onlineRefunds(order, translator);
     };
+  }
+
+  private static String inPersonMoneyBack(Order order, Translator translator) {
+    long leftPence =
+        order.balance().ways().stream()
+            .filter(it -> it.way() != ReportedPaymentMethod.ONLINE)
+            .mapToLong(Balance.Way::pence)
+            .sum();
+    return translator.text(
+            "You have paid {{amount}} in person.",
+            amount(order.balance().collectedPence(), translator))
+        + " "
+        + (leftPence > 0
+            ? translator.text(
+                "Ask the restaurant about the {{amount}} that it has not refunded.",
+                amount(leftPence, translator))
+            : translator.text("The restaurant has refunded that."));
   }
 
   private static boolean isCharged(Order order) {
@@ -156,17 +174,32 @@ public record OrderStatusText(
         "You have paid {{amount}} online.", amount(order.payment().takenPence(), translator));
   }
 
-  private static String refunds(Order order, Translator translator) {
+  private static String onlineRefunds(Order order, Translator translator) {
     if (order.balance().owedPence() > 0) {
       return translator.text(
           "A refund has failed, so the restaurant owes you {{amount}}.",
           amount(order.balance().owedPence(), translator));
     }
-    long pence = order.balance().refundedPence() + order.balance().refundingPence();
-    return pence > 0
-        ? translator.text("You will be refunded {{amount}}.", amount(pence, translator))
-        : translator.text(
-            "No refund has been made so far. Any later refund will appear on the order's page.");
+    long pence =
+        order.refunds().stream()
+            .filter(it -> it.payment() == null || it.payment() == ReportedPaymentMethod.ONLINE)
+            .filter(it -> it.state() != Refund.State.STOPPED)
+            .mapToLong(OrderPayment.Refunded::pence)
+            .sum();
+    if (pence == 0) {
+      return translator.text(
+          "No refund has been made so far. Any later refund will appear on the order's page.");
+    }
+    String refunded =
+        translator.text("You will be refunded {{amount}}.", amount(pence, translator));
+    long leftPence = order.payment().takenPence() - pence;
+    return leftPence <= 0
+        ? refunded
+        : refunded
+            + " "
+            + translator.text(
+                "The other {{amount}} has not been refunded so far. Any later refund will appear on the order's page.",
+                amount(leftPence, translator));
   }
 
   private static Map<String, String> amount(long pence, Translator translator) {

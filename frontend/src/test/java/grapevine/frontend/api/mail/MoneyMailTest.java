@@ -25,11 +25,15 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The customer gets a mail whenever the price of an order changes, or money goes back. */
 class MoneyMailTest {
   /** Takes 850 pence off the order's 2035. */
   private static final String ONE_LESS = "{'lines':[{'line':0,'quantity':1}],'reason':'No peas'}";
+
+  private static final String WRONG_HOUSE = "{'reason':'The wrong house'}";
 
   @RegisterExtension final RunningFrontEnd frontEnd = new RunningFrontEnd();
   private final List<Mail> mails = new ArrayList<>();
@@ -37,6 +41,7 @@ class MoneyMailTest {
   private Person ann;
   private Person owner;
   private Person operator;
+  private String linkSecret;
 
   @BeforeEach
   void open() {
@@ -101,20 +106,72 @@ class MoneyMailTest {
 
   @Test
   void a_tip_in_cash_does_not_hide_the_online_payment() {
-    String id = payments.held(ann);
-    owner.work(id, "accept", "prepare", "ready");
-    Person cat = Person.account(frontEnd, "cat", Role.COURIER);
-    cat.work(id, "claim", "pick-up");
+    String id = ready();
     sent();
-    after(cat, id, "deliver", "{'payments':[{'method':'CASH','pence':200}],'tipPence':200}");
+    deliverForTip(id);
 
     assertThat(after(operator, id, "shorten", ONE_LESS))
         .anyMatch(text -> text.contains("You paid £20.35 online, and £2.00 in person."));
-    assertThat(after(operator, id, "cancel", "{'reason':'The wrong house'}"))
+    assertThat(after(operator, id, "cancel", WRONG_HOUSE))
         .anySatisfy(
             text ->
                 assertThat(text)
-                    .contains("You have paid £20.35 online.", "also paid £2.00 in person"));
+                    .contains("You have paid £20.35 online.", "You have paid £2.00 in person."));
+  }
+
+  @Test
+  void a_tip_in_cash_does_not_hide_a_hold_that_waits_for_its_capture() {
+    String id = ready();
+    deliverForTip(id);
+
+    assertThat(moneyOnLinkedPage()).isEqualTo("You paid £20.35 online, and £2.00 in person.");
+    done(operator.post("/v1/orders/" + id + "/cancel", WRONG_HOUSE));
+    assertThat(moneyOnLinkedPage())
+        .startsWith("The amount held on your card will be returned to you. You have paid £2.00");
+  }
+
+  @Test
+  void an_earlier_refund_is_not_shown_as_all_that_a_cancellation_returns() {
+    String id = ready();
+    sent();
+    refund(id, 850);
+
+    done(operator.post("/v1/orders/" + id + "/cancel", WRONG_HOUSE));
+
+    assertThat(moneyOnLinkedPage())
+        .contains("You will be refunded £8.50. The other £11.85 has not been refunded so far.");
+  }
+
+  @Test
+  void cash_that_has_gone_back_is_not_promised_again() {
+    String id = ready();
+    sent();
+    deliverForTip(id);
+    after(operator, id, "cancel", WRONG_HOUSE);
+
+    refund(id, 50);
+    assertThat(moneyOnLinkedPage())
+        .contains("You will be refunded £20.35.", "about the £1.50 that it has not refunded.");
+    refund(id, 150);
+    assertThat(moneyOnLinkedPage())
+        .isEqualTo(
+            "You have paid £20.35 online. You will be refunded £20.35. You have paid £2.00 in"
+                + " person. The restaurant has refunded that.");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {FeatureLevel.NINTH, FeatureLevel.REFUNDS_FROM_ACCOUNT})
+  void the_cancellation_of_a_cash_order_names_what_has_not_gone_back(int level) {
+    frontEnd.cluster().hasLevel(level);
+    String id = inCash();
+    owner.work(id, "accept");
+    deliver(id);
+    refund(id, 35);
+
+    assertThat(after(operator, id, "cancel", WRONG_HOUSE))
+        .singleElement()
+        .asString()
+        .contains("You have paid £20.35 in person. Ask the restaurant about the £20.00 that");
   }
 
   @Test
@@ -212,6 +269,29 @@ class MoneyMailTest {
     owner.work(id, "accept");
     deliver(id);
     return id;
+  }
+
+  /** The outbox has not run since, so the card's money is still held. */
+  private String ready() {
+    String id = payments.held(ann);
+    linkSecret = MailFixture.secretIn(mails.get(0), "order");
+    owner.work(id, "accept", "prepare", "ready");
+    return id;
+  }
+
+  private void deliverForTip(String id) {
+    Person cat = Person.account(frontEnd, "cat", Role.COURIER);
+    cat.work(id, "claim", "pick-up");
+    done(
+        cat.post(
+            "/v1/orders/" + id + "/deliver",
+            "{'payments':[{'method':'CASH','pence':200}],'tipPence':200}"));
+  }
+
+  private String moneyOnLinkedPage() {
+    return Person.guest(frontEnd)
+        .ask("/v1/mail-links/order", "{'secret':'" + linkSecret + "'}")
+        .text("money");
   }
 
   private void deliver(String id) {

@@ -17,6 +17,7 @@ import grapevine.ordering.takings.CreditNote;
 import grapevine.ordering.takings.Receipt;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /**
  * Describes an order's status for an email and for the page that the email links to. The
@@ -95,11 +96,17 @@ public record OrderStatusText(
     if (order.toCollectPence() > 0) {
       OrderPayment payment = order.payment();
       if (order.isCompleted() && payment != null && payment.onlinePence() > 0) {
-        long onlinePence = isCharged(order) ? payment.takenPence() : payment.onlinePence();
+        if (!isCharged(order)) {
+          // Less than the hold is captured if a dish was removed.
+          return translator.text(
+                  "{{amount}} is held on your card.", amount(payment.onlinePence(), translator))
+              + " "
+              + paidInPerson(order, translator);
+        }
         return translator.text(
             "You paid {{online}} online, and {{amount}} in person.",
             Map.of(
-                "online", translator.money(onlinePence),
+                "online", translator.money(payment.takenPence()),
                 "amount", translator.money(order.toCollectPence())));
       }
       Map<String, String> due = amount(order.toCollectPence(), translator);
@@ -150,19 +157,34 @@ public record OrderStatusText(
 
   private static String inPersonMoneyBack(Order order, Translator translator) {
     long leftPence =
-        order.balance().ways().stream()
-            .filter(it -> it.way() != ReportedPaymentMethod.ONLINE)
-            .mapToLong(Balance.Way::pence)
-            .sum();
-    return translator.text(
-            "You have paid {{amount}} in person.",
-            amount(order.balance().collectedPence(), translator))
+        order.refunds().stream().allMatch(OrderStatusText::returnsOnlinePayment)
+            ? order.balance().collectedPence()
+            : refundablePence(order, way -> way != ReportedPaymentMethod.ONLINE);
+    return paidInPerson(order, translator)
         + " "
         + (leftPence > 0
             ? translator.text(
                 "Ask the restaurant about the {{amount}} that it has not refunded.",
                 amount(leftPence, translator))
             : translator.text("The restaurant has refunded that."));
+  }
+
+  private static boolean returnsOnlinePayment(OrderPayment.Refunded refund) {
+    return refund.payment() == null || refund.payment() == ReportedPaymentMethod.ONLINE;
+  }
+
+  /** Subtracting the refunds would leave the cents that a refund in cash has rounded off. */
+  private static long refundablePence(Order order, Predicate<ReportedPaymentMethod> ways) {
+    return order.balance().ways().stream()
+        .filter(it -> ways.test(it.way()))
+        .mapToLong(Balance.Way::pence)
+        .sum();
+  }
+
+  private static String paidInPerson(Order order, Translator translator) {
+    return translator.text(
+        "You have paid {{amount}} in person.",
+        amount(order.balance().collectedPence(), translator));
   }
 
   private static boolean isCharged(Order order) {
@@ -182,7 +204,7 @@ public record OrderStatusText(
     }
     long pence =
         order.refunds().stream()
-            .filter(it -> it.payment() == null || it.payment() == ReportedPaymentMethod.ONLINE)
+            .filter(OrderStatusText::returnsOnlinePayment)
             .filter(it -> it.state() != Refund.State.STOPPED)
             .mapToLong(OrderPayment.Refunded::pence)
             .sum();
@@ -192,8 +214,8 @@ public record OrderStatusText(
     }
     String refunded =
         translator.text("You will be refunded {{amount}}.", amount(pence, translator));
-    long leftPence = order.payment().takenPence() - pence;
-    return leftPence <= 0
+    long leftPence = refundablePence(order, way -> way == ReportedPaymentMethod.ONLINE);
+    return leftPence == 0
         ? refunded
         : refunded
             + " "

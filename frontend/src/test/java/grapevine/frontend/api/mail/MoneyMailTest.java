@@ -124,7 +124,8 @@ class MoneyMailTest {
     String id = ready();
     deliverForTip(id);
 
-    assertThat(moneyOnLinkedPage()).isEqualTo("You paid £20.35 online, and £2.00 in person.");
+    assertThat(moneyOnLinkedPage())
+        .isEqualTo("£20.35 is held on your card. You have paid £2.00 in person.");
     done(operator.post("/v1/orders/" + id + "/cancel", WRONG_HOUSE));
     assertThat(moneyOnLinkedPage())
         .startsWith("The amount held on your card will be returned to you. You have paid £2.00");
@@ -140,6 +141,22 @@ class MoneyMailTest {
 
     assertThat(moneyOnLinkedPage())
         .contains("You will be refunded £8.50. The other £11.85 has not been refunded so far.");
+  }
+
+  @Test
+  void a_penny_that_cash_has_rounded_off_is_not_left_to_refund() {
+    done(
+        owner.put(
+            "/v1/restaurants/" + FakeCluster.RESTAURANT + "/payments",
+            "{'methods':['CASH','ONLINE'],'cashStepPence':5}"));
+    String id = ready();
+    sent();
+    refund(id, 4);
+    after(owner, id, "refunds", "{'reason':'Cold','method':'CASH'}");
+
+    after(operator, id, "cancel", WRONG_HOUSE);
+
+    assertThat(moneyOnLinkedPage()).endsWith("You will be refunded £20.34.");
   }
 
   @Test

@@ -123,6 +123,11 @@ class SimulationTest {
     assertThat(new SeedCheck.Payments().apply(9701052L)).isNull();
   }
 
+  @Test
+  void after_a_switch_to_the_door_what_the_dashboard_has_returned_stays_sold() {
+    assertThat(new SeedCheck.Payments().apply(12510456L)).isNull();
+  }
+
   @ParameterizedTest
   @ValueSource(longs = {9510030, 9516630, 9600819, 12401925})
   void what_went_back_for_an_overruled_cancellation_stays_sold(long seed) {

@@ -425,7 +425,8 @@ public final class LedgerChecker {
   /**
    * An order that was paid in full and has all its money back is no longer sold. The exception is a
    * switch to paying at the door that the cook did not see: what is left of the card's money then
-   * goes back by itself, and the customer owes that much for the food.
+   * goes back by itself, or through a refund in the dashboard, and the customer owes that much for
+   * the food.
    *
    * @param unseenPence what stays because nobody has paid for it, such as a dish that crossed the
    *     hand-over
@@ -437,16 +438,22 @@ public final class LedgerChecker {
       long atDoorPence,
       OrderPayment payment,
       Object what) {
-    long automaticPence =
-        payment.refunds().stream()
-            .filter(refund -> refund.automatic() && refund.state() != Refund.State.STOPPED)
-            .mapToLong(OrderPayment.Refunded::pence)
-            .sum();
+    long automaticPence = refundedPence(payment, OrderPayment.Refunded::automatic);
     long seenPence = totalPence - unseenPence;
     if (payment.takenPence() + atDoorPence - automaticPence >= seenPence) {
       boolean isUnpaidSwitch = payment.method() != PaymentMethod.ONLINE && atDoorPence < seenPence;
-      checkSoldAtMost(unseenPence + (isUnpaidSwitch ? automaticPence : 0), left, what);
+      long returnedPence =
+          automaticPence
+              + refundedPence(payment, it -> it.id().startsWith(MoneyChecker.BY_DASHBOARD));
+      checkSoldAtMost(unseenPence + (isUnpaidSwitch ? returnedPence : 0), left, what);
     }
+  }
+
+  private static long refundedPence(OrderPayment payment, Predicate<OrderPayment.Refunded> which) {
+    return payment.refunds().stream()
+        .filter(refund -> which.test(refund) && refund.state() != Refund.State.STOPPED)
+        .mapToLong(OrderPayment.Refunded::pence)
+        .sum();
   }
 
   private static void checkSoldAtMost(long pence, Map<String, Long> left, Object what) {

@@ -32,7 +32,7 @@ public record MoneyChecker(ObservedPurchase purchase, List<ProviderStatus> pages
   private static final String LOST = "refund-lost";
   private static final String OVER_REFUND = "over-refund";
   private static final String UNPAID = "unpaid-not-shown";
-  private static final String BY_DASHBOARD = "re_";
+  static final String BY_DASHBOARD = "re_";
 
   /** Holds at all times. */
   public void check() {

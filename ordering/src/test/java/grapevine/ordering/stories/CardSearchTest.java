@@ -131,6 +131,23 @@ class CardSearchTest {
     assertThat(story.balance().duePence()).isEqualTo(Dish.JUICE.pence);
   }
 
+  @Test
+  void the_events_of_seed_12528057_lower_a_reopened_sale_only_under_the_released_rule() {
+    Set<CardEvent> events =
+        Set.of(
+            REFUND_IN_CASH,
+            STRIPE_GOES_SILENT,
+            CANCEL,
+            REOPEN,
+            DASHBOARD_REFUND,
+            STOPPED_REFUND_IS_MADE,
+            CATCH_UP);
+
+    assertThat(search(RELEASED, 5, events, Map.of()))
+        .anyMatch(it -> it.contains("Stripe's report changes what is due"));
+    assertThat(search(FeatureLevel.KNOWN, 8, events, Map.of())).isEmpty();
+  }
+
   /** Seed 3980658. */
   @Test
   void a_hold_that_was_never_captured_gets_no_automatic_refund() {

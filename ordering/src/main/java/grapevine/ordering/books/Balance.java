@@ -40,6 +40,19 @@ public record Balance(
     return refundablePence + owedPence;
   }
 
+  /** What a refund can return of the online payment. */
+  public long refundableOnlinePence() {
+    return ways.stream()
+        .filter(it -> it.way == ReportedPaymentMethod.ONLINE)
+        .mapToLong(Way::pence)
+        .sum();
+  }
+
+  /** What a refund can return of the payments at the door or the counter. */
+  public long refundableAtDoorPence() {
+    return ways.stream().mapToLong(Way::pence).sum() - refundableOnlinePence();
+  }
+
   /** The same without all that tells of refunds. */
   public Balance withoutRefunds() {
     return new Balance(

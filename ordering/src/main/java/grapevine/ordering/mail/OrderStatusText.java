@@ -6,7 +6,6 @@ import grapevine.common.region.Translator;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.Rfc3339;
-import grapevine.ordering.books.Balance;
 import grapevine.ordering.books.ReportedPaymentMethod;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderPayment;
@@ -17,7 +16,6 @@ import grapevine.ordering.takings.CreditNote;
 import grapevine.ordering.takings.Receipt;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
 
 /**
  * Describes an order's status for an email and for the page that the email links to. The
@@ -159,7 +157,7 @@ public record OrderStatusText(
     long leftPence =
         order.refunds().stream().allMatch(OrderStatusText::returnsOnlinePayment)
             ? order.balance().collectedPence()
-            : refundablePence(order, way -> way != ReportedPaymentMethod.ONLINE);
+            : order.balance().refundableAtDoorPence();
     return paidInPerson(order, translator)
         + " "
         + (leftPence > 0
@@ -171,14 +169,6 @@ public record OrderStatusText(
 
   private static boolean returnsOnlinePayment(OrderPayment.Refunded refund) {
     return refund.payment() == null || refund.payment() == ReportedPaymentMethod.ONLINE;
-  }
-
-  /** Subtracting the refunds would leave the cents that a refund in cash has rounded off. */
-  private static long refundablePence(Order order, Predicate<ReportedPaymentMethod> ways) {
-    return order.balance().ways().stream()
-        .filter(it -> ways.test(it.way()))
-        .mapToLong(Balance.Way::pence)
-        .sum();
   }
 
   private static String paidInPerson(Order order, Translator translator) {
@@ -214,7 +204,8 @@ public record OrderStatusText(
     }
     String refunded =
         translator.text("You will be refunded {{amount}}.", amount(pence, translator));
-    long leftPence = refundablePence(order, way -> way == ReportedPaymentMethod.ONLINE);
+    // Subtracting the refunds would leave the cents that a refund in cash has rounded off.
+    long leftPence = order.balance().refundableOnlinePence();
     return leftPence == 0
         ? refunded
         : refunded

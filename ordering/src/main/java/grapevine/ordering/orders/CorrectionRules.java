@@ -8,7 +8,6 @@ import grapevine.ordering.accounts.Role;
 import grapevine.ordering.books.Balance;
 import grapevine.ordering.books.CashRounding;
 import grapevine.ordering.books.RefundAllocation;
-import grapevine.ordering.books.ReportedPaymentMethod;
 import grapevine.ordering.books.Transfer;
 import grapevine.ordering.orders.OrderQuery.PreparedCorrection;
 import grapevine.ordering.payments.PaymentRules;
@@ -250,12 +249,7 @@ public record CorrectionRules(
       return refused(
           CommandRefusal.illegal("The payments of this order have been corrected too often."));
     }
-    long onlinePence =
-        balance.ways().stream()
-            .filter(it -> it.way() == ReportedPaymentMethod.ONLINE)
-            .mapToLong(Balance.Way::pence)
-            .sum();
-    if (-morePence > balance.refundablePence() - onlinePence) {
+    if (-morePence > balance.refundablePence() - balance.refundableOnlinePence()) {
       return refused(CommandRefusal.illegal("More than that has been refunded already."));
     }
     if (PaymentPart.sum(payments) > pricePence + order.cashRounding().stepPence() / 2) {

@@ -36,6 +36,11 @@ public final class TextDecoder {
   /** Tika reads only the first 16 KB, so whole blocks of ASCII at the start are skipped. */
   private static final int BLOCK_BYTES = 4_096;
 
+  /** Judges a text by what the caller knows about such files. */
+  public interface Check {
+    boolean accepts(String text, boolean isBestGuess);
+  }
+
   private TextDecoder() {}
 
   /**
@@ -44,18 +49,25 @@ public final class TextDecoder {
    * should ask for a file in UTF-8.
    */
   public static List<String> readings(byte[] file, List<Charset> codePages) {
+    return readings(file, codePages, (text, isBestGuess) -> true);
+  }
+
+  /** The same, but a text in a code page must also pass the check. */
+  public static List<String> readings(byte[] file, List<Charset> codePages, Check check) {
     List<Charset> detected = detect(file);
     Optional<Charset> unicode =
         detected.stream().filter(it -> it.name().startsWith("UTF-")).findFirst();
     if (unicode.isPresent()) {
       return List.of(new String(file, unicode.get()).replaceFirst("^\\uFEFF", ""));
     }
-    List<Boolean> scripts = decode(file, detected).stream().map(TextDecoder::isLatin).toList();
+    List<String> guesses = decode(file, detected);
+    List<Boolean> scripts = guesses.stream().map(TextDecoder::isLatin).toList();
     if (scripts.isEmpty() && isDamagedUtf8(file)) {
       return List.of(new String(file, StandardCharsets.UTF_8));
     }
     return decode(file, codePages).stream()
         .filter(text -> scripts.isEmpty() || scripts.contains(isLatin(text)))
+        .filter(text -> check.accepts(text, guesses.indexOf(text) == 0))
         .toList();
   }
 

@@ -1,11 +1,15 @@
 package grapevine.menus;
 
+import com.ibm.icu.text.UnicodeSet;
+import com.ibm.icu.util.LocaleData;
+import com.ibm.icu.util.ULocale;
 import grapevine.common.TextDecoder;
 import grapevine.common.region.Region;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -14,10 +18,23 @@ import org.jspecify.annotations.NullMarked;
 final class MenuText {
   private static final MenuWords CODE_PAGES_BY_LANGUAGE = new MenuWords("charsets");
 
+  /** Menus everywhere borrow words from these languages. */
+  private static final List<String> MENU_LANGUAGES = List.of("de", "es", "fr", "it", "pt");
+
+  /** A code page of the Mac or of DOS, read as one of Windows, leaves these inside words. */
+  private static final Pattern BROKEN_WORD =
+      Pattern.compile("[a-z][ŠŽŸŒÕ]|[A-Za-z][ŠŽŸŒˆ‰‡†‹‚ƒ„§¤¿³¹][a-z]");
+
   private MenuText() {}
 
   static String of(byte[] file, Region region) {
-    List<String> texts = TextDecoder.readings(file, codePages(region));
+    List<String> texts =
+        TextDecoder.readings(
+            file,
+            codePages(region),
+            (text, isBestGuess) ->
+                !BROKEN_WORD.matcher(text).find()
+                    && (isBestGuess || hasUsualLetters(text, region)));
     if (isBinary(texts.isEmpty() ? new String(file, StandardCharsets.ISO_8859_1) : texts.get(0))) {
       throw new FileRejectedException(FileRejectionReason.NOT_A_MENU);
     }
@@ -36,6 +53,17 @@ final class MenuText {
             .limit(1)
             .map(Charset::forName);
     return Stream.concat(own, Stream.of(TextDecoder.WESTERN)).toList();
+  }
+
+  /** Tika is unsure about the few accents of a menu, so we ask whether they belong in one. */
+  private static boolean hasUsualLetters(String text, Region region) {
+    UnicodeSet unusual = new UnicodeSet("[[:Latin:]-[ºª]]");
+    Stream.concat(Stream.of(region.language(), "en"), MENU_LANGUAGES.stream())
+        .forEach(
+            language ->
+                unusual.removeAll(
+                    LocaleData.getExemplarSet(new ULocale(language), UnicodeSet.CASE_INSENSITIVE)));
+    return unusual.containsNone(text);
   }
 
   /** Pictures, PDFs and old spreadsheets are full of control characters; a text has hardly any. */

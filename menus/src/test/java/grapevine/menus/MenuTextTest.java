@@ -33,6 +33,35 @@ class MenuTextTest {
         .containsExactly(dish);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "GB,windows-1250,Gołąbki z mięsem",
+    "GB,windows-1250,Vepřo knedlo zelo",
+    "GB,windows-1254,Şiş kebap",
+    "DE,x-MacRoman,Jägerschnitzel",
+    "ES,x-MacRoman,Jamón ibérico",
+    "FR,IBM850,Crème brûlée"
+  })
+  void a_menu_in_an_unexpected_latin_code_page_is_refused(
+      String country, String charset, String dish) {
+    byte[] file = ("Dish,Price\r\n" + dish + ",4.50\r\n").getBytes(Charset.forName(charset));
+    Region region = Region.of(country, Region.timeZonesOf(country).get(0));
+
+    assertThat(MenuFileReader.read(file, region, PriceUnit.UNKNOWN))
+        .isEqualTo(MenuImportResult.refused(FileRejectionReason.ENCODING_UNKNOWN));
+  }
+
+  @Test
+  void a_western_menu_is_read_in_a_country_with_another_code_page() {
+    String list = "Dish,Price\r\nCrème brûlée,4.50\r\n";
+
+    assertThat(
+            MenuText.of(
+                list.getBytes(TextDecoder.WESTERN),
+                Region.of("PL", Region.timeZonesOf("PL").get(0))))
+        .isEqualTo(list);
+  }
+
   /** Tika alone takes these for Chinese, Japanese, Romanian or Polish. */
   @ParameterizedTest
   @ValueSource(

@@ -68,22 +68,26 @@ record MachineUpgrade(UpgradeWatch watch) {
 
   Status answer(String path) throws MachineEndpoint.Refused {
     LevelHold hold = watch.hold();
-    boolean isRefused;
-    try {
-      isRefused = path.equals(FINISH) && !hold.finish();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new MachineEndpoint.Refused("The machine is stopping. Try again.");
-    }
-    if (isRefused) {
-      throw new MachineEndpoint.Refused(
-          "The upgrade is not finished, because not every machine answers and runs this release. 'grapevine cluster' shows which. Upgrade or start it, and try again.");
+    if (path.equals(FINISH)) {
+      finish(hold);
     }
     try {
       String finishesAt = hold.risesAt().map(Instant::toString).orElse(null);
       return new Status(hold.agreed(), finishesAt, watch.restart().isJavaUpdated());
     } catch (IOException e) {
       throw new MachineEndpoint.Refused("The files of the upgrade cannot be used: " + e);
+    }
+  }
+
+  private static void finish(LevelHold hold) throws MachineEndpoint.Refused {
+    try {
+      if (!hold.finish()) {
+        throw new MachineEndpoint.Refused(
+            "The upgrade is not finished, because not every machine answers and runs this release. 'grapevine cluster' shows which. Upgrade or start it, and try again.");
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new MachineEndpoint.Refused("The machine is stopping. Try again.");
     }
   }
 }

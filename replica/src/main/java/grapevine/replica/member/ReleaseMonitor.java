@@ -169,9 +169,12 @@ public final class ReleaseMonitor {
   }
 
   private void logWait() {
+    if (nowMillis() < nextWaitLogMillis || hasMajority.getAsBoolean()) {
+      return;
+    }
     Set<String> missing = new TreeSet<>(peers.targets().keySet());
     peers.there(view.report()).forEach(member -> missing.remove(member.name()));
-    if (nowMillis() >= nextWaitLogMillis && !hasMajority.getAsBoolean() && !missing.isEmpty()) {
+    if (!missing.isEmpty()) {
       nextWaitLogMillis = nowMillis() + WAIT_LOG_PAUSE.toMillis();
       LOG.warn(
           "no calls are taken until more than half of the replica managers run this release, or"

@@ -25,8 +25,7 @@ public sealed interface ReplicaReply {
 
   /**
    * Refuses a call that depends on a record which can never arrive. The outcome is NOT_COVERED, and
-   * the reply names the record in a field that other refusals leave empty. An older front end
-   * ignores that field and sees an ordinary refusal.
+   * the reply names the record in a field that other refusals leave empty.
    */
   static ReplicaReply lost(ReplicaCall call, Dot missing, long lamport) {
     VectorTimestamp named = VectorTimestamp.of(missing);

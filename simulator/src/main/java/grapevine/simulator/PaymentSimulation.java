@@ -105,7 +105,6 @@ final class PaymentSimulation {
   private static void waitSometimes(SimulatedRollingUpgrade releases, SeededRandom random) {
     if (random.chance(0.4)) {
       long seconds = random.chance(0.5) ? random.between(2, 7) : TimeUnit.DAYS.toSeconds(1);
-
       releases.stayAtFloor(seconds * VirtualTimeScheduler.SECOND);
     }
   }

@@ -101,7 +101,7 @@ public record QuoteRequest(
         restaurantId, service, postcode, lines, voucher, tip, wantedAt, position, lookup, zone);
   }
 
-  /** With the postcode in canonical spelling, the only one that older replica managers can read. */
+  /** With the postcode in canonical spelling, which is how an order stores it. */
   public QuoteRequest spelledFor(Region region) {
     String spelled = Postcode.parse(postcode, region).map(Postcode::text).orElse(postcode);
     return new QuoteRequest(

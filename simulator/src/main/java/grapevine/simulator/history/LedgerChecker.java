@@ -258,7 +258,6 @@ public final class LedgerChecker {
             - (balance(paid, PAID) - balance(left, PAID))
             - slackPence
             - taxSlackPence;
-
     long mostPence = sale.pricePence(order, refunds) + taxSlackPence;
     require(
         Math.max(0, leastPence) <= soldPence && soldPence <= mostPence,
@@ -333,7 +332,6 @@ public final class LedgerChecker {
    */
   private void checkReturnedOnce(
       Order order, Map<String, ObservedCorrection> asked, Map<String, Long> paid, Object what) {
-
     checkReturnedOnce(
         order.refunds().stream()
             .filter(it -> it.state() != Refund.State.STOPPED)

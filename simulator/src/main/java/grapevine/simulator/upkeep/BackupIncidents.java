@@ -121,7 +121,11 @@ record BackupIncidents(SeededRandom random, BackupWorld world, BiConsumer<Event,
     return true;
   }
 
-  /** Two shops on the old release cannot be told apart by the few backups that a restore opens. */
+  /**
+   * No shop can go back that far today, but a repository can still have the result: backups without
+   * a label that follow those with one. Two shops on the old release cannot be told apart by the
+   * few backups that a restore opens.
+   */
   private boolean goBack(SimulatedShop shop) {
     long seconds = world.seconds;
     if (world.shops.stream().anyMatch(each -> each.isOnOldRelease)

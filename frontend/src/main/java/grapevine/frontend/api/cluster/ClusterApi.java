@@ -27,7 +27,6 @@ import java.util.function.UnaryOperator;
  * to serve requests. Operators, scripts and load balancers use these endpoints.
  */
 record ClusterApi(FrontEndLoop loop, UnaryOperator<String> urlOfReplica) {
-
   private static final HexFormat HEX = HexFormat.of();
 
   /**

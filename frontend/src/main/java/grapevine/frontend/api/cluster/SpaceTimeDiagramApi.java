@@ -35,10 +35,7 @@ final class SpaceTimeDiagramApi {
 
   private record CachedResponse(long atMillis, CompletableFuture<Reply> answer) {}
 
-  /**
-   * The recent steps of one replica manager. They are empty if it does not answer or runs an older
-   * release.
-   */
+  /** The recent steps of one replica manager. They are empty if it does not answer. */
   private record ReplicaSteps(String name, List<JsonNode> steps) {}
 
   private record Steps(String at, List<ReplicaSteps> replicaManagers) {}

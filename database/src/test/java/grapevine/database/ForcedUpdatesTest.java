@@ -11,14 +11,15 @@ import grapevine.ordering.ForcedResult;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Query;
 import grapevine.ordering.accounts.AccountQuery;
+import grapevine.ordering.accounts.FactReader;
 import grapevine.ordering.accounts.NameKind;
 import grapevine.ordering.accounts.RegisterName;
 import grapevine.ordering.accounts.UniqueName;
 import grapevine.ordering.deliveries.ClaimDelivery;
 import grapevine.ordering.deliveries.ReleaseDelivery;
 import grapevine.ordering.orders.OrderQuery;
-import grapevine.ordering.restaurants.RestaurantQuery;
 import grapevine.ordering.restaurants.SetStock;
+import grapevine.ordering.restaurants.StockStorageSchema;
 import grapevine.ordering.vouchers.IssueVoucher;
 import grapevine.protocol.Dot;
 import grapevine.protocol.DurableState.Timestamps;
@@ -32,6 +33,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -201,15 +203,9 @@ class ForcedUpdatesTest {
     try (ReplicaDatabase database = open("d", 2);
         QueryReader reader = database.newReader()) {
       assertThat(database.value().digest()).isEqualTo(digest);
-      assertThat(
-              Samples.answer(reader, new RestaurantQuery.GetStock("r1", List.of("i0", "i1", "i2"))))
-          .isEqualTo(
-              new RestaurantQuery.FoundStock(
-                  "r1",
-                  List.of(
-                      new RestaurantQuery.StockLevel("i0", 18),
-                      new RestaurantQuery.StockLevel("i1", 19),
-                      new RestaurantQuery.StockLevel("i2", 20))));
+      StockStorageSchema.StockFact stock =
+          reader.newest(state -> StockStorageSchema.stockOf("r1", new FactReader(state, false)));
+      assertThat(Stream.of("i0", "i1", "i2").map(stock::left)).containsExactly(18, 19, 20);
     }
   }
 

@@ -158,7 +158,7 @@ class LimitedBasketTest {
   }
 
   @Test
-  void names_claims_and_stock_are_told() {
+  void names_and_claims_are_told() {
     UniqueName name = UniqueName.parse("Ann Lee").orElseThrow();
     decide(new RegisterName(NameKind.ACCOUNT, name, "g-ann"));
     assertThat(data.answer(new AccountQuery.GetName(NameKind.ACCOUNT, " ANN  lee")))
@@ -177,18 +177,6 @@ class LimitedBasketTest {
     assertThat(claim(orderId)).isEqualTo("g-bob");
     decide(new ReleaseDelivery(orderId, "g-bob"));
     assertThat(claim(orderId)).isNull();
-
-    decide(new SetStock("r", "a", 1));
-    decide(new SetStock("r", "b", 2));
-    RestaurantQuery.StockLevel one = new RestaurantQuery.StockLevel("a", 1);
-    assertThat(data.answer(new RestaurantQuery.GetStock("r", List.of())))
-        .isEqualTo(
-            new RestaurantQuery.FoundStock(
-                "r", List.of(one, new RestaurantQuery.StockLevel("b", 2))));
-    assertThat(data.answer(new RestaurantQuery.GetStock("r", List.of("c", "a"))))
-        .isEqualTo(
-            new RestaurantQuery.FoundStock(
-                "r", List.of(new RestaurantQuery.StockLevel("c", null), one)));
   }
 
   private Menu.Item rice() {

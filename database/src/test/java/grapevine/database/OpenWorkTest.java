@@ -267,7 +267,7 @@ class OpenWorkTest {
   }
 
   private List<String> offers() {
-    return ids(new DeliveryQuery.ListOffers(null, 10, null, 5_000));
+    return ids(new DeliveryQuery.ListOffers(null, 10, null, 5_000, null));
   }
 
   private List<String> ids(Query<OrderQuery.FoundOrders> query) {

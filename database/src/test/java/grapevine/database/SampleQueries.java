@@ -65,7 +65,8 @@ final class SampleQueries {
       all.add(new RestaurantQuery.ListFavourites(customer, Universe.NOW, true));
     }
     Universe.RESTAURANTS.forEach(restaurant -> addOfRestaurant(restaurant, all));
-    Universe.CALLS.forEach(call -> all.add(new GetReceipt(Universe.orderId(call), OPERATOR, null)));
+    Universe.CALLS.forEach(
+        call -> all.add(new GetReceipt(Universe.orderId(call), OPERATOR, null, null)));
     all.add(new LedgerQuery.GetCreditNotes(Universe.orderId(PaymentKinds.PAID), OPERATOR));
     all.add(new OrderQuery.GetQuote(basket(), Universe.NOW));
     all.add(new OrderQuery.GetEarlierQuote(new OrderQuery.GetQuote(basket(), Universe.NOW)));
@@ -106,7 +107,7 @@ final class SampleQueries {
     all.add(new OfficeQuery.ListAuditLog(null, LIMIT, null));
     all.add(new ListVouchers(null, null, LIMIT, null));
     all.add(new MessageQuery.ListNotices(LIMIT, null));
-    all.add(new DeliveryQuery.ListOffers(null, LIMIT, null, Universe.NOW));
+    all.add(new DeliveryQuery.ListOffers(null, LIMIT, null, Universe.NOW, null));
     OfferArea durham = new OfferArea(new GeoPoint(54.77, -1.57), OfferArea.METRES_USUAL, List.of());
     all.add(new DeliveryQuery.ListOffersNear(durham, LIMIT, null, Universe.NOW));
     all.add(
@@ -208,7 +209,7 @@ final class SampleQueries {
                   .toList()));
       all.add(new LedgerQuery.PrepareCashUp(restaurant, OPERATOR, today, Universe.NOW));
     }
-    all.add(new DeliveryQuery.ListOffers(restaurant, LIMIT, null, Universe.NOW));
+    all.add(new DeliveryQuery.ListOffers(restaurant, LIMIT, null, Universe.NOW, null));
     all.add(new DeliveryQuery.ListOffers(restaurant, LIMIT, null, Universe.NOW, true));
     all.add(new AccountQuery.GetOwner(restaurant));
     all.add(new AccountQuery.ListStaff(restaurant));
@@ -218,7 +219,6 @@ final class SampleQueries {
     all.add(new RestaurantQuery.GetDeliveryZones(restaurant));
     all.add(new RestaurantQuery.GetLegalTexts(restaurant));
     all.add(new OfficeQuery.SearchOrders("", restaurant, 0, null));
-    all.add(new RestaurantQuery.GetStock(restaurant, List.of()));
     all.add(new ListReviews(restaurant, LIMIT, null));
     all.add(new ListVouchers(restaurant, null, LIMIT, null));
     Universe.CALLS.forEach(call -> all.add(new GetReview(restaurant, Hash128.of(call).base32())));

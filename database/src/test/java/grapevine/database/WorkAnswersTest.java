@@ -259,7 +259,7 @@ class WorkAnswersTest {
 
   @Test
   void a_cursor_of_no_list_is_refused() {
-    assertThat(rows.answer(new DeliveryQuery.ListOffers(null, 5, "x", 0)))
+    assertThat(rows.answer(new DeliveryQuery.ListOffers(null, 5, "x", 0, null)))
         .isInstanceOf(Answer.Invalid.class);
   }
 
@@ -275,7 +275,7 @@ class WorkAnswersTest {
   }
 
   private OrderPage offers(String restaurantId, int limit, String cursor, long atMillis) {
-    return page(new DeliveryQuery.ListOffers(restaurantId, limit, cursor, atMillis));
+    return page(new DeliveryQuery.ListOffers(restaurantId, limit, cursor, atMillis, null));
   }
 
   private OrderPage claimed(String courier) {

@@ -61,7 +61,7 @@ async function takesOrdersForLater(restaurant, postcode, leaving) {
   if (restaurant.openNow) {
     return false;
   }
-  const to = restaurant.services?.includes('COLLECTION') ? '' : postcode;
+  const to = restaurant.services.includes('COLLECTION') ? '' : postcode;
   const hasTimesOn = async date => (await slotsOf(restaurant.id, date, to, leaving))?.length > 0;
   // A restaurant that opens shortly before midnight has its first time on the next day. One whose kitchen is absent cannot say when it opens.
   const day = dateOf(restaurant.opensAt ?? Date.now());

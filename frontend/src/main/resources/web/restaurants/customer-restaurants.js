@@ -170,7 +170,7 @@ export function tags(restaurant) {
   return h('p', {class: 'tags'},
     h('span', {class: restaurant.openNow ? 'tag good' : 'tag warn'}, restaurant.openNow ? t('Open_restaurant') : openingOf(restaurant)),
     SOURCES[restaurant.source] && h('span', {class: 'tag'}, SOURCES[restaurant.source]),
-    restaurant.services?.length === 1 && delivers(restaurant) && h('span', {class: 'tag'}, t('Delivery only')),
+    restaurant.services.length === 1 && delivers(restaurant) && h('span', {class: 'tag'}, t('Delivery only')),
     restaurant.fetchedAt && h('span', {class: 'tag'}, t('Found {{time}}', {time: when(restaurant.fetchedAt)})),
     restaurant.hygiene && h('span', {class: 'tag'}, hygieneText(restaurant.hygiene)),
     restaurant.degraded && h('span', {class: 'tag warn'}, t('May be out of date')));

@@ -13,8 +13,7 @@ import {locale, t, taxName} from '../shared/i18n.js';
 import {openingOf} from '../shared/opening.js';
 import {picture, pictureUrl} from '../shared/picture.js';
 
-/** Older replica managers do not say how the food gets to the customer: then it is delivered. */
-export const delivers = ({services}) => services?.includes('DELIVERY') ?? true;
+export const delivers = ({services}) => services.includes('DELIVERY');
 
 export const dishesOf = menu => menu.categories.flatMap(category => category.items);
 

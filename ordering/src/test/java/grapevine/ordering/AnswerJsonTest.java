@@ -91,7 +91,7 @@ class AnswerJsonTest {
         """
         {"items":[{"id":"r","name":"R","cuisines":["indian"],"distanceMetres":120,"openNow":true,"rating":null,\
         "reviewCount":0,"deliveryFeePence":250,"minimumOrderPence":1000,"etaMinutes":[35,45],"source":"catalogue",\
-        "degraded":false}],"nextCursor":null,"degraded":false}\
+        "degraded":false,"services":["DELIVERY"]}],"nextCursor":null,"degraded":false}\
         """);
   }
 
@@ -199,8 +199,6 @@ class AnswerJsonTest {
                     false,
                     2),
                 true),
-            new RestaurantQuery.FoundStock(
-                "r", List.of(new RestaurantQuery.StockLevel("chana", null))),
             new GetVoucher.FoundVoucher("LUCKY", false, 300, 10, 1),
             new OrderQuery.FoundSlots("r", 4, List.of(new Slot("2026-12-24T18:00:00.000Z", 3))),
             new Answer.NotFound("ORDER_UNKNOWN", "no such order"),
@@ -270,7 +268,7 @@ class AnswerJsonTest {
         null,
         null,
         null,
-        null,
+        List.of(FulfilmentType.DELIVERY),
         null,
         null,
         null);

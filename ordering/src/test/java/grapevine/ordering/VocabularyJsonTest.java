@@ -1030,10 +1030,9 @@ class VocabularyJsonTest {
             new DeliveryQuery.GetClaim("o-1"),
             new OrderQuery.GetAdjustment("o-1"),
             new OrderQuery.GetPaymentStage(DerivedIds.orderId(HASH)),
-            new RestaurantQuery.GetStock("r", List.of("chana")),
             new GetVoucher("LUCKY"),
             new OrderQuery.ListKitchenOrders("r", Viewer.guest("c"), true, 20, null),
-            new DeliveryQuery.ListOffers(null, 20, null, 7),
+            new DeliveryQuery.ListOffers(null, 20, null, 7, null),
             new DeliveryQuery.ListClaimed("a-1", 20, null),
             new OrderQuery.ListKitchenOrders("r", Viewer.guest("c"), true, 20, null, true, 7L),
             new OrderQuery.ListSlots("r", POSTCODE, 7, 8, 20, 7));

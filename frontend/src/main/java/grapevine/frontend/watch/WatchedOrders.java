@@ -33,9 +33,7 @@ public final class WatchedOrders {
   private final Map<String, Token> writes = LruMaps.map(ORDERS_MAX);
 
   void read(WatchResult.OrderBody body, int durability, WatchedResource list) {
-    if (body.customer() != null) {
-      reads.put(body.order().id(), new Read(body, durability, list));
-    }
+    reads.put(body.order().id(), new Read(body, durability, list));
   }
 
   /** This front end has changed the order. The token names that write. */

@@ -101,7 +101,8 @@ record RecordedShop(List<Stored> updates, List<History> orders) {
     OrderAccount account =
         cluster.states().newest(it -> OrderReader.once(it).find(orderId)).orElseThrow().account();
     Region region = cluster.states().newest(it -> SettingsFact.in(it).region());
-    var receipt = (GetReceipt.FoundReceipt) cluster.answer(new GetReceipt(orderId, OPERATOR, null));
+    var receipt =
+        (GetReceipt.FoundReceipt) cluster.answer(new GetReceipt(orderId, OPERATOR, null, null));
     var notes =
         (LedgerQuery.FoundCreditNotes)
             cluster.answer(new LedgerQuery.GetCreditNotes(orderId, OPERATOR));

@@ -52,10 +52,6 @@ public sealed interface DeliveryQuery<A extends Answer> extends Query<A> {
       long atMillis,
       @JsonInclude(JsonInclude.Include.NON_NULL) Boolean own)
       implements DeliveryQuery<OrderQuery.FoundOrders> {
-    public ListOffers(String restaurantId, int limit, String cursor, long atMillis) {
-      this(restaurantId, limit, cursor, atMillis, null);
-    }
-
     public ListOffers {
       Bounds.optional("restaurantId", restaurantId, Bounds.ID_CHARS);
       Bounds.page(limit, cursor);

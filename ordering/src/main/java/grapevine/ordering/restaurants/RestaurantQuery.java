@@ -7,7 +7,6 @@ import grapevine.ordering.OpeningHours;
 import grapevine.ordering.Query;
 import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.places.Postcode;
-import java.util.List;
 
 /** Queries about restaurants with their owners' edits, and their answers. */
 public sealed interface RestaurantQuery<A extends Answer> extends Query<A> {
@@ -120,27 +119,6 @@ public sealed interface RestaurantQuery<A extends Answer> extends Query<A> {
   }
 
   record FoundVat(Vat vat) implements Answer {}
-
-  /**
-   * Reads how many portions of these dishes are left. Without ids, it reads all dishes with limited
-   * stock.
-   */
-  record GetStock(String restaurantId, List<String> itemIds)
-      implements RestaurantQuery<FoundStock> {
-    public GetStock {
-      Bounds.required("restaurantId", restaurantId, Bounds.ID_CHARS);
-      itemIds = Bounds.list("itemIds", itemIds, Bounds.LIMITED_ITEMS);
-    }
-  }
-
-  record FoundStock(String restaurantId, List<StockLevel> items) implements Answer {
-    public FoundStock {
-      items = List.copyOf(items);
-    }
-  }
-
-  /** {@code portions} is null if the dish is not limited. */
-  record StockLevel(String itemId, Integer portions) {}
 
   /** Reads a restaurant's driver policy. */
   record GetDrivers(String restaurantId) implements RestaurantQuery<FoundDrivers> {

@@ -64,9 +64,6 @@ public record RestaurantQueryHandler(
     if (query instanceof RestaurantQuery.GetVat get) {
       return new RestaurantQuery.FoundVat(Vat.of(get.restaurantId(), facts));
     }
-    if (query instanceof RestaurantQuery.GetStock get) {
-      return stock(get.restaurantId(), get.itemIds());
-    }
     if (query instanceof RestaurantQuery.GetDrivers get) {
       return new RestaurantQuery.FoundDrivers(
           get.restaurantId(), DriverPolicy.of(get.restaurantId(), facts));
@@ -267,14 +264,5 @@ public record RestaurantQueryHandler(
     }
     return new RestaurantQuery.FoundRestaurants(
         new RestaurantPage(items, null, false, List.of(), null));
-  }
-
-  private Answer stock(String restaurantId, List<String> itemIds) throws CommittedState.Outdated {
-    StockFact stock = StockStorageSchema.stockOf(restaurantId, facts);
-    List<RestaurantQuery.StockLevel> levels = new ArrayList<>();
-    for (String itemId : itemIds.isEmpty() ? stock.portions().keySet() : itemIds) {
-      levels.add(new RestaurantQuery.StockLevel(itemId, stock.left(itemId)));
-    }
-    return new RestaurantQuery.FoundStock(restaurantId, levels);
   }
 }

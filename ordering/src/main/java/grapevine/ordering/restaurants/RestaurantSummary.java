@@ -38,14 +38,14 @@ public record RestaurantSummary(
     @JsonInclude(JsonInclude.Include.NON_NULL) String fetchedAt,
     @JsonInclude(JsonInclude.Include.NON_NULL) HygieneRating hygiene,
     @JsonInclude(JsonInclude.Include.NON_NULL) String opensAt,
-    @JsonInclude(JsonInclude.Include.NON_NULL) List<FulfilmentType> services,
+    List<FulfilmentType> services,
     @JsonInclude(JsonInclude.Include.NON_NULL) Shopfront shop,
     @JsonInclude(JsonInclude.Include.NON_NULL) Boolean hasZones,
     @JsonInclude(JsonInclude.Include.NON_NULL) ServiceFee serviceFee) {
   public RestaurantSummary {
     cuisines = List.copyOf(cuisines);
     etaMinutes = List.copyOf(etaMinutes);
-    services = services == null ? null : List.copyOf(services);
+    services = List.copyOf(services);
   }
 
   /**

@@ -24,10 +24,5 @@ public record GetReceipt(
     Bounds.optional("number", number, Bounds.ID_CHARS);
   }
 
-  /** The newest receipt. */
-  public GetReceipt(String orderId, Viewer viewer, String language) {
-    this(orderId, viewer, language, null);
-  }
-
   public record FoundReceipt(Receipt receipt) implements Answer {}
 }

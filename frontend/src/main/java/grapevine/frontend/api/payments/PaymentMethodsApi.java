@@ -6,7 +6,6 @@ import grapevine.frontend.api.CallerPermissions;
 import grapevine.frontend.api.ClusterEndpointWrapper;
 import grapevine.frontend.api.OperatorPermissions;
 import grapevine.frontend.api.PathIds;
-import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
 import grapevine.ordering.accounts.Permission;
@@ -119,10 +118,7 @@ record PaymentMethodsApi(ClusterEndpointWrapper calls, OperatorPermissions opera
             acknowledged ->
                 call.readBack(
                     new RestaurantQuery.GetRestaurant(edit.restaurantId(), call.nowMillis())))
-        .thenApply(
-            seen ->
-                Optional.ofNullable(seen.answer().payment())
-                    .orElseThrow(ProblemCode.OUTCOME_UNKNOWN::refused));
+        .thenApply(seen -> seen.answer().payment());
   }
 
   private Reply reply(ApiCallContext call, String id, PaymentTerms terms, boolean isOperator) {

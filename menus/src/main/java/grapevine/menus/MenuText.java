@@ -23,7 +23,7 @@ final class MenuText {
 
   /** A code page of the Mac or of DOS, read as one of Windows, leaves these inside words. */
   private static final Pattern BROKEN_WORD =
-      Pattern.compile("[a-z][ŠŽŸŒÕ]|[A-Za-z][ŠŽŸŒˆ‰‡†‹‚ƒ„§¤¿³¹][a-z]");
+      Pattern.compile("[a-z][ŠŽŸŒÕ]|[A-Za-z][ŠŽŸŒˆ‰‡†‹‚ƒ„§¤¿³¹]+[a-z]");
 
   private MenuText() {}
 

@@ -53,7 +53,7 @@ class MenuTextTest {
 
   @Test
   void a_western_menu_is_read_in_a_country_with_another_code_page() {
-    String list = "Dish,Price\r\nCrème brûlée,4.50\r\n";
+    String list = "Dish,Price\r\nThé à la menthe,4.50\r\n";
 
     assertThat(
             MenuText.of(

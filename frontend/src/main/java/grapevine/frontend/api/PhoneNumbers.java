@@ -10,13 +10,15 @@ import com.google.i18n.phonenumbers.Phonenumber.PhoneNumber;
 import com.google.i18n.phonenumbers.Phonenumber.PhoneNumber.CountryCodeSource;
 import grapevine.common.region.Region;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
  * Compares telephone numbers as the region's country dials them. Numbers are stored as they were
- * typed. libphonenumber is slow to load, so placing an order online does not use it.
+ * typed.
  */
 public final class PhoneNumbers {
   private static final Pattern ONE_NUMBER =
@@ -69,6 +71,39 @@ public final class PhoneNumbers {
       hasExtension |= match.number().hasExtension();
     }
     return found.size() > 1 || hasExtension ? found : List.of(digits(typed, region));
+  }
+
+  /**
+   * The {@link #digits} of the first number in a text, which are the same however it is spelt: with
+   * or without the country's code or the leading zero, and with an extension or words around it.
+   */
+  public static String canonical(String typed, Region region) {
+    PhoneNumberUtil numbers = PhoneNumberUtil.getInstance();
+    return wholeNumber(typed, region)
+        .or(() -> firstNumber(typed, region))
+        .map(number -> digits(numbers.format(number, PhoneNumberFormat.E164), region))
+        .orElseGet(() -> digits(typed, region));
+  }
+
+  /** Much faster than a search, and enough for almost every order. */
+  private static Optional<PhoneNumber> wholeNumber(String typed, Region region) {
+    PhoneNumberUtil numbers = PhoneNumberUtil.getInstance();
+    try {
+      return ONE_NUMBER.matcher(typed).matches()
+          ? Optional.of(numbers.parse(typed.replaceAll("\\p{Cf}", ""), region.country()))
+              .filter(numbers::isPossibleNumber)
+          : Optional.empty();
+    } catch (NumberParseException e) {
+      return Optional.empty();
+    }
+  }
+
+  private static Optional<PhoneNumber> firstNumber(String typed, Region region) {
+    Iterator<PhoneNumberMatch> found =
+        PhoneNumberUtil.getInstance()
+            .findNumbers(typed, region.country(), Leniency.POSSIBLE, MATCH_TRIES_MAX)
+            .iterator();
+    return found.hasNext() ? Optional.of(found.next().number()) : Optional.empty();
   }
 
   /** The same digits in the country's groups. They stay as they are if they are no number there. */

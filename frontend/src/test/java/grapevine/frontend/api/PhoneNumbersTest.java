@@ -40,6 +40,26 @@ class PhoneNumbersTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "GB|07700900123|+44 (0)7700 900-123",
+        "GB|07700900123|7700 900123",
+        "GB|07700900123|0044 7700 900123",
+        "GB|07700900123|07700 900123 ext 4",
+        "GB|07700900123|mobile 07700 900123, after 6",
+        "GB|07700900123|07700 900123 or 0191 334 2000",
+        "GB|07700900123|٠٧٧٠٠ ٩٠٠١٢٣",
+        "NL|0612345678|6 1234 5678",
+        "US|4155550123|1 (415) 555-0123",
+        "GB|4930901820|0049 30 901820"
+      })
+  void every_spelling_of_a_number_has_the_same_canonical_digits(
+      String country, String canonical, String typed) {
+    assertThat(PhoneNumbers.canonical(typed, in(country))).isEqualTo(canonical);
+  }
+
   @Test
   void any_other_text_stays_as_it_is() {
     assertThat(List.of("+49 30 901820", "Ada", "+31 6 1234 5678 or 020", "......", "1012"))

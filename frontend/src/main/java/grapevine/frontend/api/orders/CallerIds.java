@@ -20,6 +20,16 @@ record CallerIds(GuestIdSigner guests) {
     return allOf(customer, region).stream().findFirst();
   }
 
+  /**
+   * The id of the first number, however it is spelt, for whatever is counted by number. For the
+   * usual spellings it equals {@link #of}, whose ids are stored and so cannot change.
+   */
+  Optional<String> ofAnySpelling(@Nullable DeliverTo customer, Region region) {
+    return customer == null || customer.phone() == null
+        ? Optional.empty()
+        : idOf(PhoneNumbers.canonical(customer.phone(), region));
+  }
+
   /** One for each of the customer's numbers. */
   List<String> allOf(@Nullable DeliverTo customer, Region region) {
     return customer == null || customer.phone() == null
@@ -29,10 +39,14 @@ record CallerIds(GuestIdSigner guests) {
 
   List<String> ofNumbers(String typed, Region region) {
     return PhoneNumbers.digitsOfEach(typed, region).stream()
-        .map(digits -> digits.substring(Math.max(0, digits.length() - NATIONAL_DIGITS)))
-        .filter(national -> !national.isEmpty())
-        .map(guests::callerOf)
+        .flatMap(digits -> idOf(digits).stream())
         .toList();
+  }
+
+  private Optional<String> idOf(String digits) {
+    return Optional.of(digits.substring(Math.max(0, digits.length() - NATIONAL_DIGITS)))
+        .filter(national -> !national.isEmpty())
+        .map(guests::callerOf);
   }
 
   /** Somebody who gives no number is a new customer with each order. */

@@ -9780,6 +9780,9 @@ components:
         authors: {$ref: '#/components/schemas/SaleAuthors'}
         nextReceiptNumber: {$ref: '#/components/schemas/ReceiptNumber',
           description: 'The number that the order''s next receipt gets. Absent once the order has ended, and missing in old orders'}
+        customerMark: {enum: [FIRST_ORDER, NOT_COLLECTED, NUMBER_NOT_COLLECTED],
+          description: "Only for the restaurant and operators. When the order was placed, the customer had completed no order here, or had not
+            collected one, or was new and gave the number of an order that was not collected"}
         takenOffline:
           description: Present if a device has sent the order late. It may have been cooked already
           type: object

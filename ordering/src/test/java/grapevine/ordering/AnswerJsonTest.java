@@ -159,10 +159,10 @@ class AnswerJsonTest {
                 QUOTE, new PaymentTerms(List.of(PaymentMethod.CASH), "acct_1", true, null), null),
             new OrderQuery.PreparedOrder(
                 order(), HASH, QUOTE, "R", false, null, null, null, null, null, null, null, null,
-                null, null, null),
+                null, null, null, null),
             new OrderQuery.PreparedOrder(
                 null, null, QUOTE, "R", false, null, null, null, null, null, null, null, null, null,
-                null, null),
+                null, null, null),
             new OrderQuery.FoundOrder(
                 order(),
                 OrderStatus.PLACED,
@@ -183,6 +183,7 @@ class AnswerJsonTest {
                 null,
                 PaymentTerms.NONE,
                 true,
+                null,
                 null,
                 null,
                 null),
@@ -246,6 +247,7 @@ class AnswerJsonTest {
         null,
         List.of(),
         new Balance(2000, 2000, 0, 0, 0, 0, 0, 0, 0, List.of()),
+        null,
         null,
         null,
         null);

@@ -177,7 +177,8 @@ public record BasketQueryHandler(
             basket.map(PricedBasket::claims).orElse(null),
             fallback
                 .map(it -> new OrderQuery.Fallback(it.quote, it.claims(), isLimited ? true : null))
-                .orElse(null));
+                .orElse(null),
+            null);
     return awaiting(prepared, request, restaurant, prepare.atMillis());
   }
 

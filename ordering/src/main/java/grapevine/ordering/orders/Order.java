@@ -46,6 +46,7 @@ import java.util.stream.Stream;
  * @param authors null, and then not written, unless staff have entered it at the counter
  * @param nextReceiptNumber lets a device print the receipt of a hand-over without a connection.
  *     Null, and then not written, once the order has ended, and if its numbers are not unique
+ * @param customerMark as in {@link OrderSource}. Only the restaurant and operators see it
  */
 public record Order(
     String id,
@@ -85,7 +86,8 @@ public record Order(
     Balance balance,
     @JsonInclude(JsonInclude.Include.NON_NULL) TakenOffline takenOffline,
     @JsonInclude(JsonInclude.Include.NON_NULL) SaleAuthors authors,
-    @JsonInclude(JsonInclude.Include.NON_NULL) String nextReceiptNumber)
+    @JsonInclude(JsonInclude.Include.NON_NULL) String nextReceiptNumber,
+    @JsonInclude(JsonInclude.Include.NON_NULL) CustomerMark customerMark)
     implements Prices {
   static final String BY_CUSTOMER = "customer";
   static final String BY_RESTAURANT = "restaurant";
@@ -175,7 +177,8 @@ public record Order(
         null,
         OldBooks.hasUniqueNumbers(facts) && !account.status().isFinal()
             ? ReceiptNumbers.ofReceipt(facts, account.receipts().size() + 1)
-            : null);
+            : null,
+        facts.source() == null ? null : facts.source().mark());
   }
 
   /** The lines of the order's total as it is now, with their discounts and taxes. */
@@ -446,6 +449,16 @@ public record Order(
     return copy.order();
   }
 
+  /** The same order without what only the kitchen should know about its customer. */
+  Order withoutCustomerMark() {
+    if (customerMark == null) {
+      return this;
+    }
+    Copy copy = new Copy();
+    copy.customerMark = null;
+    return copy.order();
+  }
+
   /** The same order without refunds and disputes; see {@link OrderFieldVisibility}. */
   Order withoutRefunds() {
     if (payment == null) {
@@ -503,6 +516,7 @@ public record Order(
     Balance balance = Order.this.balance;
     SaleAuthors authors = Order.this.authors;
     String nextReceiptNumber = Order.this.nextReceiptNumber;
+    CustomerMark customerMark = Order.this.customerMark;
 
     Order order() {
       return new Order(
@@ -542,7 +556,8 @@ public record Order(
           balance,
           takenOffline,
           authors,
-          nextReceiptNumber);
+          nextReceiptNumber,
+          customerMark);
     }
   }
 }

@@ -56,7 +56,8 @@ public enum OrderFieldVisibility {
     return quote.withLines(withoutKitchenWords(quote.lines()));
   }
 
-  public Order show(Order order) {
+  public Order show(Order whole) {
+    Order order = this == ALL || this == KITCHEN ? whole : whole.withoutCustomerMark();
     return switch (this) {
       case ALL -> order;
       case CUSTOMER ->

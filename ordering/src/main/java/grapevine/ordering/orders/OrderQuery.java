@@ -3,7 +3,9 @@ package grapevine.ordering.orders;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonTypeName;
+import com.fasterxml.jackson.annotation.JsonView;
 import grapevine.common.Hash128;
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.DerivedIds;
@@ -115,6 +117,8 @@ public sealed interface OrderQuery<A extends Answer> extends Query<A> {
    * @param claims as in {@link OrderBillingTerms}
    * @param fallback null, and then not written, unless the order needs a majority only for
    *     automatic offers, or for limits that may be counted later
+   * @param screened true if a customer's order needs a {@code LimitQuery.ScreenOrder} first; else
+   *     null, and not written
    */
   @JsonTypeName("prepared")
   record PreparedOrder(
@@ -133,7 +137,9 @@ public sealed interface OrderQuery<A extends Answer> extends Query<A> {
       @JsonInclude(JsonInclude.Include.NON_NULL) Boolean announced,
       @JsonInclude(JsonInclude.Include.NON_NULL) Boolean personal,
       @JsonInclude(JsonInclude.Include.NON_NULL) OfferClaims claims,
-      @JsonInclude(JsonInclude.Include.NON_NULL) Fallback fallback)
+      @JsonInclude(JsonInclude.Include.NON_NULL) Fallback fallback,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @JsonView(FeatureLevel.Level13.class)
+          Boolean screened)
       implements Answer {
 
     /** The order at the price of its fallback, as a causal update. */
@@ -171,7 +177,8 @@ public sealed interface OrderQuery<A extends Answer> extends Query<A> {
           announced,
           personal,
           fallback.claims,
-          uses == null ? fallback : null);
+          uses == null ? fallback : null,
+          screened);
     }
 
     /** Whether this is a causal update although it has limits. */

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.Hash128;
 import grapevine.common.region.Region;
+import grapevine.common.release.FeatureLevel;
 import grapevine.common.security.GuestIdSigner;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.ForcedOperation;
@@ -46,6 +47,8 @@ import java.util.Optional;
  *     written
  * @param billing null, and then not written, if the order has nothing of it
  * @param announced true if webhooks or people are to be told of it; else null, and not written
+ * @param source null, and then not written, for the orders of staff, in the demo, and in older
+ *     orders
  */
 public record PlaceOrder(
     String orderId,
@@ -73,13 +76,77 @@ public record PlaceOrder(
     @JsonInclude(JsonInclude.Include.NON_NULL) OrderPrivacySettings privacy,
     @JsonInclude(JsonInclude.Include.NON_NULL) Boolean byTelephone,
     @JsonInclude(JsonInclude.Include.NON_NULL) OrderBillingTerms billing,
-    @JsonInclude(JsonInclude.Include.NON_NULL) Boolean announced)
+    @JsonInclude(JsonInclude.Include.NON_NULL) Boolean announced,
+    @JsonInclude(JsonInclude.Include.NON_NULL) OrderSource source)
     implements ForcedOperation, Prices {
   static final OperationType TYPE =
       new OperationType("place-order", PlaceOrder.class, OperationKind.ORDER, PlaceOrder::index);
 
   public PlaceOrder {
     lines = List.copyOf(lines);
+  }
+
+  /** An order without a source. */
+  public PlaceOrder(
+      String orderId,
+      String customerId,
+      Hash128 requestHash,
+      long placedAtMillis,
+      String restaurantId,
+      String restaurantName,
+      FulfilmentType service,
+      Postcode postcode,
+      List<QuotedLine> lines,
+      long subtotalPence,
+      long discountPence,
+      long deliveryFeePence,
+      long serviceFeePence,
+      long tipPence,
+      long totalPence,
+      String voucher,
+      DeliverTo deliverTo,
+      String note,
+      VoucherUsageLimit voucherUse,
+      OrderTiming timing,
+      GeoPoint pickUp,
+      String district,
+      OrderPrivacySettings privacy,
+      Boolean byTelephone,
+      OrderBillingTerms billing,
+      Boolean announced) {
+    this(
+        orderId,
+        customerId,
+        requestHash,
+        placedAtMillis,
+        restaurantId,
+        restaurantName,
+        service,
+        postcode,
+        lines,
+        subtotalPence,
+        discountPence,
+        deliveryFeePence,
+        serviceFeePence,
+        tipPence,
+        totalPence,
+        voucher,
+        deliverTo,
+        note,
+        voucherUse,
+        timing,
+        pickUp,
+        district,
+        privacy,
+        byTelephone,
+        billing,
+        announced,
+        null);
+  }
+
+  @Override
+  public int level() {
+    return source == null ? ForcedOperation.super.level() : FeatureLevel.UNPAID_LIMITS;
   }
 
   /**

@@ -157,6 +157,7 @@ public final class SnapshotInstall {
       // The new database has their records, but numbers its rows differently.
       LogTailFiles.deleteBeside(current);
       Files.deleteIfExists(directory.resolve(RowAgesFile.NAME));
+      Files.deleteIfExists(directory.resolve(ArrivalsFile.NAME));
       moveIfThere(current, aside);
       DurableFiles.move(complete, current);
       removeOldest(directory);

@@ -8,6 +8,7 @@ import grapevine.common.ByteSearch;
 import grapevine.common.Hash128;
 import grapevine.common.Json;
 import grapevine.common.release.FeatureLevel;
+import grapevine.common.upkeep.TrustedDate;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.Operation;
@@ -247,7 +248,7 @@ final class ErasingDatabase implements AutoCloseable {
         }
         long now = NOW + look * 5_000L;
         reader
-            .newest(state -> eraser.look(state, List.of(ME), now))
+            .newest(state -> eraser.look(state, List.of(ME), TrustedDate.of(now)))
             .map(step -> new LogRecord(new Dot(MemberId.FORCED, value.forced() + 1), step))
             .ifPresent(this::execute);
       }

@@ -137,7 +137,7 @@ class OfflineErasuresTest {
   }
 
   @Test
-  void retention_is_done_again_up_to_its_time() throws Exception {
+  void retention_is_not_repeated_because_a_wrong_clock_may_have_caused_it() throws Exception {
     Path backup;
     try (ErasingDatabase old = open()) {
       old.take(GUEST + 0, ErasingDatabase.order(GUEST, MARK, 0));
@@ -145,8 +145,8 @@ class OfflineErasuresTest {
       backup = backUp(old);
     }
     try (ErasingDatabase next = restore(backup, listOf(ErasureScope.before(1_005)))) {
-      assertThat(restored.repeated()).isEqualTo(new ClusterRestore.RepeatedErasures(1, 1));
-      assertThat(next.filesWith(MARK)).isEmpty();
+      assertThat(restored.repeated()).isEqualTo(new ClusterRestore.RepeatedErasures(0, 0));
+      assertThat(next.filesWith(MARK)).isNotEmpty();
       assertThat(next.filesWith(KEPT_MARK)).isNotEmpty();
     }
   }

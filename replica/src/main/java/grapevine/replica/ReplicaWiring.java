@@ -10,7 +10,9 @@ import grapevine.common.tls.CertificateRenewal;
 import grapevine.common.tls.ClusterTls;
 import grapevine.database.ReplicaDatabase;
 import grapevine.ordering.cluster.RetiredProcesses;
+import grapevine.ordering.erasure.LatestOrderDates;
 import grapevine.ordering.outbox.ActionPerformers;
+import grapevine.ordering.state.CommittedStateSource;
 import grapevine.protocol.DurableState;
 import grapevine.protocol.MemberId;
 import grapevine.protocol.ReplicaManager;
@@ -22,6 +24,7 @@ import grapevine.replica.connections.OutsideServices;
 import grapevine.replica.connections.StripeConnector;
 import grapevine.replica.endpoint.CertificateEndpoint;
 import grapevine.replica.endpoint.ConnectionEndpoint;
+import grapevine.replica.endpoint.DateEndpoint;
 import grapevine.replica.endpoint.EndpointPermissions;
 import grapevine.replica.endpoint.ExternalApiStatusResponse;
 import grapevine.replica.endpoint.HttpEndpoint;
@@ -34,6 +37,7 @@ import grapevine.replica.endpoint.ReplicaGauges;
 import grapevine.replica.endpoint.ReplicaStatusResponse;
 import grapevine.replica.endpoint.SnapshotEndpoint;
 import grapevine.replica.endpoint.StatusBroadcast;
+import grapevine.replica.erasure.DateKeeper;
 import grapevine.replica.erasure.ErasureJob;
 import grapevine.replica.erasure.ErasureListFile;
 import grapevine.replica.erasure.ErasureMetrics;
@@ -144,6 +148,7 @@ final class ReplicaWiring {
   private final ReservationAdjustmentJob adjuster;
   private final OutboxJob outbox;
   private final ConnectionEndpoint outside;
+  private final DateKeeper dates;
   private final PurgeJob purge;
   private final ErasureListFile erasureList;
   private final ErasureJob erasure;
@@ -321,12 +326,14 @@ final class ReplicaWiring {
     readers.onDamage(scrubber::met);
     operations = owned(new OperationRepairSource(database.newReader()));
     fenceWatch = new MembershipCheck(tls, view, peers, onFailure);
+    dates = dates();
     expiry =
         new OrderExpiryJob(
             view,
             queue,
             owned(database.unansweredOrders()),
             () -> configuration.isExpiring() && !resubmission.isPending() && !space.isShort(),
+            dates::read,
             clock);
     adjuster = new ReservationAdjustmentJob(view, queue, owned(database.adjustments()));
     outbox = outbox(performers);
@@ -375,6 +382,11 @@ final class ReplicaWiring {
     return new ConnectionEndpoint(services.options(), stripe, addresses);
   }
 
+  private DateKeeper dates() {
+    CommittedStateSource states = owned(database.newReader());
+    return new DateKeeper(configuration.data(), () -> states.newest(LatestOrderDates::in), clock);
+  }
+
   private ErasureJob erasure() {
     return new ErasureJob(
         me,
@@ -385,6 +397,7 @@ final class ReplicaWiring {
         purge,
         erasureList,
         new ErasureMetrics(process, clock),
+        dates,
         clock);
   }
 
@@ -492,6 +505,7 @@ final class ReplicaWiring {
         new CertificateEndpoint(
             new CertificateIssuer(configuration.clusterKey(), tls, clock::millis)),
         new MachineEndpoint(machine),
+        new DateEndpoint(dates),
         new LiveViewEndpoint(configuration.name(), chaos, tracer));
   }
 
@@ -554,6 +568,7 @@ final class ReplicaWiring {
         space,
         erasureList,
         purge,
+        dates,
         services,
         client,
         traffic::updateCount,

@@ -6,6 +6,7 @@ import grapevine.common.time.Scheduler;
 import grapevine.database.ReplicaDatabase;
 import grapevine.ordering.state.CommittedStateSource;
 import grapevine.replica.connections.OutsideServices;
+import grapevine.replica.erasure.DateKeeper;
 import grapevine.replica.erasure.ErasureListFile;
 import grapevine.replica.erasure.PurgeJob;
 import grapevine.replica.input.DiskSpaceMonitor;
@@ -32,6 +33,7 @@ public record RunningReplica(
     DiskSpaceMonitor space,
     ErasureListFile erasureList,
     PurgeJob purge,
+    DateKeeper dates,
     OutsideServices services,
     SsrfSafeHttpClient outside,
     LongSupplier updatesOfFrontEnds,

@@ -2,6 +2,7 @@ package grapevine.frontend.fake;
 
 import grapevine.common.Json;
 import grapevine.common.release.FeatureLevel;
+import grapevine.common.upkeep.TrustedDate;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Operation;
 import grapevine.ordering.OperationKind;
@@ -227,7 +228,8 @@ final class SharedState implements CommittedStateSource {
 
   /** Lets the eraser of a member without peers propose one step. Returns false if it has none. */
   synchronized boolean erase(long nowMillis) {
-    Optional<Update> step = newest(state -> eraser.look(state, List.of(ELSEWHERE), nowMillis));
+    Optional<Update> step =
+        newest(state -> eraser.look(state, List.of(ELSEWHERE), TrustedDate.of(nowMillis)));
     step.ifPresent(this::decide);
     return step.isPresent();
   }

@@ -3,6 +3,7 @@ package grapevine.ordering.erasure;
 import grapevine.common.Hash128;
 import grapevine.common.Json;
 import grapevine.common.RendezvousRanking;
+import grapevine.common.upkeep.TrustedDate;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.cluster.ErasureProgress;
 import grapevine.ordering.state.CommittedState;
@@ -72,15 +73,18 @@ public final class Eraser {
    *
    * @param there the members that this one hears; without this one while it must not act
    */
-  public Optional<Update> look(CommittedState state, List<MemberId> there, long nowMillis)
+  public Optional<Update> look(CommittedState state, List<MemberId> there, TrustedDate date)
       throws CommittedState.Outdated {
+    // A doubted date can be too early, which does no harm in the first mark.
+    if (!date.isDoubted() || finder.arrivals().marks().isEmpty()) {
+      finder.noteArrivals(state.sequence(), date.millis());
+    }
     if (!there.contains(me)) {
       return Optional.empty();
     }
     Optional<? extends ForcedOperation> step =
-        isAnyOpen(state) ? stepOfOpen(state, there, nowMillis) : Optional.empty();
-    return (step.isPresent() ? step : retention.look(state, nowMillis))
-        .map(it -> update(it, state));
+        isAnyOpen(state) ? stepOfOpen(state, there, date) : Optional.empty();
+    return (step.isPresent() ? step : retention.look(state, date)).map(it -> update(it, state));
   }
 
   /**
@@ -119,7 +123,8 @@ public final class Eraser {
   }
 
   private Optional<? extends ForcedOperation> stepOfOpen(
-      CommittedState state, List<MemberId> there, long nowMillis) throws CommittedState.Outdated {
+      CommittedState state, List<MemberId> there, TrustedDate date) throws CommittedState.Outdated {
+    long nowMillis = date.clockMillis();
     ErasureProgress turns = ErasureProgress.in(state::fact);
     if (turns.turn() != seenTurn || nowMillis < seenAtMillis) {
       seenTurn = turns.turn();
@@ -127,7 +132,7 @@ public final class Eraser {
     }
     Optional<? extends ForcedOperation> step =
         TURNS.hasCome(me, "", there, nowMillis - seenAtMillis)
-            ? nextStep(state, turns, nowMillis)
+            ? nextStep(state, turns, date)
             : Optional.empty();
     return step.isPresent() ? step : confirmation(turns);
   }
@@ -143,10 +148,11 @@ public final class Eraser {
 
   /** Each open erasure gets one step in turn, so that a long one holds up no other. */
   private Optional<? extends ForcedOperation> nextStep(
-      CommittedState state, ErasureProgress turns, long nowMillis) throws CommittedState.Outdated {
+      CommittedState state, ErasureProgress turns, TrustedDate date)
+      throws CommittedState.Outdated {
     List<WorkListEntry> open = openAfter(position, state);
     for (WorkListEntry entry : open.isEmpty() ? openAfter(BEGINNING, state) : open) {
-      Optional<? extends ForcedOperation> step = step(entry, state, turns, nowMillis);
+      Optional<? extends ForcedOperation> step = step(entry, state, turns, date);
       position = entry.place();
       if (step.isPresent()) {
         return step;
@@ -162,14 +168,17 @@ public final class Eraser {
   }
 
   private Optional<? extends ForcedOperation> step(
-      WorkListEntry entry, CommittedState state, ErasureProgress turns, long nowMillis)
+      WorkListEntry entry, CommittedState state, ErasureProgress turns, TrustedDate date)
       throws CommittedState.Outdated {
+    long nowMillis = date.clockMillis();
     Erasure erasure = state.fact(entry, Erasure.class);
     if (erasure.stage() == Erasure.Stage.ERASING) {
-      if (erasure.scope().beforeMillis() != null && givesWay(state, nowMillis)) {
+      if (erasure.scope().beforeMillis() != null
+          && (date.isDoubted() || givesWay(state, nowMillis))) {
         return Optional.empty();
       }
-      ErasureBatch remains = finder.next(erasure.scope(), state, nowMillis);
+      ErasureScope scope = RetentionState.in(state::fact).trustedScopeOf(erasure, date.millis());
+      ErasureBatch remains = finder.next(scope, state, date.earlierMillis());
       if (!remains.isNone()) {
         return remains.toStep(erasure.id(), turns.turn());
       }
@@ -177,7 +186,9 @@ public final class Eraser {
     boolean isStageOver =
         switch (erasure.stage()) {
           case ASKED ->
-              new PersonalRowFinder(erasure.scope(), state).openOrders(nowMillis).isEmpty();
+              new PersonalRowFinder(erasure.scope(), state)
+                  .openOrders(date.earlierMillis())
+                  .isEmpty();
           case GATHERING ->
               (erasure.scope().accountId() == null
                       || haveSessionsEnded(erasure, turns.turn(), nowMillis))

@@ -104,8 +104,12 @@ public final class ErasureBatch {
 
   /** Returns whether the order has to finish first, and notes it if so. */
   boolean awaits(OperationRow order) throws CommittedState.Outdated {
+    return awaits(order, order.indexEntry().atMillis());
+  }
+
+  private boolean awaits(OperationRow order, long dueMillis) throws CommittedState.Outdated {
     Optional<OrderReader.Found> open =
-        order.indexEntry().atMillis() < nowMillis - ABANDONED_MILLIS
+        dueMillis < nowMillis - ABANDONED_MILLIS
             ? Optional.empty()
             : new OrderReader(state, safety)
                 .of(order, Optional.empty())
@@ -120,10 +124,15 @@ public final class ErasureBatch {
    * are found through it. Returns false if any of them has to wait for a later step.
    */
   boolean addOrder(OperationRow order) throws CommittedState.Outdated {
+    return addOrder(order, order.indexEntry().atMillis());
+  }
+
+  /** The same for an order whose own date may be wrong. */
+  boolean addOrder(OperationRow order, long dueMillis) throws CommittedState.Outdated {
     if (has(order)) {
       return true;
     }
-    if (awaits(order)) {
+    if (awaits(order, dueMillis)) {
       return false;
     }
     boolean isAll = true;

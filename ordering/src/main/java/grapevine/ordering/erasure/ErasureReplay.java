@@ -15,6 +15,9 @@ import java.util.Optional;
  * those that were incomplete in the backup (R30). During a restore no other process uses the state,
  * so no erasure step waits for confirmation. The replayed steps depend only on the restored state
  * and the erasure list, so they are the same on every machine.
+ *
+ * <p>Retention is not repeated, because a wrong clock may have caused it. The restored shop works
+ * it out anew (R32).
  */
 public final class ErasureReplay {
   /** At this time every order is long overdue, so none counts as open. */
@@ -27,6 +30,7 @@ public final class ErasureReplay {
 
   public ErasureReplay(ErasureList list) {
     listed = new ArrayDeque<>(list.entries());
+    listed.removeIf(entry -> entry.scope().beforeMillis() != null);
   }
 
   /** How many erasures the steps so far have completed. */
@@ -60,7 +64,7 @@ public final class ErasureReplay {
   private ForcedOperation stepOf(Erasure erasure, CommittedState state)
       throws CommittedState.Outdated {
     long turn = ErasureProgress.in(state::fact).turn();
-    if (erasure.stage() == Erasure.Stage.ERASING) {
+    if (erasure.stage() == Erasure.Stage.ERASING && erasure.scope().beforeMillis() == null) {
       ErasureBatch batch;
       do {
         batch = finder.next(erasure.scope(), state, END_OF_TIME);

@@ -65,7 +65,8 @@ public final class ErasureRowFinder {
 
   /**
    * The age of the oldest personal data in each scanned block of rows. It stays valid for the same
-   * database, because no change makes a row older.
+   * database, because only a new mark of the {@link Arrivals} makes rows older, and those are read
+   * again.
    *
    * @param sequence of the last row that it covers
    * @param oldestMillis by the number of the block. Blocks without personal data of orders are left
@@ -80,6 +81,7 @@ public final class ErasureRowFinder {
   /** When the last orders were due, by the key of their events. It saves most look-ups. */
   private final Map<Long, Long> dueMillis = LruMaps.map(ORDERS_REMEMBERED);
 
+  private Arrivals arrivals = Arrivals.NONE;
   private long knownSequence;
   private boolean hasRead;
 
@@ -97,6 +99,29 @@ public final class ErasureRowFinder {
     // A damaged disk can lose the last commit, whose rows may then come in another sequence.
     knownSequence = Math.max(0, ages.sequence() - BLOCK);
     oldestMillis.putAll(ages.oldestMillis());
+  }
+
+  /** Continues with the arrivals that an earlier finder of this database has noted. */
+  public void resume(Arrivals noted) {
+    arrivals = noted;
+  }
+
+  /** It changes once a day. Save it for the next finder of this database. */
+  public Arrivals arrivals() {
+    return arrivals;
+  }
+
+  /** Notes that all rows up to this one have arrived by now. */
+  void noteArrivals(long sequence, long trustedMillis) {
+    Arrivals before = arrivals;
+    arrivals = before.marking(sequence, trustedMillis);
+    if (!before.marks().isEmpty() && !arrivals.equals(before)) {
+      // The new mark can show that rows since the previous one are dated in the future.
+      Long previous = arrivals.marks().lowerKey(sequence);
+      oldestMillis
+          .tailMap(previous == null ? 0 : previous / BLOCK)
+          .replaceAll((block, millis) -> UNREAD);
+    }
   }
 
   /** If the result has no rows and is not {@link ErasureBatch#isNone}, ask again. */
@@ -204,16 +229,22 @@ public final class ErasureRowFinder {
               ? null
               : Json.readOwn(Fact.valueIn(fact, key), ForcedStorageSchema.DecisionFact.class)
                   .placedAtMillis();
-      if (atMillis != null && atMillis < beforeMillis) {
+      long sinceMillis = atMillis == null ? NEVER : dateOf(fact, atMillis);
+      if (sinceMillis < beforeMillis) {
         batch.add(fact);
       }
-      return atMillis == null ? NEVER : atMillis;
+      return sinceMillis;
+    }
+
+    /** An erased row has a new sequence number, which says nothing about its arrival. */
+    private long dateOf(OperationRow row, long ownMillis) {
+      return row.isErased() ? ownMillis : arrivals.dateOf(row.sequence(), ownMillis);
     }
 
     private long order(OperationRow order) throws CommittedState.Outdated {
-      long atMillis = order.indexEntry().atMillis();
+      long atMillis = dateOf(order, order.indexEntry().atMillis());
       if (atMillis < beforeMillis) {
-        batch.addOrder(order);
+        batch.addOrder(order, atMillis);
       } else {
         dueMillis.put(IndexKeys.ofOrder(order.callId()), atMillis);
       }
@@ -231,10 +262,11 @@ public final class ErasureRowFinder {
       if (order.isPresent() && order.get().indexEntry().kind() == OperationKind.ORDER) {
         return order(order.get());
       }
-      if (ownMillis < beforeMillis) {
+      long sinceMillis = dateOf(row, ownMillis);
+      if (sinceMillis < beforeMillis) {
         batch.add(row);
       }
-      return ownMillis;
+      return sinceMillis;
     }
 
     /** A guest gives contacts only for orders. They go when the guest's last order has gone. */
@@ -249,10 +281,8 @@ public final class ErasureRowFinder {
       }
       ConsentRowFinder.of(person, state).visit(ListCursor.START, rows::add);
       for (OperationRow row : rows) {
-        lastMillis =
-            Math.max(
-                lastMillis,
-                Json.readOwn(row.body().bytes(), JsonNode.class).path("atMillis").asLong());
+        long ownMillis = Json.readOwn(row.body().bytes(), JsonNode.class).path("atMillis").asLong();
+        lastMillis = Math.max(lastMillis, dateOf(row, ownMillis));
       }
       for (OperationRow order :
           state.newest(
@@ -261,7 +291,7 @@ public final class ErasureRowFinder {
               OperationKind.ORDER,
               ListCursor.START,
               1)) {
-        lastMillis = Math.max(lastMillis, order.indexEntry().atMillis());
+        lastMillis = Math.max(lastMillis, dateOf(order, order.indexEntry().atMillis()));
       }
       if (lastMillis < beforeMillis) {
         // The facts come first, because they are found through the contacts. Of these the oldest

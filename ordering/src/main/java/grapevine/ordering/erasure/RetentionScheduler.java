@@ -1,5 +1,6 @@
 package grapevine.ordering.erasure;
 
+import grapevine.common.upkeep.TrustedDate;
 import grapevine.ordering.cluster.SettingsFact;
 import grapevine.ordering.state.CommittedState;
 import grapevine.protocol.Member;
@@ -34,9 +35,13 @@ final class RetentionScheduler {
     return isSearching;
   }
 
-  Optional<RequestRetentionErasure> look(CommittedState state, long nowMillis)
+  Optional<RequestRetentionErasure> look(CommittedState state, TrustedDate date)
       throws CommittedState.Outdated {
     isSearching = false;
+    if (date.isDoubted()) { // R32
+      return Optional.empty();
+    }
+    long nowMillis = date.clockMillis();
     Integer months =
         state
             .fact(SettingsFact.KEY, SettingsFact.class)

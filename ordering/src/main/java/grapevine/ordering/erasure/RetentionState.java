@@ -58,6 +58,15 @@ record RetentionState(
     return at != null && Math.abs(nowMillis - at) < DAY_MILLIS / 2;
   }
 
+  /** R32: an older release may have begun the last erasure while its clock was ahead. */
+  ErasureScope trustedScopeOf(Erasure erasure, long trustedMillis) {
+    if (!erasure.id().equals(erasureId) || askedAtMillis < trustedMillis + DAY_MILLIS) {
+      return erasure.scope();
+    }
+    ErasureScope due = dueAt(trustedMillis, months);
+    return due.beforeMillis() < erasure.scope().beforeMillis() ? due : erasure.scope();
+  }
+
   /** What is left of an erasure's scope if the operator has lengthened or ended the retention. */
   static ErasureScope stillDue(Erasure erasure, ForcedState state) {
     if (erasure.scope().beforeMillis() == null || !erasure.id().equals(in(state).erasureId)) {

@@ -3,6 +3,7 @@ package grapevine.ordering.erasure;
 import grapevine.common.Hash128;
 import grapevine.common.Json;
 import grapevine.common.release.FeatureLevel;
+import grapevine.common.upkeep.TrustedDate;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedStorageSchema;
@@ -70,6 +71,7 @@ final class ErasingMembers {
 
   long nowMillis = millis("2031-03-31T12:00:00Z");
   boolean mayPurge = true;
+  boolean isAheadDoubted;
   private final Map<MemberId, Eraser> erasers = new HashMap<>();
   private VectorTimestamp executed = VectorTimestamp.ZERO;
   private VectorTimestamp settled;
@@ -198,8 +200,9 @@ final class ErasingMembers {
 
   /** A member's next step, which is not decided. */
   Optional<Update> look(MemberId member) throws CommittedState.Outdated {
-    return eraser(member)
-        .look(committed(), there, nowMillis + aheadMillis.getOrDefault(member, 0L));
+    long clockMillis = nowMillis + aheadMillis.getOrDefault(member, 0L);
+    TrustedDate date = new TrustedDate(isAheadDoubted ? nowMillis : clockMillis, clockMillis);
+    return eraser(member).look(committed(), there, date);
   }
 
   /** Each member that is there purges if it has to, and takes one step. Then a second passes. */

@@ -89,14 +89,13 @@ class RetentionStateTest {
     members.run();
     members.reject(order, "Too far", members.nowMillis);
     members.write(order, "Ring twice", members.nowMillis);
-    members.finished("Bob", "g-bob", OLD);
     members.nowMillis += DAY / 2;
     members.run();
     assertThat(members.erasures()).hasSize(1);
 
     nextDay();
-    assertThat(members.held()).doesNotContain("Too far", "Ring twice", "Bob");
-    assertThat(members.erasures()).extracting(Erasure::orders).containsExactly(1L, 1L);
+    assertThat(members.held()).doesNotContain("Too far", "Ring twice");
+    assertThat(members.erasures()).extracting(Erasure::orders).containsExactly(0L, 1L);
   }
 
   @Test
@@ -186,6 +185,81 @@ class RetentionStateTest {
     nextDay();
     assertThat(members.held()).doesNotContain("Ann").contains("Bob");
     assertThat(members.erasures()).hasSize(1);
+  }
+
+  @Test
+  void nothing_is_erased_while_the_date_is_doubted_even_if_all_clocks_agree() throws Exception {
+    members.isAheadDoubted = true;
+    ALL.forEach(member -> members.aheadMillis.put(member, 730 * DAY));
+    members.finished("Ann", "g-ann", OLD);
+    members.finished("Bob", "g-bob", LAST_YEAR);
+    keep(13);
+    members.run();
+    assertThat(members.steps).isEmpty();
+
+    members.aheadMillis.clear();
+    members.run();
+    assertThat(members.held()).doesNotContain("Ann").contains("Bob");
+  }
+
+  @Test
+  void a_person_is_erased_while_the_date_is_doubted_but_their_open_order_finishes_first()
+      throws Exception {
+    members.isAheadDoubted = true;
+    ALL.forEach(member -> members.aheadMillis.put(member, 730 * DAY));
+    String open = members.place("Ann", "g-ann", members.nowMillis);
+    members.force(new RequestErasure("e", ErasureScope.ofGuest("g-ann"), members.nowMillis));
+    members.run();
+    assertThat(members.held()).contains("Ann");
+
+    members.reject(open, null, members.nowMillis);
+    members.run();
+    assertThat(members.held()).doesNotContain("Ann");
+  }
+
+  @Test
+  void an_erasure_that_a_wrong_clock_has_begun_takes_only_what_is_really_due() throws Exception {
+    members.finished("Ann", "g-ann", OLD);
+    members.finished("Bob", "g-bob", LAST_YEAR);
+    keep(13);
+    members.force(new RequestRetentionErasure("rm1", members.nowMillis + 730 * DAY, 1));
+    members.run();
+    assertThat(members.held()).doesNotContain("Ann").contains("Bob");
+    assertThat(members.erasures()).extracting(Erasure::stage).containsExactly(Stage.COMPLETE);
+  }
+
+  @Test
+  void a_restore_ends_the_retention_that_was_under_way_and_repeats_what_people_asked_for()
+      throws Exception {
+    members.finished("Ann", "g-ann", LAST_YEAR);
+    members.finished("Bob", "g-bob", LAST_YEAR);
+    keep(13);
+    members.force(new RequestRetentionErasure("rm1", members.nowMillis + 730 * DAY, 1));
+    ErasureList.Entry asked = new ErasureList.Entry("e", 1, ErasureScope.ofGuest("g-ann"));
+    ErasureReplay replay = new ErasureReplay(new ErasureList(List.of(asked)));
+    for (var step = replay.next(members.committed());
+        step.isPresent();
+        step = replay.next(members.committed())) {
+      members.force(step.get());
+    }
+    assertThat(members.held()).doesNotContain("Ann").contains("Bob");
+    assertThat(members.erasures()).extracting(Erasure::stage).containsOnly(Stage.COMPLETE);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {-730, 730})
+  void an_order_that_a_wrong_clock_has_dated_ages_from_its_arrival(int daysAhead) throws Exception {
+    keep(1);
+    members.run();
+    members.place("Ann", "g-ann", members.nowMillis + daysAhead * DAY);
+    for (int day = 0; day < 29; day++) {
+      nextDay();
+    }
+    assertThat(members.held()).contains("Ann");
+
+    members.nowMillis += 4 * DAY;
+    members.run();
+    assertThat(members.held()).doesNotContain("Ann");
   }
 
   @Test

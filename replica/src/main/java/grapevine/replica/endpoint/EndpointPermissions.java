@@ -1,6 +1,7 @@
 package grapevine.replica.endpoint;
 
 import grapevine.common.link.LinkClient;
+import grapevine.common.machine.DateStatus;
 import grapevine.common.machine.OfficeCall;
 import grapevine.common.metrics.ProcessMetrics;
 import grapevine.common.photo.PhotoBlob;
@@ -44,6 +45,7 @@ public record EndpointPermissions(ClusterKey key, ClusterTls tls) {
           StripeChange.PATH,
           AddressLookup.PATH,
           OfficeCall.PATH,
+          DateStatus.PATH,
           LiveViewEndpoint.CHAOS,
           LiveViewEndpoint.STEPS);
 

@@ -1,6 +1,7 @@
 package grapevine.replica.endpoint;
 
 import grapevine.common.Json;
+import grapevine.common.machine.DateStatus;
 import grapevine.common.metrics.ProcessMetrics;
 import grapevine.common.photo.PhotoBlob;
 import grapevine.common.release.ClusterFeatureLevel;
@@ -52,6 +53,7 @@ public record HttpEndpoint(
     ConnectionEndpoint outside,
     CertificateEndpoint certificates,
     MachineEndpoint machine,
+    DateEndpoint date,
     LiveViewEndpoint liveView) {
   static final String PROVIDERS = "/providers";
   private static final Map<String, String> METHODS =
@@ -115,7 +117,7 @@ public record HttpEndpoint(
   }
 
   private static String methodOf(String path, String asked) {
-    if (path.startsWith(PhotoBlob.PATH)) {
+    if (path.startsWith(PhotoBlob.PATH) || path.equals(DateStatus.PATH)) {
       return asked.equals("PUT") ? "PUT" : "GET";
     }
     if (path.startsWith(OperationRepairSource.PATH) || path.startsWith(LiveViewEndpoint.CALLS)) {
@@ -152,6 +154,7 @@ public record HttpEndpoint(
       case "/internal/link" -> link(exchange);
       case SnapshotEndpoint.PATH -> snapshots.serve(exchange);
       case ErasureList.PATH -> erasures(exchange);
+      case DateStatus.PATH -> date.serve(exchange);
       case "/admin/status" -> exchange.readJson(body -> order(body, exchange));
       case LiveViewEndpoint.CHAOS -> exchange.readJson(body -> liveView.order(body, exchange));
       case CertificateIssuer.PATH -> exchange.readJson(body -> certificates.serve(body, exchange));

@@ -2,10 +2,13 @@ package grapevine.replica.erasure;
 
 import grapevine.common.time.HostClock;
 import grapevine.common.time.Scheduler;
+import grapevine.common.upkeep.TrustedDate;
+import grapevine.database.ArrivalsFile;
 import grapevine.database.RowAgesFile;
 import grapevine.ordering.IndexKeys;
 import grapevine.ordering.cluster.ErasureProgress;
 import grapevine.ordering.cluster.SettingsFact;
+import grapevine.ordering.erasure.Arrivals;
 import grapevine.ordering.erasure.Eraser;
 import grapevine.ordering.erasure.Erasure;
 import grapevine.ordering.erasure.ErasureRowFinder;
@@ -53,10 +56,12 @@ public final class ErasureJob {
   private final PurgeJob purge;
   private final ErasureListFile list;
   private final ErasureMetrics metrics;
+  private final DateKeeper dates;
   private final HostClock clock;
   private final ErasureRowFinder finder = new ErasureRowFinder();
   private final Eraser eraser;
   private final RowAgesFile agesFile;
+  private final ArrivalsFile arrivalsFile;
   private boolean isIdle;
   // While the job works, its own steps must not end its pauses.
   private volatile boolean isWakeable;
@@ -76,7 +81,9 @@ public final class ErasureJob {
       PurgeJob purge,
       ErasureListFile list,
       ErasureMetrics metrics,
+      DateKeeper dates,
       HostClock clock) {
+    this.dates = dates;
     this.me = me;
     this.there = there;
     this.updates = new InternalUpdateSubmitter(queue);
@@ -88,7 +95,9 @@ public final class ErasureJob {
     this.clock = clock;
     this.eraser = new Eraser(me, finder);
     this.agesFile = new RowAgesFile(list.directory(), me);
+    this.arrivalsFile = new ArrivalsFile(list.directory(), me);
     finder.resume(agesFile.read());
+    finder.resume(arrivalsFile.read());
   }
 
   public void start(Scheduler scheduler, JobWakeups wakeups) {
@@ -115,7 +124,12 @@ public final class ErasureJob {
     eraser.purged(purge.done());
     // Set before the state is read, so that no later commit is missed.
     isWakeable = true;
-    Optional<Update> step = states.newest(this::read);
+    TrustedDate date = dates.read();
+    Arrivals arrivals = finder.arrivals();
+    Optional<Update> step = states.newest(state -> read(state, date));
+    if (!finder.arrivals().equals(arrivals)) {
+      arrivalsFile.write(finder.arrivals());
+    }
     if (isIdle && step.isEmpty()) {
       finder.takeNewAges().ifPresent(agesFile::write);
       return PAUSE_IDLE;
@@ -129,7 +143,8 @@ public final class ErasureJob {
     return Duration.ofNanos(Math.min(pauseNanos, PAUSE_MAX.toNanos()));
   }
 
-  private Optional<Update> read(CommittedState state) throws CommittedState.Outdated {
+  private Optional<Update> read(CommittedState state, TrustedDate date)
+      throws CommittedState.Outdated {
     metrics.measure(state);
     List<MemberId> heard = there.get();
     if (metrics.isAnyOpen()) {
@@ -138,7 +153,7 @@ public final class ErasureJob {
     }
     // R30: a member confirms no erasure that its list lacks.
     boolean isListed = list.keep(state);
-    Optional<Update> step = isListed ? eraser.look(state, heard, clock.millis()) : Optional.empty();
+    Optional<Update> step = isListed ? eraser.look(state, heard, date) : Optional.empty();
 
     boolean mayAct = isListed && heard.contains(me);
     isIdle = mayAct && !metrics.isAnyOpen() && !eraser.isSearching();

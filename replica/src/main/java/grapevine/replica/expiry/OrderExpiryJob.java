@@ -1,6 +1,7 @@
 package grapevine.replica.expiry;
 
 import grapevine.common.time.HostClock;
+import grapevine.common.upkeep.TrustedDate;
 import grapevine.ordering.orders.UnansweredOrders;
 import grapevine.ordering.state.ListCursor;
 import grapevine.protocol.ReplicaStateReport;
@@ -12,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,6 +45,8 @@ public final class OrderExpiryJob {
 
   private final BooleanSupplier isOpen;
   private final List<OrderExpiryScan> scans;
+  private final FutureOrderScan futureOrders;
+  private final Supplier<TrustedDate> dates;
   private final HostClock clock;
   private final ArrayDeque<Update> due = new ArrayDeque<>();
   private boolean isCaughtUp;
@@ -55,7 +59,10 @@ public final class OrderExpiryJob {
       InputQueue queue,
       UnansweredOrders orders,
       BooleanSupplier isOpen,
+      Supplier<TrustedDate> dates,
       HostClock clock) {
+    this.dates = dates;
+    this.futureOrders = new FutureOrderScan(orders);
     this.isOpen = isOpen;
     this.view = view;
     this.orders = orders;
@@ -67,6 +74,9 @@ public final class OrderExpiryJob {
 
   /** Makes the next update, or looks for more. Returns the pause before the next call. */
   public Duration look() throws InterruptedException {
+    if (due.isEmpty() && mayExpire(view.report())) {
+      due.addAll(futureOrders.step(dates.get()));
+    }
     if (due.isEmpty()) {
       if (!isAnyDueSoon()) {
         return IDLE_PAUSE;
@@ -85,10 +95,14 @@ public final class OrderExpiryJob {
         .isEmpty();
   }
 
+  private boolean mayExpire(ReplicaStateReport report) {
+    return PublishedCoreState.isActive(report) && !report.isStarting() && isOpen.getAsBoolean();
+  }
+
   private void scan() {
     isCaughtUp = true;
     ReplicaStateReport report = view.report();
-    if (!PublishedCoreState.isActive(report) || report.isStarting() || !isOpen.getAsBoolean()) {
+    if (!mayExpire(report)) {
       return;
     }
     try {

@@ -196,7 +196,7 @@ public final class BackupJob implements PurgeJob.Backups {
         case EXPIRE -> expire(repository, listing.backups(), chosen.keepDays());
         case MOVE_OLD_BACKUPS ->
             new RevokedKits(chosen, key, repository, prunedRevisions)
-                .move(watch.lineage(), listing, schedule, this::now);
+                .move(watch.lineage(), listing, schedule, this::now, replica.dates().read());
         default -> backUp(repository, watch.label(listing), task == Task.BACK_UP_AND_DRILL);
       }
     } catch (BackupFailure | IOException | RuntimeException e) {

@@ -9,9 +9,9 @@ import grapevine.common.upkeep.Generation;
 import grapevine.common.upkeep.KitRevocation;
 import grapevine.common.upkeep.Lineage;
 import grapevine.common.upkeep.Now;
+import grapevine.common.upkeep.TrustedDate;
 import grapevine.ordering.connections.Safeguards;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,12 +41,19 @@ record RevokedKits(
    *
    * @param kept the listing of the current repository
    */
-  void move(Lineage shop, BackupListing kept, BackupSchedule schedule, Supplier<Now> clock)
+  void move(
+      Lineage shop,
+      BackupListing kept,
+      BackupSchedule schedule,
+      Supplier<Now> clock,
+      TrustedDate date)
       throws InterruptedException {
-    Instant now = Instant.ofEpochMilli(clock.get().millis());
     boolean mayDelete = chosen.kitSaved() && schedule.mayDelete(clock.get());
     boolean isOverdue =
-        key.revisedAt().orElse(now).plus(Duration.ofDays(chosen.keepDays())).isBefore(now);
+        key.revisedAt()
+            .map(at -> at.plus(Duration.ofDays(chosen.keepDays())).toEpochMilli())
+            .filter(date::allowsDeletion)
+            .isPresent();
     boolean hasNewBackup = kept.keyRevision() == key.revision();
     boolean isCopied = schedule.state().oldKits().copied();
     List<KitRevocation.Plan> done = new ArrayList<>();

@@ -1,6 +1,7 @@
 package grapevine.simulator.scenario;
 
 import grapevine.common.Json;
+import grapevine.common.upkeep.TrustedDate;
 import grapevine.ordering.Operation;
 import grapevine.ordering.cluster.ErasureProgress;
 import grapevine.ordering.erasure.AdvanceErasure;
@@ -56,7 +57,9 @@ final class ScenarioErasures {
       eraser.purged(due.getAsLong());
     }
     process
-        .read(state -> eraser.look(state, List.of(me), ScenarioOrders.millisAt(minute)))
+        .read(
+            state ->
+                eraser.look(state, List.of(me), TrustedDate.of(ScenarioOrders.millisAt(minute))))
         .ifPresent(step -> propose(name, step));
   }
 

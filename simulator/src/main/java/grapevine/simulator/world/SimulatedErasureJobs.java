@@ -1,17 +1,29 @@
 package grapevine.simulator.world;
 
 import grapevine.common.Json;
+import grapevine.common.upkeep.DateGuard;
+import grapevine.common.upkeep.Now;
+import grapevine.common.upkeep.TrustedDate;
 import grapevine.ordering.ForcedResult;
+import grapevine.ordering.erasure.Arrivals;
 import grapevine.ordering.erasure.Eraser;
+import grapevine.ordering.erasure.ErasureRowFinder;
+import grapevine.ordering.erasure.LatestOrderDates;
 import grapevine.ordering.state.CommittedStateSource;
 import grapevine.protocol.CallOutcome;
 import grapevine.protocol.MemberId;
 import grapevine.protocol.ReplicaReply;
+import grapevine.protocol.Update;
 import grapevine.protocol.VectorTimestamp;
 import grapevine.simulator.check.CoverageMark;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
@@ -29,6 +41,10 @@ public final class SimulatedErasureJobs {
   private final Consumer<MemberId> purged;
   private final Consumer<CoverageMark> reached;
   private final Map<String, Job> jobs = new TreeMap<>();
+
+  // The two files that outlive a process.
+  private final Map<MemberId, DateGuard.Saved> savedDates = new TreeMap<>();
+  private final Map<MemberId, Arrivals> savedArrivals = new TreeMap<>();
 
   /**
    * @param purged gets each member that has cleared its files
@@ -55,16 +71,48 @@ public final class SimulatedErasureJobs {
     world.after(LOOK_MICROS, this::begin);
   }
 
+  /** An operator tells every running machine the true date. */
+  public void confirmDate() {
+    LocalDate today = LocalDate.ofInstant(Instant.ofEpochMilli(clock.nowMillis()), ZoneOffset.UTC);
+    for (Job job : jobs.values()) {
+      if (job.isAlive() && job.guard.confirm(today, job.now())) {
+        savedDates.put(job.machine.member(), job.guard.saved());
+      }
+    }
+  }
+
+  /** The machines lose their saved dates, as with an upgrade from a release that kept none. */
+  public void forgetDates() {
+    savedDates.clear();
+  }
+
   private final class Job {
     private final ReplicaMachine machine;
     private final int epoch;
+    private final ErasureRowFinder finder = new ErasureRowFinder();
     private final Eraser eraser;
+    private final DateGuard guard;
     private boolean isPurging;
 
     Job(ReplicaMachine machine) {
       this.machine = machine;
       this.epoch = machine.epoch();
-      this.eraser = new Eraser(machine.member());
+      this.eraser = new Eraser(machine.member(), finder);
+      finder.resume(savedArrivals.getOrDefault(machine.member(), Arrivals.NONE));
+      DateGuard.Saved saved =
+          savedDates.computeIfAbsent(
+              machine.member(),
+              any -> DateGuard.fromOrders(read(LatestOrderDates::in), now().millis()));
+      this.guard = new DateGuard(saved, now().nanos());
+    }
+
+    private boolean isAlive() {
+      return machine.isRunning() && machine.epoch() == epoch;
+    }
+
+    private Now now() {
+      long ranMillis = clock.millisOf(world.timeline().nowMicros());
+      return new Now(clock.nowMillisAt(machine.name), TimeUnit.MILLISECONDS.toNanos(ranMillis));
     }
 
     private void look() {
@@ -72,10 +120,12 @@ public final class SimulatedErasureJobs {
       if (!isPurging) {
         read(state -> eraser.toPurge(state, there)).ifPresent(this::beginPurge);
       }
-      long nowMillis = clock.nowMillisAt(machine.name);
-      read(state -> eraser.look(state, there, nowMillis))
-          .ifPresentOrElse(
-              step -> machine.force(step, this::answered), () -> after(LOOK_MICROS, this::look));
+      TrustedDate date = guard.read(now());
+      Optional<Update> next = read(state -> eraser.look(state, there, date));
+      savedDates.put(machine.member(), guard.saved());
+      savedArrivals.put(machine.member(), finder.arrivals());
+      next.ifPresentOrElse(
+          step -> machine.force(step, this::answered), () -> after(LOOK_MICROS, this::look));
     }
 
     private void answered(ReplicaReply reply) {

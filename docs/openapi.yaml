@@ -6844,7 +6844,8 @@ paths:
         Returns a session that is valid for 12 hours. Within 15 minutes, each front end allows 10 failed logins per account name or email
         address, and 100 per IP address. Failures by name and by email address also count together: after 10, even the account's right password gets
         a 401, because a 429 would show whose address it is. Of the last five accounts that have confirmed one address, the password decides which
-        logs in.
+        logs in. A device that has logged in to the account before has 10 failures of its own instead, if it sends `Grapevine-Device`.
+      parameters: [{$ref: '#/components/parameters/Device'}]
       requestBody:
         required: true
         content:
@@ -6892,6 +6893,7 @@ paths:
         Returns the same session, valid for 12 hours from now. Logging out ends the session and all its renewals. The body is optional. If a session
         is renewed at a different front end, its open event streams still close at the original expiry time.
       security: [{session: []}]
+      parameters: [{$ref: '#/components/parameters/Device'}]
       requestBody:
         content: {application/json: {schema: {$ref: '#/components/schemas/RenewalRequest'}}}
       responses:
@@ -7492,6 +7494,7 @@ components:
       description: 'A unique key for this write, such as a new UUID. Send the same key with every retry.', schema: {$ref: '#/components/schemas/Key'}}
     OptionalKey: {name: Idempotency-Key, in: header,
       description: 'An optional idempotency key for this write. Without a key, a repeated request writes again.', schema: {$ref: '#/components/schemas/Key'}}
+    Device: {name: Grapevine-Device, in: header, description: 'The `device` of your last login or renewal. One that is not valid is ignored.', schema: {type: string}}
     Tap: {name: Grapevine-Tap, in: header, description: 'Who has given the command on a paired tablet, and when. See the introduction.', schema: {type: string}}
     WebhookId: {name: webhookId, in: path, required: true, schema: {$ref: '#/components/schemas/Id'}}
     IfNoneMatch: {name: If-None-Match, in: header, description: The ETag of your cached copy, schema: {type: string}}
@@ -11863,6 +11866,7 @@ components:
         expiresAt: {$ref: '#/components/schemas/Time'}
         account: {$ref: '#/components/schemas/Account'}
         authenticatedAt: {$ref: '#/components/schemas/Time', description: When the password was last given. Only sessions with `reauthentication` have it}
+        device: {type: string, description: 'Keep it after a logout, and send it as `Grapevine-Device` at the next login. A tablet gets none'}
     LoggedOut:
       type: object
       additionalProperties: false

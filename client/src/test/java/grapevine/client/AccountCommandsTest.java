@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import grapevine.common.security.ClusterKey;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import mockwebserver3.RecordedRequest;
 import org.junit.jupiter.api.Test;
 
@@ -46,6 +47,22 @@ class AccountCommandsTest extends ClientTestBase {
     assertThat(client.runFirst("whoami")).isZero();
     assertThat(client.out).contains("A guest: g-1");
     assertThat(authorization()).isNull();
+  }
+
+  @Test
+  void the_next_login_shows_the_device_of_the_last_one_also_after_a_logout() throws Exception {
+    for (String shown : Arrays.asList(null, "known-text")) {
+      client.first.enqueue(
+          json(201, "{\"device\":\"known-text\"," + LOGGED_IN.substring(1)).build());
+      client.respond("{\"items\":[]}");
+      client.respond("{\"loggedOut\":true}");
+      assertThat(client.run(first(), "pass word\n", "login", "Ann")).isZero();
+      assertThat(client.runFirst("logout")).isZero();
+
+      assertThat(client.first.takeRequest().getHeaders().get("Grapevine-Device")).isEqualTo(shown);
+      assertThat(client.first.takeRequest().getHeaders().get("Grapevine-Device")).isNull();
+      assertThat(client.first.takeRequest().getMethod()).isEqualTo("DELETE");
+    }
   }
 
   @Test

@@ -57,6 +57,7 @@ import grapevine.frontend.cluster.FrontEndLoop;
 import grapevine.frontend.cluster.PhotoStore;
 import grapevine.frontend.http.AccessSettings;
 import grapevine.frontend.http.AdmissionControl;
+import grapevine.frontend.http.ApiRequest;
 import grapevine.frontend.http.OpenApiRoute;
 import grapevine.frontend.http.RequestMetrics;
 import grapevine.frontend.http.Router;
@@ -68,6 +69,7 @@ import grapevine.ordering.mail.MailTokensAndHashes;
 import grapevine.ordering.orders.OrderResponse;
 import grapevine.ordering.webhooks.WebhookSecrets;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Builds the router with all paths of API v1. */
@@ -115,12 +117,11 @@ final class PublicApi {
             streams.orders(),
             access.isPlayground());
     OperatorPermissions operators = new OperatorPermissions(key);
-    Router router =
-        new Router(
-            requests, OpenApiRoute.ALL, request -> authenticator.isOfStaff(request, sessions));
+    Predicate<ApiRequest> isOfStaff = request -> authenticator.isOfStaff(request, sessions);
+    Router router = new Router(requests, OpenApiRoute.ALL, isOfStaff);
     OpenDataQueries openData = new OpenDataQueries(loop.clock());
     DeliveryApi deliveries = new DeliveryApi(calls, openData);
-    new WatchApi(calls, streams, deliveries).addTo(router);
+    new WatchApi(calls, streams, deliveries, isOfStaff).addTo(router);
     RestaurantRoutes.addTo(router, calls, operators, openData, InitialShopSlug::giveTo);
     new ShopApi(calls, photos).addTo(router);
     AddressApi addresses =

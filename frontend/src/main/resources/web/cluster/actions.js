@@ -184,7 +184,8 @@ export class Actions {
       say($('action-result'), refusal);
       return;
     }
-    const result = await send('POST', '/v1/sessions', {name, password}, null);
+    const result = await send('POST', '/v1/sessions', {name, password}, read('device') && {header: ['Grapevine-Device', read('device')]});
+    result.body.device && write('device', result.body.device);
     if (result.isDone && result.body.account.role === 'OPERATOR') {
       this.#keep({name: result.body.account.name, header: ['Authorization', `Bearer ${result.body.session}`]});
     }

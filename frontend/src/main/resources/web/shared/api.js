@@ -2,6 +2,7 @@
 // response is retried, on a different front end if there is one. A write is retried with the same idempotency key.
 
 import {clearAt} from './clearing.js';
+import {isAvailable} from './features.js';
 import {answered, base, failed, SLOW_MILLIS, suspect, whileAlive} from './frontends.js';
 import {fullTag, t} from './i18n.js';
 import {timeLimit} from './old-browsers.js';
@@ -177,6 +178,9 @@ export function seen(token, covered = new Set()) {
   write('tokens', [...open, token].slice(-TOKENS_MAX));
 }
 
+/** During an upgrade, another front end may be of the previous release, whose CORS rules refuse this header. */
+const showsDevice = ({path}, from) => path === '/v1/sessions' && read('device') && (from === location.origin || isAvailable('knownDevices'));
+
 /** Tries a call once, at the current front end or at the side that has its order. */
 async function attempt(call, signal) {
   call.check?.();
@@ -187,6 +191,7 @@ async function attempt(call, signal) {
     ...(call.key && {'Idempotency-Key': call.key}),
     ...(call.asTablet && {Authorization: `Bearer ${call.asTablet.session}`}),
     ...(call.tap && {'Grapevine-Tap': JSON.stringify(call.tap)}),
+    ...(showsDevice(call, from) && {'Grapevine-Device': read('device')}),
     ...(call.body !== undefined && {'Content-Type': isFile ? 'application/octet-stream' : 'application/json'}),
   }, side?.tokens);
   // A file can fill the connection, so that a health check would be slow too.
@@ -362,11 +367,17 @@ export function onPasswordRequired(question) {
   askForPassword = question;
 }
 
+/** Stores the answer to a login or a renewal. With `device`, a stranger's wrong passwords cannot keep this browser from logging in again. */
+function keepSession({device, ...session}) {
+  device && write('device', device);
+  write('session', {...session, renewedAt: Date.now()});
+}
+
 /** Lets this session grant access for ten minutes. */
 export async function reauthenticate(password) {
   const {json} = await call('PUT', '/v1/sessions', {password, reauthentication: true});
   // Somebody may have logged out in the meantime.
-  loggedInId() === json.account.id && write('session', {...json, renewedAt: Date.now()});
+  loggedInId() === json.account.id && keepSession(json);
 }
 
 export const get = async (path, options) => (await call('GET', path, undefined, options)).json;
@@ -398,8 +409,7 @@ export async function logIn(name, password) {
   try {
     // Logging out needs to know whether this browser's guest belongs to the account.
     actsAsTablet() || write('guestId', (await get('/v1/sessions')).customerId);
-    const session = await ask('/v1/sessions', {name, password, reauthentication: true});
-    write('session', {...session, renewedAt: Date.now()});
+    keepSession(await ask('/v1/sessions', {name, password, reauthentication: true}));
   } catch (problem) {
     if (before) {
       write('session', before);
@@ -426,7 +436,7 @@ async function renewSession() {
     const {json} = await call('PUT', '/v1/sessions', lacksReauthentication ? {reauthentication: true} : undefined, {patience: 0});
     // Somebody may have logged out in the meantime.
     if (read('session')?.session === before.session) {
-      write('session', {...json, renewedAt: Date.now()});
+      keepSession(json);
     }
   } catch {
     // It tries again soon, and the banner reports connection problems.

@@ -38,6 +38,8 @@ const LEAVING = [LOGOUT, REMOVAL, ERASURE];
 /** @type {Row[]} */
 export const STORED = [
   personal('localStorage', ['session', 'guestId'], [LOGOUT, ERASED]),
+  // It outlasts a logout, because the next login needs it.
+  personal('localStorage', ['device'], [ERASED]),
   // Never deleted, because the cookie would bring it back. api.js replaces it instead.
   personal('localStorage', ['guest'], []),
   // push-preferences.js needs it after a logout, to end the subscriptions, and then deletes it.

@@ -10,6 +10,8 @@ import grapevine.common.release.ClusterFeatureLevel;
 import grapevine.common.release.FeatureLevel;
 import grapevine.common.tls.ClusterTls;
 import grapevine.common.tls.ProcessIdentity;
+import java.io.IOException;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -18,6 +20,7 @@ import java.net.http.HttpResponse;
 import java.net.http.WebSocket;
 import java.net.http.WebSocketHandshakeException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -103,6 +106,19 @@ class HttpEndpointTest {
         put("application/json", "{\"status\":\"OFFLINE\",\"x\":1}"), 400, "UNKNOWN_FIELD");
     assertProblem(put("application/json", " ".repeat(70_000)), 413, "BODY_TOO_LARGE");
     assertThat(awaitActive().get("orderedStatus").asText()).isEqualTo("AUTO");
+  }
+
+  @Test
+  void an_answer_that_leaves_the_body_unread_says_that_the_connection_closes() throws IOException {
+    URI address = authorized("/admin/status").build().uri();
+    try (Socket socket = new Socket(address.getHost(), address.getPort())) {
+      socket.setSoTimeout(10_000);
+      String head = "PUT /admin/status HTTP/1.1\r\nHost: x\r\nContent-Length: 10\r\n\r\n";
+      socket.getOutputStream().write(head.getBytes(StandardCharsets.US_ASCII));
+      assertThat(socket.getInputStream())
+          .asString(StandardCharsets.US_ASCII)
+          .contains("Connection: close");
+    }
   }
 
   @Test

@@ -39,6 +39,7 @@ final class AccessScene {
   static final Duration POLL = Duration.ofMillis(20);
 
   private static final String NEW_PASSWORD = "other invented words";
+  private static final int WRONG_PASSWORDS_MAX = 10;
   private static final String PIN = "482916";
   private static final String DEVICE_KEYS =
       "'auth':'BTBZMqHH6r4Tts7J_aSIgg','p256dh':'BCVxsr7N_eNgVRqvHtD0zTZsEc6-VV-JvLexhqUzORcxaOzi6-"
@@ -104,6 +105,7 @@ final class AccessScene {
   Entry make(AccessKind kind) throws Exception {
     return switch (kind) {
       case SESSION -> session();
+      case KNOWN_DEVICE -> knownDevice();
       case PUSH_SUBSCRIPTION -> pushSubscription();
       case PIN -> pin();
       case INVITATION -> link(deputy.invite(restaurantId, "COOK"));
@@ -178,6 +180,28 @@ final class AccessScene {
 
   private Entry session() {
     return new Entry(() -> manager.may("GET /v1/email", ""));
+  }
+
+  /**
+   * Logins from elsewhere reset the count that everybody shares. So only a device with a count of
+   * its own is ever refused here.
+   */
+  private Entry knownDevice() throws Exception {
+    String login = "{'name':'" + name("manager") + "','password':'%s'}";
+    String text = stranger.done("POST /v1/sessions", login, PASSWORD).path("device").asText();
+    Caller device = stranger.with("Grapevine-Device", text);
+    return new Entry(
+        () -> {
+          for (int guess = 0; guess <= WRONG_PASSWORDS_MAX; guess++) {
+            if (device.send("POST /v1/sessions", login, "a guess").statusCode() == 429) {
+              return true;
+            }
+            if (!stranger.may("POST /v1/sessions", login, managerPassword)) {
+              return false;
+            }
+          }
+          return false;
+        });
   }
 
   private Entry pushSubscription() throws Exception {

@@ -201,6 +201,9 @@ final class FrontEndConnection {
     if (shown.login() != null) {
       request.header("Authorization", "Bearer " + shown.login());
     }
+    if (shown.device() != null && call.relative().equals(FrontEndFailover.SESSIONS)) {
+      request.header("Grapevine-Device", shown.device());
+    }
     if (call.credential() != null) {
       request.header("Grapevine-Credential", call.credential());
     }

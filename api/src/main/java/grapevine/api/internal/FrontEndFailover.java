@@ -22,7 +22,7 @@ public final class FrontEndFailover implements AutoCloseable {
   /** Means "not verbose"; compared by identity. */
   public static final Consumer<String> SILENT = line -> {};
 
-  private static final String SESSIONS = "/v1/sessions";
+  static final String SESSIONS = "/v1/sessions";
   private static final Pattern OF_ORDER = Pattern.compile("/v1/orders/([^/?]+).*");
   private static final int ROUNDS_MAX = 2;
   private static final Duration PAUSE_MAX = Duration.ofSeconds(2);
@@ -77,7 +77,9 @@ public final class FrontEndFailover implements AutoCloseable {
   public Answer logIn(String name, String password) {
     ObjectNode body = JsonNodeFactory.instance.objectNode();
     Answer answer = send(Call.ask(SESSIONS, body.put("name", name).put("password", password)));
-    keepLogin(answer.json().path("session").asText(null));
+    String login = answer.json().path("session").asText(null);
+    String device = answer.json().path("device").asText(null);
+    session.change(known -> known.withLogin(login).withDevice(device));
     return answer;
   }
 
@@ -87,17 +89,13 @@ public final class FrontEndFailover implements AutoCloseable {
 
   public Answer logOut() {
     Answer answer = send(new Call("DELETE", SESSIONS, null, null, null, null, false));
-    keepLogin(null);
+    session.change(known -> known.withLogin(null));
     return answer;
   }
 
   /** Keeps the causal token, which names nobody, so that no answer shows what was erased. */
   public void forgetSession() {
     session.change(known -> Session.EMPTY.withCausalToken(known.causalToken()));
-  }
-
-  private void keepLogin(String login) {
-    session.change(known -> known.withLogin(login));
   }
 
   /**
@@ -317,7 +315,7 @@ public final class FrontEndFailover implements AutoCloseable {
       return connection.attempt(frontEnd, call);
     }
     if (code.equals("GUEST_INVALID") && !lost) { // another guest would make a second order
-      session.change(known -> Session.EMPTY.withLogin(known.login()));
+      session.change(known -> Session.EMPTY.withLogin(known.login()).withDevice(known.device()));
       notice.accept(
           "Grapevine does not recognise this session, so you continue as a new guest."
               + " Your earlier orders are no longer listed.");

@@ -7,21 +7,22 @@ import java.util.Set;
 
 /**
  * What the client remembers between calls: the signed guest identity, the newest causal token and
- * the login. Each of the three fields may be null. The client never parses a causal token, but may
- * join several tokens with commas.
+ * the login. Each field may be null. The client never parses a causal token, but may join several
+ * tokens with commas.
  *
  * @param login the bearer token that the front end returned at login; it gives access to the
  *     account
+ * @param device shows at the next login that this client has logged in before; it outlasts a logout
  */
-public record Session(String guest, String causalToken, String login) {
-  public static final Session EMPTY = new Session(null, null, null);
+public record Session(String guest, String causalToken, String login, String device) {
+  public static final Session EMPTY = new Session(null, null, null, null);
 
   public Session withGuest(String newGuest) {
-    return new Session(newGuest, causalToken, login);
+    return new Session(newGuest, causalToken, login, device);
   }
 
   public Session withCausalToken(String newToken) {
-    return new Session(guest, newToken, login);
+    return new Session(guest, newToken, login, device);
   }
 
   /** The causal tokens, the newest first. */
@@ -52,7 +53,11 @@ public record Session(String guest, String causalToken, String login) {
   }
 
   public Session withLogin(String newLogin) {
-    return new Session(guest, causalToken, newLogin);
+    return new Session(guest, causalToken, newLogin, device);
+  }
+
+  Session withDevice(String newDevice) {
+    return new Session(guest, causalToken, login, newDevice);
   }
 
   /** Leaves out the contents, because they are secret. */

@@ -117,7 +117,8 @@ public final class SessionFile extends CurrentSession {
     // If only the other client has logged in or out, this one follows.
     boolean isOthersLogin =
         !onDisk.equals(Session.EMPTY) && Objects.equals(mine.login(), loginLastSeenInFile);
-    Session next = isOthersLogin ? mine.withLogin(onDisk.login()) : mine;
+    Session next =
+        isOthersLogin ? mine.withLogin(onDisk.login()).withDevice(onDisk.device()) : mine;
     super.replace(next);
     boolean othersToken =
         onDisk.causalToken() != null

@@ -54,7 +54,10 @@ record SessionFileContents(List<ClusterSession> all) {
     json.path("frontEnds").forEach(url -> frontEnds.add(url.asText()));
     return new ClusterSession(
         new Session(
-            headerSafe(json, "guest"), headerSafe(json, "causalToken"), headerSafe(json, "login")),
+            headerSafe(json, "guest"),
+            headerSafe(json, "causalToken"),
+            headerSafe(json, "login"),
+            headerSafe(json, "device")),
         frontEnds);
   }
 
@@ -75,7 +78,7 @@ record SessionFileContents(List<ClusterSession> all) {
   private static void write(ClusterSession kept, ObjectNode json) {
     Session session = kept.session;
     json.put("guest", session.guest()).put("causalToken", session.causalToken());
-    json.put("login", session.login());
+    json.put("login", session.login()).put("device", session.device());
     kept.frontEnds.forEach(json.putArray("frontEnds")::add);
   }
 }

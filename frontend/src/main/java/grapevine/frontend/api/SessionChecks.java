@@ -133,7 +133,7 @@ public final class SessionChecks {
    */
   synchronized boolean isOfStaff(Session session) {
     Check last = valid.get(session.id());
-    return last != null && (last.viewer.canOwn() || !last.viewer.jobs().isEmpty());
+    return last != null && last.viewer.worksForRestaurant();
   }
 
   /** Remembers the session's end, if a renewal has put it off. */

@@ -3,7 +3,6 @@ package grapevine.frontend.http;
 import grapevine.common.region.Language;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.eclipse.jetty.server.Handler;
@@ -50,23 +49,21 @@ final class ApiHandler extends Handler.Abstract.NonBlocking {
     RequestMetrics.Route meters = router.unmatched();
     CorsPolicy.RequestOrigin asker = crossOrigin.asker(request);
     CompletableFuture<Reply> answered;
-    Optional<DeferredUpload> upload = Optional.empty();
+
     try {
       if (asker.isPreflight()) {
         answered = CompletableFuture.completedFuture(CorsPolicy.allowed());
       } else {
         Router.Match match = router.match(request.getMethod(), segments(request));
         meters = match.meters();
-        if (match.bodyBytesMax() == Router.UPLOAD) {
-          upload = Optional.of(new DeferredUpload(request));
-        }
-        answered = answer(request, match, upload);
+
+        answered = answer(request, match);
       }
     } catch (RuntimeException e) {
       answered = CompletableFuture.failedFuture(e);
     }
     RequestMetrics.Route matched = meters;
-    Optional<DeferredUpload> unread = upload;
+
     String path = request.getHttpURI().getPath();
     Language language = ApiRequest.languageIn(request.getHeaders());
     var unused =
@@ -75,11 +72,7 @@ final class ApiHandler extends Handler.Abstract.NonBlocking {
             .thenAccept(
                 reply -> {
                   matched.answered(reply, admission.nanos() - arrivedNanos);
-                  asker
-                      .readable(reply)
-                      .send(
-                          response,
-                          unread.map(body -> body.afterAnswer(callback)).orElse(callback));
+                  asker.readable(reply).send(response, callback);
                 })
             .exceptionally(
                 failure -> {
@@ -88,14 +81,10 @@ final class ApiHandler extends Handler.Abstract.NonBlocking {
                 });
   }
 
-  private CompletableFuture<Reply> answer(
-      Request request, Router.Match match, Optional<DeferredUpload> upload) {
+  private CompletableFuture<Reply> answer(Request request, Router.Match match) {
     Function<byte[], CompletableFuture<Reply>> withBody =
-        body ->
-            admit(
-                match,
-                new ApiRequest(request, match, body, upload, new AdmissionPermit(admission)));
-    if (match.bodyBytesMax() == 0 || upload.isPresent()) {
+        body -> admit(match, new ApiRequest(request, match, body, new AdmissionPermit(admission)));
+    if (match.bodyBytesMax() == 0 || match.bodyBytesMax() == Router.UPLOAD) {
       return withBody.apply(new byte[0]);
     }
     // The body is read first: a client that sends slowly must not use up the limit, and a refusal

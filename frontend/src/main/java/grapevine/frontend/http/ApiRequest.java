@@ -36,16 +36,14 @@ public final class ApiRequest {
   private final RemoteClient caller;
   private final HttpURI uri;
   private final byte[] body;
-  private final Optional<DeferredUpload> upload;
+
+  /** Present if the endpoint reads the body itself. */
+  private final Optional<Request> upload;
+
   private final AdmissionPermit place;
   private volatile Optional<Session> session = Optional.empty();
 
-  ApiRequest(
-      Request request,
-      Router.Match match,
-      byte[] body,
-      Optional<DeferredUpload> upload,
-      AdmissionPermit place) {
+  ApiRequest(Request request, Router.Match match, byte[] body, AdmissionPermit place) {
     this.captures = List.copyOf(match.captures());
     this.roles = match.roles();
     this.headers = request.getHeaders().asImmutable();
@@ -55,7 +53,7 @@ public final class ApiRequest {
     this.caller = RemoteClient.of(request);
     this.uri = request.getHttpURI();
     this.body = body;
-    this.upload = upload;
+    this.upload = match.bodyBytesMax() == Router.UPLOAD ? Optional.of(request) : Optional.empty();
     this.place = place;
   }
 
@@ -173,7 +171,7 @@ public final class ApiRequest {
 
   /** Reads the body of a {@link Router#postUpload}, which {@link #body} does not have. */
   public CompletableFuture<byte[]> readBody(int bytesMax) {
-    return upload.orElseThrow().read(bytesMax);
+    return BodyReader.readExpected(upload.orElseThrow(), bytesMax);
   }
 
   /** One entry for each line of this header, in order. */

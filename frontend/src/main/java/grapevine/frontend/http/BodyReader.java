@@ -24,12 +24,21 @@ final class BodyReader implements Runnable {
   private static final long DISCARD_BYTES_MAX = 1 << 20;
   private static final long CHECK_SECONDS = 30;
 
+  private static final String PROGRESS = Progress.class.getName();
+
   private final Request request;
   private final int bytesMax;
   private final long readBytesMax;
   private final CompletableFuture<byte[]> body = new CompletableFuture<>();
   private byte[] kept;
   private volatile long bytesRead;
+
+  /** How far the body of a request has been read. */
+  enum Progress {
+    NOT_BEGUN,
+    BEGUN,
+    FINISHED
+  }
 
   private BodyReader(Request request, int bytesMax, long readBytesMax, int expectedBytes) {
     this.request = request;
@@ -54,6 +63,10 @@ final class BodyReader implements Runnable {
     return new BodyReader(request, 0, bytesMax, 0).start();
   }
 
+  static Progress progressOf(Request request) {
+    return request.getAttribute(PROGRESS) instanceof Progress known ? known : Progress.NOT_BEGUN;
+  }
+
   private static long declaredBytes(Request request) {
     return request.getHeaders().getLongField(HttpHeader.CONTENT_LENGTH);
   }
@@ -62,6 +75,7 @@ final class BodyReader implements Runnable {
     if (declaredBytes(request) > readBytesMax) {
       body.completeExceptionally(ProblemCode.BODY_TOO_LARGE.refused());
     } else {
+      request.setAttribute(PROGRESS, Progress.BEGUN);
       run();
       if (!body.isDone()
           && request.getConnectionMetaData().getHttpVersion() == HttpVersion.HTTP_2) {
@@ -109,6 +123,9 @@ final class BodyReader implements Runnable {
       boolean isLast = chunk.isLast();
       keep(chunk.getByteBuffer());
       chunk.release();
+      if (isLast) {
+        request.setAttribute(PROGRESS, Progress.FINISHED);
+      }
       if (isLast || bytesRead > readBytesMax) {
         end();
         return;

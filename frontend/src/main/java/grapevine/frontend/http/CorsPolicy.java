@@ -23,8 +23,8 @@ public record CorsPolicy(
 
   private static final String METHODS = "GET, HEAD, POST, PUT, DELETE";
   private static final String ASKED_HEADERS =
-      "Authorization, Causal-Token, Content-Type, Grapevine-Guest, Grapevine-Tap,"
-          + " Idempotency-Key, Last-Event-ID, X-Grapevine-Trace";
+      "Authorization, Causal-Token, Content-Type, Grapevine-Device, Grapevine-Guest,"
+          + " Grapevine-Tap, Idempotency-Key, Last-Event-ID, X-Grapevine-Trace";
   private static final String READABLE_HEADERS =
       "Causal-Token, Grapevine-Guest, X-Grapevine-Trace, Retry-After, Location,"
           + " Idempotent-Replayed";

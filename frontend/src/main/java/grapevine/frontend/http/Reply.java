@@ -127,10 +127,11 @@ public final class Reply {
       fields.add(NO_STORE);
     }
     fields.add(NO_SNIFF);
+    Callback end = UnreadBody.prepare(response, callback);
     if (stream.isPresent()) {
-      EventStream.open(response, callback, stream.get());
+      EventStream.open(response, end, stream.get());
     } else {
-      response.write(true, ByteBuffer.wrap(body), callback);
+      response.write(true, ByteBuffer.wrap(body), end);
     }
   }
 

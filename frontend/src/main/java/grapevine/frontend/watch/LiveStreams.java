@@ -10,12 +10,9 @@ import grapevine.frontend.cluster.ConnectedKitchens;
 import grapevine.frontend.cluster.FrontEndLoop;
 import grapevine.frontend.cluster.SideView;
 import grapevine.frontend.http.EventSink;
-import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
 import grapevine.protocol.Token;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -37,9 +34,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class LiveStreams implements ChangeObserver, AutoCloseable {
   static final int STREAMS_MAX = 12_000;
-  static final int OF_CUSTOMER_MAX = 8;
 
-  /** While the watched orders take more memory than this, no further stream is opened. */
   private static final long BYTES_MAX = Runtime.getRuntime().maxMemory() / 4;
 
   /** Further announcements are dropped, and the next check finds their changes. */
@@ -59,7 +54,8 @@ public final class LiveStreams implements ChangeObserver, AutoCloseable {
   private final Supplier<SideView> side;
   private final Function<Token, String> signer;
   private final HostClock clock;
-  private final Map<String, Integer> customers = new HashMap<>();
+  private final StreamLimits limits =
+      new StreamLimits(HeapBudget.scaleDown(STREAMS_MAX), BYTES_MAX);
   private final Set<LiveStream> open = ConcurrentHashMap.newKeySet();
   private final BlockingQueue<LinkMessage.Changes> announced =
       new ArrayBlockingQueue<>(ANNOUNCEMENTS_MAX);
@@ -67,7 +63,6 @@ public final class LiveStreams implements ChangeObserver, AutoCloseable {
   private final StandingDelay roundTime = new StandingDelay();
   private final ScheduledExecutorService thread;
   private volatile long bytes;
-  private int reserved;
 
   // Below: used only by the thread.
   private final WatchedResourceRegistry subscriptions = new WatchedResourceRegistry();
@@ -118,7 +113,7 @@ public final class LiveStreams implements ChangeObserver, AutoCloseable {
 
   /** The answer that opens a stream. Refuses if the client or this front end has too many. */
   public Reply open(EventStreamUser client, List<Watch> watches) {
-    reserve(client.viewer().customerId());
+    limits.reserve(client.viewer(), bytes);
     return Reply.stream(out -> serve(client, watches, out));
   }
 
@@ -162,25 +157,6 @@ public final class LiveStreams implements ChangeObserver, AutoCloseable {
   public void close() {
     thread.shutdownNow();
     open.forEach(LiveStream::close);
-  }
-
-  private synchronized void reserve(String customerId) {
-    int own = customers.getOrDefault(customerId, 0);
-    if (own >= OF_CUSTOMER_MAX) {
-      String detail = "Too many streams are open. Close one, or poll instead.";
-      throw ProblemCode.TOO_MANY_REQUESTS.refused(detail);
-    }
-    if (reserved >= HeapBudget.scaleDown(STREAMS_MAX) || bytes > BYTES_MAX) {
-      throw StreamOpeningQueue.refusal(
-          "This front end has too many open streams. Try a different front end, or poll instead.");
-    }
-    customers.put(customerId, own + 1);
-    reserved++;
-  }
-
-  private synchronized void release(String customerId) {
-    customers.computeIfPresent(customerId, (same, own) -> own == 1 ? null : own - 1);
-    reserved--;
   }
 
   /** Locked, so that the announcements are asked for before any of the new streams is read. */
@@ -347,7 +323,7 @@ public final class LiveStreams implements ChangeObserver, AutoCloseable {
     @Override
     public void ended(LiveStream stream) {
       if (open.remove(stream)) {
-        release(stream.client().viewer().customerId());
+        limits.release(stream.client().viewer());
         if (!thread.isShutdown()) {
           later(0, () -> stream.watchers().forEach(subscriptions::remove));
         }

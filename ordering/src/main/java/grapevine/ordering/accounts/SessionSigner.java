@@ -8,6 +8,7 @@ import grapevine.common.security.KeyPurpose;
 import grapevine.common.security.MacKey;
 import grapevine.common.security.TokenRefusal;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
@@ -40,6 +41,19 @@ public final class SessionSigner {
 
   public String sign(Session session) {
     return key.sign(Json.bytes(session), MAC_BYTES);
+  }
+
+  /** It is never taken for a session, because it is a JSON array and a session is an object. */
+  public String sign(KnownDevice device) {
+    return key.sign(Json.bytes(device.logins()), MAC_BYTES);
+  }
+
+  /** Has no logins unless this key has signed the text as a device. */
+  public KnownDevice deviceOf(String text) {
+    return key.verify(text, MAC_BYTES)
+        .filter(body -> body[0] == '[')
+        .map(body -> new KnownDevice(List.of(Json.readOwn(body, KnownDevice.Login[].class))))
+        .orElse(KnownDevice.NONE);
   }
 
   /**

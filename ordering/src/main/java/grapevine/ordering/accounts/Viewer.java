@@ -50,6 +50,11 @@ public record Viewer(
     return rights == null ? Map.of() : rights.jobs();
   }
 
+  /** Whether this is an owner, an operator, one of a restaurant's staff, or a paired tablet. */
+  public boolean worksForRestaurant() {
+    return canOwn() || !jobs().isEmpty();
+  }
+
   /** Whether the viewer may take the deliveries that are offered to all. */
   public boolean deliversForAll() {
     return is(Role.COURIER) && (rights == null || !rights.barred());

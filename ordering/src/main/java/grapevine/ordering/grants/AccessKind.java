@@ -18,6 +18,8 @@ import java.util.List;
 public enum AccessKind {
   /** A login. Its signature and the account's password turn enforce this row. */
   SESSION(ENDS, ENDS, STAYS, ENDS, STAYS, STAYS, ENDS),
+  /** A device that has logged in before. It only has its own count of wrong passwords. */
+  KNOWN_DEVICE(ENDS, ENDS, STAYS, ENDS, STAYS, STAYS, ENDS),
   /** A kitchen's notifications on one device. They follow the session and its role. */
   PUSH_SUBSCRIPTION(ENDS, ENDS, ENDS, ENDS, STAYS, STAYS, STAYS),
   PIN(ENDS, ENDS, ENDS, ENDS, STAYS, STAYS, ENDS),

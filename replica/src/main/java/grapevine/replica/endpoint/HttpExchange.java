@@ -2,9 +2,9 @@ package grapevine.replica.endpoint;
 
 import grapevine.common.InvalidJsonException;
 import grapevine.common.Json;
+import grapevine.replica.process.HttpAnswers;
 import grapevine.replica.process.HttpProblemDetails;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.function.Consumer;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.io.Content;
@@ -57,7 +57,7 @@ record HttpExchange(Request request, Response response, Callback callback) {
   void give(String contentType, byte[] body) {
     response.setStatus(200);
     header(HttpHeader.CONTENT_TYPE, contentType);
-    response.write(true, ByteBuffer.wrap(body), callback);
+    HttpAnswers.write(response, body, callback);
   }
 
   void refuse(int status, String code, String detail) {

@@ -1,7 +1,6 @@
 package grapevine.replica.process;
 
 import grapevine.common.Json;
-import java.nio.ByteBuffer;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpStatus;
 import org.eclipse.jetty.server.Request;
@@ -23,7 +22,7 @@ public record HttpProblemDetails(
   public void write(Response response, Callback callback) {
     response.setStatus(status);
     response.getHeaders().put(HttpHeader.CONTENT_TYPE, "application/problem+json");
-    response.write(true, ByteBuffer.wrap(Json.bytes(this)), callback);
+    HttpAnswers.write(response, Json.bytes(this), callback);
   }
 
   /** Replaces Jetty's own error pages. */

@@ -22,6 +22,9 @@ import java.util.function.Supplier;
  * <p>A login counts twice. The count for the typed name or email address refuses openly, and does
  * not depend on any account. The count for the account joins its name and its address, and only
  * makes the password seem wrong, because an open refusal would show that the two belong together.
+ *
+ * <p>Anybody can use up those counts. So a device that has logged in before has a count of its own
+ * instead.
  */
 final class FailedLoginLimits {
   static final long WINDOW_MILLIS = TimeUnit.MINUTES.toMillis(15);
@@ -32,11 +35,16 @@ final class FailedLoginLimits {
 
   static final int ENTRIES_MAX = 20_000;
 
+  private static final String DEVICE = "device/";
+
   private final LongSupplier nowMillis;
   private final Map<String, Window> windows = LruMaps.map(ENTRIES_MAX);
 
   /** By the key of an account: that of the email address by which it was last tried. */
   private final Map<String, String> emailKeys = LruMaps.map(ENTRIES_MAX);
+
+  /** No limit for addresses slows these down, so they must not push the other counts out. */
+  private final Map<String, Window> deviceWindows = LruMaps.map(ENTRIES_MAX);
 
   private record Window(long sinceMillis, int failures) {}
 
@@ -53,6 +61,29 @@ final class FailedLoginLimits {
   <T> CompletableFuture<T> attempt(
       String address, String name, Supplier<CompletableFuture<T>> check, Predicate<T> isRight) {
     return counted(address, List.of(keyOf(name), accountKey(name)), check, isRight);
+  }
+
+  /**
+   * Like {@link #attempt}, but counts only against a device that has logged in to the account.
+   *
+   * @param sessionId that of the device's login, which may have logged out since
+   */
+  <T> CompletableFuture<T> attemptOnDevice(
+      String sessionId, Supplier<CompletableFuture<T>> check, Predicate<T> isRight) {
+    String key = DEVICE + sessionId;
+    synchronized (this) {
+      long now = nowMillis.getAsLong();
+      require(key, NAME_MAX, now);
+      add(key, now);
+    }
+    return check
+        .get()
+        .whenComplete(
+            (result, failure) -> {
+              if (failure != null || isRight.test(result)) {
+                end(List.of(key), failure == null);
+              }
+            });
   }
 
   /**
@@ -139,7 +170,11 @@ final class FailedLoginLimits {
   }
 
   private synchronized void end(List<String> keys, boolean isRight) {
-    keys.forEach(isRight ? windows::remove : this::takeBack);
+    keys.forEach(isRight ? key -> windowsOf(key).remove(key) : this::takeBack);
+  }
+
+  private Map<String, Window> windowsOf(String key) {
+    return key.startsWith(DEVICE) ? deviceWindows : windows;
   }
 
   private static String accountKey(String name) {
@@ -155,7 +190,7 @@ final class FailedLoginLimits {
   }
 
   private void require(String key, int max, long now) {
-    Window window = windows.get(key);
+    Window window = windowsOf(key).get(key);
     if (!isFull(window, max, now)) {
       return;
     }
@@ -165,18 +200,19 @@ final class FailedLoginLimits {
   }
 
   private void add(String key, long now) {
-    Window window = windows.get(key);
-    windows.put(
-        key,
-        window == null || isOver(window, now)
-            ? new Window(now, 1)
-            : new Window(window.sinceMillis, window.failures + 1));
+    Window window = windowsOf(key).get(key);
+    windowsOf(key)
+        .put(
+            key,
+            window == null || isOver(window, now)
+                ? new Window(now, 1)
+                : new Window(window.sinceMillis, window.failures + 1));
   }
 
   private synchronized void takeBack(String key) {
-    Window window = windows.get(key);
+    Window window = windowsOf(key).get(key);
     if (window != null && window.failures > 0) {
-      windows.put(key, new Window(window.sinceMillis, window.failures - 1));
+      windowsOf(key).put(key, new Window(window.sinceMillis, window.failures - 1));
     }
   }
 

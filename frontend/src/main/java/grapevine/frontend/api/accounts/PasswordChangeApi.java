@@ -37,9 +37,8 @@ record PasswordChangeApi(
     Session session = call.customer().session().orElseThrow();
     // Otherwise an open tablet would let anybody guess its password.
     return attempts
-        .attempt(
-            call.request().remoteAddress(),
-            session.name(),
+        .attemptOnDevice(
+            session.id(),
             () ->
                 AccountApi.living(call, session.name())
                     .thenCompose(account -> change(call, body, session, account)),

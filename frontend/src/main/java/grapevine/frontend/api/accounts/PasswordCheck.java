@@ -3,22 +3,28 @@ package grapevine.frontend.api.accounts;
 import grapevine.frontend.api.ApiCallContext;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.ordering.accounts.Account;
+import grapevine.ordering.accounts.Tablet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /**
  * Verifies an account's password on behalf of other endpoints. A wrong password counts as a failed
- * login.
+ * login, and only against the caller's own device if that is logged in to the account.
  */
 public record PasswordCheck(PasswordHasher passwords, FailedLoginLimits attempts) {
 
   /** Refuses the request at its field {@code password} unless this is the account's. */
   public CompletableFuture<Void> require(ApiCallContext call, String name, String password) {
-    return attempts
-        .attempt(
-            call.request().remoteAddress(),
-            name,
-            () -> isRight(call, name, password),
-            Boolean::booleanValue)
+    Supplier<CompletableFuture<Boolean>> check = () -> isRight(call, name, password);
+    return call.customer()
+        .session()
+        // A tablet can have the name of an account.
+        .filter(own -> own.name().equals(name) && !Tablet.isId(own.accountId()))
+        .map(own -> attempts.attemptOnDevice(own.id(), check, Boolean::booleanValue))
+        .orElseGet(
+            () ->
+                attempts.attempt(
+                    call.request().remoteAddress(), name, check, Boolean::booleanValue))
         .thenAccept(
             isRight -> {
               if (!isRight) {

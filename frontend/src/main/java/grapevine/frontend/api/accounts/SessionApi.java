@@ -18,11 +18,13 @@ import grapevine.ordering.Rfc3339;
 import grapevine.ordering.accounts.Account;
 import grapevine.ordering.accounts.AccountQuery;
 import grapevine.ordering.accounts.EndSession;
+import grapevine.ordering.accounts.KnownDevice;
 import grapevine.ordering.accounts.LogOutEverywhere;
 import grapevine.ordering.accounts.Permission;
 import grapevine.ordering.accounts.Session;
 import grapevine.ordering.accounts.SessionSigner;
 import grapevine.ordering.accounts.StaffRole;
+import grapevine.ordering.accounts.Tablet;
 import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.mail.MailTokensAndHashes;
 import grapevine.ordering.text.EmailParser;
@@ -42,6 +44,7 @@ record SessionApi(
     FailedLoginLimits attempts,
     MailTokensAndHashes keys,
     SessionSigner signer) {
+  private static final String DEVICE = "Grapevine-Device";
 
   void addTo(Router router) {
     router
@@ -100,7 +103,8 @@ record SessionApi(
       String session,
       String expiresAt,
       AccountApi.Shown account,
-      @JsonInclude(JsonInclude.Include.NON_NULL) String authenticatedAt) {}
+      @JsonInclude(JsonInclude.Include.NON_NULL) String authenticatedAt,
+      @JsonInclude(JsonInclude.Include.NON_NULL) String device) {}
 
   private record Me(
       String customerId,
@@ -117,7 +121,7 @@ record SessionApi(
         call -> {
           LoginRequest body = JsonBody.read(request, LoginRequest.class);
           return new LoginCheck(passwords, attempts, keys)
-              .account(call, body.name(), body.password())
+              .account(call, body.name(), body.password(), deviceOf(request))
               .thenApply(
                   account ->
                       account
@@ -125,7 +129,9 @@ record SessionApi(
                           .map(
                               opened ->
                                   loggedIn(
-                                      201, withReauthentication(opened, body.reauthentication())))
+                                      request,
+                                      201,
+                                      withReauthentication(opened, body.reauthentication())))
                           .orElseThrow(() -> ProblemCode.CREDENTIALS_WRONG.refused()));
         });
   }
@@ -154,12 +160,20 @@ record SessionApi(
         : session;
   }
 
-  private Reply loggedIn(int status, Session session) {
+  private KnownDevice deviceOf(ApiRequest request) {
+    return request.header(DEVICE).map(signer::deviceOf).orElse(KnownDevice.NONE);
+  }
+
+  private Reply loggedIn(ApiRequest request, int status, Session session) {
+    // A tablet has no password.
+    String device =
+        Tablet.isId(session.accountId()) ? null : signer.sign(deviceOf(request).with(session));
     String authenticatedAt =
         Optional.ofNullable(session.authenticatedAtMillis()).map(Rfc3339::ofMillis).orElse(null);
     return Reply.json(
         status,
-        new LoggedIn(signer.sign(session), expiry(session), accountOf(session), authenticatedAt));
+        new LoggedIn(
+            signer.sign(session), expiry(session), accountOf(session), authenticatedAt, device));
   }
 
   /** The session keeps its id, so a logout ends it with all its renewals. */
@@ -188,7 +202,7 @@ record SessionApi(
   private Reply renewed(ApiCallContext call, Session session) {
     Session renewed = session.until(call.nowMillis() + SessionSigner.LIFETIME_MILLIS);
     calls.sessions().noteRenewal(renewed);
-    return loggedIn(200, renewed);
+    return loggedIn(call.request(), 200, renewed);
   }
 
   private CompletableFuture<Reply> logOutEverywhere(ApiCallContext call) {

@@ -36,6 +36,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * The endpoints for server-sent events. {@code /v1/events} sends incremental changes for several
@@ -52,10 +53,20 @@ public final class WatchApi {
   private final ClusterEndpointWrapper calls;
   private final LiveStreams streams;
   private final DeliveryApi deliveryApi;
+  private final Predicate<ApiRequest> isOfStaff;
   private final StreamOpeningQueue openings;
 
-  public WatchApi(ClusterEndpointWrapper calls, LiveStreams streams, DeliveryApi deliveryApi) {
+  /** Staff have a queue of their own, which customers cannot fill. */
+  private final StreamOpeningQueue staffOpenings;
+
+  public WatchApi(
+      ClusterEndpointWrapper calls,
+      LiveStreams streams,
+      DeliveryApi deliveryApi,
+      Predicate<ApiRequest> isOfStaff) {
     this.calls = calls;
+    this.isOfStaff = isOfStaff;
+    this.staffOpenings = new StreamOpeningQueue(calls.clock()::nanos);
     this.openings = new StreamOpeningQueue(calls.clock()::nanos);
     this.streams = streams;
     this.deliveryApi = deliveryApi;
@@ -166,7 +177,8 @@ public final class WatchApi {
 
   private CompletableFuture<Reply> open(ApiRequest request, List<WatchResolver> wishes) {
     request.giveUpPlace();
-    return openings.enter(() -> calls.answer(request, call -> open(call, wishes)));
+    StreamOpeningQueue queue = isOfStaff.test(request) ? staffOpenings : openings;
+    return queue.enter(() -> calls.answer(request, call -> open(call, wishes)));
   }
 
   private CompletableFuture<Reply> open(ApiCallContext call, List<WatchResolver> wishes) {

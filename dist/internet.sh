@@ -5,7 +5,7 @@
 
 # A script that works in the namespaces of another gets their name from the environment.
 readonly network=${GRAPEVINE_NETWORK:-grapevine-try-$$}
-readonly subnet=10.77.0 stripe_port=12111 stripe_key=sk_test_invented mail_password=invented
+readonly subnet=10.77.0 stripe_port=12111 stripe_key=sk_live_standin_invented mail_password=invented
 # shellcheck disable=SC2034 # for the scripts that source this
 readonly acme_directory=https://acme.test:14000/dir stripe_url=http://127.0.0.1:$stripe_port
 readonly services_address=$subnet.250 authority_address=$subnet.251 refused_name=refused.example.test

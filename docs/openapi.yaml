@@ -9786,6 +9786,8 @@ components:
         customerMark: {enum: [FIRST_ORDER, NOT_COLLECTED, NUMBER_NOT_COLLECTED],
           description: "Only for the restaurant and operators. When the order was placed, the customer had completed no order here, or had not
             collected one, or was new and gave the number of an order that was not collected"}
+        test: {const: true, description: "Present if staff have placed the order in Stripe's test mode. No money moves, the order is in no takings
+          or ledger, and it takes no payment in person. Do not cook, deliver or book it"}
         takenOffline:
           description: Present if a device has sent the order late. It may have been cooked already
           type: object
@@ -10022,6 +10024,7 @@ components:
         currency: {$ref: '#/components/schemas/Currency'}
         kind: {enum: [ORDER_SUMMARY, RECEIPT, VAT_RECEIPT],
           description: 'Only VAT_RECEIPT is a simplified VAT invoice. For other kinds, `notes` says why the receipt is not one'}
+        test: {const: true, description: 'Present for a test order, which only ever has an ORDER_SUMMARY'}
         orderId: {$ref: '#/components/schemas/Id'}
         number: {type: string, description: 'The order''s short number, which is not unique'}
         receiptNumber: {$ref: '#/components/schemas/ReceiptNumber',
@@ -10165,6 +10168,8 @@ components:
         methods: {$ref: '#/components/schemas/PaymentMethods', description: The payment methods that the restaurant has set. Empty if it has set none}
         onlinePossible: {type: boolean, description: 'Whether customers can pay online, provided that `methods` includes ONLINE'}
         whyNotOnline: {type: string, description: A human-readable reason why online payment is not possible. Absent if it is possible}
+        testMode: {const: true, description: "Present while Stripe's key is a test key. Outside a playground, only the restaurant's logged-in staff and
+          operators can then pay online. Their orders have `test`"}
         account: {type: string, description: 'The Stripe Connect account. Shown only to operators, and only in a marketplace'}
         cashStepPence: {type: integer, minimum: 2, description: "Present if cash is rounded, by the restaurant's choice or the country's rule"}
     PayAtDoor:
@@ -11416,6 +11421,7 @@ components:
         number: {type: string}
         restaurantId: {$ref: '#/components/schemas/Id'}
         restaurantName: {type: string, description: 'Absent if the order is unknown, or was never paid'}
+        test: {const: true, description: Present for a test order}
         unpaidPence: {$ref: '#/components/schemas/Pence'}
         since: {$ref: '#/components/schemas/Time'}
         cases: {type: array, maxItems: 50, items: {$ref: '#/components/schemas/MoneyCase'}}

@@ -48,7 +48,7 @@ prepare() {
   # It is built on its first use, which must not be while the cluster runs.
   "$root/grapevine" standin --help >/dev/null || return
   mkdir "$work/refunds"
-  echo "sk_test_$(random_hex)" >"$work/stripe.key"
+  echo "sk_live_standin_$(random_hex)" >"$work/stripe.key"
   echo "whsec_$(random_hex)" >"$work/webhook.secret"
   # iDEAL and Bancontact need euros, and the demo is British.
   replica_options+=(--catalogue none --country IE --stripe-url "$standin" --stripe-key-file "$work/stripe.key")

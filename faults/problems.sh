@@ -243,7 +243,7 @@ many_at_once() {
   as_owner POST /v1/erasures '{"account": "Leaver"}' >/dev/null
   on 3 shift_clock 180
   url=https://m2.$site
-  start_stand_in sk_test_another
+  start_stand_in sk_live_standin_another
   within 60 "the stand-in did not start" outside curl -s "$stripe_url"
   call POST /v1/orders "$(order_json refused ONLINE)" >/dev/null
   as_owner PUT "/v1/restaurants/$restaurant/outage-policy" '{"pauseWithoutKitchen": true}' >/dev/null

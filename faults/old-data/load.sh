@@ -49,7 +49,10 @@ start_stand_in() {
   stand_in=http://$host:$((base + 300))
   ! answers "$stand_in/" >/dev/null || fail "port $((base + 300)) is taken: choose others with --port"
   "$root/grapevine" standin --help >/dev/null || exit 1
-  echo "sk_test_$(random_hex)" >"$work/stripe.key"
+  # A release that keeps guests out of test mode takes the stand-in's live keys. Earlier ones take only test keys.
+  local prefix=sk_test_
+  ! grep -rqs k_live_standin_ "$release/stripe/src/main" || prefix=sk_live_standin_
+  echo "$prefix$(random_hex)" >"$work/stripe.key"
   echo "whsec_$(random_hex)" >"$work/webhook.secret"
   replica_options=(--stripe-url "$stand_in" --stripe-key-file "$work/stripe.key")
   frontend_options=(--stripe-webhook-secret-file "$work/webhook.secret")

@@ -81,6 +81,11 @@ public final class Order extends Document {
     return Optional.ofNullable(at("payment").path("url").asText(null)).map(URI::create);
   }
 
+  /** Whether staff have placed it in Stripe's test mode. No money moves, so do not book it. */
+  public boolean isTest() {
+    return isTrue("test");
+  }
+
   /** When the order was placed. */
   public Instant placedAt() {
     return time("placedAt").orElseThrow();

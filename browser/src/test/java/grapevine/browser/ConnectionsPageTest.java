@@ -150,7 +150,8 @@ class ConnectionsPageTest {
     browser.type("#stripe-key", " " + stripe.key() + " ");
     browser.click("#save-stripe");
     browser.awaitText("#stripe-said", "Stripe is connected.");
-    assertThat(browser.text("#stripe-state")).contains("Test mode", stripe.account());
+    assertThat(browser.text("#stripe-state"))
+        .contains("Live mode", "no money moves", stripe.account());
     browser.click("[data-do=test-stripe]");
     browser.awaitShown("Stripe accepts the key.");
     browser.click("#pay-online");

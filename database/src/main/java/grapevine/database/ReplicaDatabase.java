@@ -2,6 +2,7 @@ package grapevine.database;
 
 import grapevine.ordering.answer.QueryCaches;
 import grapevine.ordering.answer.QueryEngine;
+import grapevine.ordering.cluster.StripeMode;
 import grapevine.ordering.execution.OrderingState;
 import grapevine.ordering.orders.ReservationAdjustments;
 import grapevine.ordering.orders.UnansweredOrders;
@@ -56,6 +57,7 @@ public final class ReplicaDatabase implements Journal, AutoCloseable {
   private volatile DatabaseChanges.Commit lastCommit;
   private volatile OpenDataMode providers = OpenDataMode.OFFLINE;
   private volatile boolean isDemo = true;
+  private volatile Optional<StripeMode> keyFileMode = Optional.empty();
   private Consumer<OperationRow> onExecuted = row -> {};
 
   private ReplicaDatabase(DatabaseFile file, int recentMax, Schema schema) {
@@ -141,6 +143,11 @@ public final class ReplicaDatabase implements Journal, AutoCloseable {
    */
   public void hideDemo() {
     isDemo = false;
+  }
+
+  /** Says that the process was started with a Stripe key. Call it before {@link #newReader}. */
+  public void useKeyFileMode(StripeMode mode) {
+    keyFileMode = Optional.of(mode);
   }
 
   /** The state from which a replica manager starts. Every record of the log was verified. */
@@ -290,7 +297,8 @@ public final class ReplicaDatabase implements Journal, AutoCloseable {
         file.openReader(),
         () -> view,
         table::mayContain,
-        new QueryEngine(file.owner(), BuiltInCatalogueSearch.of(isDemo), restaurants, providers));
+        new QueryEngine(
+            file.owner(), BuiltInCatalogueSearch.of(isDemo), restaurants, providers, keyFileMode));
   }
 
   public UnansweredOrders unansweredOrders() {

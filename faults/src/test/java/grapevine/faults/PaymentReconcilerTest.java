@@ -192,7 +192,7 @@ class PaymentReconcilerTest {
     Map<String, String> metadata = Map.of("grapevine_order", "o");
     var terms =
         new Payment.Terms(
-            PRICE, "Food", null, true, null, null, 0, metadata, metadata, "gbp", null, null);
+            PRICE, "Food", null, true, null, null, 0, metadata, metadata, "gbp", null, null, null);
     Long paidAt = state == State.OPEN ? null : Long.valueOf(0);
     return new Payment(
         "t", "", terms, 0, state, paidAt, paidAt, takenPence, List.of(refunds), null);

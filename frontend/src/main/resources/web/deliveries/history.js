@@ -2,6 +2,7 @@
 
 import {lastStep} from '../orders/cards.js';
 import {cashOwedTo, mayBeLess, owedPence} from '../payments/cash-owed.js';
+import {markedNumber} from '../payments/test-orders.js';
 import {get, withQuery} from '../shared/api.js';
 import {button, complaint, fill, h} from '../shared/dom.js';
 import {clock, money, statusText, TIME_ZONE_NAME} from '../shared/format.js';
@@ -56,8 +57,8 @@ function toHandIn(restaurantName, debts) {
 
 /** Only an order that has arrived brings its tip. */
 const brief = order => ({
-  id: order.id, number: order.number, restaurantId: order.restaurantId, restaurantName: order.restaurantName, status: order.status,
-  at: Date.parse(lastStep(order)?.at ?? order.placedAt), tipPence: order.status === 'COMPLETED' ? order.tipPence : 0,
+  id: order.id, number: markedNumber(order), test: order.test, restaurantId: order.restaurantId, restaurantName: order.restaurantName, status: order.status,
+  at: Date.parse(lastStep(order)?.at ?? order.placedAt), tipPence: order.status === 'COMPLETED' && !order.test ? order.tipPence : 0,
   payments: order.payment?.door?.recorded ?? [{method: order.payment?.method, pence: order.balance?.collectedPence ?? 0}],
 });
 
@@ -74,7 +75,7 @@ function byDay(deliveries) {
 /** @param isCut whether more of this day may be on the next page */
 function day(date, deliveries, isCut) {
   const tips = deliveries.reduce((sum, each) => sum + each.tipPence, 0);
-  const arrived = deliveries.filter(each => each.status === 'COMPLETED').length;
+  const arrived = deliveries.filter(each => each.status === 'COMPLETED' && !each.test).length;
   const sums = {count: arrived, tips: money(tips)};
   return h('section', {class: 'panel editor'},
     h('div', {class: 'row'}, h('h2', {}, dayName(date, today())),

@@ -9,6 +9,7 @@ import {cards, commander, completion, contact, deliverTo, linesOf, liveLine, ste
 import {ID_FAILED, afterFailedIdCheck, idCheck} from '../orders/id-check.js';
 import {profileOf} from '../orders/shop-reads.js';
 import {collectMark, moneyTrouble} from '../payments/due.js';
+import {markedNumber} from '../payments/test-orders.js';
 import {mapLink, pinLink} from '../places/map.js';
 import {account} from '../shared/api.js';
 import {button, complaint, fill, h, notice} from '../shared/dom.js';
@@ -168,7 +169,7 @@ function offer(order, said) {
     said.scrollIntoView({block: 'nearest'});
   });
   const state = h('p', {class: 'small'});
-  element.append(h('h3', {}, `${order.number} · ${typed(order.restaurantName)}`), state, wrong, h('p', {class: 'actions'}, button(t('Claim'), async () => {
+  element.append(h('h3', {}, `${markedNumber(order)} · ${typed(order.restaurantName)}`), state, wrong, h('p', {class: 'actions'}, button(t('Claim'), async () => {
     if (!(await command('claim')) && wrong.textContent) {
       // The card disappears with the offer, so the message moves to the top.
       fill(said, ...wrong.childNodes);

@@ -3,6 +3,7 @@
 import {changesOf} from '../orders/amendments.js';
 import {METHOD_LABELS} from '../payments/methods.js';
 import {refundState} from '../payments/refunds.js';
+import {markedNumber} from '../payments/test-orders.js';
 import {h} from '../shared/dom.js';
 import {addedTaxRows, capital, dishName, ERASED, fullDate, money, statusOf, typed, vatRows, word} from '../shared/format.js';
 import {labelled, locale, t, taxName, tParts} from '../shared/i18n.js';
@@ -71,7 +72,7 @@ const LABELS = {
   id: t('Reference'),
 };
 
-export const orderName = order => tParts('Order {{number}} at {{restaurant}}', {number: order.number, restaurant: h('bdi', {}, order.restaurantName)});
+export const orderName = order => tParts('Order {{number}} at {{restaurant}}', {number: markedNumber(order), restaurant: h('bdi', {}, order.restaurantName)});
 
 export const orderFacts = order => [
   h('h3', {}, orderName(order)),

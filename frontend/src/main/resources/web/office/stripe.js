@@ -2,6 +2,7 @@
 // The operator's Stripe page: connect an account with one key, test the connection, and switch online payments on.
 
 import {playgroundNotice} from '../payments/methods.js';
+import {testModeText} from '../payments/test-orders.js';
 import {saving} from '../restaurants/kitchen-form.js';
 import {call, get, put} from '../shared/api.js';
 import {checkbox, confirmed, field, fill, h, notice} from '../shared/dom.js';
@@ -71,7 +72,7 @@ function keyForm(first, changed) {
       key.input.value = '';
       return apply(now, now?.warning ? t('The key is saved. See the warning above.') : t('Stripe is connected.'));
     },
-  }, key, h('p', {class: 'hint'}, t('Try a test key first. Pasting another key replaces it; payments in an earlier account can then be refunded only in Stripe’s dashboard.')));
+  }, key, h('p', {class: 'hint'}, t('Try a test key first: with it, only your staff can pay online. Pasting another key replaces it; payments in an earlier account can then be refunded only in Stripe’s dashboard.')));
   show(first);
   return [h('div', {class: 'editor'}, state, said), form];
 }
@@ -107,8 +108,8 @@ function summary({account, accountName, mode, webhook, webhookUrl}, isStandIn) {
   return [
     h('h2', {}, tParts('Connected to {{account}}', {account: h('bdi', {}, accountName ?? t('your account_Stripe'))})),
     h('p', {}, h('span', {class: `tag ${mode === 'LIVE' ? 'good' : 'warn'}`}, mode === 'LIVE' ? t('Live mode') : t('Test mode')), ' ', account),
-    mode === 'TEST' && h('p', {}, isStandIn ? t('A stand-in answers in place of Stripe, and no money moves.') : t('Only Stripe’s test cards work, and no money moves.'),
-      ' ', t('Such orders still show as paid, so paste your live key before customers order.')),
+    (isStandIn || mode === 'TEST') && h('p', {}, isStandIn ? t('A stand-in answers in place of Stripe, and no money moves.') : t('Only Stripe’s test cards work, and no money moves.')),
+    mode === 'TEST' && notice('warn', h('p', {id: 'test-mode'}, testModeText())),
     webhooks[webhook],
   ];
 }
@@ -134,20 +135,23 @@ async function onlineForm(signal) {
       if (!isSingle) {
         return t('Saved. Enter each restaurant’s Stripe account under Search. Its owner then ticks “Pay online” in the kitchen, under Money.');
       }
-      return await acceptOnline() ? t('Saved. Customers can now pay online.') : ['', notice('warn', h('p', {},
+      const accepted = await acceptOnline();
+      if (accepted?.testMode) {
+        return t('Saved. To try a payment, order from your shop while you are logged in. Customers can pay online once you connect the live key.');
+      }
+      return accepted ? t('Saved. Customers can now pay online.') : ['', notice('warn', h('p', {},
         tParts('Saved. Now tick “Pay online” in {{kitchen}}, under Money, together with a way to pay at the door.', {kitchen: h('a', {href: '/kitchen'}, t('your kitchen'))})))];
     },
   }, on)];
 }
 
-/** False if the operator has no restaurant that has said how it is paid at the door. */
+/** @returns {Promise<Api<'Payments'> | null>} Null if the operator has no restaurant that has said how it is paid at the door. */
 async function acceptOnline() {
   const [id] = (await get('/v1/sessions')).restaurants;
   const path = `/v1/restaurants/${encodeURIComponent(id)}/payments`;
   const {methods = [], onlinePossible = false} = id ? await get(path) : {};
   if (methods.length > 0 && onlinePossible) {
-    await put(path, {methods: [...new Set([...methods, 'ONLINE'])]});
-    return true;
+    return put(path, {methods: [...new Set([...methods, 'ONLINE'])]});
   }
-  return false;
+  return null;
 }

@@ -6,6 +6,7 @@ import {customerPush} from '../contacts/push.js';
 import {customerTalk} from '../messages/talk.js';
 import {awaitingPanel} from '../payments/awaiting.js';
 import {paymentStatus} from '../payments/payment-status.js';
+import {testOrderNotice} from '../payments/test-orders.js';
 import {reviewForm} from '../reviews/review.js';
 import {get, newKey, post, wasRestored} from '../shared/api.js';
 import {callLine, lineFacts} from '../shared/dish-facts.js';
@@ -124,6 +125,7 @@ export async function orderView({argument: id, query, leaving, again}) {
   const isNamed = document.querySelector('header [data-only]') || shopBefore()?.id === first.restaurantId;
   return [
     h('h1', {class: 'of-order'}, isNamed ? t('Order {{number}}', {number: first.number}) : t('Order {{number}} at {{restaurant}}', {number: first.number, restaurant: first.restaurantName})),
+    testOrderNotice(first),
     h('div', {class: 'order'},
       h('div', {},
         h('section', {class: 'panel tracker', 'aria-label': t('Progress')}, h('h2', {class: 'unseen'}, t('Progress')), status, awaiting, waiting.element, state, basket, push, mailTrouble(first, leaving),

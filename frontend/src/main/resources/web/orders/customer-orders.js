@@ -3,6 +3,7 @@
 import {chosenOf, lineOf} from '../dishes/dish-terms.js';
 import {briefPaymentStatus} from '../payments/payment-status.js';
 import {receiptLink} from '../payments/refunds.js';
+import {markedNumber} from '../payments/test-orders.js';
 import {account, get, withQuery} from '../shared/api.js';
 import {button, complaint, fill, h, notice} from '../shared/dom.js';
 import {dishName, isOver, money, statusOf, when} from '../shared/format.js';
@@ -39,7 +40,7 @@ function card(order, leaving) {
     h('div', {class: 'row'},
       h('h2', {}, h('a', {href: address('order', order.id)}, order.restaurantName)),
       h('span', {class: `tag ${isOver(order.status) ? '' : isUnpaid ? 'warn' : 'good'}`}, statusOf(order))),
-    h('p', {class: 'soft small'}, `${order.number} · ${when(order.placedAt)} · ${money(order.totalPence)} · `,
+    h('p', {class: 'soft small'}, `${markedNumber(order)} · ${when(order.placedAt)} · ${money(order.totalPence)} · `,
       order.lines.filter(line => line.quantity > 0).map(line => `${line.quantity} × ${dishName(line)}`).join(', ')),
     briefPaymentStatus(order) && h('p', {class: 'small standing'}, briefPaymentStatus(order)),
     said,

@@ -2,6 +2,7 @@
 
 import {isUnplaced} from '../offline/expected.js';
 import {laneOf, onQueue} from '../offline/queue.js';
+import {markedNumber} from '../payments/test-orders.js';
 import {onCommand} from '../shared/api.js';
 import {clock} from '../shared/format.js';
 import {t} from '../shared/i18n.js';
@@ -114,14 +115,14 @@ function call(orders, what) {
   orders.forEach(order => ringing.add(order.id));
   ring();
   if (document.hidden) {
-    notify(`${what}: ${orders.map(order => order.number).join(', ')}`, orders);
+    notify(`${what}: ${orders.map(markedNumber).join(', ')}`, orders);
   }
 }
 
 function reportAlarm() {
   const dishesOf = order => (isForThisStation(order) ? atThisStation(order) : order).lines.map(line => `${line.quantity} × ${numbered(kitchenDish(line))}`).join(', ');
   report({alarm: {
-    fresh: ringable.filter(order => ringing.has(order.id)).map(order => ({number: order.number, dishes: dishesOf(order)})),
+    fresh: ringable.filter(order => ringing.has(order.id)).map(order => ({number: markedNumber(order), dishes: dishesOf(order)})),
     changed: [...new Set(amended.map(order => order.number))],
     waiting: waiting.length,
     board: known?.id && place().name !== 'inbox' ? address('inbox', known.id) : undefined,

@@ -3,6 +3,7 @@
 
 import {dueText} from '../payments/due.js';
 import {paymentsText} from '../payments/in-person.js';
+import {markedNumber} from '../payments/test-orders.js';
 import {addressWarning} from '../places/map.js';
 import {changedLines, differs, factsOf, isAboutChanges} from '../printing/print-rules.js';
 import {lineFacts} from '../shared/dish-facts.js';
@@ -64,7 +65,7 @@ function headline(ticket) {
 
 /** @type {(order: any) => Row[]} */
 const head = order => [
-  ...row(order.number, 'title'),
+  ...row(markedNumber(order), 'title'),
   ...row([serviceOf(order), order.byTelephone && t('by telephone'), dueAt(order) && t('ready at {{time}}', {time: clock(dueAt(order))})].filter(Boolean).join(', '), 'bold'),
   ...row(order.events.length === 0 && t('Taken at {{time}}.', {time: clock(order.placedAt)})),
   ...row(!order.elsewhere && dueText(order), 'boxed'),
@@ -152,7 +153,7 @@ function bag(order) {
 const receipt = (order, {address, postcode, phone, taxNumber}) => [
   ...row(typed(order.restaurantName), 'large'),
   ...[...address ? restaurantLines(address, postcode) : [], phone, taxNumber && capital(t('{{tax}} number {{number}}', {tax, number: taxNumber}))].flatMap(text => row(text, 'small')),
-  ...row(t('Order {{number}}', {number: order.number}), 'bold', {hasRule: true}),
+  ...row(t('Order {{number}}', {number: markedNumber(order)}), 'bold', {hasRule: true}),
   ...row(order.receiptNumber && t('Receipt {{number}}', {number: order.receiptNumber}), 'small'),
   ...row(fullDate(order.placedAt), 'small'),
   ...prices(order, () => []),

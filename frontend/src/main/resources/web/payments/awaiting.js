@@ -65,7 +65,7 @@ export function awaitingPanel(first, {isNew, hasReturned, changed, leaving}) {
       element.show(now);
     }, PATIENCE_MILLIS);
     leaving.addEventListener('abort', () => clearTimeout(timer), {once: true});
-    doorMethods(first, leaving).then(methods => fill(door, h('p', {class: 'actions'}, methods.map(method => doorButton(path, first.service, method, said, changed)))));
+    first.test || doorMethods(first, leaving).then(methods => fill(door, h('p', {class: 'actions'}, methods.map(method => doorButton(path, first.service, method, said, changed)))));
     fill(element, playgroundNotice(), state, online, door, said);
   }
   return element;
@@ -80,7 +80,8 @@ function words(order, phase, url, hasReturned) {
     phase === 'offering' && url && hasReturned
       && notice('warn', h('p', {id: 'not-received'}, t('We have not received your payment. If your card was declined, try another card or another way to pay.'))),
     phase === 'offering' && !url
-      && notice('warn', h('p', {id: 'no-page'}, t('Online payment is unavailable at the moment. You can wait here, or pay {{how}} instead.', {how: whereAndHow(order.service)}))),
+      && notice('warn', h('p', {id: 'no-page'}, order.test ? t('Stripe has not opened a payment page yet. You can wait here, or test the connection in the office.')
+        : t('Online payment is unavailable at the moment. You can wait here, or pay {{how}} instead.', {how: whereAndHow(order.service)}))),
     phase !== 'checking' && h('p', {}, tParts('This order has not been sent to the restaurant yet. Pay by {{time}} or it will expire.',
       {time: h('time', {datetime: order.payment.payBy}, clock(order.payment.payBy))}),
       phase === 'offering' && url && [' ', t('If you have just paid, wait here: you will not be charged twice.')]),

@@ -7,6 +7,7 @@ import {t} from '../shared/i18n.js';
 import {paged} from '../shared/paged.js';
 import {caseWords} from './case-words.js';
 import {askRepayment, refundState} from './refunds.js';
+import {markedNumber} from './test-orders.js';
 
 const LOOK_MILLIS = 60_000;
 
@@ -17,7 +18,7 @@ const LOOK_MILLIS = 60_000;
 export async function casesPanel(path, linkTo, leaving) {
   const page = cursor => get(withQuery(path, {cursor}), {signal: leaving});
   const row = order => h('li', {class: 'panel ticket', 'data-id': order.orderId},
-    h('h3', {}, order.number, h('bdi', {}, order.restaurantName ?? order.restaurantId ?? t('Unknown order'))),
+    h('h3', {}, markedNumber(order), h('bdi', {}, order.restaurantName ?? order.restaurantId ?? t('Unknown order'))),
     h('p', {class: 'soft small'}, t('Since {{time}}', {time: when(order.since)}), order.restaurantName && [' · ', h('a', {href: linkTo(order.orderId)}, t('View order'))]),
     order.cases.map(found => oneCase(path, order, found)));
   return h('section', {id: 'cases', 'aria-labelledby': 'cases-title'}, h('h2', {id: 'cases-title'}, t('Payment issues')),

@@ -30,6 +30,9 @@ export const saleStandsText = order => order?.authors?.saleStands && t('This sal
 
 /** PAID, or the sum with its way if one is stated. Empty if nothing will be handed over. */
 export function dueText(order) {
+  if (order.test) {
+    return t('TEST: do not cook or hand over');
+  }
   const how = [...new Set(order.payment?.door?.recorded?.map(({method}) => method) ?? [order.payment?.method])].map(method => HOW[method]).filter(Boolean).join(' + ');
   if (order.status === 'AWAITING_PAYMENT' || (isOver(order.status) && order.status !== 'COMPLETED')) {
     return '';
@@ -61,7 +64,7 @@ const COLLECT = {CASH: amount => t('Collect {{amount}} in cash', {amount}), CARD
 
 /** What a driver has to collect at the door. */
 export function collectMark(order) {
-  if (isOver(order.status)) {
+  if (order.test || isOver(order.status)) {
     return dueMark(order);
   }
   const amount = money(toCollect(order));
@@ -73,7 +76,7 @@ export function collectMark(order) {
 }
 
 export function dueMark(order) {
-  const kind = order.unpaidPence > 0 || isNoLongerPaid(order) ? 'bad' : isPaidOnline(order) || (isPaidAtCounter(order) && order.paid) ? 'paid' : '';
+  const kind = order.test || order.unpaidPence > 0 || isNoLongerPaid(order) ? 'bad' : isPaidOnline(order) || (isPaidAtCounter(order) && order.paid) ? 'paid' : '';
   return dueText(order) ? h('strong', {class: `due ${kind}`}, dueText(order)) : null;
 }
 

@@ -55,7 +55,7 @@ export function handOverOf(order, paid = {}) {
 export async function askAtHandOver(order, before = {}) {
   const {payments: taken = []} = before;
   const duePence = -excessOf(order, before);
-  const more = duePence <= 0 ? [] : await askPayments({
+  const more = duePence <= 0 || order.test ? [] : await askPayments({
     title: taken.length > 0 ? t('How did the customer pay the rest?') : t('How did the customer pay?'),
     text: t('Order {{number}} will be recorded as paid.', {number: order.number}), duePence, step: stepOf(order),
     other: t('Tip or other amount'),

@@ -1,8 +1,9 @@
 // The form for the payment methods that a restaurant accepts.
 
 import {atTheDoor, METHOD_LABELS, playgroundNotice} from '../payments/methods.js';
+import {testModeText} from '../payments/test-orders.js';
 import {get, put} from '../shared/api.js';
-import {checkbox, h} from '../shared/dom.js';
+import {checkbox, h, notice} from '../shared/dom.js';
 import {money} from '../shared/format.js';
 import {region, t} from '../shared/i18n.js';
 import {saving} from './kitchen-form.js';
@@ -14,7 +15,7 @@ const USUAL_CASH_STEP = 5 * region.priceStep;
  *
  * @param mayBeNone whether a restaurant may go on without stating any; read() then has no methods
  */
-export function methodsField({methods, onlinePossible, whyNotOnline}, mayBeNone = false) {
+export function methodsField({methods, onlinePossible, whyNotOnline, testMode}, mayBeNone = false) {
   // Somebody who has ticked it before can still take it away.
   const ticks = Object.entries(METHOD_LABELS).map(([value, label]) =>
     checkbox(label, {name: 'ways', value, checked: methods.includes(value), disabled: value === 'ONLINE' && !onlinePossible && !methods.includes(value)}));
@@ -25,6 +26,7 @@ export function methodsField({methods, onlinePossible, whyNotOnline}, mayBeNone 
     onlinePossible && (region.hasLocalMethods || region.hasPayPal) && h('p', {class: 'hint'},
       t('Other methods that Stripe’s page may offer, such as PayPal or a bank, are charged at once, and refunded if you reject the order.')),
     onlinePossible && playgroundNotice(),
+    onlinePossible && testMode && notice('warn', h('p', {id: 'test-mode'}, testModeText())),
     methods.length === 0 && h('p', {class: 'hint'}, t('Until you choose payment methods, customers are only told that they pay at the door.')), wrong);
   element.read = () => {
     const ticked = ticks.filter(({input}) => input.checked).map(({input}) => input.value);

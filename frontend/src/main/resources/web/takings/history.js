@@ -6,6 +6,7 @@ import {openOrder} from '../orders/kitchen-order.js';
 import {mayVoid} from '../payments/kitchen-correct.js';
 import {methodLabel} from '../payments/methods.js';
 import {isRefundable, refundsInBrief} from '../payments/refunds.js';
+import {markedNumber} from '../payments/test-orders.js';
 import {get, withQuery} from '../shared/api.js';
 import {button, field, fill, h, submitted, trying} from '../shared/dom.js';
 import {dishName, ERASED, money, statusText, when} from '../shared/format.js';
@@ -86,7 +87,7 @@ function row(first, changed) {
   };
   show();
   return h('li', {class: 'entry past-order', 'data-order': order.id},
-    button(order.number, open, {class: 'quiet', 'data-do': 'open', 'aria-haspopup': 'dialog'}), words, h('span', {class: 'giving-back'}, voiding, refund), total);
+    button(markedNumber(order), open, {class: 'quiet', 'data-do': 'open', 'aria-haspopup': 'dialog'}), words, h('span', {class: 'giving-back'}, voiding, refund), total);
 }
 
 const methodsOf = ({payments, payment, service}) =>

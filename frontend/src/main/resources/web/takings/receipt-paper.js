@@ -39,7 +39,7 @@ export function receiptPaper(receipt, heading = 'h1') {
   const replacements = [receipt.replacedBy && t('This receipt was replaced by receipt {{number}}.', {number: receipt.replacedBy}),
     receipt.replaces && t('This receipt replaces receipt {{number}}.', {number: receipt.replaces})].filter(Boolean);
   return h('article', {class: 'receipt'},
-    h(heading, {}, TITLES[receipt.kind]), head(receipt), replacements.map(text => h('p', {class: 'replacement'}, h('strong', {}, text))), goods(receipt),
+    h(heading, {}, receipt.test ? t('TEST') : TITLES[receipt.kind]), head(receipt), replacements.map(text => h('p', {class: 'replacement'}, h('strong', {}, text))), goods(receipt),
     h('div', {class: 'closing'}, sums(receipt), h('div', {}, receipt.addedTax ? addedTaxTable(receipt.addedTax.taxes) : vat(receipt), paid(receipt))),
     h('div', {id: 'notes', class: 'small'}, receipt.notes.filter(note => !replacements.includes(note)).map(note => h('p', {}, note))),
     actions());

@@ -124,7 +124,9 @@ public final class ClassArchives {
 
   /** Takes a paid order through a shop of one machine. */
   private void learnClassesOfServe() throws IOException {
-    Path key = Files.writeString(work.resolve("stripe.key"), StartCommand.newSecret("sk_test_"));
+    Path key =
+        Files.writeString(
+            work.resolve("stripe.key"), StartCommand.newSecret(ClusterConfig.STAND_IN_KEY_PREFIX));
     Path secret =
         Files.writeString(work.resolve("stripe.secret"), StartCommand.newSecret("whsec_"));
     int port = freePortOfServe();

@@ -25,6 +25,10 @@ final class ClusterConfig {
   static final String STAND_IN = "standin";
 
   static final String STAND_IN_KEY = STAND_IN + "/key";
+
+  /** Puts the stand-in into live mode, in which guests can pay and their orders count. */
+  static final String STAND_IN_KEY_PREFIX = "sk_live_standin_";
+
   static final String STAND_IN_SECRET = STAND_IN + "/webhook-secret";
   private static final int STAND_IN_PORT_OFFSET = 99;
   static final int REPLICA_PORT_OFFSET = 100;

@@ -157,8 +157,15 @@ final class StartCommand {
     cluster.saveSettings();
     writeOnce(cluster.key(), newKey());
     if (cluster.settings.hasStandIn()) {
-      writeOnce(data.resolve(ClusterConfig.STAND_IN_KEY), newSecret("sk_test_"));
+      writeLiveKeyOnce(data.resolve(ClusterConfig.STAND_IN_KEY));
       writeOnce(data.resolve(ClusterConfig.STAND_IN_SECRET), newSecret("whsec_"));
+    }
+  }
+
+  /** An older playground has a test key, with which its orders would stay out of the takings. */
+  private static void writeLiveKeyOnce(Path file) {
+    if (!Processes.read(file).startsWith(ClusterConfig.STAND_IN_KEY_PREFIX)) {
+      LocalCluster.writeWhole(file, newSecret(ClusterConfig.STAND_IN_KEY_PREFIX));
     }
   }
 

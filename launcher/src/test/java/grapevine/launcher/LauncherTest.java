@@ -95,7 +95,7 @@ class LauncherTest {
         .contains(
             "Starting rm1 fe1 standin ...", "stand-in for Stripe at " + url + "; no money moves");
     String key = Files.readString(data.resolve("standin/key"));
-    assertThat(key).startsWith("sk_test_");
+    assertThat(key).startsWith("sk_live_standin_");
     assertThat(processes.log("rm1"))
         .content()
         .contains("--stripe-key-file " + data + "/standin/key --stripe-url " + url);

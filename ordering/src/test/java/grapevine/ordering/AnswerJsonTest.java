@@ -156,7 +156,9 @@ class AnswerJsonTest {
                 null),
             new RestaurantQuery.FoundMenu(menu()),
             new OrderQuery.Quoted(
-                QUOTE, new PaymentTerms(List.of(PaymentMethod.CASH), "acct_1", true, null), null),
+                QUOTE,
+                new PaymentTerms(List.of(PaymentMethod.CASH), "acct_1", true, null, null),
+                null),
             new OrderQuery.PreparedOrder(
                 order(), HASH, QUOTE, "R", false, null, null, null, null, null, null, null, null,
                 null, null, null, null),

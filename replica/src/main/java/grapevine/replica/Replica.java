@@ -253,6 +253,7 @@ public final class Replica implements AutoCloseable {
     if (configuration.catalogue().demo().equals(Optional.of(false))) {
       recovered.hideDemo(); // before the first reader, which would load it
     }
+    payments.map(PaymentProvider::mode).ifPresent(recovered::useKeyFileMode);
     recovered.writeTablesOn(scheduler.executor("tables"));
     opened.push(outside);
     OutsideServices services =

@@ -112,7 +112,8 @@ public final class ReplicaOptions {
   @Option(
       names = "--stripe-url",
       paramLabel = "URL",
-      description = "calls a stand-in at this address in place of Stripe; only with a test key")
+      description =
+          "calls a stand-in at this address in place of Stripe; never with a real live key")
   private @Nullable String stripeUrl;
 
   /**

@@ -89,7 +89,7 @@ class OutboxTest {
             new Class<?>[] {PaymentProvider.class},
             (proxy, method, arguments) -> {
               Object answer = method.invoke(provider, arguments);
-              if (firstCaller.compareAndSet(null, member)) {
+              if (!method.getName().equals("mode") && firstCaller.compareAndSet(null, member)) {
                 try {
                   new CountDownLatch(1).await();
                 } catch (InterruptedException closed) {

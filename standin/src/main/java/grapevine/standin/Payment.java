@@ -51,6 +51,7 @@ public record Payment(
    *
    * @param holds whether a card is held. No other method is
    * @param methods Stripe's names of the payment methods that the page offers
+   * @param live true if it was made with a live key; else null
    */
   public record Terms(
       long pence,
@@ -64,7 +65,8 @@ public record Payment(
       Map<String, String> intentMetadata,
       String currency,
       String locale,
-      List<String> methods) {
+      List<String> methods,
+      Boolean live) {
     public Terms {
       // The ledger files of earlier releases name no currency and no methods.
       currency =
@@ -152,7 +154,11 @@ public record Payment(
   }
 
   public String sessionId() {
-    return "cs_test_" + token;
+    return (inLiveMode() ? "cs_live_" : "cs_test_") + token;
+  }
+
+  boolean inLiveMode() {
+    return terms.live() != null;
   }
 
   public String intentId() {

@@ -71,7 +71,8 @@ final class PaymentStore {
   /** By the id of any of its objects, or of its order. Null if there is none. */
   Payment find(String id) {
     return byToken.get(
-        tokenByOrder.getOrDefault(id, id.replaceFirst("^(cs_test|pi|dp|re)_([0-9a-f]+).*", "$2")));
+        tokenByOrder.getOrDefault(
+            id, id.replaceFirst("^(cs_test|cs_live|pi|dp|re)_([0-9a-f]+).*", "$2")));
   }
 
   /** A payment whose page, hold or pending refund has run out; null if there is none. */

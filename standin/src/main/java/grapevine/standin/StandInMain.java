@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import okhttp3.HttpUrl;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -27,7 +28,8 @@ public final class StandInMain implements Callable<Integer> {
       names = "--key-file",
       required = true,
       paramLabel = "FILE",
-      description = "the API key that the stand-in accepts; make one up that begins with sk_test_")
+      description =
+          "the API key that the stand-in accepts; make one up that begins with sk_live_standin_ for live mode, or with sk_test_ for test mode")
   private Path keyFile;
 
   @Option(
@@ -81,7 +83,7 @@ public final class StandInMain implements Callable<Integer> {
       if (port < 0 || port > HostPort.PORT_MAX) {
         throw new IllegalArgumentException("--port is a number from 0 to " + HostPort.PORT_MAX);
       }
-      String key = secret(keyFile, "--key-file", "sk_test_");
+      String key = secret(keyFile, "--key-file", StripeStandIn.LIVE_KEY_PREFIX, "sk_test_");
       if (secretFile == null && !webhook.isEmpty()) {
         throw new IllegalArgumentException("--webhook needs --webhook-secret-file");
       }
@@ -104,11 +106,15 @@ public final class StandInMain implements Callable<Integer> {
     }
   }
 
-  private static String secret(Path file, String flag, String prefix) {
+  private static String secret(Path file, String flag, String... prefixes) {
     List<String> lines = SecretFile.lines(file, flag);
-    if (lines.size() != 1 || !lines.get(0).startsWith(prefix)) {
+    if (lines.size() != 1 || Stream.of(prefixes).noneMatch(lines.get(0)::startsWith)) {
       throw new IllegalArgumentException(
-          flag + ": " + file + " must hold one line that begins with " + prefix);
+          flag
+              + ": "
+              + file
+              + " must hold one line that begins with "
+              + String.join(" or ", prefixes));
     }
     return lines.get(0);
   }

@@ -175,7 +175,7 @@ final class StripeJson {
             .put("object", kind)
             .put("created", createdMillis / 1_000)
             .put("currency", payment.terms().currency())
-            .put("livemode", false);
+            .put("livemode", payment.inLiveMode());
     new TreeMap<>(metadata).forEach(object.putObject("metadata")::put);
     return object;
   }

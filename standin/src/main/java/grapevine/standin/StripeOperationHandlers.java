@@ -13,7 +13,7 @@ import java.util.function.Supplier;
  * started.
  */
 record StripeOperationHandlers(
-    Ledger ledger, WebhookEndpoints webhooks, String baseUrl, String ownAccount) {
+    Ledger ledger, WebhookEndpoints webhooks, String baseUrl, String ownAccount, boolean isLive) {
   private static final long PENCE_MAX = 999_999_999_999L;
   private static final long OPEN_MILLIS_MIN = 30 * 60 * 1_000L;
   private static final int PAGE_DEFAULT = 10;
@@ -98,7 +98,8 @@ record StripeOperationHandlers(
         ofIntent.equals(metadata) ? metadata : ofIntent,
         currency.code(),
         form.optional("locale"),
-        methods.offered());
+        methods.offered(),
+        isLive ? true : null);
   }
 
   private Supplier<StandInResponse> session(FormParameters form, Supplier<Payment> work) {

@@ -23,6 +23,9 @@ import org.slf4j.LoggerFactory;
  * only.
  */
 public final class StripeStandIn implements AutoCloseable {
+  /** A key with this beginning puts the stand-in into live mode. It still moves no money. */
+  public static final String LIVE_KEY_PREFIX = "sk_live_standin_";
+
   private static final String HOST = "127.0.0.1";
   private static final int THREADS_MAX = 24;
   private static final long TICK_MILLIS = 250;
@@ -37,11 +40,11 @@ public final class StripeStandIn implements AutoCloseable {
   private final ScheduledExecutorService ticks = Executors.newSingleThreadScheduledExecutor();
 
   /**
-   * For tests: on a free port, with new secrets, and with its ledger in memory. The clock also
-   * gives the time of signatures.
+   * For tests: in live mode, on a free port, with new secrets, and with its ledger in memory. The
+   * clock also gives the time of signatures.
    */
   public StripeStandIn(LongSupplier clockMillis) throws IOException {
-    this(0, secret("sk_test_"), secret("whsec_"), null, clockMillis);
+    this(0, secret(LIVE_KEY_PREFIX), secret("whsec_"), null, clockMillis);
   }
 
   /**
@@ -62,7 +65,7 @@ public final class StripeStandIn implements AutoCloseable {
     // The port comes first, so that a second start does not touch the file of the first.
     connector.open();
     url = "http://" + HOST + ":" + connector.getLocalPort();
-    events = new WebhookEventSender(webhookSecret, clockMillis);
+    events = new WebhookEventSender(webhookSecret, isLive(), clockMillis);
     try {
       ledger = new Ledger(clockMillis, events, file, Ledger.PAYMENTS_MAX);
       server.setHandler(new Routes());
@@ -120,6 +123,10 @@ public final class StripeStandIn implements AutoCloseable {
     }
   }
 
+  private boolean isLive() {
+    return key.startsWith("k_live_", 1);
+  }
+
   private void tick() {
     events.sendDue();
     try {
@@ -136,7 +143,7 @@ public final class StripeStandIn implements AutoCloseable {
   private final class Routes extends Handler.Abstract {
     private final StripeApiMiddleware api =
         new StripeApiMiddleware(
-            key, new StripeOperationHandlers(ledger, webhooks(), url, account()), faults);
+            key, new StripeOperationHandlers(ledger, webhooks(), url, account(), isLive()), faults);
     private final HostedCheckoutPage page = new HostedCheckoutPage(ledger);
     private final ControlApi controls = new ControlApi(key, ledger, faults, events);
 

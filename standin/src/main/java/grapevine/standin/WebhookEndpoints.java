@@ -21,6 +21,7 @@ public final class WebhookEndpoints {
   private static final int ENDPOINTS_MAX = 16;
 
   private final Map<String, Endpoint> all = new LinkedHashMap<>();
+  private final boolean isLive;
 
   /**
    * @param isConnect whether it hears connected accounts instead of the key's own
@@ -45,10 +46,10 @@ public final class WebhookEndpoints {
       return new Endpoint(id, newUrl, secret, newEvents, isConnect, isOn, version, metadata);
     }
 
-    private ObjectNode json() {
+    private ObjectNode json(boolean isLive) {
       ObjectNode json = Json.mapper().createObjectNode();
       json.put("id", id).put("object", "webhook_endpoint").put("url", url);
-      json.put("api_version", version).put("livemode", false);
+      json.put("api_version", version).put("livemode", isLive);
       json.put("status", isEnabled ? "enabled" : "disabled");
       events.forEach(json.putArray("enabled_events")::add);
       metadata.forEach(json.putObject("metadata")::put);
@@ -56,7 +57,9 @@ public final class WebhookEndpoints {
     }
   }
 
-  WebhookEndpoints() {}
+  WebhookEndpoints(boolean isLive) {
+    this.isLive = isLive;
+  }
 
   /** The oldest first. */
   public synchronized List<Endpoint> all() {
@@ -107,7 +110,7 @@ public final class WebhookEndpoints {
   Supplier<StandInResponse> prepareList(FormParameters form) {
     int size = form.has("limit") ? (int) form.number("limit", 1, 100) : 10;
     return () -> {
-      List<ObjectNode> objects = all().stream().map(Endpoint::json).toList();
+      List<ObjectNode> objects = all().stream().map(endpoint -> endpoint.json(isLive)).toList();
       return StandInResponse.ok(() -> StripeJson.list("/v1/webhook_endpoints", objects, size));
     };
   }
@@ -126,12 +129,12 @@ public final class WebhookEndpoints {
           null, "You have reached the maximum of " + ENDPOINTS_MAX + " test webhook endpoints.");
     }
     all.put(endpoint.id(), endpoint);
-    return StandInResponse.ok(() -> endpoint.json().put("secret", endpoint.secret()));
+    return StandInResponse.ok(() -> endpoint.json(isLive).put("secret", endpoint.secret()));
   }
 
   private synchronized StandInResponse replace(Endpoint changed) {
     all.put(get(changed.id()).id(), changed);
-    return StandInResponse.ok(changed::json);
+    return StandInResponse.ok(() -> changed.json(isLive));
   }
 
   private Endpoint get(String id) {

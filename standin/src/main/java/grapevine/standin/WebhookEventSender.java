@@ -49,7 +49,7 @@ public final class WebhookEventSender {
   private final Deque<Event> held = new ArrayDeque<>();
   private final String idPrefix =
       "evt_" + Long.toHexString(UUID.randomUUID().getLeastSignificantBits());
-  private final WebhookEndpoints endpoints = new WebhookEndpoints();
+  private final WebhookEndpoints endpoints;
   private final String secret;
   private final LongSupplier clockMillis;
   private List<URI> addresses = List.of();
@@ -89,7 +89,8 @@ public final class WebhookEventSender {
 
   private record Delivery(Event event, int tries, long firstAtMillis, long dueAtMillis) {}
 
-  WebhookEventSender(String secret, LongSupplier clockMillis) {
+  WebhookEventSender(String secret, boolean isLive, LongSupplier clockMillis) {
+    endpoints = new WebhookEndpoints(isLive);
     this.secret = secret;
     this.clockMillis = clockMillis;
     http.dispatcher().setMaxRequestsPerHost(SENDING_MAX);
@@ -234,7 +235,7 @@ public final class WebhookEventSender {
             .put("object", "event")
             .put("api_version", StripeJson.VERSION)
             .put("created", event.atMillis() / 1_000)
-            .put("livemode", false)
+            .put("livemode", event.payment().inLiveMode())
             .put("type", event.type());
     if (!event.payment().account().isEmpty()) {
       json.put("account", event.payment().account());

@@ -54,7 +54,8 @@ class LedgerTest {
   }
 
   private Ledger ledger(int paymentsMax) throws IOException {
-    return new Ledger(() -> 0, new WebhookEventSender("whsec_a", () -> 0), file(), paymentsMax);
+    return new Ledger(
+        () -> 0, new WebhookEventSender("whsec_a", false, () -> 0), file(), paymentsMax);
   }
 
   private Path file() {
@@ -64,6 +65,6 @@ class LedgerTest {
   private static Payment.Terms terms(String order) {
     Map<String, String> ids = Map.of("grapevine_order", order);
     return new Payment.Terms(
-        500, "Café", null, true, "http://a", null, 1_000, ids, ids, "gbp", null, null);
+        500, "Café", null, true, "http://a", null, 1_000, ids, ids, "gbp", null, null, null);
   }
 }

@@ -76,7 +76,7 @@ class StripeStandInTest {
     String id = roma.open().id();
     String intent = ledger.pay(id).intentId();
 
-    assertThat(own.open().id()).startsWith("cs_test_").isNotEqualTo(id);
+    assertThat(own.open().id()).startsWith("cs_live_").isNotEqualTo(id);
     assertRefused(caller.get(SESSIONS + "/" + id), 404, "resource_missing");
     assertRefused(caller.post("/v1/payment_intents/" + intent + "/capture", ""), 404, "missing");
     assertThat(caller.get("/v1/payment_intents").json().path("data")).isEmpty();
@@ -98,7 +98,7 @@ class StripeStandInTest {
     assertRefused(caller.with("Idempotency-Key", "k".repeat(256)).open(), 400, "255");
 
     ledger.skip(Duration.ofHours(1));
-    assertThat(keyed.open().id()).startsWith("cs_test_").isNotEqualTo(first.id());
+    assertThat(keyed.open().id()).startsWith("cs_live_").isNotEqualTo(first.id());
   }
 
   @Test

@@ -17,6 +17,10 @@ public final class StripeCredentials {
   private static final String FLAG = "--stripe-key-file";
 
   private static final String KEY = "[sr]k_(test|live)_\\w+";
+
+  /** A made-up key for a stand-in in live mode. Stripe's own keys have no third underscore. */
+  private static final String LIVE_KEY_OF_STAND_IN = "[sr]k_live_standin_\\w+";
+
   private static final int KEY_CHARS_MAX = 255;
   private static final String STRIPE = "https://api.stripe.com";
 
@@ -30,9 +34,9 @@ public final class StripeCredentials {
   public StripeCredentials(String key, String url) {
     this.key = key;
     this.url = url == null ? STRIPE : baseUrl(url);
-    if (url != null && isLive()) {
+    if (url != null && isLive() && !key.matches(LIVE_KEY_OF_STAND_IN)) {
       throw new IllegalArgumentException(
-          "a live key is sent only to Stripe: leave out --stripe-url, or use a test key");
+          "a live key is sent only to Stripe: leave out --stripe-url, or use a key of the stand-in");
     }
   }
 

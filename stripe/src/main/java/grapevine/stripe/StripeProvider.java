@@ -23,6 +23,7 @@ import com.stripe.param.checkout.SessionCreateParams.PaymentIntentData;
 import com.stripe.param.checkout.SessionExpireParams;
 import com.stripe.param.checkout.SessionRetrieveParams;
 import com.stripe.service.V1Services;
+import grapevine.ordering.cluster.StripeMode;
 import grapevine.ordering.payments.CheckoutParameters;
 import grapevine.ordering.payments.PaymentProvider;
 import grapevine.ordering.payments.ProviderListPage;
@@ -85,6 +86,11 @@ public final class StripeProvider implements PaymentProvider {
     ApiResource.INTERNAL_GSON.getAdapter(PaymentIntent.class);
     ApiResource.INTERNAL_GSON.getAdapter(Charge.class);
     SessionCreateParams.builder().build().toMap();
+  }
+
+  @Override
+  public StripeMode mode() {
+    return StripeMode.of(access.isLive());
   }
 
   @Override

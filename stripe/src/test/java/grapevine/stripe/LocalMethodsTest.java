@@ -90,7 +90,19 @@ class LocalMethodsTest {
       throws Failure {
     CheckoutParameters inPounds =
         new CheckoutParameters(
-            "p", "", 2_450, "Soup", "http://127.0.0.1:1/", 0, 0, "GBP", null, true, null, true);
+            "p",
+            "",
+            2_450,
+            "Soup",
+            "http://127.0.0.1:1/",
+            0,
+            0,
+            "GBP",
+            null,
+            true,
+            null,
+            true,
+            null);
     provider.open(ORDER, "open");
     ProviderStatus open = provider.open(inPounds, "open-p");
 

@@ -20,7 +20,7 @@ import okhttp3.Response;
 /** Runs the Stripe stand-in as a separate process, so that its CPU time can be measured. */
 final class StripeStandInProcess implements AutoCloseable {
   final FrontEndAddress address;
-  private final String key = secret("sk_test_");
+  private final String key = secret("sk_live_standin_");
   private final Path keyFile;
   private final Path secretFile;
   private final Process process;

@@ -337,7 +337,7 @@ final class OrderBoard {
       Order order = entry.order();
       table.row(
           String.valueOf(entry.number()),
-          order.number(),
+          order.shownNumber(),
           order.status(),
           CourierAreaText.distance(order),
           OrderText.dishes(screen, order),

@@ -14,6 +14,7 @@ import java.util.Set;
  * @param payment null if the order is paid at the door and has no further payment details
  * @param checkId null if nothing is for adults only
  * @param distanceMetres null unless the order is a delivery offer that was filtered by area
+ * @param test whether staff have placed it in Stripe's test mode
  */
 public record Order(
     String id,
@@ -53,7 +54,8 @@ public record Order(
     Payment payment,
     long toCollectPence,
     boolean paid,
-    long unpaidPence)
+    long unpaidPence,
+    boolean test)
     implements Bill {
   private static final Set<String> CALLED_OFF = Set.of("REJECTED", "EXPIRED", "CANCELLED");
   private static final Set<String> COOKED =
@@ -120,6 +122,11 @@ public record Order(
     return events.stream()
         .filter(event -> event.status.equals(status))
         .reduce(new Event(status, "", "", NONE), (older, newer) -> newer);
+  }
+
+  /** The number as people must see it: a test order's begins with TEST. */
+  public String shownNumber() {
+    return test ? "TEST " + number : number;
   }
 
   public boolean isDelivery() {

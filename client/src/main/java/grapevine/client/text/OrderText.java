@@ -114,7 +114,7 @@ public final class OrderText {
 
   /** The short number, like KD 471, or the id if there is none. */
   public static String number(Order order) {
-    String number = order.number();
+    String number = order.shownNumber();
     return number.isEmpty() ? order.id() : number;
   }
 
@@ -194,7 +194,7 @@ public final class OrderText {
   public static List<String> lines(Screen screen, Order order) {
     RegionFormats formats = screen.formats();
     List<String> lines = new ArrayList<>();
-    String number = order.number();
+    String number = order.shownNumber();
     String id = order.id();
     lines.add(screen.bold("Order " + (number.isEmpty() ? id : number + ", " + id)));
     lines.addAll(
@@ -254,7 +254,7 @@ public final class OrderText {
             Column.left("When").optional());
     for (Order order : orders.items()) {
       table.row(
-          order.number(),
+          order.shownNumber(),
           order.id(),
           order.status(),
           CourierAreaText.distance(order),

@@ -8,7 +8,7 @@ import java.util.List;
 /** Formats an order's payment and refunds, and a restaurant's payment methods. */
 public final class PaymentText {
   private record PaymentMethods(
-      List<String> methods, boolean onlinePossible, String whyNotOnline) {}
+      List<String> methods, boolean onlinePossible, String whyNotOnline, boolean testMode) {}
 
   private PaymentText() {}
 
@@ -24,6 +24,9 @@ public final class PaymentText {
 
   /** PAID, or what to collect. Empty if nothing is due, or the front end does not say. */
   public static String due(Order order, RegionFormats formats) {
+    if (order.test()) {
+      return "TEST: do not cook or hand over";
+    }
     if (order.unpaidPence() > 0) {
       return "NOT PAID: " + formats.money(order.unpaidPence()) + " outstanding";
     }
@@ -46,7 +49,7 @@ public final class PaymentText {
     List<String> lines = new ArrayList<>();
     if (order.isAwaitingPayment()) {
       lines.add("Not paid yet. To pay: grapevine pay " + order.id());
-    } else if (order.paid() || order.unpaidPence() > 0) {
+    } else if (order.test() || order.paid() || order.unpaidPence() > 0) {
       lines.add(due(order, screen.formats()));
     } else if (order.toCollectPence() > 0) {
       lines.add("To pay: " + screen.money(order.toCollectPence()) + " " + atDoor(order));
@@ -89,6 +92,10 @@ public final class PaymentText {
     if (!accepted.onlinePossible()) {
       lines.addAll(
           screen.wrap("Online payment is currently unavailable. " + accepted.whyNotOnline()));
+    } else if (accepted.testMode()) {
+      lines.addAll(
+          screen.wrap(
+              "Stripe is in test mode, so only logged-in staff can pay online. To let customers pay, an operator must connect the live key."));
     }
     return lines;
   }

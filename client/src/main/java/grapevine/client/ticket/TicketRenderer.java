@@ -166,7 +166,7 @@ public final class TicketRenderer {
   /** Its dishes are small and have no quantities, so that nobody takes it for an order. */
   private byte[] calledOff(EscPos paper, Order order, List<Bill.Line> dishes) {
     paper.line(Size.LARGE, true, "CANCELLED");
-    paper.line(Size.LARGE, order.number());
+    paper.line(Size.LARGE, order.shownNumber());
     paper.line(Size.TALL, order.recipient().name().toString());
     paper.line(Size.TALL, "Do not cook or hand over.");
     paper.line(Size.NORMAL, OrderText.ending(order));
@@ -189,7 +189,7 @@ public final class TicketRenderer {
 
   private void head(EscPos paper, Order order) {
 
-    paper.line(Size.LARGE, order.number());
+    paper.line(Size.LARGE, order.shownNumber());
     String ready = order.readyAt();
     paper.line(
         Size.TALL,

@@ -26,9 +26,9 @@ import org.junit.jupiter.api.io.TempDir;
 /** An operator pastes, tests, replaces and removes the Stripe key of a running cluster. */
 @NullMarked
 class StripeKeyTest {
-  private static final String KEY = "sk_test_first";
-  private static final String RESTRICTED = "rk_test_first";
-  private static final String OF_OTHER_ACCOUNT = "sk_test_second";
+  private static final String KEY = "sk_live_standin_first";
+  private static final String RESTRICTED = "rk_live_standin_first";
+  private static final String OF_OTHER_ACCOUNT = "sk_live_standin_second";
 
   @TempDir static Path folder;
   @AutoClose private static final StripeAccounts accounts = new StripeAccounts();
@@ -64,7 +64,7 @@ class StripeKeyTest {
     Endpoint made = onlyEndpoint(stripe);
 
     assertThat(connected.path("account").asText()).isEqualTo(stripe.account());
-    assertThat(connected.path("mode").asText()).isEqualTo("TEST");
+    assertThat(connected.path("mode").asText()).isEqualTo("LIVE");
     assertThat(connected.path("webhook").asText()).isEqualTo("READY");
     assertThat(made.url()).isEqualTo(cluster.frontEnd(1) + "/v1/stripe/events");
     assertThat(made.events()).isEqualTo(StripeEvents.TYPES);

@@ -41,7 +41,7 @@ import mockwebserver3.RecordedRequest;
  */
 final class StripeShop implements AutoCloseable {
   static final long PENCE = 2035;
-  private static final String KEY = "sk_test_shop";
+  private static final String KEY = "sk_live_standin_shop";
 
   private final RunningFrontEnd frontEnd;
   private final StripeStandIn stripe;

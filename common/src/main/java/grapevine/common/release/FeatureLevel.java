@@ -23,6 +23,9 @@ public final class FeatureLevel {
   /** The level of a cluster that has not agreed on one, or of which nothing has been heard yet. */
   public static final int NONE = 1;
 
+  /** An order can carry the mark that it is paid in Stripe's test mode. */
+  public static final int TEST_ORDERS = 13;
+
   /** Sent by both ends of a link before it opens. */
   public static final String HEADER = "Grapevine-Level";
 

@@ -9,6 +9,7 @@ import grapevine.ordering.accounts.AccountStorageSchema.NameFact;
 import grapevine.ordering.accounts.AccountStorageSchema.OwnerFact;
 import grapevine.ordering.cluster.Settings;
 import grapevine.ordering.cluster.SettingsFact;
+import grapevine.ordering.cluster.StripeMode;
 import grapevine.ordering.state.CommittedState;
 import grapevine.protocol.CallId;
 import java.util.Optional;
@@ -16,8 +17,17 @@ import java.util.Optional;
 /**
  * Reads the facts that forced updates have stored, from one committed state. The reader has
  * shortcuts for accounts, owners and settings, which most features need.
+ *
+ * @param keyFileMode the mode of the Stripe key that the replica manager was started with; empty if
+ *     it has none. Like {@code isDemo}, it comes from the process and not from the state
  */
-public record FactReader(CommittedState committed, boolean isDemo) {
+public record FactReader(
+    CommittedState committed, boolean isDemo, Optional<StripeMode> keyFileMode) {
+  /** For readers that do not decide how customers can pay. */
+  public FactReader(CommittedState committed, boolean isDemo) {
+    this(committed, isDemo, Optional.empty());
+  }
+
   public Answer name(NameKind kind, String name) throws CommittedState.Outdated {
     Optional<UniqueName> unique = UniqueName.parse(name);
     if (unique.isEmpty()) {

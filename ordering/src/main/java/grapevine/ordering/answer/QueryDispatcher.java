@@ -11,6 +11,7 @@ import grapevine.ordering.accounts.AccountQuery;
 import grapevine.ordering.accounts.AccountReader;
 import grapevine.ordering.accounts.FactReader;
 import grapevine.ordering.cluster.Settings;
+import grapevine.ordering.cluster.StripeMode;
 import grapevine.ordering.connections.Connections;
 import grapevine.ordering.contacts.ContactReader;
 import grapevine.ordering.contacts.GetContacts;
@@ -69,19 +70,22 @@ import grapevine.ordering.watch.ReadWatched;
 import grapevine.ordering.webhooks.WebhookQuery;
 import grapevine.ordering.webhooks.WebhookReader;
 import grapevine.protocol.Payload;
+import java.util.Optional;
 
 /**
  * Passes each query to the readers of its feature. All readers for one query see the same committed
  * state.
  *
  * @param providers whether this replica manager uses providers of open data
+ * @param keyFileMode as in {@link FactReader}
  */
 record QueryDispatcher(
     CommittedState committed,
     Durability safety,
     BuiltInCatalogueSearch catalogue,
     QueryCaches memory,
-    OpenDataMode providers) {
+    OpenDataMode providers,
+    Optional<StripeMode> keyFileMode) {
   /** The answer, ready to be sent. */
   Payload answer(Payload payload) throws CommittedState.Outdated {
     Query<?> query = payload.decoded(Query.class).orElse(null);
@@ -112,7 +116,7 @@ record QueryDispatcher(
   private OrderQueryHandler orders() {
     // A cached answer depends on whether couriers need an approval, and so on the demo.
     CatalogueFact.dependOn(committed);
-    FactReader facts = new FactReader(committed, catalogue.catalogue().isDemo());
+    FactReader facts = new FactReader(committed, catalogue.catalogue().isDemo(), keyFileMode);
     return new OrderQueryHandler(committed, new OrderReader(committed, safety), facts);
   }
 

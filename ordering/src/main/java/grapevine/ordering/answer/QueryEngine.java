@@ -2,6 +2,7 @@ package grapevine.ordering.answer;
 
 import grapevine.ordering.Query;
 import grapevine.ordering.accounts.FactReader;
+import grapevine.ordering.cluster.StripeMode;
 import grapevine.ordering.orders.OrderReader;
 import grapevine.ordering.orders.OrderReader.Durability;
 import grapevine.ordering.places.OpenDataMode;
@@ -22,9 +23,20 @@ import java.util.Optional;
  * @param me the replica manager that answers
  * @param catalogue applies until the cluster has stored its own; see {@link CatalogueFact}
  * @param providers how it uses providers of open data until then
+ * @param keyFileMode as in {@link FactReader}
  */
 public record QueryEngine(
-    MemberId me, BuiltInCatalogueSearch catalogue, QueryCaches caches, OpenDataMode providers) {
+    MemberId me,
+    BuiltInCatalogueSearch catalogue,
+    QueryCaches caches,
+    OpenDataMode providers,
+    Optional<StripeMode> keyFileMode) {
+  /** For a replica manager that was started without a Stripe key. */
+  public QueryEngine(
+      MemberId me, BuiltInCatalogueSearch catalogue, QueryCaches caches, OpenDataMode providers) {
+    this(me, catalogue, caches, providers, Optional.empty());
+  }
+
   public QueryResult answer(Payload query, CommittedState state) throws CommittedState.Outdated {
     Optional<QueryResult> known = recall(query, state);
     if (known.isPresent()) {
@@ -32,7 +44,8 @@ public record QueryEngine(
     }
     Durability safety = safety(state.timestamps());
     OpenDataMode mode = CatalogueFact.in(state).map(CatalogueFact::providers).orElse(providers);
-    QueryDispatcher answers = new QueryDispatcher(state, safety, catalogue.in(state), caches, mode);
+    QueryDispatcher answers =
+        new QueryDispatcher(state, safety, catalogue.in(state), caches, mode, keyFileMode);
     return result(answers.answer(query), state.timestamps(), safety);
   }
 

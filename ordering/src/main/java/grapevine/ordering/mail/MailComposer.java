@@ -11,6 +11,7 @@ import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderNumber;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.orders.OrderTiming;
+import grapevine.ordering.orders.TestOrders;
 import grapevine.ordering.orders.VatShare;
 import grapevine.ordering.outbox.Action;
 import grapevine.ordering.takings.Receipt;
@@ -46,6 +47,10 @@ record MailComposer(
     String name = quotes ? TextCleaner.plain(news.restaurantName()) : host(settings);
     Map<String, String> order = Map.of("number", news.receipt().number(), "restaurant", name);
     List<String> parts = new ArrayList<>();
+    if (now.test() != null) {
+      parts.add(
+          translator.text("TEST: this order is paid in Stripe’s test mode, and no money moves."));
+    }
     parts.add(opening(notificationType, news, order));
     if (notificationType.isAboutMoney()) {
       MoneyChangeText change = new MoneyChangeText(notification, now, translator);
@@ -79,7 +84,8 @@ record MailComposer(
                   "Confirm your address, and our emails will also name the restaurant and the dishes:");
       parts.add(invitation + "\n" + confirmLink());
     }
-    return stoppable(name, subject(notificationType, order), parts, replyTo);
+    return stoppable(
+        name, TestOrders.label(now, subject(notificationType, order), translator), parts, replyTo);
   }
 
   /** It has no link, because the order has no receipt to show. */
@@ -88,7 +94,10 @@ record MailComposer(
     Map<String, String> order = Map.of("number", OrderNumber.of(unpaid.id()), "restaurant", name);
     return stoppable(
         name,
-        translator.text("Your order {{number}} was not paid in time", order),
+        TestOrders.label(
+            unpaid,
+            translator.text("Your order {{number}} was not paid in time", order),
+            translator),
         List.of(
             translator.text(
                 "Your order {{number}} at {{restaurant}} was not paid in time, so it was not placed, and the food will not come. You are welcome to order again.",
@@ -108,7 +117,8 @@ record MailComposer(
         "/kitchen#/inbox/" + URLEncoder.encode(order.restaurantId(), StandardCharsets.UTF_8);
     return stoppable(
         name,
-        translator.text("Nobody has seen order {{number}}", facts),
+        TestOrders.label(
+            order, translator.text("Nobody has seen order {{number}}", facts), translator),
         List.of(
             translator.text("No kitchen screen of {{restaurant}} is connected.", facts),
             translator.text(

@@ -1,5 +1,6 @@
 package grapevine.ordering.office;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Bounds;
@@ -118,6 +119,7 @@ public sealed interface OfficeQuery<A extends Answer> extends Query<A> {
    * @param restaurantName also null if the order was never paid
    * @param unpaidPence as in {@link Order}
    * @param cases those that nobody has ticked off
+   * @param test as in {@link Order}
    */
   record OrderWithIssues(
       String orderId,
@@ -125,7 +127,8 @@ public sealed interface OfficeQuery<A extends Answer> extends Query<A> {
       String restaurantName,
       long unpaidPence,
       long sinceMillis,
-      List<PaymentIssue> cases) {
+      List<PaymentIssue> cases,
+      @JsonInclude(JsonInclude.Include.NON_NULL) Boolean test) {
     public OrderWithIssues {
       cases = List.copyOf(cases);
     }

@@ -65,7 +65,8 @@ record PaymentIssueReader(CommittedState committed, OrderQueryHandler orders) {
         order.map(Order::restaurantName).orElse(null),
         order.map(Order::unpaidPence).orElse(0L),
         cases.sinceMillis(),
-        cases.open());
+        cases.open(),
+        order.map(Order::test).orElse(null));
   }
 
   /** One more than is shown, to know whether more follow. */

@@ -94,6 +94,11 @@ public record AmendmentRequest(
     if (status.isFinal()) {
       return illegal("This order has ended, so it cannot be changed. Enter a new order.");
     }
+    boolean mayNeedMoney =
+        !lines.isEmpty() || changesService || newFee != null || paymentMethod != null;
+    if (order.test() != null && mayNeedMoney) {
+      return illegal(TestOrders.NO_REAL_MONEY);
+    }
     if (status == OrderStatus.OUT_FOR_DELIVERY
         && (!lines.isEmpty() || wantedAt != null || changesService)) {
       return illegal(

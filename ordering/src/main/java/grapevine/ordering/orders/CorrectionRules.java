@@ -9,6 +9,7 @@ import grapevine.ordering.books.CashRounding;
 import grapevine.ordering.books.RefundAllocation;
 import grapevine.ordering.books.Transfer;
 import grapevine.ordering.orders.OrderQuery.PreparedCorrection;
+import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.payments.PaymentRules;
 import grapevine.ordering.payments.RefundedLine;
 import java.time.ZoneId;
@@ -75,12 +76,20 @@ public record CorrectionRules(Order order, OrderQuery.PrepareCorrection command,
               CommandRefusal.Code.ORDER_CHANGED,
               "The order has changed since you saw it, so nothing was done. Check it, and try again."));
     }
+    if (order.test() != null && !isOnlineRefund(request)) {
+      return refused(CommandRefusal.illegal(TestOrders.NO_REAL_MONEY));
+    }
     if (request instanceof Correction.Refunding refund) {
       return refund(refund, left, roundingPence);
     }
     return request instanceof Correction.OfPayments right
         ? correct(right.payments())
         : voidSale((Correction.Voiding) request);
+  }
+
+  private static boolean isOnlineRefund(Correction request) {
+    return request instanceof Correction.Refunding refund
+        && (refund.method() == null || refund.method() == PaymentMethod.ONLINE);
   }
 
   /** A retry must get its first answer, although nothing may be left by now. */

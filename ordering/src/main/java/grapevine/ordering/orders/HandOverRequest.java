@@ -51,6 +51,11 @@ public record HandOverRequest(
         || (shown != null && Objects.requireNonNullElse(shown.toCollectPence(), 0L) > 0);
   }
 
+  /** Whether staff say that they have taken a payment or a tip. */
+  public boolean statesMoney() {
+    return tipPence != null || (payments != null && !payments.isEmpty());
+  }
+
   /** Whether it would replace a payment that an earlier hand-over has recorded (T6). */
   public boolean contradicts(Order order) {
     return bringsMoneyTo(order)

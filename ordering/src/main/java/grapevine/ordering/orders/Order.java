@@ -47,6 +47,7 @@ import java.util.stream.Stream;
  * @param nextReceiptNumber lets a device print the receipt of a hand-over without a connection.
  *     Null, and then not written, once the order has ended, and if its numbers are not unique
  * @param customerMark as in {@link OrderSource}. Only the restaurant and operators see it
+ * @param test as in {@link OrderBillingTerms}; not written if it is null
  */
 public record Order(
     String id,
@@ -87,7 +88,8 @@ public record Order(
     @JsonInclude(JsonInclude.Include.NON_NULL) TakenOffline takenOffline,
     @JsonInclude(JsonInclude.Include.NON_NULL) SaleAuthors authors,
     @JsonInclude(JsonInclude.Include.NON_NULL) String nextReceiptNumber,
-    @JsonInclude(JsonInclude.Include.NON_NULL) CustomerMark customerMark)
+    @JsonInclude(JsonInclude.Include.NON_NULL) CustomerMark customerMark,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Boolean test)
     implements Prices {
   static final String BY_CUSTOMER = "customer";
   static final String BY_RESTAURANT = "restaurant";
@@ -175,10 +177,11 @@ public record Order(
         account.balance(),
         facts.takenOffline(),
         null,
-        OldBooks.hasUniqueNumbers(facts) && !account.status().isFinal()
+        OldBooks.hasUniqueNumbers(facts) && !facts.isTest() && !account.status().isFinal()
             ? ReceiptNumbers.ofReceipt(facts, account.receipts().size() + 1)
             : null,
-        facts.source() == null ? null : facts.source().mark());
+        facts.source() == null ? null : facts.source().mark(),
+        facts.isTest() ? true : null);
   }
 
   /** The lines of the order's total as it is now, with their discounts and taxes. */
@@ -557,7 +560,8 @@ public record Order(
           takenOffline,
           authors,
           nextReceiptNumber,
-          customerMark);
+          customerMark,
+          test);
     }
   }
 }

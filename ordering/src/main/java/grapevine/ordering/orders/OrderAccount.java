@@ -174,9 +174,13 @@ public final class OrderAccount {
     return rules.account();
   }
 
-  /** Whether the order is in the books: it was handed over, or money was taken for it. */
+  /**
+   * Whether the order is in the books: it was handed over, or money was taken for it. A test order
+   * never is.
+   */
   public boolean isBooked() {
-    return wasCompleted() || placed.wasPaidAtOnce() || paying.takenPence() > 0;
+    return !placed.isTest()
+        && (wasCompleted() || placed.wasPaidAtOnce() || paying.takenPence() > 0);
   }
 
   /** Whether the food was handed over, also if the order was cancelled since. */
@@ -419,7 +423,7 @@ public final class OrderAccount {
   private void issueReceipt() {
     boolean isHandedOver = reached == OrderStatus.COMPLETED;
     boolean isSold = (isHandedOver || placed.wasPaidAtOnce()) && !rules.isCancelled();
-    if (placed.hasFixedReceipts() && isSold && isPaid()) {
+    if (placed.hasFixedReceipts() && !placed.isTest() && isSold && isPaid()) {
       receipts.issueIfChanged(contents, tipAtDoorPence(), rules, isHandedOver);
     }
   }

@@ -28,6 +28,8 @@ import grapevine.ordering.restaurants.Vat;
  * @param payPal as in {@link CheckoutParameters}
  * @param booksLevel the newest feature level whose rules of the books the order has, such as long
  *     {@link ReceiptNumbers}. Null in older orders
+ * @param test true if the order is paid in Stripe's test mode. Such an order stays out of the books
+ *     and takes no money in person. Else null
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record OrderBillingTerms(
@@ -45,7 +47,8 @@ public record OrderBillingTerms(
     DeviceSale deviceSale,
     Boolean fixedReceipts,
     Boolean payPal,
-    Integer booksLevel) {
+    Integer booksLevel,
+    Boolean test) {
   /** It rises only when a rule of the books changes, and not with the cluster's feature level. */
   private static final int BOOKS_LEVEL = 12;
 
@@ -78,6 +81,7 @@ public record OrderBillingTerms(
         deviceSale,
         null,
         null,
+        null,
         null);
   }
 
@@ -103,7 +107,8 @@ public record OrderBillingTerms(
         deviceSale,
         true,
         payPal,
-        BOOKS_LEVEL);
+        BOOKS_LEVEL,
+        test);
   }
 
   /** These terms with PayPal on the payment page. */
@@ -123,6 +128,28 @@ public record OrderBillingTerms(
         deviceSale,
         fixedReceipts,
         true,
-        booksLevel);
+        booksLevel,
+        test);
+  }
+
+  /** These terms with the mark of a test order. */
+  public OrderBillingTerms asTest() {
+    return new OrderBillingTerms(
+        method,
+        account,
+        returnUrl,
+        vat,
+        breakdown,
+        claims,
+        language,
+        counter,
+        cashStepPence,
+        localMethods,
+        deadline,
+        deviceSale,
+        fixedReceipts,
+        payPal,
+        booksLevel,
+        true);
   }
 }

@@ -224,6 +224,17 @@ public record PlaceOrder(
     return billing != null && billing.method() == PaymentMethod.ONLINE;
   }
 
+  /** As in {@link OrderBillingTerms}. */
+  @JsonIgnore
+  public boolean isTest() {
+    return billing != null && billing.test() != null;
+  }
+
+  @Override
+  public int level() {
+    return isTest() ? FeatureLevel.TEST_ORDERS : TYPE.level();
+  }
+
   /** Only for an order that is paid online. */
   public CheckoutParameters checkout() {
     return new CheckoutParameters(
@@ -231,7 +242,10 @@ public record PlaceOrder(
         billing.account(),
         totalPence,
         // The title is replicated, so it cannot come from a catalogue.
-        restaurantName + (language() == null ? ", order " : ", #") + OrderNumber.of(orderId),
+        (isTest() ? "TEST: " : "")
+            + restaurantName
+            + (language() == null ? ", order " : ", #")
+            + OrderNumber.of(orderId),
         billing.returnUrl(),
         placedAtMillis + CheckoutParameters.PAY_MILLIS_MAX,
         timing == null || timing.dueAtMillis() == null ? placedAtMillis : timing.dueAtMillis(),
@@ -239,7 +253,8 @@ public record PlaceOrder(
         language(),
         billing.localMethods(),
         billing.deadline(),
-        billing.payPal());
+        billing.payPal(),
+        billing.test());
   }
 
   /** False only for older orders. */

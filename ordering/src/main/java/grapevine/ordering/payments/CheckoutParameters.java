@@ -3,6 +3,7 @@ package grapevine.ordering.payments;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.region.Region;
 import grapevine.common.region.Translator;
+import grapevine.ordering.cluster.StripeMode;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
@@ -22,6 +23,8 @@ import java.util.concurrent.TimeUnit;
  * @param deadline the sentence on the provider's page that says until when to pay; null, and not
  *     written, in older orders
  * @param payPal true if those methods include PayPal; else null, and not written
+ * @param test true if it must be paid in Stripe's test mode; null, and then not written, if it must
+ *     be paid with real money
  */
 public record CheckoutParameters(
     String orderId,
@@ -35,7 +38,8 @@ public record CheckoutParameters(
     @JsonInclude(JsonInclude.Include.NON_NULL) String language,
     @JsonInclude(JsonInclude.Include.NON_NULL) Boolean localMethods,
     @JsonInclude(JsonInclude.Include.NON_NULL) String deadline,
-    @JsonInclude(JsonInclude.Include.NON_NULL) Boolean payPal) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) Boolean payPal,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Boolean test) {
   /** An unpaid order keeps limited portions from others, so it does not wait long. */
   public static final long PAY_MILLIS_MAX = TimeUnit.MINUTES.toMillis(15);
 
@@ -71,6 +75,7 @@ public record CheckoutParameters(
         language,
         localMethods,
         deadline,
+        null,
         null);
   }
 
@@ -102,6 +107,11 @@ public record CheckoutParameters(
     return translator.text(
         "Pay by {{time}}. After that, your order is not placed.",
         Map.of("time", translator.clock(placedAtMillis + PAY_MILLIS_MAX)));
+  }
+
+  /** Whether this is a test payment that a key of this mode cannot reach. */
+  boolean isTestLeftBehindIn(StripeMode mode) {
+    return test != null && mode == StripeMode.LIVE;
   }
 
   public String currencyCode() {

@@ -1,6 +1,7 @@
 package grapevine.ordering.payments;
 
 import grapevine.common.region.Phrase;
+import grapevine.ordering.cluster.StripeMode;
 import grapevine.ordering.payments.ProviderStatus.Dispute;
 import grapevine.ordering.payments.ProviderStatus.Refunded;
 import grapevine.ordering.payments.ProviderStatus.Stage;
@@ -27,6 +28,7 @@ public final class InMemoryPaymentProvider implements PaymentProvider {
   private final Map<String, StoredResponse> keys = new LinkedHashMap<>();
   private Consumer<String> changes = orderId -> {};
   private Fault fault = Fault.NONE;
+  private volatile StripeMode mode = StripeMode.LIVE;
 
   /** One checkout page and the state of its payment. */
   public record Entry(CheckoutParameters checkout, ProviderStatus statement, long openedAtMillis) {
@@ -67,6 +69,16 @@ public final class InMemoryPaymentProvider implements PaymentProvider {
   public InMemoryPaymentProvider(LongSupplier nowMillis, Entry page) {
     this(nowMillis);
     ledger.put(page.statement.checkoutId(), page);
+  }
+
+  /** As if its key were replaced by one of this mode. */
+  public void switchTo(StripeMode next) {
+    mode = next;
+  }
+
+  @Override
+  public StripeMode mode() {
+    return mode;
   }
 
   @Override

@@ -17,7 +17,9 @@ public final class OpenPayments {
 
   private OpenPayments() {}
 
-  /** Only those that the provider knows. In a very long outbox, it may miss some. */
+  /**
+   * Only those with real money that the provider knows. In a very long outbox, it may miss some.
+   */
   public static List<Payment> in(CommittedState state) throws CommittedState.Outdated {
     List<Payment> open = new ArrayList<>();
     for (long list : List.of(IndexKeys.ofWantedActions(), IndexKeys.ofTakenActions())) {
@@ -26,7 +28,7 @@ public final class OpenPayments {
         if (task.kind() == Task.Kind.PAYMENT) {
           state
               .fact(Payment.key(task.subject()), Payment.class)
-              .filter(payment -> payment.statement() != null)
+              .filter(payment -> payment.statement() != null && payment.checkout().test() == null)
               .ifPresent(open::add);
         }
       }

@@ -3,6 +3,7 @@ package grapevine.ordering.payments;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.IndexKeys;
 import grapevine.ordering.OperationKind;
+import grapevine.ordering.cluster.StripeMode;
 import grapevine.ordering.outbox.Action;
 import grapevine.ordering.outbox.ActionPerformer;
 import grapevine.ordering.outbox.AttemptResult;
@@ -97,6 +98,11 @@ public record PaymentPerformer(PaymentProvider provider) implements ActionPerfor
         // No customer has seen a page, so nobody can have paid.
         return recovered(noting(AttemptResult.done(null), true));
       }
+      if (checkout.isTestLeftBehindIn(provider.mode())) {
+        // A live key must not charge a test order, and cannot reach what a test key has made. No
+        // money is at stake, so nobody is told.
+        return recovered(noting(AttemptResult.done(null), true));
+      }
       try {
         said =
             book.statement() == null
@@ -116,6 +122,11 @@ public record PaymentPerformer(PaymentProvider provider) implements ActionPerfor
      * the customer may have paid on, and opens no second one.
      */
     private ProviderStatus open() throws PaymentProvider.Failure {
+      if (checkout.test() == null && provider.mode() == StripeMode.TEST) {
+        // The key has changed since the order was placed, or the replica managers' keys differ.
+        throw new PaymentProvider.Failure(
+            "This is a real order, but Stripe's key is a test key. Connect your live key.", true);
+      }
       for (int number = 1; ; number++) {
         try {
           return provider.open(checkout, key(number == 1 ? "open" : "open/" + number));

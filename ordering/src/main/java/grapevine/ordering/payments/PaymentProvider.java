@@ -1,6 +1,7 @@
 package grapevine.ordering.payments;
 
 import grapevine.common.region.Phrase;
+import grapevine.ordering.cluster.StripeMode;
 
 /**
  * The service that processes payments: Stripe, or the simulator's fake. Thread-safe. Each write
@@ -9,6 +10,13 @@ import grapevine.common.region.Phrase;
 public interface PaymentProvider {
   /** Loads what the first payment would otherwise wait for. It calls nobody. */
   default void warmUp() {}
+
+  /**
+   * The mode of its key. It calls nobody. A payment exists only in the mode that it was made in.
+   */
+  default StripeMode mode() {
+    return StripeMode.LIVE;
+  }
 
   /**
    * A call to the payment provider has failed. The message may be shown to users, and contains no

@@ -236,6 +236,7 @@ public record Reconciler(PaymentProvider provider) implements ActionPerformer {
     /** Whether the provider's list must have had this payment. */
     private boolean isCounted(Payment book) {
       return book.heldAtMillis() != null
+          && !book.checkout().isTestLeftBehindIn(provider.mode())
           && book.heldAtMillis() > report.sinceMillis() + MARGIN_MILLIS
           && book.heldAtMillis() < report.startedAtMillis() - MARGIN_MILLIS
           && book.stage() != ProviderStatus.Stage.RELEASED;

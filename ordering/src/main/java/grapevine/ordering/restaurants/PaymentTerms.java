@@ -2,10 +2,16 @@ package grapevine.ordering.restaurants;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.region.Region;
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.accounts.FactReader;
+import grapevine.ordering.accounts.Permission;
+import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.cluster.Settings;
+import grapevine.ordering.cluster.StripeMode;
+import grapevine.ordering.connections.Connections;
+import grapevine.ordering.connections.StripeConnection;
 import grapevine.ordering.payments.CheckoutParameters;
 import grapevine.ordering.payments.OnlineCurrencies;
 import grapevine.ordering.payments.PaymentMethod;
@@ -24,14 +30,31 @@ import java.util.Optional;
  * @param onlinePayments as in {@link Settings}
  * @param cashStepPence the restaurant rounds cash to a multiple of this; null if it has not chosen
  *     to
+ * @param testMode null unless Stripe's key is a test key
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record PaymentTerms(
-    List<PaymentMethod> methods, String account, Boolean onlinePayments, Integer cashStepPence) {
-  public static final PaymentTerms NONE = new PaymentTerms(List.of(), null, null, null);
+    List<PaymentMethod> methods,
+    String account,
+    Boolean onlinePayments,
+    Integer cashStepPence,
+    TestMode testMode) {
+  public static final PaymentTerms NONE = new PaymentTerms(List.of(), null, null, null, null);
 
   private static final int CASH_STEP_MAX = 1_000;
   private static final String DEMO_ACCOUNT = "acct_demo";
+
+  /**
+   * Says who can pay online while Stripe's key is a test key.
+   *
+   * @param ownerId null if the restaurant belongs to nobody
+   */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  public record TestMode(String restaurantId, String ownerId) {
+    boolean admits(Viewer viewer) {
+      return viewer.may(Permission.COOK, restaurantId, ownerId);
+    }
+  }
 
   public PaymentTerms {
     methods = List.copyOf(methods);
@@ -69,11 +92,28 @@ public record PaymentTerms(
         given
             .map(RestaurantEdit.SetStripeAccount::account)
             .orElse(usesKeysAccount ? "" : isInvented && given.isEmpty() ? DEMO_ACCOUNT : null);
+    boolean hasTestKey = hasTestKey(facts);
+    boolean canMarkOrders = facts.committed().level() >= FeatureLevel.TEST_ORDERS;
+    // An order without the mark would count as paid. "Off" is an answer that front ends of the
+    // previous release obey too.
+    boolean isOff = !OnlineCurrencies.supports(settings.region()) || (hasTestKey && !canMarkOrders);
     return new PaymentTerms(
         methods,
         account,
-        OnlineCurrencies.supports(settings.region()) ? settings.onlinePayments() : Boolean.FALSE,
-        stated.map(RestaurantEdit.SetPaymentMethods::cashStepPence).orElse(null));
+        isOff ? Boolean.FALSE : settings.onlinePayments(),
+        stated.map(RestaurantEdit.SetPaymentMethods::cashStepPence).orElse(null),
+        hasTestKey && canMarkOrders
+            ? new TestMode(restaurantId, facts.ownerOf(restaurantId).orElse(null))
+            : null);
+  }
+
+  /** A key in a file wins over the one from the office. */
+  private static boolean hasTestKey(FactReader facts) throws CommittedState.Outdated {
+    StripeConnection stored = Connections.in(facts.committed()).stripe();
+    return facts
+        .keyFileMode()
+        .map(mode -> mode == StripeMode.TEST)
+        .orElse(stored != null && !stored.live());
   }
 
   /** What a restaurant may state, each way once and in one sequence. */
@@ -122,8 +162,18 @@ public record PaymentTerms(
         : Optional.empty();
   }
 
-  /** The ways that customers can use, as far as that does not depend on their order. */
-  public List<PaymentMethod> usable(boolean isPlayground) {
-    return obstacle(isPlayground).isEmpty() ? methods : atDoor();
+  /**
+   * Whether this person can pay the restaurant online, as far as that does not depend on their
+   * order. With a test key, only the restaurant's staff and operators can, except in a playground.
+   */
+  public boolean takesOnlineFrom(Viewer viewer, boolean isPlayground) {
+    return methods.contains(PaymentMethod.ONLINE)
+        && obstacle(isPlayground).isEmpty()
+        && (testMode == null || isPlayground || testMode.admits(viewer));
+  }
+
+  /** The ways that this person can use, as far as that does not depend on their order. */
+  public List<PaymentMethod> usableBy(Viewer viewer, boolean isPlayground) {
+    return takesOnlineFrom(viewer, isPlayground) ? methods : atDoor();
   }
 }

@@ -27,7 +27,8 @@ import java.util.function.Function;
 
 /**
  * Reads one business day of a restaurant from its rows: the day's orders, the other orders whose
- * journals grew on that day, the cash that was handed in or moved, and the discrepancies.
+ * journals grew on that day, the cash that was handed in or moved, and the discrepancies. It leaves
+ * out test orders, so they are in no sum or report.
  */
 record DayReader(
     CommittedState committed, OrderReader orders, String restaurantId, BusinessDay day) {
@@ -72,9 +73,10 @@ record DayReader(
         RecordDiscrepancy::restaurantId,
         (found, callId) -> {
           Hash128 id = Hash128.of(callId);
-          sum.add(
-              TillLog.of(
-                  found, id, SettleDiscrepancy.of(id, committed), orders.account(found.order())));
+          Optional<OrderAccount> order = orders.account(found.order());
+          if (order.filter(it -> it.placed().isTest()).isEmpty()) {
+            sum.add(TillLog.of(found, id, SettleDiscrepancy.of(id, committed), order));
+          }
         });
     return sum.takings();
   }
@@ -198,6 +200,7 @@ record DayReader(
     // Two restaurants can have the same fingerprint.
     return account
         .filter(it -> it.placed().restaurantId().equals(restaurantId))
+        .filter(it -> !it.placed().isTest())
         .filter(it -> !it.paying().isHidden() || it.paying().wasChargedAtOnce())
         .map(it -> new OrderLedger(it, day.zone()));
   }

@@ -34,6 +34,7 @@ import java.util.Optional;
  * @param paid before refunds; empty until money is collected or taken
  * @param refunds those that were made or are owed; empty if the receipt is replaced
  * @param notes what a reader must know about this paper, in whole sentences
+ * @param test as in {@link Order}
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Receipt(
@@ -59,7 +60,8 @@ public record Receipt(
     AddedTax addedTax,
     List<Paid> paid,
     List<OrderPayment.Refunded> refunds,
-    List<String> notes) {
+    List<String> notes,
+    Boolean test) {
   public Receipt {
     offers = offers == null ? List.of() : List.copyOf(offers);
   }
@@ -173,7 +175,8 @@ public record Receipt(
         AddedTax.of(breakdown),
         basis.paid(),
         refunds,
-        notes);
+        notes,
+        order.test());
   }
 
   private static List<Line> lines(OrderContents sold, PriceBreakdown breakdown) {

@@ -110,6 +110,10 @@ record ReceiptBasis(
 
   private static Optional<String> whyNoReceipt(
       Order order, OrderAccount account, Translator translator) {
+    if (order.test() != null) {
+      return Optional.of(
+          translator.text("TEST: this is not a receipt, because no money has moved."));
+    }
     if (!order.isSold()) {
       return Optional.of(
           translator.text("This is not a receipt, because the order is not completed."));

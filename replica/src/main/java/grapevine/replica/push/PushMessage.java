@@ -10,6 +10,7 @@ import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderNumber;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.orders.PresetReasons;
+import grapevine.ordering.orders.TestOrders;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -56,7 +57,7 @@ record PushMessage(String title, String body, String path, String tag, String ap
     String about = (occasion.isAboutMoney() ? occasion : app) + " " + order.id();
     String tag = Hash128.ofText("grapevine/push-tag/1", about).hex();
     return new PushMessage(
-        title(occasion, order, translator),
+        TestOrders.label(order, title(occasion, order, translator), translator),
         body(occasion, order, nowMillis, translator),
         path,
         tag,

@@ -7,6 +7,7 @@ import grapevine.common.time.HostClock;
 import grapevine.common.upkeep.RetryTimer;
 import grapevine.ordering.accounts.FactReader;
 import grapevine.ordering.cluster.Settings;
+import grapevine.ordering.cluster.StripeMode;
 import grapevine.ordering.connections.Connections;
 import grapevine.ordering.mail.Mail;
 import grapevine.ordering.mail.MailSender;
@@ -40,6 +41,7 @@ final class ServiceChecks {
   private final Check mail;
   private final Check stripe;
   private final MailRefusal mailRefusal;
+  private volatile boolean paysWithTestKey;
 
   private final class Check {
     private final RetryTimer retry = new RetryTimer(Duration.ofSeconds(20), Duration.ofMinutes(10));
@@ -85,6 +87,9 @@ final class ServiceChecks {
 
   void lookAtStripe(Settings settings, long keyRevision) {
     boolean isPaying = Boolean.TRUE.equals(settings.onlinePayments());
+    paysWithTestKey =
+        isPaying
+            && services.payments(states).filter(it -> it.mode() == StripeMode.TEST).isPresent();
     boolean isSuspect = services.takePaymentFailure();
     stripe.look(
         List.of(isPaying, keyRevision),
@@ -114,6 +119,14 @@ final class ServiceChecks {
                             "{{machine}} cannot take online payments.", Map.of("machine", machine))
                         .then(cause),
                     "Test the connection in the office, under Settings, Stripe.")));
+    if (paysWithTestKey) {
+      found.add(
+          Problem.Code.STRIPE_TEST_MODE
+              .serious(
+                  "Customers cannot pay online, because Stripe is in test mode.",
+                  "Paste your live key in the office, under Settings, Stripe, or put it into your key file.")
+              .asWarning());
+    }
     return found;
   }
 

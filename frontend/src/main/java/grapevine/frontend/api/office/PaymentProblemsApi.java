@@ -80,7 +80,8 @@ record PaymentProblemsApi(ClusterEndpointWrapper calls, OperatorPermissions oper
       String restaurantName,
       long unpaidPence,
       String since,
-      List<Case> cases) {
+      List<Case> cases,
+      Boolean test) {
     static OrderWithProblems of(OfficeQuery.OrderWithIssues found) {
       return new OrderWithProblems(
           found.orderId(),
@@ -89,7 +90,8 @@ record PaymentProblemsApi(ClusterEndpointWrapper calls, OperatorPermissions oper
           found.restaurantName(),
           found.unpaidPence(),
           Rfc3339.ofMillis(found.sinceMillis()),
-          found.cases().stream().map(Case::of).toList());
+          found.cases().stream().map(Case::of).toList(),
+          found.test());
     }
   }
 

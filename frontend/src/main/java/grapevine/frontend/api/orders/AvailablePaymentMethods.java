@@ -4,6 +4,7 @@ import grapevine.common.region.Region;
 import grapevine.common.region.Translator;
 import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
+import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.orders.Channel;
 import grapevine.ordering.orders.Quote;
 import grapevine.ordering.payments.CheckoutParameters;
@@ -12,7 +13,6 @@ import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.restaurants.PaymentTerms;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * The payment methods that are available for one basket.
@@ -30,11 +30,11 @@ public record AvailablePaymentMethods(List<PaymentMethod> possible, String whyNo
       Quote quote,
       Long wantedAtMillis,
       long nowMillis,
+      Viewer viewer,
       boolean isPlayground,
       Region region) {
 
-    Optional<String> obstacle = terms.obstacle(isPlayground);
-    if (!terms.methods().contains(PaymentMethod.ONLINE) || obstacle.isPresent()) {
+    if (!terms.takesOnlineFrom(viewer, isPlayground)) {
       return atDoor(terms, "This restaurant cannot be paid online.");
     }
     long minPence = OnlineCurrencies.minPence(region.currency());

@@ -227,7 +227,10 @@ record OrderCommandApi(ClusterEndpointWrapper calls, PinCheck pins) {
         : write(call, command, found, facts(command, found, by, calls.nowMillis()));
   }
 
-  /** T6: a hand-over is never refused, but it replaces no payment unless a manager says so. */
+  /**
+   * T6: the hand-over of a real order is never refused, but it replaces no payment unless a manager
+   * says so.
+   */
   private CompletableFuture<Reply> merge(
       ApiCallContext call, Command command, OrderQuery.FoundOrder found, ActorRole by, Tap tap) {
     Order order = found.order();
@@ -240,6 +243,9 @@ record OrderCommandApi(ClusterEndpointWrapper calls, PinCheck pins) {
     HandOverRequest request = command.body.handOver();
     if (request == null) {
       return write(call, command, found, plain);
+    }
+    if (request.statesMoney()) {
+      TestOrderRefusal.requireReal(order);
     }
     boolean namesStaff = found.actors().contains(ActorRole.RESTAURANT);
     OrderCommand facts =

@@ -9,6 +9,7 @@ import grapevine.frontend.api.places.AddressApi;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Query;
+import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.offers.AppliedOffer;
 import grapevine.ordering.offers.OfferClaims;
 import grapevine.ordering.orders.Channel;
@@ -39,6 +40,7 @@ import java.util.Map;
  * An order that is about to be placed. The order's id is derived from the customer and the
  * idempotency key, so a retry through any front end is the same order.
  *
+ * @param viewer who sends the order
  * @param counter null unless the customer is in the restaurant
  * @param caller as in {@link OfferClaims}; null unless an online order has a code and a number
  * @param origin where the customer returns to after paying online; null for other orders
@@ -47,6 +49,7 @@ import java.util.Map;
  * @param recorded null unless a device has charged the order's prices
  */
 record OrderToPlace(
+    Viewer viewer,
     String customerId,
     boolean isLoggedIn,
     OrderRequest request,
@@ -68,6 +71,7 @@ record OrderToPlace(
       ApiCallContext call, OrderRequest request, CallerIds callers, long atMillis) {
     boolean hasCode = request.voucher() != null;
     return new OrderToPlace(
+        call.viewer(),
         call.customer().id(),
         call.viewer().accountId() != null,
         request,
@@ -99,6 +103,7 @@ record OrderToPlace(
       Hash128 requestHash,
       long atMillis) {
     return new OrderToPlace(
+        call.viewer(),
         callers.of(request.deliverTo(), call.region()).orElseGet(() -> callers.ofStranger(callId)),
         false,
         request,
@@ -172,6 +177,7 @@ record OrderToPlace(
       QuoteRequest priced,
       Recorded charged) {
     return new OrderToPlace(
+        viewer,
         customer,
         isByAccount,
         asked,
@@ -282,6 +288,7 @@ record OrderToPlace(
             prepared.quote(),
             basket.wantedAtMillis(),
             atMillis,
+            viewer,
             isPlayground,
             region)
         : AvailablePaymentMethods.forStaff(channel, prepared.payment());
@@ -323,7 +330,8 @@ record OrderToPlace(
                   CheckoutParameters.deadlineOf(atMillis, Translator.of(region, language)),
                   null)
               .withCurrentRules();
-      return offersPayPal ? terms.withPayPal() : terms;
+      OrderBillingTerms marked = prepared.payment().testMode() == null ? terms : terms.asTest();
+      return offersPayPal ? marked.withPayPal() : marked;
     }
     return new OrderBillingTerms(
             method,

@@ -54,6 +54,7 @@ record QuoteApi(ClusterEndpointWrapper calls, OpenDataQueries openData, QuoteCac
                 quote,
                 basket.wantedAtMillis(),
                 calls.nowMillis(),
+                call.viewer(),
                 calls.isPlayground(),
                 call.region())
             .possible();

@@ -9,6 +9,7 @@ import grapevine.frontend.api.JsonBody.NoFields;
 import grapevine.frontend.api.ReadRetry;
 import grapevine.frontend.api.orders.AvailablePaymentMethods;
 import grapevine.frontend.api.orders.OrderApi;
+import grapevine.frontend.api.orders.TestOrderRefusal;
 import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
@@ -64,6 +65,7 @@ final class AwaitingPaymentApi {
   private static CompletableFuture<Reply> payAtDoor(
       ApiCallContext call, PayAtDoorRequest body, QueryResult<OrderQuery.FoundOrder> seen) {
     Order order = seen.answer().order();
+    TestOrderRefusal.requireReal(order);
     if (order.payment() != null && order.payment().method() == body.method()) {
       return CompletableFuture.completedFuture(OrderApi.unchanged(seen));
     }

@@ -12,6 +12,7 @@ import grapevine.frontend.api.Tap;
 import grapevine.frontend.api.orders.Discrepancies;
 import grapevine.frontend.api.orders.OrderApi;
 import grapevine.frontend.api.orders.SaleVoid;
+import grapevine.frontend.api.orders.TestOrderRefusal;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
@@ -224,6 +225,9 @@ record CorrectionApi(ClusterEndpointWrapper calls, PinCheck pins) {
                               && (it.state() == Refund.State.FAILED
                                   || it.state() == Refund.State.BY_HAND))) {
                 throw ProblemCode.REFUND_UNKNOWN.refused();
+              }
+              if (body.method() != null) {
+                TestOrderRefusal.requireReal(order);
               }
               return call.force(
                   call.callId(),

@@ -1,6 +1,7 @@
 package grapevine.frontend.api.payments;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.ApiCallContext;
 import grapevine.frontend.api.CallerPermissions;
 import grapevine.frontend.api.ClusterEndpointWrapper;
@@ -11,6 +12,7 @@ import grapevine.frontend.http.Router;
 import grapevine.ordering.accounts.Permission;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.connections.StripeChange;
+import grapevine.ordering.payments.OnlineCurrencies;
 import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.restaurants.PaymentTerms;
 import grapevine.ordering.restaurants.RestaurantEdit;
@@ -65,6 +67,7 @@ record PaymentMethodsApi(ClusterEndpointWrapper calls, OperatorPermissions opera
       List<PaymentMethod> methods,
       boolean onlinePossible,
       String whyNotOnline,
+      Boolean testMode,
       String account,
       Integer cashStepPence) {}
 
@@ -77,7 +80,7 @@ record PaymentMethodsApi(ClusterEndpointWrapper calls, OperatorPermissions opera
   private CompletableFuture<Reply> show(ApiCallContext call) {
     String id = PathIds.restaurant(call.request());
     return terms(call, id)
-        .thenApply(terms -> reply(call, id, terms, call.viewer().is(Role.OPERATOR)));
+        .thenCompose(terms -> reply(call, id, terms, call.viewer().is(Role.OPERATOR)));
   }
 
   private CompletableFuture<Reply> state(ApiCallContext call) {
@@ -94,7 +97,7 @@ record PaymentMethodsApi(ClusterEndpointWrapper calls, OperatorPermissions opera
                   body,
                   new RestaurantEdit.SetPaymentMethods(id, body.methods(), call.nowMillis(), step));
             })
-        .thenApply(terms -> reply(call, id, terms, call.viewer().is(Role.OPERATOR)));
+        .thenCompose(terms -> reply(call, id, terms, call.viewer().is(Role.OPERATOR)));
   }
 
   private CompletableFuture<Reply> connect(ApiCallContext call) {
@@ -108,7 +111,7 @@ record PaymentMethodsApi(ClusterEndpointWrapper calls, OperatorPermissions opera
                     call,
                     body,
                     new RestaurantEdit.SetStripeAccount(id, body.account(), call.nowMillis())))
-        .thenApply(terms -> reply(call, id, terms, true));
+        .thenCompose(terms -> reply(call, id, terms, true));
   }
 
   private static CompletableFuture<PaymentTerms> change(
@@ -121,8 +124,38 @@ record PaymentMethodsApi(ClusterEndpointWrapper calls, OperatorPermissions opera
         .thenApply(seen -> seen.answer().payment());
   }
 
-  private Reply reply(ApiCallContext call, String id, PaymentTerms terms, boolean isOperator) {
-    Optional<String> obstacle = terms.obstacle(calls.isPlayground()).map(call.translator()::text);
+  private CompletableFuture<Reply> reply(
+      ApiCallContext call, String id, PaymentTerms terms, boolean isOperator) {
+    return obstacle(call, terms)
+        .thenApply(
+            obstacle -> shown(call, id, terms, obstacle.map(call.translator()::text), isOperator));
+  }
+
+  /**
+   * Until orders can be marked, the terms say "off" for a test key, although the settings say "on".
+   */
+  private CompletableFuture<Optional<String>> obstacle(ApiCallContext call, PaymentTerms terms) {
+    Optional<String> obstacle = terms.obstacle(calls.isPlayground());
+    if (call.level() >= FeatureLevel.TEST_ORDERS
+        || !Boolean.FALSE.equals(terms.onlinePayments())
+        || !OnlineCurrencies.supports(call.region())) {
+      return CompletableFuture.completedFuture(obstacle);
+    }
+    return call.settings()
+        .thenApply(
+            settings ->
+                Boolean.TRUE.equals(settings.onlinePayments())
+                    ? Optional.of(
+                        "Stripe is in test mode, so customers cannot pay online. Staff can place test orders once the upgrade is finished.")
+                    : obstacle);
+  }
+
+  private static Reply shown(
+      ApiCallContext call,
+      String id,
+      PaymentTerms terms,
+      Optional<String> obstacle,
+      boolean isOperator) {
     String account = isOperator && !"".equals(terms.account()) ? terms.account() : null;
     return Reply.json(
         200,
@@ -131,6 +164,7 @@ record PaymentMethodsApi(ClusterEndpointWrapper calls, OperatorPermissions opera
             terms.methods(),
             obstacle.isEmpty(),
             obstacle.orElse(null),
+            terms.testMode() == null ? null : true,
             account,
             terms.cashStepIn(call.region())));
   }

@@ -73,7 +73,7 @@ record RestaurantApi(ClusterEndpointWrapper calls, OpenDataQueries openData) {
                 found ->
                     Shown.of(
                         found,
-                        calls.isPlayground(),
+                        found.payment().usableBy(call.viewer(), calls.isPlayground()),
                         query.atMillis(),
                         call.zone(),
                         partition(query.restaurantId()))));
@@ -103,14 +103,14 @@ record RestaurantApi(ClusterEndpointWrapper calls, OpenDataQueries openData) {
       @JsonInclude(JsonInclude.Include.NON_NULL) Partition partition) {
     static Shown of(
         RestaurantQuery.FoundRestaurant found,
-        boolean isPlayground,
+        List<PaymentMethod> paymentMethods,
         long nowMillis,
         ZoneId zone,
         Partition partition) {
       return new Shown(
           found.restaurant(),
           Opening.of(found.hours(), nowMillis, zone),
-          found.payment().usable(isPlayground),
+          paymentMethods,
           found.feeByDistance(),
           found.pausedItself(),
           found.taxAdded(),

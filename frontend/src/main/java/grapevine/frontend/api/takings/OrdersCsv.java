@@ -89,7 +89,8 @@ final class OrdersCsv {
     cells.add(OrderNumber.of(order.id()));
     cells.add(format.time(order.placedAt()));
     cells.add(order.service() == FulfilmentType.DELIVERY ? "Delivery" : "Collection");
-    cells.add(order.status());
+    // Whoever adds up the completed orders must not count a test.
+    cells.add(order.test() == null ? order.status() : "TEST");
     cells.add(to == null ? "" : to.name());
     cells.add(to == null ? "" : phone(to.phone(), format.region()));
     cells.add(to == null || order.service() == FulfilmentType.COLLECTION ? "" : address(to));
@@ -132,13 +133,14 @@ final class OrdersCsv {
   /** The order's line in the cash book, so that the columns add up to that of the takings. */
   private void addMoney(Order order, List<Object> cells) {
     MoneyReceivedReport money = MoneyReceivedReport.of(order);
+    boolean isBooked = order.test() == null;
     for (ReportedPaymentMethod way :
         List.of(
             ReportedPaymentMethod.CASH,
             ReportedPaymentMethod.CARD_AT_DOOR,
             ReportedPaymentMethod.AT_DOOR,
             ReportedPaymentMethod.ONLINE)) {
-      cells.add(format.amount(money.pence(way)));
+      cells.add(isBooked ? format.amount(money.pence(way)) : null);
     }
     for (long pence :
         new long[] {
@@ -150,7 +152,7 @@ final class OrdersCsv {
           money.overpaidPence(),
           money.unpaidPence()
         }) {
-      cells.add(format.amount(pence));
+      cells.add(isBooked ? format.amount(pence) : null);
     }
   }
 

@@ -491,7 +491,9 @@ class PaymentProblemsApiTest {
             getClass().getClassLoader(),
             new Class<?>[] {PaymentProvider.class},
             (proxy, method, arguments) -> {
-              calls.add(method.getName());
+              if (!method.getName().equals("mode")) {
+                calls.add(method.getName());
+              }
               Trouble trouble = troubles.get(method.getName());
               try {
                 return trouble == null

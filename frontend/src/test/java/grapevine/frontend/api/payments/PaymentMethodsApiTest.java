@@ -14,6 +14,7 @@ import grapevine.frontend.fake.RunningFrontEnd;
 import grapevine.frontend.fake.Takeaway;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.accounts.Role;
+import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.payments.CheckoutParameters;
 import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.restaurants.PaymentTerms;
@@ -99,10 +100,11 @@ class PaymentMethodsApiTest {
   @Test
   void a_playground_has_online_payments_on_until_an_operator_chooses() {
     List<PaymentMethod> all = List.of(PaymentMethod.values());
-    assertThat(new PaymentTerms(all, "", null, null).usable(true)).isEqualTo(all);
-    assertThat(new PaymentTerms(all, "", null, null).usable(false))
+    assertThat(new PaymentTerms(all, "", null, null, null).usableBy(Viewer.guest("ann"), true))
+        .isEqualTo(all);
+    assertThat(new PaymentTerms(all, "", null, null, null).usableBy(Viewer.guest("ann"), false))
         .doesNotContain(PaymentMethod.ONLINE);
-    assertThat(new PaymentTerms(all, "", false, null).usable(true))
+    assertThat(new PaymentTerms(all, "", false, null, null).usableBy(Viewer.guest("ann"), true))
         .doesNotContain(PaymentMethod.ONLINE);
   }
 

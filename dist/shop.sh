@@ -44,7 +44,7 @@ open_restaurant() {
 connect_mail_and_stripe() {
   as_owner PUT /v1/office/mail-server \
     "{\"host\": \"mail.test\", \"port\": 587, \"encryption\": \"STARTTLS\", \"user\": \"shop\", \"password\": \"$mail_password\"}" >/dev/null
-  as_owner PUT /v1/office/stripe "{\"key\": \"$stripe_key\"}" >/dev/null
+  as_owner PUT /v1/office/stripe "{\"key\": \"${first_stripe_key:-$stripe_key}\"}" >/dev/null
   as_owner PUT /v1/settings '{"mailFrom": "orders@example.test", "onlinePayments": true}' >/dev/null
   [ -z "$restaurant" ] || as_owner PUT "/v1/restaurants/$restaurant/payments" '{"methods": ["CASH", "ONLINE"]}' >/dev/null
 }

@@ -6,7 +6,9 @@ try_upgrade() {
   local host
   step "opens a shop of the last release on three machines"
   for host in 1 2 3; do on "$host" new_quiet_host; done
-  package=$released_package on 1 goes_live
+  # The last release sends only test keys to a stand-in.
+  restart_stand_in sk_test_invented
+  first_stripe_key=sk_test_invented package=$released_package on 1 goes_live
   on 1 backs_up_to_folder
   for host in 2 3; do package=$released_package add_machine 1 "$host"; done
   start_flow patient_customer
@@ -15,6 +17,8 @@ try_upgrade() {
   on 3 survives_broken_packages
   goes_forward
   stop_flow
+  restart_stand_in "$stripe_key"
+  as_owner PUT /v1/office/stripe "{\"key\": \"$stripe_key\"}" >/dev/null
   paid_order last@example.test
   for host in 1 2 3; do
     url=https://m$host.$site
@@ -23,6 +27,17 @@ try_upgrade() {
   done
   for host in 1 2 3; do on "$host" pull_plug; done
   on 4 upgrades_without_the_package
+}
+
+restart_stand_in() { # the key that it accepts
+  start_stand_in "$1"
+  until_true "the stand-in did not start" outside curl -s "$stripe_url"
+}
+
+# A test key keeps guests out from the first day of the upgrade.
+guests_cannot_pay_online() {
+  call POST /v1/orders "$(order_json 'with a test key' ONLINE)" >"$place/output" 2>&1 || true
+  said PAYMENT_METHOD_REFUSED
 }
 
 # Making class archives for every package on every host would take most of the time.
@@ -60,7 +75,7 @@ upgrades_all() {
     on "$host" runs /usr/lib/grapevine
   done
   on 1 has_marked_backups 1
-  paid_order upgraded@example.test
+  guests_cannot_pay_online
   on 1 typed 'grapevine doctor' || true
   said 'can still be undone, until'
   said 'Security updates are not installed automatically'

@@ -453,6 +453,7 @@ paths:
         operator has corrected an order on a later day. The VAT columns describe each order's total before refunds, whatever its
         status, and `VAT before refunds (£)` is empty if no part has a stated rate. For a tax return, use `exportTakings` or `exportLedgerEntries`.
         The last columns have the `authors` of a sale at the counter: `Sold by`, `Voided by`, `Voided on` and `Allowed by`.
+        A test order has the `Status` TEST, and its columns for payments and refunds are empty.
       x-roles: [its-owner, its-manager, OPERATOR]
       security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/FromDay'}, {$ref: '#/components/parameters/ToDay'}, {$ref: '#/components/parameters/DecimalComma'}]

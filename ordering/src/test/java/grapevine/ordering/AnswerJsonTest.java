@@ -252,6 +252,7 @@ class AnswerJsonTest {
         null,
         null,
         null,
+        null,
         null);
   }
 

@@ -77,7 +77,10 @@ public record CorrectionRules(Order order, OrderQuery.PrepareCorrection command,
               "The order has changed since you saw it, so nothing was done. Check it, and try again."));
     }
     if (order.test() != null && !isOnlineRefund(request)) {
-      return refused(CommandRefusal.illegal(TestOrders.NO_REAL_MONEY));
+      return refused(
+          request instanceof Correction.Refunding
+              ? CommandRefusal.invalid("/method", TestOrders.NO_REAL_MONEY)
+              : CommandRefusal.illegal(TestOrders.NO_REAL_MONEY));
     }
     if (request instanceof Correction.Refunding refund) {
       return refund(refund, left, roundingPence);

@@ -146,7 +146,8 @@ public record PlaceOrder(
 
   @Override
   public int level() {
-    return source == null ? ForcedOperation.super.level() : FeatureLevel.UNPAID_LIMITS;
+    int ofSource = source == null ? ForcedOperation.super.level() : FeatureLevel.UNPAID_LIMITS;
+    return isTest() ? Math.max(ofSource, FeatureLevel.TEST_ORDERS) : ofSource;
   }
 
   /**
@@ -228,11 +229,6 @@ public record PlaceOrder(
   @JsonIgnore
   public boolean isTest() {
     return billing != null && billing.test() != null;
-  }
-
-  @Override
-  public int level() {
-    return isTest() ? FeatureLevel.TEST_ORDERS : TYPE.level();
   }
 
   /** Only for an order that is paid online. */

@@ -7,6 +7,7 @@ import grapevine.common.time.VirtualTime;
 import grapevine.ordering.cluster.ServiceFee;
 import grapevine.ordering.cluster.Settings;
 import grapevine.ordering.cluster.Settings.Business;
+import grapevine.ordering.cluster.StripeMode;
 import grapevine.ordering.payments.InMemoryPaymentProvider;
 import grapevine.ordering.payments.PaymentProvider;
 import grapevine.ordering.payments.ProviderStatus;
@@ -47,6 +48,15 @@ class ServiceChecksTest {
   private Business business = Business.ONE_RESTAURANT;
   private boolean refusesPages = true;
   private int pagesAsked;
+
+  @Test
+  void a_test_key_is_a_warning_until_the_live_key_replaces_it() {
+    stripe.switchTo(StripeMode.TEST);
+    assertThat(problemsAfter(Duration.ZERO)).map(Problem::code).containsExactly("STRIPE_TEST_MODE");
+
+    stripe.switchTo(StripeMode.LIVE);
+    assertThat(problemsAfter(Duration.ZERO)).isEmpty();
+  }
 
   @Test
   void a_refused_payment_page_is_a_problem_in_stripe_s_words_until_a_page_opens() {

@@ -1,4 +1,5 @@
 package grapevine.frontend.api.payments;
+import grapevine.ordering.orders.TestOrders;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.Hash128;
@@ -226,9 +227,9 @@ record CorrectionApi(ClusterEndpointWrapper calls, PinCheck pins) {
                                   || it.state() == Refund.State.BY_HAND))) {
                 throw ProblemCode.REFUND_UNKNOWN.refused();
               }
-              if (body.method() != null) {
-                TestOrderRefusal.requireReal(order);
-              }
+              if (order.test() != null && body.method() != null) {
+ throw ProblemCode.FIELD_INVALID.refusedAt("/method", TestOrders.NO_REAL_MONEY);
+ }
               return call.force(
                   call.callId(),
                   call.requestHash(body),

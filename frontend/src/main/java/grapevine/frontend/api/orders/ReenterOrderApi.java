@@ -56,8 +56,8 @@ record ReenterOrderApi(PlaceOrderApi placing) {
 
   private CompletableFuture<Reply> reenter(ApiCallContext call, OrderQuery.FoundOrder found) {
     Order order = found.order();
- TestOrderRefusal.requireReal(order);
- boolean isAsPlaced =
+    TestOrderRefusal.requireReal(order);
+    boolean isAsPlaced =
         !order.wasShortened() && order.amendments().isEmpty() && order.erased() == null;
     if (found.exactStatus() != OrderStatus.EXPIRED || order.isHidden() || !isAsPlaced) {
       throw OrderCommandApi.refusal(ProblemCode.ILLEGAL_MOVE, order);

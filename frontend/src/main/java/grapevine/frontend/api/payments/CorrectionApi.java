@@ -1,5 +1,4 @@
 package grapevine.frontend.api.payments;
-import grapevine.ordering.orders.TestOrders;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.Hash128;
@@ -13,7 +12,6 @@ import grapevine.frontend.api.Tap;
 import grapevine.frontend.api.orders.Discrepancies;
 import grapevine.frontend.api.orders.OrderApi;
 import grapevine.frontend.api.orders.SaleVoid;
-import grapevine.frontend.api.orders.TestOrderRefusal;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
@@ -29,6 +27,7 @@ import grapevine.ordering.orders.CorrectionRules;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.PaymentPart;
+import grapevine.ordering.orders.TestOrders;
 import grapevine.ordering.payments.MarkRefundRepaid;
 import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.payments.Refund;
@@ -228,8 +227,8 @@ record CorrectionApi(ClusterEndpointWrapper calls, PinCheck pins) {
                 throw ProblemCode.REFUND_UNKNOWN.refused();
               }
               if (order.test() != null && body.method() != null) {
- throw ProblemCode.FIELD_INVALID.refusedAt("/method", TestOrders.NO_REAL_MONEY);
- }
+                throw ProblemCode.FIELD_INVALID.refusedAt("/method", TestOrders.NO_REAL_MONEY);
+              }
               return call.force(
                   call.callId(),
                   call.requestHash(body),

@@ -1744,7 +1744,9 @@ paths:
       tags: [scarce]
       summary: Set how many portions of a dish are left (owner, managers, cooks, operators)
       x-roles: [its-owner, its-manager, its-cook, OPERATOR]
-      description: Send an idempotency key, so that a retry does not restore portions that were sold in the meantime.
+      description: >-
+        The number is what is left to sell now. Orders for a later day take their portions when that day begins. Send an idempotency key, so that a
+        retry does not restore portions that were sold in the meantime.
       security: [{session: []}, {clusterCredential: []}]
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
       requestBody:
@@ -3078,7 +3080,7 @@ paths:
       summary: Enter a telephone order, which is accepted immediately (owner, managers, cooks, operators)
       x-roles: [its-owner, its-manager, its-cook, OPERATOR]
       description: >-
-        Opening hours, a pause, the minimum order and `ageConfirmed` do not apply to telephone orders. `deliverTo` is required, even for collection. A telephone order
+        Opening hours, a pause, a full time slot, the minimum order and `ageConfirmed` do not apply to telephone orders. `deliverTo` is required, even for collection. A telephone order
         counts in the restaurant's takings.
       security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]

@@ -65,9 +65,12 @@ class OrderForLaterTest {
     assertThat(seen(order).at("/lines/0/note").asText()).isEqualTo("Extra crispy");
     kitchen.awaitText("[data-column='Scheduled'] " + Workers.card(order), "For ");
     assertThat(kitchen.count(".cooking [data-status=PLACED]" + Workers.card(order))).isZero();
+    kitchen.awaitText("#to-scheduled", "Scheduled, not accepted: 1");
     Workers.look(kitchen, "board with orders for later");
+    kitchen.click("#to-scheduled");
     kitchen.click(Workers.press(order, "accept"));
     customer.awaitText("#status", "Accepted");
+    kitchen.awaitGone("#to-scheduled:not([hidden])");
     assertThat(kitchen.count(".cooking [data-status=ACCEPTED]" + Workers.card(order))).isZero();
     assertThat(seen(order).path("readyAt").isNull()).isTrue();
     assertThat(kitchen.complaints()).isEmpty();

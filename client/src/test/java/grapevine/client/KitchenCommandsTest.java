@@ -157,6 +157,8 @@ class KitchenCommandsTest extends ClientTestBase {
       })
   void lists_are_asked_for_with_their_filters(String command, String target) throws Exception {
     client.respond(ApiBodies.ORDERS);
+    // The open list also asks for the scheduled orders.
+    client.respond("{\"items\":[]}");
     assertThat(client.runFirst(command.split(" "))).isZero();
     assertThat(client.first.takeRequest().getTarget()).isEqualTo(target);
     assertThat(client.out).contains("o-77");

@@ -75,6 +75,15 @@ class OrdersForLaterCommandsTest extends ClientTestBase {
   }
 
   @Test
+  void the_open_list_says_how_many_scheduled_orders_wait_to_be_accepted() {
+    client.respond("{\"items\":[]}");
+    client.respond(
+        "{\"items\":[{\"id\":\"o-1\",\"status\":\"PLACED\"},{\"id\":\"o-2\",\"status\":\"ACCEPTED\"}]}");
+    assertThat(client.runFirst("inbox", "r-1")).isZero();
+    assertThat(client.out).contains("No open orders.", "Scheduled, not accepted: 1.", "--later");
+  }
+
+  @Test
   void a_kitchen_lists_its_orders_for_later() throws Exception {
     String order = "{\"id\":\"o-1\",\"wantedAt\":\"2020-01-01T18:30:00Z\"}";
     client.respond("{\"items\":[" + order + "]}");

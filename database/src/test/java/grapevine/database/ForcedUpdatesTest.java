@@ -204,7 +204,7 @@ class ForcedUpdatesTest {
         QueryReader reader = database.newReader()) {
       assertThat(database.value().digest()).isEqualTo(digest);
       StockStorageSchema.StockFact stock =
-          reader.newest(state -> StockStorageSchema.stockOf("r1", new FactReader(state, false)));
+          reader.newest(state -> StockStorageSchema.stockOf("r1", 0, new FactReader(state, false)));
       assertThat(Stream.of("i0", "i1", "i2").map(stock::left)).containsExactly(18, 19, 20);
     }
   }

@@ -185,7 +185,8 @@ final class PaymentKinds {
         null,
         some.millis(),
         some.chance(0.3) ? fulfilment(some) : null,
-        some.chance(0.2) ? Long.valueOf(Universe.NOW) : null);
+        some.chance(0.2) ? Long.valueOf(Universe.NOW) : null,
+        null);
   }
 
   private static Fulfilment fulfilment(Universe some) {

@@ -128,7 +128,7 @@ export async function inboxView({argument: id, leaving}) {
   new ResizeObserver(() => lanes.style.setProperty('--heading', `${heading.offsetHeight}px`)).observe(heading);
   return fill(lanes, heading,
     h('div', {class: 'lane cooking'}, refused, cooking.section),
-    h('div', {class: 'beside-cooking'}, leavingLane, lost.element, h('div', {class: 'intake'}, toNew, isWorker && bar.acceptAll)),
+    h('div', {class: 'beside-cooking'}, leavingLane, lost.element, later.toWaiting, h('div', {class: 'intake'}, toNew, isWorker && bar.acceptAll)),
     h('div', {class: 'afterwards'}, elsewhere.section, later.element, isWorker && kitchenPush(id)), rail.notice);
 }
 
@@ -175,19 +175,27 @@ function deliveryAreas(restaurant, arrived) {
 /** An order for later that is cooked early belongs with the others in the kitchen. */
 const isBegun = order => !['PLACED', 'ACCEPTED'].includes(order.status);
 
-/** Orders for later, the next one first. They join the new ones when the kitchen has to answer them. */
+/**
+ * Orders for later, the next one first. They join the new ones when the kitchen has to answer them. They stand below the screen, but
+ * hold their time slots, so the button toWaiting counts those that nobody has accepted.
+ */
 function laterOrders(make) {
   const waiting = column('Scheduled', t('Scheduled'), []);
   const cut = h('p', {class: 'soft', id: 'more-later'}, t('There are more scheduled orders. They will appear nearer the time.'));
   const element = h('section', {hidden: true}, waiting.section, cut);
   const shown = cards(make, () => waiting.list);
+  const toWaiting = button('', () => waiting.list.querySelector('.new')?.scrollIntoView({block: 'center'}), {id: 'to-scheduled', hidden: true});
   return {
     element,
+    toWaiting,
     all: shown.all,
     invalidate: shown.invalidate,
     show(orders, hasMore) {
       shown.showSorted(orders);
       waiting.count();
+      const number = orders.filter(order => order.status === 'PLACED').length;
+      toWaiting.hidden = number === 0;
+      setText(toWaiting, t('Scheduled, not accepted: {{number}}', {number: hasMore ? `${number}+` : number}));
       cut.hidden = !hasMore;
       element.hidden = orders.length === 0;
     },

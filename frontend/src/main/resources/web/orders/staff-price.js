@@ -27,7 +27,8 @@ const QUOTE_MILLIS = {caller: 4_000, inPerson: 1_500};
 const ASK_AFTER_MILLIS = 100;
 
 /** @type {Record<string, string>} */
-const WAIVED = {BELOW_MINIMUM: t('This is below your minimum order for delivery.'), CLOSED: t('You are closed or paused for online orders at this time.')};
+const WAIVED = {BELOW_MINIMUM: t('This is below your minimum order for delivery.'), CLOSED: t('You are closed or paused for online orders at this time.'),
+  QUARTER_FULL: t('This time is fully booked.')};
 
 /** @type {(fee: Api<'ServiceFee'>, subtotalPence: number) => number} As ServiceFee.java, in the smallest amount that prices have. */
 const serviceFeeOn = ({percent, minPence, maxPence}, subtotalPence) =>

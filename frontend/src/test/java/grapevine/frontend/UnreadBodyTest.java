@@ -87,7 +87,9 @@ class UnreadBodyTest {
   private List<String> nextAnswer() throws IOException {
     List<String> lines = new ArrayList<>(List.of(answers.readUtf8LineStrict().split(" ", -1)[1]));
     long bodyBytes = 0;
-    for (String line; !(line = answers.readUtf8LineStrict()).isEmpty(); ) {
+    for (String line = answers.readUtf8LineStrict();
+        !line.isEmpty();
+        line = answers.readUtf8LineStrict()) {
       lines.add(line);
       if (line.startsWith("Content-Length: ")) {
         bodyBytes = Long.parseLong(line.substring("Content-Length: ".length()));

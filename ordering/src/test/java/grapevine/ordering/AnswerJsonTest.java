@@ -161,10 +161,10 @@ class AnswerJsonTest {
                 null),
             new OrderQuery.PreparedOrder(
                 order(), HASH, QUOTE, "R", false, null, null, null, null, null, null, null, null,
-                null, null, null, null),
+                null, null, null, null, null),
             new OrderQuery.PreparedOrder(
                 null, null, QUOTE, "R", false, null, null, null, null, null, null, null, null, null,
-                null, null, null),
+                null, null, null, null),
             new OrderQuery.FoundOrder(
                 order(),
                 OrderStatus.PLACED,
@@ -185,6 +185,7 @@ class AnswerJsonTest {
                 null,
                 PaymentTerms.NONE,
                 true,
+                null,
                 null,
                 null,
                 null,

@@ -622,8 +622,8 @@ class VocabularyJsonTest {
             DriverPolicy.OWN);
     assertWrittenAs(
         new AmendOrder(
-            PAID, "r", "a", 1, List.of(), null, null, null, null, null, null, null, 5, delivery,
-            9L),
+            PAID, "r", "a", 1, List.of(), null, null, null, null, null, null, null, 5, delivery, 9L,
+            null),
         """
         {"op":"amend-order","orderId":"PAID","restaurantId":"r","id":"a","number":1,"lines":[],\
         "atMillis":5,"fulfilment":{"service":"DELIVERY","deliveryFeePence":250,"serviceFeePence":0,\

@@ -2,6 +2,7 @@ package grapevine.client.command;
 
 import grapevine.api.Request;
 import grapevine.client.console.KitchenConsole;
+import grapevine.client.console.ScheduledOrderNews;
 import grapevine.client.console.TicketDispatcher;
 import grapevine.client.request.Requests;
 import grapevine.client.text.OrderText;
@@ -139,7 +140,20 @@ final class KitchenCommands {
     }
     String ifNone = all ? "No orders yet." : "No open orders.";
     String ifEmpty = find == null ? ifNone : "No matching orders.";
-    call.read(request, (screen, answer) -> OrderText.page(screen, answer, ifEmpty));
+    boolean isOpenList = find == null && !all && !later && page.cursor() == null;
+    call.runAndAskMore(
+        api -> api.send(request),
+        api ->
+            (screen, answer) -> {
+              List<String> lines = new ArrayList<>(OrderText.page(screen, answer, ifEmpty));
+              if (isOpenList) {
+                new ScheduledOrderNews()
+                    .about(api.whole(Requests.inbox(restaurant.id(), "later")))
+                    .ifPresent(
+                        news -> lines.addAll(screen.wrap(news + " List them with --later.")));
+              }
+              return lines;
+            });
   }
 
   @Command(

@@ -34,6 +34,7 @@ public final class KitchenConsole extends OrderConsole {
 
   private final Optional<TicketDispatcher> printing;
   private final KitchenOrders orders;
+  private final ScheduledOrderNews scheduled = new ScheduledOrderNews();
   private final OrderMessagePoller messages;
   private volatile boolean isCutOff;
 
@@ -143,6 +144,11 @@ public final class KitchenConsole extends OrderConsole {
     return OrderText.list(screen, page.asPageOf(Order.class));
   }
 
+  private void seeScheduled(Page<Order> page) {
+    orders.later(page);
+    scheduled.about(page).ifPresent(news -> print(news + " Type later to list them."));
+  }
+
   private void see(Page<Order> page) {
     into("orders").accept(page);
     printing.ifPresent(tickets -> tickets.see(page));
@@ -187,7 +193,7 @@ public final class KitchenConsole extends OrderConsole {
         api.followKitchen(
             restaurant,
             orders::open,
-            orders::later,
+            this::seeScheduled,
             isConnected -> printing.ifPresent(tickets -> connected(tickets, isConnected)),
             this::complete,
             this::ended);

@@ -20,6 +20,12 @@ public final class FeatureLevel {
   /** Limits on unpaid orders, blocks, marks on the kitchen's cards, and online payment only. */
   public static final int UNPAID_LIMITS = 13;
 
+  /** Staff may enter an order for a time slot that is full. */
+  public static final int OVERBOOKING = 13;
+
+  /** An order for a later day takes its portions only when that day begins. */
+  public static final int PROMISED_PORTIONS = 13;
+
   /** The level of a cluster that has not agreed on one, or of which nothing has been heard yet. */
   public static final int NONE = 1;
 

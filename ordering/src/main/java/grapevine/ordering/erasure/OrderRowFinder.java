@@ -55,7 +55,10 @@ final class OrderRowFinder {
       lists.add(PersonalRowFinder.factsOf(id, state));
     }
     Optional<PlaceOrder> call =
-        !order.isErased() && (order.mentions("byTelephone") || order.mentions("caller"))
+        !order.isErased()
+                && (order.mentions("byTelephone")
+                    || order.mentions("caller")
+                    || mayCountNumber(order))
             ? order.as(PlaceOrder.class).filter(placed -> callerOf(placed) != null)
             : Optional.empty();
     // A caller's id is made from the phone number.
@@ -78,7 +81,14 @@ final class OrderRowFinder {
     return rows;
   }
 
+  private static boolean mayCountNumber(OperationRow order) {
+    return order.mentions("source") && order.mentions("\"offers\":[{");
+  }
+
   private static String callerOf(PlaceOrder order) {
+    if (order.source() != null && order.source().number() != null) {
+      return order.source().number();
+    }
     return order.isOfCaller() ? order.customerId() : order.offerClaims().caller();
   }
 }

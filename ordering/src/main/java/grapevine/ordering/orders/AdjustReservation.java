@@ -3,6 +3,7 @@ package grapevine.ordering.orders;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.Hash128;
 import grapevine.common.Json;
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
@@ -42,8 +43,14 @@ public record AdjustReservation(
     implements ForcedOperation, OrderEvent {
   /**
    * What an order needs that was placed without a majority. It gets that even beyond the limits.
+   *
+   * @param laterDayMillis as in {@link OrderTiming}
    */
-  public record Uncounted(String restaurantId, SortedMap<String, Long> portions, long quarter) {
+  public record Uncounted(
+      String restaurantId,
+      SortedMap<String, Long> portions,
+      long quarter,
+      @JsonInclude(JsonInclude.Include.NON_NULL) Long laterDayMillis) {
     public Uncounted {
       Bounds.required("restaurantId", restaurantId, Bounds.ID_CHARS);
       portions = Collections.unmodifiableSortedMap(new TreeMap<>(portions));
@@ -53,7 +60,8 @@ public record AdjustReservation(
       return new Uncounted(
           order.restaurantId(),
           new TreeMap<>(order.portions()),
-          order.timing().quarter(order.placedAtMillis()));
+          order.timing().quarter(order.placedAtMillis()),
+          order.laterDayMillis());
     }
   }
 
@@ -72,6 +80,13 @@ public record AdjustReservation(
     Bounds.required("orderId", orderId, Bounds.ID_CHARS);
     Objects.requireNonNull(to, "to");
     left = Collections.unmodifiableSortedMap(new TreeMap<>(left));
+  }
+
+  @Override
+  public int level() {
+    return uncounted == null || uncounted.laterDayMillis == null
+        ? ForcedOperation.super.level()
+        : FeatureLevel.PROMISED_PORTIONS;
   }
 
   /** Its call id, and the hash of its request. */

@@ -1,6 +1,7 @@
 package grapevine.ordering.orders;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.ForcedOperation;
@@ -32,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  *     portions must then be counted first
  * @param fulfilment null unless the service or the fees change
  * @param quarter the time slot of the new time; null in older amendments
+ * @param laterDayMillis as in the order's {@link OrderTiming}; null if that day has begun
  */
 @NullMarked
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -50,7 +52,8 @@ public record AmendOrder(
     @Nullable Boolean needsReservation,
     long atMillis,
     @Nullable Fulfilment fulfilment,
-    @Nullable Long quarter)
+    @Nullable Long quarter,
+    @Nullable Long laterDayMillis)
     implements ForcedOperation, OrderEvent {
   /** Clocks play no part, so an amendment never moves the lines of those that it has seen. */
   static final Comparator<AmendOrder> SEQUENCE =
@@ -85,6 +88,7 @@ public record AmendOrder(
         paymentMethod,
         needsReservation,
         atMillis,
+        null,
         null,
         null);
   }
@@ -158,6 +162,11 @@ public record AmendOrder(
             isUnknown ? true : null,
             null)
         .dueAfter(placedAtMillis);
+  }
+
+  @Override
+  public int level() {
+    return laterDayMillis == null ? ForcedOperation.super.level() : FeatureLevel.PROMISED_PORTIONS;
   }
 
   @Override

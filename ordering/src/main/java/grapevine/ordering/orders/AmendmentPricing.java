@@ -93,6 +93,7 @@ record AmendmentPricing(BasketQueryHandler baskets) {
     }
     Long wantedAtMillis = request.wantedAt() == null ? null : basket.wantedAtMillis();
     PlaceOrder placed = baskets.orders().find(order.id()).orElseThrow().placed();
+    Long laterDayMillis = placed.laterDayMillis();
     return new AmendOrder(
         order.id(),
         order.restaurantId(),
@@ -108,7 +109,8 @@ record AmendmentPricing(BasketQueryHandler baskets) {
         placed.needsLateCount() ? true : null,
         prepare.atMillis(),
         fulfilment,
-        wantedAtMillis == null ? null : QuarterHour.of(wantedAtMillis));
+        wantedAtMillis == null ? null : QuarterHour.of(wantedAtMillis),
+        laterDayMillis != null && laterDayMillis > prepare.atMillis() ? laterDayMillis : null);
   }
 
   /** Null if the recipient stays. */

@@ -1,5 +1,6 @@
 package grapevine.ordering.orders;
 
+import grapevine.ordering.BusinessDay;
 import grapevine.ordering.accounts.FactReader;
 import grapevine.ordering.offers.OfferCandidate;
 import grapevine.ordering.orders.OrderStorageSchema.QuarterLimitFact;
@@ -25,11 +26,21 @@ record BasketAvailabilityReader(FactReader facts) {
     // An order for now may count for a quarter of the next day.
     long from = basket.wantedAt() == null ? atMillis : basket.wantedAtMillis();
     RemainingSlotCapacity quarters = quarters(basket.restaurantId(), from, from + TODAY_MILLIS_MAX);
+    long promisedUntil = StockRules.promisesCountUntil(laterDayMillis(basket, atMillis), atMillis);
     return new BasketAvailability(
-        StockStorageSchema.stockOf(basket.restaurantId(), facts),
+        StockStorageSchema.stockOf(basket.restaurantId(), promisedUntil, facts),
         offers,
         quarters,
         facts.settings().serviceFee());
+  }
+
+  /** The start of the business day that a basket is for. Null if that day has begun. */
+  Long laterDayMillis(QuoteRequest basket, long atMillis) throws CommittedState.Outdated {
+    if (basket.wantedAt() == null) {
+      return null;
+    }
+    long start = BusinessDay.at(basket.wantedAtMillis(), facts.region().zone()).startMillis();
+    return start > atMillis ? start : null;
   }
 
   /** The limit of a restaurant, and the orders for all days that begin between these times. */

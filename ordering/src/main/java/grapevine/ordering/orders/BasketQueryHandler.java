@@ -2,6 +2,7 @@ package grapevine.ordering.orders;
 
 import grapevine.common.region.Region;
 import grapevine.common.region.Translator;
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Answer;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.FulfilmentType;
@@ -157,6 +158,10 @@ public record BasketQueryHandler(
                 prepare.channel(),
                 prepare.atMillis(),
                 translator);
+    Long laterDayMillis =
+        committed.level() < FeatureLevel.PROMISED_PORTIONS
+            ? null
+            : limitsReader().laterDayMillis(request, prepare.atMillis());
     Answer prepared =
         new OrderQuery.PreparedOrder(
             existing.map(Found::order).orElse(null),
@@ -175,6 +180,7 @@ public record BasketQueryHandler(
             announced,
             (isToldInPerson || limits.isPersonal()) ? true : null,
             basket.map(PricedBasket::claims).orElse(null),
+            laterDayMillis,
             fallback
                 .map(it -> new OrderQuery.Fallback(it.quote, it.claims(), isLimited ? true : null))
                 .orElse(null),
@@ -231,8 +237,17 @@ public record BasketQueryHandler(
         new OfferCandidateReader(offers(), vouchers, orders)
             .candidates(request, customerId, channel);
     BasketAvailability limits = limitsReader().limits(request, offers, atMillis);
+    return limits.with(slotsFor(channel, limits.quarters()));
+  }
+
+  private RemainingSlotCapacity slotsFor(Channel channel, RemainingSlotCapacity left) {
     // Time slots spread out those who order from afar. Nobody is sent away from the counter.
-    return channel.isInPerson() ? limits.with(RemainingSlotCapacity.UNLIMITED) : limits;
+    if (channel.isInPerson() || !left.isLimited()) {
+      return RemainingSlotCapacity.UNLIMITED;
+    }
+    return SlotCapacityRules.mayOverbook(channel, committed.level())
+        ? RemainingSlotCapacity.NEVER_FULL
+        : left;
   }
 
   /** The limits of the built-in voucher that the order uses; else null. */
@@ -363,8 +378,10 @@ public record BasketQueryHandler(
     if (!priced.quote().orderable() && limits.quarters().isLimited()) {
       // A refusal may name another time, which can be on any day that takes orders.
       RemainingSlotCapacity all =
-          limitsReader()
-              .quarters(restaurant.id(), atMillis, atMillis + OrderTiming.AHEAD_MILLIS_MAX);
+          slotsFor(
+              channel,
+              limitsReader()
+                  .quarters(restaurant.id(), atMillis, atMillis + OrderTiming.AHEAD_MILLIS_MAX));
       priced =
           Pricing.price(restaurant, request, context, limits.with(all), vat, atMillis, translator);
     }

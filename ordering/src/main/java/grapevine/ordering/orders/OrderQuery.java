@@ -115,6 +115,7 @@ public sealed interface OrderQuery<A extends Answer> extends Query<A> {
    * @param personal true if {@code announced} or the price can differ for another customer; else
    *     null, and not written
    * @param claims as in {@link OrderBillingTerms}
+   * @param laterDayMillis as in {@link OrderTiming}
    * @param fallback null, and then not written, unless the order needs a majority only for
    *     automatic offers, or for limits that may be counted later
    * @param screened true if a customer's order needs a {@code LimitQuery.ScreenOrder} first; else
@@ -137,6 +138,8 @@ public sealed interface OrderQuery<A extends Answer> extends Query<A> {
       @JsonInclude(JsonInclude.Include.NON_NULL) Boolean announced,
       @JsonInclude(JsonInclude.Include.NON_NULL) Boolean personal,
       @JsonInclude(JsonInclude.Include.NON_NULL) OfferClaims claims,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @JsonView(FeatureLevel.Level13.class)
+          Long laterDayMillis,
       @JsonInclude(JsonInclude.Include.NON_NULL) Fallback fallback,
       @JsonInclude(JsonInclude.Include.NON_NULL) @JsonView(FeatureLevel.Level13.class)
           Boolean screened)
@@ -177,6 +180,7 @@ public sealed interface OrderQuery<A extends Answer> extends Query<A> {
           announced,
           personal,
           fallback.claims,
+          laterDayMillis,
           uses == null ? fallback : null,
           screened);
     }

@@ -16,6 +16,9 @@ import java.util.concurrent.TimeUnit;
  *     restaurant. Else null, and not written
  * @param uncounted true if the order was placed without a majority, so that its time slot and its
  *     portions are counted only later. Else null, and not written
+ * @param laterDayMillis the start of the business day that the order is for, from which its
+ *     portions count against the stock. Null, and then not written, if that day had begun, and in
+ *     older orders
  */
 public record OrderTiming(
     int preparationMinutes,
@@ -23,7 +26,8 @@ public record OrderTiming(
     @JsonInclude(JsonInclude.Include.NON_NULL) Long wantedAtMillis,
     @JsonInclude(JsonInclude.Include.NON_NULL) Long dueAtMillis,
     @JsonInclude(JsonInclude.Include.NON_NULL) Boolean travelUnknown,
-    @JsonInclude(JsonInclude.Include.NON_NULL) Boolean uncounted) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) Boolean uncounted,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Long laterDayMillis) {
 
   /** How far ahead an order can be placed. */
   public static final long AHEAD_MILLIS_MAX = TimeUnit.DAYS.toMillis(14);
@@ -33,6 +37,23 @@ public record OrderTiming(
 
   private static final long STEP_MILLIS = TimeUnit.MINUTES.toMillis(5);
   private static final long SPREAD_MILLIS = TimeUnit.MINUTES.toMillis(10);
+
+  public OrderTiming(
+      int preparationMinutes,
+      int travelMinutes,
+      Long wantedAtMillis,
+      Long dueAtMillis,
+      Boolean travelUnknown,
+      Boolean uncounted) {
+    this(
+        preparationMinutes,
+        travelMinutes,
+        wantedAtMillis,
+        dueAtMillis,
+        travelUnknown,
+        uncounted,
+        null);
+  }
 
   public OrderTiming(
       int preparationMinutes, int travelMinutes, Long wantedAtMillis, Long dueAtMillis) {
@@ -73,12 +94,30 @@ public record OrderTiming(
         wantedAtMillis,
         due <= placedAtMillis ? null : due,
         travelUnknown,
-        uncounted);
+        uncounted,
+        laterDayMillis);
   }
 
   public OrderTiming countedLater() {
     return new OrderTiming(
-        preparationMinutes, travelMinutes, wantedAtMillis, dueAtMillis, travelUnknown, true);
+        preparationMinutes,
+        travelMinutes,
+        wantedAtMillis,
+        dueAtMillis,
+        travelUnknown,
+        true,
+        laterDayMillis);
+  }
+
+  public OrderTiming onLaterDay(long startMillis) {
+    return new OrderTiming(
+        preparationMinutes,
+        travelMinutes,
+        wantedAtMillis,
+        dueAtMillis,
+        travelUnknown,
+        uncounted,
+        startMillis);
   }
 
   /** The earliest arrival of an order that is cooked from this time on. */

@@ -146,6 +146,9 @@ public record PlaceOrder(
 
   @Override
   public int level() {
+    if (laterDayMillis() != null) {
+      return FeatureLevel.PROMISED_PORTIONS;
+    }
     int ofSource = source == null ? ForcedOperation.super.level() : FeatureLevel.UNPAID_LIMITS;
     return isTest() ? Math.max(ofSource, FeatureLevel.TEST_ORDERS) : ofSource;
   }
@@ -280,6 +283,11 @@ public record PlaceOrder(
   /** See {@link OrderTiming#uncounted}. */
   public boolean needsLateCount() {
     return timing != null && timing.uncounted() != null;
+  }
+
+  /** As in {@link OrderTiming}. */
+  Long laterDayMillis() {
+    return timing == null ? null : timing.laterDayMillis();
   }
 
   /** How many portions of each dish it needs, in the sequence of its lines. */

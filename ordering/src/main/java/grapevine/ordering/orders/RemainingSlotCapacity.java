@@ -12,6 +12,10 @@ import java.util.Map;
 public record RemainingSlotCapacity(Integer perQuarter, Map<Long, QuartersFact> taken) {
   public static final RemainingSlotCapacity UNLIMITED = new RemainingSlotCapacity(null, Map.of());
 
+  /** For staff, whose orders are counted in their slots but never refused. */
+  static final RemainingSlotCapacity NEVER_FULL =
+      new RemainingSlotCapacity(Integer.MAX_VALUE, Map.of());
+
   public RemainingSlotCapacity {
     taken = Map.copyOf(taken);
   }

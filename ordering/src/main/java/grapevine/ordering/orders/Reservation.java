@@ -37,9 +37,19 @@ public record Reservation(
   }
 
   /**
-   * @param stocktake how often the restaurant had set the dish's portions when these were taken
+   * @param stocktake how often the restaurant had set the dish's portions when these were taken; 0
+   *     for a later day
+   * @param laterDayMillis as in {@link OrderTiming}
    */
-  public record Portions(String itemId, long count, int stocktake) {}
+  public record Portions(
+      String itemId,
+      long count,
+      int stocktake,
+      @JsonInclude(JsonInclude.Include.NON_NULL) Long laterDayMillis) {
+    private Portions withCount(long other) {
+      return new Portions(itemId, other, stocktake, laterDayMillis);
+    }
+  }
 
   Reservation after(ReservedResources now) {
     return new Reservation(turn + 1, now, restaurantId, portions, voucher, quarter, offers);
@@ -49,9 +59,10 @@ public record Reservation(
   Reservation plus(List<Portions> more) {
     Map<String, Portions> all = new LinkedHashMap<>();
     for (Portions each : Stream.concat(portions.stream(), more.stream()).toList()) {
-      Portions earlier = all.get(each.itemId);
+      String key = each.itemId + " " + each.laterDayMillis;
+      Portions earlier = all.get(key);
       long before = earlier != null && earlier.stocktake == each.stocktake ? earlier.count : 0;
-      all.put(each.itemId, new Portions(each.itemId, before + each.count, each.stocktake));
+      all.put(key, each.withCount(before + each.count));
     }
     return new Reservation(
         turn, reserved, restaurantId, List.copyOf(all.values()), voucher, quarter, offers);
@@ -66,9 +77,11 @@ public record Reservation(
    */
   Reservation shortened(Map<String, Long> left) {
     List<Portions> fewer = new ArrayList<>();
+    Map<String, Long> unassigned = new LinkedHashMap<>(left);
     for (Portions taken : portions) {
-      long count = Math.min(taken.count, left.getOrDefault(taken.itemId, taken.count));
-      fewer.add(new Portions(taken.itemId, count, taken.stocktake));
+      long count = Math.min(taken.count, unassigned.getOrDefault(taken.itemId, taken.count));
+      unassigned.computeIfPresent(taken.itemId, (same, before) -> before - count);
+      fewer.add(taken.withCount(count));
     }
     return new Reservation(turn, reserved, restaurantId, fewer, voucher, quarter, offers);
   }

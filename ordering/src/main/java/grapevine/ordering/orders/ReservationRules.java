@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Reserves and releases the stock, voucher use and time slot that an order needs (invariant 31).
@@ -39,22 +40,26 @@ final class ReservationRules {
       // A retry was placed without a majority, and has been counted before this first try.
       return ForcedResult.DONE;
     }
+    ReservedVoucher voucher =
+        vouchers.voucherOf(order.voucher(), order.customerId(), order.voucherUse()).orElse(null);
     Reservation wanted =
         new Reservation(
             0,
             ReservedResources.NOTHING,
             order.restaurantId(),
             order.takenOffline() == null
-                ? stock.portionsOf(order.restaurantId(), order.portions())
-                : stock.portionsOf(order.restaurantId(), order.portions(), order.placedAtMillis()),
-            vouchers
-                .voucherOf(order.voucher(), order.customerId(), order.voucherUse())
-                .orElse(null),
+                ? stock.portionsOf(order.restaurantId(), order.portions(), order.laterDayMillis())
+                : stock.portionsOf(
+                    order.restaurantId(),
+                    order.portions(),
+                    order.laterDayMillis(),
+                    order.placedAtMillis()),
+            voucher,
             quarters.quarterOf(order).orElse(null),
-            offerUses(order));
+            otherUses(order, voucher));
     Optional<ForcedResult> refusal =
         stock
-            .refusal(wanted)
+            .refusal(wanted, order.placedAtMillis())
             .or(() -> vouchers.refusal(wanted.uses()))
             .or(
                 () ->
@@ -63,8 +68,13 @@ final class ReservationRules {
                         : vouchers.otherDiscount(
                             order.voucher(), order.subtotalPence(), order.discountPence()))
             .or(() -> vouchers.notValid(wanted.voucher(), order.restaurantId()))
-            .or(() -> quarters.refusal(wanted));
+            .or(
+                () ->
+                    SlotCapacityRules.mayOverbook(order.channel(), state.level())
+                        ? Optional.empty()
+                        : quarters.refusal(wanted));
     if (refusal.isPresent()) {
+      vouchers.rememberRefusedNumber(order.customerId(), automaticUses(order, wanted));
       return refusal.get();
     }
     change(order.orderId(), wanted, ReservedResources.ALL);
@@ -86,11 +96,11 @@ final class ReservationRules {
             0,
             ReservedResources.ALL,
             amend.restaurantId(),
-            stock.portionsOf(amend.restaurantId(), dishes),
+            stock.portionsOf(amend.restaurantId(), dishes, amend.laterDayMillis()),
             null,
             null,
             null);
-    Optional<ForcedResult> refusal = stock.refusal(added);
+    Optional<ForcedResult> refusal = stock.refusal(added, amend.atMillis());
     if (refusal.isEmpty()) {
       stock.take(added, 1);
       keep(amend.orderId(), known.map(before -> before.plus(added.portions())).orElse(added));
@@ -98,13 +108,21 @@ final class ReservationRules {
     return refusal.orElse(ForcedResult.DONE);
   }
 
-  private static List<ReservedVoucher> offerUses(PlaceOrder order) {
+  /** The uses of the order's offers, and the uses that count against its telephone number. */
+  private List<ReservedVoucher> otherUses(PlaceOrder order, ReservedVoucher voucher) {
     OfferClaims claims = order.offerClaims();
     List<ReservedVoucher> uses = new ArrayList<>();
     claims
         .uses()
         .forEach((id, limit) -> uses.add(new ReservedVoucher(id, order.customerId(), limit)));
-    if (claims.caller() != null) {
+    OrderSource source = order.source();
+    if (source != null && source.number() != null) {
+      for (ReservedVoucher use :
+          Stream.concat(Stream.ofNullable(voucher), uses.stream()).toList()) {
+        vouchers.ofNumber(use, source.number(), source.regular()).ifPresent(uses::add);
+      }
+    } else if (claims.caller() != null) {
+      // An order without a source counts its number only for the code of an offer.
       for (AppliedOffer offer : order.billing().breakdown().offers()) {
         VoucherUsageLimit limit = claims.uses().get(offer.id());
         if (offer.code() != null && limit != null && limit.each() != null) {
@@ -114,6 +132,19 @@ final class ReservationRules {
       }
     }
     return uses;
+  }
+
+  /** The uses of the offers that the customer has not asked for with a code. */
+  private static List<ReservedVoucher> automaticUses(PlaceOrder order, Reservation wanted) {
+    if (!order.hasStoredBreakdown()) {
+      return List.of();
+    }
+    List<String> ids =
+        order.billing().breakdown().offers().stream()
+            .filter(offer -> offer.code() == null)
+            .map(AppliedOffer::id)
+            .toList();
+    return wanted.offers().stream().filter(use -> ids.contains(use.code())).toList();
   }
 
   ForcedResult adjust(AdjustReservation adjust) {
@@ -134,7 +165,8 @@ final class ReservationRules {
       before = before.withQuarter(adjust.quarter());
       quarters.take(before, places);
     }
-    Optional<ForcedResult> refusal = adjust.mayCancel() ? refusalAgain(before) : Optional.empty();
+    Optional<ForcedResult> refusal =
+        adjust.mayCancel() ? refusalAgain(before, adjust.atMillis()) : Optional.empty();
     change(adjust.orderId(), before, refusal.isPresent() ? before.reserved() : adjust.to());
     return refusal.orElse(ForcedResult.DONE);
   }
@@ -145,15 +177,17 @@ final class ReservationRules {
         0,
         ReservedResources.NOTHING,
         restaurantId,
-        stock.portionsOf(restaurantId, order.portions(), placedAtMillis),
+        stock.portionsOf(restaurantId, order.portions(), order.laterDayMillis(), placedAtMillis),
         null,
         quarters.isLimited(restaurantId) ? order.quarter() : null,
         null);
   }
 
-  private Optional<ForcedResult> refusalAgain(Reservation before) {
+  private Optional<ForcedResult> refusalAgain(Reservation before, long nowMillis) {
     Optional<ForcedResult> soldOut =
-        before.reserved() == ReservedResources.NOTHING ? stock.refusal(before) : Optional.empty();
+        before.reserved() == ReservedResources.NOTHING
+            ? stock.refusal(before, nowMillis)
+            : Optional.empty();
     return soldOut.or(() -> vouchers.refusal(before.uses())).or(() -> quarters.refusal(before));
   }
 

@@ -1,5 +1,6 @@
 package grapevine.ordering.orders;
 
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
 import grapevine.ordering.orders.OrderStorageSchema.QuarterLimitFact;
@@ -17,6 +18,11 @@ record SlotCapacityRules(ForcedState state) {
     return Optional.ofNullable(order.timing())
         .filter(timing -> order.counter() == null && isLimited(order.restaurantId()))
         .map(timing -> timing.quarter(order.placedAtMillis()));
+  }
+
+  /** Staff may exceed the limit, because they know what their kitchen can do. */
+  static boolean mayOverbook(Channel channel, int level) {
+    return channel != Channel.ONLINE && level >= FeatureLevel.OVERBOOKING;
   }
 
   boolean isLimited(String restaurantId) {

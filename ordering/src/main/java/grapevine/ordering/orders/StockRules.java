@@ -3,6 +3,7 @@ package grapevine.ordering.orders;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
 import grapevine.ordering.orders.Reservation.Portions;
+import grapevine.ordering.restaurants.PromisedPortions;
 import grapevine.ordering.restaurants.StockStorageSchema;
 import grapevine.ordering.restaurants.StockStorageSchema.StockFact;
 import java.util.ArrayList;
@@ -11,37 +12,56 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Counts the portions of limited dishes (R23). */
+/**
+ * Counts the portions of limited dishes (R23). An order for a later day gets {@link
+ * PromisedPortions}. In all methods, {@code laterDayMillis} is as in {@link OrderTiming}.
+ */
 record StockRules(ForcedState state) {
+  /**
+   * Until when the promised portions count against an order. Today's orders come first, because the
+   * kitchen has time to make more for a later day. Orders for later days share what is left.
+   */
+  static long promisesCountUntil(Long laterDayMillis, long nowMillis) {
+    return laterDayMillis != null && laterDayMillis > nowMillis ? Long.MAX_VALUE : nowMillis;
+  }
+
   /** The limited ones of these dishes, in the same sequence. */
-  List<Portions> portionsOf(String restaurantId, Map<String, Long> dishes) {
+  List<Portions> portionsOf(String restaurantId, Map<String, Long> dishes, Long laterDayMillis) {
     StockFact stock = StockStorageSchema.stock(state, restaurantId);
     Map<String, Long> ordered = new LinkedHashMap<>(dishes);
     ordered.keySet().removeIf(itemId -> stock.left(itemId) == null);
     List<Portions> portions = new ArrayList<>();
     ordered.forEach(
-        (itemId, count) ->
-            portions.add(
-                new Portions(
-                    itemId, count, StockStorageSchema.stocktake(state, restaurantId, itemId))));
+        (itemId, count) -> {
+          int stocktake =
+              laterDayMillis == null
+                  ? StockStorageSchema.stocktake(state, restaurantId, itemId)
+                  : 0;
+          portions.add(new Portions(itemId, count, stocktake, laterDayMillis));
+        });
     return portions;
   }
 
   /** The same for a sale that arrives late. A later count has already missed its portions. */
-  List<Portions> portionsOf(String restaurantId, Map<String, Long> dishes, long soldAtMillis) {
-    return portionsOf(restaurantId, dishes).stream()
+  List<Portions> portionsOf(
+      String restaurantId, Map<String, Long> dishes, Long laterDayMillis, long soldAtMillis) {
+    long takenAtMillis = laterDayMillis == null ? soldAtMillis : laterDayMillis;
+    return portionsOf(restaurantId, dishes, laterDayMillis).stream()
         .filter(
             it ->
-                !StockStorageSchema.wasCountedAfter(state, restaurantId, it.itemId(), soldAtMillis))
+                !StockStorageSchema.wasCountedAfter(
+                    state, restaurantId, it.itemId(), takenAtMillis))
         .toList();
   }
 
   /** Empty if all portions are there. */
-  Optional<ForcedResult> refusal(Reservation wanted) {
+  Optional<ForcedResult> refusal(Reservation wanted, long nowMillis) {
     StockFact stock = StockStorageSchema.stock(state, wanted.restaurantId());
     for (Portions portions : current(wanted)) {
-      int left = stock.left(portions.itemId());
-      if (left < portions.count()) {
+      long until = promisesCountUntil(portions.laterDayMillis(), nowMillis);
+      Map<String, Long> promised = PromisedPortions.of(state, wanted.restaurantId()).dueBy(until);
+      Integer left = stock.minus(promised).left(portions.itemId());
+      if (left != null && left < portions.count()) {
         return Optional.of(new ForcedResult.SoldOut(portions.itemId(), left));
       }
     }
@@ -54,7 +74,15 @@ record StockRules(ForcedState state) {
   void take(Reservation reservation, int times) {
     StockFact before = StockStorageSchema.stock(state, reservation.restaurantId());
     Map<String, Long> taken = new LinkedHashMap<>();
-    current(reservation).forEach(each -> taken.put(each.itemId(), times * each.count()));
+    for (Portions each : current(reservation)) {
+      if (each.laterDayMillis() == null) {
+        taken.put(each.itemId(), times * each.count());
+      } else {
+        PromisedPortions.of(state, reservation.restaurantId())
+            .plus(each.itemId(), each.laterDayMillis(), times * each.count())
+            .keepIfChanged(state, reservation.restaurantId());
+      }
+    }
     StockStorageSchema.keepIfChanged(
         state, reservation.restaurantId(), before, before.minus(taken));
   }
@@ -62,14 +90,16 @@ record StockRules(ForcedState state) {
   /**
    * Leaves out dishes whose portions the restaurant has set since. That number is what it really
    * has: a kitchen that sets 0 and then rejects an order must not get two portions on its menu.
+   * Promised portions stay, because a stocktake drops them from {@link PromisedPortions} itself.
    */
   private List<Portions> current(Reservation reservation) {
     return reservation.portions().stream()
         .filter(
             each ->
-                each.stocktake()
-                    == StockStorageSchema.stocktake(
-                        state, reservation.restaurantId(), each.itemId()))
+                each.laterDayMillis() != null
+                    || each.stocktake()
+                        == StockStorageSchema.stocktake(
+                            state, reservation.restaurantId(), each.itemId()))
         .toList();
   }
 }

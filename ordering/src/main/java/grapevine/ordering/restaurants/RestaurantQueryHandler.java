@@ -190,7 +190,7 @@ public record RestaurantQueryHandler(
     if (run.isEmpty()) {
       return BuiltInCatalogueSearch.restaurantUnknown();
     }
-    StockFact stock = StockStorageSchema.stockOf(get.restaurantId(), facts);
+    StockFact stock = StockStorageSchema.stockOf(get.restaurantId(), get.atMillis(), facts);
     Menu menu =
         MealDeals.shown(
             stock.applyTo(

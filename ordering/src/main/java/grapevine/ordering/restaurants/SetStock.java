@@ -43,6 +43,15 @@ public record SetStock(
       return new ForcedResult.NotUnderstood();
     }
     StockStorageSchema.keepIfChanged(state, restaurantId, before, after);
+    if (atMillis != null) {
+      // The new count is what is left to sell after today's orders.
+      PromisedPortions.of(state, restaurantId)
+          .without(
+              it ->
+                  it.dayMillis() <= atMillis
+                      && (it.itemId().equals(itemId) || after.left(it.itemId()) == null))
+          .keepIfChanged(state, restaurantId);
+    }
     if (OldDecisions.stocktakesAreCounted(state)) {
       state.keep(
           StockStorageSchema.stocktakeKey(restaurantId, itemId),

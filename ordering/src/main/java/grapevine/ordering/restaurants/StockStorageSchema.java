@@ -122,8 +122,15 @@ public final class StockStorageSchema {
     }
   }
 
-  public static StockFact stockOf(String restaurantId, FactReader facts)
+  /** The stock without the {@link PromisedPortions} of the days that have begun by this time. */
+  public static StockFact stockOf(String restaurantId, long millis, FactReader facts)
       throws CommittedState.Outdated {
-    return facts.find(stockKey(restaurantId), StockFact.class).orElse(StockFact.NONE);
+    StockFact stock = facts.find(stockKey(restaurantId), StockFact.class).orElse(StockFact.NONE);
+    return stock.isLimited()
+        ? facts
+            .find(PromisedPortions.key(restaurantId), PromisedPortions.class)
+            .map(promised -> stock.minus(promised.dueBy(millis)))
+            .orElse(stock)
+        : stock;
   }
 }

@@ -2,6 +2,7 @@ package grapevine.ordering.vouchers;
 
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
+import grapevine.ordering.vouchers.ReservedVoucher.ByNumber;
 import grapevine.ordering.vouchers.VoucherStorageSchema.UsesFact;
 import grapevine.ordering.vouchers.VoucherStorageSchema.VoucherFact;
 import java.util.List;
@@ -21,6 +22,34 @@ public record VoucherRules(ForcedState state) {
         .map(code -> new ReservedVoucher(code, customerId, builtIn));
   }
 
+  /**
+   * The same use, counted against a telephone number. Empty without a limit for each customer.
+   *
+   * @param isRegular whether the guest or account has completed an order
+   */
+  public Optional<ReservedVoucher> ofNumber(
+      ReservedVoucher use, String numberId, boolean isRegular) {
+    ByNumber rule = isRegular ? ByNumber.ONLY_COUNTED : ByNumber.LIMITED;
+    return Optional.ofNullable(use(use).each())
+        .map(
+            each ->
+                new ReservedVoucher(use.code(), numberId, new VoucherUsageLimit(null, each), rule));
+  }
+
+  /**
+   * Notes which of these offers the order's number has used up. A quote knows no number, so without
+   * this note it would go on showing a price at which the customer cannot order.
+   */
+  public void rememberRefusedNumber(String customerId, List<ReservedVoucher> wanted) {
+    for (ReservedVoucher use : wanted) {
+      if (use.byNumber() != null && isUsedUp(use)) {
+        state.keep(
+            VoucherStorageSchema.refusedNumberKey(use.code(), customerId),
+            new UsesFact(uses(customerKey(use))));
+      }
+    }
+  }
+
   /** Empty when all of these can be used. */
   public Optional<ForcedResult> refusal(List<ReservedVoucher> wanted) {
     return wanted.stream()
@@ -30,6 +59,10 @@ public record VoucherRules(ForcedState state) {
   }
 
   private boolean isUsedUp(ReservedVoucher voucher) {
+    if (voucher.byNumber() != null) {
+      return voucher.byNumber() == ByNumber.LIMITED
+          && voucher.builtIn().isUsedUp(0, uses(customerKey(voucher)));
+    }
     return issued(voucher.code()).filter(issued -> issued.left() < 1).isPresent()
         || use(voucher).isUsedUp(uses(inAllKey(voucher)), uses(customerKey(voucher)));
   }
@@ -56,6 +89,10 @@ public record VoucherRules(ForcedState state) {
    */
   public void take(ReservedVoucher voucher, int times) {
     if (times == 0) {
+      return;
+    }
+    if (voucher.byNumber() != null) {
+      count(customerKey(voucher), times);
       return;
     }
     String key = VoucherStorageSchema.voucherKey(voucher.code());

@@ -64,6 +64,13 @@ public final class VoucherStorageSchema {
     return ForcedStorageSchema.key("uses", code);
   }
 
+  /**
+   * The uses that a telephone number had when this customer was refused the offer because of it.
+   */
+  public static String refusedNumberKey(String offerId, String customerId) {
+    return ForcedStorageSchema.key("refused-number", offerId, customerId);
+  }
+
   public static String usesKey(String code, String customerId) {
     return ForcedStorageSchema.key("uses", code, customerId);
   }

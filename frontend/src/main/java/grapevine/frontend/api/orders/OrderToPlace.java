@@ -81,7 +81,7 @@ record OrderToPlace(
         atMillis,
         Channel.ONLINE,
         null,
-        hasCode ? callers.of(request.deliverTo(), call.region()).orElse(null) : null,
+        hasCode ? callers.ofAnySpelling(request.deliverTo(), call.region()).orElse(null) : null,
         call.region(),
         request.paymentMethod() == PaymentMethod.ONLINE ? call.returnOrigin() : null,
         call.languageTag(),
@@ -232,6 +232,9 @@ record OrderToPlace(
   PlaceOrder toOperation(OrderQuery.PreparedOrder prepared) {
     Quote quote = prepared.quote();
     OrderTiming timing = OrderTiming.placed(quote.arrival(), request.wantedAt(), atMillis);
+    if (timing != null && prepared.laterDayMillis() != null) {
+      timing = timing.onLaterDay(prepared.laterDayMillis());
+    }
     return new PlaceOrder(
         orderId(),
         customerId,

@@ -223,6 +223,23 @@ class StaffPageTest {
   }
 
   @Test
+  void a_strangers_wrong_passwords_do_not_lock_out_a_browser_that_has_logged_in_before() {
+    Workers.employ(home, "Quinn", "COOK");
+    Workers.logInByForm(browser, home + "/kitchen", "Quinn");
+    browser.click("//button[.='Log out']");
+    browser.find(Workers.LOGIN_FORM);
+    String guesses =
+        """
+        const body = JSON.stringify({name: 'Quinn', password: 'a guess'});
+        const guess = () => fetch('/v1/sessions', {method: 'POST', headers: {'Content-Type': 'application/json'}, body});
+        return Promise.all(Array.from({length: 10}, guess)).then(guess).then(answer => answer.status);
+        """;
+    assertThat(browser.run(guesses)).isEqualTo(429L);
+
+    Workers.logInByForm(browser, home + "/kitchen", "Quinn");
+  }
+
+  @Test
   void a_renewal_in_another_tab_leaves_the_board_open_and_moves_its_stream_to_the_new_session() {
     browser.beforePages(StreamTap.SCRIPT);
     openBoard("Olga");

@@ -176,7 +176,7 @@ function deliveryAreas(restaurant, arrived) {
 const isBegun = order => !['PLACED', 'ACCEPTED'].includes(order.status);
 
 /**
- * Orders for later, the next one first. They join the new ones when the kitchen has to answer them. They stand below the screen, but
+ * Orders for later, the next one first. They join the new ones when the kitchen has to answer them. They can be below the screen, and
  * hold their time slots, so the button toWaiting counts those that nobody has accepted.
  */
 function laterOrders(make) {

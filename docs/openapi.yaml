@@ -6380,6 +6380,51 @@ paths:
         '429': {$ref: '#/components/responses/TooMany'}
         '503': {$ref: '#/components/responses/Undecided'}
         default: {$ref: '#/components/responses/AnyRequest'}
+  /v1/office/date:
+    parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    get:
+      operationId: getDate
+      tags: [office]
+      summary: Get whether the machines trust their clocks (operators)
+      x-roles: [OPERATOR]
+      description: >-
+        After a jump of over a week, a replica manager deletes nothing by the date until an operator confirms it. It needs no majority.
+      security: [{session: []}, {clusterCredential: []}]
+      responses:
+        '200': {$ref: '#/components/responses/Clocks'}
+        '400': {$ref: '#/components/responses/BadRead'}
+        '401': {$ref: '#/components/responses/NoOperator'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+    put:
+      operationId: confirmDate
+      tags: [office]
+      summary: Confirm today's date (operators)
+      x-roles: [OPERATOR]
+      description: >-
+        Every running replica manager whose clock shows this day, in any time zone, trusts its clock again. If one still doubts its clock, the
+        answer is 409 and names it. The entry in the audit log needs a majority.
+      security: [{session: []}, {clusterCredential: []}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/DateConfirmation'}
+            example: {date: '2026-01-07'}
+      responses:
+        '200': {$ref: '#/components/responses/Clocks'}
+        '400': {$ref: '#/components/responses/BadPut'}
+        '401': {$ref: '#/components/responses/NoOperator'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '409': {$ref: '#/components/responses/SettingRefused'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        default: {$ref: '#/components/responses/AnyRequest'}
   /v1/office/ping:
     parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     put:
@@ -7734,6 +7779,11 @@ components:
       headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
         Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
       content: {application/json: {schema: {$ref: '#/components/schemas/StripeConnection'}}}
+    Clocks:
+      description: The clocks of the replica managers that answer.
+      headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+        Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+      content: {application/json: {schema: {$ref: '#/components/schemas/Clocks'}}}
     ShopProblems:
       description: The problems as they are now.
       headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
@@ -11500,6 +11550,7 @@ components:
     DeedKind:
       enum: [COURIER_APPROVED, APPROVAL_WITHDRAWN, REFUND, REFUND_REPAID, DAY_CASHED_UP, ORDER_CANCELLED, ORDER_SHORTENED, RESET_LINK, INVITATION,
         INVITATION_WITHDRAWN, ACCOUNT_CREATED, ACCOUNT_DELETED, RESTAURANT_GIVEN, OWNER_REMOVED, SETTINGS, EXPORT, ERASURE, RETENTION,
+        DATE_CONFIRMED,
         KIT_DOWNLOADED, KIT_REVOKED, PAYMENTS_CORRECTED, SALE_VOIDED, CUSTOMERS_DOWNLOADED, TABLET_PAIRED, TABLET_REMOVED, TERMS_SET]
       description: ORDER_CANCELLED and ORDER_SHORTENED are an operator's corrections of a completed order
     NamedInRecord:
@@ -12258,6 +12309,29 @@ components:
         since: {type: string, format: date-time}
         message: {type: string}
         advice: {type: string, description: One sentence that says what to do}
+    Clocks:
+      type: object
+      additionalProperties: false
+      required: [trusted, replicaManagers]
+      properties:
+        trusted: {type: boolean, description: Whether all of them trust their clocks}
+        replicaManagers:
+          type: array
+          items:
+            type: object
+            additionalProperties: false
+            required: [name, trusted, clock, expected]
+            properties:
+              name: {type: string}
+              trusted: {type: boolean}
+              clock: {type: string, format: date-time, description: What its clock shows}
+              expected: {type: string, format: date-time, description: What it would show without the jump}
+    DateConfirmation:
+      type: object
+      additionalProperties: false
+      required: [date]
+      properties:
+        date: {type: string, format: date, description: 'Today, from a calendar and not from the server'}
     PingEdit:
       type: object
       additionalProperties: false

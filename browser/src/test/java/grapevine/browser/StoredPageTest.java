@@ -153,6 +153,22 @@ class StoredPageTest {
   }
 
   @Test
+  void a_jump_of_over_a_week_clears_a_parked_order_only_if_the_servers_clock_agrees() {
+    pair();
+    browser.offline(true);
+    parkOneCallerAndBeginAnother();
+    String hear =
+        "return $modules.load('shared/clearing.js').then(it => it.hearServerTime(Date.now()))";
+    browser.run(hear);
+    letPass(Duration.ofDays(730));
+    assertThat(stored()).contains("Priya", "Quentin");
+
+    browser.run(hear);
+    letPass(Duration.ofMinutes(1));
+    assertThat(stored()).doesNotContain("Priya", "Quentin");
+  }
+
+  @Test
   void what_release_0_7_0_has_stored_is_read_and_expires() {
     browser.run(
         """

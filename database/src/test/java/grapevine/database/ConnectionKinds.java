@@ -10,6 +10,7 @@ import grapevine.ordering.connections.SetMailServer;
 import grapevine.ordering.connections.SetSafeguards;
 import grapevine.ordering.connections.SetStripeConnection;
 import grapevine.ordering.connections.StripeConnection;
+import grapevine.ordering.office.RecordDateConfirmation;
 import grapevine.ordering.office.RecordKitDownload;
 import java.util.List;
 import java.util.Map;
@@ -46,6 +47,11 @@ final class ConnectionKinds {
     all.put(
         FinishKeyChange.class,
         (some, call) -> new FinishKeyChange(some.below(3), "key" + some.below(2)));
+    all.put(
+        RecordDateConfirmation.class,
+        (some, call) ->
+            new RecordDateConfirmation(
+                "date" + some.below(3), null, some.below(100), "2026-01-07"));
     all.put(
         RecordKitDownload.class,
         (some, call) -> new RecordKitDownload("download" + some.below(3), null, some.below(100)));

@@ -9,6 +9,7 @@ import {publicOrigin} from '../shared/link-box.js';
 import {paged} from '../shared/paged.js';
 import {address, go} from '../shared/router.js';
 import {revocationOffer} from './backups.js';
+import {doubtedDateNotice} from './date.js';
 import {retentionHint} from './retention.js';
 
 /** With an erasure's id, it follows only that one. */
@@ -21,7 +22,7 @@ export async function erasuresView({argument: id, query, leaving}) {
   const [first, settings] = await Promise.all([page(), get('/v1/settings', {signal: leaving})]);
   const row = erasure => h('li', {class: 'panel ticket', 'data-id': erasure.id}, card(erasure),
     h('p', {}, h('a', {href: address('erasures', erasure.id)}, erasure.stage === 'COMPLETE' ? t('Details') : t('View progress'))));
-  return [h('h1', {}, t('Erasures')), h('div', {class: 'editor'}, retentionHint(settings), dataRequestForm(),
+  return [h('h1', {}, t('Erasures')), h('div', {class: 'editor'}, doubtedDateNotice(leaving), retentionHint(settings), dataRequestForm(),
     h('section', {id: 'erasures'}, h('h2', {}, t('Erasure history')),
       h('p', {class: 'soft small'}, tParts('Most recently updated first. The {{log}} lists the erasures that operators requested.',
         {log: h('a', {href: address('record', '', {kind: 'ERASURE'})}, t('audit log'))})),

@@ -8,6 +8,7 @@ import {every, field, fill, h, notice} from '../shared/dom.js';
 import {when} from '../shared/format.js';
 import {language, t, tParts} from '../shared/i18n.js';
 import {address} from '../shared/router.js';
+import {dateConfirmation} from './date.js';
 import {PROBLEMS, problemsChanged} from './problem-strip.js';
 
 const LOOK_MILLIS = 10_000;
@@ -20,6 +21,7 @@ export const needsServe = () => notice('info', h('p', {}, tParts('This needs a s
 export function problemCard({code, severity, message, advice, since}) {
   const [, view, label] = VIEWS.find(([codes]) => code.match(codes)) ?? [];
   const card = notice(severity === 'SERIOUS' ? 'bad' : 'warn', h('p', {}, h('strong', {}, message)), h('p', {}, advice),
+    code === 'DATE_UNCONFIRMED' && dateConfirmation(),
     // The code is English, like the documentation that lists it.
     h('p', {class: 'small'}, t('Since {{time}}', {time: when(since)}), language === 'en' && [' · ', h('code', {}, code)],
       view && address(view) !== location.hash && [' · ', h('a', {href: address(view)}, label)]));

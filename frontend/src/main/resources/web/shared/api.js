@@ -3,6 +3,7 @@
 
 import {clearAt} from './clearing.js';
 import {isAvailable} from './features.js';
+import {clearAt, hearServerTime} from './clearing.js';
 import {answered, base, failed, SLOW_MILLIS, suspect, whileAlive} from './frontends.js';
 import {fullTag, t} from './i18n.js';
 import {timeLimit} from './old-browsers.js';
@@ -218,6 +219,7 @@ async function attempt(call, signal) {
   } finally {
     clearTimeout(slow);
   }
+  hearServerTime(Date.parse(answer.headers.get('Date')));
   side || learn(answer, sent, !call.isPublic);
   if (side) {
     side.tokens = isUnable(document) ? [] : [answer.headers.get('Causal-Token') ?? side.tokens].flat();

@@ -7,6 +7,7 @@ import {rowOf, STORED} from './stored.js';
 /** @typedef {import('./stored.js').Row} Row */
 
 const HOUR_MILLIS = 3_600_000;
+const JUMP_MILLIS_MAX = 7 * 24 * HOUR_MILLIS;
 const EXPIRY_CHECK_MILLIS = 60_000;
 
 /**
@@ -26,8 +27,29 @@ const deleteDatabase = name => new Promise(done => Object.assign(indexedDB.delet
 /** @type {(name: string, listener: () => void, signal: AbortSignal) => void} Calls the listener when a row with expiryHours has expired, in any tab. */
 export const onExpiry = (name, listener, signal) => onChange([changedAtOf(name)], () => read(changedAtOf(name)) || listener(), signal);
 
-/** @type {(millis: number, hours: number) => boolean} A time far ahead counts too, or a wrong date would keep a value for years. */
-const isOlder = (millis, hours) => Math.abs(Date.now() - millis) > hours * HOUR_MILLIS;
+/** The server's time when this page's own running time began. It is not a number until the server has answered. */
+let serverOriginMillis = NaN;
+
+/** @param {number} millis from the Date header of an answer */
+export function hearServerTime(millis) {
+  const isFirst = Number.isNaN(serverOriginMillis);
+  if (!Number.isNaN(millis)) {
+    serverOriginMillis = millis - performance.now();
+    isFirst && clearExpired();
+  }
+}
+
+/**
+ * A time far ahead counts too, or a wrong date would keep a value for years. Over a week may be a jump of the device's clock, so then the
+ * server's clock has to agree.
+ *
+ * @type {(millis: number, hours: number) => boolean}
+ */
+function isOlder(millis, hours) {
+  const ageMillis = Math.abs(Date.now() - millis);
+  const limitMillis = hours * HOUR_MILLIS;
+  return ageMillis > limitMillis && (ageMillis <= JUMP_MILLIS_MAX || Math.abs(serverOriginMillis + performance.now() - millis) > limitMillis);
+}
 
 /** @type {(names: string[], hours: number) => void} */
 function expireTogether(names, hours) {

@@ -653,6 +653,8 @@ class EveryOperationTest {
   private void safeguard() {
     done(frontEnd.get("/v1/office/problems", OPERATOR));
     put("/v1/office/ping", "{}", OPERATOR);
+    done(frontEnd.get("/v1/office/date", OPERATOR));
+    put("/v1/office/date", "{\"date\":\"2026-01-07\"}", OPERATOR);
     put("/v1/office/backups", "{\"destination\":\"/mnt/backups\"}", OPERATOR);
     done(frontEnd.get("/v1/office/backups", OPERATOR));
     done(frontEnd.post("/v1/office/backups/drill", "", OPERATOR));

@@ -42,6 +42,7 @@ class RealClockRuleTest {
           "RevokeKitPageTest",
           "RevokeKitTest",
           "TerminalTest",
+          "WrongClockPageTest",
           // Browsers.
           "Browser",
           "OtherEnginesTest",

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import grapevine.common.Hash128;
 import grapevine.common.Json;
 import grapevine.common.region.Region;
+import grapevine.common.release.FeatureLevel;
 import grapevine.common.security.SecretBox;
 import grapevine.common.tls.ProcessIdentity;
 import grapevine.ordering.access.GrantAccess;
@@ -82,6 +83,7 @@ import grapevine.ordering.office.AuditedAction;
 import grapevine.ordering.office.OfficeQuery;
 import grapevine.ordering.office.RecordConsentExport;
 import grapevine.ordering.office.RecordDataExport;
+import grapevine.ordering.office.RecordDateConfirmation;
 import grapevine.ordering.office.RecordKitDownload;
 import grapevine.ordering.office.StuckReason;
 import grapevine.ordering.orders.ActorRole;
@@ -868,6 +870,15 @@ class VocabularyJsonTest {
             "{'op':'set-safeguards','safeguards':{'revision':1,'backups':{'destination':'s3:u',"
                 + "'accessKeyId':'id','secret':{'clusterId':'c','text':'x'},'region':null,"
                 + "'keepDays':30,'kitSaved':true},'declined':false,'pingUrl':'p'}}");
+  }
+
+  @Test
+  void a_confirmed_date_waits_for_its_level() {
+    RecordDateConfirmation confirmation = new RecordDateConfirmation("e", "a", 5, "2026-01-07");
+    assertThat(Json.text(confirmation).replace('"', '\''))
+        .isEqualTo(
+            "{'op':'note-date-confirmation','entryId':'e','by':'a','atMillis':5,'date':'2026-01-07'}");
+    assertThat(confirmation.level()).isEqualTo(FeatureLevel.TRUSTED_DATE);
   }
 
   @Test

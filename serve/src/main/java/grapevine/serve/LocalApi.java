@@ -13,6 +13,7 @@ import grapevine.common.tls.ReplicaCaller;
 import grapevine.replica.member.MemberClient;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -123,6 +124,11 @@ final class LocalApi {
 
   private String newLink(Map<String, String> link) throws IOException {
     return settings.publicUrl() + send("POST", "/v1/links", link).path("path").asText();
+  }
+
+  /** Fails, and says why, if a machine's clock shows another day. */
+  void confirmDate(LocalDate today) throws IOException {
+    send("PUT", "/v1/office/date", Map.of("date", today.toString()));
   }
 
   /** Their usernames. */

@@ -20,12 +20,14 @@ import grapevine.replica.ReplicaOptions;
 import grapevine.replica.ReplicaProcess;
 import grapevine.replica.RunningReplica;
 import grapevine.replica.endpoint.MachineEndpoint;
+import grapevine.replica.erasure.DateKeeper;
 import grapevine.replica.member.MemberListResponse;
 import grapevine.replica.process.ExitCode;
 import grapevine.replica.process.ReplicaFailure;
 import grapevine.serve.backup.BackupJob;
 import grapevine.serve.backup.GenerationWatch;
 import grapevine.serve.backup.Standing;
+import grapevine.serve.host.OldCopies;
 import grapevine.serve.host.ServeFailure;
 import grapevine.serve.host.ShopDirectory;
 import grapevine.serve.host.StoredOptions;
@@ -72,6 +74,7 @@ final class Machine implements AutoCloseable {
   static final int NEXT_KEY = -1;
 
   private static final Duration CERTIFICATE_PAUSE = Duration.ofSeconds(5);
+  private static final Duration OLD_COPIES_PAUSE = Duration.ofMinutes(10);
   private static final Duration PEER_PATIENCE = Duration.ofSeconds(5);
   private static final Logger LOG = LoggerFactory.getLogger(Machine.class);
 
@@ -88,6 +91,7 @@ final class Machine implements AutoCloseable {
   private volatile @Nullable OfficeService office;
   private volatile @Nullable MachineUpgrade upgrade;
   private volatile @Nullable KeyChanger keys;
+  private volatile @Nullable DateKeeper dates;
   private volatile @Nullable ClusterFeatureLevel level;
   private final AtomicReference<@Nullable FrontEndProcess> serving = new AtomicReference<>();
   private final Deque<AutoCloseable> started = new ConcurrentLinkedDeque<>();
@@ -235,6 +239,8 @@ final class Machine implements AutoCloseable {
           e);
     }
     level = running.level();
+    dates = running.dates();
+    startOldCopies(running);
     ClosingAlert alert = new ClosingAlert(host, running);
     GenerationWatch watch =
         new GenerationWatch(
@@ -258,6 +264,27 @@ final class Machine implements AutoCloseable {
     downloads.start();
     backups.start();
     monitor.start();
+  }
+
+  private void startOldCopies(RunningReplica running) {
+    OldCopies copies = new OldCopies(host.data());
+    running.purge().awaitEndOf(copies::list);
+    running
+        .scheduler()
+        .repeat(
+            "old-copies",
+            OLD_COPIES_PAUSE,
+            OLD_COPIES_PAUSE,
+            () -> {
+              try {
+                // A machine that still waits for the rise to the floor needs its copy.
+                if (!running.level().isDataBelowFloor()) {
+                  copies.deleteExpired(running.dates().read());
+                }
+              } catch (IOException e) {
+                LOG.warn("cannot delete an old copy of the data: {}", e.toString());
+              }
+            });
   }
 
   /** An operator who has restored the shop knows why the old server stops. Others must be told. */
@@ -340,7 +367,11 @@ final class Machine implements AutoCloseable {
       throw new MachineEndpoint.Refused("The machine is starting. Try again.");
     }
     return MachineStatus.of(
-        settings, members, https, Objects.requireNonNull(level).isDataBelowFloor());
+        settings,
+        members,
+        https,
+        Objects.requireNonNull(level).isDataBelowFloor(),
+        Objects.requireNonNull(dates).status());
   }
 
   private List<MemberListResponse.Entry> otherMembers() {

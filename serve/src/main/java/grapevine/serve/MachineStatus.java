@@ -3,6 +3,7 @@ package grapevine.serve;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import grapevine.common.machine.DateStatus;
 import grapevine.common.machine.MachineSettings;
 import grapevine.protocol.Member;
 import grapevine.replica.member.MemberListResponse;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param terms of the certificate authority, if this process has ordered from it
  * @param waitsForUpgrade true while it takes no orders until a majority runs this release; else
  *     null
+ * @param unconfirmedDate null unless its clock has jumped
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 record MachineStatus(
@@ -30,13 +32,15 @@ record MachineStatus(
     List<String> silent,
     List<CertificateKeeper.State> certificates,
     @Nullable String terms,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean waitsForUpgrade) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean waitsForUpgrade,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable DateStatus unconfirmedDate) {
 
   static MachineStatus of(
       MachineSettings settings,
       MemberListResponse list,
       Optional<SiteHttps> https,
-      boolean isBelowFloor) {
+      boolean isBelowFloor,
+      DateStatus date) {
     List<MemberListResponse.Entry> active =
         list.members().stream().filter(member -> member.state() == Member.State.ACTIVE).toList();
     return new MachineStatus(
@@ -50,7 +54,8 @@ record MachineStatus(
             .toList(),
         https.map(SiteHttps::states).orElse(List.of()),
         https.flatMap(SiteHttps::terms).map(URI::toString).orElse(null),
-        isBelowFloor ? true : null);
+        isBelowFloor ? true : null,
+        date.trusted() ? null : date);
   }
 
   /** What scripts get in its place while the machine does not answer. */
@@ -59,7 +64,7 @@ record MachineStatus(
   static Unanswered unanswered(MachineSettings settings, String error) {
     return new Unanswered(
         new MachineStatus(
-            settings.label(), settings.publicUrl(), false, List.of(), List.of(), null, null),
+            settings.label(), settings.publicUrl(), false, List.of(), List.of(), null, null, null),
         error);
   }
 

@@ -6,9 +6,14 @@ import grapevine.replica.process.ExitCode;
 import grapevine.serve.host.ShopDirectory;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.time.LocalDate;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The options of {@code serve} that ask the running shop for its state, or for a set-up link. */
+/**
+ * The options of {@code serve} that ask the running shop for its state or a set-up link, or tell it
+ * the date.
+ */
 final class StatusOptions {
   @Option(names = "--status", description = "show the state of the running shop")
   private boolean isStatus;
@@ -19,8 +24,15 @@ final class StatusOptions {
   @Option(names = "--set-up", description = "print a new set-up link for the running shop")
   private boolean isSetUp;
 
+  @Option(
+      names = "--confirm-date",
+      paramLabel = "YYYY-MM-DD",
+      description =
+          "say which day it is, so that the shop deletes old data again after a jump of its clock")
+  private @Nullable LocalDate today;
+
   boolean isAnyGiven() {
-    return isStatus || isSetUp;
+    return isStatus || isSetUp || today != null;
   }
 
   /**
@@ -32,6 +44,9 @@ final class StatusOptions {
     ShopDirectory directory = command.directory();
     MachineSettings settings = ShopCommand.settingsIn(directory);
     LocalApi api = new LocalApi(settings, directory.key());
+    if (today != null && directory.isInUse()) {
+      return confirmDate(command, api, today);
+    }
     try {
       if (isSetUp) {
         return printSetUpLink(command, api, settings);
@@ -53,6 +68,16 @@ final class StatusOptions {
       }
       return command.fail(error);
     }
+  }
+
+  private static int confirmDate(ShopCommand command, LocalApi api, LocalDate today) {
+    try {
+      api.confirmDate(today);
+    } catch (IOException e) {
+      return command.fail("The date is not confirmed: " + e.getMessage());
+    }
+    System.out.println("The date is confirmed.");
+    return 0;
   }
 
   private static int printSetUpLink(ShopCommand command, LocalApi api, MachineSettings settings)

@@ -1,6 +1,7 @@
 package grapevine.serve;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import grapevine.common.machine.DateStatus;
 import grapevine.common.machine.MachineSettings;
 import grapevine.serve.backup.Standing;
 import grapevine.serve.host.ServeFailure;
@@ -132,6 +133,17 @@ final class StatusReport {
               "warning",
               "%s does not answer. Start it, or finish upgrading all machines. If it is lost, replace it: grapevine cluster add-machine --replace %1$s%s"
                   .formatted(silent, dataOption)));
+    }
+    DateStatus date = status.unconfirmedDate();
+    if (date != null) {
+      lines.add(
+          line(
+              "warning",
+              "The date has jumped from %s to %s, so no old data is deleted. If it is wrong, set the clock. If it is right, type today's date: grapevine serve%s --confirm-date YYYY-MM-DD"
+                  .formatted(
+                      DateStatus.dayOf(date.expected()),
+                      DateStatus.dayOf(date.clock()),
+                      dataOption)));
     }
     UpgradeReport.of(directory, api)
         .sentences(dataOption)

@@ -70,14 +70,30 @@ public final class Commands implements AutoCloseable {
   }
 
   public Running serve(Object... arguments) throws IOException {
-    return java(ServeMain.class, arguments);
+    return java(ServeMain.class, Map.of(), arguments);
+  }
+
+  /** Needs Debian's faketime. Only the time of day is ahead, as with a real wrong clock. */
+  public Running serveWithClockAhead(int days, Object... arguments) throws IOException {
+    Map<String, String> faked =
+        Map.of(
+            "LD_PRELOAD",
+            "/usr/$LIB/faketime/libfaketimeMT.so.1",
+            "FAKETIME",
+            "+" + days + "d",
+            "FAKETIME_DONT_FAKE_MONOTONIC",
+            "1",
+            "FAKETIME_FORCE_MONOTONIC_FIX",
+            "0");
+    return java(ServeMain.class, faked, arguments);
   }
 
   Running client(Object... arguments) throws IOException {
-    return java(ClientMain.class, arguments);
+    return java(ClientMain.class, Map.of(), arguments);
   }
 
-  private Running java(Class<?> main, Object... arguments) throws IOException {
+  private Running java(Class<?> main, Map<String, String> environment, Object... arguments)
+      throws IOException {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(ShortLivedJvm.FLAGS);
@@ -91,7 +107,7 @@ public final class Commands implements AutoCloseable {
         command.add(argument.toString());
       }
     }
-    return start(command, Map.of());
+    return start(command, environment);
   }
 
   Running start(Collection<String> command, Map<String, String> environment) throws IOException {

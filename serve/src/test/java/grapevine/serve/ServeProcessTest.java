@@ -97,7 +97,8 @@ class ServeProcessTest {
 
     Running moved = commands.serve("--data", "shop", "--from", "old", "--no-demo", ports);
     assertThat(moved.awaitOutput(READY)).contains("One machine holds the orders");
-    assertThat(old.resolve("before-serve/rm3/replica.db")).exists();
+    assertThat(folder.resolve("shop/before-serve/rm3/replica.db")).exists();
+    assertThat(old.resolve("before-serve")).doesNotExist();
     assertThat(old.resolve("rm1")).doesNotExist();
     assertThat(get("/v1/settings", ports).path("demo").asBoolean()).isFalse();
     assertThat(get("/v1/office/orders?days=3660&restaurantId=dh1-3le-burger", ports).path("items"))

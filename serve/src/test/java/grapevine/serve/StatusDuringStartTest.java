@@ -73,7 +73,7 @@ class StatusDuringStartTest {
   @Test
   void there_is_no_report_while_only_the_replica_manager_is_ready() throws IOException {
     StatusReport report = new StatusReport(directory, settings, "");
-    MachineStatus ready = new MachineStatus("m1", "", true, List.of(), List.of(), null, null);
+    MachineStatus ready = new MachineStatus("m1", "", true, List.of(), List.of(), null, null, null);
 
     assertThatIOException().isThrownBy(() -> report.text(ready));
   }
@@ -81,7 +81,7 @@ class StatusDuringStartTest {
   @Test
   void a_machine_that_copies_the_data_has_a_report_without_its_front_end() throws IOException {
     MachineStatus copying =
-        new MachineStatus("m1", "", false, List.of("m2"), List.of(), null, null);
+        new MachineStatus("m1", "", false, List.of("m2"), List.of(), null, null, null);
 
     assertThat(new StatusReport(directory, settings, "").text(copying))
         .startsWith("m1 is still copying the shop's data.")

@@ -34,6 +34,12 @@ public final class SeedDiagramPage implements LongFunction<String> {
   public static final class Erasures implements LongFunction<String> {
     @Override
     public String apply(long seed) {
+      DiagramTrace ofClocks = new DiagramTrace();
+      Optional<String> violation =
+          SeedReplayResult.violationOf(() -> WrongClockSimulation.runIfDue(seed, ofClocks));
+      if (violation.isPresent()) {
+        return page(seed, ofClocks, violation);
+      }
       DiagramTrace trace = new DiagramTrace();
       return page(
           seed,

@@ -66,6 +66,7 @@ record SeedReplayResult(long seed, Optional<String> violation, int steps, List<S
   }
 
   private static void runErasures(long seed, TextTrace trace) {
+    WrongClockSimulation.runIfDue(seed, trace);
     ErasureSimulation.run(seed, OrderingStateDisk::new, trace);
     if (SeedRunner.erasesOnSqlite(seed)) {
       SeedRunner.runErasures(seed);

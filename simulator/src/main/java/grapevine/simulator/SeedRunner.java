@@ -79,6 +79,7 @@ final class SeedRunner {
    * it.
    */
   static Simulation.Result runErasures(long seed) {
+    WrongClockSimulation.runIfDue(seed, TraceListener.OFF);
     return run(seed, ErasureSimulation::run, OrderingStateDisk::new, erasesOnSqlite(seed));
   }
 

@@ -12,6 +12,8 @@ import grapevine.ordering.Rfc3339;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.orders.DeliverTo;
 import java.io.IOException;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -72,6 +74,11 @@ final class RetentionRun {
   void begin() throws IOException {
     cluster.useUp();
     bytesBefore = cluster.databaseBytes();
+    // The generated history ends long ago, so the members take today's date for a jump.
+    String date = Json.text(Map.of("date", LocalDate.now(ZoneOffset.UTC).toString()));
+    await(
+        "/v1/office/date",
+        then -> evening.calls.put(operator, "/v1/office/date", null, date, then));
     String body = Json.text(Map.of("retentionMonths", MONTHS));
     await("/v1/settings", then -> evening.calls.put(operator, "/v1/settings", null, body, then));
     beganNanos = System.nanoTime();

@@ -17,4 +17,9 @@ public record DateStatus(boolean trusted, String clock, String expected) {
    * @param epochDay as {@link LocalDate} counts it
    */
   public record Confirmation(long epochDay) {}
+
+  /** The day of one of the two times, in UTC. */
+  public static String dayOf(String time) {
+    return time.substring(0, time.indexOf('T'));
+  }
 }

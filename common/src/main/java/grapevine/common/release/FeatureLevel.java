@@ -26,6 +26,9 @@ public final class FeatureLevel {
   /** An order for a later day takes its portions only when that day begins. */
   public static final int PROMISED_PORTIONS = 13;
 
+  /** Audit entries for a confirmed date, and retired processes that no date makes us forget. */
+  public static final int TRUSTED_DATE = 13;
+
   /** The level of a cluster that has not agreed on one, or of which nothing has been heard yet. */
   public static final int NONE = 1;
 

@@ -2,6 +2,7 @@ package grapevine.frontend.api;
 
 import grapevine.common.Hash128;
 import grapevine.common.Json;
+import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.http.ExceptionMapper;
 import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
@@ -12,6 +13,8 @@ import grapevine.ordering.audit.AuditedActions;
 import grapevine.ordering.audit.AuditedOperation;
 import grapevine.ordering.office.RecordConsentExport;
 import grapevine.ordering.office.RecordDataExport;
+import grapevine.ordering.office.RecordDateConfirmation;
+import java.time.LocalDate;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -56,6 +59,19 @@ public final class PrivilegedActionAuditor {
     List<Object> parts = List.of(by, restaurantId, customers, TimeUnit.MILLISECONDS.toMinutes(now));
     Hash128 id = Hash128.of("grapevine/consent-export/1", Json.bytes(parts));
     return noteRead(call, id, new RecordConsentExport(id.hex(), by, now, restaurantId, customers));
+  }
+
+  /** Must complete before the machines hear the date. Below its level, only their logs have it. */
+  public static CompletableFuture<Void> noteDateConfirmation(ApiCallContext call, LocalDate date) {
+    if (call.level() < FeatureLevel.TRUSTED_DATE) {
+      return CompletableFuture.completedFuture(null);
+    }
+    long now = call.nowMillis();
+    String day = date.toString();
+    List<Object> parts = Arrays.asList(by(call), day, TimeUnit.MILLISECONDS.toMinutes(now));
+    Hash128 id = Hash128.of("grapevine/date-confirmation/1", Json.bytes(parts));
+    return call.force(id, id, new RecordDateConfirmation(id.hex(), by(call), now, day))
+        .thenAccept(ruled -> ForcedCall.requireDone(ruled.result()));
   }
 
   private static CompletableFuture<Void> noteRead(ApiCallContext call, Hash128 id, Operation note) {

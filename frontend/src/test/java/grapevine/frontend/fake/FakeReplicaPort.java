@@ -3,6 +3,7 @@ package grapevine.frontend.fake;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import grapevine.common.Json;
+import grapevine.common.machine.DateStatus;
 import grapevine.common.machine.OfficeCall;
 import grapevine.ordering.connections.ConnectionOptions;
 import grapevine.ordering.connections.StripeChange;
@@ -70,10 +71,13 @@ public final class FakeReplicaPort implements AutoCloseable {
         .with(StripeChange.PATH, 200, Json.text(new StripeChange.Done(0, null)));
   }
 
-  /** Answers each call about problems and backups with the least that the contract allows. */
+  /**
+   * Answers each call about problems, backups and the date with the least that the contract allows.
+   */
   public FakeReplicaPort withSafeguards() {
     hasSafeguards = true;
-    return this;
+    String now = "2026-01-07T12:00:00Z";
+    return with(DateStatus.PATH, 200, Json.text(new DateStatus(true, now, now)));
   }
 
   private Answer otherwise(String path, String body) {

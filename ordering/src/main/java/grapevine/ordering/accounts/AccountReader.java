@@ -147,6 +147,7 @@ public record AccountReader(CommittedState committed, FactReader facts) {
     return new AccountQuery.FoundLink(
         link,
         OneTimeLink.<CommittedState.Outdated>usable(get.linkId(), get.atMillis(), facts::find)
+            .filter(usable -> !usable.isFromFuture(get.atMillis()))
             .isPresent(),
         account.map(Account::name).orElse(null));
   }

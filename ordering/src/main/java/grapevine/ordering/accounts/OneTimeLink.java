@@ -11,6 +11,7 @@ import grapevine.ordering.grants.AccessHistory;
 import grapevine.ordering.grants.AccessKind;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Describes what a single-use link allows. The cluster stores only a hash of the link's secret,
@@ -101,6 +102,11 @@ public record OneTimeLink(
     return hasSameAddress && hasSameKey && !hasEnded && link.holds(facts)
         ? Optional.of(link)
         : Optional.empty();
+  }
+
+  /** No link lasts for over a week, so a clock that was far ahead has made this one. */
+  boolean isFromFuture(long nowMillis) {
+    return expiresAtMillis > nowMillis + TimeUnit.DAYS.toMillis(8);
   }
 
   public AccessEntry accessEntry(String id) {

@@ -21,6 +21,9 @@ public final class SessionSigner {
   public static final int TEXT_LENGTH_MAX = 2048;
   public static final long LIFETIME_MILLIS = TimeUnit.HOURS.toMillis(12);
 
+  /** The clocks of two front ends may differ by this much. */
+  private static final long CLOCK_ERROR_MILLIS = TimeUnit.DAYS.toMillis(1);
+
   private static final int MAC_BYTES = 32;
   private static final int LINK_BYTES = 16;
 
@@ -75,6 +78,12 @@ public final class SessionSigner {
         .isPresent();
   }
 
+  /** A front end whose clock was far ahead has made it. A tablet's session never expires anyway. */
+  private static boolean isFromFuture(Session session, long nowMillis) {
+    return session.expiresAtMillis() > nowMillis + LIFETIME_MILLIS + CLOCK_ERROR_MILLIS
+        && !Tablet.isId(session.accountId());
+  }
+
   public Verdict verify(String text, long nowMillis) {
     Optional<byte[]> body =
         text.length() > TEXT_LENGTH_MAX ? Optional.empty() : key.verify(text, MAC_BYTES);
@@ -83,7 +92,7 @@ public final class SessionSigner {
     }
     try {
       Session session = Json.readOwn(body.get(), Session.class);
-      return session.expiresAtMillis() <= nowMillis
+      return session.expiresAtMillis() <= nowMillis || isFromFuture(session, nowMillis)
           ? new Verdict.Refused(TokenRefusal.EXPIRED)
           : new Verdict.Valid(session);
     } catch (InvalidJsonException e) {

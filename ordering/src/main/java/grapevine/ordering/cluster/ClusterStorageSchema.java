@@ -37,6 +37,11 @@ public final class ClusterStorageSchema {
     RetiredFact with(RetireProcess retired) {
       RetiredFact changed = new RetiredFact(processes);
       changed.processes.values().removeIf(at -> at < retired.atMillis() - KEPT_MILLIS);
+      return changed.plus(retired);
+    }
+
+    RetiredFact plus(RetireProcess retired) {
+      RetiredFact changed = new RetiredFact(processes);
       changed.processes.merge(
           retired.role().name() + " " + retired.name(), retired.atMillis(), Math::max);
       return changed;

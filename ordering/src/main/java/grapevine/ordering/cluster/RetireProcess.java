@@ -1,5 +1,6 @@
 package grapevine.ordering.cluster;
 
+import grapevine.common.release.FeatureLevel;
 import grapevine.common.tls.ProcessIdentity;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.ForcedResult;
@@ -23,7 +24,12 @@ public record RetireProcess(ProcessIdentity.Role role, String name, long atMilli
   public ForcedResult decide(ForcedState state) {
     String key = ClusterStorageSchema.retiredKey();
     RetiredFact before = state.find(key, RetiredFact.class).orElse(RetiredFact.NONE);
-    RetiredFact after = before.with(this);
+    // R32: forgetting goes by this update's date, so it happens only when there is no other room.
+    RetiredFact after =
+        state.level() >= FeatureLevel.TRUSTED_DATE
+                && before.processes().size() < Bounds.RETIRED_PROCESSES
+            ? before.plus(this)
+            : before.with(this);
     if (after.processes().size() > Bounds.RETIRED_PROCESSES) {
       return new ForcedResult.NotUnderstood();
     }

@@ -24,6 +24,7 @@ import grapevine.ordering.notifications.SaveSendCursor;
 import grapevine.ordering.offers.SetOffer;
 import grapevine.ordering.office.RecordConsentExport;
 import grapevine.ordering.office.RecordDataExport;
+import grapevine.ordering.office.RecordDateConfirmation;
 import grapevine.ordering.office.RecordKitDownload;
 import grapevine.ordering.orders.OrderOperationTypes;
 import grapevine.ordering.outbox.OutboxOperationTypes;
@@ -102,6 +103,7 @@ public final class AllOperations implements OperationTypes.Provider {
                 SetSafeguards.TYPE,
                 BeginKeyChange.TYPE,
                 FinishKeyChange.TYPE,
+                RecordDateConfirmation.TYPE,
                 RecordKitDownload.TYPE),
             List.of(
                 SetOffer.TYPE,

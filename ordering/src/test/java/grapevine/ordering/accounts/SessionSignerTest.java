@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import grapevine.common.security.ClusterKey;
 import grapevine.common.security.TokenRefusal;
 import java.util.Base64;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -25,6 +26,15 @@ class SessionSignerTest {
     assertThat(signer.verify(text, NOW)).isEqualTo(VALID);
     assertThat(signer.verify(text, NOW + 999)).isEqualTo(VALID);
     assertThat(signer.verify(text, NOW + 1000))
+        .isEqualTo(new SessionSigner.Verdict.Refused(TokenRefusal.EXPIRED));
+  }
+
+  @Test
+  void a_login_from_a_clock_that_was_years_ahead_ends_when_the_clock_is_right() {
+    long ahead = NOW + TimeUnit.DAYS.toMillis(730);
+    String text = signer.sign(SESSION.until(ahead + SessionSigner.LIFETIME_MILLIS));
+    assertThat(signer.verify(text, ahead)).isInstanceOf(SessionSigner.Verdict.Valid.class);
+    assertThat(signer.verify(text, NOW))
         .isEqualTo(new SessionSigner.Verdict.Refused(TokenRefusal.EXPIRED));
   }
 

@@ -30,6 +30,7 @@ import org.slf4j.LoggerFactory;
 public final class PurgeJob {
   private static final Duration PAUSE_IDLE = Duration.ofDays(1);
   private static final Duration PAUSE_WAITING = Duration.ofMillis(50);
+  private static final Duration PAUSE_FOR_COPIES = Duration.ofSeconds(5);
   private static final Duration PAUSE_AFTER_FAILURE = Duration.ofSeconds(5);
 
   /** The pause is so many times as long as the work, however many erasures there are. */
@@ -52,6 +53,11 @@ public final class PurgeJob {
     void forget() throws IOException, InterruptedException;
   }
 
+  /** Lists copies of the data on this machine that a purge cannot reach, and has to wait for. */
+  public interface Copies {
+    List<Path> list() throws IOException;
+  }
+
   private record PurgeTarget(long turn, long forcedIndex) {}
 
   private final Path data;
@@ -63,7 +69,9 @@ public final class PurgeJob {
 
   private volatile PurgeTarget wanted = new PurgeTarget(0, 0);
   private volatile Optional<Backups> backups = Optional.empty();
+  private volatile Copies copies = List::of;
   private volatile long done;
+  private volatile List<Path> awaitedCopies = List.of();
   private volatile Runnable wake;
   private volatile Runnable wakeWriteback;
   private volatile Future<Void> purging = CompletableFuture.completedFuture(null);
@@ -91,6 +99,16 @@ public final class PurgeJob {
   /** Call this before the start. */
   public void include(Backups made) {
     backups = Optional.of(made);
+  }
+
+  /** Call this before the start. */
+  public void awaitEndOf(Copies kept) {
+    copies = kept;
+  }
+
+  /** The copies that an erasure is waiting for just now. From any thread. */
+  public List<Path> awaitedCopies() {
+    return awaitedCopies;
   }
 
   void start(Scheduler scheduler) {
@@ -130,6 +148,11 @@ public final class PurgeJob {
       saidNanos = beganNanos;
     }
     try {
+      awaitedCopies = copies.list();
+      if (!awaitedCopies.isEmpty()) {
+        // This can last for days, and the list of problems says so.
+        return PAUSE_FOR_COPIES;
+      }
       Optional<String> obstacle = obstacle();
       if (obstacle.isPresent()) {
         sayWait(obstacle.get());

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.Hash128;
 import grapevine.common.Json;
+import grapevine.common.upkeep.TrustedDate;
 import grapevine.database.ReplicaDatabase;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.FulfilmentType;
@@ -89,6 +90,22 @@ class OrderExpiryScanTest {
     String third = place("c", NOW + 10);
     assertThat(expiredBy(scan, MEMBERS.get(0), due + 10)).containsExactly(third);
     assertThat(expiredBy(scan, MEMBERS.get(0), due + 100)).isEmpty();
+  }
+
+  @Test
+  void an_order_dated_years_ahead_expires_after_the_usual_time_unless_this_clock_is_doubted() {
+    long years = TimeUnit.DAYS.toMillis(730);
+    String future = place("a", NOW + years);
+    place("scheduled", NOW + OrderTiming.AHEAD_MILLIS_MAX);
+    FutureOrderScan scan = new FutureOrderScan(orders);
+    assertThat(scan.step(new TrustedDate(NOW - AGE, NOW + years))).isEmpty();
+    assertThat(scan.step(new TrustedDate(NOW, NOW + years))).isEmpty();
+
+    assertThat(scan.step(TrustedDate.of(NOW))).isEmpty();
+    assertThat(scan.step(TrustedDate.of(NOW + AGE - 1))).isEmpty();
+    assertThat(scan.step(TrustedDate.of(NOW + AGE)))
+        .extracting(update -> Json.read(update.operation().bytes(), Operation.class).orderId())
+        .containsExactly(future);
   }
 
   @Test

@@ -5,11 +5,13 @@ import grapevine.database.DurableFiles;
 import grapevine.database.Folders;
 import grapevine.replica.start.LauncherSettings;
 import grapevine.replica.start.StoppedCatalogue;
+import grapevine.serve.host.OldCopies;
 import grapevine.serve.host.Programs;
 import grapevine.serve.host.ServeFailure;
 import grapevine.serve.host.ShopDirectory;
 import grapevine.serve.host.StoredOptions;
 import java.io.IOException;
+import java.nio.file.AtomicMoveNotSupportedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -27,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Move(OldInstallation old, ShopDirectory target, boolean isDemoAccepted) {
   private static final String STAGING = "moving";
-  private static final String KEPT = "before-serve";
+  private static final String KEPT = OldCopies.BEFORE_SERVE;
 
   /** These describe how customers came in before the shop had a name and its own https. */
   private static final Set<String> WITHOUT_NAME_ONLY =
@@ -75,10 +77,19 @@ public record Move(OldInstallation old, ShopDirectory target, boolean isDemoAcce
     finish(target);
     Path kept = target.path().resolve(KEPT);
     if (!old.directory().equals(target)) {
-      kept = keepAside(old.directory());
+      Path aside = keepAside(old.directory());
+      try {
+        takeAlong(aside, kept);
+      } catch (IOException e) {
+        // The move itself is done, so the shop must start.
+        System.out.printf(
+            "WARNING: %s cannot be moved (%s). Delete it yourself once the shop works, because erasures do not reach it.%n",
+            aside, e);
+        return;
+      }
     }
     System.out.printf(
-        "The old data is in %s. Delete it once the shop works, because erasures do not reach it.%n",
+        "The old data stays in %s for a week. Erasures wait for that, so delete it sooner once the shop works.%n",
         kept);
   }
 
@@ -146,6 +157,18 @@ public record Move(OldInstallation old, ShopDirectory target, boolean isDemoAcce
     moveInto(kept, source.path().resolve(LauncherSettings.NAME));
     moveInto(kept, source.settingsFile());
     return kept;
+  }
+
+  /** The shop looks after the old data only in its own directory, which may be on another disk. */
+  private static void takeAlong(Path from, Path kept) throws IOException {
+    Path to = Files.exists(kept) ? Files.createTempDirectory(kept, "from").resolve(KEPT) : kept;
+    try {
+      DurableFiles.move(from, to);
+    } catch (AtomicMoveNotSupportedException e) {
+      copy(from, to);
+      DurableFiles.syncDirectory(to.resolve(".."));
+      Folders.delete(from);
+    }
   }
 
   private static void moveInto(Path folder, Path file) throws IOException {

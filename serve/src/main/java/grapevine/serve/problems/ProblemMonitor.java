@@ -312,7 +312,9 @@ public final class ProblemMonitor {
                 host.data.toFile().getUsableSpace(),
                 replica.database().fileBytes(),
                 replica.space().isShort()),
-            clockCheck.problem(me, aheadOfPeers()))
+            clockCheck.problem(me, aheadOfPeers()),
+            DeletionProblems.ofDate(me, replica.dates().status()),
+            DeletionProblems.ofCopies(me, replica.purge().awaitedCopies()))
         .flatMap(Optional::stream)
         .forEach(problem -> found.add(problem.about(me)));
     return found.stream();

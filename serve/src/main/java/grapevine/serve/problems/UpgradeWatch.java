@@ -59,10 +59,14 @@ public record UpgradeWatch(LevelHold hold, AutomaticRestart restart) {
     if (reports.size() < others) {
       return new Verdict(Health.TROUBLED, absent);
     }
+    // The copy goes when the day is over, so an erasure that waits for it must not prolong the day.
+    boolean waitsForCopy =
+        problems.stream().anyMatch(it -> isAny(it, Problem.Code.ERASURE_WAITS_FOR_COPY));
     // A mail server fails far more often than a release does.
     Optional<Problem> worst =
         problems.stream()
             .filter(UpgradeWatch::isTrouble)
+            .filter(it -> !(waitsForCopy && isAny(it, Problem.Code.ERASURE_STUCK)))
             .min(Comparator.comparing(it -> isAny(it, Problem.Code.MAIL_FAILING)));
     if (worst.isPresent()) {
       Problem.Wording wording = worst.get().wording();
@@ -82,6 +86,7 @@ public record UpgradeWatch(LevelHold hold, AutomaticRestart restart) {
             problem,
             Problem.Code.NO_BACKUP,
             Problem.Code.KIT_NOT_SAVED,
+            Problem.Code.DATE_UNCONFIRMED,
             Problem.Code.RESTAURANT_PAUSED);
   }
 

@@ -22,9 +22,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LevelHold {
 
-  /** Erasures do not reach the local copy, so it goes even if the shop is never well. */
-  private static final Duration COPY_AGE_MAX = Duration.ofDays(7);
-
   private static final Duration RISE_MAX = Duration.ofSeconds(20);
   private static final Duration RISE_PAUSE = Duration.ofMillis(100);
 
@@ -132,12 +129,12 @@ public final class LevelHold {
     }
     // A machine that still waits for the rise to the floor needs its copy, and erases nothing.
     if (Files.exists(copy) && !level.isDataBelowFloor()) {
-      Duration age = Duration.between(Files.getLastModifiedTime(copy).toInstant(), clock.instant());
+
       UpgradeFile.State state = file.state();
       // Data from below the floor loses its way back at once, but keeps the copy for the day.
       boolean isFinished =
           (hasRisen() && state == UpgradeFile.State.NONE) || (wait.isOver() && !state.isPending());
-      if (isFinished || age.compareTo(COPY_AGE_MAX) > 0) {
+      if (isFinished) {
         Files.delete(copy);
       }
     }

@@ -83,10 +83,10 @@ class LevelHoldTest {
   }
 
   @Test
-  void lasting_trouble_keeps_the_way_back_but_not_the_copy_that_erasures_miss() throws IOException {
+  void lasting_trouble_keeps_the_way_back_whatever_the_clock_says() throws IOException {
     time.advance(Duration.ofDays(7));
     run(Duration.ofHours(1), UpgradeWait.Health.TROUBLED);
-    assertThat(copy).doesNotExist();
+    assertThat(copy).exists();
     assertThat(new UpgradeFile(data).state()).isEqualTo(UpgradeFile.State.STARTED);
   }
 

@@ -50,7 +50,7 @@ public record Mutant(String name, String rule, Optional<String> scenario, List<E
 
   /** Whether only the runs with erasures can catch it. */
   boolean isOfErasures() {
-    return rule.matches("R2[789]|R30|I3[67]");
+    return rule.matches("R2[789]|R3[02]|I3[67]|I40");
   }
 
   /** Whether only the runs with kitchens can catch it. */

@@ -7,7 +7,7 @@ import grapevine.frontend.api.cluster.LiveViewFeed;
 import grapevine.frontend.cluster.FrontEndLoop;
 import grapevine.frontend.http.Router;
 
-/** Registers the routes for the mail server, the Stripe key, backups and problems. */
+/** Registers the routes for the mail server, the Stripe key, backups, problems and the date. */
 public final class ConnectionRoutes {
   private ConnectionRoutes() {}
 
@@ -26,5 +26,6 @@ public final class ConnectionRoutes {
     new MailServerApi(calls, cluster, box).addTo(router);
     new StripeConnectionApi(calls, cluster, box, hasSigningSecret).addTo(router);
     new SafeguardsApi(calls, cluster).addTo(router);
+    new DateApi(calls, cluster).addTo(router);
   }
 }

@@ -8,6 +8,7 @@ import grapevine.frontend.fake.HttpAnswer;
 import grapevine.frontend.fake.RunningFrontEnd;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.Session;
+import grapevine.ordering.accounts.SessionSigner;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.protocol.CallOutcome;
 import org.junit.jupiter.api.Test;
@@ -182,7 +183,15 @@ class MessagingApiTest {
 
   private String[] session(String name, Role role) {
     Session session =
-        new Session("s-" + name, "a-" + name, name, role, "g-" + name, 0, Long.MAX_VALUE, null);
+        new Session(
+            "s-" + name,
+            "a-" + name,
+            name,
+            role,
+            "g-" + name,
+            0,
+            frontEnd.nowMillis() + SessionSigner.LIFETIME_MILLIS,
+            null);
     return new String[] {"Authorization", frontEnd.bearer(session)};
   }
 

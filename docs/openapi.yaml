@@ -11597,7 +11597,7 @@ components:
             lines: {type: array, maxItems: 50, items: {type: object}, description: The remaining `quantity` of each `line`}
             role: {$ref: '#/components/schemas/Role'}
             job: {$ref: '#/components/schemas/Job'}
-            day: {type: string, format: date, description: The day that was cashed up}
+            day: {type: string, format: date, description: The day that was cashed up or confirmed}
             before: {type: array, items: {type: object}, description: The `method` and `pence` of each payment that was corrected or voided}
             payments: {$ref: '#/components/schemas/RecordedPayments'}
             erasureId: {$ref: '#/components/schemas/Id'}

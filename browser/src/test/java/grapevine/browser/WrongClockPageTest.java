@@ -68,7 +68,8 @@ class WrongClockPageTest {
       boss = Workers.session(home, "Boss");
       browser.visit(home + "/privacy");
       // The login from the wrong clock has ended, so the office shows its form.
-      Workers.logIn(browser, home + "/office#/erasures", "Boss");
+      Workers.logIn(browser, home + "/office", "Boss");
+ browser.visit(home + "/office#/erasures");
       assertThat(read(order).toString()).contains("Priya");
       browser.click(CONFIRM);
       browser.awaitText(".confirm-date", "The date is confirmed");

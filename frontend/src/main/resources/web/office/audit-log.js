@@ -56,7 +56,7 @@ const KINDS = {
   TABLET_REMOVED: [t('Tablets removed'), (who, {restaurant}) => tParts('{{who}} removed a tablet of {{restaurant}}.', {who, restaurant: place(restaurant)})],
   TERMS_SET: [t('Terms_marketplace'), (who, {details, restaurant}) => [restaurant ? tParts('{{who}} set the terms of {{restaurant}}.', {who, restaurant: place(restaurant)})
     : tParts('{{who}} set the default terms.', {who}), ' ', periodText(details)]],
-  DATE_CONFIRMED: [t('Dates confirmed'), (who, {details}) => tParts('{{who}} confirmed that the date was {{date}}.', {who, date: details.date})],
+  DATE_CONFIRMED: [t('Dates confirmed'), (who, {details}) => tParts('{{who}} confirmed that the date was {{date}}.', {who, date: details.day})],
   KIT_DOWNLOADED: [t('Emergency kits downloaded'), who => tParts('{{who}} downloaded the emergency kit.', {who})],
   KIT_REVOKED: [t('Emergency kits revoked'), who => tParts('{{who}} revoked the emergency kit.', {who})],
   RETENTION: [t('Retention clean-ups'), (who, {details}) =>

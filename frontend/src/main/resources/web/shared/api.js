@@ -1,9 +1,8 @@
 // The client for the public API. Each request carries the caller's identity and causal token (ADR 19). A request that gets no
 // response is retried, on a different front end if there is one. A write is retried with the same idempotency key.
 
-import {clearAt} from './clearing.js';
-import {isAvailable} from './features.js';
 import {clearAt, hearServerTime} from './clearing.js';
+import {isAvailable} from './features.js';
 import {answered, base, failed, SLOW_MILLIS, suspect, whileAlive} from './frontends.js';
 import {fullTag, t} from './i18n.js';
 import {timeLimit} from './old-browsers.js';

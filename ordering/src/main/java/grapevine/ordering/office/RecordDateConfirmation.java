@@ -31,7 +31,7 @@ public record RecordDateConfirmation(
   @Override
   public ForcedResult decide(ForcedState state) {
     AuditedAction confirmation =
-        AuditedAction.of(AuditedAction.Kind.DATE_CONFIRMED, null, null, null).with("date", date);
+        AuditedAction.of(AuditedAction.Kind.DATE_CONFIRMED, null, null, null).with("day", date);
     new AuditEntry(by, atMillis, confirmation).keep(entryId, state);
     return ForcedResult.DONE;
   }

@@ -1,4 +1,5 @@
 package grapevine.frontend.api.office;
+import grapevine.common.release.FeatureLevel;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -83,7 +84,9 @@ record AuditLogApi(ClusterEndpointWrapper calls, OperatorPermissions operators) 
             parameters.choice("kind", AuditedAction.Kind.values()).orElse(null),
             Paging.limit(parameters),
             Paging.cursor(parameters));
-    return calls.answer(request, operators.office(call -> call.show(query, AuditLogApi::page)));
+    // The previous release cannot read a query that names the new kind.
+    int level = query.kind() == AuditedAction.Kind.DATE_CONFIRMED ? FeatureLevel.TRUSTED_DATE : FeatureLevel.FLOOR;
+    return calls.answer(request, operators.office(call -> call.whenOn(level).thenCompose(on -> call.show(query, AuditLogApi::page))));
   }
 
   private static Page page(OfficeQuery.FoundAuditLog found) {

@@ -1,4 +1,5 @@
 package grapevine.frontend.api.connections;
+import grapevine.common.release.FeatureLevel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -44,9 +45,10 @@ class DateApiTest {
 
   @Test
   void during_the_waiting_day_it_works_beside_the_previous_release_without_an_audit_entry() {
-    second.with(DateStatus.PATH, 403, "{}");
+    frontEnd.cluster().hasLevel(FeatureLevel.FLOOR);
+ second.with(DateStatus.PATH, 403, "{}");
     assertThat(operator.put(DATE, TODAY).json().path("replicaManagers")).hasSize(1);
-    assertThat(operator.get(AUDITED).json().path("items")).isEmpty();
+    assertThat(operator.get("/v1/record").json().toString()).doesNotContain("DATE_CONFIRMED");
   }
 
   @Test

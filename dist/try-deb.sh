@@ -39,6 +39,7 @@ installs() {
 
 runs() {
   step "runs a replica manager and a front end"
+  sed -i 's/^OPTIONS="/&--catalogue demo /' "$root/etc/grapevine/rm1.conf"
   inside systemctl enable --quiet --now grapevine-replica@rm1 grapevine-frontend@fe1
   await_front_end
   order

@@ -7010,11 +7010,14 @@ paths:
       tags: [operation]
       summary: Get the state of the cluster as this front end sees it
       x-roles: [anybody]
-      security: [{}]
+      description: >-
+        A real shop gives the whole state only to operators. Everybody else gets what is needed to find another front end, and so does an operator
+        whose session cannot be checked. The demo and the playground show everything to everybody.
+      security: [{}, {session: []}, {clusterCredential: []}]
       responses:
         '200':
           description: The current state.
-          content: {application/json: {schema: {$ref: '#/components/schemas/Cluster'}}}
+          content: {application/json: {schema: {oneOf: [{$ref: '#/components/schemas/Cluster'}, {$ref: '#/components/schemas/PublicCluster'}]}}}
         default: {$ref: '#/components/responses/AnyRequest'}
   /v1/cluster/events:
     get:
@@ -7023,11 +7026,12 @@ paths:
       summary: Stream the state of the cluster
       x-roles: [anybody]
       description: Sends one to five server-sent events named `frame` per second. A client that reads too slowly misses some events.
-      security: [{}]
+      security: [{}, {session: []}, {clusterCredential: []}]
       responses:
         '200':
           description: An event stream.
           content: {text/event-stream: {schema: {type: string, x-events: {frame: {$ref: '#/components/schemas/ClusterFrame'}}}}}
+        '401': {$ref: '#/components/responses/ClusterHidden'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/AnyRequest'}
   /v1/cluster/token:
@@ -7037,12 +7041,13 @@ paths:
       tags: [operation]
       summary: Decode your causal token
       x-roles: [anybody]
-      security: [{}]
+      security: [{}, {session: []}, {clusterCredential: []}]
       responses:
         '200':
           description: The updates that you have seen, and your own writes that you have not read yet.
           content: {application/json: {schema: {$ref: '#/components/schemas/PlainToken'}}}
         '400': {$ref: '#/components/responses/BadToken'}
+        '401': {$ref: '#/components/responses/ClusterHidden'}
         default: {$ref: '#/components/responses/AnyRequest'}
   '/v1/cluster/orders/{orderId}':
     parameters: [{$ref: '#/components/parameters/OrderId'}]
@@ -7052,11 +7057,12 @@ paths:
       summary: Show which replica managers have received and applied an order
       x-roles: [anybody]
       description: The response does not reveal what was ordered.
-      security: [{}]
+      security: [{}, {session: []}, {clusterCredential: []}]
       responses:
         '200':
           description: The replica managers that have the order.
           content: {application/json: {schema: {$ref: '#/components/schemas/OrderPlaces'}}}
+        '401': {$ref: '#/components/responses/ClusterHidden'}
         '404': {$ref: '#/components/responses/NoSuchOrder'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/AnyRequest'}
@@ -7067,11 +7073,12 @@ paths:
       summary: List the latest protocol messages and log records of each replica manager
       x-roles: [anybody]
       description: Replica managers report their steps only while a client polls this path, so the first response can be empty.
-      security: [{}]
+      security: [{}, {session: []}, {clusterCredential: []}]
       responses:
         '200':
           description: The steps, oldest first.
           content: {application/json: {schema: {$ref: '#/components/schemas/ClusterSteps'}}}
+        '401': {$ref: '#/components/responses/ClusterHidden'}
         default: {$ref: '#/components/responses/AnyRequest'}
   /v1/cluster/test-orders:
     parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
@@ -7082,6 +7089,7 @@ paths:
       x-roles: [anybody]
       description: >-
         The order's restaurantId is `test-order`. The order expires after ten minutes. A test order reaches no kitchen, and counts in no statistics.
+        In a real shop, only operators can place one.
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
@@ -7104,7 +7112,7 @@ paths:
             Location: {$ref: '#/components/headers/Location'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/Order'}}}
         '400': {$ref: '#/components/responses/BadWrite'}
-        '401': {$ref: '#/components/responses/NoSession'}
+        '401': {$ref: '#/components/responses/NoAccount'}
         '413': {$ref: '#/components/responses/TooLarge'}
         '415': {$ref: '#/components/responses/NotJson'}
         '422': {$ref: '#/components/responses/KeyReused'}
@@ -7537,7 +7545,7 @@ components:
     CausalToken: {name: Causal-Token, in: header,
       description: 'Up to 8 causal tokens from earlier responses, separated by commas. Without this header, the cookie with the same name is used.', schema: {type: string}}
     Trace: {name: X-Grapevine-Trace, in: header,
-      description: 'If true, the response has a header with the same name that lists the replica managers that were asked.', schema: {type: string}}
+      description: 'If true, the response has a header with the same name that lists the replica managers that were asked. A real shop sends it only to operators.', schema: {type: string}}
     IdempotencyKey: {name: Idempotency-Key, in: header, required: true,
       description: 'A unique key for this write, such as a new UUID. Send the same key with every retry.', schema: {$ref: '#/components/schemas/Key'}}
     OptionalKey: {name: Idempotency-Key, in: header,
@@ -7700,6 +7708,11 @@ components:
         WWW-Authenticate: {$ref: '#/components/headers/Challenge'}}
       content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
         {properties: {code: {enum: [SESSION_INVALID, SESSION_EXPIRED, LOGIN_REQUIRED, CREDENTIAL_REQUIRED]}}}]}}}
+    ClusterHidden:
+      description: A real shop shows this only to operators. The demo and the playground show it to everybody.
+      headers: {WWW-Authenticate: {$ref: '#/components/headers/Challenge'}}
+      content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
+        {properties: {code: {enum: [LOGIN_REQUIRED]}}}]}}}
     NoCredential:
       description: The credential is missing or wrong.
       headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
@@ -12572,6 +12585,24 @@ components:
               release: {$ref: '#/components/schemas/Release'}
               level: {$ref: '#/components/schemas/KnownLevel'}
         replicaManagers: {type: array, items: {$ref: '#/components/schemas/ReplicaManager'}}
+    PublicCluster:
+      description: What a real shop tells everybody. The fields are those of Cluster.
+      type: object
+      additionalProperties: false
+      required: [level, answeredBy, frontEnds, replicaManagers]
+      properties:
+        level: {type: integer, minimum: 1}
+        answeredBy: {type: string}
+        frontEnds:
+          type: array
+          items: {type: object, additionalProperties: false, required: [name, url], properties: {name: {type: string}, url: {type: string}}}
+        replicaManagers:
+          type: array
+          items:
+            type: object
+            additionalProperties: false
+            required: [name, status]
+            properties: {name: {type: string}, status: {enum: [ACTIVE, OVERLOADED, OFFLINE]}}
     Machines:
       description: >-
         The machines that hold the orders. Replica managers that advertise the same host, or loopback addresses, are on one machine. One that is

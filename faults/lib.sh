@@ -178,6 +178,8 @@ spawn() { # name, then the arguments of ./grapevine
 # Starts a process as launch.sh does. A witness is a front end that reaches only one replica manager, so that each is read by itself.
 start_one() {
   local own=rm${1#witness} common=(--name "$1" --listen "$host:$(port_of "$1")" --cluster-key "$data/cluster.key")
+  # The checkers order from the demo, unless a script asks for another catalogue. Old releases begin as the demo anyway.
+  if [[ $1 == rm* && -z ${release:-} && ! -e $data/$1/replica.db && " ${replica_options[*]-} " != *" --catalogue "* ]]; then common+=(--catalogue demo); fi
   case $1 in
     # --no-expiry: the checker expects only changes that its customers made.
     rm*) spawn "$1" replica "${common[@]}" --no-expiry --data "$data/$1" --peers "$(replica_names | grep -vx "$1" | addresses)" "${replica_options[@]}" ;;
@@ -269,7 +271,19 @@ fail_with_log() { # name, reason
   fail "$2"
 }
 
-is_equal() { [[ $(answers "$(url_of fe1)/v1/cluster") == *'"converged":true'* ]]; }
+# A real shop shows the details only to an operator. Working out the credential starts a JVM, so the demo does without.
+cluster_view() {
+  local url view
+  url=$(url_of fe1)/v1/cluster
+  view=$(answers "$url") || return
+  if [[ $view == *'"converged"'* ]]; then
+    echo "$view"
+  else
+    look -fS -H "Grapevine-Credential: $("$root/grapevine" credential --cluster-key "$data/cluster.key")" "$url" 2>/dev/null
+  fi
+}
+
+is_equal() { [[ $(cluster_view) == *'"converged":true'* ]]; }
 
 # --- the checker --------------------------------------------------------------------------------------------------
 

@@ -29,7 +29,7 @@ start() { # arguments of serve
   done
 }
 
-ask() { inside curl -fsk --max-time 3 --resolve "$(<"$root/name"):443:127.0.0.1" "https://$(<"$root/name")$1"; } # path
+ask() { inside curl -fsk --max-time 3 --resolve "$(<"$root/name"):443:127.0.0.1" "${@:2}" "https://$(<"$root/name")$1"; } # path, options of curl
 
 has_joined() { grep -q "r$(label)\.[0-9a-f]* is ACTIVE" "$place"/host?/log; }
 
@@ -159,7 +159,7 @@ end_retirement() {
 }
 
 # How many of its own records it has (==), or both of the others have (!=).
-own_records() { ask /v1/cluster | jq -e --arg own "r$(label)" "[.replicaManagers[] | select(.name $1 \$own) | .replicaTimestamp[\$own] // 0] | min"; }
+own_records() { ask /v1/cluster -H "Grapevine-Credential: $(run credential)" | jq -e --arg own "r$(label)" "[.replicaManagers[] | select(.name $1 \$own) | .replicaTimestamp[\$own] // 0] | min"; }
 
 is_copied() { [ "$(own_records '!=')" -ge "$1" ]; } # how many of its records
 

@@ -218,7 +218,7 @@ open_copy() { # the member that starts late or ''; writes answers.json
 have_equal_timestamps() {
   local name
   for name in $(names); do is_running "$name" || fail_with_log "$name" "$name has ended"; done
-  answers "$(url_of fe1)/v1/cluster" >"$work/cluster.json" &&
+  cluster_view >"$work/cluster.json" &&
     jq -e '.replicaManagers | length == 3 and all(.status == "ACTIVE" and .valueTimestamp + .replicaTimestamp == .valueTimestamp)
       and (map(.valueTimestamp) | unique | length == 1)' "$work/cluster.json" >/dev/null && return
   sleep 0.5

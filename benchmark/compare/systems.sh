@@ -109,6 +109,7 @@ open_restaurant() { # system checkout
   session=$(as_operator POST /v1/sessions "{$login}" | jq -er .session) || exit
   restaurant=$(as_operator POST /v1/restaurants '{"name": "Burgers", "postcode": "DH1 3LE"}' | jq -er '.id // .restaurantId') || exit
   as_operator PUT "/v1/restaurants/$restaurant/hours" '{"hours": {"mon-sun": "00:00-00:00"}}' >/dev/null
+  as_operator PUT "/v1/restaurants/$restaurant/outage-policy" '{"pauseWithoutKitchen": false}' >/dev/null
   for dish in 'Classic beef burger' 'Skin-on chips' 'Vanilla milkshake'; do
     as_operator POST "/v1/restaurants/$restaurant/menu/items" "{\"category\": \"Menu\", \"name\": \"$dish\", \"pricePence\": 650}"
   done >"$work/dishes"

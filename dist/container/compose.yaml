@@ -1,5 +1,7 @@
 # A whole cluster on one machine. Build the image first (see Dockerfile), then: docker compose -f dist/container/compose.yaml up
 #
+# It is a real shop; dist/README.md says how to set it up. For the demo, add --catalogue demo to the replica managers.
+#
 # A replica manager that was retired would return at its next start, so remove it from this file in the same minute.
 name: grapevine
 

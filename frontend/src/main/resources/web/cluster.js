@@ -8,11 +8,13 @@ import {Follow} from './cluster/follow.js';
 import {Frames, machinesLine, mood, sentence} from './cluster/frames.js';
 import {dotsOf, flowsBetween, Graph} from './cluster/graph.js';
 import {drawMatrix} from './cluster/matrix.js';
+import {rightsHeaders} from './cluster/rights.js';
 import {LiveSteps, travels} from './cluster/steps.js';
 import {Story} from './cluster/story.js';
 import {TestOrders} from './cluster/test-orders.js';
 import {$, say} from './diagram/dom.js';
 import {legend, Player} from './diagram/player.js';
+import {parser} from './shared/stream.js';
 
 const TOKEN_MILLIS = 2000;
 const LOST_MILLIS = 3000;
@@ -38,6 +40,7 @@ let curveAt = 0;
 let heardAt = performance.now();
 let chosen = null;
 let isWatching = false;
+let listening = null;
 
 function take(frame) {
   const before = frames.newest;
@@ -127,7 +130,7 @@ function drawTime() {
 }
 
 async function readToken() {
-  if (document.hidden) {
+  if (document.hidden || document.body.classList.contains('locked')) {
     return;
   }
   try {
@@ -146,29 +149,45 @@ function reportLoss() {
   }
 }
 
-function listen() {
-  const stream = new EventSource('/v1/cluster/events');
-  stream.addEventListener('frame', event => take(JSON.parse(event.data)));
-  stream.addEventListener('error', () => {
-    // After some errors browsers do not reconnect by themselves.
-    if (stream.readyState === EventSource.CLOSED) {
-      setTimeout(listen, LOST_MILLIS);
+/** An EventSource could not send the operator's login. */
+async function listen(signal) {
+  let hasHeard = false;
+  try {
+    const answer = await fetch('/v1/cluster/events', {headers: {Accept: 'text/event-stream', ...rightsHeaders()}, credentials: 'omit', cache: 'no-store', signal});
+    if (answer.status === 401) {
+      actions.refused();
     }
-  });
+    const reader = answer.body.pipeThrough(new TextDecoderStream()).getReader();
+    const parse = parser();
+    for (let piece = await reader.read(); !piece.done; piece = await reader.read()) {
+      for (const event of parse(piece.value).filter(each => each.name === 'frame')) {
+        hasHeard = true;
+        take(event.value);
+      }
+    }
+  } catch {
+    // The page already reports a lost connection.
+  }
+  setTimeout(() => signal.aborted || listen(signal), hasHeard ? 0 : LOST_MILLIS);
 }
 
 /** Called at the start, and after each login and logout. */
 function admit(isOperator) {
   const isLocked = isForOperators && !isOperator;
   document.body.classList.toggle('locked', isLocked);
-  if (isLocked || isWatching) {
+  listening?.abort();
+  if (isLocked) {
+    return;
+  }
+  heardAt = performance.now();
+  listening = new AbortController();
+  void listen(listening.signal);
+  if (isWatching) {
     return;
   }
   isWatching = true;
-  heardAt = performance.now();
   new Follow().start();
   steps.start();
-  listen();
   void readToken();
   setInterval(readToken, TOKEN_MILLIS);
   setInterval(reportLoss, 1000);

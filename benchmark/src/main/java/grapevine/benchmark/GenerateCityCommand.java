@@ -126,6 +126,8 @@ public final class GenerateCityCommand implements Callable<Integer> {
     String restaurant = frontEnd + "/v1/restaurants/" + opened.path("restaurantId").asText();
     owner.send("POST", restaurant + "/menu/import", city.menu(number));
     owner.send("PUT", restaurant + "/hours", city.hours(number));
+    owner.send(
+        "PUT", restaurant + "/outage-policy", Json.bytes(Map.of("pauseWithoutKitchen", false)));
   }
 
   private static Map<String, String> questions() {

@@ -1,5 +1,6 @@
 package grapevine.faults;
 
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Optional;
@@ -36,7 +37,7 @@ record ConvergenceWait(FrontEndCalls calls, ConsistencySettings settings) {
 
   private boolean isConvergedEverywhere(Consumer<JsonNode> onAnswer) throws InterruptedException {
     for (String frontEnd : settings.frontEnds()) {
-      AttemptOutcome cluster = calls.send(frontEnd, FrontEndRequest.get("/v1/cluster"));
+      AttemptOutcome cluster = calls.readCluster(frontEnd);
       onAnswer.accept(cluster.body());
       if (!isConverged(cluster)) {
         return false;

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 import okhttp3.ConnectionPool;
 import okhttp3.OkHttpClient;
 import okhttp3.Request;
@@ -36,6 +37,7 @@ class FrontEndCalls {
 
   private final OkHttpClient http;
   private final Duration backOffMax;
+  private volatile UnaryOperator<FrontEndRequest> asOperator = UnaryOperator.identity();
 
   FrontEndCalls(Duration timeout) {
     this(timeout, Duration.ofMillis(250));
@@ -55,6 +57,15 @@ class FrontEndCalls {
   long backOffMillis(long waitedNanos) {
     long half = TimeUnit.NANOSECONDS.toMillis(waitedNanos) / 2;
     return Math.min(Math.max(half, BACK_OFF_MILLIS_MIN), backOffMax.toMillis());
+  }
+
+  /** A real shop describes its replica managers only to an operator. */
+  void readClusterWith(UnaryOperator<FrontEndRequest> operatorsHeader) {
+    asOperator = operatorsHeader;
+  }
+
+  AttemptOutcome readCluster(String frontEnd) throws InterruptedException {
+    return send(frontEnd, asOperator.apply(FrontEndRequest.get("/v1/cluster")));
   }
 
   AttemptOutcome send(String frontEnd, FrontEndRequest call) throws InterruptedException {

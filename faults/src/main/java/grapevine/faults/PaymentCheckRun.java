@@ -74,6 +74,7 @@ final class PaymentCheckRun {
    */
   PaymentCheckReport go(String credential, long atLeast, LongConsumer progress)
       throws InterruptedException {
+    calls.readClusterWith(call -> call.as(credential));
     ApiUser owner = user(settings.frontEnds(), 0);
     PaymentTestRestaurant shop =
         PaymentTestRestaurant.open(standIn, owner, run, credential, calls, settings.patience());

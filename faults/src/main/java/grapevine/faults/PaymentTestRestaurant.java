@@ -53,6 +53,7 @@ record PaymentTestRestaurant(
         FrontEndRequest.put(path + "/owner", account, StormShop.newKey()).as(credential),
         "the owner");
     StormShop.put(owner, path + "/hours", Map.of("hours", Map.of("mon-sun", "00:00-00:00")));
+    StormShop.put(owner, path + "/outage-policy", Map.of("pauseWithoutKitchen", false));
     StormShop.put(owner, path + "/payments", Map.of("methods", List.of("CASH", "ONLINE")));
     byte[] dish = Json.bytes(Map.of("category", "Food", "name", "Cod", "pricePence", 1_250));
     JsonNode added =

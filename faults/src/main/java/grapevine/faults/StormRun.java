@@ -105,6 +105,7 @@ final class StormRun {
   private void order(int rate) throws InterruptedException {
     ConsistencySettings settings = settings(SESSIONS, rate, Duration.ofSeconds(10));
     FrontEndCalls calls = new RecordedCalls(settings.timeout(), shop.machines, history);
+    calls.readClusterWith(shop::asOperator);
     new ConsistencyRun(settings, calls, shop.unattended, causal, 0, () -> stage, count -> {}).go();
     causal.violations.forEach(history::finding);
   }

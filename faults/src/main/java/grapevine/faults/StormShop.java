@@ -44,6 +44,8 @@ final class StormShop {
     owner = new ApiUser(patientCalls, RecordedCalls.MACHINES, 0, PATIENCE);
     owner.enter();
     owner.logIn(ownerName, password, patientCalls);
+    calls.readClusterWith(this::asOperator);
+    patientCalls.readClusterWith(this::asOperator);
     put(owner, "/v1/settings", Map.of("openToCouriers", true));
     owner.prepare(TraceableCustomer.issueVoucher(), "the voucher");
     cooked = addDish(owner, openRestaurant(owner, "Harbour Chipper", ownerName), "Cod and chips");
@@ -59,6 +61,10 @@ final class StormShop {
     return customer;
   }
 
+  FrontEndRequest asOperator(FrontEndRequest call) {
+    return call.with("Authorization", owner.bearer());
+  }
+
   /** Another device of the owner. */
   ApiUser staff(int firstMachine) {
     return customer(firstMachine).as(owner);
@@ -70,6 +76,7 @@ final class StormShop {
     String path = "/v1/restaurants/" + id;
     put(owner, path + "/owner", Map.of("account", ownerName));
     put(owner, path + "/hours", Map.of("hours", Map.of("mon-sun", "00:00-00:00")));
+    put(owner, path + "/outage-policy", Map.of("pauseWithoutKitchen", false));
     put(owner, path + "/payments", Map.of("methods", List.of("CASH", "ONLINE")));
     return id;
   }

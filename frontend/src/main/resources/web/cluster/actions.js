@@ -3,6 +3,7 @@
 import {$, el, say} from '../diagram/dom.js';
 import {timeLimit} from '../shared/old-browsers.js';
 import {forget, read, write} from '../shared/store.js';
+import {useRights} from './rights.js';
 
 const SURE_MILLIS = 4000;
 const SEND_MILLIS = 5000;
@@ -150,6 +151,7 @@ export class Actions {
   }
 
   #drawLogin() {
+    useRights(this.#rights);
     this.#onRights(Boolean(this.#rights));
     if (this.#rights) {
       $('operator').replaceChildren(
@@ -201,6 +203,13 @@ export class Actions {
       const result = await send('DELETE', '/v1/sessions', undefined, rights);
       say($('action-result'), result.isDone || result.status === 401 ? 'Logged out.'
         : 'Logged out on this page. The session will expire automatically.');
+    }
+  }
+
+  /** The front end has refused the operator's login. */
+  refused() {
+    if (this.#rights) {
+      this.#forget();
     }
   }
 

@@ -1,6 +1,7 @@
 // Shows which replica managers have received and applied an order, and how quickly.
 
 import {$, el, say} from '../diagram/dom.js';
+import {rightsHeaders} from './rights.js';
 
 const LOOK_MILLIS = 500;
 const LOOKS_MAX = 1200;
@@ -45,7 +46,7 @@ export class Follow {
   async #look(order) {
     let isOver = false;
     try {
-      const answer = await fetch(`/v1/cluster/orders/${encodeURIComponent(order)}`, {headers: {Accept: 'application/json'}});
+      const answer = await fetch(`/v1/cluster/orders/${encodeURIComponent(order)}`, {headers: {Accept: 'application/json', ...rightsHeaders()}});
       const found = await answer.json();
       if (order !== this.#order) {
         return;

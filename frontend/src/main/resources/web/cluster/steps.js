@@ -1,6 +1,7 @@
 // Fetches the newest messages and records from the replica managers, and turns them into a space-time diagram.
 
 import {lastOf, timeLimit} from '../shared/old-browsers.js';
+import {rightsHeaders} from './rights.js';
 
 const ASK_MILLIS = 700;
 const ANSWER_MILLIS = 2000;
@@ -40,11 +41,11 @@ export class LiveSteps {
   }
 
   async #ask() {
-    if (document.hidden) {
+    if (document.hidden || document.body.classList.contains('locked')) {
       return;
     }
     try {
-      const answer = await fetch('/v1/cluster/steps', {credentials: 'omit', cache: 'no-store', signal: timeLimit(ANSWER_MILLIS)});
+      const answer = await fetch('/v1/cluster/steps', {headers: rightsHeaders(), credentials: 'omit', cache: 'no-store', signal: timeLimit(ANSWER_MILLIS)});
       if (answer.ok) {
         this.#take(await answer.json());
       }

@@ -3,6 +3,7 @@
 import {newKey} from '../shared/api.js';
 import {timeLimit} from '../shared/old-browsers.js';
 import {read, write} from '../shared/store.js';
+import {rightsHeaders} from './rights.js';
 
 const TRIES = 3;
 const ANSWER_MILLIS = 8000;
@@ -109,7 +110,7 @@ class Refused extends Error {}
 
 /** What is in these tokens. One that is refused, because the cluster has begun anew, has nothing. */
 async function contentOf(tokens) {
-  const answer = await fetch('/v1/cluster/token', {headers: tokens.length ? {'Causal-Token': tokens.join(',')} : {},
+  const answer = await fetch('/v1/cluster/token', {headers: {...rightsHeaders(), ...(tokens.length > 0 && {'Causal-Token': tokens.join(',')})},
     credentials: 'omit', cache: 'no-store', signal: timeLimit(ANSWER_MILLIS)});
   return answer.ok ? answer.json() : {timestamp: {}, pending: []};
 }

@@ -41,7 +41,8 @@ export async function backupsView({leaving, again}) {
 }
 
 export const introduction = () => h('p', {}, t('If this server is lost, a backup brings back your menu, accounts and tax records.'), ' ',
-  t('Grapevine sends encrypted backups every few minutes to storage that you rent elsewhere, and tests a restore every week.'));
+  t('Grapevine sends encrypted backups every few minutes to storage that you rent elsewhere, and tests a restore every week.'), ' ',
+  t('Until you choose such storage, the server keeps a week of backups on its own disk. That is not enough, because they would be lost with it.'));
 
 /**
  * @param {Api<'Backups'>} first

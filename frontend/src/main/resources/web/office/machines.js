@@ -18,6 +18,9 @@ const label = host => /^m\d+(?=\.)/.exec(host ?? '')?.[0] ?? 'MACHINE';
 export async function machinesNotice(signal) {
   /** @type {Api<'Cluster'>} */
   const {machines} = await get('/v1/cluster', {signal});
+  if (!machines) {
+    return null; // The operator's session could not be checked.
+  }
   const isWhole = machines.responding === machines.total && hasMajority(machines);
   const text = h('p', {id: 'machines'}, isWhole ? protection(machines) : outage(machines));
   return isWhole ? notice('info', text) : notice('warn', text);

@@ -84,8 +84,8 @@ function business({settings}) {
   // A marketplace is also what a cluster is before anybody has chosen.
   const choices = [businessChoice(settings.business === 'MARKETPLACE' ? null : settings.business), site, lookupsChoice(settings.postcodeLookups)].filter(Boolean);
   return [h('h1', {}, t('Your business')),
-    settings.demo && notice('warn', h('p', {}, tParts('This is the demo: customers also see fictional restaurants. To go live, start with {{option}}.',
-      {option: h('code', {}, '--no-demo')}))),
+    settings.demo && notice('warn', h('p', {}, tParts('This is the demo: customers also see fictional restaurants. To go live, restart launch.sh with {{option}}, or a replica manager with {{other}}.',
+      {option: h('code', {}, '--no-demo'), other: h('code', {}, '--catalogue none')}))),
     saving({
       id: 'business', label: t('Continue'), fields: () => site.fields, read: () => Object.assign({}, ...choices.map(each => each.read())),
       save: async (wanted, key) => {
@@ -153,7 +153,6 @@ async function hours({id}, signal) {
       if (delivery) {
         await saveTerms(path, {minimumOrderPence, bands: [{...first, feePence}, ...others], districts});
       }
-      await put(`${path}/outage-policy`, {pauseWithoutKitchen: true});
       // The hours come last, because they show that this step is done.
       await put(`${path}/hours`, {hours: week});
       onward();

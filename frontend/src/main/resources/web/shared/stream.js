@@ -109,7 +109,7 @@ async function once(from, watches, last, signal, take, side) {
 }
 
 /** Returns a function that takes pieces of text and returns the events that they complete: {id, name, value}. */
-function parser() {
+export function parser() {
   let rest = '';
   let event = {id: '', name: 'message', data: []};
   return text => {

@@ -96,7 +96,16 @@ public final class ClassArchives {
   private void learnClasses() throws IOException {
     Path key = Files.writeString(Files.createTempFile(work, "key", ""), StartCommand.newKey());
     List<Object> common = List.of("--listen", ClusterConfig.HOST + ":0", "--cluster-key", key);
-    String replica = serve("replica", "--name", "rm1", "--data", work.resolve("rm1"), common);
+    String replica =
+        serve(
+            "replica",
+            "--name",
+            "rm1",
+            "--catalogue",
+            "demo",
+            "--data",
+            work.resolve("rm1"),
+            common);
     String frontEnd =
         "http://" + serve("frontend", "--name", "fe1", "--replicas", "rm1=" + replica, common);
     await("frontend", () -> LocalHttp.get(frontEnd + "/readyz").isPresent());

@@ -28,6 +28,21 @@ final class ClusterView {
     return new ClusterView(LocalHttp.get(frontEnd + "/v1/cluster").orElse(""));
   }
 
+  /** With the details that a real shop shows only to operators. */
+  static ClusterView at(String frontEnd, String credential) {
+    return new ClusterView(
+        LocalHttp.get(
+                frontEnd + "/v1/cluster",
+                LocalHttp.PATIENT_MILLIS,
+                Map.of("Grapevine-Credential", credential))
+            .orElse(""));
+  }
+
+  /** Whether it is offline, and this view does not say when it was last heard. */
+  boolean hidesWhyOffline(String name) {
+    return status(name).equals("OFFLINE") && !replicas.get(name).contains("lastHeardMillis");
+  }
+
   Set<String> names() {
     return replicas.keySet();
   }

@@ -40,6 +40,7 @@ final class LocalCluster {
   private final String dataOption;
   private final Processes archivers;
   private FileChannel lock;
+  private Optional<String> credential = Optional.empty();
 
   LocalCluster(Installation installation, String given) {
     this.installation = installation;
@@ -180,6 +181,20 @@ final class LocalCluster {
 
   Optional<String> listeningReplica(List<String> names) {
     return processes.running(names).stream().filter(this::isListening).findFirst();
+  }
+
+  /** Empty if the command that prints it has failed. */
+  Optional<String> credential() {
+    if (credential.isEmpty()) {
+      try {
+        credential =
+            Optional.of(
+                ExternalCommandRunner.output(grapevine("credential", "--cluster-key", key())));
+      } catch (LauncherException | IOException failed) {
+        return Optional.empty();
+      }
+    }
+    return credential;
   }
 
   /** The view of each front end that listens. */

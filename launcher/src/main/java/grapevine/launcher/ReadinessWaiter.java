@@ -136,9 +136,24 @@ final class ReadinessWaiter {
     boolean mayBeDrained = !isUpgrade && !cluster.started.contains(name);
     return views.entrySet().stream()
         .filter(view -> !view.getValue().isUsed(name))
-        .filter(view -> !mayBeDrained || !view.getValue().isDrained(name))
+        .filter(view -> !mayBeDrained || !isDrained(name, view.getKey(), view.getValue()))
         .map(view -> "not used by " + view.getKey() + " yet")
         .findFirst();
+  }
+
+  /**
+   * The credential takes a program to work out, so it is used only if the public view cannot tell.
+   */
+  private boolean isDrained(String name, String frontEnd, ClusterView view) {
+    if (!view.hidesWhyOffline(name)) {
+      return view.isDrained(name);
+    }
+    return cluster
+        .credential()
+        .filter(
+            credential ->
+                ClusterView.at(cluster.settings.url(frontEnd), credential).isDrained(name))
+        .isPresent();
   }
 
   private Optional<String> frontEndState(String name) {

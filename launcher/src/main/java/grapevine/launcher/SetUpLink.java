@@ -57,13 +57,9 @@ record SetUpLink(LocalCluster cluster) {
         .map(settings -> settings.contains("\"needsSetUp\":true"));
   }
 
-  private Optional<String> issue(String frontEnd) throws IOException {
-    String credential;
-    try {
-      credential =
-          ExternalCommandRunner.output(
-              cluster.grapevine("credential", "--cluster-key", cluster.key()));
-    } catch (LauncherException reported) {
+  private Optional<String> issue(String frontEnd) {
+    Optional<String> credential = cluster.credential();
+    if (credential.isEmpty()) {
       return Optional.empty();
     }
     return LocalHttp.post(
@@ -71,7 +67,7 @@ record SetUpLink(LocalCluster cluster) {
             "{\"purpose\":\"SET_UP\"}",
             Map.of(
                 "Grapevine-Credential",
-                credential,
+                credential.get(),
                 "Idempotency-Key",
                 UUID.randomUUID().toString()))
         .flatMap(issued -> ClusterView.field("secret", issued))

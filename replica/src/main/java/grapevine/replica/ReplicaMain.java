@@ -106,7 +106,7 @@ public final class ReplicaMain extends ServerCommand {
       paramLabel = "WHICH",
       description =
           "demo (invented restaurants and vouchers are shown) or none. The cluster stores it "
-              + "for all members (default: what is stored; demo for a new cluster)")
+              + "for all members (default: what is stored; none for a new cluster)")
   private String catalogue;
 
   @SuppressWarnings("UnusedVariable") // that the option exists is enough for picocli

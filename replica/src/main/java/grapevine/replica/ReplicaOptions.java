@@ -91,7 +91,7 @@ public final class ReplicaOptions {
       paramLabel = "CODE",
       description =
           "the country of a new cluster, such as IE; sets its currency and time zone for good. "
-              + "Needs --catalogue none; give it to all replica managers")
+              + "Give it to all replica managers")
   private @Nullable String country;
 
   @Option(
@@ -150,7 +150,7 @@ public final class ReplicaOptions {
     checkNumbers();
     ReplicaConfiguration.Membership membership = membership(place);
     ProviderSettings settings = providers.settings();
-    Optional<Region> region = region(teaching.demo.orElse(true));
+    Optional<Region> region = region(teaching.demo.orElse(false));
     Optional<StripeCredentials> stripe = stripeAccess();
     Optional<SmtpServerSettings> mailServer = mail.server();
     ReplicaConfiguration configuration =
@@ -231,7 +231,9 @@ public final class ReplicaOptions {
       require(timeZone == null, "--time-zone needs --country");
       return Optional.empty();
     }
-    require(!isDemo, "--country needs --catalogue none, because the demo has its own region");
+    require(
+        !isDemo,
+        "--country does not go with --catalogue demo, because the demo has its own region");
     try {
       return Optional.of(Region.of(country, timeZone));
     } catch (IllegalArgumentException e) {

@@ -89,6 +89,7 @@ import grapevine.replica.repair.ScrubJob;
 import grapevine.replica.repair.SnapshotStore;
 import grapevine.replica.reservation.ReservationAdjustmentJob;
 import grapevine.replica.start.ClusterJoin;
+import grapevine.replica.start.LauncherSettings;
 import grapevine.replica.status.OverloadDetector;
 import grapevine.replica.status.ReplicaMetrics;
 import java.io.IOException;
@@ -194,6 +195,7 @@ final class ReplicaWiring {
     CatalogueCheck catalogue =
         new CatalogueCheck(
             configuration.catalogue(),
+            LauncherSettings.beside(configuration.data()),
             providers.mode(),
             database.isNew(),
             owned(database.newReader()));

@@ -155,6 +155,23 @@ class CatalogueInClusterTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void a_new_cluster_is_a_real_shop_unless_the_launcher_asks_for_the_demo(boolean isLaunched)
+      throws Exception {
+    if (isLaunched) {
+      Files.writeString(
+          Files.createDirectories(directory.resolve("all")).resolve("cluster.conf"), "demo=1\n");
+    }
+    try (TestCluster cluster = cluster("all").withCatalogue(CatalogueFlags.ABSENT).start("rm1")) {
+      assertShows(cluster, "rm1", isLaunched);
+      assertThat(settings(cluster, "rm1").retentionMonths() != null).isEqualTo(!isLaunched);
+      Files.deleteIfExists(directory.resolve("all/cluster.conf"));
+      restart(cluster, "rm1", CatalogueFlags.ABSENT);
+      assertShows(cluster, "rm1", isLaunched);
+    }
+  }
+
   @Test
   void the_stored_providers_apply_without_the_option() {
     CatalogueFlags live = new CatalogueFlags(Optional.empty(), Optional.of(OpenDataMode.LIVE));

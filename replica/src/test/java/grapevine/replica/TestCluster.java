@@ -84,7 +84,7 @@ public final class TestCluster implements AutoCloseable {
   private Function<String, Scheduler> schedulers = TestClock::scheduler;
   private Function<String, Optional<PaymentProvider>> payments = name -> Optional.empty();
   private Function<String, SsrfSafeHttpClient> outside;
-  private CatalogueFlags catalogue = CatalogueFlags.ABSENT;
+  private Optional<CatalogueFlags> catalogue = Optional.empty();
   private Optional<Region> region = Optional.empty();
   private boolean isChaosAllowed;
   private volatile BooleanSupplier isRaftCut = () -> false;
@@ -134,7 +134,7 @@ public final class TestCluster implements AutoCloseable {
 
   /** For those that start from now on. */
   TestCluster withCatalogue(CatalogueFlags flags) {
-    catalogue = flags;
+    catalogue = Optional.of(flags);
     return this;
   }
 
@@ -467,8 +467,13 @@ public final class TestCluster implements AutoCloseable {
         ProviderSettings.OFFLINE,
         levels.getOrDefault(name, FeatureLevel.KNOWN),
         isChaosAllowed ? Optional.of(() -> halted.add(name)) : Optional.empty(),
-        catalogue,
+        catalogue.orElseGet(() -> demoIfNew(name, join)),
         region);
+  }
+
+  private CatalogueFlags demoIfNew(String name, List<URI> join) {
+    boolean isNew = join.isEmpty() && Files.notExists(directory.resolve(name + "/replica.db"));
+    return isNew ? new CatalogueFlags(Optional.of(true), Optional.empty()) : CatalogueFlags.ABSENT;
   }
 
   /** A call that has waited through a stall does not make the next one BUSY. */

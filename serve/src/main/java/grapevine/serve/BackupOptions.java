@@ -21,7 +21,7 @@ final class BackupOptions {
       names = "--backup-to",
       paramLabel = "WHERE",
       description =
-          "back up to an S3 bucket (with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY), to SFTP (with a key, or GRAPEVINE_SFTP_PASSWORD) or to a folder; 'none' turns backups off")
+          "back up to an S3 bucket (with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY), to SFTP (with a key, or GRAPEVINE_SFTP_PASSWORD) or to a folder; 'none' leaves only the local backups")
   private @Nullable String destination;
 
   @Option(
@@ -65,7 +65,8 @@ final class BackupOptions {
     Optional<Destination> wanted = destination();
     if (wanted.isEmpty()) {
       api.office(OfficeCall.of(OfficeCall.Kind.DECLINE_BACKUPS), OfficeService.Backups.class);
-      System.out.println("Backups are off. Those that were made stay at their destination.");
+      System.out.println(
+          "Backups are off, except the local ones on the shop's own disk. Those that were made stay at their destination.");
       return;
     }
     String secret =
@@ -109,7 +110,7 @@ final class BackupOptions {
       OfficeCall call = OfficeCall.of(OfficeCall.Kind.BACKUPS);
       if (api.office(call, OfficeService.Backups.class).settings() == null) {
         throw new ServeFailure(
-            "The shop makes no backups, so it has no kit. Leave out --save-kit.");
+            "The shop has no destination for backups, so it has no kit. Leave out --save-kit.");
       }
     }
   }

@@ -7,7 +7,6 @@ import grapevine.database.StorageFailedException;
 import grapevine.protocol.DiskFullException;
 import grapevine.serve.StandingOptions.Obstacle;
 import grapevine.serve.backup.BackupFailure;
-import grapevine.serve.backup.EmergencyKit;
 import grapevine.serve.backup.KitRestore;
 import grapevine.serve.backup.RestoreTime;
 import grapevine.serve.backup.RestoredShop;
@@ -27,6 +26,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import okhttp3.OkHttpClient;
@@ -48,7 +48,8 @@ import picocli.CommandLine.Option;
     footerHeading = "%nExamples:%n",
     footer = {
       "  grapevine restore --kit kit.txt --data /var/lib/grapevine",
-      "  grapevine restore --kit kit.txt --copy --at 18:30 --data /root/copy"
+      "  grapevine restore --kit kit.txt --copy --at 18:30 --data /root/copy",
+      "  grapevine restore --local /var/lib/grapevine --copy --at 18:30 --data /root/copy"
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
@@ -64,8 +65,15 @@ final class KitRestoreCommand extends ShopCommand {
   /** Not the usual port, which a real shop on the same machine may have. */
   private static final String COPY_PORT = "8090";
 
-  @Option(names = "--kit", required = true, paramLabel = "FILE", description = "the emergency kit")
-  private Path kitFile;
+  @Option(names = "--kit", paramLabel = "FILE", description = "the emergency kit")
+  private @Nullable Path kitFile;
+
+  @Option(
+      names = "--local",
+      paramLabel = "DIR",
+      description =
+          "instead of a kit, the directory of a shop that has no destination, and so keeps its backups there")
+  private @Nullable Path localShop;
 
   @Option(
       names = "--at",
@@ -94,7 +102,9 @@ final class KitRestoreCommand extends ShopCommand {
 
   @Override
   int run() throws IOException, InterruptedException {
-    EmergencyKit kit = kitIn(kitFile);
+    if ((kitFile == null) == (localShop == null)) {
+      throw wrong("give either --kit FILE or --local DIR");
+    }
     Optional<RestoreTime> wanted =
         checked(
             () -> Optional.ofNullable(at).map(words -> RestoreTime.parse(String.join(" ", words))));
@@ -102,16 +112,28 @@ final class KitRestoreCommand extends ShopCommand {
       throw wrong("--copy needs a directory of its own, such as --data /root/copy");
     }
     try {
-      return isList || isDryRun ? tryOut(kit, wanted) : restore(kit, wanted);
+      KitRestore.Source source = source();
+      return isList || isDryRun ? tryOut(source, wanted) : restore(source, wanted);
     } catch (BackupFailure | DiskFullException | StorageFailedException | UncheckedIOException e) {
       return fail(BackupFailure.of(e).reason());
     }
   }
 
-  private int tryOut(EmergencyKit kit, Optional<RestoreTime> wanted)
+  private KitRestore.Source source() throws IOException, BackupFailure {
+    if (localShop == null) {
+      return new KitRestore.Source(kitIn(Objects.requireNonNull(kitFile)), null);
+    }
+    ShopDirectory shop = new ShopDirectory(localShop);
+    if (shop.settings().isEmpty()) {
+      throw wrong(shop + " holds no shop. Give --local the shop's data directory.");
+    }
+    return KitRestore.Source.local(shop);
+  }
+
+  private int tryOut(KitRestore.Source source, Optional<RestoreTime> wanted)
       throws BackupFailure, IOException, InterruptedException {
     PrintStream messages = isList ? System.err : System.out;
-    try (KitRestore restore = KitRestore.temporary(kit, messages::println)) {
+    try (KitRestore restore = KitRestore.temporary(source, messages::println)) {
       if (isList) {
         System.out.print(RestoreReport.list(restore.list(), isJson));
       } else {
@@ -120,14 +142,16 @@ final class KitRestoreCommand extends ShopCommand {
           return fail(
               "This kit is revoked, and will soon restore nothing. Use the new one. This was a dry run, so nothing was kept.");
         }
-        System.out.println("The kit works. This was a dry run, so nothing was kept.");
+        System.out.println(
+            (localShop == null ? "The kit works." : "The backup works.")
+                + " This was a dry run, so nothing was kept.");
       }
       return 0;
     }
   }
 
   @SuppressWarnings("try") // the new directory is only closed, and the lock only held
-  private int restore(EmergencyKit kit, Optional<RestoreTime> wanted)
+  private int restore(KitRestore.Source source, Optional<RestoreTime> wanted)
       throws BackupFailure, IOException, InterruptedException {
     ShopDirectory directory = directory();
     requireEmpty(directory);
@@ -140,7 +164,7 @@ final class KitRestoreCommand extends ShopCommand {
                 .lock()
                 .orElseThrow(
                     () -> new ServeFailure("Another command is using " + directory + "."));
-        KitRestore restore = new KitRestore(kit, directory, progress)) {
+        KitRestore restore = new KitRestore(source, directory, progress)) {
       RestoredShop shop = restore.run(wanted, Instant.now());
       if (isCopy) {
         return keepAsCopy(shop, start);
@@ -167,8 +191,14 @@ final class KitRestoreCommand extends ShopCommand {
             shop.settings().publicUrl(), start, directory);
         return 0;
       }
-      replaceOldShop(restore, shop);
-      printDnsStep(shop);
+      if (localShop == null) {
+        replaceOldShop(restore, shop);
+        printDnsStep(shop);
+      } else {
+        System.out.printf(
+            "Never start the old shop again, on any of its machines. Delete %s once this one works, because erasures do not reach it.%n",
+            localShop);
+      }
     }
     if (SystemdService.isExpected() && directory.path().equals(SystemdService.USUAL_DIRECTORY)) {
       return ServeMain.serve().execute();

@@ -26,6 +26,7 @@ import org.slf4j.LoggerFactory;
 /** Calls the machine that runs on this host, as an operator with the cluster key. */
 final class LocalApi {
   private static final Logger LOG = LoggerFactory.getLogger(LocalApi.class);
+  private static final String CLUSTER = "/v1/cluster";
   private static final Duration PATIENCE = Duration.ofSeconds(30);
   private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
   private static final Duration DRILL_MAX = Duration.ofHours(1);
@@ -106,7 +107,7 @@ final class LocalApi {
   }
 
   private JsonNode cluster() throws IOException {
-    return send("GET", "/v1/cluster", Map.of());
+    return send("GET", CLUSTER, Map.of());
   }
 
   /** The first person to open it becomes the operator. */
@@ -156,9 +157,11 @@ final class LocalApi {
   private JsonNode send(String method, String path, Map<String, String> body) throws IOException {
     Request.Builder request =
         new Request.Builder().url(settings.localUrl() + path).header("Accept", "application/json");
+    if (!body.isEmpty() || path.equals(CLUSTER)) {
+      request.header("Grapevine-Credential", key.linkCredential());
+    }
     if (!body.isEmpty()) {
       request
-          .header("Grapevine-Credential", key.linkCredential())
           .header("Idempotency-Key", UUID.randomUUID().toString())
           .method(method, Http.json(Json.bytes(body)));
     }

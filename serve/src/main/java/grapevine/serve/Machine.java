@@ -88,10 +88,12 @@ final class Machine implements AutoCloseable {
   private final ProblemMonitor.Host host;
   private final Standing standing;
   private volatile @Nullable GenerationWatch generation;
+  private volatile @Nullable BackupJob backupJob;
   private volatile @Nullable OfficeService office;
   private volatile @Nullable MachineUpgrade upgrade;
   private volatile @Nullable KeyChanger keys;
   private volatile @Nullable DateKeeper dates;
+  private volatile boolean hasServed;
   private volatile @Nullable ClusterFeatureLevel level;
   private final AtomicReference<@Nullable FrontEndProcess> serving = new AtomicReference<>();
   private final Deque<AutoCloseable> started = new ConcurrentLinkedDeque<>();
@@ -181,6 +183,8 @@ final class Machine implements AutoCloseable {
     if (!Objects.requireNonNull(generation).awaitSettled()) {
       return;
     }
+    // Parts close in reverse order, so the last backup has all that the front end has taken.
+    started.push(this::backUpBeforeStop);
     FrontEndProcess running = startFrontEnd();
     Scheduler scheduler = new ThreadScheduler(settings.label());
     if (https.isPresent()) {
@@ -197,6 +201,15 @@ final class Machine implements AutoCloseable {
       scheduler.pace("public-address", Duration.ZERO, new LocalApi(settings, key)::storeAddress);
     }
     started.push(scheduler);
+  }
+
+  /**
+   * Only if a person stops the machine. One that ends by itself has failed, or is about to restart.
+   */
+  private void backUpBeforeStop() throws InterruptedException {
+    if (hasServed && !exitCode.isDone()) {
+      Objects.requireNonNull(backupJob).backUpBeforeStop();
+    }
   }
 
   private static void runInBackground(Runnable work) {
@@ -252,6 +265,7 @@ final class Machine implements AutoCloseable {
             reason -> runInBackground(() -> stopFor(reason, alert)));
     generation = watch;
     BackupJob backups = new BackupJob(host.data(), settings, key, running, watch);
+    backupJob = backups;
     MachineUpgrade made =
         MachineUpgrade.of(host, running, () -> exitCode.complete(AutomaticRestart.EXIT_CODE));
     upgrade = made;
@@ -309,6 +323,7 @@ final class Machine implements AutoCloseable {
       throw new ServeFailure("Cannot listen on " + settings.frontEndListen() + ": " + e);
     }
     serving.set(running);
+    hasServed = true;
     started.push(this::stopFrontEnd);
     var unused =
         running

@@ -82,6 +82,46 @@ class BackupProcessTest {
     assertThat(shop.snapshots()).containsAll(beforeRestore);
   }
 
+  @Test
+  void
+      without_a_destination_a_clean_stop_makes_a_local_backup_whose_restore_repeats_later_erasures()
+          throws Exception {
+    assertThat(shop.run(1, "restore --local shop --list")).contains("has no local backups");
+    shop.signUp("Xavier");
+    String erased = shop.signUp("Zebedee");
+    stopCleanly(first);
+
+    Running second = shop.start("shop");
+    assertThat(shop.problems())
+        .contains("NO_BACKUP", "would be lost with it", "grapevine restore --local ");
+    shop.signUp("Yvonne");
+    erase(erased);
+    second.kill();
+
+    assertThat(shop.run(0, "restore --local shop --data new"))
+        .contains("Never start the old shop again");
+    shop.start("new");
+    assertThat(shop.get(ACCOUNTS)).contains("Xavier").doesNotContain("Yvonne", "Zebedee");
+  }
+
+  @Test
+  void a_clean_stop_sends_the_last_changes_to_the_destination() throws Exception {
+    shop.chooseFolder();
+    first.awaitOutput("backups have expired");
+    shop.signUp("Yvonne");
+    stopCleanly(first);
+
+    assertThat(folder.resolve("shop/backup/local")).doesNotExist();
+    shop.restoreInPlace("");
+    shop.start("shop");
+    assertThat(shop.get(ACCOUNTS)).contains("Yvonne");
+  }
+
+  private static void stopCleanly(Running running) throws Exception {
+    running.process().destroy();
+    assertThat(running.awaitExit(143)).doesNotContain("has failed", "without a last backup");
+  }
+
   private void restoreDayBeforeErasure(LocalDate day) throws Exception {
     assertThat(shop.restore(0, "--list")).contains(day + " ", "from before a restore");
     assertThat(shop.restore(1, "--dry-run --at " + day.minusDays(2)))

@@ -1,4 +1,5 @@
 package grapevine.benchmark.evening;
+import grapevine.ordering.restaurants.OutagePolicy;
 
 import grapevine.benchmark.evening.SyntheticCountry.Account;
 import grapevine.benchmark.evening.SyntheticCountry.Courier;
@@ -178,7 +179,8 @@ final class OrderHistoryGenerator {
     write(
         SyntheticCountry.hash(id + "hours"),
         new RestaurantEdit.SetHours(id, OpeningHours.always(), atMillis));
-    write(SyntheticCountry.hash(id + "terms"), new RestaurantEdit.SetTerms(id, 0, bands, atMillis));
+    write(SyntheticCountry.hash(id + "outages"), new RestaurantEdit.SetOutagePolicy(id, new OutagePolicy(false, false), atMillis));
+write(SyntheticCountry.hash(id + "terms"), new RestaurantEdit.SetTerms(id, 0, bands, atMillis));
   }
 
   private void order(String name, List<OrderStep> steps, long placedAtMillis) throws IOException {

@@ -7,6 +7,7 @@ import grapevine.client.request.Connection;
 import grapevine.client.text.RegionFormats;
 import grapevine.common.region.Region;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import picocli.CommandLine.Mixin;
 
 /**
@@ -17,8 +18,8 @@ class ApiCallMixin extends CommandContext {
   @Mixin private ConnectionOptions connection;
   @Mixin private JsonOption json;
 
-  final void defaultTo(ShopOption shop) {
-    shop.machine(terminal()).ifPresent(connection::defaultTo);
+  final UnaryOperator<Request> apply(ClusterReadOptions options) {
+    return options.applyTo(connection, terminal());
   }
 
   final boolean isJson() {

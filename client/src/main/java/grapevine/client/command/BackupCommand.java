@@ -103,7 +103,7 @@ final class BackupCommand extends CommandContext implements Callable<Integer> {
             ? file.resolve(ErasureListFormat.nameBesideBackups(key.clusterId()))
             : file;
     try {
-      Optional<Erasures> erasures = keepErasures(screen, list, key, candidates());
+      Optional<Erasures> erasures = keepErasures(screen, list, key, candidates(key));
       erasures.ifPresent(kept -> screen.line(json ? JsonCodec.write(kept) : kept.line()));
       return (erasures.isPresent() ? ExitCode.DONE : ExitCode.UNREACHABLE).number();
     } catch (IOException e) {
@@ -114,7 +114,7 @@ final class BackupCommand extends CommandContext implements Callable<Integer> {
   private int backUp(Screen screen, ClusterKey key) throws InterruptedException {
     ClusterTls tls = ClusterTls.ofOperator(key);
     List<String> problems = new ArrayList<>();
-    List<URI> candidates = candidates();
+    List<URI> candidates = candidates(key);
     for (URI replica : candidates) {
       try {
         BackupDownload.Contents contents =
@@ -202,12 +202,16 @@ final class BackupCommand extends CommandContext implements Callable<Integer> {
     }
   }
 
-  private List<URI> candidates() {
+  private List<URI> candidates(ClusterKey key) {
     if (replicas != null) {
       return replicas.stream().map(this::url).toList();
     }
     try (Connection api = connection.connect(terminal())) {
-      return api.send(Request.get("/v1/cluster")).as(Cluster.class).replicaManagers().stream()
+      return api
+          .send(Request.get("/v1/cluster").withCredential(key.linkCredential()))
+          .as(Cluster.class)
+          .replicaManagers()
+          .stream()
           .map(replica -> url(replica.url()))
           .toList();
     }

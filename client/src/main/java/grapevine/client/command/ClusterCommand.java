@@ -30,9 +30,8 @@ final class ClusterCommand {
         "  grapevine cluster add-machine",
         "To add a replica manager, start it with: grapevine replica --join URL"
       })
-  static void cluster(@Mixin ShopOption shop, @Mixin ApiCallMixin call) {
-    call.defaultTo(shop);
-    call.read(Request.get("/v1/cluster"), ClusterText::lines);
+  static void cluster(@Mixin ClusterReadOptions options, @Mixin ApiCallMixin call) {
+    call.read(call.apply(options).apply(Request.get("/v1/cluster")), ClusterText::lines);
   }
 
   @Command(

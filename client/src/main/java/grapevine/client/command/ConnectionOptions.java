@@ -57,6 +57,10 @@ final class ConnectionOptions {
     defaultFrontEnd = machine.localUrl();
   }
 
+  boolean namesFrontEnds(UserTerminal terminal) {
+    return !urls(terminal).equals(List.of(defaultFrontEnd));
+  }
+
   Connection connect(UserTerminal terminal) {
     return connect(terminal, verbose, () -> true);
   }

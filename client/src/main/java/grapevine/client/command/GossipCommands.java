@@ -39,14 +39,22 @@ final class GossipCommands {
         "  grapevine cluster watch",
         "  grapevine cluster watch --front-end http://127.0.0.1:8081"
       })
-  static void watch(@Mixin ConnectionOptions connection, @Mixin CommandContext context) {
+  static void watch(
+      @Mixin ClusterReadOptions options,
+      @Mixin ConnectionOptions connection,
+      @Mixin CommandContext context) {
+    UnaryOperator<Request> authorise = options.applyTo(connection, context.terminal());
     Screen screen = context.screen();
     GossipText gossip = new GossipText(ZoneId.systemDefault());
     List<String> shownTable = List.of();
     try (Connection api = connection.connect(context.terminal())) {
       while (true) {
-        List<String> table = ClusterText.timestamps(screen, api.send(CLUSTER).as(Cluster.class));
-        gossip.linesOf(api.send(GossipTrace.STEPS).as(ClusterSteps.class)).forEach(screen::line);
+        // The steps come first, because a caller who may not see the cluster is refused there.
+        gossip
+            .linesOf(api.send(authorise.apply(GossipTrace.STEPS)).as(ClusterSteps.class))
+            .forEach(screen::line);
+        List<String> table =
+            ClusterText.timestamps(screen, api.send(authorise.apply(CLUSTER)).as(Cluster.class));
         if (!table.equals(shownTable)) {
           screen.line("");
           table.forEach(screen::line);

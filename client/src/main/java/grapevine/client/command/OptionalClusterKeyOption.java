@@ -27,7 +27,11 @@ final class OptionalClusterKeyOption {
     if (clusterKey == null) {
       return request -> request;
     }
-    String credential = ClusterKeyOption.read(clusterKey).linkCredential();
+    return credentialOf(clusterKey);
+  }
+
+  static UnaryOperator<Request> credentialOf(Path keyFile) {
+    String credential = ClusterKeyOption.read(keyFile).linkCredential();
     return request -> request.withCredential(credential);
   }
 }

@@ -9,6 +9,12 @@ import java.util.Map;
  */
 public record Cluster(
     boolean converged, int level, List<FrontEnd> frontEnds, List<Replica> replicaManagers) {
+  /** A real shop tells the public only the names, the statuses and the front ends' addresses. */
+  public boolean hasDetails() {
+    return replicaManagers.stream()
+        .allMatch(replica -> replica.url() != null || replica.valueTimestamp() != null);
+  }
+
   public record FrontEnd(
       String name, String url, String release, Integer level, Map<String, Long> timestamp) {}
 

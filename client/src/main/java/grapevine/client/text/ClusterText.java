@@ -29,6 +29,9 @@ public final class ClusterText {
 
   public static List<String> lines(Screen screen, ApiResponse answer) {
     Cluster cluster = answer.as(Cluster.class);
+    if (!cluster.hasDetails()) {
+      return outline(screen, cluster);
+    }
     List<String> lines = new ArrayList<>();
     boolean isConverged = cluster.converged();
     String headline =
@@ -77,6 +80,20 @@ public final class ClusterText {
                   timestamp(frontEnd.timestamp()));
       lines.add(Table.cut(line, screen.width()));
     }
+    return lines;
+  }
+
+  /** What a real shop tells everybody. */
+  private static List<String> outline(Screen screen, Cluster cluster) {
+    Table table = new Table(Column.left("Name"), Column.left("Status"));
+    cluster.replicaManagers().forEach(replica -> table.row(replica.name(), replica.status()));
+    List<String> lines = new ArrayList<>(table.lines(screen));
+    lines.add("");
+    cluster.frontEnds().forEach(frontEnd -> lines.add(frontEnd.name() + "  " + frontEnd.url()));
+    lines.add("");
+    lines.addAll(
+        screen.wrap(
+            "Only operators see more. Log in as one, or give this cluster's key with --cluster-key."));
     return lines;
   }
 

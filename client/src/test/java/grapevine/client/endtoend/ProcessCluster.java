@@ -70,7 +70,7 @@ public final class ProcessCluster implements AutoCloseable {
   private void startReplica(String name) {
     String peers = addresses(replicas.stream().filter(other -> !other.equals(name)));
     String data = folder.resolve(name).toString();
-    start(name, ReplicaMain.class, "--data", data, "--peers", peers);
+    start(name, ReplicaMain.class, "--data", data, "--peers", peers, "--catalogue", "demo");
   }
 
   private void startFrontEnd() {

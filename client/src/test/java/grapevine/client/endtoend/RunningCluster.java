@@ -345,7 +345,10 @@ public final class RunningCluster implements AutoCloseable, BeforeAllCallback, A
 
   /** The cluster as this front end sees it. */
   static JsonNode view(String frontEnd) throws IOException, InterruptedException {
-    HttpRequest question = HttpRequest.newBuilder(URI.create(frontEnd + "/v1/cluster")).build();
+    HttpRequest question =
+        HttpRequest.newBuilder(URI.create(frontEnd + "/v1/cluster"))
+            .header("Grapevine-Credential", KEY.linkCredential())
+            .build();
     return Json.read(
         HTTP.send(question, HttpResponse.BodyHandlers.ofString()).body(), JsonNode.class);
   }
@@ -572,10 +575,18 @@ public final class RunningCluster implements AutoCloseable, BeforeAllCallback, A
         providers.apply(name),
         level,
         chaos,
-        new CatalogueFlags(
-            showsDemo ? Optional.empty() : Optional.of(false),
-            Optional.of(providers.apply(name).mode())),
+        new CatalogueFlags(demoOption(name, join), Optional.of(providers.apply(name).mode())),
         Optional.ofNullable(region));
+  }
+
+  /** As launch.sh does, it asks for the demo only while the cluster is new. */
+  private Optional<Boolean> demoOption(String name, List<URI> join) {
+    if (!showsDemo) {
+      return Optional.of(false);
+    }
+    boolean isNew =
+        join.isEmpty() && Files.notExists(directory.get().resolve(name + "/replica.db"));
+    return isNew ? Optional.of(true) : Optional.empty();
   }
 
   private void start(String name) {

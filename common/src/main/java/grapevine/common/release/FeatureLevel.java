@@ -35,6 +35,9 @@ public final class FeatureLevel {
   /** An order can carry the mark that it is paid in Stripe's test mode. */
   public static final int TEST_ORDERS = 13;
 
+  /** The previous release would never resume a restaurant whose owner has not chosen the pause. */
+  public static final int PAUSE_BY_DEFAULT = 13;
+
   /** Sent by both ends of a link before it opens. */
   public static final String HEADER = "Grapevine-Level";
 

@@ -129,6 +129,16 @@ public final class BackupSchedule {
   }
 
   /**
+   * The last task before the machine stops. A destination that is failing must not delay the stop.
+   */
+  public synchronized Task beforeStop(Now now, long sequence) {
+    follow(now);
+    boolean isDue =
+        turnBeganMillis.isPresent() && state.failure() == null && sequence != savedSequence;
+    return isDue ? begin(/* withDrill= */ false, now) : Task.NONE;
+  }
+
+  /**
    * @param sequence of the data that was sent
    * @param bytes that were new
    */

@@ -16,6 +16,7 @@ import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.watch.WatchedOrders;
+import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.Session;
 import java.time.Duration;
 import java.util.Optional;
@@ -64,6 +65,11 @@ public final class ClusterEndpointWrapper {
   /** Whether this front end is for teaching, and not for business. */
   public boolean isPlayground() {
     return isPlayground;
+  }
+
+  /** Whether everybody may see how the cluster works. A real shop shows that only to operators. */
+  public CompletableFuture<Boolean> showsClusterToAll() {
+    return isPlayground ? CompletableFuture.completedFuture(true) : recentSettings().isDemo();
   }
 
   public RecentSettings recentSettings() {
@@ -308,8 +314,16 @@ public final class ClusterEndpointWrapper {
 
   private CompletableFuture<Reply> withTrace(ApiCallContext call, Reply reply) {
     boolean isTraced = call.request().header(CallTraces.HEADER).filter("true"::equals).isPresent();
-    return isTraced && !call.traces().isEmpty()
-        ? loop.view().thenApply(view -> reply.with(CallTraces.HEADER, call.traces().toJson(view)))
-        : CompletableFuture.completedFuture(reply);
+    if (!isTraced || call.traces().isEmpty()) {
+      return CompletableFuture.completedFuture(reply);
+    }
+    boolean isOperator = call.viewer().is(Role.OPERATOR) || call.hasShownCredential();
+    return showsClusterToAll()
+        .thenCombine(
+            loop.view(),
+            (isForAll, view) ->
+                isForAll || isOperator
+                    ? reply.with(CallTraces.HEADER, call.traces().toJson(view))
+                    : reply);
   }
 }

@@ -1,6 +1,7 @@
 package grapevine.frontend.api;
 
 import grapevine.common.security.ClusterKey;
+import grapevine.frontend.http.ApiRequest;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.ordering.accounts.Permission;
 import grapevine.ordering.accounts.Role;
@@ -64,6 +65,11 @@ public record OperatorPermissions(ClusterKey key) {
     }
     credential.ifPresent(right -> call.admitCredential());
     return credential.isPresent();
+  }
+
+  /** This needs no replica manager, and takes a wrong credential for none. */
+  public boolean hasRightCredential(ApiRequest request) {
+    return request.header(HEADER).map(String::strip).filter(key::isLinkCredential).isPresent();
   }
 
   /** Does the work only for an operator. */

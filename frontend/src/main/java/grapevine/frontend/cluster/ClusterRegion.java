@@ -44,6 +44,7 @@ public final class ClusterRegion {
         .thenApply(
             completion -> {
               learn(completion);
+              loop.recentSettings().learn(completion);
               return completion;
             });
   }

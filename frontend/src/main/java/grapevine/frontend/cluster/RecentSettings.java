@@ -18,7 +18,11 @@ public final class RecentSettings {
   private static final long FRESH_NANOS = Duration.ofSeconds(1).toNanos();
   private static final Duration PATIENCE = Duration.ofSeconds(2);
 
+  /** A cluster stops being the demo only when a replica manager restarts. */
+  private static final long KIND_FRESH_NANOS = Duration.ofMinutes(1).toNanos();
+
   private final FrontEndLoop loop;
+  private volatile long kindCheckedNanos;
   private volatile @Nullable Settings last;
   private @Nullable CompletableFuture<Void> asked;
   private long askedNanos;
@@ -35,6 +39,29 @@ public final class RecentSettings {
   /** The public address in the {@link #last} settings, spelled as browsers send an origin. */
   public Optional<String> publicUrl() {
     return last().map(Settings::publicUrl);
+  }
+
+  /**
+   * False until the cluster has said that it is the demo. It never waits for a cluster that is
+   * down.
+   */
+  public CompletableFuture<Boolean> isDemo() {
+    Settings known = last;
+    long now = loop.clock().nanos();
+    if (known != null && now - kindCheckedNanos < KIND_FRESH_NANOS) {
+      return CompletableFuture.completedFuture(known.demo());
+    }
+    kindCheckedNanos = now;
+    CompletableFuture<Boolean> checked =
+        loop.view()
+            .thenCompose(
+                view ->
+                    view.isReady() && !view.isBelowFloor()
+                        ? refresh()
+                        : CompletableFuture.<Void>completedFuture(null))
+            .thenApply(done -> last().filter(Settings::demo).isPresent());
+    // A real shop's pages ask in order to fail over, so they must not wait for a replica manager.
+    return known != null && !known.demo() ? CompletableFuture.completedFuture(false) : checked;
   }
 
   /** Completes when the cluster has answered, has refused, or has taken too long. */
@@ -61,9 +88,10 @@ public final class RecentSettings {
     return mine;
   }
 
-  private void learn(FrontEndEffect.Completion completion) {
+  void learn(FrontEndEffect.Completion completion) {
     if (completion instanceof FrontEndEffect.Answered answered
         && Answer.in(answered.answer()) instanceof Settings.FoundSettings found) {
+      kindCheckedNanos = loop.clock().nanos();
       last = found.settings();
     }
   }

@@ -15,6 +15,7 @@ import grapevine.ordering.restaurants.RestaurantEdit;
 import grapevine.ordering.restaurants.RestaurantEdit.SetAutoPause;
 import grapevine.ordering.restaurants.RestaurantEdit.SetOutagePolicy;
 import grapevine.ordering.restaurants.RestaurantKeys;
+import grapevine.ordering.restaurants.RestaurantsWithProfile;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.LastWriteRegisters;
 import grapevine.ordering.state.ListCursor;
@@ -28,7 +29,9 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,6 +50,17 @@ record AutoPauseRules(CommittedState state, long sinceMillis, long nowMillis) {
   /** The newest policy of each restaurant that has one. */
   Collection<SetOutagePolicy> policies() throws CommittedState.Outdated {
     return state.cached("outage-policies", this::readPolicies);
+  }
+
+  /**
+   * The restaurants with a profile whose owners have chosen no policy, in the order of their ids.
+   */
+  Set<String> undecided() throws CommittedState.Outdated {
+    Set<String> ids =
+        new TreeSet<>(
+            state.cached("restaurant-ids", () -> new RestaurantsWithProfile().ids(state)));
+    policies().forEach(chosen -> ids.remove(chosen.restaurantId()));
+    return ids;
   }
 
   /**

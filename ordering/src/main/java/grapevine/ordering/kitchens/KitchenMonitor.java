@@ -6,11 +6,11 @@ import grapevine.ordering.IndexKeys;
 import grapevine.ordering.orders.OrderReader;
 import grapevine.ordering.restaurants.BuiltInCatalogue;
 import grapevine.ordering.restaurants.BuiltInCatalogueSearch;
+import grapevine.ordering.restaurants.OutagePolicy;
 import grapevine.ordering.restaurants.Restaurant;
 import grapevine.ordering.restaurants.RestaurantCaches;
 import grapevine.ordering.restaurants.RestaurantEdit.SetOutagePolicy;
 import grapevine.ordering.restaurants.RestaurantReader;
-import grapevine.ordering.restaurants.RestaurantsWithProfile;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.state.WorkListEntry;
@@ -56,6 +56,10 @@ public final class KitchenMonitor {
   // By restaurant: when it last had an order that waited long, and when it was last alerted.
   private final Map<String, Long> lateAtMillis = new TreeMap<>();
   private final Map<String, Long> alertedAtMillis = new TreeMap<>();
+
+  // By restaurant whose owner has not chosen: the default policy, dated when it was first seen
+  // here.
+  private final Map<String, SetOutagePolicy> defaults = new TreeMap<>();
   private long sinceMillis = Long.MAX_VALUE;
 
   /** An order that waits for its kitchen. */
@@ -81,7 +85,7 @@ public final class KitchenMonitor {
     readWaitingOrders(state, nowMillis);
     AutoPauseRules rules = new AutoPauseRules(state, sinceMillis, nowMillis);
     List<Update> pauses = new ArrayList<>();
-    for (SetOutagePolicy chosen : rules.policies()) {
+    for (SetOutagePolicy chosen : policiesInForce(rules)) {
       String id = chosen.restaurantId();
       if (isMine(id, heard)) {
         rules.change(chosen, presence.of(id), lateAtMillis.containsKey(id)).ifPresent(pauses::add);
@@ -101,18 +105,21 @@ public final class KitchenMonitor {
   public static List<Restaurant> paused(CommittedState state, long nowMillis)
       throws CommittedState.Outdated {
     AutoPauseRules rules = new AutoPauseRules(state, nowMillis, nowMillis);
+    Set<String> ids = rules.undecided();
+    rules.policies().forEach(chosen -> ids.add(chosen.restaurantId()));
     List<Restaurant> paused = new ArrayList<>();
-    for (SetOutagePolicy chosen : rules.policies()) {
-      if (rules.lastChange(chosen.restaurantId()).reason() != null) {
-        paused.addAll(restaurant(chosen.restaurantId(), state));
+    for (String id : ids) {
+      if (rules.lastChange(id).reason() != null) {
+        paused.addAll(restaurant(id, state));
       }
     }
     return paused.stream().filter(restaurant -> restaurant.isOpenAt(nowMillis)).toList();
   }
 
   /**
-   * The restaurants that have lately lost an order to expiry, and whose owners have never chosen
-   * whether to pause. It looks at no more than {@value #UNDECIDED_MAX} that have not chosen.
+   * The restaurants that have lately lost an order to expiry, and that do not pause although their
+   * owners have never chosen that. It looks at no more than {@value #UNDECIDED_MAX} that have not
+   * chosen.
    *
    * @param isKnown by id: whether it was found before, so that later orders do not hide it
    */
@@ -120,13 +127,11 @@ public final class KitchenMonitor {
       CommittedState state, long nowMillis, Predicate<String> isKnown)
       throws CommittedState.Outdated {
     AutoPauseRules rules = new AutoPauseRules(state, nowMillis, nowMillis);
-    Set<String> undecided =
-        new TreeSet<>(
-            state.cached("restaurant-ids", () -> new RestaurantsWithProfile().ids(state)));
-    rules.policies().forEach(chosen -> undecided.remove(chosen.restaurantId()));
+
     List<Restaurant> losing = new ArrayList<>();
-    for (String id : undecided.stream().limit(UNDECIDED_MAX).toList()) {
-      if (isKnown.test(id) || rules.lastExpiryMillis(id) > nowMillis - LATELY_MILLIS) {
+    for (String id : rules.undecided().stream().limit(UNDECIDED_MAX).toList()) {
+      if (!OutagePolicy.byDefault(id, state).pauseWithoutKitchen()
+          && (isKnown.test(id) || rules.lastExpiryMillis(id) > nowMillis - LATELY_MILLIS)) {
         losing.addAll(restaurant(id, state));
       }
     }
@@ -143,6 +148,22 @@ public final class KitchenMonitor {
     BuiltInCatalogue catalogue = BuiltInCatalogueSearch.of(false).in(state).catalogue();
     return new RestaurantReader(state, new RestaurantCaches(), catalogue)
         .find(id).map(found -> found.restaurant().withoutMenu()).stream().toList();
+  }
+
+  /** A default counts as a choice of just now, so a new restaurant has time to open its kitchen. */
+  private List<SetOutagePolicy> policiesInForce(AutoPauseRules rules)
+      throws CommittedState.Outdated {
+    Set<String> undecided = rules.undecided();
+    defaults.keySet().retainAll(undecided);
+    for (String id : undecided) {
+      OutagePolicy policy = OutagePolicy.byDefault(id, rules.state());
+      if (!defaults.containsKey(id) || !defaults.get(id).policy().equals(policy)) {
+        defaults.put(id, new SetOutagePolicy(id, policy, rules.nowMillis()));
+      }
+    }
+    List<SetOutagePolicy> all = new ArrayList<>(rules.policies());
+    all.addAll(defaults.values());
+    return all;
   }
 
   private boolean isMine(String restaurantId, List<MemberId> heard) {

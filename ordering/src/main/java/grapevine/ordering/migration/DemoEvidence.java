@@ -2,6 +2,7 @@ package grapevine.ordering.migration;
 
 import grapevine.common.migration.ReleasedLevel;
 import grapevine.common.region.Region;
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.OperationKind;
@@ -16,7 +17,6 @@ import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.OperationRow;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 
@@ -93,9 +93,9 @@ public record DemoEvidence(boolean isDemo, boolean isCertain, String reason) {
   /** A new cluster's first forced update differs without the demo, and its decision is kept. */
   private static boolean beganWithoutDemo(CommittedState state) throws CommittedState.Outdated {
     FactReader facts = new FactReader(state, false);
-    for (ReleasedLevel level : EnumSet.range(ReleasedLevel.LEVEL_6, ReleasedLevel.LEVEL_8)) {
-      Boolean needsRegion = level == ReleasedLevel.LEVEL_6 ? null : true;
-      var rise = new RaiseFeatureLevel(level.number(), true, RETENTION_MONTHS, needsRegion);
+    for (int level = ReleasedLevel.LEVEL_6.number(); level <= FeatureLevel.KNOWN; level++) {
+      Boolean needsRegion = level == ReleasedLevel.LEVEL_6.number() ? null : true;
+      var rise = new RaiseFeatureLevel(level, true, RETENTION_MONTHS, needsRegion);
       if (facts.isDecided(rise.toUpdate().callId())) {
         return true;
       }

@@ -52,6 +52,16 @@ public record WebhookStorageSchema<E extends Exception>(FactSource<E> facts) {
     return !remembered.ids(restaurantId).isEmpty() || !remembered.ids(null).isEmpty();
   }
 
+  /** Whether one of the restaurant's own webhooks is on, and is told of each new order. */
+  public static boolean sendsNewOrdersOf(String restaurantId, FactReader facts)
+      throws CommittedState.Outdated {
+    return new WebhookStorageSchema<CommittedState.Outdated>(facts::remembered)
+        .of(restaurantId).stream()
+            .filter(webhook -> webhook.state() == Webhook.State.ON)
+            .anyMatch(
+                webhook -> webhook.types().isEmpty() || webhook.types().contains(EventType.PLACED));
+  }
+
   /** Whether any restaurant or operator has switched a webhook on. */
   public static boolean isAnyOn(CommittedState state) throws CommittedState.Outdated {
     return !state.listed(WorkListRange.all(Webhook.SWITCHED_ON), 1).isEmpty();

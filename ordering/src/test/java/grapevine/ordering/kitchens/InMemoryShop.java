@@ -86,6 +86,16 @@ final class InMemoryShop {
     make(new OrderCommand(order, "c", move.actor(), move.command(), null, nowMillis.getAsLong()));
   }
 
+  CallId nextForcedCall() {
+    return new CallId(1, executed.forced() + 1);
+  }
+
+  void force(Operation operation) {
+    Update update = update(nextForcedCall(), operation);
+    executed = executed.withForced(executed.forced() + 1);
+    state.decide(new LogRecord(new Dot(MemberId.FORCED, executed.forced()), update));
+  }
+
   void make(Operation operation) {
     apply(update(new CallId(0, lamport), operation));
   }

@@ -5,20 +5,28 @@ import static org.assertj.core.api.Assertions.assertThat;
 import grapevine.common.Hash128;
 import grapevine.common.Json;
 import grapevine.common.kitchen.KitchenPresence;
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Operation;
+import grapevine.ordering.cluster.RaiseFeatureLevel;
 import grapevine.ordering.orders.OrderTransition;
+import grapevine.ordering.places.OpenDataMode;
 import grapevine.ordering.places.Postcode;
 import grapevine.ordering.restaurants.OutagePolicy;
 import grapevine.ordering.restaurants.Restaurant;
 import grapevine.ordering.restaurants.RestaurantEdit;
 import grapevine.ordering.restaurants.RestaurantEdit.SetAutoPause;
 import grapevine.ordering.restaurants.RestaurantProfile;
+import grapevine.ordering.restaurants.SetCatalogue;
 import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.webhooks.AddWebhook;
+import grapevine.ordering.webhooks.EventType;
+import grapevine.ordering.webhooks.Webhook;
 import grapevine.protocol.Update;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -82,6 +90,71 @@ class KitchenMonitorTest {
     isKitchenOn = true;
     runUntil(4_000);
     assertThat(happened).containsExactly("420: NO_KITCHEN", "3005: resumed");
+  }
+
+  @Test
+  void a_new_restaurant_of_a_real_shop_pauses_although_its_owner_has_chosen_nothing()
+      throws Exception {
+    becomeShop(FeatureLevel.PAUSE_BY_DEFAULT, false);
+    runUntil(1_000);
+    openRestaurant();
+    runUntil(2_000);
+    isKitchenOn = true;
+    runUntil(3_000);
+    assertThat(happened).containsExactly("1125: NO_KITCHEN", "2005: resumed");
+    assertThat(OutagePolicy.of(SHOP, shop.committed()).pauseWithoutKitchen()).isTrue();
+  }
+
+  @Test
+  void a_restaurant_whose_owner_has_chosen_not_to_pause_stays_open() throws Exception {
+    becomeShop(FeatureLevel.PAUSE_BY_DEFAULT, false);
+    openRestaurant();
+    pauseWithoutKitchen(false);
+    runUntil(1_000);
+    assertThat(happened).isEmpty();
+  }
+
+  @Test
+  void a_restaurant_of_the_demo_does_not_pause() throws Exception {
+    becomeShop(FeatureLevel.PAUSE_BY_DEFAULT, true);
+    openRestaurant();
+    runUntil(1_000);
+    assertThat(happened).isEmpty();
+  }
+
+  @Test
+  void an_existing_restaurant_begins_to_pause_when_the_upgrade_is_finished() throws Exception {
+    becomeShop(FeatureLevel.FLOOR, false);
+    openRestaurant();
+    runUntil(1_000);
+    shop.force(new RaiseFeatureLevel(FeatureLevel.PAUSE_BY_DEFAULT));
+    runUntil(2_000);
+    assertThat(happened).containsExactly("1125: NO_KITCHEN");
+  }
+
+  @Test
+  void a_webhook_for_new_orders_ends_the_pause_of_a_restaurant_whose_owner_has_not_chosen()
+      throws Exception {
+    becomeShop(FeatureLevel.PAUSE_BY_DEFAULT, false);
+    openRestaurant();
+    addWebhook(null, EventType.PLACED);
+    addWebhook(SHOP, EventType.COMPLETED);
+    runUntil(1_000);
+    addWebhook(SHOP, EventType.PLACED);
+    runUntil(2_000);
+    assertThat(happened).containsExactly("125: NO_KITCHEN", "1005: resumed");
+  }
+
+  private void addWebhook(@Nullable String restaurantId, EventType type) {
+    String id = Webhook.idOf(Hash128.of(shop.nextForcedCall()));
+    shop.force(
+        new AddWebhook(
+            id, restaurantId, null, "https://till.example/", List.of(type), "c", nowMillis()));
+  }
+
+  private void becomeShop(int level, boolean isDemo) {
+    shop.force(new RaiseFeatureLevel(level));
+    shop.force(new SetCatalogue(1, isDemo, OpenDataMode.OFFLINE));
   }
 
   @Test

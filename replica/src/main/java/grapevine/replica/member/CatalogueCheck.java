@@ -5,9 +5,11 @@ import grapevine.ordering.migration.DemoEvidence;
 import grapevine.ordering.places.OpenDataMode;
 import grapevine.ordering.restaurants.CatalogueFact;
 import grapevine.ordering.restaurants.SetCatalogue;
+import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.CommittedStateSource;
 import grapevine.protocol.Update;
 import grapevine.replica.process.CatalogueFlags;
+import grapevine.replica.start.LauncherSettings;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
@@ -34,6 +36,7 @@ public final class CatalogueCheck {
 
   private final CatalogueFlags flags;
   private final OpenDataMode providersAtStart;
+  private final boolean isDemoIfNew;
   private final boolean isDemoAtStart;
   private final boolean isDatabaseNew;
   private final CommittedStateSource states;
@@ -44,9 +47,12 @@ public final class CatalogueCheck {
 
   /**
    * @param providers how this process uses providers while the cluster has stored nothing
+   * @param launcher {@code launch.sh} asks for the demo there, because an option would also change
+   *     an existing cluster
    */
   public CatalogueCheck(
       CatalogueFlags flags,
+      LauncherSettings launcher,
       OpenDataMode providers,
       boolean isDatabaseNew,
       CommittedStateSource states) {
@@ -55,11 +61,12 @@ public final class CatalogueCheck {
     this.isDatabaseNew = isDatabaseNew;
     this.states = states;
     seen = readAtStart(states, CatalogueFact::in);
+    isDemoIfNew = flags.demo().or(() -> launcher.isOn("demo")).orElse(false);
     Optional<DemoEvidence> evidence =
         flags.demo().isPresent()
             ? Optional.empty()
-            : readAtStart(states, state -> Optional.of(DemoEvidence.in(state)));
-    isDemoAtStart = flags.demo().orElse(evidence.filter(DemoEvidence::rulesOutDemo).isEmpty());
+            : readAtStart(states, CatalogueCheck::evidenceIn);
+    isDemoAtStart = evidence.map(found -> !found.rulesOutDemo()).orElse(isDemoIfNew);
     boolean isContradicted = seen.isPresent() && change().isPresent();
     isAwaited = isDatabaseNew || isContradicted;
     if (isContradicted) {
@@ -84,6 +91,17 @@ public final class CatalogueCheck {
       LOG.error("cannot read the cluster's catalogue until a damaged row is repaired", e);
       return Optional.empty();
     }
+  }
+
+  /** Empty for a cluster without data. */
+  private static Optional<DemoEvidence> evidenceIn(CommittedState state)
+      throws CommittedState.Outdated {
+    return state.sequence() == 0 ? Optional.empty() : Optional.of(DemoEvidence.in(state));
+  }
+
+  /** A new cluster is a real shop, unless an option or the launcher asks for the demo. */
+  boolean isDemoIfNew() {
+    return isDemoIfNew;
   }
 
   /** Whether this process shows the demo while the cluster has stored nothing. */
@@ -126,7 +144,10 @@ public final class CatalogueCheck {
     return SetCatalogue.after(seen, isDemoWanted(), providers);
   }
 
-  /** The demo is the default, unless the data rules it out. */
+  /**
+   * Old data is the demo unless it rules that out. The first forced update of a new real shop rules
+   * it out too, so a restart before the catalogue is stored changes nothing.
+   */
   private boolean isDemoWanted() {
     return flags
         .demo()

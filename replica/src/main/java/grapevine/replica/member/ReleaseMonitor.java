@@ -233,7 +233,7 @@ public final class ReleaseMonitor {
         : firstLevel.next(
             taking.stream().map(name -> heldBy(name, report)).toList(),
             rise.knownToAll(taking, nowMillis()),
-            catalogue.isDemoAtStart());
+            catalogue.isDemoIfNew());
   }
 
   private Optional<VectorTimestamp> heldBy(String member, ReplicaStateReport report) {

@@ -41,7 +41,7 @@ public record LauncherSettings(Path file, Map<String, String> values) {
   }
 
   /** A setting that is 0 or 1. */
-  Optional<Boolean> isOn(String name) {
+  public Optional<Boolean> isOn(String name) {
     return get(name).map(value -> !value.equals("0"));
   }
 }

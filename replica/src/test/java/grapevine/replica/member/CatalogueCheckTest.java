@@ -4,9 +4,12 @@ import static grapevine.ordering.places.OpenDataMode.AUTO;
 import static grapevine.ordering.places.OpenDataMode.OFFLINE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import grapevine.common.release.FeatureLevel;
+import grapevine.ordering.cluster.RaiseFeatureLevel;
 import grapevine.ordering.restaurants.SetCatalogue;
 import grapevine.replica.StateInMemory;
 import grapevine.replica.process.CatalogueFlags;
+import grapevine.replica.start.LauncherSettings;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
@@ -59,7 +62,16 @@ class CatalogueCheckTest {
     assertThat(check.look()).isPresent();
   }
 
+  @Test
+  void a_new_shop_that_restarts_before_it_has_stored_its_catalogue_stays_a_real_shop() {
+    RaiseFeatureLevel first = RaiseFeatureLevel.ofNewCluster(FeatureLevel.KNOWN, false);
+    state.force(first.toUpdate().callId(), first);
+    CatalogueCheck check =
+        new CatalogueCheck(CatalogueFlags.ABSENT, LauncherSettings.NONE, OFFLINE, true, state);
+    assertThat(check.look()).contains(new SetCatalogue(1, false, OFFLINE).toUpdate());
+  }
+
   private CatalogueCheck start(CatalogueFlags flags) {
-    return new CatalogueCheck(flags, OFFLINE, false, state);
+    return new CatalogueCheck(flags, LauncherSettings.NONE, OFFLINE, false, state);
   }
 }

@@ -4,6 +4,7 @@ import grapevine.common.machine.MachineSettings;
 import grapevine.common.region.Phrase;
 import grapevine.common.security.ClusterKey;
 import grapevine.common.time.HostClock;
+import grapevine.common.time.Scheduler.PacedJob;
 import grapevine.common.upkeep.Backup;
 import grapevine.common.upkeep.BackupSchedule;
 import grapevine.common.upkeep.BackupSchedule.Task;
@@ -27,6 +28,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
@@ -34,14 +36,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Carries out the tasks of the {@link BackupSchedule}, one at a time on its own thread. Any thread
- * may call the public methods.
+ * Carries out the tasks of the {@link BackupSchedule}, one at a time on its own thread. While the
+ * shop has no destination, it makes {@link LocalBackups} instead. Any thread may call the public
+ * methods.
  */
 public final class BackupJob implements PurgeJob.Backups {
   /** Without this file in the data directory, a backup is due at once. */
   public static final String FILE = "backup.json";
 
   private static final Duration PAUSE = Duration.ofSeconds(5);
+  private static final Duration STOP_DELAY_MAX = Duration.ofSeconds(20);
   private static final Logger LOG = LoggerFactory.getLogger(BackupJob.class);
 
   private final Path data;
@@ -55,6 +59,9 @@ public final class BackupJob implements PurgeJob.Backups {
   private final RestoreDrill restoreDrill;
   private final StateFile<BackupState> file;
   private final BackupSchedule schedule;
+  private final LocalBackups local;
+  private final CountDownLatch lastBackupDone = new CountDownLatch(1);
+  private volatile boolean isStopping;
 
   // Held while copies of the database are being written.
   private final ReentrantLock working = new ReentrantLock();
@@ -78,6 +85,7 @@ public final class BackupJob implements PurgeJob.Backups {
     states = replica.readers().get();
     clock = replica.scheduler().clock();
     staging = new BackupStaging(data, settings, replica);
+    local = new LocalBackups(data, settings, key.revision(), replica, staging);
     restoreDrill = new RestoreDrill(data, replica);
     file = new StateFile<>(data.resolve(FILE), BackupState.class);
     schedule = new BackupSchedule(file.read().orElse(BackupState.first(settings.number(), "", 0)));
@@ -124,6 +132,20 @@ public final class BackupJob implements PurgeJob.Backups {
     wake.run();
   }
 
+  /** Backs up what has changed since the last backup. It gives up waiting after 20 seconds. */
+  public void backUpBeforeStop() throws InterruptedException {
+    isStopping = true;
+    wake.run();
+    if (!lastBackupDone.await(STOP_DELAY_MAX.toSeconds(), TimeUnit.SECONDS)) {
+      LOG.warn("stopping without a last backup, because it takes too long");
+    }
+  }
+
+  /** Why this machine cannot make its local backups, if it has to make them. */
+  public Optional<Phrase> localFailure() {
+    return local.failure();
+  }
+
   public boolean isDrillWanted() {
     return schedule.isDrillWanted();
   }
@@ -151,6 +173,7 @@ public final class BackupJob implements PurgeJob.Backups {
   }
 
   private Duration look() throws InterruptedException {
+    boolean isLast = isStopping;
     Safeguards stored = watch.isCopy() ? Safeguards.NONE : safeguards();
     Safeguards.Backups chosen = stored.backups();
     if (!stored.equals(followed)) {
@@ -162,6 +185,10 @@ public final class BackupJob implements PurgeJob.Backups {
     }
     working.lockInterruptibly();
     try {
+      if (isLast) {
+        backUpLast(chosen);
+        return PacedJob.END;
+      }
       Task task =
           schedule.next(
               now(),
@@ -172,15 +199,35 @@ public final class BackupJob implements PurgeJob.Backups {
         file.write(schedule.state());
         return Duration.ZERO;
       }
-      if (schedule.turnBeganMillis().isEmpty()) {
+      if (chosen != null) {
+        local.giveWayTo(schedule.state());
+      }
+      if (chosen == null && !watch.isCopy()) {
+        local.backUpIfDue(zone());
+      } else if (schedule.turnBeganMillis().isEmpty()) {
         staging.forget();
       }
     } catch (IOException e) {
-      LOG.warn("cannot delete the files of the last backup: {}", e.toString());
+      LOG.warn("cannot delete the files of an earlier backup: {}", e.toString());
     } finally {
       working.unlock();
+      if (isLast) {
+        lastBackupDone.countDown();
+      }
     }
     return PAUSE;
+  }
+
+  private void backUpLast(Safeguards.@Nullable Backups chosen) throws InterruptedException {
+    if (chosen != null) {
+      Task task = schedule.beforeStop(now(), replica.database().lastCommit().sequence());
+      if (task != Task.NONE) {
+        carryOut(task, chosen);
+        file.write(schedule.state());
+      }
+    } else if (!watch.isCopy()) {
+      local.backUpBeforeStop(zone());
+    }
   }
 
   private void carryOut(Task task, Safeguards.Backups chosen) throws InterruptedException {

@@ -25,6 +25,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Brings a shop back from its emergency kit, as the {@link RestorePlan} says. For one use. */
 public final class KitRestore implements AutoCloseable {
@@ -36,6 +37,7 @@ public final class KitRestore implements AutoCloseable {
 
   private final EmergencyKit kit;
   private final ShopDirectory target;
+  private final @Nullable ShopDirectory localShop;
   private final boolean isTemporary;
   private final Consumer<String> say;
   private final BackupRepository repository;
@@ -45,17 +47,32 @@ public final class KitRestore implements AutoCloseable {
   private boolean isRevoked;
 
   /**
-   * @param say prints a line for the operator
+   * Where the backups are.
+   *
+   * @param localShop the directory whose own {@link LocalBackups} they are; null for a destination
    */
-  public KitRestore(EmergencyKit kit, ShopDirectory target, Consumer<String> say)
-      throws IOException {
-    this(kit, target, false, say);
+  public record Source(EmergencyKit kit, @Nullable ShopDirectory localShop) {
+    public static Source local(ShopDirectory shop) throws BackupFailure {
+      if (!LocalBackups.existIn(shop.path())) {
+        throw new BackupFailure(
+            shop
+                + " has no local backups. The first comes five minutes after the start, and needs the program restic. If the shop has a destination, restore with --kit.");
+      }
+      return new Source(LocalBackups.kitOf(shop.path()), shop);
+    }
   }
 
-  private KitRestore(
-      EmergencyKit kit, ShopDirectory target, boolean isTemporary, Consumer<String> say)
+  /**
+   * @param say prints a line for the operator
+   */
+  public KitRestore(Source source, ShopDirectory target, Consumer<String> say) throws IOException {
+    this(source, target, false, say);
+  }
+
+  private KitRestore(Source source, ShopDirectory target, boolean isTemporary, Consumer<String> say)
       throws IOException {
-    this.kit = kit;
+    kit = source.kit;
+    localShop = source.localShop;
     this.target = target;
     this.isTemporary = isTemporary;
     this.say = say;
@@ -64,9 +81,9 @@ public final class KitRestore implements AutoCloseable {
   }
 
   /** Restores into a temporary folder. Closing it deletes the shop. */
-  public static KitRestore temporary(EmergencyKit kit, Consumer<String> say) throws IOException {
+  public static KitRestore temporary(Source source, Consumer<String> say) throws IOException {
     Path folder = Files.createTempDirectory("grapevine-restore");
-    return new KitRestore(kit, new ShopDirectory(folder), true, say);
+    return new KitRestore(source, new ShopDirectory(folder), true, say);
   }
 
   public static String describe(Backup backup) {
@@ -220,7 +237,7 @@ public final class KitRestore implements AutoCloseable {
   /** The backup that is restored brings its own list. */
   private ErasureList erasuresBeside(Backup restored)
       throws BackupFailure, InterruptedException, IOException {
-    ErasureList all = ErasureList.EMPTY;
+    ErasureList all = localShop == null ? ErasureList.EMPTY : erasuresOf(localShop);
     for (RestorePlan plan : RestorePlan.ofErasureLists(backups)) {
       Backup newest = plan.backup().orElseThrow();
       if (newest.equals(restored)) {
@@ -240,8 +257,26 @@ public final class KitRestore implements AutoCloseable {
     return all;
   }
 
+  /** The shop's own list also has what was erased since its last local backup. */
+  private ErasureList erasuresOf(ShopDirectory shop) throws IOException {
+    Path file = shop.replica(shop.settings().orElseThrow()).resolve(ErasureListFormat.NAME);
+    String warning =
+        "WARNING: %s %s. If you have lately erased somebody or removed access, do it again.";
+    try {
+      ErasureListFormat found = ErasureListFormat.read(file);
+      found.damage().ifPresent(damage -> say.accept(warning.formatted(file, damage)));
+      return found.list();
+    } catch (ErasureListFormat.Refused e) {
+      say.accept(warning.formatted(file, e.getMessage()));
+      return ErasureList.EMPTY;
+    }
+  }
+
   /** A backup from before a revocation must not make the revoked kit valid again. */
-  private Optional<String> newestKey() throws BackupFailure, InterruptedException {
+  private Optional<String> newestKey() throws BackupFailure, InterruptedException, IOException {
+    if (localShop != null) {
+      return Optional.of(Files.readString(localShop.keyFile()));
+    }
     if (!kit.followsRevocation()) {
       return Optional.empty();
     }

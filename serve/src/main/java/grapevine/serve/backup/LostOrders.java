@@ -43,7 +43,9 @@ public record LostOrders(
     boolean isBehind = Standing.of(directory.path()).isBehind();
     try (KitRestore restore =
         KitRestore.temporary(
-            given.isPresent() ? given.get() : kitOf(directory, settings), any -> {})) {
+            new KitRestore.Source(
+                given.isPresent() ? given.get() : kitOf(directory, settings), null),
+            any -> {})) {
       RestoredShop latest = restore.run(Optional.empty(), Instant.now());
       if (restore.hasFallenBack()) {
         throw new BackupFailure("It is damaged, or the kit was revoked.");

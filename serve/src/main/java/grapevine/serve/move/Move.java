@@ -38,7 +38,7 @@ public record Move(OldInstallation old, ShopDirectory target, boolean isDemoAcce
   /** The settings that the old installation leads to. It changes nothing. */
   public MachineSettings plan(@Nullable String site) throws IOException {
     List<Integer> members = old.members();
-    if (old.wasStartedAsDemo()) {
+    if (old.demoOption().orElse(false)) {
       requireDemoAccepted("it was started as the demo");
     }
     if (members.size() > 1 && old.hasOtherHosts()) {
@@ -106,10 +106,11 @@ public record Move(OldInstallation old, ShopDirectory target, boolean isDemoAcce
       copy(data, staging.path().resolve(data.getFileName()));
     }
     // The options of a cluster that was running say more than a guess from its data.
-    boolean wasRunning = !old.stopCommand().isEmpty();
+    boolean ranAsRealShop =
+        !old.stopCommand().isEmpty() && old.demoOption().equals(Optional.of(false));
     Optional<StoppedCatalogue> demo =
         StoppedCatalogue.ofDirectory(staging.replica(settings), settings.replicaManager())
-            .filter(catalogue -> catalogue.isDemo() && (catalogue.isStored() || !wasRunning));
+            .filter(catalogue -> catalogue.isDemo() && (catalogue.isStored() || !ranAsRealShop));
     demo.ifPresent(catalogue -> requireDemoAccepted(catalogue.demoReason()));
     List<Integer> members = old.members();
     if (members.size() > 1) {

@@ -26,6 +26,7 @@ import java.util.stream.IntStream;
  * Data that something other than this {@code serve} has made, and how it was run.
  *
  * @param options as {@code replica} and {@code frontend} were given them, with {@code --port}
+ * @param demoOption empty if its options do not say whether it is the demo
  * @param ports that its processes may be listening on
  * @param stopCommand empty if nothing has to be stopped
  */
@@ -33,7 +34,7 @@ public record OldInstallation(
     ShopDirectory directory,
     Path keyFile,
     Map<String, String> options,
-    boolean wasStartedAsDemo,
+    Optional<Boolean> demoOption,
     Set<Integer> ports,
     List<String> stopCommand) {
   static final String PEERS = "--peers";
@@ -49,7 +50,12 @@ public record OldInstallation(
     Optional<MachineSettings> served = directory.settings();
     if (served.isPresent()) {
       return new OldInstallation(
-          directory, directory.keyFile(), served.get().options(), false, Set.of(), List.of());
+          directory,
+          directory.keyFile(),
+          served.get().options(),
+          Optional.of(false),
+          Set.of(),
+          List.of());
     }
     LauncherSettings kept = LauncherSettings.beside(directory.keyFile());
     Map<String, String> options = new TreeMap<>();
@@ -69,7 +75,7 @@ public record OldInstallation(
         directory,
         directory.keyFile(),
         options,
-        kept.get("demo").equals(Optional.of("1")),
+        Optional.of(kept.get("demo").equals(Optional.of("1"))),
         IntStream.range(port, port + LAUNCHER_PORTS).boxed().collect(Collectors.toSet()),
         Files.exists(directory.path().resolve("run"))
             ? List.of(launcher, "--stop", "--data", directory.toString())
@@ -108,14 +114,15 @@ public record OldInstallation(
       options.remove(PEERS);
     }
     options.remove(StoredOptions.JOIN);
-    boolean isDemo = !"none".equals(options.remove("--catalogue"));
+    Optional<Boolean> demoOption =
+        Optional.ofNullable(options.remove("--catalogue")).map("demo"::equals);
     List<String> stop = new ArrayList<>(List.of("systemctl", "disable", "--quiet", "--now"));
     stop.addAll(units);
     return new OldInstallation(
         directory,
         etc.resolve(MachineSettings.KEY_FILE),
         options,
-        isDemo,
+        demoOption,
         ports,
         units.isEmpty() ? List.of() : stop);
   }

@@ -22,16 +22,22 @@ final class BackupProblems {
 
   /** Those that every machine sees. */
   static List<Problem> ofShop(
-      Safeguards safeguards, BackupState known, boolean isOneMachine, long nowMillis) {
+      Safeguards safeguards, BackupState known, boolean isOneMachine, Path data, long nowMillis) {
     Safeguards.Backups backups = safeguards.backups();
     if (backups == null) {
       String message =
           isOneMachine
-              ? "Your orders are on one machine, and have no backup."
-              : "Your orders have no backup.";
+              ? "Your orders are on one machine, and have no backup elsewhere. Its local backups can undo a mistake, but would be lost with it."
+              : "Your orders have no backup outside the shop. The local backups can undo a mistake, but would be lost with the machines.";
+      Phrase advice =
+          Phrase.of("Choose a destination in the office, under Settings, Backups.")
+              .then(
+                  Phrase.of(
+                      "Until then, this command lists the local backups: {{command}}",
+                      Map.of("command", "grapevine restore --local " + data + " --list")));
       return List.of(
           Problem.Code.NO_BACKUP
-              .serious(message, "Choose a destination in the office, under Settings, Backups.")
+              .serious(Phrase.of(message), advice)
               .seriousOnlyIf(isOneMachine && !safeguards.declined()));
     }
     List<Problem> found = new ArrayList<>();
@@ -80,6 +86,14 @@ final class BackupProblems {
             ? "The shop deletes them as soon as a test of a restore has passed."
             : "Save the new kit in the office, under Settings, Backups.";
     return Problem.Code.REVOCATION_UNFINISHED.serious(message, advice).asWarning();
+  }
+
+  /** Only a warning, because {@code NO_BACKUP} already says how serious the lack of backups is. */
+  static Problem ofLocalBackup(String machine, Phrase cause) {
+    return Problem.Code.BACKUP_FAILED
+        .because(Phrase.of("{{machine}} cannot make a backup.", Map.of("machine", machine)), cause)
+        .asWarning()
+        .about(machine);
   }
 
   static Problem cloned(String machine) {

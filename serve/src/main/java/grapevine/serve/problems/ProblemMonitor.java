@@ -278,6 +278,7 @@ public final class ProblemMonitor {
             states.newest(Connections::in).safeguardsOrNone(),
             backups.state(),
             isOneMachine,
+            host.data,
             nowMillis));
     found.addAll(states.newest(state -> ShopProblems.in(state, nowMillis, starts.keySet())));
     if (replica.level().agreed() >= replica.level().wanted()
@@ -295,6 +296,7 @@ public final class ProblemMonitor {
     found.addAll(alerts.problems());
     found.addAll(upgrade.problems(me));
     backups.watch().obstacle().ifPresent(cause -> found.add(BackupProblems.waiting(me, cause)));
+    backups.localFailure().ifPresent(cause -> found.add(BackupProblems.ofLocalBackup(me, cause)));
     if (backups.watch().hasClone()) {
       found.add(BackupProblems.cloned(me));
     }

@@ -19,7 +19,8 @@ class KitRestoreTest {
     EmergencyKit kit = new EmergencyKit(destination, null, null, null, "invented");
     new BackupRepository(folder, kit).createIfMissing();
 
-    try (KitRestore restore = KitRestore.temporary(kit, unused -> {})) {
+    try (KitRestore restore =
+        KitRestore.temporary(new KitRestore.Source(kit, null), unused -> {})) {
       assertThatThrownBy(restore::list)
           .isInstanceOf(BackupFailure.class)
           .hasMessageContainingAll("has no backups yet", "try again when it has finished");

@@ -78,7 +78,7 @@ class OldInstallationTest {
         etc.resolve("rm1.conf"), "OPTIONS = '--mail-user \"the shop\" --catalogue none'\n");
     OldInstallation old = OldInstallation.ofServices(directory(), etc, List.of());
     assertThat(old.options()).isEqualTo(Map.of("--mail-user", "the shop"));
-    assertThat(old.wasStartedAsDemo()).isFalse();
+    assertThat(old.demoOption()).contains(false);
   }
 
   @Test

@@ -78,13 +78,15 @@ class ProblemRulesTest {
   void no_backup_is_serious_only_on_one_machine_whose_operator_has_not_declined() {
     BackupState none = state(0, 0);
 
-    assertThat(BackupProblems.ofShop(Safeguards.NONE, none, true, NOW))
+    assertThat(BackupProblems.ofShop(Safeguards.NONE, none, true, Path.of("/shop"), NOW))
         .singleElement()
         .matches(Problem::isSerious);
-    assertThat(BackupProblems.ofShop(Safeguards.NONE, none, false, NOW))
+    assertThat(BackupProblems.ofShop(Safeguards.NONE, none, false, Path.of("/shop"), NOW))
         .singleElement()
         .matches(it -> !it.isSerious());
-    assertThat(BackupProblems.ofShop(Safeguards.NONE.withBackups(null), none, true, NOW))
+    assertThat(
+            BackupProblems.ofShop(
+                Safeguards.NONE.withBackups(null), none, true, Path.of("/shop"), NOW))
         .singleElement()
         .matches(it -> !it.isSerious());
   }
@@ -126,8 +128,13 @@ class ProblemRulesTest {
   void a_drill_is_old_after_nine_days() {
     long day = 24 * 60 * MINUTE;
 
-    assertThat(BackupProblems.ofShop(CHOSEN, state(NOW, NOW - 8 * day), true, NOW)).isEmpty();
-    assertThat(keys(BackupProblems.ofShop(CHOSEN, state(NOW, NOW - 10 * day), true, NOW)))
+    assertThat(
+            BackupProblems.ofShop(CHOSEN, state(NOW, NOW - 8 * day), true, Path.of("/shop"), NOW))
+        .isEmpty();
+    assertThat(
+            keys(
+                BackupProblems.ofShop(
+                    CHOSEN, state(NOW, NOW - 10 * day), true, Path.of("/shop"), NOW)))
         .containsExactly("DRILL_OLD");
   }
 

@@ -26,7 +26,8 @@ import java.util.function.UnaryOperator;
  * Reports the state of the cluster as this front end sees it, and whether this front end is ready
  * to serve requests. Operators, scripts and load balancers use these endpoints.
  */
-record ClusterApi(FrontEndLoop loop, UnaryOperator<String> urlOfReplica) {
+record ClusterApi(
+    FrontEndLoop loop, UnaryOperator<String> urlOfReplica, ClusterVisibility visibility) {
   private static final HexFormat HEX = HexFormat.of();
 
   /**
@@ -63,6 +64,24 @@ record ClusterApi(FrontEndLoop loop, UnaryOperator<String> urlOfReplica) {
       String release,
       Integer level) {}
 
+  /** What a page needs to find another front end, and all that a real shop tells the public. */
+  record FailOverDocument(
+      int level, String answeredBy, List<FrontEnd> frontEnds, List<Replica> replicaManagers) {
+    record FrontEnd(String name, String url) {}
+
+    record Replica(String name, ReplicaStatus status) {}
+
+    static FailOverDocument of(ClusterView view, String answeredBy) {
+      return new FailOverDocument(
+          view.level(),
+          answeredBy,
+          view.frontEnds().stream().map(each -> new FrontEnd(each.name(), each.url())).toList(),
+          view.replicas().stream()
+              .map(each -> new Replica(each.name(), ClusterView.statusOf(each)))
+              .toList());
+    }
+  }
+
   void addTo(Router router) {
     router
         .bindOpen("getCluster", this::cluster)
@@ -74,8 +93,18 @@ record ClusterApi(FrontEndLoop loop, UnaryOperator<String> urlOfReplica) {
   }
 
   private CompletableFuture<Reply> cluster(ApiRequest request) {
-    return loop.view()
-        .thenApply(view -> Reply.json(200, document(view, loop.name(), urlOfReplica)));
+    return visibility
+        .maySee(request)
+        .thenCompose(
+            maySee ->
+                loop.view()
+                    .thenApply(
+                        view ->
+                            Reply.json(
+                                200,
+                                maySee
+                                    ? document(view, loop.name(), urlOfReplica)
+                                    : FailOverDocument.of(view, loop.name()))));
   }
 
   private CompletableFuture<Reply> ready(ApiRequest request) {

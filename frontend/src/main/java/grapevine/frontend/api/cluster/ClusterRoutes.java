@@ -17,11 +17,12 @@ public final class ClusterRoutes {
       FrontEndLoop loop,
       LiveViewFeed feed,
       CausalTokens tokens) {
-    new ClusterApi(loop, feed::urlOf).addTo(router);
-    new LiveViewApi(feed, tokens, calls::nowMillis).addTo(router);
+    ClusterVisibility visibility = new ClusterVisibility(calls, operators);
+    new ClusterApi(loop, feed::urlOf, visibility).addTo(router);
+    new LiveViewApi(feed, tokens, calls::nowMillis).addTo(router, visibility);
     new ReplicaControlApi(calls, operators, feed).addTo(router);
-    new SpaceTimeDiagramApi(feed, calls::nowMillis).addTo(router);
+    new SpaceTimeDiagramApi(feed, calls::nowMillis).addTo(router, visibility);
     new SettingsApi(calls, operators).addTo(router);
-    new TestOrderApi(calls).addTo(router);
+    new TestOrderApi(calls).addTo(router, visibility);
   }
 }

@@ -24,8 +24,7 @@ import java.util.function.LongSupplier;
  * The endpoints of the live view, the page that shows the cluster in real time: the cluster's state
  * at {@code /v1/cluster/events}, the content of the caller's causal token at {@code
  * /v1/cluster/token}, and the replica managers that have an order at {@code
- * /v1/cluster/orders/{id}}. The live view's endpoints reveal nothing about what was ordered, so
- * they are public.
+ * /v1/cluster/orders/{id}}. The live view's endpoints reveal nothing about what was ordered.
  */
 final class LiveViewApi {
   private static final int FOLLOWED_MAX = 16;
@@ -60,11 +59,11 @@ final class LiveViewApi {
 
   private record TokenDocument(Map<String, Long> timestamp, List<List<RecordName>> pending) {}
 
-  void addTo(Router router) {
+  void addTo(Router router, ClusterVisibility visibility) {
     router
-        .bindOpenStream("streamCluster", this::watch)
-        .bindOpen("decodeCausalToken", this::token)
-        .bindOpen("getOrderReplication", this::follow);
+        .bindOpenStream("streamCluster", visibility.guard(this::watch))
+        .bindOpen("decodeCausalToken", visibility.guard(this::token))
+        .bindOpen("getOrderReplication", visibility.guard(this::follow));
   }
 
   private CompletableFuture<Reply> watch(ApiRequest request) {

@@ -40,6 +40,10 @@ public final class LiveViewFeed implements AutoCloseable {
   private static final int DETAIL_FRAMES = 5;
   private static final Duration ANSWER_MAX = Duration.ofSeconds(1);
   private static final long STUCK_NANOS = 20_000_000_000L;
+
+  /** A browser then connects again, so an operator whose login has ended sees no more. */
+  private static final long STREAM_NANOS_MAX = Duration.ofMinutes(10).toNanos();
+
   private static final Logger LOG = LoggerFactory.getLogger(LiveViewFeed.class);
 
   private final FrontEndLoop loop;
@@ -214,14 +218,17 @@ public final class LiveViewFeed implements AutoCloseable {
 
   private final class Watcher implements EventStream.Owner {
     private final EventStream stream;
-    private volatile long shownNanos = clock.nanos();
+    private final long openedNanos = clock.nanos();
+    private volatile long shownNanos = openedNanos;
 
     Watcher(EventStream stream) {
       this.stream = stream;
     }
 
     void show(String frame, byte[] data) {
-      if (!stream.isWriting()) {
+      if (clock.nanos() - openedNanos > STREAM_NANOS_MAX) {
+        stream.close();
+      } else if (!stream.isWriting()) {
         shownNanos = clock.nanos();
         stream.send(frame, "frame", data);
       } else if (clock.nanos() - shownNanos > STUCK_NANOS) {

@@ -45,8 +45,8 @@ final class SpaceTimeDiagramApi {
     this.nowMillis = nowMillis;
   }
 
-  void addTo(Router router) {
-    router.bindOpen("listProtocolSteps", this::answer);
+  void addTo(Router router, ClusterVisibility visibility) {
+    router.bindOpen("listProtocolSteps", visibility.guard(this::answer));
   }
 
   private synchronized CompletableFuture<Reply> answer(ApiRequest request) {

@@ -26,8 +26,8 @@ record TestOrderApi(ClusterEndpointWrapper calls) {
   private static final String NAME = "Test order";
   private static final Hash128 REQUEST = Hash128.of("grapevine/test-order/1");
 
-  void addTo(Router router) {
-    router.bind("placeTestOrder", calls.firstWrite(this::place));
+  void addTo(Router router, ClusterVisibility visibility) {
+    router.bind("placeTestOrder", visibility.guard(calls.firstWrite(this::place)));
   }
 
   private CompletableFuture<Reply> place(ApiCallContext call) {

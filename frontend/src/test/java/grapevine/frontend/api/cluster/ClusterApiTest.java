@@ -20,7 +20,9 @@ class ClusterApiTest {
   @RegisterExtension final RunningFrontEnd frontEnd = new RunningFrontEnd();
 
   private JsonNode cluster() {
-    return frontEnd.get("/v1/cluster").json();
+    return frontEnd
+        .get("/v1/cluster", "Grapevine-Credential", RunningFrontEnd.KEY.linkCredential())
+        .json();
   }
 
   @Test

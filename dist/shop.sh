@@ -50,10 +50,13 @@ connect_mail_and_stripe() {
   [ -z "$restaurant" ] || as_owner PUT "/v1/restaurants/$restaurant/payments" '{"methods": ["CASH", "ONLINE"]}' >/dev/null
 }
 
+# Each note has a number of its own, because a shop limits the unpaid orders of one number.
 order_json() { # note, payment method
-  jq -cn --arg restaurant "$restaurant" --arg dish "$dish" --arg note "$1" --arg method "${2:-CASH}" '{restaurantId: $restaurant,
+  local phone
+  printf -v phone '01 5%06d' $(($(cksum <<<"$1" | cut -d ' ' -f 1) % 1000000))
+  jq -cn --arg restaurant "$restaurant" --arg dish "$dish" --arg note "$1" --arg method "${2:-CASH}" --arg phone "$phone" '{restaurantId: $restaurant,
     service: "COLLECTION", lines: [{itemId: $dish, quantity: 1}], note: $note, paymentMethod: $method,
-    deliverTo: {name: "Customer", phone: "01 555 0100"}}'
+    deliverTo: {name: "Customer", phone: $phone}}'
 }
 
 place_order() { call POST /v1/orders "$(order_json "$1")" | jq -er .id; } # note

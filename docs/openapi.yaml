@@ -1682,6 +1682,111 @@ paths:
         '504': {$ref: '#/components/responses/Unknown'}
         '507': {$ref: '#/components/responses/DiskFull'}
         default: {$ref: '#/components/responses/AnyRequest'}
+  '/v1/restaurants/{restaurantId}/unpaid-limits':
+    parameters: [{$ref: '#/components/parameters/RestaurantId'},
+      {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    get:
+      operationId: getUnpaidLimits
+      tags: [kitchen]
+      summary: Get the limits on unpaid orders (owner, managers, operators)
+      x-roles: [its-owner, its-manager, OPERATOR]
+      security: [{session: []}]
+      responses:
+        '200':
+          description: The limits.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/UnpaidLimits'}}}
+        '400': {$ref: '#/components/responses/BadRead'}
+        '401': {$ref: '#/components/responses/NoAccount'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoSuchRestaurant'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+    put:
+      operationId: setUnpaidLimits
+      tags: [kitchen]
+      summary: Replace the limits on unpaid orders (owner, managers, operators)
+      x-roles: [its-owner, its-manager, OPERATOR]
+      description: >-
+        Open orders stay. This request does not need a majority of the replica managers.
+      security: [{session: []}]
+      parameters: [{$ref: '#/components/parameters/OptionalKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/UnpaidLimitsRequest'}
+            example: {perCustomer: 50, perNumber: 100, perAddress: null, doorTotalPence: 80000}
+      responses:
+        '200':
+          description: The new limits.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/UnpaidLimits'}}}
+        '400': {$ref: '#/components/responses/BadPut'}
+        '401': {$ref: '#/components/responses/NoAccount'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoSuchRestaurant'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  '/v1/restaurants/{restaurantId}/blocks':
+    parameters: [{$ref: '#/components/parameters/RestaurantId'},
+      {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    get:
+      operationId: listBlocks
+      tags: [kitchen]
+      summary: List the blocks of customers (owner, managers, operators)
+      x-roles: [its-owner, its-manager, OPERATOR]
+      security: [{session: []}]
+      responses:
+        '200':
+          description: The blocks that have not ended, the newest first.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Blocks'}}}
+        '400': {$ref: '#/components/responses/BadRead'}
+        '401': {$ref: '#/components/responses/NoAccount'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoSuchRestaurant'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  '/v1/restaurants/{restaurantId}/blocks/{blockId}':
+    parameters: [{$ref: '#/components/parameters/RestaurantId'}, {name: blockId, in: path, required: true, schema: {type: string}, example: '0f3a'},
+      {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    delete:
+      operationId: liftBlock
+      tags: [kitchen]
+      summary: Lift a block (owner, managers, operators)
+      x-roles: [its-owner, its-manager, OPERATOR]
+      description: >-
+        This request needs a majority of the replica managers. Lifting a block that is not there changes nothing.
+      security: [{session: []}]
+      parameters: [{$ref: '#/components/parameters/OptionalKey'}]
+      responses:
+        '200':
+          description: The remaining blocks.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Blocks'}}}
+        '400': {$ref: '#/components/responses/BadDelete'}
+        '401': {$ref: '#/components/responses/NoAccount'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoSuchRestaurant'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
   '/v1/restaurants/{restaurantId}/outage-policy':
     parameters: [{$ref: '#/components/parameters/RestaurantId'},
       {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
@@ -3615,6 +3720,66 @@ paths:
         '504': {$ref: '#/components/responses/Unknown'}
         '507': {$ref: '#/components/responses/DiskFull'}
         default: {$ref: '#/components/responses/AnyRequest'}
+  '/v1/orders/{orderId}/related':
+    parameters: [{$ref: '#/components/parameters/OrderId'},
+      {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    get:
+      operationId: listRelatedOrders
+      tags: [commands]
+      summary: List the open orders that may come from the same person (restaurant)
+      x-roles: [its-owner, its-manager, its-cook]
+      responses:
+        '200':
+          description: Up to 100 other orders, the closest relatives first.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/RelatedOrders'}}}
+        '400': {$ref: '#/components/responses/BadRead'}
+        '401': {$ref: '#/components/responses/NoSession'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoSuchOrder'}
+        '409': {$ref: '#/components/responses/NobodyToBlock'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  '/v1/orders/{orderId}/block':
+    parameters: [{$ref: '#/components/parameters/OrderId'},
+      {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    post:
+      operationId: blockCustomer
+      tags: [commands]
+      summary: Block an order's customer, and end their open orders (restaurant)
+      x-roles: [its-owner, its-manager, its-cook]
+      description: >-
+        The block holds for a year, for the guest or account and for the telephone number. If several of the blocked customers have one public address,
+        new customers there can only pay online for a day. A number or an address never counts against somebody who has completed an order here.
+        Without a majority of the replica managers, the orders are ended, but the block is not saved.
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/BlockRequest'}
+            example: {mode: ONLINE_ONLY}
+      responses:
+        '200':
+          description: The block, and what has become of the open orders.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/BlockResult'}}}
+        '400': {$ref: '#/components/responses/BadWrite'}
+        '401': {$ref: '#/components/responses/NoSession'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoSuchOrder'}
+        '409': {$ref: '#/components/responses/NobodyToBlock'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
   '/v1/orders/{orderId}/reject':
     parameters: [{$ref: '#/components/parameters/OrderId'}, {$ref: '#/components/parameters/CausalToken'},
       {$ref: '#/components/parameters/Trace'}]
@@ -3993,7 +4158,7 @@ paths:
       summary: Set a restaurant's payment methods (owner, managers, operators)
       x-roles: [its-owner, its-manager, OPERATOR]
       description: >-
-        At least one method must be a payment at the door. The methods apply to orders that are placed from now on. This request does not need a
+        With ONLINE alone, customers cannot order while Stripe is unavailable. The methods apply to orders that are placed from now on. This request does not need a
         majority of the replica managers.
       security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
@@ -7991,13 +8156,19 @@ components:
       headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
         Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
       content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
-        {properties: {code: {enum: [PRICE_CHANGED, SOLD_OUT, QUARTER_FULL, VOUCHER_USED_UP, PAYMENT_METHOD_REFUSED]}}}]}}}
-    NotAtDoor:
-      description: The order is not awaiting payment, or the restaurant does not accept this payment method.
+        {properties: {code: {enum: [PRICE_CHANGED, SOLD_OUT, QUARTER_FULL, VOUCHER_USED_UP, PAYMENT_METHOD_REFUSED, UNPAID_LIMIT, CUSTOMER_BLOCKED]}}}]}}}
+    NobodyToBlock:
+      description: The order was sold at the counter or is erased, or the restaurant's list of blocks is full.
       headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
         Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
       content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
-        {properties: {code: {enum: [ILLEGAL_MOVE, PAYMENT_METHOD_REFUSED]}}}]}}}
+        {properties: {code: {enum: [ILLEGAL_MOVE, BLOCKS_FULL]}}}]}}}
+    NotAtDoor:
+      description: The order is not awaiting payment, or the restaurant does not accept this payment method, or a limit or a block forbids it.
+      headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+        Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+      content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
+        {properties: {code: {enum: [ILLEGAL_MOVE, PAYMENT_METHOD_REFUSED, UNPAID_LIMIT, CUSTOMER_BLOCKED]}}}]}}}
     NotRefundable:
       description: Nothing was refunded.
       headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
@@ -9269,6 +9440,83 @@ components:
       type: object
       additionalProperties: false
       properties: {notice: {type: [string, 'null'], maxLength: 10000}, terms: {type: [string, 'null'], maxLength: 100000}}
+    UnpaidLimitsRequest:
+      description: Null means no limit. Orders that await an online payment are counted apart, against the same limits
+      type: object
+      additionalProperties: false
+      required: [perCustomer, perNumber, perAddress, doorTotalPence]
+      properties:
+        perCustomer: {type: [integer, 'null'], minimum: 1, maximum: 500, description: Open unpaid orders of one guest or account}
+        perNumber: {type: [integer, 'null'], minimum: 1, maximum: 500, description: Those of new customers with one telephone number}
+        perAddress: {type: [integer, 'null'], minimum: 1, maximum: 500, description: 'Those of new customers with one public IPv4 address or IPv6 /48 network'}
+        doorTotalPence: {type: [integer, 'null'], minimum: 1, description: The largest total of an order that is paid at the door}
+    UnpaidLimits:
+      type: object
+      additionalProperties: false
+      required: [perCustomer, perNumber, perAddress, doorTotalPence, currency]
+      properties:
+        perCustomer: {type: [integer, 'null'], minimum: 1, maximum: 500, description: Open unpaid orders of one guest or account}
+        perNumber: {type: [integer, 'null'], minimum: 1, maximum: 500, description: Those of new customers with one telephone number}
+        perAddress: {type: [integer, 'null'], minimum: 1, maximum: 500, description: 'Those of new customers with one public IPv4 address or IPv6 /48 network'}
+        doorTotalPence: {type: [integer, 'null'], minimum: 1, description: The largest total of an order that is paid at the door}
+        currency: {$ref: '#/components/schemas/Currency'}
+    BlockMode: {enum: [REFUSE, ONLINE_ONLY], description: 'Whether all orders are refused, or only those that would be paid at the door'}
+    BlockRequest:
+      type: object
+      additionalProperties: false
+      required: [mode]
+      properties:
+        mode: {$ref: '#/components/schemas/BlockMode'}
+        alsoOrderIds: {type: [array, 'null'], maxItems: 100, items: {$ref: '#/components/schemas/Id'},
+          description: "Other orders of the restaurant, whose customers are blocked too. If absent, the open unpaid orders of new customers with the same number"}
+    Block:
+      type: object
+      additionalProperties: false
+      required: [id, orderId, orderNumber, mode, customers, since, until]
+      properties:
+        id: {$ref: '#/components/schemas/Id'}
+        orderId: {$ref: '#/components/schemas/Id', description: The order from which the block was made}
+        orderNumber: {type: string}
+        mode: {$ref: '#/components/schemas/BlockMode'}
+        customers: {type: integer, minimum: 1, description: How many guests or accounts it stops}
+        since: {type: string, format: date-time}
+        until: {type: string, format: date-time}
+    Blocks:
+      type: object
+      additionalProperties: false
+      required: [items]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/Block'}}
+    BlockResult:
+      type: object
+      additionalProperties: false
+      required: [block, endedOrderIds, keptOrderIds]
+      properties:
+        block: {$ref: '#/components/schemas/Block'}
+        endedOrderIds: {type: array, items: {$ref: '#/components/schemas/Id'}, description: The orders that this request has rejected or cancelled}
+        keptOrderIds: {type: array, items: {$ref: '#/components/schemas/Id'},
+          description: 'The open orders that stay, because they are on their way, or are paid and the mode is ONLINE_ONLY'}
+    RelatedOrders:
+      type: object
+      additionalProperties: false
+      required: [items, currency]
+      properties:
+        currency: {$ref: '#/components/schemas/Currency'}
+        items:
+          type: array
+          maxItems: 100
+          items:
+            type: object
+            additionalProperties: false
+            required: [id, number, name, totalPence, status, shared]
+            properties:
+              id: {$ref: '#/components/schemas/Id'}
+              number: {type: string}
+              name: {type: [string, 'null']}
+              totalPence: {type: integer}
+              status: {$ref: '#/components/schemas/Status'}
+              shared: {enum: [CUSTOMER, NUMBER, ADDRESS, null],
+                description: "What it has in common with the order. Null for any other new customer's unpaid order that is not being cooked yet"}
     OutagePolicy:
       type: object
       additionalProperties: false
@@ -9718,7 +9966,7 @@ components:
           enum: [BASKET_EMPTY, ITEM_UNKNOWN, ITEM_OUT_OF_STOCK, QUANTITY_INVALID, CHOICE_UNKNOWN, CHOICE_REPEATED, CHOICES_TOO_FEW,
             CHOICES_TOO_MANY, BELOW_MINIMUM, POSTCODE_REQUIRED, POSTCODE_INVALID, POSTCODE_UNKNOWN, OUT_OF_AREA, CLOSED, VOUCHER_UNKNOWN,
             VOUCHER_MIN_SPEND, SOLD_OUT, VOUCHER_USED_UP, VOUCHER_NOT_APPLICABLE, SERVICE_NOT_OFFERED, TOO_SOON, TOO_FAR_AHEAD, QUARTER_FULL, AGE_NOT_CONFIRMED,
-            CHOICE_SOLD_OUT, ITEM_OUTSIDE_HOURS, ITEM_NOT_FOR_SERVICE]
+            CHOICE_SOLD_OUT, ITEM_OUTSIDE_HOURS, ITEM_NOT_FOR_SERVICE, PAYMENT_UNAVAILABLE]
         pointer: {type: string, description: 'JSON Pointer (RFC 6901) into the request'}
         detail: {type: string}
 
@@ -10216,7 +10464,7 @@ components:
       additionalProperties: false
       required: [methods]
       properties:
-        methods: {$ref: '#/components/schemas/PaymentMethods', contains: {enum: [CASH, CARD_AT_DOOR]}}
+        methods: {$ref: '#/components/schemas/PaymentMethods', minItems: 1, description: 'ONLINE alone is refused unless `onlinePossible` is true'}
         cashStepPence: {type: [integer, 'null'], minimum: 1, maximum: 1000,
           description: 'Round cash to a multiple of this; 1 turns that off. If absent, it stays as it is. A country that rounds cash always does'}
     StripeAccountRequest:
@@ -11564,7 +11812,8 @@ components:
       enum: [COURIER_APPROVED, APPROVAL_WITHDRAWN, REFUND, REFUND_REPAID, DAY_CASHED_UP, ORDER_CANCELLED, ORDER_SHORTENED, RESET_LINK, INVITATION,
         INVITATION_WITHDRAWN, ACCOUNT_CREATED, ACCOUNT_DELETED, RESTAURANT_GIVEN, OWNER_REMOVED, SETTINGS, EXPORT, ERASURE, RETENTION,
         DATE_CONFIRMED,
-        KIT_DOWNLOADED, KIT_REVOKED, PAYMENTS_CORRECTED, SALE_VOIDED, CUSTOMERS_DOWNLOADED, TABLET_PAIRED, TABLET_REMOVED, TERMS_SET]
+        KIT_DOWNLOADED, KIT_REVOKED, PAYMENTS_CORRECTED, SALE_VOIDED, CUSTOMERS_DOWNLOADED, TABLET_PAIRED, TABLET_REMOVED, TERMS_SET,
+        CUSTOMER_BLOCKED, BLOCK_LIFTED]
       description: ORDER_CANCELLED and ORDER_SHORTENED are an operator's corrections of a completed order
     NamedInRecord:
       type: object
@@ -12910,6 +13159,7 @@ components:
         IDEMPOTENCY_KEY_INVALID, GUEST_INVALID, TOKEN_INVALID, TOKEN_EXPIRED, TOKEN_DATA_LOST, CREDENTIAL_REQUIRED, SESSION_INVALID, SESSION_EXPIRED,
         LOGIN_REQUIRED, NOT_ALLOWED, NOT_FOUND, RESTAURANT_UNKNOWN, POSTCODE_UNKNOWN, ORDER_UNKNOWN, ITEM_UNKNOWN, DISCREPANCY_UNKNOWN,
         METHOD_NOT_ALLOWED, REQUEST_TIMEOUT, PRICE_CHANGED, TOO_LATE_TO_CANCEL, ILLEGAL_MOVE, NOT_COMPLETED, NAME_TAKEN, CLAIM_LOST,
+        UNPAID_LIMIT, CUSTOMER_BLOCKED, BLOCKS_FULL,
         PAYMENT_METHOD_REFUSED, REFUND_TOO_LARGE, REFUND_CONFLICT, ORDER_CHANGED, ALREADY_CASHED_UP, DAY_CLOSED, REFUND_UNKNOWN, SIGNATURE_INVALID, PHOTO_REFUSED, TOO_MANY_PHOTOS,
         SOLD_OUT, QUARTER_FULL, VOUCHER_USED_UP, VOUCHER_TAKEN, VOUCHER_UNKNOWN, VOUCHERS_FULL, OFFER_UNKNOWN, OFFERS_FULL, REVIEW_UNKNOWN,
         OPTION_UNKNOWN, MENU_FULL, MENU_FILE_REFUSED, ADDRESSES_FULL, FAVOURITES_FULL, CURSOR_EXPIRED, BODY_TOO_LARGE, URI_TOO_LONG, UNSUPPORTED_MEDIA_TYPE, POSTCODE_INVALID, NAME_INVALID,

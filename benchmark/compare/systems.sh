@@ -110,6 +110,10 @@ open_restaurant() { # system checkout
   restaurant=$(as_operator POST /v1/restaurants '{"name": "Burgers", "postcode": "DH1 3LE"}' | jq -er '.id // .restaurantId') || exit
   as_operator PUT "/v1/restaurants/$restaurant/hours" '{"hours": {"mon-sun": "00:00-00:00"}}' >/dev/null
   as_operator PUT "/v1/restaurants/$restaurant/outage-policy" '{"pauseWithoutKitchen": false}' >/dev/null
+  # Nobody pays for these orders. An older checkout has no limits to remove.
+  if grep -q setUnpaidLimits "$2/docs/openapi.yaml"; then
+    as_operator PUT "/v1/restaurants/$restaurant/unpaid-limits" '{"perCustomer": null, "perNumber": null, "perAddress": null, "doorTotalPence": null}' >/dev/null
+  fi
   for dish in 'Classic beef burger' 'Skin-on chips' 'Vanilla milkshake'; do
     as_operator POST "/v1/restaurants/$restaurant/menu/items" "{\"category\": \"Menu\", \"name\": \"$dish\", \"pricePence\": 650}"
   done >"$work/dishes"

@@ -6,6 +6,11 @@ import grapevine.ordering.OpeningHours;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Tax;
 import grapevine.ordering.TaxRate;
+import grapevine.ordering.limits.AddBlock;
+import grapevine.ordering.limits.Block;
+import grapevine.ordering.limits.LiftBlock;
+import grapevine.ordering.limits.SetUnpaidLimits;
+import grapevine.ordering.limits.UnpaidLimits;
 import grapevine.ordering.offers.Offer;
 import grapevine.ordering.offers.Reward;
 import grapevine.ordering.offers.SetOffer;
@@ -102,6 +107,27 @@ final class KitchenKinds {
                 restaurant(some),
                 new OutagePolicy(some.below(2) == 0, some.below(2) == 0),
                 some.millis()));
+    all.put(
+        SetUnpaidLimits.class,
+        (some, call) ->
+            new SetUnpaidLimits(
+                restaurant(some),
+                new UnpaidLimits(1 + some.below(3), null, 1 + some.below(3), null),
+                some.millis()));
+    all.put(
+        AddBlock.class,
+        (some, call) ->
+            new AddBlock(
+                restaurant(some),
+                new Block(
+                    "b" + some.below(2),
+                    some.order(),
+                    some.pick(List.of(Block.Mode.values())),
+                    some.millis(),
+                    List.of(Block.keyOf(some.pick(Universe.CUSTOMERS))),
+                    List.of(),
+                    List.of())));
+    all.put(LiftBlock.class, (some, call) -> new LiftBlock(restaurant(some), "b" + some.below(2)));
     all.put(
         RestaurantEdit.SetDeliveryZones.class,
         (some, call) -> {

@@ -31,6 +31,7 @@ import grapevine.ordering.orders.AssignDriver;
 import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.OrderCommandKind;
 import grapevine.ordering.orders.OrderPrivacySettings;
+import grapevine.ordering.orders.OrderSource;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.orders.OrderTiming;
 import grapevine.ordering.orders.OrderTransition;
@@ -246,7 +247,8 @@ final class OperationKinds {
                 some.pick(List.of(DriverPolicy.values()))),
         some.chance(0.2) ? true : null,
         PaymentKinds.billing(some, taxed),
-        some.chance(0.5) ? true : null);
+        some.chance(0.5) ? true : null,
+        quantity == 1 ? null : new OrderSource("t-1", "net", voucher != null, null));
   }
 
   private static Operation recorded(Universe some, CallId call) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import grapevine.common.Hash128;
 import grapevine.common.migration.ReleasedLevel;
 import grapevine.common.release.FeatureLevel;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.IndexKeys;
@@ -35,6 +36,9 @@ import grapevine.ordering.erasure.ErasureList;
 import grapevine.ordering.erasure.ErasureScope;
 import grapevine.ordering.grants.GrantsAccess;
 import grapevine.ordering.grants.Removal;
+import grapevine.ordering.limits.AddBlock;
+import grapevine.ordering.limits.Block;
+import grapevine.ordering.limits.BlockList;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.Fact;
 import grapevine.ordering.state.ListCursor;
@@ -69,6 +73,15 @@ class RepeatedRemovalsTest {
   private static final String TABLET = "tablet-1";
   private static final String WEBHOOK = Webhook.idOf(Hash128.of(Samples.callId("hook")));
   private static final PasswordHash HASH = new PasswordHash("$argon2id$");
+  private static final Block BLOCK =
+      new Block(
+          "b",
+          DerivedIds.orderId(new Hash128(1, 2)),
+          Block.Mode.REFUSE,
+          1,
+          List.of(Block.keyOf("prankster")),
+          List.of(),
+          List.of());
   private static final int RECENT_MAX = 50;
 
   @TempDir Path folder;
@@ -156,6 +169,13 @@ class RepeatedRemovalsTest {
               () -> force(new ApproveCourier("cora", false)),
               () -> account("cora").standingOrFirst().approval() == CourierApproval.APPROVED);
       case CLUSTER_KEY -> new Story(this::revokeKit, () -> isLoggedIn(TABLET, "s"));
+      case CUSTOMER_BLOCK ->
+          new Story(
+              () -> force(new AddBlock(SHOP, BLOCK)),
+              () ->
+                  read(state -> BlockList.of(SHOP, new FactReader(state, false)))
+                      .modeFor("prankster", null, null, 2)
+                      .isEmpty());
     };
   }
 

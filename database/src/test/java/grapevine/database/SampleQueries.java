@@ -7,9 +7,11 @@ import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.GeoPoint;
 import grapevine.ordering.Query;
 import grapevine.ordering.access.ListAccess;
+import grapevine.ordering.accounts.AccountPermissions;
 import grapevine.ordering.accounts.AccountQuery;
 import grapevine.ordering.accounts.NameKind;
 import grapevine.ordering.accounts.Role;
+import grapevine.ordering.accounts.StaffRole;
 import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.cluster.Settings;
 import grapevine.ordering.connections.Connections;
@@ -24,6 +26,7 @@ import grapevine.ordering.orders.AmendmentRequest;
 import grapevine.ordering.orders.BasketLine;
 import grapevine.ordering.orders.Correction;
 import grapevine.ordering.orders.KitchenFilter;
+import grapevine.ordering.orders.LimitQuery;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.PaymentPart;
 import grapevine.ordering.orders.QuoteRequest;
@@ -47,6 +50,8 @@ import grapevine.protocol.CallId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** Queries about everything that the operations of a {@link Universe} could touch. */
 final class SampleQueries {
@@ -216,6 +221,34 @@ final class SampleQueries {
     all.add(new AccountQuery.ListInvitations(restaurant, Universe.NOW, LIMIT, null));
     all.add(new RestaurantQuery.GetDrivers(restaurant));
     all.add(new RestaurantQuery.GetOutagePolicy(restaurant));
+    all.add(new LimitQuery.GetLimitsAndBlocks(restaurant));
+    for (LimitQuery.Step step : LimitQuery.Step.values()) {
+      all.add(
+          new LimitQuery.ScreenOrder(
+              restaurant,
+              "",
+              Viewer.guest(Universe.CUSTOMERS.get(0)),
+              "t-1",
+              "net",
+              step,
+              1,
+              List.of(),
+              Universe.NOW));
+    }
+    for (CallId call : Universe.CALLS) {
+      OrderQuery.GetOrder order =
+          new OrderQuery.GetOrder(
+              Universe.orderId(call),
+              new Viewer(
+                  "cook",
+                  "cook",
+                  Role.CUSTOMER,
+                  new AccountPermissions(
+                      new TreeMap<>(Map.of(restaurant, StaffRole.COOK)), false)));
+      all.add(new LimitQuery.GetOrderSource(order.orderId()));
+      all.add(new LimitQuery.ListRelatedOrders(order));
+      all.add(new LimitQuery.PrepareBlock(order, null));
+    }
     all.add(new RestaurantQuery.GetDeliveryZones(restaurant));
     all.add(new RestaurantQuery.GetLegalTexts(restaurant));
     all.add(new OfficeQuery.SearchOrders("", restaurant, 0, null));

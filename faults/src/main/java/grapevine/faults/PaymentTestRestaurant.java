@@ -55,6 +55,7 @@ record PaymentTestRestaurant(
     StormShop.put(owner, path + "/hours", Map.of("hours", Map.of("mon-sun", "00:00-00:00")));
     StormShop.put(owner, path + "/outage-policy", Map.of("pauseWithoutKitchen", false));
     StormShop.put(owner, path + "/payments", Map.of("methods", List.of("CASH", "ONLINE")));
+    StormShop.removeLimits(owner, id);
     byte[] dish = Json.bytes(Map.of("category", "Food", "name", "Cod", "pricePence", 1_250));
     JsonNode added =
         owner.prepare(

@@ -69,6 +69,7 @@ final class StormRun {
     StormThreads rivals = new StormThreads(history);
     BooleanSupplier isLoad = () -> stage == RunStage.LOAD;
     readers.start("orders", () -> order(rate));
+    rivals.repeat("limits", isLoad, 500, shop::removeLimits);
     rivals.repeat("names", isLoad, 1_000, contests::name);
     if (!isPlain) {
       Random portions = new Random(seed + 1);

@@ -2,8 +2,10 @@ package grapevine.faults;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.common.Json;
+import grapevine.common.release.FeatureLevel;
 import grapevine.faults.storm.History;
 import grapevine.faults.storm.Machines;
+import grapevine.ordering.limits.UnpaidLimits;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +35,7 @@ final class StormShop {
   final Dish limited;
 
   private final ApiUser owner;
+  private volatile boolean hasLimits = true;
 
   /** The owner is also the operator. */
   StormShop(Machines machines, History history, String ownerName, String password)
@@ -52,6 +55,27 @@ final class StormShop {
     String other = openRestaurant(owner, "Night Bakery", ownerName);
     unattended = addDish(owner, other, "Soda bread");
     limited = addDish(owner, other, "Apple tart");
+    removeLimits();
+  }
+
+  /**
+   * The storm's customers leave far more orders unpaid than a shop allows. In a storm that begins
+   * with the last release, this has to wait until the upgrade is finished.
+   */
+  void removeLimits() throws InterruptedException {
+    ApiUser device = staff(0);
+    if (hasLimits
+        && device.prepare(FrontEndRequest.get("/v1/cluster"), "the level").path("level").asInt()
+            >= FeatureLevel.UNPAID_LIMITS) {
+      removeLimits(device, cooked.restaurant());
+      removeLimits(device, unattended.restaurant());
+      hasLimits = false;
+    }
+  }
+
+  static void removeLimits(ApiUser owner, String restaurant) throws InterruptedException {
+    String path = "/v1/restaurants/" + restaurant + "/unpaid-limits";
+    owner.prepare(FrontEndRequest.put(path, Json.bytes(UnpaidLimits.NONE), newKey()), path);
   }
 
   /** A new guest, who has seen that the restaurants exist. */

@@ -31,6 +31,7 @@ import grapevine.frontend.api.mail.MailRoutes;
 import grapevine.frontend.api.messages.MessageRoutes;
 import grapevine.frontend.api.office.BackOfficeApi;
 import grapevine.frontend.api.orders.OrderRoutes;
+import grapevine.frontend.api.orders.OrderScreening;
 import grapevine.frontend.api.payments.PaymentRoutes;
 import grapevine.frontend.api.photos.PhotoApi;
 import grapevine.frontend.api.places.AddressApi;
@@ -127,8 +128,9 @@ final class PublicApi {
     AddressApi addresses =
         new AddressApi(calls, loop::view, feed.port(), feed::urlOf, key, loop.clock()::nanos);
     addresses.addTo(router);
-    OrderRoutes.addTo(router, calls, operators, openData, addresses, guests);
-    PaymentRoutes.addTo(router, calls, operators, access.stripeEvents(), key);
+    OrderScreening screening = new OrderScreening(calls, guests);
+    OrderRoutes.addTo(router, calls, operators, openData, addresses, guests, screening);
+    PaymentRoutes.addTo(router, calls, operators, access.stripeEvents(), key, screening);
     ConnectionRoutes.addTo(router, calls, operators, loop, feed, access.stripeEvents().hasSecret());
     deliveries.addTo(router);
     MessageRoutes.addTo(router, calls);

@@ -54,6 +54,8 @@ const KINDS = {
       : tParts('{{who}} asked to erase the data of several orders.', {who})],
   TABLET_PAIRED: [t('Tablets paired'), (who, {restaurant}) => tParts('{{who}} paired a tablet with {{restaurant}}.', {who, restaurant: place(restaurant)})],
   TABLET_REMOVED: [t('Tablets removed'), (who, {restaurant}) => tParts('{{who}} removed a tablet of {{restaurant}}.', {who, restaurant: place(restaurant)})],
+  CUSTOMER_BLOCKED: [t('Blocked customers'), (who, {order}) => tParts('{{who}} blocked the customer of {{order}}.', {who, order: orderLink(order)})],
+  BLOCK_LIFTED: [t('Blocks lifted'), (who, {order}) => tParts('{{who}} lifted the block on the customer of {{order}}.', {who, order: orderLink(order)})],
   TERMS_SET: [t('Terms_marketplace'), (who, {details, restaurant}) => [restaurant ? tParts('{{who}} set the terms of {{restaurant}}.', {who, restaurant: place(restaurant)})
     : tParts('{{who}} set the default terms.', {who}), ' ', periodText(details)]],
   DATE_CONFIRMED: [t('Dates confirmed'), (who, {details}) => tParts('{{who}} confirmed that the date was {{date}}.', {who, date: details.day})],

@@ -23,6 +23,7 @@ import {addDishes, detailsForm} from './kitchen-amend.js';
 import {cancelForm, commander, completion, courierOf, doorNoteOf, dueAt, linesOf, roleIn, serviceOf, startCooking, stepOf, withReason} from './cards.js';
 import {corrections, shortening} from './corrections.js';
 import {idCheck} from './id-check.js';
+import {blockButton, customerMark} from './kitchen-block.js';
 import {deliverySteps} from './kitchen-delivery.js';
 import {kitchenText} from './kitchen-lines.js';
 import {isOutdatedOnPaper, onPrinting, outdatedMark, printOrder, printTicket} from './kitchen-print.js';
@@ -120,7 +121,8 @@ export function openOrder(first, minutes, isOffBoard = false) {
   const dialog = h('dialog', {class: 'opened', 'aria-labelledby': 'opened', 'data-opened': first.id},
     h('div', {class: 'row'}, title, button(t('Back to orders'), () => dialog.close(), {class: 'quiet', 'data-do': 'close'})),
     state, due, actions, delivery, said, facts, refunds,
-    h('p', {class: 'actions'}, print, button(t('Print bag ticket'), () => printOrder(now, true), {class: 'quiet', 'data-do': 'print-bag'}), changes),
+    h('p', {class: 'actions'}, print, button(t('Print bag ticket'), () => printOrder(now, true), {class: 'quiet', 'data-do': 'print-bag'}), changes,
+      !isUnplaced(laneOf(first.id)) && blockButton(first)),
     talk);
   const closed = answerOf(dialog).finally(() => leaving.abort());
   return {id: first.id, show, order: () => now, startRefund: () => refunds.start(), startVoid: () => actions.querySelector('[data-do=void]').click(), closed};
@@ -150,6 +152,7 @@ function content(order) {
     order.amendments && notice('warn', changesOf(order, order.amendments, kitchenText).map(text => h('p', {}, text))),
     linesOf(order),
     order.erased ? h('p', {class: 'soft'}, ERASED) : to && h('p', {}, order.service === 'DELIVERY' ? parts(to.name, ...addressLines(to, order.postcode)) : parts(to.name), to.phone && [' · ', call(to.phone)]),
+    order.customerMark && h('p', {}, customerMark(order)),
     addressWarning(order) && notice('warn', h('p', {}, addressWarning(order))),
     order.service === 'DELIVERY' && to?.position && h('p', {}, pinLink(t('Pin on the map'), to.position),
       to.unverified && h('span', {class: 'soft small', id: 'pin-unverified'}, ' ', t('The customer has set this pin, and nothing could check it.'))),

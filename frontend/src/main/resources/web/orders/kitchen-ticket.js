@@ -13,6 +13,7 @@ import {hasDishes} from '../shared/stations.js';
 import {changesOf} from './amendments.js';
 import {commander, completion, courierOf, dishesIn, dueAt, lateText, linesLeft, linesOf, mayBeAllergic, notesElsewhere, serviceOf, startCooking, stepOf} from './cards.js';
 import {WARN_MILLIS} from './kitchen-alarm.js';
+import {blockButton, customerMark} from './kitchen-block.js';
 import {deliverySteps} from './kitchen-delivery.js';
 import {kitchenText} from './kitchen-lines.js';
 import {outdatedMark, printOrder} from './kitchen-print.js';
@@ -74,6 +75,7 @@ export function ticket(first, board) {
       addressWarning(now) && h('strong', {class: 'mark warn check-address'}, addressWarning(now)),
       addressWarning(now) && h('p', {class: 'note'}, mapLink(addressLines(now.deliverTo, now.postcode).join(', '))),
       UNCOOKED.includes(now.status) && now.service === 'DELIVERY' && now.deliverTo?.unverified && h('span', {class: 'soft small unverified'}, t('Pin not checked')),
+      UNCOOKED.includes(now.status) && now.customerMark && h('p', {class: 'row customer-mark'}, customerMark(now), !now.paid && blockButton(now)),
       now.wantedAt && h('strong', {class: 'mark'}, t('For {{time}}', {time: when(now.wantedAt)})),
       soldOut.length > 0 && h('strong', {class: 'mark bad sold-out'}, t('Sold out: {{dishes}}', {dishes: [...new Set(soldOut.map(dishName))].join(', ')})),
       now.note && h('p', {class: 'typed note'}, now.note),

@@ -34,6 +34,7 @@ export function awaitingPanel(first, {isNew, hasReturned, changed, leaving}) {
   /** opening, checking or offering */
   let phase = isNew ? 'opening' : hasReturned && pageOf(first) && !cameByBack() ? 'checking' : 'offering';
   let shown = '';
+  let takesDoor = true;
   // Stripe's page can come after the wait is over. It still opens by itself, unless the customer has begun to do something else.
   let goesOn = isNew;
   window.addEventListener('click', () => (goesOn = goesOn && phase === 'opening'), {signal: leaving});
@@ -46,9 +47,9 @@ export function awaitingPanel(first, {isNew, hasReturned, changed, leaving}) {
       phase = 'offering';
       location.assign(url);
     }
-    const which = `${element.hidden} ${phase} ${url}`;
+    const which = `${element.hidden} ${phase} ${url} ${takesDoor}`;
     if (shown !== which && !element.hidden) {
-      fill(state, words(order, phase, url, hasReturned));
+      fill(state, words(order, phase, url, hasReturned, takesDoor));
       fill(online, phase === 'offering' && url && h('a', {href: url, class: 'button main', id: 'pay-now'}, t('Pay now: {{amount}}', {amount: money(order.totalPence)})));
       door.hidden = phase !== 'offering';
     }
@@ -65,13 +66,17 @@ export function awaitingPanel(first, {isNew, hasReturned, changed, leaving}) {
       element.show(now);
     }, PATIENCE_MILLIS);
     leaving.addEventListener('abort', () => clearTimeout(timer), {once: true});
-    first.test || doorMethods(first, leaving).then(methods => fill(door, h('p', {class: 'actions'}, methods.map(method => doorButton(path, first.service, method, said, changed)))));
+    first.test || doorMethods(first, leaving).then(methods => {
+      fill(door, h('p', {class: 'actions'}, methods.map(method => doorButton(path, first.service, method, said, changed))));
+      takesDoor = methods.length > 0;
+      element.show(now);
+    });
     fill(element, playgroundNotice(), state, online, door, said);
   }
   return element;
 }
 
-function words(order, phase, url, hasReturned) {
+function words(order, phase, url, hasReturned, takesDoor) {
   return [
     phase === 'opening' && progress(t('Opening the payment page…')),
     // Stripe does not say why it sends a customer back. Its page takes no second payment, so the way there is open at once.
@@ -81,7 +86,8 @@ function words(order, phase, url, hasReturned) {
       && notice('warn', h('p', {id: 'not-received'}, t('We have not received your payment. If your card was declined, try another card or another way to pay.'))),
     phase === 'offering' && !url
       && notice('warn', h('p', {id: 'no-page'}, order.test ? t('Stripe has not opened a payment page yet. You can wait here, or test the connection in the office.')
-        : t('Online payment is unavailable at the moment. You can wait here, or pay {{how}} instead.', {how: whereAndHow(order.service)}))),
+        : takesDoor ? t('Online payment is unavailable at the moment. You can wait here, or pay {{how}} instead.', {how: whereAndHow(order.service)})
+          : t('Online payment is unavailable at the moment. You can wait here, or call the restaurant.'))),
     phase !== 'checking' && h('p', {}, tParts('This order has not been sent to the restaurant yet. Pay by {{time}} or it will expire.',
       {time: h('time', {datetime: order.payment.payBy}, clock(order.payment.payBy))}),
       phase === 'offering' && url && [' ', t('If you have just paid, wait here: you will not be charged twice.')]),

@@ -4,9 +4,11 @@ import {atTheDoor, METHOD_LABELS, playgroundNotice} from '../payments/methods.js
 import {testModeText} from '../payments/test-orders.js';
 import {get, put} from '../shared/api.js';
 import {checkbox, h, notice} from '../shared/dom.js';
+import {isAvailable} from '../shared/features.js';
 import {money} from '../shared/format.js';
 import {region, t} from '../shared/i18n.js';
 import {saving} from './kitchen-form.js';
+import {limitsAndBlocks} from './kitchen-limits.js';
 
 const USUAL_CASH_STEP = 5 * region.priceStep;
 
@@ -25,13 +27,16 @@ export function methodsField({methods, onlinePossible, whyNotOnline, testMode}, 
       ? t('For online payments, the card is authorised before you see the order, and charged when the food is ready.') : t('Online payment is not available. {{reason}}', {reason: whyNotOnline})),
     onlinePossible && (region.hasLocalMethods || region.hasPayPal) && h('p', {class: 'hint'},
       t('Other methods that Stripe’s page may offer, such as PayPal or a bank, are charged at once, and refunded if you reject the order.')),
+    onlinePossible && isAvailable('unpaidLimits') && h('p', {class: 'hint'}, t('If you take only online payment, customers have to call you while it is unavailable.')),
     onlinePossible && playgroundNotice(),
     onlinePossible && testMode && notice('warn', h('p', {id: 'test-mode'}, testModeText())),
     methods.length === 0 && h('p', {class: 'hint'}, t('Until you choose payment methods, customers are only told that they pay at the door.')), wrong);
   element.read = () => {
     const ticked = ticks.filter(({input}) => input.checked).map(({input}) => input.value);
-    const isFine = atTheDoor(ticked).length > 0 || (mayBeNone && ticked.length === 0);
-    wrong.textContent = isFine ? '' : t('Tick cash or card at the door. Customers need one of them when they cannot pay online.');
+    const mayBeOnlineOnly = onlinePossible && isAvailable('unpaidLimits');
+    const isFine = ticked.length === 0 ? mayBeNone : atTheDoor(ticked).length > 0 || mayBeOnlineOnly;
+    wrong.textContent = isFine ? '' : mayBeOnlineOnly ? t('Tick at least one payment method.')
+      : t('Tick cash or card at the door. Customers need one of them when they cannot pay online.');
     isFine || ticks[0].input.focus();
     return isFine ? {methods: ticked} : null;
   };
@@ -39,8 +44,9 @@ export function methodsField({methods, onlinePossible, whyNotOnline, testMode}, 
 }
 
 export async function paymentsView({argument: id, leaving}) {
-  const path = `/v1/restaurants/${encodeURIComponent(id)}/payments`;
-  const terms = await get(path, {signal: leaving});
+  const restaurant = `/v1/restaurants/${encodeURIComponent(id)}`;
+  const path = `${restaurant}/payments`;
+  const [terms, limits] = await Promise.all([get(path, {signal: leaving}), limitsAndBlocks(restaurant, leaving)]);
   const ways = methodsField(terms);
   const step = terms.cashStepPence ?? USUAL_CASH_STEP;
   const rounds = checkbox(t('Round cash payments to {{amount}}', {amount: money(step)}), {id: 'round-cash', checked: Boolean(terms.cashStepPence), disabled: region.cashStep > 1});
@@ -54,5 +60,5 @@ export async function paymentsView({argument: id, leaving}) {
       await put(path, wanted, {key});
       return t('Saved. This applies to new orders.');
     },
-  }, ways, rounds, h('p', {class: 'hint'}, t('To refund an order, open it under History or Money.')))];
+  }, ways, rounds, h('p', {class: 'hint'}, t('To refund an order, open it under History or Money.'))), limits];
 }

@@ -43,6 +43,7 @@ const presets = () => new Map([
   [NOTE, t('We cannot do what your note asks.')],
   [ASKED, t('You asked us to cancel.')],
   [NOT_COLLECTED, t('The order was not collected.')],
+  ['We cannot take this order. Please call us.', t('We cannot take this order. Please call us.')],
   [MISSING, t('An item was missing.')],
   [WRONG, t('An item was wrong.')],
   [POOR, t('The food was not good enough.')],

@@ -407,6 +407,17 @@ class EveryOperationTest {
     done(frontEnd.get(RESTAURANT + "/drivers", owner));
     put(RESTAURANT + "/outage-policy", "{\"exceedSlotLimit\":true}", owner);
     done(frontEnd.get(RESTAURANT + "/outage-policy", owner));
+    put(
+        RESTAURANT + "/unpaid-limits",
+        "{\"perCustomer\":null,\"perNumber\":null,\"perAddress\":null,\"doorTotalPence\":null}",
+        owner);
+    done(frontEnd.get(RESTAURANT + "/unpaid-limits", owner));
+    String prank = post("/v1/orders", Basket.order()).header("Location");
+    done(frontEnd.get(prank + "/related", owner));
+    String block =
+        post(prank + "/block", "{\"mode\":\"REFUSE\"}", owner).json().at("/block/id").asText();
+    done(frontEnd.get(RESTAURANT + "/blocks", owner));
+    done(frontEnd.send(frontEnd.request(RESTAURANT + "/blocks/" + block, owner).delete().build()));
     put(RESTAURANT + "/delivery-zones", "{\"zones\":[]}", owner);
     done(frontEnd.get(RESTAURANT + "/delivery-zones"));
     put(RESTAURANT + "/legal", "{\"notice\":\"Vine Ltd\"}", owner);

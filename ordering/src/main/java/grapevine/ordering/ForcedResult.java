@@ -46,6 +46,9 @@ public sealed interface ForcedResult {
   /** The restaurant has reached its staff limit, or the account its limit of staff roles. */
   record StaffFull() implements ForcedResult {}
 
+  /** The restaurant has blocked as many customers as it can. */
+  record BlocksFull() implements ForcedResult {}
+
   /** The account's password has changed since the caller verified it. */
   record PasswordChanged() implements ForcedResult {}
 

@@ -32,7 +32,7 @@ class ArchitectureTest {
           List.of("cluster", "grants", "marketplace", "outbox"),
           List.of("accounts", "connections"),
           List.of("places"),
-          List.of("contacts", "payments", "reviews", "vouchers", "webhooks"),
+          List.of("contacts", "limits", "payments", "reviews", "vouchers", "webhooks"),
           List.of("books", "offers", "restaurants"),
           List.of("orders", "shops"),
           List.of("watch"),

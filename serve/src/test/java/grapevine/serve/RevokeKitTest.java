@@ -8,6 +8,7 @@ import grapevine.common.Json;
 import grapevine.common.machine.JoinCode;
 import grapevine.common.machine.MachineSettings;
 import grapevine.common.release.FeatureLevel;
+import grapevine.ordering.limits.UnpaidLimits;
 import grapevine.serve.Commands.Running;
 import grapevine.serve.host.ShopDirectory;
 import grapevine.serve.key.NextKey;
@@ -168,6 +169,7 @@ class RevokeKitTest {
     done("PUT", path + "/owner", "{\"account\":\"Boss\"}", boss);
     done("PUT", path + "/hours", "{\"hours\":\"24/7\"}", boss);
     done("PUT", path + "/payments", "{\"methods\":[\"CASH\"]}", boss);
+    done("PUT", path + "/unpaid-limits", Json.text(UnpaidLimits.NONE), boss);
     JsonNode dish =
         done(
             "POST",

@@ -12,6 +12,7 @@ import grapevine.ordering.orders.OrderStatus;
 import java.net.URI;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -28,7 +29,7 @@ import java.util.stream.Collectors;
  */
 final class OrderLifecycle implements LiveOrderList.Listener {
   static final DeliverTo DOOR = new DeliverTo("A. Customer", "1 High Street", null, "07700900123");
-  private static final String DOOR_JSON = ",\"deliverTo\":" + Json.text(DOOR) + "}";
+  private static final int PHONE_NUMBERS = 1_000_000;
   private static final long STEP_MILLIS = 500;
   private static final long OFFERED_MILLIS = 1_500;
   private static final long PAYING_MILLIS = 1_000;
@@ -93,7 +94,7 @@ final class OrderLifecycle implements LiveOrderList.Listener {
     String restaurants = "/v1/restaurants?postcode=" + StreamSubscribers.encoded(meal.postcode());
     String menu = "/v1/restaurants/" + meal.restaurant().id() + "/menu";
     String method = isOnline ? ",\"paymentMethod\":\"ONLINE\"" : "";
-    Runnable place = () -> take(OrderStep.PLACE, "/v1/orders", basket + method + DOOR_JSON);
+    Runnable place = () -> take(OrderStep.PLACE, "/v1/orders", basket + method + doorJson());
     Runnable quote =
         () -> post(customer, "/v1/quotes", "quote", basket + "}", timed("quote", place));
     Runnable read = () -> evening.calls.get(customer, menu, timed("menu", quote));
@@ -357,7 +358,18 @@ final class OrderLifecycle implements LiveOrderList.Listener {
 
   /** The body of the request that places this order. */
   static String orderJson(Meal meal) {
-    return basketWithoutEnd(meal) + DOOR_JSON;
+    return basketWithoutEnd(meal) + doorJson();
+  }
+
+  /** Customers have different numbers, so the evening runs with a shop's usual limits. */
+  private static String doorJson() {
+    String phone =
+        "07911"
+            + Integer.toString(PHONE_NUMBERS + ThreadLocalRandom.current().nextInt(PHONE_NUMBERS))
+                .substring(1);
+    return ",\"deliverTo\":"
+        + Json.text(new DeliverTo(DOOR.name(), DOOR.line1(), null, phone))
+        + "}";
   }
 
   private static String basketWithoutEnd(Meal meal) {

@@ -80,7 +80,7 @@ final class PaymentCommands {
         "  grapevine payments RESTAURANT",
         "  grapevine payments RESTAURANT --take cash,card,online",
         "",
-        "List every method that you accept, including cash or card."
+        "List every method that you accept."
       })
   static void payments(
       @Option(

@@ -74,6 +74,9 @@ public final class RootCommand implements Runnable {
           new CommandEntry(OrderLimitCommands.class, "resume"),
           new CommandEntry(DeliveryTermsCommand.class, "terms"),
           new CommandEntry(PaymentCommands.class, "payments"),
+          new CommandEntry(BlockCommands.class, "limits"),
+          new CommandEntry(BlockCommands.class, "block"),
+          new CommandEntry(BlockCommands.class, "blocks"),
           new CommandEntry(OfferCommand.class, "offer").with("add", "remove", "list"),
           new CommandEntry(OrderLimitCommands.class, "voucher"),
           new CommandEntry(AccountCommand.class, "account")

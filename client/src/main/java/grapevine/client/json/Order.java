@@ -1,5 +1,6 @@
 package grapevine.client.json;
 
+import grapevine.ordering.orders.PriceBreakdown.Line;
 import grapevine.ordering.orders.VatShare;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,6 +42,7 @@ public record Order(
     boolean mentionsAllergy,
     IdCheck checkId,
     boolean byTelephone,
+    String customerMark,
     boolean atCounter,
     FreeText table,
     boolean erased,

@@ -8,10 +8,20 @@ import grapevine.client.text.Table.Column;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 
 /** Formats one order, in full or in one line, and lists of orders. */
 public final class OrderText {
+  private static final Map<String, String> CUSTOMER_MARKS =
+      Map.of(
+          "FIRST_ORDER",
+          "First order",
+          "NOT_COLLECTED",
+          "One was not collected",
+          "NUMBER_NOT_COLLECTED",
+          "One with this number was not collected");
+
   private OrderText() {}
 
   /** What has become of an order that has left a kitchen's list, with the reason that was given. */
@@ -135,6 +145,9 @@ public final class OrderText {
       lines.add("The customer's data is erased");
     } else if (!parts.isEmpty()) {
       lines.add("For " + String.join(", ", parts));
+    }
+    if (CUSTOMER_MARKS.containsKey(order.customerMark())) {
+      lines.add(CUSTOMER_MARKS.get(order.customerMark()));
     }
     if (order.byTelephone()) {
       lines.add("Ordered by telephone");

@@ -23,6 +23,7 @@ public final class GuestIdSigner {
   private static final String CALLER_PREFIX = "t-";
   private static final int ID_BYTES = 16;
   private static final int MAC_BYTES = 16;
+  private static final int NETWORK_BYTES = 8;
 
   private final ClusterKey clusterKey;
   private final MacKey signingKey;
@@ -58,6 +59,11 @@ public final class GuestIdSigner {
     // space, so a client cannot get this MAC from guestOf.
     return CALLER_PREFIX
         + HexFormat.of().formatHex(derivingKey.mac("caller " + number), 0, ID_BYTES);
+  }
+
+  /** What an order stores of its internet address. The key outlasts a revoked kit. */
+  public String networkOf(String address) {
+    return HexFormat.of().formatHex(derivingKey.mac("network " + address), 0, NETWORK_BYTES);
   }
 
   /** Whether {@link #callerOf} can have made this id. */

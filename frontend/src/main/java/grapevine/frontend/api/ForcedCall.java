@@ -29,7 +29,9 @@ public final class ForcedCall {
           ForcedResult.LinkGone.class,
           ProblemCode.LINK_GONE,
           ForcedResult.StaffFull.class,
-          ProblemCode.STAFF_FULL);
+          ProblemCode.STAFF_FULL,
+          ForcedResult.BlocksFull.class,
+          ProblemCode.BLOCKS_FULL);
 
   private ForcedCall() {}
 

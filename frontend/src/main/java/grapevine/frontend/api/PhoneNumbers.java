@@ -24,6 +24,9 @@ public final class PhoneNumbers {
   private static final Pattern ONE_NUMBER =
       Pattern.compile("[\\p{Nd}\\p{Pd}\\p{Cf}\\p{Zs}()+./\uff08\uff09\uff0b\u30fc]{6,40}");
 
+  /** After at most a country's code and a leading zero. */
+  private static final Pattern ONE_DIGIT_REPEATED = Pattern.compile(".{0,4}(.)\\1{6,}");
+
   private static final int MATCH_TRIES_MAX = 20;
 
   private PhoneNumbers() {}
@@ -83,6 +86,17 @@ public final class PhoneNumbers {
         .or(() -> firstNumber(typed, region))
         .map(number -> digits(numbers.format(number, PhoneNumberFormat.E164), region))
         .orElseGet(() -> digits(typed, region));
+  }
+
+  /**
+   * Whether somebody has typed one digit again and again to get past the field. Other unassigned
+   * numbers pass, because libphonenumber learns of new ranges only with a new release.
+   */
+  public static boolean isFiller(String typed, Region region) {
+    return ONE_DIGIT_REPEATED.matcher(typed.replaceAll("\\P{Nd}", "")).matches()
+        && wholeNumber(typed, region)
+            .filter(PhoneNumberUtil.getInstance()::isValidNumber)
+            .isEmpty();
   }
 
   /** Much faster than a search, and enough for almost every order. */

@@ -131,6 +131,11 @@ public final class ApiRequest {
     return caller.isLimited() ? Optional.of(caller.network()) : Optional.empty();
   }
 
+  /** Like {@link #publicAddress}, but the same for all IPv6 networks that one home can have. */
+  public Optional<String> publicSite() {
+    return caller.isLimited() ? Optional.of(caller.site()) : Optional.empty();
+  }
+
   /** The scheme, host and port that the client says it has called. */
   public String origin() {
     boolean isUsual = uri.getPort() <= 0 || uri.getPort() == (caller.isHttps() ? 443 : 80);

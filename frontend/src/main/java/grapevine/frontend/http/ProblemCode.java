@@ -110,6 +110,12 @@ public enum ProblemCode {
       "Not possible at this stage of the order",
       "Fetch the order again: 'status' shows its current stage."),
   NOT_COMPLETED(409, "The order is not completed yet", "Review the order once it is completed."),
+  UNPAID_LIMIT(409, "Too much is unpaid", "Please pay online, or call the restaurant."),
+  CUSTOMER_BLOCKED(409, "The restaurant does not take this order", "Please call the restaurant."),
+  BLOCKS_FULL(
+      409,
+      "Too many customers are blocked",
+      "The orders were rejected, but the list of blocks is full. Lift some in the payment settings, and try again."),
   PAYMENT_METHOD_REFUSED(
       409,
       "This payment method is not available",

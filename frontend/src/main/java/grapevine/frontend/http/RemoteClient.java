@@ -22,6 +22,7 @@ record RemoteClient(
     boolean isProxied) {
   private static final String ATTRIBUTE = RemoteClient.class.getName();
   private static final int NETWORK_BYTES = 8;
+  private static final int SITE_BYTES = 6;
 
   /** Called once for each request, before anything else asks for the caller. */
   void attachTo(Request request) {
@@ -36,9 +37,18 @@ record RemoteClient(
 
   /** One customer can have all IPv6 addresses of a /64 network, so those count as one. */
   String network() {
+    return prefix(NETWORK_BYTES);
+  }
+
+  /** Providers give one home or office up to a /48 network, which has 65,536 of those. */
+  String site() {
+    return prefix(SITE_BYTES);
+  }
+
+  private String prefix(int ipv6Bytes) {
     byte[] bytes = address.getAddress();
     return bytes.length <= Integer.BYTES
         ? address.getHostAddress()
-        : HexFormat.of().formatHex(Arrays.copyOf(bytes, NETWORK_BYTES)) + "/64";
+        : HexFormat.of().formatHex(Arrays.copyOf(bytes, ipv6Bytes)) + "/" + ipv6Bytes * Byte.SIZE;
   }
 }

@@ -26,7 +26,8 @@ record HeaderCheck(Contract contract, Exchange exchange, List<String> violations
           "cookie",
           "host",
           "origin",
-          "user-agent");
+          "user-agent",
+          "x-forwarded-for");
 
   private static final Set<String> ANSWERED =
       Set.of(

@@ -47,6 +47,11 @@ public final class Person {
     return new Person(frontEnd, headers("Content-Language", language));
   }
 
+  /** The same person behind this internet address, as a trusted proxy names it. */
+  public Person at(String address) {
+    return new Person(frontEnd, headers("X-Forwarded-For", address));
+  }
+
   /** Creates an account through the API, and returns it logged in. */
   public Person signUp(String name, Role role) {
     done(

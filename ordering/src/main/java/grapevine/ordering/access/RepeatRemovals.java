@@ -18,6 +18,7 @@ import grapevine.ordering.grants.AccessKind;
 import grapevine.ordering.grants.AccessRecorder;
 import grapevine.ordering.grants.Ending;
 import grapevine.ordering.grants.Removal;
+import grapevine.ordering.limits.BlockList;
 import grapevine.ordering.tablets.RemoveTablet;
 import grapevine.ordering.webhooks.SetWebhookState;
 import grapevine.ordering.webhooks.Webhook;
@@ -65,6 +66,7 @@ public record RepeatRemovals(List<Removal> removals) implements ForcedOperation 
       case OWNER -> replaceOwner(removal, state);
       case COURIER_APPROVAL -> new ApproveCourier(id, false).decide(state);
       case CLUSTER_KEY -> revokeKit(state);
+      case CUSTOMER_BLOCK -> BlockList.repeat(removal, state);
     };
   }
 

@@ -149,6 +149,7 @@ public record RestoredAccess(
       case OWNER -> "earlier owners of restaurants";
       case COURIER_APPROVAL -> "approvals of couriers";
       case CLUSTER_KEY -> "revoked kits, with the tablets and PINs of their time";
+      case CUSTOMER_BLOCK -> "blocks of customers that were made or lifted";
     };
   }
 }

@@ -32,12 +32,15 @@ import grapevine.ordering.offers.OfferReader;
 import grapevine.ordering.office.OfficeQuery;
 import grapevine.ordering.office.OfficeQueryHandler;
 import grapevine.ordering.orders.BasketQueryHandler;
+import grapevine.ordering.orders.LimitQuery;
 import grapevine.ordering.orders.OpenOrderLists;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderQueryDispatcher;
 import grapevine.ordering.orders.OrderQueryHandler;
 import grapevine.ordering.orders.OrderReader;
 import grapevine.ordering.orders.OrderReader.Durability;
+import grapevine.ordering.orders.OrderScreener;
+import grapevine.ordering.orders.RelatedOrderFinder;
 import grapevine.ordering.places.OpenDataMode;
 import grapevine.ordering.places.PlaceQuery;
 import grapevine.ordering.places.PlaceReader;
@@ -155,6 +158,10 @@ record QueryDispatcher(
       return new OrderQueryDispatcher(committed, baskets, orders, lists, facts, takings::looks)
           .answer(asked);
     }
+    if (query instanceof LimitQuery<?> asked) {
+      return limits(
+          asked, new OrderScreener(facts, reader, restaurants), new RelatedOrderFinder(orders));
+    }
     if (query instanceof AccountQuery<?> asked) {
       return new AccountReader(committed, facts).answer(asked);
     }
@@ -262,5 +269,23 @@ record QueryDispatcher(
       return takings.answer(asked);
     }
     return takings.answer((GetTakings) query);
+  }
+
+  private static Answer limits(
+      LimitQuery<?> query, OrderScreener screener, RelatedOrderFinder related)
+      throws CommittedState.Outdated {
+    if (query instanceof LimitQuery.ScreenOrder asked) {
+      return screener.answer(asked);
+    }
+    if (query instanceof LimitQuery.GetOrderSource asked) {
+      return screener.answer(asked);
+    }
+    if (query instanceof LimitQuery.GetLimitsAndBlocks asked) {
+      return screener.answer(asked);
+    }
+    if (query instanceof LimitQuery.ListRelatedOrders asked) {
+      return related.answer(asked);
+    }
+    return related.answer((LimitQuery.PrepareBlock) query);
   }
 }

@@ -25,6 +25,9 @@ import grapevine.ordering.connections.SetStripeConnection;
 import grapevine.ordering.connections.StripeConnection;
 import grapevine.ordering.erasure.Erasure;
 import grapevine.ordering.erasure.RequestErasure;
+import grapevine.ordering.limits.AddBlock;
+import grapevine.ordering.limits.Block;
+import grapevine.ordering.limits.LiftBlock;
 import grapevine.ordering.marketplace.SetMarketplaceTerms;
 import grapevine.ordering.office.AuditedAction;
 import grapevine.ordering.office.AuditedAction.Kind;
@@ -49,7 +52,7 @@ import java.util.Set;
 
 /** Decides which operations are privileged actions, and what the audit log records for each. */
 public final class AuditedActions {
-  /** Only owners and operators can make these, and managers those about tills and tablets. */
+  /** Only owners and operators can make these, and staff those about tills, tablets and blocks. */
   private static final Set<Class<?>> ALWAYS =
       Set.of(
           RefundOrder.class,
@@ -59,7 +62,9 @@ public final class AuditedActions {
           CashUpDay.class,
           CorrectPayments.class,
           PairTablet.class,
-          RemoveTablet.class);
+          RemoveTablet.class,
+          AddBlock.class,
+          LiftBlock.class);
 
   /** Of these, others can make only some, and only for themselves. */
   private static final Set<Class<?>> BY_OPERATORS =
@@ -155,6 +160,13 @@ public final class AuditedActions {
       return when(
           remove.paired(before).isPresent(),
           ofTablet(Kind.TABLET_REMOVED, remove.restaurantId(), remove.tabletId()));
+    }
+    if (operation instanceof AddBlock add) {
+      return Optional.of(ofBlock(Kind.CUSTOMER_BLOCKED, add.restaurantId(), add.block()));
+    }
+    if (operation instanceof LiftBlock lift) {
+      return lift.lifted(before)
+          .map(block -> ofBlock(Kind.BLOCK_LIFTED, lift.restaurantId(), block));
     }
     if (operation instanceof CashUpDay cashUp) {
       return when(
@@ -287,6 +299,10 @@ public final class AuditedActions {
 
   private static AuditedAction ofTablet(Kind kind, String restaurantId, String tabletId) {
     return AuditedAction.of(kind, null, restaurantId, null).with("tabletId", tabletId);
+  }
+
+  private static AuditedAction ofBlock(Kind kind, String restaurantId, Block block) {
+    return AuditedAction.of(kind, null, restaurantId, block.orderId());
   }
 
   private static Optional<AuditedAction> when(boolean isDone, AuditedAction auditedAction) {

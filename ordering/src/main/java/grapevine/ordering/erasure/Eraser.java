@@ -6,6 +6,7 @@ import grapevine.common.RendezvousRanking;
 import grapevine.common.upkeep.TrustedDate;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.cluster.ErasureProgress;
+import grapevine.ordering.limits.EndedBlockFinder;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.state.WorkListEntry;
@@ -47,6 +48,7 @@ public final class Eraser {
   private final MemberId me;
   private final ErasureRowFinder finder;
   private final RetentionScheduler retention;
+  private final EndedBlockFinder endedBlocks = new EndedBlockFinder();
   private ListCursor position = BEGINNING;
   private long seenTurn;
   private long seenAtMillis;
@@ -84,7 +86,10 @@ public final class Eraser {
     }
     Optional<? extends ForcedOperation> step =
         isAnyOpen(state) ? stepOfOpen(state, there, date) : Optional.empty();
-    return (step.isPresent() ? step : retention.look(state, date)).map(it -> update(it, state));
+    if (step.isEmpty()) {
+      step = retention.look(state, date);
+    }
+    return (step.isPresent() ? step : endedBlocks.look(state, date)).map(it -> update(it, state));
   }
 
   /**

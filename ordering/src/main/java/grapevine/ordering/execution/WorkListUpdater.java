@@ -7,6 +7,7 @@ import grapevine.ordering.orders.OrderProgress;
 import grapevine.ordering.orders.OrderProgressReader;
 import grapevine.ordering.orders.ParsedOrderRow;
 import grapevine.ordering.orders.StartNotifications;
+import grapevine.ordering.orders.UnpaidList;
 import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.state.OperationRow;
 import grapevine.ordering.state.RecentRows;
@@ -105,6 +106,7 @@ public final class WorkListUpdater {
     for (OperationRow row : rows) {
       recent.dependencies().changed(row, sequence);
       relist(ownListings(row), List.of(), sequence, recent);
+      relist(UnpaidList.possibleEntriesOf(row), List.of(), sequence, recent);
       boolean isEvent = row.indexEntry().kind() == OperationKind.ORDER_EVENT;
       if (!unlisted.contains(
           isEvent ? row.indexEntry().subject() : IndexKeys.ofOrder(row.callId()))) {

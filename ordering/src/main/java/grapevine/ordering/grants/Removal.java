@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param id what was removed; its {@link Kind} says which id that is
  * @param restaurantId null unless the kind names it
- * @param remains the role, the session id or the account id that its {@link Kind} says can remain;
- *     null if nothing does
+ * @param remains the role, the session id, the account id or the block that its {@link Kind} says
+ *     can remain; null if nothing does
  * @param passwordTurn the account's password turn after a removal of its password or sessions
  * @param turn its number in the {@link AccessHistory}, which is unrelated to the password turn
  */
@@ -46,7 +46,9 @@ public record Removal(
     /** A courier's approval for public deliveries. */
     COURIER_APPROVAL,
     /** The earlier cluster key. The id is always {@code cluster}. */
-    CLUSTER_KEY
+    CLUSTER_KEY,
+    /** A restaurant's block of customers. The block remains, as JSON, until it is lifted. */
+    CUSTOMER_BLOCK
   }
 
   /** The stored fact of a removal. */

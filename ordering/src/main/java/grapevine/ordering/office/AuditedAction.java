@@ -48,6 +48,8 @@ public record AuditedAction(
     CUSTOMERS_DOWNLOADED,
     TABLET_PAIRED,
     TABLET_REMOVED,
+    CUSTOMER_BLOCKED,
+    BLOCK_LIFTED,
     /** A marketplace's terms. Without a restaurant, the default ones. */
     TERMS_SET,
     /** The cluster does this by itself. */

@@ -184,7 +184,7 @@ public record BasketQueryHandler(
             fallback
                 .map(it -> new OrderQuery.Fallback(it.quote, it.claims(), isLimited ? true : null))
                 .orElse(null),
-            null);
+            OrderScreener.isNeededAt(request.restaurantId(), facts) ? true : null);
     return awaiting(prepared, request, restaurant, prepare.atMillis());
   }
 

@@ -23,6 +23,18 @@ final class CustomerHistory {
 
   private static final int PAGE_ROWS = 100;
 
+  /** Every order asks for its customer's standing, so that reads only so many. */
+  private static final int STANDING_ORDERS_MAX = 20;
+
+  /** Orders are listed by the time when they are due, so the open ones are among the newest. */
+  private static final int OPEN_ORDERS_MAX = 500;
+
+  /**
+   * @param isRegular whether the customer has completed an order
+   * @param hasMissedOne whether an order was not collected since
+   */
+  record Standing(boolean isRegular, boolean hasMissedOne) {}
+
   private final OrderReader orders;
   private final String customerId;
   private final String restaurantId;
@@ -44,6 +56,26 @@ final class CustomerHistory {
       }
     }
     return false;
+  }
+
+  Standing standing() throws CommittedState.Outdated {
+    boolean hasMissedOne = false;
+    for (int i = 0; i < STANDING_ORDERS_MAX && hasRow(i); i++) {
+      Optional<OrderReader.Found> found = order(rows.get(i));
+      if (found.filter(it -> it.exactStatus() == OrderStatus.COMPLETED).isPresent()) {
+        return new Standing(true, hasMissedOne);
+      }
+      hasMissedOne |= found.filter(it -> it.progress().wasNotCollected()).isPresent();
+    }
+    return new Standing(false, hasMissedOne);
+  }
+
+  List<OrderReader.Found> open() throws CommittedState.Outdated {
+    List<OrderReader.Found> open = new ArrayList<>();
+    for (int i = 0; i < OPEN_ORDERS_MAX && hasRow(i); i++) {
+      order(rows.get(i)).filter(found -> !found.exactStatus().isFinal()).ifPresent(open::add);
+    }
+    return open;
   }
 
   /** One card of an offer for every nth order. */
@@ -76,11 +108,15 @@ final class CustomerHistory {
         : null;
   }
 
-  private Optional<OrderStatus> statusUnlessLost(OperationRow row) throws CommittedState.Outdated {
+  private Optional<OrderReader.Found> order(OperationRow row) throws CommittedState.Outdated {
     return orders
         .of(row, Optional.of(customerId))
         // Two restaurants can have the same fingerprint.
-        .filter(found -> found.placed().restaurantId().equals(restaurantId))
+        .filter(found -> found.placed().restaurantId().equals(restaurantId));
+  }
+
+  private Optional<OrderStatus> statusUnlessLost(OperationRow row) throws CommittedState.Outdated {
+    return order(row)
         .filter(found -> !found.order().wasRefundedInFull())
         .map(OrderReader.Found::exactStatus)
         .filter(status -> !status.isLost());

@@ -337,6 +337,17 @@ public record OrderProgress(
     return isDelivery() && claim == null && OFFERED.contains(status()) && handOver().isEmpty();
   }
 
+  /** Whether the driver could not hand it over, or the kitchen says that nobody came for it. */
+  boolean wasNotCollected() {
+    return ofEvents == OrderStatus.DELIVERY_FAILED
+        || (ofEvents == OrderStatus.CANCELLED_BY_RESTAURANT
+            && events.stream()
+                .anyMatch(
+                    event ->
+                        event.operation instanceof OrderCommand command
+                            && PresetReasons.NOT_COLLECTED.equals(command.reason())));
+  }
+
   /** What has yet to be announced. */
   public List<WebhookEvent> news() {
     return announcing.news(paying, status());
@@ -380,7 +391,10 @@ public record OrderProgress(
     return paying.isBehind(status(), events);
   }
 
-  /** An order that is in any list is in one of these, under the time of its own row. */
+  /**
+   * An order that is in any list but an {@link UnpaidList} is in one of these, under the time of
+   * its own row.
+   */
   public static List<Long> listsAtDueTime(IndexEntry order) {
     long board = Objects.requireNonNullElse(order.audience(), UNANSWERED);
     return List.of(TO_ADJUST, BOOKS_BEHIND, UNANNOUNCED, MOVED, board, IndexKeys.forLater(board));
@@ -388,7 +402,7 @@ public record OrderProgress(
 
   /** Where the order stands now: nowhere, once it is finished and nothing has to follow it. */
   public List<WorkListEntry> listings() {
-    List<WorkListEntry> listings = new ArrayList<>();
+    List<WorkListEntry> listings = new ArrayList<>(UnpaidList.entriesOf(this));
     long dueAtMillis = placed.indexEntry.atMillis();
     if (needsAdjustment(reservation)) {
       listings.add(listing(TO_ADJUST, dueAtMillis, null));

@@ -118,7 +118,7 @@ public sealed interface OrderQuery<A extends Answer> extends Query<A> {
    * @param laterDayMillis as in {@link OrderTiming}
    * @param fallback null, and then not written, unless the order needs a majority only for
    *     automatic offers, or for limits that may be counted later
-   * @param screened true if a customer's order needs a {@code LimitQuery.ScreenOrder} first; else
+   * @param screened true if a customer's order needs a {@link LimitQuery.ScreenOrder} first; else
    *     null, and not written
    */
   @JsonTypeName("prepared")

@@ -8,6 +8,9 @@ import java.util.Set;
  * like typed reasons, and translated when they are shown.
  */
 public final class PresetReasons {
+  public static final String BLOCKED = "We cannot take this order. Please call us.";
+  static final String NOT_COLLECTED = "The order was not collected.";
+
   private static final Set<String> ALL =
       Set.of(
           "No proof of age was shown",
@@ -21,7 +24,8 @@ public final class PresetReasons {
           "We cannot deliver to this address.",
           "We cannot do what your note asks.",
           "You asked us to cancel.",
-          "The order was not collected.",
+          NOT_COLLECTED,
+          BLOCKED,
           "An item was missing.",
           "An item was wrong.",
           "The food was not good enough.",

@@ -41,6 +41,8 @@ public record QuoteIssue(Code code, String pointer, String detail) {
     /** The hours of the dish or its heading exclude the time that the order is for. */
     ITEM_OUTSIDE_HOURS,
     /** The dish is only for collection, or only for delivery. */
-    ITEM_NOT_FOR_SERVICE
+    ITEM_NOT_FOR_SERVICE,
+    /** The restaurant takes only online payment, which is not possible for this basket now. */
+    PAYMENT_UNAVAILABLE
   }
 }

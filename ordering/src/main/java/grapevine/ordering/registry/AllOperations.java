@@ -16,6 +16,9 @@ import grapevine.ordering.connections.SetStripeConnection;
 import grapevine.ordering.contacts.ContactOperationTypes;
 import grapevine.ordering.deliveries.DeliveryOperationTypes;
 import grapevine.ordering.erasure.ErasureOperationTypes;
+import grapevine.ordering.limits.AddBlock;
+import grapevine.ordering.limits.LiftBlock;
+import grapevine.ordering.limits.SetUnpaidLimits;
 import grapevine.ordering.mail.MailOperationTypes;
 import grapevine.ordering.marketplace.SetMarketplaceTerms;
 import grapevine.ordering.messages.MessageOperationTypes;
@@ -70,6 +73,7 @@ public final class AllOperations implements OperationTypes.Provider {
             ContactOperationTypes.TYPES,
             OrderOperationTypes.TYPES,
             DeliveryOperationTypes.TYPES,
+            List.of(SetUnpaidLimits.TYPE, AddBlock.TYPE, LiftBlock.TYPE),
             List.of(
                 new OperationType("tell", QueueNotifications.class),
                 new OperationType("save-cursor", SaveSendCursor.class)),

@@ -14,6 +14,7 @@ import grapevine.ordering.marketplace.GetMarketplaceTerms;
 import grapevine.ordering.messages.MessageQuery;
 import grapevine.ordering.offers.ListRestaurantOffers;
 import grapevine.ordering.office.OfficeQuery;
+import grapevine.ordering.orders.LimitQuery;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.places.PlaceQuery;
 import grapevine.ordering.restaurants.RestaurantQuery;
@@ -40,6 +41,7 @@ public final class AllQueries implements Query.Declarations {
         RestaurantQuery.class,
         ShopQuery.class,
         OrderQuery.class,
+        LimitQuery.class,
         DeliveryQuery.class,
         MessageQuery.class,
         ListReviews.class,

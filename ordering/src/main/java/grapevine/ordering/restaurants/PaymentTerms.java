@@ -123,9 +123,8 @@ public record PaymentTerms(
             .distinct()
             .sorted()
             .toList();
-    if (stated.stream().allMatch(method -> method == PaymentMethod.ONLINE)) {
-      throw new IllegalArgumentException(
-          "methods needs CASH or CARD_AT_DOOR, so that customers can pay while Stripe is unavailable");
+    if (stated.isEmpty()) {
+      throw new IllegalArgumentException("methods needs CASH, CARD_AT_DOOR or ONLINE");
     }
     return stated;
   }
@@ -142,6 +141,10 @@ public record PaymentTerms(
   public Integer cashStepIn(Region region) {
     int step = Math.max(region.cashStep(), Objects.requireNonNullElse(cashStepPence, 1));
     return step == 1 ? null : step;
+  }
+
+  public static boolean isOnlineOnly(List<PaymentMethod> methods) {
+    return methods.equals(List.of(PaymentMethod.ONLINE));
   }
 
   public List<PaymentMethod> atDoor() {

@@ -2,6 +2,7 @@ package grapevine.ordering.restaurants;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.Hash128;
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.IndexEntry;
@@ -385,8 +386,7 @@ public sealed interface RestaurantEdit extends Operation {
   }
 
   /**
-   * Sets the payment methods that a restaurant accepts. At least one is a payment at the door, as a
-   * fallback for when the payment provider is unavailable.
+   * Sets the payment methods that a restaurant accepts.
    *
    * @param cashStepPence as in {@link PaymentTerms}
    */
@@ -404,6 +404,11 @@ public sealed interface RestaurantEdit extends Operation {
       requireRestaurant(restaurantId);
       methods = PaymentTerms.stated(methods);
       cashStepPence = PaymentTerms.statedStep(cashStepPence);
+    }
+
+    @Override
+    public int level() {
+      return PaymentTerms.isOnlineOnly(methods) ? FeatureLevel.UNPAID_LIMITS : TYPE.level();
     }
   }
 

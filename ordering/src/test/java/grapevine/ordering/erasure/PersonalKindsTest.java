@@ -66,6 +66,7 @@ class PersonalKindsTest {
       set-stock set-stripe-account set-terms set-delivery-zones set-legal-texts set-vat set-offer
       pair-tablet remove-tablet record-log-position record-discrepancy settle-discrepancy record-late-cash
       record-late-sale set-marketplace-terms keep-access log-out-everywhere
+      set-unpaid-limits add-block lift-block
       """;
 
   /** An erasure blanks or removes those of its people and orders. */
@@ -81,7 +82,7 @@ class PersonalKindsTest {
       last-erasure comparison money-cases quarters stock stocktake shop-address address-of-shop
       erasure-emptied record retention voucher vouchers vouchers-of webhook webhooks
       delivered last-batch journal journal-day cash-up marketplace-terms invitations tablet tablets
-      grant access-ending removal
+      grant access-ending removal blocks
       """;
 
   /** These keys are made in the same way, but name threads of messages. */

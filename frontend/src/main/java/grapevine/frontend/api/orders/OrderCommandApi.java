@@ -317,6 +317,12 @@ record OrderCommandApi(ClusterEndpointWrapper calls, PinCheck pins) {
     return Reply.json(200, OrderResponse.changed(shown, durability));
   }
 
+  /** The command by which a restaurant rejects or cancels an order that is not a paid sale. */
+  static OrderCommand ending(Order order, OrderCommandKind kind, String reason, long now) {
+    Command command = new Command(order.id(), kind, new CommandBody(null, reason, null));
+    return move(command, order, ActorRole.RESTAURANT, now);
+  }
+
   /** Any command but a hand-over. */
   private static OrderCommand move(Command command, Order order, ActorRole by, long now) {
     OrderStatus target =

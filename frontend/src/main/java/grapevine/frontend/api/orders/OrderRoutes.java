@@ -18,17 +18,21 @@ public final class OrderRoutes {
       OperatorPermissions operators,
       OpenDataQueries openData,
       AddressApi addresses,
-      GuestIdSigner guests) {
+      GuestIdSigner guests,
+      OrderScreening screening) {
     QuoteCache quotes = new QuoteCache(calls);
     new QuoteApi(calls, openData, quotes).addTo(router);
     CallerIds callers = new CallerIds(guests);
-    PlaceOrderApi placing = new PlaceOrderApi(calls, openData, addresses, quotes, callers);
+    PlaceOrderApi placing =
+        new PlaceOrderApi(calls, openData, addresses, quotes, callers, screening);
     router.bind("placeOrder", calls.firstWrite(placing::answer));
     router.bind("amendOrder", calls.write(new AmendmentApi(openData, addresses)::answer));
     new OrderApi(calls).addTo(router);
     new OrderCommandApi(calls, new PinCheck(guests)).addTo(router);
     new StaffOrderApi(calls, placing, openData).addTo(router);
     new CallerApi(calls, callers).addTo(router);
+    new BlockApi(calls, callers).addTo(router);
+    new UnpaidLimitsApi(calls).addTo(router);
     new SlotApi(calls, operators).addTo(router);
   }
 }

@@ -22,6 +22,7 @@ import grapevine.ordering.orders.OrderBillingTerms;
 import grapevine.ordering.orders.OrderPrivacySettings;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderRequest;
+import grapevine.ordering.orders.OrderSource;
 import grapevine.ordering.orders.OrderTiming;
 import grapevine.ordering.orders.PlaceOrder;
 import grapevine.ordering.orders.PriceBreakdown;
@@ -47,6 +48,7 @@ import java.util.Map;
  * @param language as in {@link PlaceOrder#language}. It is not in the request's hash, so a retry
  *     may have another
  * @param recorded null unless a device has charged the order's prices
+ * @param source as in {@link PlaceOrder}
  */
 record OrderToPlace(
     Viewer viewer,
@@ -63,7 +65,8 @@ record OrderToPlace(
     Region region,
     String origin,
     String language,
-    Recorded recorded) {
+    Recorded recorded,
+    OrderSource source) {
   /** As in {@link ChargedPrices}. */
   record Recorded(DeviceSale sale, int cashStepPence) {}
 
@@ -85,6 +88,7 @@ record OrderToPlace(
         call.region(),
         request.paymentMethod() == PaymentMethod.ONLINE ? call.returnOrigin() : null,
         call.languageTag(),
+        null,
         null);
   }
 
@@ -117,6 +121,7 @@ record OrderToPlace(
         call.region(),
         null,
         call.tagOf(Language.of(call.region())),
+        null,
         null);
   }
 
@@ -191,7 +196,28 @@ record OrderToPlace(
         region,
         origin,
         language,
-        charged);
+        charged,
+        source);
+  }
+
+  OrderToPlace from(OrderSource screened) {
+    return new OrderToPlace(
+        viewer,
+        customerId,
+        isLoggedIn,
+        request,
+        basket,
+        callId,
+        requestHash,
+        atMillis,
+        channel,
+        counter,
+        caller,
+        region,
+        origin,
+        language,
+        recorded,
+        screened);
   }
 
   /**
@@ -261,7 +287,8 @@ record OrderToPlace(
         privacy(prepared.drivers()),
         channel.byStaff(),
         billing(prepared),
-        prepared.announced());
+        prepared.announced(),
+        source);
   }
 
   /** An order that is entered again has no new check, and so keeps its marks. */

@@ -70,6 +70,18 @@ final class OrderValidation {
     }
   }
 
+  /** For what a customer sends. Staff may type zeros for a caller who withholds their number. */
+  static void requireRealPhone(ApiCallContext call, DeliverTo to) {
+    if (to != null && to.phone() != null && PhoneNumbers.isFiller(to.phone(), call.region())) {
+      throw ProblemCode.FIELD_INVALID.refusedAt(
+          "/deliverTo/phone",
+          call.translator()
+              .text(
+                  "Write a phone number on which the restaurant can reach you, like {{example}}.",
+                  Map.of("example", PhoneNumbers.example(call.region()))));
+    }
+  }
+
   /** The body of a request for a quote. A quote binds nobody, so its lookup needs no signature. */
   static QuoteRequest basket(ApiCallContext call) {
     QuoteRequest basket = call.body(QuoteRequest.class);

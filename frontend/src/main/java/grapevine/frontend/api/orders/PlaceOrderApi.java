@@ -45,13 +45,15 @@ public record PlaceOrderApi(
     OpenDataQueries openData,
     AddressApi addresses,
     QuoteCache quotes,
-    CallerIds callers) {
+    CallerIds callers,
+    OrderScreening screening) {
   private static final String REPLAYED = "Idempotent-Replayed";
 
   CompletableFuture<Reply> answer(ApiCallContext call) {
     OrderRequest request = call.body(OrderRequest.class);
     OrderValidation.require(call, request);
     OrderValidation.requireNoZone(request.toQuoteRequest());
+    OrderValidation.requireRealPhone(call, request.deliverTo());
     if (request.paymentMethod() == PaymentMethod.ONLINE) {
       // The payment's page may have to lead back to the public address.
       return calls.recentSettings().refresh().thenCompose(known -> place(call, request));
@@ -87,7 +89,7 @@ public record PlaceOrderApi(
             .find(call, placement.basket(), placement.atMillis())
             .filter(prepared -> isAsAsked(placement, prepared));
     if (known.isPresent()) {
-      return update(call, placement, known.get());
+      return write(call, placement, known.get());
     }
     return openData
         .ask(call, placement.toQuery(call, false))
@@ -198,9 +200,20 @@ public record PlaceOrderApi(
     }
     choices.require(placement.request().paymentMethod(), call.translator());
     placement.requireWholePayment(prepared, call.translator());
-    return prepared.mustBeForced()
-        ? force(call, placement, prepared)
-        : update(call, placement, prepared);
+    return write(call, placement, prepared);
+  }
+
+  private CompletableFuture<Reply> write(
+      ApiCallContext call, OrderToPlace placement, OrderQuery.PreparedOrder prepared) {
+    return screening.beforePlacing(
+        call,
+        placement,
+        prepared,
+        () -> placement.choices(prepared, calls.isPlayground()),
+        screened ->
+            prepared.mustBeForced()
+                ? force(call, screened, prepared)
+                : update(call, screened, prepared));
   }
 
   /**
@@ -211,7 +224,7 @@ public record PlaceOrderApi(
     PaymentMethod method = placement.request().paymentMethod();
     return isPriceAgreed(placement.request(), prepared.quote())
         && !placement.lacksAgeConfirmation(prepared.quote())
-        && (method == null || placement.choices(prepared, calls.isPlayground()).allows(method));
+        && placement.choices(prepared, calls.isPlayground()).allows(method);
   }
 
   /**

@@ -12,7 +12,6 @@ import grapevine.ordering.orders.Quote;
 import grapevine.ordering.orders.QuoteRequest;
 import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.restaurants.PaymentTerms;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -48,20 +47,23 @@ record QuoteApi(ClusterEndpointWrapper calls, OpenDataQueries openData, QuoteCac
   /** Without a majority nobody could open a page to pay on, so the quote does not offer it. */
   private CompletableFuture<Quote> payable(
       ApiCallContext call, QuoteRequest basket, Quote quote, PaymentTerms payment) {
-    List<PaymentMethod> possible =
+    AvailablePaymentMethods choices =
         AvailablePaymentMethods.of(
-                payment,
-                quote,
-                basket.wantedAtMillis(),
-                calls.nowMillis(),
-                call.viewer(),
-                calls.isPlayground(),
-                call.region())
-            .possible();
-    return possible.contains(PaymentMethod.ONLINE)
-        ? call.isMajorityHeard()
-            .thenApply(isHeard -> quote.payableBy(isHeard ? possible : payment.atDoor()))
-        : CompletableFuture.completedFuture(quote.payableBy(possible));
+            payment,
+            quote,
+            basket.wantedAtMillis(),
+            calls.nowMillis(),
+            call.viewer(),
+            calls.isPlayground(),
+            call.region());
+    if (!choices.allows(PaymentMethod.ONLINE)) {
+      return CompletableFuture.completedFuture(choices.offeredIn(quote, call.translator()));
+    }
+    AvailablePaymentMethods withoutMajority =
+        AvailablePaymentMethods.atDoor(payment, "This order cannot be paid online.");
+    return call.isMajorityHeard()
+        .thenApply(
+            isHeard -> (isHeard ? choices : withoutMajority).offeredIn(quote, call.translator()));
   }
 
   /**

@@ -9,6 +9,7 @@ import grapevine.frontend.api.JsonBody.NoFields;
 import grapevine.frontend.api.ReadRetry;
 import grapevine.frontend.api.orders.AvailablePaymentMethods;
 import grapevine.frontend.api.orders.OrderApi;
+import grapevine.frontend.api.orders.OrderScreening;
 import grapevine.frontend.api.orders.TestOrderRefusal;
 import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
@@ -34,18 +35,21 @@ final class AwaitingPaymentApi {
 
   private final ClusterEndpointWrapper calls;
   private final CardHoldCheckDeduplicator holds;
+  private final OrderScreening screening;
 
   /** How often each order was checked, by order and span of time. */
   private final Map<String, Integer> checks = LruMaps.map(SPANS_MAX);
 
-  AwaitingPaymentApi(ClusterEndpointWrapper calls, CardHoldCheckDeduplicator holds) {
+  AwaitingPaymentApi(
+      ClusterEndpointWrapper calls, CardHoldCheckDeduplicator holds, OrderScreening screening) {
     this.calls = calls;
     this.holds = holds;
+    this.screening = screening;
   }
 
   void addTo(Router router) {
     router
-        .bind("payAtDoor", calls.write(AwaitingPaymentApi::payAtDoor))
+        .bind("payAtDoor", calls.write(this::payAtDoor))
         .bind("checkPayment", calls.endpoint(this::check));
   }
 
@@ -57,12 +61,12 @@ final class AwaitingPaymentApi {
     }
   }
 
-  private static CompletableFuture<Reply> payAtDoor(ApiCallContext call) {
+  private CompletableFuture<Reply> payAtDoor(ApiCallContext call) {
     PayAtDoorRequest body = call.body(PayAtDoorRequest.class);
     return own(call).thenCompose(seen -> payAtDoor(call, body, seen));
   }
 
-  private static CompletableFuture<Reply> payAtDoor(
+  private CompletableFuture<Reply> payAtDoor(
       ApiCallContext call, PayAtDoorRequest body, QueryResult<OrderQuery.FoundOrder> seen) {
     Order order = seen.answer().order();
     TestOrderRefusal.requireReal(order);
@@ -78,7 +82,8 @@ final class AwaitingPaymentApi {
         .thenCompose(
             terms -> {
               AvailablePaymentMethods.atDoor(terms, null).require(body.method(), call.translator());
-              return call.update(body, new PayAtDoor(order.id(), body.method(), call.nowMillis()));
+              PayAtDoor choice = new PayAtDoor(order.id(), body.method(), call.nowMillis());
+              return screening.beforeSwitchingToDoor(call, order, () -> call.update(body, choice));
             })
         .thenCompose(acknowledged -> OrderApi.changed(call));
   }

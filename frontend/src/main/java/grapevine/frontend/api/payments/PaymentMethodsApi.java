@@ -7,6 +7,7 @@ import grapevine.frontend.api.CallerPermissions;
 import grapevine.frontend.api.ClusterEndpointWrapper;
 import grapevine.frontend.api.OperatorPermissions;
 import grapevine.frontend.api.PathIds;
+import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
 import grapevine.ordering.accounts.Permission;
@@ -18,6 +19,7 @@ import grapevine.ordering.restaurants.PaymentTerms;
 import grapevine.ordering.restaurants.RestaurantEdit;
 import grapevine.ordering.restaurants.RestaurantQuery;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -90,6 +92,9 @@ record PaymentMethodsApi(ClusterEndpointWrapper calls, OperatorPermissions opera
         .thenCompose(allowed -> terms(call, id))
         .thenCompose(
             known -> {
+              if (PaymentTerms.isOnlineOnly(body.methods)) {
+                requireOnlineForCustomers(call, known);
+              }
               Integer step =
                   body.cashStepPence == null ? known.cashStepPence() : body.cashStepPence;
               return change(
@@ -98,6 +103,20 @@ record PaymentMethodsApi(ClusterEndpointWrapper calls, OperatorPermissions opera
                   new RestaurantEdit.SetPaymentMethods(id, body.methods(), call.nowMillis(), step));
             })
         .thenCompose(terms -> reply(call, id, terms, call.viewer().is(Role.OPERATOR)));
+  }
+
+  /** Otherwise nobody could order at all. */
+  private void requireOnlineForCustomers(ApiCallContext call, PaymentTerms terms) {
+    Optional<String> obstacle = terms.obstacle(calls.isPlayground());
+    if (obstacle.isEmpty() && terms.testMode() != null && !calls.isPlayground()) {
+      obstacle = Optional.of("Customers cannot pay online while Stripe is in test mode.");
+    }
+    if (obstacle.isPresent()) {
+      throw ProblemCode.FIELD_INVALID.refusedAt(
+          "/methods",
+          "Online payment is not available. {{reason}}",
+          Map.of("reason", call.translator().text(obstacle.get())));
+    }
   }
 
   private CompletableFuture<Reply> connect(ApiCallContext call) {

@@ -5,6 +5,7 @@ import grapevine.common.security.GuestIdSigner;
 import grapevine.frontend.api.ClusterEndpointWrapper;
 import grapevine.frontend.api.OperatorPermissions;
 import grapevine.frontend.api.PinCheck;
+import grapevine.frontend.api.orders.OrderScreening;
 import grapevine.frontend.http.Router;
 import grapevine.stripe.StripeEvents;
 
@@ -17,10 +18,11 @@ public final class PaymentRoutes {
       ClusterEndpointWrapper calls,
       OperatorPermissions operators,
       StripeEvents events,
-      ClusterKey key) {
+      ClusterKey key,
+      OrderScreening screening) {
     new PaymentMethodsApi(calls, operators).addTo(router);
     CardHoldCheckDeduplicator holds = new CardHoldCheckDeduplicator();
-    new AwaitingPaymentApi(calls, holds).addTo(router);
+    new AwaitingPaymentApi(calls, holds, screening).addTo(router);
     new CorrectionApi(calls, new PinCheck(new GuestIdSigner(key))).addTo(router);
     new StripeEventApi(calls, events, key.secretBox(), key.clusterId(), holds).addTo(router);
   }

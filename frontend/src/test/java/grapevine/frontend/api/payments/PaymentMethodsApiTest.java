@@ -109,8 +109,7 @@ class PaymentMethodsApiTest {
   }
 
   @Test
-  void one_way_must_be_at_the_door() {
-    assertThat(owner.put(PAYMENTS, "{'methods':['ONLINE']}").text("detail")).contains("CASH or");
+  void a_restaurant_must_take_at_least_one_method() {
     assertThat(owner.put(PAYMENTS, "{'methods':[]}").refusal()).isEqualTo("400 FIELD_INVALID");
   }
 

@@ -34,7 +34,14 @@ export function doubtedDateNotice(signal) {
   /** @param {Api<'Clocks'>} clocks */
   const show = ({trusted}) =>
     trusted ||
-    fill(place, notice('bad', h('p', {}, t('A clock has jumped, so old personal data is not erased until you confirm the date.')), dateConfirmation()));
+    fill(
+      place,
+      notice(
+        'bad',
+        h('p', {}, t('A clock has jumped, so old personal data is not erased until you confirm the date.')),
+        dateConfirmation(),
+      ),
+    );
   // The page's banner says so if the shop does not answer.
   get(DATE, {signal, patience: 0}).then(show, () => {});
   return place;

@@ -66,6 +66,12 @@ record OfferCandidateReader(OfferReader offers, VoucherReader vouchers, OrderRea
       return new OfferCandidate(offer, Reason.NOT_FIRST_ORDER, limit, null);
     }
     OfferCandidate counted = counted(offer, limit, offers.used(offer), customerId);
+    if (each != null
+        && customerId != null
+        && vouchers.uses(VoucherStorageSchema.refusedNumberKey(offer.id(), customerId)) >= each
+        && !history.standing().isRegular()) {
+      return counted.barredBy(Reason.USED_UP);
+    }
     if (conditions.everyNthOrder() == null || counted.barred() != null) {
       return counted;
     }

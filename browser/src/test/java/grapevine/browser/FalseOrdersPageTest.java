@@ -36,7 +36,7 @@ class FalseOrdersPageTest {
     OpenShop shop = OpenShop.inDurham(home, "The Oak", "Olga");
     String dish = shop.addDish("{'name':'Leek pie','category':'Pies','pricePence':1200}");
     Workers.logIn(browser, home + "/kitchen", "Olga");
-    browser.click("#no-ring");
+    browser.visit(home + "/kitchen#/inbox/" + shop.id);
     for (int prank = 0; prank < 10; prank++) {
       assertThat(order(shop, dish, prank)).contains("PLACED");
     }

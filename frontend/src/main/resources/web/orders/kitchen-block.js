@@ -23,8 +23,12 @@ export const customerMark = ({customerMark: mark}) =>
 /** @param {Api<'Order'>} order */
 export function blockButton(order) {
   const hasCustomer = !order.erased && !order.atCounter;
-  return hasCustomer && isAvailable('unpaidLimits') && cooksAt(order.restaurantId)
-    && button(t('Block…'), () => openDialog(order), {class: 'quiet', 'data-do': 'block', 'aria-haspopup': 'dialog'});
+  return (
+    hasCustomer &&
+    isAvailable('unpaidLimits') &&
+    cooksAt(order.restaurantId) &&
+    button(t('Block…'), () => openDialog(order), {class: 'quiet', 'data-do': 'block', 'aria-haspopup': 'dialog'})
+  );
 }
 
 /** @param {Api<'Order'>} order */
@@ -34,28 +38,41 @@ async function openDialog(order) {
   const choices = h('div');
   const close = button(t('Back to orders'), () => dialog.close(), {class: 'quiet', 'data-do': 'close'});
   const title = h('h2', {id: 'block-title'}, t('Block the customer of {{number}}', {number: order.number}));
-  const dialog = /** @type {HTMLDialogElement} */ (h('dialog', {id: 'block', 'aria-labelledby': 'block-title'}, h('div', {class: 'row'}, title, close), choices, said));
+  const dialog = /** @type {HTMLDialogElement} */ (
+    h('dialog', {id: 'block', 'aria-labelledby': 'block-title'}, h('div', {class: 'row'}, title, close), choices, said)
+  );
   const closed = answerOf(dialog);
   await trying(said, async () => {
     /** @type {Api<'RelatedOrders'>} */
     const {items} = await get(`${path}/related`);
     const others = otherOrders(items);
     /** @param {Api<'BlockMode'>} mode */
-    const block = mode => trying(said, async () => {
-      /** @type {Api<'BlockResult'>} */
-      const {keptOrderIds} = await post(`${path}/block`, {mode, alsoOrderIds: others.ticked()}, {key: newKey()});
-      if (keptOrderIds.length === 0) {
-        dialog.close();
-        return;
-      }
-      fill(choices);
-      fill(said, notice('warn', h('p', {}, t('The block is saved. Orders that are paid or on their way stay open.'))));
-    });
-    fill(choices, h('p', {}, t('This rejects their open orders, and blocks them and their phone number for a year. You can lift it in the payment settings.')),
-      h('p', {class: 'actions'},
+    const block = mode =>
+      trying(said, async () => {
+        /** @type {Api<'BlockResult'>} */
+        const {keptOrderIds} = await post(`${path}/block`, {mode, alsoOrderIds: others.ticked()}, {key: newKey()});
+        if (keptOrderIds.length === 0) {
+          dialog.close();
+          return;
+        }
+        fill(choices);
+        fill(said, notice('warn', h('p', {}, t('The block is saved. Orders that are paid or on their way stay open.'))));
+      });
+    fill(
+      choices,
+      h(
+        'p',
+        {},
+        t('This rejects their open orders, and blocks them and their phone number for a year. You can lift it in the payment settings.'),
+      ),
+      h(
+        'p',
+        {class: 'actions'},
         button(t('Refuse all their orders'), () => block('REFUSE'), {class: 'main', 'data-do': 'refuse'}),
-        button(t('Let them only pay online'), () => block('ONLINE_ONLY'), {'data-do': 'online-only'})),
-      others.elements);
+        button(t('Let them only pay online'), () => block('ONLINE_ONLY'), {'data-do': 'online-only'}),
+      ),
+      others.elements,
+    );
   });
   await closed;
 }
@@ -67,21 +84,34 @@ async function openDialog(order) {
  */
 function otherOrders(items) {
   const own = items.filter(item => item.shared === 'CUSTOMER');
-  const boxes = items.filter(item => item.shared !== 'CUSTOMER').map(item =>
-    ({item, box: checkbox(describe(item), {checked: item.shared !== null, 'data-order': item.id})}));
+  const boxes = items
+    .filter(item => item.shared !== 'CUSTOMER')
+    .map(item => ({item, box: checkbox(describe(item), {checked: item.shared !== null, 'data-order': item.id})}));
   /** @type {(shared: Relative['shared'], legend: string, hint?: string) => any} */
   const group = (shared, legend, hint) => {
     const members = boxes.filter(({item}) => item.shared === shared).map(({box}) => box);
     const tickAll = () => members.forEach(box => (box.input.checked = true));
-    return members.length > 0 && h('fieldset', {}, h('legend', {}, legend), hint && h('p', {class: 'hint'}, hint),
-      shared === null && members.length > 1 && button(t('Tick all'), tickAll, {class: 'quiet', 'data-do': 'tick-all'}), members);
+    return (
+      members.length > 0 &&
+      h(
+        'fieldset',
+        {},
+        h('legend', {}, legend),
+        hint && h('p', {class: 'hint'}, hint),
+        shared === null && members.length > 1 && button(t('Tick all'), tickAll, {class: 'quiet', 'data-do': 'tick-all'}),
+        members,
+      )
+    );
   };
   return {
     elements: [
       own.length > 0 && h('p', {}, t('Their other orders: {{numbers}}', {numbers: own.map(item => item.number).join(', ')})),
       group('NUMBER', t('Also block: same phone number')),
-      group('ADDRESS', t('Also block: same internet connection'),
-        t('Untick any that look honest. If one stays ticked, new customers on this connection can only pay online for a day.')),
+      group(
+        'ADDRESS',
+        t('Also block: same internet connection'),
+        t('Untick any that look honest. If one stays ticked, new customers on this connection can only pay online for a day.'),
+      ),
       group(null, t('Also block: other first orders')),
     ],
     ticked: () => boxes.filter(({box}) => box.input.checked).map(({item}) => item.id),

@@ -108,6 +108,11 @@ class LauncherTest {
     assertThat(launch(0, "--detach")).contains("Starting standin ...");
     assertThat(data.resolve("standin/key")).hasContent(key);
 
+    processes.stop(List.of("standin"));
+    Files.writeString(data.resolve("standin/key"), "sk_test_of_an_older_playground");
+    launch(0, "--detach");
+    assertThat(data.resolve("standin/key")).content().startsWith("sk_live_standin_");
+
     long before = processes.find("standin").orElseThrow().pid();
     release.writeJar("frontend", StandIn.class.getName());
     launch(0, "--upgrade");

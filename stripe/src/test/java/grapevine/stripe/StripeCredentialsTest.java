@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import grapevine.ordering.cluster.StripeMode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -72,6 +73,19 @@ class StripeCredentialsTest {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> new StripeCredentials(key, url))
         .withMessageContaining("only to Stripe");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "sk_test_a, TEST",
+    "rk_test_a, TEST",
+    "sk_live_standin_a, LIVE",
+    "rk_live_standin_a, LIVE"
+  })
+  void secret_and_restricted_keys_say_their_mode(String key, StripeMode mode) {
+    StripeCredentials credentials = new StripeCredentials(key, "http://127.0.0.1:1");
+
+    assertThat(new StripeProvider(credentials, "c1").mode()).isEqualTo(mode);
   }
 
   @Test

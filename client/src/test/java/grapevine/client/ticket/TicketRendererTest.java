@@ -63,6 +63,16 @@ class TicketRendererTest {
   }
 
   @Test
+  void a_test_order_says_test_and_not_paid() {
+    ObjectNode order = (ObjectNode) order("Ada", "", line(2, "Pie"));
+    order.put("test", true).put("paid", true);
+
+    assertThat(text(forKitchen(tickets, order, null)))
+        .contains("TEST KD 471")
+        .doesNotContain("PAID");
+  }
+
+  @Test
   void a_dish_has_its_choices_note_and_known_allergens_below_it() {
     ObjectNode pizza = dish("a", "Pizza").put("note", "Well done");
     pizza.putArray("choices").add("12 inch").add("Olives");

@@ -4,6 +4,10 @@ import static grapevine.frontend.fake.Shop.done;
 
 import grapevine.frontend.http.AccessSettings;
 import grapevine.ordering.cluster.ChangeSettings;
+import grapevine.ordering.cluster.StripeMode;
+import grapevine.ordering.connections.Connections;
+import grapevine.ordering.connections.SetStripeConnection;
+import grapevine.ordering.connections.StripeConnection;
 import grapevine.ordering.outbox.ActionPerformer;
 import grapevine.ordering.outbox.Task;
 import grapevine.ordering.payments.InMemoryPaymentProvider;
@@ -74,6 +78,20 @@ public final class OnlinePayments {
 
   public InMemoryPaymentProvider provider() {
     return provider;
+  }
+
+  /** As if an operator had pasted a key of this mode in the office. */
+  public void connectKey(StripeMode mode) {
+    StripeConnection stripe =
+        new StripeConnection(
+            RunningFrontEnd.KEY.secretBox().seal(StripeConnection.KEY_PURPOSE, "a key"),
+            null,
+            null,
+            mode == StripeMode.LIVE,
+            List.of());
+    long revision = outbox.states().newest(Connections::in).stripeRevision();
+    frontEnd.cluster().force(new SetStripeConnection(revision, stripe, false));
+    provider.switchTo(mode);
   }
 
   /** Does all that is due. Returns how often the provider was turned to. */

@@ -11,6 +11,7 @@ import grapevine.frontend.fake.Person;
 import grapevine.frontend.fake.RunningFrontEnd;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.accounts.Role;
+import grapevine.ordering.cluster.StripeMode;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.orders.PayAtDoor;
 import grapevine.ordering.payments.CheckoutParameters;
@@ -182,6 +183,21 @@ class PaymentProblemsApiTest {
 
     assertThat(last().findValuesAsText("kind")).containsExactly("PAYMENT_MISSING");
     assertThat(calls).containsOnlyOnce("read");
+  }
+
+  @Test
+  void a_live_key_does_not_miss_the_payments_of_test_orders() {
+    payments.connectKey(StripeMode.TEST);
+    frontEnd.cluster().move(payments.held(owner()), OrderStatus.READY);
+    payments.run();
+    pass(Duration.ofHours(2));
+    payments.connectKey(StripeMode.LIVE);
+    troubles.put("list", asked -> new ProviderListPage(List.of(), null));
+    refuse("read", "No such checkout.");
+
+    compare();
+
+    assertThat(last().path("differences")).isEmpty();
   }
 
   @Test

@@ -10,12 +10,11 @@ import grapevine.frontend.fake.FakeCluster;
 import grapevine.frontend.fake.OnlinePayments;
 import grapevine.frontend.fake.Person;
 import grapevine.frontend.fake.RunningFrontEnd;
+import grapevine.ordering.accounts.AccountPermissions;
 import grapevine.ordering.accounts.Role;
+import grapevine.ordering.accounts.StaffRole;
 import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.cluster.StripeMode;
-import grapevine.ordering.connections.Connections;
-import grapevine.ordering.connections.SetStripeConnection;
-import grapevine.ordering.connections.StripeConnection;
 import grapevine.ordering.mail.Mail;
 import grapevine.ordering.mail.MailPerformer;
 import grapevine.ordering.mail.MailSender;
@@ -28,6 +27,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.BeforeEach;
@@ -90,14 +90,17 @@ class TestModeApiTest {
   }
 
   @Test
+  void a_cook_can_pay_but_not_a_driver_or_the_cook_of_another_restaurant() {
+    PaymentTerms terms = termsInTestMode();
+
+    assertThat(terms.takesOnlineFrom(employee("vine", StaffRole.COOK), false)).isTrue();
+    assertThat(terms.takesOnlineFrom(employee("vine", StaffRole.DRIVER), false)).isFalse();
+    assertThat(terms.takesOnlineFrom(employee("other", StaffRole.COOK), false)).isFalse();
+  }
+
+  @Test
   void in_a_playground_everybody_can_pay_with_a_test_key() {
-    PaymentTerms terms =
-        new PaymentTerms(
-            List.of(PaymentMethod.values()),
-            "",
-            true,
-            null,
-            new PaymentTerms.TestMode("vine", "owner"));
+    PaymentTerms terms = termsInTestMode();
 
     assertThat(terms.takesOnlineFrom(Viewer.guest("ann"), true)).isTrue();
     assertThat(terms.takesOnlineFrom(Viewer.guest("ann"), false)).isFalse();
@@ -225,17 +228,25 @@ class TestModeApiTest {
     assertThat(done(guest.post("/v1/orders", ONLINE)).has("test")).isFalse();
   }
 
+  private static PaymentTerms termsInTestMode() {
+    return new PaymentTerms(
+        List.of(PaymentMethod.values()),
+        "",
+        true,
+        null,
+        new PaymentTerms.TestMode("vine", "owner"));
+  }
+
+  private static Viewer employee(String restaurantId, StaffRole job) {
+    return new Viewer(
+        "sam",
+        "sam",
+        Role.CUSTOMER,
+        new AccountPermissions(new TreeMap<>(Map.of(restaurantId, job)), false));
+  }
+
   private void connect(StripeMode mode) {
-    StripeConnection stripe =
-        new StripeConnection(
-            RunningFrontEnd.KEY.secretBox().seal(StripeConnection.KEY_PURPOSE, "a key"),
-            null,
-            null,
-            mode == StripeMode.LIVE,
-            List.of());
-    long revision = frontEnd.cluster().states().newest(Connections::in).stripeRevision();
-    frontEnd.cluster().force(new SetStripeConnection(revision, stripe, false));
-    payments.provider().switchTo(mode);
+    payments.connectKey(mode);
     // An answer tells the front end of the change, so that it drops the prices that it has cached.
     done(operator.get("/v1/settings"));
   }

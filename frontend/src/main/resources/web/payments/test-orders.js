@@ -12,4 +12,6 @@ export const testOrderNotice = ({test}) =>
   test && notice('warn', h('p', {class: 'test-order'}, t('TEST: this order is paid in Stripe’s test mode, and no money moves.')));
 
 export const testModeText = () =>
-  t('Stripe is in test mode, so only logged-in staff can pay online. Their orders say TEST, and stay out of your takings. To let customers pay, connect the live key in the office.');
+  t(
+    'Stripe is in test mode, so only logged-in staff can pay online. Their orders say TEST, and stay out of your takings. To let customers pay, connect the live key in the office.',
+  );

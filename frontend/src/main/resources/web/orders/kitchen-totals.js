@@ -52,7 +52,7 @@ export function cookingTotals() {
   const show = orders => {
     /** @type {Map<string, Portions>} */
     const totals = new Map();
-    for (const line of orders.flatMap(order => order.lines).filter(each => each.quantity > 0)) {
+    for (const line of orders.flatMap(order => order.test ? [] : order.lines).filter(each => each.quantity > 0)) {
       for (const each of portionsOf(line)) {
         const key = `${numbered(each)} ${Boolean(line.isShared)}`;
         totals.set(key, {...each, isShared: line.isShared, count: (totals.get(key)?.count ?? 0) + each.count * line.quantity});

@@ -179,8 +179,10 @@ public final class OrderAccount {
    * never is.
    */
   public boolean isBooked() {
-    return !placed.isTest()
-        && (wasCompleted() || placed.wasPaidAtOnce() || paying.takenPence() > 0);
+    if (placed.isTest()) {
+      return false;
+    }
+    return wasCompleted() || placed.wasPaidAtOnce() || paying.takenPence() > 0;
   }
 
   /** Whether the food was handed over, also if the order was cancelled since. */

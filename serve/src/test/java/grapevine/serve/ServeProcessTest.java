@@ -41,7 +41,8 @@ class ServeProcessTest {
 
   @Test
   void a_shop_remembers_its_options_and_commands_find_it_by_its_directory() throws Exception {
-    Running first = commands.serve("--data", "shop", "--country", "IE", Commands.freePorts());
+    Map<String, String> ports = Commands.freePorts();
+    Running first = commands.serve("--data", "shop", "--country", "IE", ports);
     assertThat(first.awaitOutput("  set up  "))
         .contains("One machine holds the orders", "serve --set-up --data shop")
         .doesNotContain("/join#", "WARN");
@@ -51,7 +52,11 @@ class ServeProcessTest {
 
     assertThat(commands.serve("--data", "shop", "--country", "NL").awaitExit(2)).contains("IE");
     commands.serve("--data", "shop").awaitOutput(READY);
-    assertThat(commands.client("cluster", "--data", "shop").awaitExit(0)).contains("rm1", "fe1");
+    assertThat(commands.client("cluster", "--data", "shop").awaitExit(0))
+        .contains("rm1", "fe1", "Converged");
+    String frontEnd = "--front-end=http://127.0.0.1:" + ports.get("--port");
+    assertThat(commands.client("cluster", frontEnd).awaitExit(0))
+        .contains("rm1", "fe1", "Only operators see more");
     assertThat(commands.client("backup", "shop.db", "--data", "shop").awaitExit(0))
         .contains("Backed up shop.db");
   }

@@ -11,8 +11,8 @@ public record Cluster(
     boolean converged, int level, List<FrontEnd> frontEnds, List<Replica> replicaManagers) {
   /** A real shop tells the public only the names, the statuses and the front ends' addresses. */
   public boolean hasDetails() {
-    return replicaManagers.stream()
-        .allMatch(replica -> replica.url() != null || replica.valueTimestamp() != null);
+    return replicaManagers.isEmpty()
+        || replicaManagers.stream().anyMatch(replica -> !replica.url().isEmpty());
   }
 
   public record FrontEnd(

@@ -1718,7 +1718,7 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/UnpaidLimitsRequest'}
-            example: {perCustomer: 50, perNumber: 100, perAddress: null, doorTotalPence: 80000}
+            example: {perCustomer: 50, perNumber: null, perAddress: null, doorTotalPence: 80000}
       responses:
         '200':
           description: The new limits.

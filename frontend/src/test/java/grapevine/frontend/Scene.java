@@ -244,6 +244,11 @@ final class Scene {
       orderId = place(OnlinePayments.order(PaymentMethod.ONLINE));
       names.put("orderId", orderId);
     }
+    if (!isRefused && path.endsWith("/block")) {
+      // The other scenes' number must not be blocked.
+      orderId = place(Basket.order().replace("07700 900123", "07911 1%05d".formatted(number)));
+      names.put("orderId", orderId);
+    }
     if (!isRefused && path.endsWith("/void")) {
       orderId = sellAtCounter();
       names.put("orderId", orderId);

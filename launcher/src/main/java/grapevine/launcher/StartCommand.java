@@ -157,14 +157,19 @@ final class StartCommand {
     cluster.saveSettings();
     writeOnce(cluster.key(), newKey());
     if (cluster.settings.hasStandIn()) {
-      writeLiveKeyOnce(data.resolve(ClusterConfig.STAND_IN_KEY));
+      prepareStandInKey(data.resolve(ClusterConfig.STAND_IN_KEY));
       writeOnce(data.resolve(ClusterConfig.STAND_IN_SECRET), newSecret("whsec_"));
     }
   }
 
-  /** An older playground has a test key, with which its orders would stay out of the takings. */
-  private static void writeLiveKeyOnce(Path file) {
-    if (!Processes.read(file).startsWith(ClusterConfig.STAND_IN_KEY_PREFIX)) {
+  /**
+   * An older playground has a test key, with which its orders would stay out of the takings. That
+   * key is replaced only while nothing runs, because a running process would go on using it.
+   */
+  private void prepareStandInKey(Path file) {
+    String key = Processes.read(file);
+    boolean isStopped = cluster.processes.running(cluster.processes.known()).isEmpty();
+    if (key.isEmpty() || (isStopped && !key.startsWith(ClusterConfig.STAND_IN_KEY_PREFIX))) {
       LocalCluster.writeWhole(file, newSecret(ClusterConfig.STAND_IN_KEY_PREFIX));
     }
   }

@@ -111,6 +111,10 @@ class LauncherTest {
     processes.stop(List.of("standin"));
     Files.writeString(data.resolve("standin/key"), "sk_test_of_an_older_playground");
     launch(0, "--detach");
+    // The replica manager still runs with this key.
+    assertThat(data.resolve("standin/key")).hasContent("sk_test_of_an_older_playground");
+    launch(0, "--stop");
+    launch(0, "--detach");
     assertThat(data.resolve("standin/key")).content().startsWith("sk_live_standin_");
 
     long before = processes.find("standin").orElseThrow().pid();

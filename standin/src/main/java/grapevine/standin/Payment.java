@@ -1,5 +1,6 @@
 package grapevine.standin;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.region.Region;
 import java.util.List;
 import java.util.Locale;
@@ -51,7 +52,7 @@ public record Payment(
    *
    * @param holds whether a card is held. No other method is
    * @param methods Stripe's names of the payment methods that the page offers
-   * @param live true if it was made with a live key; else null
+   * @param live true if it was made with a live key; else null, and not written
    */
   public record Terms(
       long pence,
@@ -66,7 +67,7 @@ public record Payment(
       String currency,
       String locale,
       List<String> methods,
-      Boolean live) {
+      @JsonInclude(JsonInclude.Include.NON_NULL) Boolean live) {
     public Terms {
       // The ledger files of earlier releases name no currency and no methods.
       currency =

@@ -53,6 +53,16 @@ class LedgerTest {
     assertThat(Files.readAllLines(file())).hasSizeLessThan(1_100);
   }
 
+  @Test
+  void a_payment_of_test_mode_has_no_field_that_the_previous_release_would_refuse()
+      throws IOException {
+    Ledger ledger = ledger(10);
+    ledger.open("", terms("o1"));
+    ledger.close();
+
+    assertThat(file()).content().contains("\"methods\"").doesNotContain("\"live\"");
+  }
+
   private Ledger ledger(int paymentsMax) throws IOException {
     return new Ledger(
         () -> 0, new WebhookEventSender("whsec_a", false, () -> 0), file(), paymentsMax);

@@ -29,7 +29,10 @@ export async function stripeView({leaving}) {
 }
 
 /** @param {Api<'StripeConnection'>} stripe */
-const hasKey = ({state, overriddenBy}) => state === 'STORED' || overriddenBy.some(({option}) => option === '--stripe-key-file');
+const hasKeyFile = ({overriddenBy}) => overriddenBy.some(({option}) => option === '--stripe-key-file');
+
+/** @param {Api<'StripeConnection'>} stripe */
+const hasKey = stripe => stripe.state === 'STORED' || hasKeyFile(stripe);
 
 /**
  * @param {Api<'StripeConnection'>} first
@@ -51,7 +54,7 @@ function keyForm(first, changed) {
   /** @param {Api<'StripeConnection'>} now */
   const show = now => fill(state, optionNotices(now.overriddenBy),
     now.state === 'UNREADABLE' && notice('bad', h('p', {}, t('The key was stored with another cluster key, and cannot be read. Paste it again.'))),
-    now.connection && h('div', {class: 'panel editor'}, now.state === 'STORED' && summary(now.connection, now.standIn),
+    now.connection && h('div', {class: 'panel editor'}, now.state === 'STORED' && summary(now.connection, now.standIn, !hasKeyFile(now)),
       h('p', {class: 'actions'}, now.state === 'STORED' && test, removal)),
     now.warning && notice('warn', h('p', {}, now.warning)));
   /** @type {(now: Api<'StripeConnection'> | null, done: string) => Promise<string>} */
@@ -96,8 +99,9 @@ const change = (method, body) => call(method, STRIPE, body, SLOW).catch(async pr
 /**
  * @param {NonNullable<Api<'StripeConnection'>['connection']>} connection
  * @param {boolean} isStandIn
+ * @param {boolean} isInUse false if a key in a file wins over this one, and so decides who can pay
  */
-function summary({account, accountName, mode, webhook, webhookUrl}, isStandIn) {
+function summary({account, accountName, mode, webhook, webhookUrl}, isStandIn, isInUse) {
   const webhooks = {
     READY: h('p', {class: 'soft'}, t('Stripe reports payments to {{url}}.', {url: webhookUrl})),
     BY_OPTION: h('p', {class: 'soft'}, t('Stripe reports payments to the webhook that you made yourself.')),
@@ -108,8 +112,9 @@ function summary({account, accountName, mode, webhook, webhookUrl}, isStandIn) {
   return [
     h('h2', {}, tParts('Connected to {{account}}', {account: h('bdi', {}, accountName ?? t('your account_Stripe'))})),
     h('p', {}, h('span', {class: `tag ${mode === 'LIVE' ? 'good' : 'warn'}`}, mode === 'LIVE' ? t('Live mode') : t('Test mode')), ' ', account),
-    (isStandIn || mode === 'TEST') && h('p', {}, isStandIn ? t('A stand-in answers in place of Stripe, and no money moves.') : t('Only Stripe’s test cards work, and no money moves.')),
-    mode === 'TEST' && notice('warn', h('p', {id: 'test-mode'}, testModeText())),
+    isInUse && (isStandIn || mode === 'TEST')
+      && h('p', {}, isStandIn ? t('A stand-in answers in place of Stripe, and no money moves.') : t('Only Stripe’s test cards work, and no money moves.')),
+    isInUse && mode === 'TEST' && notice('warn', h('p', {id: 'test-mode'}, testModeText())),
     webhooks[webhook],
   ];
 }

@@ -339,7 +339,7 @@ export function completion(order, command, hasRoom = false) {
   const done = button(noId ? withId : order.table ? t('Served') : plain, after(isAsked ? askAtHandOver : handOverOf), {class: 'main', 'data-do': name});
   const other = isDue ? !isAsked && button(t('Record how it was paid'), after(askAtHandOver), {class: 'quiet', 'data-do': 'paid-how'})
     : hasRoom && button(t('Hand over with a tip'), after(askTip), {class: 'quiet', 'data-do': 'tip'});
-  return {buttons: [done, other, noId?.open], form: noId?.form};
+  return {buttons: [done, !order.test && other, noId?.open], form: noId?.form};
 }
 
 /** Changes whenever an order's buttons have to be made anew. They send what they were made for, so that is all here. */

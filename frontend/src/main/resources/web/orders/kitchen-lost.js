@@ -76,7 +76,7 @@ export function lostOrders(path, leaving, ended) {
     fill(element, left.length > 0 && h('section', {class: 'lost', 'aria-label': t('Missed, cancelled and unpaid orders')},
       h('ul', {class: 'plain'}, left.map(order => h('li', {'data-lost': order.id},
         h('span', {}, tParts('{{number}}, placed {{time}}: {{outcome}}', {number: h('strong', {}, markedNumber(order)), time: when(order.placedAt), outcome: why(order)}), callerOf(order)),
-        order.status === 'EXPIRED' && !order.erased && reentering(order, () => dismiss([order])),
+        order.status === 'EXPIRED' && !order.erased && !order.test && reentering(order, () => dismiss([order])),
         button(t('Dismiss'), () => dismiss([order]), {class: 'quiet tiny', 'aria-label': t('Dismiss {{number}}', {number: order.number})})))),
       left.length > 1 && button(t('Dismiss all'), () => dismiss(left), {class: 'quiet tiny', id: 'dismiss-all'})));
   };

@@ -2,6 +2,7 @@ package grapevine.replica.push;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.common.Hash128;
 import grapevine.common.Json;
 import grapevine.common.region.Language;
@@ -45,6 +46,16 @@ class PushMessageTest {
 
     assertThat(Json.text(message)).doesNotContain("Ada", "North", "0191", "DH1", "onions");
     assertThat(Json.bytes(message)).hasSizeLessThan(BYTES_MAX);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"ACCEPTED", "NEW_ORDER", "OFFER"})
+  void customers_kitchens_and_couriers_are_told_that_an_order_is_a_test(NotificationType occasion) {
+    ObjectNode marked = Json.mapper().valueToTree(order("Roma"));
+    Order test = Json.readOwn(Json.bytes(marked.put("test", true)), Order.class);
+
+    assertThat(PushMessage.of(occasion, test, NOW, BRITISH).title())
+        .isEqualTo("TEST: " + PushMessage.of(occasion, order("Roma"), NOW, BRITISH).title());
   }
 
   @Test

@@ -4,6 +4,7 @@ import static grapevine.frontend.fake.Shop.done;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import grapevine.common.Json;
 import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.fake.Basket;
 import grapevine.frontend.fake.FakeCluster;
@@ -19,6 +20,10 @@ import grapevine.ordering.mail.Mail;
 import grapevine.ordering.mail.MailPerformer;
 import grapevine.ordering.mail.MailSender;
 import grapevine.ordering.mail.MailTokensAndHashes;
+import grapevine.ordering.orders.Order;
+import grapevine.ordering.orders.OrderFieldVisibility;
+import grapevine.ordering.orders.OrderReader;
+import grapevine.ordering.orders.OrderResponse;
 import grapevine.ordering.outbox.Task;
 import grapevine.ordering.payments.OpenPayments;
 import grapevine.ordering.payments.PaymentMethod;
@@ -163,6 +168,25 @@ class TestModeApiTest {
               assertThat(mail.subject()).startsWith("TEST: ");
               assertThat(mail.text()).contains("no money moves");
             });
+  }
+
+  /** A webhook gets the kitchen's view. */
+  @Test
+  void every_view_of_a_test_order_has_the_mark() {
+    String id = payments.held(owner);
+    Order order =
+        frontEnd
+            .cluster()
+            .states()
+            .newest(state -> OrderReader.once(state).find(id))
+            .orElseThrow()
+            .order();
+
+    assertThat(OrderFieldVisibility.values())
+        .allSatisfy(
+            view ->
+                assertThat(Json.text(OrderResponse.of(view.show(order), 1)))
+                    .contains("\"test\":true"));
   }
 
   @Test

@@ -14,6 +14,7 @@ import grapevine.frontend.fake.Shop;
 import grapevine.frontend.http.RequestRefused;
 import grapevine.ordering.GeoPoint;
 import grapevine.ordering.accounts.Role;
+import grapevine.ordering.limits.UnpaidLimits;
 import grapevine.ordering.places.AddressLookup.Outcome;
 import grapevine.ordering.places.AddressLookup.Result;
 import grapevine.ordering.places.Postcode;
@@ -91,6 +92,7 @@ class AddressChecksTest {
 
   @Test
   void a_lookup_counts_only_if_it_was_signed_for_this_address_and_restaurant_today() {
+    shop.put("/unpaid-limits", Json.text(UnpaidLimits.NONE));
     ObjectNode edited = found("Dam 20", HOUSE);
     edited.withObject("/position").put("latitude", SHOP);
     Result house = new Result(Outcome.HOUSE, new GeoPoint(SHOP, 4.89));

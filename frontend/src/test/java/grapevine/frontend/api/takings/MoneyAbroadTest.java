@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import grapevine.common.Json;
 import grapevine.common.region.Region;
 import grapevine.frontend.fake.HttpAnswer;
 import grapevine.frontend.fake.Person;
@@ -12,6 +13,7 @@ import grapevine.frontend.fake.RunningFrontEnd;
 import grapevine.frontend.fake.Shop;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.accounts.Role;
+import grapevine.ordering.limits.UnpaidLimits;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -120,6 +122,7 @@ class MoneyAbroadTest {
     int most = Bounds.DISH_PENCE * scale;
     String dish = shop.addDish("Hot", "Feast", most);
     long tip = Bounds.PENCE * scale;
+    shop.put("/unpaid-limits", Json.text(UnpaidLimits.NONE));
 
     assertThat(
             owner().put(of("/menu/items/" + dish), "{'pricePence':" + (most + 1) + "}").refusal())

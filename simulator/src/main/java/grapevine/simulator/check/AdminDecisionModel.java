@@ -258,9 +258,10 @@ public final class AdminDecisionModel implements Probe {
     links.forEach(
         (id, link) -> {
           String name = link.accountId() == null ? null : people.get(link.accountId()).name;
+          long lastMoment = link.expiresAtMillis() - 1;
           now.put(
-              new AccountQuery.GetLink(id, 0),
-              new AccountQuery.FoundLink(link, isUsable(id, 0), name));
+              new AccountQuery.GetLink(id, lastMoment),
+              new AccountQuery.FoundLink(link, isUsable(id, lastMoment), name));
         });
     Settings settings =
         new Settings(

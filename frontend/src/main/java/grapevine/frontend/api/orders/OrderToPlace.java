@@ -4,6 +4,7 @@ import grapevine.common.Hash128;
 import grapevine.common.region.Language;
 import grapevine.common.region.Region;
 import grapevine.common.region.Translator;
+import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.ApiCallContext;
 import grapevine.frontend.api.places.AddressApi;
 import grapevine.frontend.http.ProblemCode;
@@ -36,6 +37,7 @@ import grapevine.ordering.places.Postcode;
 import grapevine.ordering.restaurants.DriverPolicy;
 import grapevine.ordering.restaurants.Vat;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * An order that is about to be placed. The order's id is derived from the customer and the
@@ -84,12 +86,20 @@ record OrderToPlace(
         atMillis,
         Channel.ONLINE,
         null,
-        hasCode ? callers.ofAnySpelling(request.deliverTo(), call.region()).orElse(null) : null,
+        hasCode ? caller(call, request, callers).orElse(null) : null,
         call.region(),
         request.paymentMethod() == PaymentMethod.ONLINE ? call.returnOrigin() : null,
         call.languageTag(),
         null,
         null);
+  }
+
+  /** Until an upgrade is finished, both releases must count a number under the same id. */
+  private static Optional<String> caller(
+      ApiCallContext call, OrderRequest request, CallerIds callers) {
+    return call.level() < FeatureLevel.UNPAID_LIMITS
+        ? callers.of(request.deliverTo(), call.region())
+        : callers.ofAnySpelling(request.deliverTo(), call.region());
   }
 
   /**

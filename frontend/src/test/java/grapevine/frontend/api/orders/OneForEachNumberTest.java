@@ -125,6 +125,20 @@ class OneForEachNumberTest {
     assertThat(isStored("byNumber")).isFalse();
   }
 
+  @Test
+  void on_the_waiting_day_a_number_has_the_id_that_the_previous_release_gives_it() {
+    frontEnd.cluster().hasLevel(FeatureLevel.FLOOR);
+    String offer =
+        "{'name':'Once','code':'ONCE','reward':{'type':'PERCENT','percent':20},"
+            + "'conditions':{'limitPerCustomer':1}}";
+    done(takeaway.owner().post(takeaway.path() + "/offers", offer));
+
+    done(order(guest(), "07700 900123 x4", CODE));
+
+    // That release takes the last ten digits, unless the number is an assigned one.
+    assertThat(isStored(new GuestIdSigner(RunningFrontEnd.KEY).callerOf("7009001234"))).isTrue();
+  }
+
   private void issueVoucher() {
     String voucher = "{'code':'ONCE','discountPence':300,'limit':2,'limitPerCustomer':1}";
     done(takeaway.operator().post("/v1/vouchers", voucher));

@@ -70,6 +70,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -120,6 +121,9 @@ public final class FakeCluster implements ReplicaLinks {
   private boolean isDemo = true;
 
   private final Set<String> silent = ConcurrentHashMap.newKeySet();
+  private final Set<Long> unansweredCalls = ConcurrentHashMap.newKeySet();
+  private final Semaphore newUnansweredCalls = new Semaphore(0);
+  private volatile boolean answersCalls = true;
 
   public FakeCluster(List<String> names, LongSupplier nowMillis) {
     this.nowMillis = nowMillis;
@@ -180,7 +184,12 @@ public final class FakeCluster implements ReplicaLinks {
       return;
     }
     FakeReplica replica = replicas.get(name);
-    if (message instanceof LinkMessage.Call call) {
+    if (message instanceof LinkMessage.Call call && !answersCalls) {
+      hasLeftCallOpen = true;
+      if (unansweredCalls.add(call.call().call())) {
+        newUnansweredCalls.release();
+      }
+    } else if (message instanceof LinkMessage.Call call) {
       ReplicaReply reply = replica.answer(call.call());
       if (reply == null || reply.outcome() != CallOutcome.DONE) {
         hasLeftCallOpen = true;
@@ -218,6 +227,12 @@ public final class FakeCluster implements ReplicaLinks {
     standbys.clear();
     due.forEach(Runnable::run);
     return due.size();
+  }
+
+  /** From now on no call is answered. Each gives one permit, however many copies of it come. */
+  public Semaphore stopAnswering() {
+    answersCalls = false;
+    return newUnansweredCalls;
   }
 
   /** As if whoever gets the first copy of a call were paused. */

@@ -8684,6 +8684,10 @@ components:
         demo: {type: boolean, description: 'Whether the dishes are made up for the demo. If so, do not rely on their allergens.'}
         categories: {type: array, items: {$ref: '#/components/schemas/Category'}}
         taxAdded: {const: true, description: Present if tax is added to these prices}
+        orderedAhead:
+          description: By the id of a limited dish, the portions that are ordered for later days. They leave `portionsLeft` when their day begins
+          type: object
+          additionalProperties: {type: integer, minimum: 1}
     Category:
       type: object
       additionalProperties: false

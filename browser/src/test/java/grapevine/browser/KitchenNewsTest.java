@@ -163,9 +163,11 @@ class KitchenNewsTest {
   @Test
   void the_menu_counts_all_dishes_and_shows_the_portions_that_are_left() {
     owners("PUT", "/menu/items/" + main + "/stock", "{\"portions\":7}");
+    order(tomorrow().plus(1, ChronoUnit.DAYS));
     view("menu");
     browser.awaitText("#main", "You have 2 dishes.");
     browser.awaitText("[data-dish='" + main + "']", "7 left");
+    browser.awaitText("[data-dish='" + main + "']", "Ordered for later days: 1");
     browser.click("[data-more='" + main + "']");
     assertThat(browser.property("[data-portions='" + main + "']", "value")).isEqualTo("7");
   }

@@ -39,6 +39,16 @@ class OrdersForLaterCommandsTest extends ClientTestBase {
   }
 
   @Test
+  void the_menu_says_how_many_portions_are_ordered_for_later_days() {
+    String pie = "{\"id\":\"pie\",\"name\":\"Pie\",\"portionsLeft\":7}";
+    client.respond(
+        "{\"categories\":[{\"name\":\"Mains\",\"items\":[%s]}],\"orderedAhead\":{\"pie\":30}}"
+            .formatted(pie));
+    assertThat(client.runFirst("menu", "r-1")).isZero();
+    assertThat(client.out).contains("7 left", "Ordered for later days: 30.");
+  }
+
+  @Test
   void the_free_times_are_listed_and_the_owner_limits_them() throws Exception {
     client.becomeGuest();
     client.respond("{\"perQuarter\":4," + SLOTS + "}");

@@ -41,7 +41,7 @@ export async function menuView({argument: id, query, leaving}) {
   const isManager = may('MANAGE', id);
   const page = {id, menu, isManager, hasRoom: isManager && menu.roomLeft > 0, said: reporter(), rows: () => rows};
   const {unfinished} = batchOf(id);
-  const rows = menu.items.map(dish => row(page, {...dish, portionsLeft: portions.get(dish.id)}, pictures.get(dish.id)));
+  const rows = menu.items.map(dish => row(page, {...dish, portionsLeft: portions.get(dish.id), orderedAhead: shop.orderedAhead?.[dish.id]}, pictures.get(dish.id)));
   // An import can leave whole categories off the menu. They come last.
   const isGone = ([, some]) => some.every(each => !each.dish.onMenu);
   const sections = [...byName(rows, each => each.dish.category)].sort((one, other) => isGone(one) - isGone(other)).map(([name, some]) => section(page, name, some));
@@ -137,6 +137,8 @@ function gist({menu}, dish) {
   const {availability, collectionPricePence, adultsOnly} = dish.rules ?? {};
   return [parts.filter(Boolean).join(' · '), tag(!dish.onMenu && t('Off the menu'), 'bad'), tag(dish.backAt && t('Back {{moment}}', {moment: momentOf(dish.backAt)}), 'warn'),
     soldOutChoices(dish).map(choice => tag(t('Sold out: {{name}}', {name: choice.name}), 'bad')), tag(Number.isInteger(dish.portionsLeft) && t('{{number}} left', {number: dish.portionsLeft}), 'warn'),
+    tag(dish.orderedAhead > 0 && Number.isInteger(dish.portionsLeft) && t('Ordered for later days: {{number}}', {number: dish.orderedAhead}),
+      dish.orderedAhead > dish.portionsLeft ? 'bad' : 'warn'),
     tag(isDeal(dish) && t('Meal deal'), 'good'), tag(adultsOnly && t('Adults only')), tag(limitText(availability)),
     tag(collectionPricePence !== undefined && t('Collection {{amount}}', {amount: money(collectionPricePence)}))];
 }

@@ -25,6 +25,10 @@ public final class MenuText {
       for (Dish item : category.items()) {
         lines.addAll(itemLines(screen, item, ++number, withIds));
         lines.addAll(notes(screen, item));
+        Long ahead = menu.orderedAhead().get(item.id());
+        if (ahead != null) {
+          lines.addAll(screen.indented(DISH_MARGIN, "Ordered for later days: " + ahead + "."));
+        }
         if (withIds) {
           lines.addAll(optionLines(screen, item));
         }

@@ -1,6 +1,8 @@
 package grapevine.ordering.restaurants;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonView;
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.Rfc3339;
@@ -8,6 +10,7 @@ import grapevine.ordering.migration.MadeUpClaims;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -19,22 +22,30 @@ import java.util.stream.Stream;
  * nobody may rely on.
  *
  * @param taxAdded true in an answer for a restaurant that adds tax to these prices; else null
+ * @param orderedAhead by dish: the {@link PromisedPortions} for days that have not begun. They are
+ *     still among the portions that are left. Null if there are none, and outside of answers
  */
 public record Menu(
     String restaurantId,
     boolean demo,
     List<Category> categories,
-    @JsonInclude(JsonInclude.Include.NON_NULL) Boolean taxAdded) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) Boolean taxAdded,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @JsonView(FeatureLevel.Level13.class)
+        Map<String, Long> orderedAhead) {
   public Menu {
     categories = MenuIndex.of(categories);
   }
 
   public Menu(String restaurantId, boolean demo, List<Category> categories) {
-    this(restaurantId, demo, categories, null);
+    this(restaurantId, demo, categories, null, null);
   }
 
   Menu withTaxAdded() {
-    return new Menu(restaurantId, demo, categories, true);
+    return new Menu(restaurantId, demo, categories, true, orderedAhead);
+  }
+
+  Menu withOrderedAhead(Map<String, Long> portions) {
+    return portions.isEmpty() ? this : new Menu(restaurantId, demo, categories, taxAdded, portions);
   }
 
   /** Finds a dish without reading the others. */
@@ -44,7 +55,8 @@ public record Menu(
 
   /** The menu for quotes that waive the hours of dishes and headings. */
   Menu waivingHours() {
-    return new Menu(restaurantId, demo, MenuIndex.of(categories).waivingHours(), taxAdded);
+    return new Menu(
+        restaurantId, demo, MenuIndex.of(categories).waivingHours(), taxAdded, orderedAhead);
   }
 
   /** The menu at this time: what had run out can be back, and dishes can be outside their hours. */
@@ -68,7 +80,9 @@ public record Menu(
                   ? category
                   : new Category(category.name(), items, category.availability());
             });
-    return changed == categories ? this : new Menu(restaurantId, demo, changed, taxAdded);
+    return changed == categories
+        ? this
+        : new Menu(restaurantId, demo, changed, taxAdded, orderedAhead);
   }
 
   /** Returns the same list if nothing changes, because most menus never do and are read often. */

@@ -200,8 +200,10 @@ public record RestaurantQueryHandler(
                     .withoutKitchenNames()
                     .at(get.atMillis(), run.get().restaurant().region().zone())),
             get.atMillis());
+    Menu priced = Vat.of(get.restaurantId(), facts).added() ? menu.withTaxAdded() : menu;
     return new RestaurantQuery.FoundMenu(
-        Vat.of(get.restaurantId(), facts).added() ? menu.withTaxAdded() : menu);
+        priced.withOrderedAhead(
+            StockStorageSchema.orderedAhead(get.restaurantId(), stock, get.atMillis(), facts)));
   }
 
   private Answer restaurant(RestaurantQuery.GetRestaurant get) throws CommittedState.Outdated {

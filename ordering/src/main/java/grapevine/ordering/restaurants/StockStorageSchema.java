@@ -122,6 +122,20 @@ public final class StockStorageSchema {
     }
   }
 
+  /** By limited dish: the {@link PromisedPortions} of the days that begin after this time. */
+  static Map<String, Long> orderedAhead(
+      String restaurantId, StockFact stock, long millis, FactReader facts)
+      throws CommittedState.Outdated {
+    if (!stock.isLimited()) {
+      return Map.of();
+    }
+    return facts
+        .find(PromisedPortions.key(restaurantId), PromisedPortions.class)
+        .orElse(PromisedPortions.NONE)
+        .without(it -> it.dayMillis() <= millis || stock.left(it.itemId()) == null)
+        .dueBy(Long.MAX_VALUE);
+  }
+
   /** The stock without the {@link PromisedPortions} of the days that have begun by this time. */
   public static StockFact stockOf(String restaurantId, long millis, FactReader facts)
       throws CommittedState.Outdated {

@@ -65,6 +65,22 @@ class ScheduledOrdersCannotHoardTest {
   }
 
   @Test
+  void the_menu_says_how_many_portions_are_ordered_for_days_that_have_not_begun() {
+    frontEnd.cluster().raiseLevel();
+    count(40);
+    done(shop.order("ann", pies(30, IN_FIVE_DAYS)));
+    String last = done(shop.order("bob", pies(4, IN_SIX_DAYS))).path("id").asText();
+    done(shop.order("cat", pies(40, TONIGHT)));
+
+    assertThat(left()).isZero();
+    assertThat(shop.get("/menu").at("/orderedAhead/" + pie).asInt()).isEqualTo(34);
+    shop.setClock(MORNING_IN_FIVE_DAYS);
+    assertThat(shop.get("/menu").at("/orderedAhead/" + pie).asInt()).isEqualTo(4);
+    reject(last);
+    assertThat(shop.get("/menu").has("orderedAhead")).isFalse();
+  }
+
+  @Test
   void orders_for_later_days_share_the_portions_and_give_them_back() {
     frontEnd.cluster().raiseLevel();
     count(40);

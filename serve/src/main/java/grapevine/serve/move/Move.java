@@ -41,6 +41,10 @@ public record Move(OldInstallation old, ShopDirectory target, boolean isDemoAcce
     if (old.demoOption().orElse(false)) {
       requireDemoAccepted("it was started as the demo");
     }
+    // The data is checked too, but only once the old installation has been stopped.
+    if (old.demoOption().isEmpty() && old.answersAsDemo()) {
+      requireDemoAccepted("its front end says so");
+    }
     if (members.size() > 1 && old.hasOtherHosts()) {
       throw new ServeFailure(
           "This host of the cluster has several replica managers. Remove all but one with 'grapevine cluster leave', and delete their directories.");

@@ -1,7 +1,11 @@
 package grapevine.serve.move;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.common.HostPort;
+import grapevine.common.InvalidJsonException;
+import grapevine.common.Json;
 import grapevine.common.machine.MachineSettings;
+import grapevine.common.net.Http;
 import grapevine.replica.start.LauncherSettings;
 import grapevine.serve.host.Programs;
 import grapevine.serve.host.ServeFailure;
@@ -10,6 +14,7 @@ import grapevine.serve.host.StoredOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +26,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import okhttp3.Request;
+import okhttp3.Response;
 
 /**
  * Data that something other than this {@code serve} has made, and how it was run.
@@ -44,6 +51,7 @@ public record OldInstallation(
   private static final Pattern OPTION =
       Pattern.compile("(--[a-z-]+)(?:(?:=|\\s+)(?!--)(?:([\"'])(.*?)\\2|(\\S+)))?");
   private static final int LAUNCHER_PORTS = 200;
+  private static final Duration PATIENCE = Duration.ofSeconds(10);
 
   /** What {@code launch.sh}, {@code grapevine up}, {@code restore} or {@code serve} has left. */
   public static OldInstallation inDirectory(ShopDirectory directory) throws IOException {
@@ -160,6 +168,23 @@ public record OldInstallation(
       throw new ServeFailure(directory + " holds no replica manager's data. Check the path.");
     }
     return numbers.stream().sorted().toList();
+  }
+
+  /** Whether its front end runs and says that it is the demo. */
+  boolean answersAsDemo() {
+    String port = options.get(MachineSettings.PORT);
+    if (port == null || stopCommand.isEmpty()) {
+      return false;
+    }
+    Request request =
+        new Request.Builder().url("http://127.0.0.1:" + port + "/v1/settings").build();
+    try (Response answer =
+        Http.plainClient(PATIENCE, PATIENCE).build().newCall(request).execute()) {
+      return answer.isSuccessful()
+          && Json.read(answer.body().string(), JsonNode.class).path("demo").asBoolean();
+    } catch (IOException | InvalidJsonException noUsableAnswer) {
+      return false;
+    }
   }
 
   /** Whether it is one host of a cluster on several. */

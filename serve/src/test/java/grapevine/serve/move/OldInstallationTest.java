@@ -3,13 +3,18 @@ package grapevine.serve.move;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.net.httpserver.HttpServer;
 import grapevine.common.machine.MachineSettings;
 import grapevine.serve.host.ShopDirectory;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -44,6 +49,38 @@ class OldInstallationTest {
     OldInstallation old = OldInstallation.inDirectory(directory());
     assertThatThrownBy(() -> plan(old, SITE)).hasMessageContaining("holds the demo");
     assertThat(new Move(old, directory(), true).plan(SITE).number()).isEqualTo(1);
+  }
+
+  @Test
+  void services_that_run_the_demo_without_an_option_are_refused_before_they_are_stopped()
+      throws IOException {
+    AtomicBoolean isDemo = new AtomicBoolean(true);
+    HttpServer frontEnd =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    frontEnd.createContext(
+        "/v1/settings",
+        exchange -> {
+          byte[] body = ("{\"demo\":" + isDemo.get() + "}").getBytes(StandardCharsets.UTF_8);
+          exchange.sendResponseHeaders(200, body.length);
+          exchange.getResponseBody().write(body);
+          exchange.close();
+        });
+    frontEnd.start();
+    try {
+      write("rm1/replica.db", "");
+      Files.writeString(
+          etc.resolve("fe1.conf"),
+          "OPTIONS=--replicas rm1=127.0.0.1:7100 --listen 127.0.0.1:"
+              + frontEnd.getAddress().getPort());
+      OldInstallation old =
+          OldInstallation.ofServices(directory(), etc, List.of("grapevine-frontend@fe1.service"));
+      assertThatThrownBy(() -> plan(old, SITE)).hasMessageContaining("holds the demo");
+
+      isDemo.set(false);
+      assertThat(plan(old, SITE).number()).isEqualTo(1);
+    } finally {
+      frontEnd.stop(0);
+    }
   }
 
   @Test

@@ -33,11 +33,16 @@ set_up_shop() { # the link
   as_owner PUT /v1/settings '{"business": "ONE_RESTAURANT", "region": {"country": "IE"}}' >/dev/null
 }
 
+# Most scripts open no kitchen, so the restaurant must not pause without one.
 open_restaurant() {
+  create_restaurant
+  as_owner PUT "/v1/restaurants/$restaurant/outage-policy" '{"pauseWithoutKitchen": false}' >/dev/null
+}
+
+create_restaurant() {
   restaurant=$(as_owner POST /v1/restaurants '{"name": "Harbour Chipper", "postcode": "D06 X285"}' | jq -er '.id // .restaurantId')
   as_owner PUT "/v1/restaurants/$restaurant/owner" "{\"account\": \"$owner_name\"}" >/dev/null
   as_owner PUT "/v1/restaurants/$restaurant/hours" '{"hours": {"mon-sun": "00:00-00:00"}}' >/dev/null
-  as_owner PUT "/v1/restaurants/$restaurant/outage-policy" '{"pauseWithoutKitchen": false}' >/dev/null
   as_owner PUT "/v1/restaurants/$restaurant/payments" '{"methods": ["CASH"]}' >/dev/null
   dish=$(as_owner POST "/v1/restaurants/$restaurant/menu/items" '{"category": "Fish", "name": "Cod and chips", "pricePence": 1250}' | jq -er .id)
 }

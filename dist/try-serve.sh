@@ -254,7 +254,7 @@ fill_old_shop() { # its cluster key, its command grapevine
   url=http://127.0.0.1:8080 caller=(ip netns exec "$network-$number")
   until_true "the old release is not ready" call GET /v1/settings
   set_up_shop "$(call POST /v1/links '{"purpose": "SET_UP"}' -H "Grapevine-Credential: $(inside "$2" credential --cluster-key "$1")" | jq -r .path)"
-  open_restaurant
+  create_restaurant # that release has no outage policy
   for count in {1..20}; do as_owner POST "/v1/orders/$(place_order "old $count")/accept" '{}' >/dev/null; done
   shop_contents >"$place/before"
   caller=(outside)

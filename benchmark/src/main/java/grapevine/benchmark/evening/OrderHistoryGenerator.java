@@ -1,5 +1,4 @@
 package grapevine.benchmark.evening;
-import grapevine.ordering.restaurants.OutagePolicy;
 
 import grapevine.benchmark.evening.SyntheticCountry.Account;
 import grapevine.benchmark.evening.SyntheticCountry.Courier;
@@ -27,6 +26,7 @@ import grapevine.ordering.orders.OrderTiming;
 import grapevine.ordering.orders.PlaceOrder;
 import grapevine.ordering.places.Postcode;
 import grapevine.ordering.restaurants.DeliveryTerms;
+import grapevine.ordering.restaurants.OutagePolicy;
 import grapevine.ordering.restaurants.RestaurantEdit;
 import grapevine.ordering.restaurants.RestaurantProfile;
 import java.io.BufferedOutputStream;
@@ -179,8 +179,10 @@ final class OrderHistoryGenerator {
     write(
         SyntheticCountry.hash(id + "hours"),
         new RestaurantEdit.SetHours(id, OpeningHours.always(), atMillis));
-    write(SyntheticCountry.hash(id + "outages"), new RestaurantEdit.SetOutagePolicy(id, new OutagePolicy(false, false), atMillis));
-write(SyntheticCountry.hash(id + "terms"), new RestaurantEdit.SetTerms(id, 0, bands, atMillis));
+    write(
+        SyntheticCountry.hash(id + "outages"),
+        new RestaurantEdit.SetOutagePolicy(id, new OutagePolicy(false, false), atMillis));
+    write(SyntheticCountry.hash(id + "terms"), new RestaurantEdit.SetTerms(id, 0, bands, atMillis));
   }
 
   private void order(String name, List<OrderStep> steps, long placedAtMillis) throws IOException {

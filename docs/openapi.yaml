@@ -6663,7 +6663,7 @@ paths:
     delete:
       operationId: declineBackups
       tags: [office]
-      summary: Do without automatic backups (operators)
+      summary: Use only local backups (operators)
       x-roles: [OPERATOR]
       description: >-
         Backups that were made stay at their destination, and no longer expire.

@@ -3,6 +3,8 @@
 #   kubectl create secret generic grapevine --from-literal=cluster.key="encrypted-$(openssl rand -hex 32)"
 #   kubectl apply -f kubernetes.yaml
 #
+# It is a real shop; dist/README.md says how to set it up. For the demo, add --catalogue demo to the replica managers.
+#
 # To remove rm-3, first scale down, then: grapevine cluster retire rm-3. The other way round it would return as a new member.
 apiVersion: v1
 kind: Service

@@ -166,8 +166,8 @@ export function destinationForm({settings, declined, sshPublicKey}, changed) {
     changed();
   };
   const said = h('div', {'aria-live': 'polite'});
-  const decline = !declined && button(settings ? t('Turn off backups') : t('Do without backups'), () => trying(said, async () => {
-    if (await confirmed(t('Do without backups?'), t('If the server is lost, so are your menu, accounts, orders and tax records.'), t('Do without'), t('Go back'), {noFirst: true})) {
+  const decline = !declined && button(t('Use only local backups'), () => trying(said, async () => {
+    if (await confirmed(t('Use only local backups?'), t('If the server is lost, so are your menu, accounts, orders and tax records.'), t('Use only local backups'), t('Go back'), {noFirst: true})) {
       await remove(BACKUPS);
       done();
     }

@@ -207,8 +207,7 @@ final class OfficeService {
 
   private static Safeguards.Backups chosen(Safeguards stored) throws IOException {
     return Optional.ofNullable(stored.backups())
-        .orElseThrow(
-            () -> new IOException("The shop makes no backups. Choose a destination first."));
+        .orElseThrow(() -> new IOException("Choose a destination for the backups first."));
   }
 
   private void store(Safeguards next, OfficeCall call) throws IOException, InterruptedException {

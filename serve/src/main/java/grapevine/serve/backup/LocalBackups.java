@@ -8,6 +8,7 @@ import grapevine.common.upkeep.BackupState;
 import grapevine.common.upkeep.Retention;
 import grapevine.database.Folders;
 import grapevine.replica.RunningReplica;
+import grapevine.serve.host.StateFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,11 +32,11 @@ import org.slf4j.LoggerFactory;
 final class LocalBackups {
   private static final int KEEP_DAYS = 7;
   private static final String FOLDER = "backup/local";
+  private static final String FIRST_BACKUP_ELSEWHERE = "first-backup-elsewhere.json";
 
   /** restic requires one. A secret would protect nothing, because the database lies beside them. */
   private static final String PASSWORD = "grapevine";
 
-  private static final Duration DAY = Duration.ofDays(1);
   private static final Logger LOG = LoggerFactory.getLogger(LocalBackups.class);
 
   private final Path data;
@@ -46,10 +47,15 @@ final class LocalBackups {
   private final BackupLabels labels;
   private final BackupRepository repository;
   private final HostClock clock;
-  private long savedSequence = -1;
-  private long triedNanos;
-  private long expiredNanos;
+  private final LocalBackupSchedule schedule;
   private volatile @Nullable Phrase failure;
+
+  /**
+   * The first backup at a destination since the last local one.
+   *
+   * @param runSeconds the running time in its label
+   */
+  record FirstBackupElsewhere(String destination, long runSeconds) {}
 
   LocalBackups(
       Path data,
@@ -67,9 +73,7 @@ final class LocalBackups {
             settings.replicaManager(), replica, Standing.REAL, replica.readers().get());
     repository = new BackupRepository(data, kitOf(data));
     clock = replica.scheduler().clock();
-    // The first backup waits for one interval, so that it does not slow the start down.
-    triedNanos = clock.nanos();
-    expiredNanos = triedNanos - DAY.toNanos();
+    schedule = new LocalBackupSchedule(clock.nanos());
   }
 
   static EmergencyKit kitOf(Path data) {
@@ -81,34 +85,20 @@ final class LocalBackups {
     return Files.exists(data.resolve(FOLDER).resolve("config"));
   }
 
-  /**
-   * They stay until the destination reaches as far back as they could, so that choosing one does
-   * not take away the only backup from before a mistake.
-   */
-  static boolean areReplaced(BackupState destination) {
-    Backup.Label newest = destination.last().label();
-    return newest != null
-        && newest.runSeconds() >= Duration.ofDays(KEEP_DAYS).toSeconds()
-        && destination.drill().passedMillis() > 0
-        && destination.drill().failure() == null;
-  }
-
   /** Why the last attempt has failed, if it has. */
   Optional<Phrase> failure() {
     return Optional.ofNullable(failure);
   }
 
-  /** A quiet shop makes one backup a day, because only a newer backup lets the old ones expire. */
   void backUpIfDue(ZoneId zone) throws InterruptedException {
     long now = clock.nanos();
-    boolean isExpiryDue = now - expiredNanos >= DAY.toNanos();
-    if (now - triedNanos >= BackupState.INTERVAL.toNanos() && (isExpiryDue || hasChanged())) {
-      attempt(zone, isExpiryDue);
+    if (schedule.isBackupDue(now, sequence())) {
+      attempt(zone, schedule.isExpiryDue(now));
     }
   }
 
   void backUpBeforeStop(ZoneId zone) throws InterruptedException {
-    if (hasChanged()) {
+    if (!schedule.isSaved(sequence())) {
       attempt(zone, /* withExpiry= */ false);
     }
   }
@@ -116,27 +106,50 @@ final class LocalBackups {
   /** Call this while the shop has a destination. */
   void giveWayTo(BackupState destination) throws IOException {
     failure = null;
-    if (areReplaced(destination) && Files.exists(data.resolve(FOLDER))) {
+    deleteIfReplaced(data, destination);
+  }
+
+  /**
+   * They stay until the destination has a week of newer backups, so that choosing one does not take
+   * away the only backup from before a mistake. Backups from an earlier use of it do not count.
+   */
+  static void deleteIfReplaced(Path data, BackupState destination) throws IOException {
+    Path folder = data.resolve(FOLDER);
+    Backup.Label newest = destination.last().label();
+    if (newest == null || Files.notExists(folder)) {
+      return;
+    }
+    StateFile<FirstBackupElsewhere> file =
+        new StateFile<>(folder.resolve(FIRST_BACKUP_ELSEWHERE), FirstBackupElsewhere.class);
+    Optional<FirstBackupElsewhere> first =
+        file.read().filter(noted -> noted.destination().equals(destination.destination()));
+    if (first.isEmpty()) {
+      file.write(new FirstBackupElsewhere(destination.destination(), newest.runSeconds()));
+    } else if (newest.runSeconds() - first.get().runSeconds()
+            >= Duration.ofDays(KEEP_DAYS).toSeconds()
+        && destination.drill().passedMillis() > 0
+        && destination.drill().failure() == null) {
       // Without this file, what an interruption leaves behind does not count as backups.
-      Files.deleteIfExists(data.resolve(FOLDER).resolve("config"));
-      Folders.delete(data.resolve(FOLDER));
+      Files.deleteIfExists(folder.resolve("config"));
+      Folders.delete(folder);
       LOG.info("deleted the local backups, because the destination has replaced them");
     }
   }
 
-  private boolean hasChanged() {
-    return replica.database().lastCommit().sequence() != savedSequence;
+  private long sequence() {
+    return replica.database().lastCommit().sequence();
   }
 
   private void attempt(ZoneId zone, boolean withExpiry) throws InterruptedException {
     try {
       createIfMissing();
+      Files.deleteIfExists(data.resolve(FOLDER).resolve(FIRST_BACKUP_ELSEWHERE));
       List<Backup> earlier = repository.list().backups();
       // Expiry comes first, because it may free the room that the backup needs.
       if (withExpiry) {
         repository.forget(Retention.expired(earlier, KEEP_DAYS));
         repository.prune();
-        expiredNanos = clock.nanos();
+        schedule.expired(clock.nanos());
       }
       backUp(earlier, zone);
       failure = null;
@@ -144,7 +157,7 @@ final class LocalBackups {
       failure = BackupFailure.of(e).phrase();
       LOG.warn("the local backup has failed: {}", failure);
     }
-    triedNanos = clock.nanos();
+    schedule.tried(clock.nanos());
   }
 
   private void createIfMissing() throws IOException, BackupFailure, InterruptedException {
@@ -171,7 +184,7 @@ final class LocalBackups {
             new BackupFiles(data).toSend(settings),
             staged.newBytes(),
             BackupListing.tagsOf(label, zone, keyRevision));
-    savedSequence = staged.sequence();
+    schedule.saved(staged.sequence());
     LOG.info("made a local backup: {} new bytes", sent.bytes());
   }
 }

@@ -69,13 +69,14 @@ class WrongClockPageTest {
       browser.visit(home + "/privacy");
       // The login from the wrong clock has ended, so the office shows its form.
       Workers.logIn(browser, home + "/office", "Boss");
- browser.visit(home + "/office#/erasures");
+      browser.visit(home + "/office#/erasures");
       assertThat(read(order).toString()).contains("Priya");
       browser.click(CONFIRM);
       browser.awaitText(".confirm-date", "The date is confirmed");
       await()
           .atMost(PATIENCE)
-          .until(() -> read("/v1/office/problems").toString().contains("before-serve"));
+          .until(() -> read("/v1/office/problems").toString().contains("ERASURE_WAITS_FOR_COPY"));
+      assertThat(read("/v1/office/problems").toString()).contains("OLD_DATA_EXPIRES");
       assertThat(read(order).toString()).doesNotContain("Priya");
       assertThat(read("/v1/erasures").at("/items/0/stage").asText()).isEqualTo("PURGING");
 

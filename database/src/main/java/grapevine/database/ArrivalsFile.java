@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Saves the {@link Arrivals} of a database's rows. Without the file, retention believes each
- * order's own date. It names rows by their sequence numbers, so it goes when the database is
+ * Saves the {@link Arrivals} of a database's rows. Without the file, retention estimates them from
+ * the orders' dates. It names rows by their sequence numbers, so it goes when the database is
  * replaced.
  */
 @NullMarked

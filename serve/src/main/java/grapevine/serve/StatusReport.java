@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.common.machine.DateStatus;
 import grapevine.common.machine.MachineSettings;
 import grapevine.serve.backup.Standing;
+import grapevine.serve.host.OldCopies;
 import grapevine.serve.host.ServeFailure;
 import grapevine.serve.host.ShopDirectory;
 import grapevine.serve.https.CertificateKeeper;
@@ -145,6 +146,12 @@ final class StatusReport {
                       DateStatus.dayOf(date.clock()),
                       dataOption)));
     }
+    new OldCopies(directory.path())
+        .beforeServe()
+        .map(
+            "%s will be deleted within a week. To keep that old data, move it elsewhere."
+                ::formatted)
+        .ifPresent(warning -> lines.add(line("warning", warning)));
     UpgradeReport.of(directory, api)
         .sentences(dataOption)
         .forEach(sentence -> lines.add(line("upgrade", sentence)));

@@ -101,7 +101,8 @@ class ServeProcessTest {
     assertThat(old.resolve("rm3/replica.db")).exists();
 
     Running moved = commands.serve("--data", "shop", "--from", "old", "--no-demo", ports);
-    assertThat(moved.awaitOutput(READY)).contains("One machine holds the orders");
+    assertThat(moved.awaitOutput(READY))
+        .contains("One machine holds the orders", "before-serve will be deleted within a week");
     assertThat(folder.resolve("shop/before-serve/rm3/replica.db")).exists();
     assertThat(old.resolve("before-serve")).doesNotExist();
     assertThat(old.resolve("rm1")).doesNotExist();

@@ -23,6 +23,10 @@ public record Arrivals(NavigableMap<Long, Period> marks) {
 
   private static final long TOLERANCE_MILLIS = DateGuard.JUMP_MAX.toMillis();
 
+  /**
+   * @param fromMillis the rows up to the mark had arrived by then
+   * @param untilMillis the rows after the mark had not arrived yet
+   */
   public record Period(long fromMillis, long untilMillis) {}
 
   public Arrivals {

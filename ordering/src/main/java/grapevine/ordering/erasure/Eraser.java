@@ -77,9 +77,8 @@ public final class Eraser {
    */
   public Optional<Update> look(CommittedState state, List<MemberId> there, TrustedDate date)
       throws CommittedState.Outdated {
-    // A doubted date can be too early, which does no harm in the first mark.
-    if (!date.isDoubted() || finder.arrivals().marks().isEmpty()) {
-      finder.noteArrivals(state.sequence(), date.millis());
+    if (!date.isDoubted()) {
+      finder.noteArrivals(state, date.millis());
     }
     if (!there.contains(me)) {
       return Optional.empty();

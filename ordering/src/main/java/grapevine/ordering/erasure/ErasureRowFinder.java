@@ -111,11 +111,15 @@ public final class ErasureRowFinder {
     return arrivals;
   }
 
-  /** Notes that all rows up to this one have arrived by now. */
-  void noteArrivals(long sequence, long trustedMillis) {
+  /** Notes that all rows of this state have arrived by now. */
+  void noteArrivals(CommittedState state, long trustedMillis) throws CommittedState.Outdated {
+    if (arrivals.marks().isEmpty()) {
+      arrivals = EarlierArrivals.in(state, trustedMillis);
+    }
+    long sequence = state.sequence();
     Arrivals before = arrivals;
     arrivals = before.marking(sequence, trustedMillis);
-    if (!before.marks().isEmpty() && !arrivals.equals(before)) {
+    if (!arrivals.equals(before)) {
       // The new mark can show that rows since the previous one are dated in the future.
       Long previous = arrivals.marks().lowerKey(sequence);
       oldestMillis

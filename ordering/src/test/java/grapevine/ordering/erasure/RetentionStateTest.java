@@ -55,13 +55,13 @@ class RetentionStateTest {
   void due_orders_go_with_their_reasons_and_messages_even_if_open_and_younger_ones_stay()
       throws Exception {
     long limit = RetentionState.dueAt(members.nowMillis, 13).beforeMillis();
+    members.place("Cat", "g-cat", OLD);
     String young = members.place("Bob", "g-bob", limit);
     members.reject(young, "Sold out", OLD);
     members.write(young, "Use the gate", OLD);
     String due = members.place("Ann", "g-ann", limit - 1);
     members.reject(due, "Too far", LAST_YEAR);
     members.write(due, "Ring twice", LAST_YEAR);
-    members.place("Cat", "g-cat", OLD);
 
     keep(13);
     members.run();
@@ -156,8 +156,8 @@ class RetentionStateTest {
   @CsvSource({"0, 0", "120, 0", "13, 1"})
   void a_longer_retention_stops_even_the_step_that_is_under_way(int months, int erased)
       throws Exception {
-    members.finished("Bob", "g-bob", LAST_YEAR);
     members.finished("Ann", "g-ann", OLD);
+    members.finished("Bob", "g-bob", LAST_YEAR);
     keep(1);
     members.runUntil(() -> isIn(Stage.ERASING));
     members.there.retainAll(List.of(ALL.get(0)));
@@ -260,6 +260,24 @@ class RetentionStateTest {
     members.nowMillis += 4 * DAY;
     members.run();
     assertThat(members.held()).doesNotContain("Ann");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {-730, 730})
+  void after_a_restore_or_a_join_such_an_order_ages_from_that_day(int daysAhead) throws Exception {
+    members.finished("Old", "g-old", OLD);
+    members.finished("Bob", "g-bob", members.nowMillis - 10 * DAY);
+    members.place("Ann", "g-ann", members.nowMillis + daysAhead * DAY);
+    members.finished("Cat", "g-cat", members.nowMillis - 9 * DAY);
+    keep(1);
+    for (int day = 0; day < 25; day++) {
+      nextDay();
+    }
+    assertThat(members.held()).contains("g-ann").doesNotContain("g-old", "g-bob", "g-cat");
+
+    members.nowMillis += 8 * DAY;
+    members.run();
+    assertThat(members.held()).doesNotContain("g-ann");
   }
 
   @Test

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The reasons for which one machine holds back a deletion. */
+/** The deletions that one machine holds back, or is about to make. */
 final class DeletionProblems {
   private DeletionProblems() {}
 
@@ -29,6 +29,16 @@ final class DeletionProblems {
             "If that date is wrong, set the clock now; if it is right, confirm it in the office, or with 'grapevine serve --confirm-date YYYY-MM-DD'."));
   }
 
+  static Problem ofDataBeforeServe(String machine, Path folder) {
+    return Problem.Code.OLD_DATA_EXPIRES
+        .serious(
+            Phrase.of(
+                "{{path}} on {{machine}} holds the data from before the shop was moved. It will be deleted within a week.",
+                Map.of("path", folder.toString(), "machine", machine)),
+            "If you still need it, move it elsewhere, where erasures will not reach it.")
+        .asWarning();
+  }
+
   static Optional<Problem> ofCopies(String machine, List<Path> awaited) {
     return awaited.stream()
         .findFirst()
@@ -39,7 +49,7 @@ final class DeletionProblems {
                         Phrase.of(
                             "An erasure waits for {{path}} on {{machine}}, which is a copy of the data from before a move or an upgrade.",
                             Map.of("path", copy.toString(), "machine", machine)),
-                        "Delete the copy if the shop works; otherwise it goes by itself when it is a week old.")
+                        "Delete the copy if the shop works; otherwise it goes by itself within a week.")
                     .asWarning());
   }
 }

@@ -13,6 +13,7 @@ import grapevine.ordering.state.CommittedStateSource;
 import grapevine.replica.RunningReplica;
 import grapevine.replica.member.MemberListResponse;
 import grapevine.serve.backup.BackupJob;
+import grapevine.serve.host.OldCopies;
 import grapevine.serve.host.StateFile;
 import grapevine.serve.https.CertificateKeeper;
 import java.io.IOException;
@@ -316,6 +317,9 @@ public final class ProblemMonitor {
                 replica.space().isShort()),
             clockCheck.problem(me, aheadOfPeers()),
             DeletionProblems.ofDate(me, replica.dates().status()),
+            new OldCopies(host.data)
+                .beforeServe()
+                .map(it -> DeletionProblems.ofDataBeforeServe(me, it)),
             DeletionProblems.ofCopies(me, replica.purge().awaitedCopies()))
         .flatMap(Optional::stream)
         .forEach(problem -> found.add(problem.about(me)));

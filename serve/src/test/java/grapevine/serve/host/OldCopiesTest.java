@@ -11,6 +11,8 @@ import java.time.Duration;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @NullMarked
 class OldCopiesTest {
@@ -27,6 +29,7 @@ class OldCopiesTest {
     Path other = dated(Files.createFile(data.resolve("before-upgrade.lock")), NOW);
     OldCopies copies = new OldCopies(data);
 
+    copies.deleteExpired(TrustedDate.of(NOW));
     copies.deleteExpired(TrustedDate.of(NOW + 7 * DAY));
     copies.deleteExpired(new TrustedDate(NOW + 8 * DAY, NOW + 730 * DAY));
     assertThat(copies.list()).containsExactly(moved, upgraded);
@@ -36,13 +39,26 @@ class OldCopiesTest {
     assertThat(other).exists();
   }
 
-  @Test
-  void a_copy_that_is_dated_years_ahead_goes_after_a_week_too() throws IOException {
-    Path copy = dated(Files.createFile(data.resolve("before-upgrade.db")), NOW + 730 * DAY);
+  @ParameterizedTest
+  @ValueSource(ints = {-730, 730})
+  void the_week_begins_when_the_shop_first_sees_a_copy_whatever_its_date(int daysAhead)
+      throws IOException {
+    Path copy = dated(Files.createDirectory(data.resolve("before-serve")), NOW + daysAhead * DAY);
+    new OldCopies(data).deleteExpired(new TrustedDate(NOW - 30 * DAY, NOW));
     new OldCopies(data).deleteExpired(TrustedDate.of(NOW));
+    new OldCopies(data).deleteExpired(TrustedDate.of(NOW + 7 * DAY));
     assertThat(copy).exists();
     new OldCopies(data).deleteExpired(TrustedDate.of(NOW + 8 * DAY));
-    assertThat(copy).doesNotExist();
+    assertThat(data).isEmptyDirectory();
+  }
+
+  @Test
+  void a_new_copy_of_the_same_name_gets_its_own_week() throws IOException {
+    Path copy = dated(Files.createFile(data.resolve("before-upgrade.db")), NOW);
+    new OldCopies(data).deleteExpired(TrustedDate.of(NOW));
+    dated(copy, NOW + 6 * DAY);
+    new OldCopies(data).deleteExpired(TrustedDate.of(NOW + 8 * DAY));
+    assertThat(copy).exists();
   }
 
   private static Path dated(Path path, long millis) throws IOException {

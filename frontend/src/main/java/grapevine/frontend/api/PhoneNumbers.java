@@ -24,8 +24,9 @@ public final class PhoneNumbers {
   private static final Pattern ONE_NUMBER =
       Pattern.compile("[\\p{Nd}\\p{Pd}\\p{Cf}\\p{Zs}()+./\uff08\uff09\uff0b\u30fc]{6,40}");
 
-  /** After at most a country's code and a leading zero. */
-  private static final Pattern ONE_DIGIT_REPEATED = Pattern.compile(".{0,4}(.)\\1{6,}");
+  /** After at most a country's code and one other digit, such as the leading zero. */
+  private static final Pattern ONE_DIGIT_REPEATED =
+      Pattern.compile("(?:(?:\\+|00).{1,3})?.?(.)\\1{6,}");
 
   private static final int MATCH_TRIES_MAX = 20;
 
@@ -93,7 +94,7 @@ public final class PhoneNumbers {
    * numbers pass, because libphonenumber learns of new ranges only with a new release.
    */
   public static boolean isFiller(String typed, Region region) {
-    return ONE_DIGIT_REPEATED.matcher(typed.replaceAll("\\P{Nd}", "")).matches()
+    return ONE_DIGIT_REPEATED.matcher(typed.replaceAll("[^+\\p{Nd}]", "")).matches()
         && wholeNumber(typed, region)
             .filter(PhoneNumberUtil.getInstance()::isValidNumber)
             .isEmpty();

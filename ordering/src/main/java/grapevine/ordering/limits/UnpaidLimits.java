@@ -31,18 +31,19 @@ public record UnpaidLimits(
   /** A check reads as many entries as a limit allows, so this bounds its cost. */
   public static final int ORDERS_MAX = 500;
 
-  /** Lunch for each day of a working week, ordered ahead. */
-  private static final int USUAL_PER_CUSTOMER = 5;
+  /** Somebody who orders for each member of a team, or ahead for two working weeks. */
+  private static final int USUAL_PER_CUSTOMER = 10;
 
-  /** A team whose members all give the office's number. */
-  private static final int USUAL_PER_NUMBER = 15;
-
+  /** An office's first lunch. Many more would let one prankster book out a whole evening. */
   private static final int USUAL_PER_ADDRESS = 30;
+
+  /** All of those colleagues may give the office's number. */
+  private static final int USUAL_PER_NUMBER = USUAL_PER_ADDRESS;
 
   /** Lunch for thirty people, in pounds or euros. */
   private static final long USUAL_DOOR_TOTAL = 400;
 
-  /** Round amounts of a similar size in other currencies, in whole units. */
+  /** Round amounts of a similar size in every country's currency, in whole units. */
   private static final JsonNode DOOR_TOTALS =
       Json.resource(UnpaidLimits.class, "door-totals.json", JsonNode.class);
 

@@ -10,8 +10,6 @@ import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.RequestRefused;
-import grapevine.ordering.accounts.AccountQuery;
-import grapevine.ordering.accounts.Permission;
 import grapevine.ordering.limits.UnpaidLimits;
 import grapevine.ordering.orders.Channel;
 import grapevine.ordering.orders.LimitQuery;
@@ -33,7 +31,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Refuses a customer's order that a block or a limit on unpaid orders forbids. It needs no
- * majority, so each side of a partition counts only the orders that it knows.
+ * majority, so each side of a partition counts only the orders that it knows. Nothing is refused
+ * until an upgrade is finished, because an owner cannot change a limit before that.
  */
 @NullMarked
 public final class OrderScreening {
@@ -64,8 +63,7 @@ public final class OrderScreening {
       OrderQuery.PreparedOrder prepared,
       Supplier<AvailablePaymentMethods> choices,
       Function<OrderToPlace, CompletableFuture<Reply>> place) {
-    boolean isWaitingDay = call.level() < FeatureLevel.UNPAID_LIMITS;
-    if (placement.channel() != Channel.ONLINE || (prepared.screened() == null && !isWaitingDay)) {
+    if (placement.channel() != Channel.ONLINE || prepared.screened() == null) {
       return place.apply(placement);
     }
     OrderRequest request = placement.request();
@@ -78,9 +76,6 @@ public final class OrderScreening {
                 : LimitQuery.Step.PLACE_TO_PAY_AT_DOOR,
             prepared.quote().totalPence(),
             choices.get().allows(PaymentMethod.ONLINE));
-    if (prepared.screened() == null) {
-      return requireUsualTotal(call, attempt).thenCompose(allowed -> place.apply(placement));
-    }
     return screen(
         call,
         attempt,
@@ -92,6 +87,9 @@ public final class OrderScreening {
   /** The order counts under the number and the address with which it was placed. */
   public <T> CompletableFuture<T> beforeSwitchingToDoor(
       ApiCallContext call, Order order, Supplier<CompletableFuture<T>> write) {
+    if (call.level() < FeatureLevel.UNPAID_LIMITS) {
+      return write.get();
+    }
     Attempt attempt =
         new Attempt(
             order.restaurantId(),
@@ -99,9 +97,6 @@ public final class OrderScreening {
             LimitQuery.Step.SWITCH_TO_DOOR,
             order.totalPence(),
             true);
-    if (call.level() < FeatureLevel.UNPAID_LIMITS) {
-      return requireUsualTotal(call, attempt).thenCompose(allowed -> write.get());
-    }
     return call.ask(new LimitQuery.GetOrderSource(order.id()))
         .thenApply(seen -> Optional.ofNullable(seen.answer().source()))
         .thenCompose(
@@ -168,40 +163,6 @@ public final class OrderScreening {
 
   private static boolean mayHaveHappened(Throwable failure) {
     return ExceptionMapper.toProblem(failure).code() == ProblemCode.OUTCOME_UNKNOWN;
-  }
-
-  /** Until an upgrade is finished, only the largest total applies, because it needs no new data. */
-  private static CompletableFuture<?> requireUsualTotal(ApiCallContext call, Attempt attempt) {
-    UnpaidLimits usual = UnpaidLimits.usual(call.region());
-    if (attempt.step == LimitQuery.Step.PLACE_TO_PAY_ONLINE
-        || usual.allowsAtDoor(attempt.totalPence)) {
-      return CompletableFuture.completedFuture(null);
-    }
-    return call.settings()
-        .thenCompose(
-            settings ->
-                settings.demo()
-                    ? CompletableFuture.completedFuture(true)
-                    : isStaffOrRetry(call, attempt))
-        .thenAccept(
-            isExempt -> {
-              if (!isExempt) {
-                throw refused(call, attempt, LimitQuery.Refusal.TOTAL_TOO_LARGE, usual, null);
-              }
-            });
-  }
-
-  private static CompletableFuture<Boolean> isStaffOrRetry(ApiCallContext call, Attempt attempt) {
-    return call.ask(new AccountQuery.GetOwner(attempt.restaurantId))
-        .thenCompose(
-            owner ->
-                call.viewer().may(Permission.COOK, attempt.restaurantId, owner.answer().accountId())
-                    ? CompletableFuture.completedFuture(true)
-                    : call.askIfKnown(new OrderQuery.GetOrder(attempt.orderId, call.viewer()))
-                        .thenApply(
-                            found ->
-                                found.isPresent()
-                                    && attempt.step != LimitQuery.Step.SWITCH_TO_DOOR));
   }
 
   /** Says why, and then what the customer can do instead. */

@@ -1,5 +1,4 @@
 package grapevine.frontend.api.orders;
-import org.junit.jupiter.api.BeforeEach;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -15,6 +14,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,7 +54,12 @@ class EveningWithPranksterTest {
       group(2 + random.nextInt(4), "203.0.113." + family, member -> home);
     }
     String switchboard = newNumber();
-    group(28, "192.0.2.1", colleague -> colleague % 2 == 0 ? switchboard : newNumber());
+    group(28, "192.0.2.1", colleague -> switchboard);
+    Person assistant = shop.guest().at("192.0.2.2");
+    String desk = newNumber();
+    for (int colleague = 0; colleague < 8; colleague++) {
+      at(0, () -> orderHonestly(assistant, desk, 0));
+    }
     group(12, "2001:db8:7::1", customerOfCarrier -> newNumber());
     String regularsNumber = newNumber();
     Person regular = shop.regular().at(PRANKSTERS_ADDRESS);

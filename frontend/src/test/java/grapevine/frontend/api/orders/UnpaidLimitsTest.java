@@ -3,7 +3,9 @@ package grapevine.frontend.api.orders;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import grapevine.common.Json;
 import grapevine.common.region.Region;
+import grapevine.frontend.api.PhoneNumbers;
 import grapevine.frontend.fake.HttpAnswer;
 import grapevine.frontend.fake.Person;
 import grapevine.frontend.fake.RunningFrontEnd;
@@ -39,9 +41,9 @@ class UnpaidLimitsTest {
   }
 
   @Test
-  void a_guest_has_five_open_orders_and_another_as_soon_as_one_ends() {
+  void a_guest_has_ten_open_orders_and_another_as_soon_as_one_ends() {
     Person guest = shop.guest();
-    assertThat(taken(50, i -> shop.order(guest, PieShop.number(i)))).isEqualTo(5);
+    assertThat(taken(50, i -> shop.order(guest, PieShop.number(i)))).isEqualTo(10);
     assertThat(shop.order(guest, NUMBER).text("detail"))
         .isEqualTo(
             "You have too many open orders that are not paid yet. Please call the restaurant.");
@@ -51,11 +53,11 @@ class UnpaidLimitsTest {
   }
 
   @Test
-  void fifty_guests_with_one_number_in_any_spelling_get_fifteen_orders_but_a_regular_gets_more() {
+  void fifty_guests_with_one_number_in_any_spelling_get_thirty_orders_but_a_regular_gets_more() {
     Person regular = shop.regular();
     List<String> spellings = List.of(NUMBER, "+44 7700 900123", "7700900123", NUMBER + " ext 4");
 
-    assertThat(taken(50, i -> shop.order(shop.guest(), spellings.get(i % 4)))).isEqualTo(15);
+    assertThat(taken(50, i -> shop.order(shop.guest(), spellings.get(i % 4)))).isEqualTo(30);
     assertThat(shop.order(regular, NUMBER).status()).isEqualTo(201);
   }
 
@@ -162,6 +164,14 @@ class UnpaidLimitsTest {
   }
 
   @Test
+  void a_number_that_only_ends_in_zeros_is_taken() {
+    for (String number : List.of("0191 000 0000", "07700 000000")) {
+      assertThat(shop.order(shop.guest(), number).status()).as(number).isEqualTo(201);
+      assertThat(PhoneNumbers.isFiller(number, Region.of("IE", null))).as(number).isFalse();
+    }
+  }
+
+  @Test
   void a_shop_can_take_online_payment_only_if_it_has_any() {
     assertThat(shop.owner().put(shop.path("/payments"), "{'methods':['ONLINE']}").text("pointer"))
         .isEqualTo("/methods");
@@ -182,14 +192,15 @@ class UnpaidLimitsTest {
   }
 
   @Test
-  void on_the_day_after_an_upgrade_only_the_total_is_limited_and_nothing_new_is_stored() {
+  void on_the_day_after_an_upgrade_no_limit_applies_because_the_owner_could_not_change_it() {
     shop.takePaymentsOnline("['CASH','ONLINE']");
     frontEnd.cluster().isOnWaitingDay(Duration.ofHours(1));
     Person guest = shop.guest();
     String id = shop.placed(guest, NUMBER);
 
-    assertThat(shop.order(guest, NUMBER, 41, "CASH").refusal()).isEqualTo(LIMIT);
-    assertThat(shop.order(shop.owner(), NUMBER, 41, "CASH").status()).isEqualTo(201);
+    assertThat(shop.order(guest, NUMBER, 41, "CASH").status()).isEqualTo(201);
+    String online = Shop.done(shop.order(guest, NUMBER, 41, "ONLINE")).path("id").asText();
+    assertThat(switchToDoor(guest, online).status()).isEqualTo(200);
     assertThat(frontEnd.cluster().rows()).noneMatch(row -> row.mentions("regular"));
     assertThat(
             List.of(
@@ -208,6 +219,16 @@ class UnpaidLimitsTest {
         .isEqualTo(60_000);
     assertThat(UnpaidLimits.usual(new Region("HU", "HUF", 2, "UTC")).doorTotalPence())
         .isEqualTo(150_000_00);
+  }
+
+  @Test
+  void the_currency_of_every_country_has_a_usual_total_of_its_own() {
+    JsonNode totals = Json.resource(UnpaidLimits.class, "door-totals.json", JsonNode.class);
+
+    assertThat(Region.countries())
+        .map(country -> Region.of(country, Region.timeZonesOf(country).get(0)))
+        .map(Region::currency)
+        .allMatch(totals::has);
   }
 
   /** Returns how many of the orders were taken. All others must have met a limit. */

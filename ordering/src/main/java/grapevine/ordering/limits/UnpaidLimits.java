@@ -43,7 +43,7 @@ public record UnpaidLimits(
   /** Lunch for thirty people, in pounds or euros. */
   private static final long USUAL_DOOR_TOTAL = 400;
 
-  /** Round amounts of a similar size in every country's currency, in whole units. */
+  /** Round amounts of a similar size in whole units of each currency. A model estimated them. */
   private static final JsonNode DOOR_TOTALS =
       Json.resource(UnpaidLimits.class, "door-totals.json", JsonNode.class);
 

@@ -82,7 +82,7 @@ class PersonalKindsTest {
       last-erasure comparison money-cases quarters stock stocktake shop-address address-of-shop
       erasure-emptied record retention voucher vouchers vouchers-of webhook webhooks
       delivered last-batch journal journal-day cash-up marketplace-terms invitations tablet tablets
-      grant access-ending removal blocks
+      grant access-ending removal blocks promised refused-number
       """;
 
   /** These keys are made in the same way, but name threads of messages. */

@@ -17,6 +17,9 @@ public final class FeatureLevel {
   /** The level of the previous release. Older data rises to it before the cluster serves calls. */
   public static final int FLOOR = KNOWN - 1;
 
+  /** The level of a cluster that has not agreed on one, or of which nothing has been heard yet. */
+  public static final int NONE = 1;
+
   /** Limits on unpaid orders, blocks, marks on the kitchen's cards, and online payment only. */
   public static final int UNPAID_LIMITS = 13;
 
@@ -28,9 +31,6 @@ public final class FeatureLevel {
 
   /** Audit entries for a confirmed date, and retired processes that no date makes us forget. */
   public static final int TRUSTED_DATE = 13;
-
-  /** The level of a cluster that has not agreed on one, or of which nothing has been heard yet. */
-  public static final int NONE = 1;
 
   /** An order can carry the mark that it is paid in Stripe's test mode. */
   public static final int TEST_ORDERS = 13;

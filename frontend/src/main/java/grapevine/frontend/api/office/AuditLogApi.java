@@ -1,8 +1,8 @@
 package grapevine.frontend.api.office;
-import grapevine.common.release.FeatureLevel;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
+import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.ClusterEndpointWrapper;
 import grapevine.frontend.api.OperatorPermissions;
 import grapevine.frontend.api.Paging;
@@ -85,8 +85,14 @@ record AuditLogApi(ClusterEndpointWrapper calls, OperatorPermissions operators) 
             Paging.limit(parameters),
             Paging.cursor(parameters));
     // The previous release cannot read a query that names the new kind.
-    int level = query.kind() == AuditedAction.Kind.DATE_CONFIRMED ? FeatureLevel.TRUSTED_DATE : FeatureLevel.FLOOR;
-    return calls.answer(request, operators.office(call -> call.whenOn(level).thenCompose(on -> call.show(query, AuditLogApi::page))));
+    int level =
+        query.kind() == AuditedAction.Kind.DATE_CONFIRMED
+            ? FeatureLevel.TRUSTED_DATE
+            : FeatureLevel.FLOOR;
+    return calls.answer(
+        request,
+        operators.office(
+            call -> call.whenOn(level).thenCompose(on -> call.show(query, AuditLogApi::page))));
   }
 
   private static Page page(OfficeQuery.FoundAuditLog found) {

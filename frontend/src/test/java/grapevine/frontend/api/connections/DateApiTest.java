@@ -1,10 +1,10 @@
 package grapevine.frontend.api.connections;
-import grapevine.common.release.FeatureLevel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.Json;
 import grapevine.common.machine.DateStatus;
+import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.fake.FakeReplicaPort;
 import grapevine.frontend.fake.Person;
 import grapevine.frontend.fake.RunningFrontEnd;
@@ -46,7 +46,7 @@ class DateApiTest {
   @Test
   void during_the_waiting_day_it_works_beside_the_previous_release_without_an_audit_entry() {
     frontEnd.cluster().hasLevel(FeatureLevel.FLOOR);
- second.with(DateStatus.PATH, 403, "{}");
+    second.with(DateStatus.PATH, 403, "{}");
     assertThat(operator.put(DATE, TODAY).json().path("replicaManagers")).hasSize(1);
     assertThat(operator.get("/v1/record").json().toString()).doesNotContain("DATE_CONFIRMED");
   }

@@ -38,7 +38,7 @@ class ReplicaMainTest {
         "--name rm1 --listen 127.0.0.1:0 --data D --cluster-key K --advertise 0.0.0.0:1",
         "--name rm1 --listen 127.0.0.1:0 --data D --cluster-key K --fan-out 0",
         "--name rm1 --listen 127.0.0.1:0 --data D --cluster-key K --nonsense",
-        "--name rm1 --listen 127.0.0.1:0 --data D --cluster-key K --country IE",
+        "--name rm1 --listen 127.0.0.1:0 --data D --cluster-key K --catalogue demo --country IE",
         "--name rm1 --listen 127.0.0.1:0 --data D --cluster-key K --catalogue none --country UK",
         "--name rm1 --listen 127.0.0.1:0 --data D --cluster-key K --catalogue none --country US",
         "--name rm1 --listen 127.0.0.1:0 --data D --cluster-key K --catalogue none --time-zone Europe/Dublin",

@@ -254,7 +254,15 @@ class AccountApiTest {
   @Test
   void a_session_whose_account_is_unknown_is_refused_even_if_it_is_signed() {
     Session forged =
-        new Session("s-1", "a-1", "Ann", Role.OPERATOR, "a-1", 0, Long.MAX_VALUE, null);
+        new Session(
+            "s-1",
+            "a-1",
+            "Ann",
+            Role.OPERATOR,
+            "a-1",
+            0,
+            frontEnd.nowMillis() + SessionSigner.LIFETIME_MILLIS,
+            null);
     assertThat(frontEnd.get(SESSIONS, "Authorization", "Bearer " + signer.sign(forged)).refusal())
         .isEqualTo("401 SESSION_INVALID");
   }
@@ -317,7 +325,9 @@ class AccountApiTest {
   }
 
   private Session session(HttpAnswer loggedIn) {
-    return ((SessionSigner.Verdict.Valid) signer.verify(loggedIn.text("session"), 0)).session();
+    return ((SessionSigner.Verdict.Valid)
+            signer.verify(loggedIn.text("session"), frontEnd.nowMillis()))
+        .session();
   }
 
   private HttpAnswer post(String path, String key, String json, String... headers) {

@@ -1,7 +1,8 @@
 package grapevine.simulator.scenario;
 
 import grapevine.common.Json;
-import grapevine.common.upkeep.TrustedDate;
+import grapevine.common.upkeep.DateGuard;
+import grapevine.common.upkeep.Now;
 import grapevine.ordering.Operation;
 import grapevine.ordering.cluster.ErasureProgress;
 import grapevine.ordering.erasure.AdvanceErasure;
@@ -12,11 +13,16 @@ import grapevine.ordering.orders.PlaceOrder;
 import grapevine.protocol.MemberId;
 import grapevine.protocol.ReplicaCall;
 import grapevine.protocol.Update;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -34,6 +40,9 @@ final class ScenarioErasures {
   private final Consumer<String> output;
   // Only accessed by key. A new process has a new eraser.
   private final Map<ReplicaProcess, Eraser> erasers = new LinkedHashMap<>();
+
+  private final Map<String, DateGuard> guards = new TreeMap<>();
+  private final Map<String, Duration> clockJumps = new TreeMap<>();
 
   ScenarioErasures(
       ScenarioCluster cluster,
@@ -57,9 +66,7 @@ final class ScenarioErasures {
       eraser.purged(due.getAsLong());
     }
     process
-        .read(
-            state ->
-                eraser.look(state, List.of(me), TrustedDate.of(ScenarioOrders.millisAt(minute))))
+        .read(state -> eraser.look(state, List.of(me), guardOf(name).read(clockOf(name, minute))))
         .ifPresent(step -> propose(name, step));
   }
 
@@ -89,15 +96,53 @@ final class ScenarioErasures {
     ReplicaProcess process = cluster.process(name);
     List<MemberId> missing =
         process.read(state -> erasure.missing(ErasureProgress.in(state::fact), state.members()));
+
+    String waits = missing.isEmpty() ? "" : ", missing " + ScenarioOutputFormatter.plain(missing);
+    output.accept(name + ": " + erasure.stage() + waits + "; " + ordersAt(name));
+  }
+
+  /** Sets the machines' clocks to so many days after the start. No running time passes. */
+  void setClocks(List<String> names, long day) {
+    names.forEach(name -> clockJumps.put(name, Duration.ofDays(day)));
+  }
+
+  /** An operator says which day it is. */
+  void confirmDate(List<String> names, long day) {
+    LocalDate start =
+        LocalDate.ofInstant(Instant.ofEpochMilli(ScenarioOrders.millisAt(0)), ZoneOffset.UTC);
+    for (String name : names) {
+      if (!guardOf(name).confirm(start.plusDays(day), clockOf(name, 0))) {
+        output.accept(name + ": its clock shows another day");
+      }
+    }
+  }
+
+  /** Prints whether a machine trusts its clock, and whose orders the rows are. */
+  void showDate(String name) {
+    boolean isDoubted = guardOf(name).read(clockOf(name, 0)).isDoubted();
+    output.accept(
+        name + ": " + (isDoubted ? "doubts" : "trusts") + " its clock; " + ordersAt(name));
+  }
+
+  private DateGuard guardOf(String name) {
+    return guards.computeIfAbsent(
+        name, any -> new DateGuard(new DateGuard.Saved(ScenarioOrders.millisAt(0), 0), 0));
+  }
+
+  private Now clockOf(String name, long minute) {
+    return new Now(
+        ScenarioOrders.millisAt(minute) + clockJumps.getOrDefault(name, Duration.ZERO).toMillis(),
+        0);
+  }
+
+  private String ordersAt(String name) {
     String rows =
-        process.rows().stream()
+        cluster.process(name).rows().stream()
             .flatMap(row -> row.as(PlaceOrder.class).stream())
             .map(it -> it.lines().get(0).name() + " " + it.totalPence() + "p of " + it.customerId())
             .sorted()
             .collect(Collectors.joining(", "));
-    String waits = missing.isEmpty() ? "" : ", missing " + ScenarioOutputFormatter.plain(missing);
-    output.accept(
-        name + ": " + erasure.stage() + waits + "; " + (rows.isEmpty() ? "no orders" : rows));
+    return rows.isEmpty() ? "no orders" : rows;
   }
 
   private Optional<Erasure> erasureAt(String name) {

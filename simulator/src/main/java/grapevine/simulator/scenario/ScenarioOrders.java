@@ -10,6 +10,7 @@ import grapevine.ordering.Operation;
 import grapevine.ordering.Query;
 import grapevine.ordering.accounts.NameKind;
 import grapevine.ordering.accounts.RegisterName;
+import grapevine.ordering.cluster.ChangeSettings;
 import grapevine.ordering.cluster.RaiseFeatureLevel;
 import grapevine.ordering.erasure.ErasureScope;
 import grapevine.ordering.erasure.RequestErasure;
@@ -99,6 +100,11 @@ final class ScenarioOrders {
   /** Creates the forced update that raises the feature level. */
   Payload raise(int level) {
     return Payload.of(Json.bytes(new RaiseFeatureLevel(level)));
+  }
+
+  /** Creates the forced update that sets the retention period. */
+  Payload keepForOneMonth() {
+    return Payload.of(Json.bytes(ChangeSettings.ofRetention(1)));
   }
 
   /** Creates the forced update that begins to erase the customer. */

@@ -116,6 +116,11 @@ final class ScenarioRun implements AutoCloseable {
           erasures.work(Erasure.Stage.valueOf(command.option("until", "COMPLETE")), this::gossip);
       case "erasure" ->
           (command.words().isEmpty() ? cluster.running() : command.words()).forEach(erasures::show);
+      case "retention" ->
+          force(command, "operator", orders.callId("retention"), orders.keepForOneMonth());
+      case "clock" -> erasures.setClocks(command.words(), command.number("day", 0));
+      case "confirm" -> erasures.confirmDate(command.words(), command.number("day", 0));
+      case "date" -> command.words().forEach(erasures::showDate);
       case "payment" -> decide(command, payment.follow(command));
       case "refund" -> decide(command, payment.refund(command));
       case "provider" -> decide(command, payment.report(command));

@@ -23,6 +23,10 @@
  * look rm1                          lets its eraser purge and propose one step; also minute
  * erasers | erasers until=ERASING   lets all erasers work, with gossip, as far as they can
  * erasure | erasure rm1             prints the erasure's stage, who is missing, and the orders
+ * retention at=rm1                  keeps personal data for one month
+ * clock rm1 rm2 day=730             sets their clocks to that day; no running time passes
+ * confirm rm1 rm2 day=730           an operator tells them which day it is
+ * date rm1                          prints whether rm1 trusts its clock, and the orders
  * payment | payment 800             opens the payment record of an order of 800p; says what is due
  * refund NAME 150                   the owner refunds so much of it
  * provider TAKEN re_1:30            stores the provider's status, with its refunds; also refused

@@ -9512,11 +9512,13 @@ components:
           items:
             type: object
             additionalProperties: false
-            required: [id, number, name, totalPence, status, shared]
+            required: [id, number, name, phone, street, totalPence, status, shared]
             properties:
               id: {$ref: '#/components/schemas/Id'}
               number: {type: string}
               name: {type: [string, 'null']}
+              phone: {type: [string, 'null']}
+              street: {type: [string, 'null'], description: The first line of a delivery's address}
               totalPence: {type: integer}
               status: {$ref: '#/components/schemas/Status'}
               shared: {enum: [CUSTOMER, NUMBER, ADDRESS, null],

@@ -51,6 +51,21 @@ class CustomerCheckoutTest {
   }
 
   @Test
+  void a_refusal_comes_into_view_on_a_phone() {
+    Customer.fillBasket(browser, home);
+    Customer.toCheckout(browser);
+    Customer.sayWhere(browser);
+    browser.type("#deliver-phone", "00000000000");
+    browser.run("window.scrollTo(0, 0)");
+
+    browser.click("#place");
+
+    browser.awaitText("#said", "Write a phone number");
+    browser.awaitTrue(
+        "document.querySelector('#said').getBoundingClientRect().bottom < document.querySelector('#place').getBoundingClientRect().top");
+  }
+
+  @Test
   void the_time_comes_after_the_postcode_and_a_name_has_a_whole_line() {
     Customer.fillBasket(browser, home);
     Customer.toCheckout(browser);

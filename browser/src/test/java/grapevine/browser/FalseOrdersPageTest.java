@@ -44,11 +44,14 @@ class FalseOrdersPageTest {
     browser.picture("first-orders");
 
     browser.click(".ticket [data-do=block]", "#block [data-do=tick-all]");
+    browser.awaitText("#block-count", "Orders selected: 10");
+    browser.awaitText("#block", "07700 90012");
+    assertThat(browser.count("#block [data-do=online-only]")).isZero();
     Workers.look(browser, "block");
     browser.picture("block");
     browser.click("#block [data-do=refuse]");
 
-    browser.awaitTrue("document.querySelectorAll('.ticket, #block').length === 0");
+    browser.awaitTrue("document.querySelectorAll('.ticket, #block, [data-lost]').length === 0");
     assertThat(order(shop, dish, 7)).contains("Please call the restaurant.");
 
     browser.visit(home + "/kitchen#/payments/" + shop.id);

@@ -368,7 +368,9 @@ class Checkout {
   }
 
   open(problem) {
+    const isFirst = !this.said.hasChildNodes();
     fill(this.said, notYetKnown(problem));
+    isFirst && this.said.scrollIntoView({block: 'center'});
   }
 
   refused(problem) {
@@ -383,6 +385,8 @@ class Checkout {
     this.refusal = refusal(problem, ({code}) => code === 'AGE_NOT_CONFIRMED');
     this.refusedBasket = JSON.stringify(basketNow());
     fill(this.said, this.refusal);
+    // The button is always in view on a phone, and the place for messages is not.
+    this.refusal.scrollIntoView({block: 'center'});
   }
 }
 

@@ -7,6 +7,7 @@ import {isAvailable} from '../shared/features.js';
 import {money, statusText} from '../shared/format.js';
 import {t} from '../shared/i18n.js';
 import {cooksAt} from '../shared/rights.js';
+import {dismissEnded} from './kitchen-lost.js';
 
 /** @typedef {Api<'RelatedOrders'>['items'][number]} Relative */
 
@@ -43,14 +44,21 @@ async function openDialog(order) {
   );
   const closed = answerOf(dialog);
   await trying(said, async () => {
-    /** @type {Api<'RelatedOrders'>} */
-    const {items} = await get(`${path}/related`);
-    const others = otherOrders(items);
+    /** @type {[Api<'RelatedOrders'>, {paymentMethods?: string[]}]} */
+    const [{items}, {paymentMethods}] = await Promise.all([
+      get(`${path}/related`),
+      get(`/v1/restaurants/${encodeURIComponent(order.restaurantId)}`),
+    ]);
+    const count = h('strong', {id: 'block-count', 'aria-live': 'polite'});
+    const showCount = () => fill(count, t('Orders selected: {{number}}', {number: 1 + others.count()}));
+    const others = otherOrders(items, showCount);
+    showCount();
     /** @param {Api<'BlockMode'>} mode */
     const block = mode =>
       trying(said, async () => {
         /** @type {Api<'BlockResult'>} */
-        const {keptOrderIds} = await post(`${path}/block`, {mode, alsoOrderIds: others.ticked()}, {key: newKey()});
+        const {endedOrderIds, keptOrderIds} = await post(`${path}/block`, {mode, alsoOrderIds: others.ticked()}, {key: newKey()});
+        dismissEnded(endedOrderIds);
         if (keptOrderIds.length === 0) {
           dialog.close();
           return;
@@ -63,13 +71,15 @@ async function openDialog(order) {
       h(
         'p',
         {},
-        t('This rejects their open orders, and blocks them and their phone number for a year. You can lift it in the payment settings.'),
+        t('This rejects their open orders, and blocks them and their phone number for a year. You can lift it under Money, Payments.'),
+        ' ',
+        count,
       ),
       h(
         'p',
         {class: 'actions'},
         button(t('Refuse all their orders'), () => block('REFUSE'), {class: 'main', 'data-do': 'refuse'}),
-        button(t('Let them only pay online'), () => block('ONLINE_ONLY'), {'data-do': 'online-only'}),
+        paymentMethods?.includes('ONLINE') && button(t('Let them only pay online'), () => block('ONLINE_ONLY'), {'data-do': 'online-only'}),
       ),
       others.elements,
     );
@@ -81,16 +91,20 @@ async function openDialog(order) {
  * The orders that can be stopped too. Honest people can share a number or a connection, so staff see each one.
  *
  * @param {Relative[]} items
+ * @param {() => void} onChange
  */
-function otherOrders(items) {
+function otherOrders(items, onChange) {
   const own = items.filter(item => item.shared === 'CUSTOMER');
   const boxes = items
     .filter(item => item.shared !== 'CUSTOMER')
-    .map(item => ({item, box: checkbox(describe(item), {checked: item.shared !== null, 'data-order': item.id})}));
+    .map(item => ({item, box: checkbox(describe(item), {checked: item.shared !== null, 'data-order': item.id, onchange: onChange})}));
   /** @type {(shared: Relative['shared'], legend: string, hint?: string) => any} */
   const group = (shared, legend, hint) => {
     const members = boxes.filter(({item}) => item.shared === shared).map(({box}) => box);
-    const tickAll = () => members.forEach(box => (box.input.checked = true));
+    const tickAll = () => {
+      members.forEach(box => (box.input.checked = true));
+      onChange();
+    };
     return (
       members.length > 0 &&
       h(
@@ -103,6 +117,7 @@ function otherOrders(items) {
       )
     );
   };
+  const ticked = () => boxes.filter(({box}) => box.input.checked).map(({item}) => item.id);
   return {
     elements: [
       own.length > 0 && h('p', {}, t('Their other orders: {{numbers}}', {numbers: own.map(item => item.number).join(', ')})),
@@ -110,14 +125,15 @@ function otherOrders(items) {
       group(
         'ADDRESS',
         t('Also block: same internet connection'),
-        t('Untick any that look honest. If one stays ticked, new customers on this connection can only pay online for a day.'),
+        t('Untick any that look honest. If one stays ticked, new customers on this connection cannot pay in person for a day.'),
       ),
       group(null, t('Also block: other first orders')),
     ],
-    ticked: () => boxes.filter(({box}) => box.input.checked).map(({item}) => item.id),
+    ticked,
+    count: () => own.length + ticked().length,
   };
 }
 
 /** @param {Relative} item */
-const describe = ({number, name, totalPence, status}) =>
-  [number, name, money(totalPence), status !== 'PLACED' && statusText(status)].filter(Boolean).join(' · ');
+const describe = ({number, name, phone, street, totalPence, status}) =>
+  [number, name, phone, street, money(totalPence), status !== 'PLACED' && statusText(status)].filter(Boolean).join(' · ');

@@ -38,6 +38,12 @@ export const mayHoldLostOrders = () => [...board.lost.values()].some(({id, isGon
 
 const markSeen = ids => write('seen', [...read('seen', []), ...ids].slice(-REMEMBERED_MAX));
 
+/** For orders that this page has ended itself. */
+export function dismissEnded(ids) {
+  markSeen(ids);
+  board.show?.();
+}
+
 /** Whether somebody has to look at the money of an order that was handed over. */
 const isAmiss = order => order.unpaidPence > 0 || isCrossed(order) || (order.status === 'COMPLETED' && overpaid(order) > 0);
 
@@ -48,7 +54,7 @@ const isUndone = order => order.atCounter && order.status === 'CANCELLED' && ove
 // What this page did itself is no news. The stream can have told of it before the answer. But a hand-over can find its order ended.
 onCommand((order, command) => {
   if (!['collect', 'deliver'].includes(command)) {
-    LOST.includes(order.status) && (markSeen([order.id]), board.show?.());
+    LOST.includes(order.status) && dismissEnded([order.id]);
   } else if (isAmiss(order) || overpaid(order) > 0) {
     write('seen', read('seen', []).filter(id => id !== order.id));
     board.keep?.([order]);

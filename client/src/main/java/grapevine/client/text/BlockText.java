@@ -59,7 +59,7 @@ public final class BlockText {
                 block.orderNumber,
                 block.customers > 1 ? " and " + (block.customers - 1) + " more" : "",
                 block.mode.equals("REFUSE") ? "refused" : "online payment only",
-                screen.formats().dated(block.until)),
+                screen.formats().day(block.until)),
         "  block " + block.id);
   }
 }

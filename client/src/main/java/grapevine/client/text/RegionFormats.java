@@ -29,6 +29,7 @@ public record RegionFormats(Region region, boolean isAscii, InstantSource now) {
   private static final DateTimeFormatter TOMORROW = format("'tomorrow' HH:mm");
   private static final DateTimeFormatter THIS_WEEK = format("EEE HH:mm");
   private static final DateTimeFormatter LATER = format("EEE d MMM HH:mm");
+  private static final DateTimeFormatter DAY = format("d MMM yyyy");
 
   public String money(long pence) {
     return (pence < 0 ? "-" : "") + shownSymbol() + number(Math.abs(pence));
@@ -76,6 +77,11 @@ public record RegionFormats(Region region, boolean isAscii, InstantSource now) {
   /** As in "Fri 25 Dec 12:00", for paper: nobody knows when it is read. */
   public String dated(String instant) {
     return written(instant, LATER::format);
+  }
+
+  /** As in "25 Dec 2027", for a day that is far off. */
+  String day(String instant) {
+    return written(instant, DAY::format);
   }
 
   /** Only hours and minutes. */

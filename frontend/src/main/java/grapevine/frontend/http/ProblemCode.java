@@ -115,7 +115,7 @@ public enum ProblemCode {
   BLOCKS_FULL(
       409,
       "Too many customers are blocked",
-      "The orders were rejected, but the list of blocks is full. Lift some in the payment settings, and try again."),
+      "The orders were rejected, but the list of blocks is full. Lift some under Money, Payments, and try again."),
   PAYMENT_METHOD_REFUSED(
       409,
       "This payment method is not available",

@@ -15,6 +15,7 @@ import grapevine.ordering.Rfc3339;
 import grapevine.ordering.limits.AddBlock;
 import grapevine.ordering.limits.Block;
 import grapevine.ordering.limits.LiftBlock;
+import grapevine.ordering.orders.DeliverTo;
 import grapevine.ordering.orders.LimitQuery;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderCommand;
@@ -71,15 +72,20 @@ record BlockApi(ClusterEndpointWrapper calls, CallerIds callers) {
       String id,
       String number,
       @Nullable String name,
+      @Nullable String phone,
+      @Nullable String street,
       long totalPence,
       String status,
       UnpaidList.@Nullable Shared shared) {
     static ShownRelative of(LimitQuery.RelatedOrder related) {
       Order order = related.order();
+      Optional<DeliverTo> to = Optional.ofNullable(order.deliverTo());
       return new ShownRelative(
           order.id(),
           OrderNumber.of(order.id()),
-          order.deliverTo() == null ? null : order.deliverTo().name(),
+          to.map(DeliverTo::name).orElse(null),
+          to.map(DeliverTo::phone).orElse(null),
+          to.map(DeliverTo::line1).orElse(null),
           order.totalPence(),
           order.status(),
           related.shared());

@@ -195,7 +195,7 @@ final class ReplicaWiring {
     CatalogueCheck catalogue =
         new CatalogueCheck(
             configuration.catalogue(),
-            LauncherSettings.beside(configuration.data()),
+            LauncherSettings.beside(configuration.data()).isOn("demo").orElse(false),
             providers.mode(),
             database.isNew(),
             owned(database.newReader()));

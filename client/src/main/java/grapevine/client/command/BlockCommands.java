@@ -2,6 +2,7 @@ package grapevine.client.command;
 
 import grapevine.api.Request;
 import grapevine.client.json.JsonCodec;
+import grapevine.client.json.UnpaidLimits;
 import grapevine.client.request.Requests;
 import grapevine.client.text.BlockText;
 import java.util.List;
@@ -67,10 +68,10 @@ final class BlockCommands {
           if (!isChanged) {
             return Optional.empty();
           }
-          BlockText.Limits old = now.get().as(BlockText.Limits.class);
+          UnpaidLimits old = now.get().as(UnpaidLimits.class);
           return Optional.of(
               JsonCodec.write(
-                  new BlockText.Limits(
+                  new UnpaidLimits(
                       limit(perCustomer, old.perCustomer(), BlockCommands::orders),
                       limit(perNumber, old.perNumber(), BlockCommands::orders),
                       limit(perAddress, old.perAddress(), BlockCommands::orders),

@@ -1,23 +1,15 @@
 package grapevine.client.text;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.client.json.ApiResponse;
+import grapevine.client.json.UnpaidLimits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /** Formats the limits on unpaid orders, and the blocks of customers. */
 @NullMarked
 public final class BlockText {
-  /** Null means no limit, and is written. */
-  @JsonInclude(JsonInclude.Include.ALWAYS)
-  public record Limits(
-      @Nullable Long perCustomer,
-      @Nullable Long perNumber,
-      @Nullable Long perAddress,
-      @Nullable Long doorTotalPence) {}
 
   private record Block(String id, String orderNumber, String mode, int customers, String until) {}
 
@@ -28,12 +20,13 @@ public final class BlockText {
   private BlockText() {}
 
   public static List<String> limits(Screen screen, ApiResponse answer) {
-    Limits limits = answer.as(Limits.class);
-    Long total = limits.doorTotalPence;
+    UnpaidLimits limits = answer.as(UnpaidLimits.class);
+    Long total = limits.doorTotalPence();
     return List.of(
-        "Open unpaid orders of one customer: " + Objects.toString(limits.perCustomer, "unlimited"),
-        "Of new customers with one number: " + Objects.toString(limits.perNumber, "unlimited"),
-        "Of new customers on one connection: " + Objects.toString(limits.perAddress, "unlimited"),
+        "Open unpaid orders of one customer: "
+            + Objects.toString(limits.perCustomer(), "unlimited"),
+        "Of new customers with one number: " + Objects.toString(limits.perNumber(), "unlimited"),
+        "Of new customers on one connection: " + Objects.toString(limits.perAddress(), "unlimited"),
         "Largest order at the door: " + (total == null ? "unlimited" : screen.money(total)));
   }
 

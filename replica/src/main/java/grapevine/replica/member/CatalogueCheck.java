@@ -9,7 +9,6 @@ import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.CommittedStateSource;
 import grapevine.protocol.Update;
 import grapevine.replica.process.CatalogueFlags;
-import grapevine.replica.start.LauncherSettings;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
@@ -47,12 +46,12 @@ public final class CatalogueCheck {
 
   /**
    * @param providers how this process uses providers while the cluster has stored nothing
-   * @param launcher {@code launch.sh} asks for the demo there, because an option would also change
-   *     an existing cluster
+   * @param launcherAsksForDemo from the settings of {@code launch.sh}, because an option would also
+   *     change an existing cluster
    */
   public CatalogueCheck(
       CatalogueFlags flags,
-      LauncherSettings launcher,
+      boolean launcherAsksForDemo,
       OpenDataMode providers,
       boolean isDatabaseNew,
       CommittedStateSource states) {
@@ -61,7 +60,7 @@ public final class CatalogueCheck {
     this.isDatabaseNew = isDatabaseNew;
     this.states = states;
     seen = readAtStart(states, CatalogueFact::in);
-    isDemoIfNew = flags.demo().or(() -> launcher.isOn("demo")).orElse(false);
+    isDemoIfNew = flags.demo().orElse(launcherAsksForDemo);
     Optional<DemoEvidence> evidence =
         flags.demo().isPresent()
             ? Optional.empty()

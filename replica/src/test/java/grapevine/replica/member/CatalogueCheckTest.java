@@ -9,7 +9,6 @@ import grapevine.ordering.cluster.RaiseFeatureLevel;
 import grapevine.ordering.restaurants.SetCatalogue;
 import grapevine.replica.StateInMemory;
 import grapevine.replica.process.CatalogueFlags;
-import grapevine.replica.start.LauncherSettings;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
@@ -66,12 +65,11 @@ class CatalogueCheckTest {
   void a_new_shop_that_restarts_before_it_has_stored_its_catalogue_stays_a_real_shop() {
     RaiseFeatureLevel first = RaiseFeatureLevel.ofNewCluster(FeatureLevel.KNOWN, false);
     state.force(first.toUpdate().callId(), first);
-    CatalogueCheck check =
-        new CatalogueCheck(CatalogueFlags.ABSENT, LauncherSettings.NONE, OFFLINE, true, state);
+    CatalogueCheck check = new CatalogueCheck(CatalogueFlags.ABSENT, false, OFFLINE, true, state);
     assertThat(check.look()).contains(new SetCatalogue(1, false, OFFLINE).toUpdate());
   }
 
   private CatalogueCheck start(CatalogueFlags flags) {
-    return new CatalogueCheck(flags, LauncherSettings.NONE, OFFLINE, false, state);
+    return new CatalogueCheck(flags, false, OFFLINE, false, state);
   }
 }

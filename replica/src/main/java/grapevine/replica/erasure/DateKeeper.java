@@ -1,6 +1,5 @@
 package grapevine.replica.erasure;
 
-import grapevine.common.InvalidJsonException;
 import grapevine.common.Json;
 import grapevine.common.machine.DateStatus;
 import grapevine.common.time.HostClock;
@@ -8,10 +7,9 @@ import grapevine.common.upkeep.DateGuard;
 import grapevine.common.upkeep.Now;
 import grapevine.common.upkeep.TrustedDate;
 import grapevine.database.DurableFiles;
+import grapevine.database.StateFile;
 import grapevine.ordering.Rfc3339;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalDate;
@@ -94,14 +92,9 @@ public final class DateKeeper {
   }
 
   private DateGuard.Saved load() {
-    try {
-      return Json.read(Files.readAllBytes(file), DateGuard.Saved.class);
-    } catch (NoSuchFileException e) {
-      LOG.debug("{} does not exist yet", file);
-    } catch (IOException | InvalidJsonException e) {
-      LOG.warn("{} cannot be read, so it will be replaced: {}", file, e.toString());
-    }
-    return DateGuard.fromOrders(latestOrderDates.get(), clock.millis());
+    return new StateFile<>(file, DateGuard.Saved.class)
+        .read()
+        .orElseGet(() -> DateGuard.fromOrders(latestOrderDates.get(), clock.millis()));
   }
 
   private void save() throws IOException {

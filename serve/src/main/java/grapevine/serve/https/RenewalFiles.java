@@ -6,7 +6,7 @@ import grapevine.common.upkeep.CertificateRenewal.History;
 import grapevine.common.upkeep.CertificateRenewal.Lifetime;
 import grapevine.common.upkeep.CertificateRenewal.Retry;
 import grapevine.database.DurableFiles;
-import grapevine.serve.host.StateFile;
+import grapevine.database.StateFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import grapevine.common.region.Phrase;
 import grapevine.common.release.ProcessRelease;
 import grapevine.common.upkeep.UpgradeWait;
-import grapevine.serve.host.StateFile;
+import grapevine.database.StateFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,13 +1,13 @@
-package grapevine.serve.host;
+package grapevine.database;
 
 import grapevine.common.InvalidJsonException;
 import grapevine.common.Json;
-import grapevine.database.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -16,6 +16,7 @@ import org.slf4j.LoggerFactory;
  * A small JSON file that lets a job go on after a restart. The job works without it too, because a
  * full disk is one of the things that it has to report. Not thread-safe.
  */
+@NullMarked
 public final class StateFile<T> {
   private static final Logger LOG = LoggerFactory.getLogger(StateFile.class);
 

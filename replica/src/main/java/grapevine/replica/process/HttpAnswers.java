@@ -11,14 +11,18 @@ import org.jspecify.annotations.NullMarked;
 public final class HttpAnswers {
   private HttpAnswers() {}
 
+  public static void write(Response response, byte[] body, Callback callback) {
+    announceCloseIfUnread(response);
+    response.write(true, ByteBuffer.wrap(body), callback);
+  }
+
   /**
    * Jetty closes the connection if some of the request's body is unread. The answer says so,
    * because the client would otherwise send its next request there, and lose it.
    */
-  public static void write(Response response, byte[] body, Callback callback) {
+  public static void announceCloseIfUnread(Response response) {
     if (!response.getRequest().consumeAvailable()) {
       response.getHeaders().ensureField(HttpFields.CONNECTION_CLOSE);
     }
-    response.write(true, ByteBuffer.wrap(body), callback);
   }
 }

@@ -1,11 +1,11 @@
 package grapevine.serve.https;
 
 import grapevine.common.machine.MachineSettings;
+import grapevine.replica.process.HttpAnswers;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpStatus;
 import org.eclipse.jetty.io.Content;
@@ -80,10 +80,7 @@ public final class HttpPort implements AutoCloseable {
 
   private void answer(Request request, Response response, Callback callback) {
     response.getHeaders().put(IDENTITY, identity(shop, settings.label()));
-    if (!request.consumeAvailable()) {
-      // Jetty closes the connection, because the body is unread.
-      response.getHeaders().ensureField(HttpFields.CONNECTION_CLOSE);
-    }
+    HttpAnswers.announceCloseIfUnread(response);
     Matcher challenge = CHALLENGE.matcher(Request.getPathInContext(request));
     if (challenge.matches()) {
       response.getHeaders().put(HttpHeader.CONTENT_TYPE, "text/plain");

@@ -93,6 +93,8 @@
     <password4j.version>1.8.4</password4j.version>
     <argon2-jvm.version>2.12</argon2-jvm.version>
     <zxcvbn.version>1.9.0</zxcvbn.version>
+    <java-otp.version>1.0.0</java-otp.version>
+    <commons-codec.version>1.19.0</commons-codec.version>
     <json-schema-validator.version>1.5.9</json-schema-validator.version>
     <selenium.version>4.40.0</selenium.version>
     <axe-core.version>4.11.1</axe-core.version>
@@ -186,6 +188,8 @@
       <dependency><groupId>com.password4j</groupId><artifactId>password4j</artifactId><version>${password4j.version}</version></dependency>
       <dependency><groupId>de.mkammerer</groupId><artifactId>argon2-jvm</artifactId><version>${argon2-jvm.version}</version></dependency>
       <dependency><groupId>com.nulab-inc</groupId><artifactId>zxcvbn</artifactId><version>${zxcvbn.version}</version></dependency>
+      <dependency><groupId>com.eatthepath</groupId><artifactId>java-otp</artifactId><version>${java-otp.version}</version></dependency>
+      <dependency><groupId>commons-codec</groupId><artifactId>commons-codec</artifactId><version>${commons-codec.version}</version></dependency>
       <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><version>${jspecify.version}</version></dependency>
       <dependency><groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>${junit.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>${assertj.version}</version></dependency>

@@ -23,6 +23,8 @@
     <dependency><groupId>de.mkammerer</groupId><artifactId>argon2-jvm</artifactId></dependency>
     <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId></dependency>
     <dependency><groupId>com.nulab-inc</groupId><artifactId>zxcvbn</artifactId></dependency>
+    <dependency><groupId>com.eatthepath</groupId><artifactId>java-otp</artifactId></dependency>
+    <dependency><groupId>commons-codec</groupId><artifactId>commons-codec</artifactId></dependency>
     <dependency><groupId>com.samskivert</groupId><artifactId>jmustache</artifactId></dependency>
     <dependency><groupId>com.twelvemonkeys.imageio</groupId><artifactId>imageio-jpeg</artifactId></dependency>
     <dependency><groupId>com.twelvemonkeys.imageio</groupId><artifactId>imageio-webp</artifactId></dependency>

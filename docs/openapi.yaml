@@ -7899,7 +7899,7 @@ components:
       content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
         {properties: {code: {enum: [NOT_ALLOWED]}}}]}}}
     NotAllowedOrPassword:
-      description: Your role does not allow this, or your session has `reauthentication` and needs the password again.
+      description: Your role does not allow this, or your session needs the password again.
       headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
         Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
       content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
@@ -12134,9 +12134,8 @@ components:
         reauthentication: {$ref: '#/components/schemas/Reauthentication'}
     Reauthentication:
       type: boolean
-      description: >-
-        True makes a session that can grant access only for ten minutes after the password was given. Later, it gets `PASSWORD_REQUIRED` until it is
-        renewed with the password. This cannot be undone.
+      deprecated: true
+      description: Has no effect. Every session needs a recent password for the operations that say so in `x-recent-password`.
     RenewalRequest:
       type: object
       additionalProperties: false
@@ -12193,7 +12192,7 @@ components:
         session: {type: string, minLength: 1}
         expiresAt: {$ref: '#/components/schemas/Time'}
         account: {$ref: '#/components/schemas/Account'}
-        authenticatedAt: {$ref: '#/components/schemas/Time', description: When the password was last given. Only sessions with `reauthentication` have it}
+        authenticatedAt: {$ref: '#/components/schemas/Time', description: When the password was last given. A tablet's session has none}
         device: {type: string, description: 'Keep it after a logout, and send it as `Grapevine-Device` at the next login. A tablet gets none'}
     LoggedOut:
       type: object

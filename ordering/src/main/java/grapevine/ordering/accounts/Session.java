@@ -10,8 +10,8 @@ import grapevine.common.Hash128;
  * @param customerId the customer id of the account's own orders
  * @param passwordTurn that of the {@link AccountGrants} at the login; null, and then not written,
  *     for 0
- * @param authenticatedAtMillis when the user last typed the password. Only a session that has to
- *     type it again before it grants access has this
+ * @param authenticatedAtMillis when the person last typed the password; null only for a tablet. An
+ *     older release left it out of some tokens, and those count from their start
  */
 public record Session(
     String id,
@@ -23,6 +23,13 @@ public record Session(
     long expiresAtMillis,
     @JsonInclude(JsonInclude.Include.NON_NULL) Integer passwordTurn,
     @JsonInclude(JsonInclude.Include.NON_NULL) Long authenticatedAtMillis) {
+  public Session {
+    if (authenticatedAtMillis == null && !Tablet.isId(accountId)) {
+      authenticatedAtMillis = startedAtMillis;
+    }
+  }
+
+  /** A session that has just started. */
   public Session(
       String id,
       String accountId,

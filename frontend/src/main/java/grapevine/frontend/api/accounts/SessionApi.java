@@ -64,8 +64,7 @@ record SessionApi(
    * does not match.
    *
    * @param name that of the account, or its confirmed email address
-   * @param reauthentication true for a session that needs the password again before it grants
-   *     access, as those of our pages do
+   * @param reauthentication has no effect. Pages of the previous release send it
    */
   record LoginRequest(String name, String password, Boolean reauthentication) {
     LoginRequest {
@@ -85,8 +84,8 @@ record SessionApi(
   }
 
   /**
-   * @param reauthentication as at a login, for a session that was opened without it
-   * @param password lets such a session grant access for ten minutes
+   * @param reauthentication has no effect, as at a login
+   * @param password lets the session do what needs a recent password, for ten minutes
    */
   record RenewalRequest(Boolean reauthentication, String password) {
     RenewalRequest {
@@ -126,12 +125,7 @@ record SessionApi(
                   account ->
                       account
                           .map(this::sessionOf)
-                          .map(
-                              opened ->
-                                  loggedIn(
-                                      request,
-                                      201,
-                                      withReauthentication(opened, body.reauthentication())))
+                          .map(opened -> loggedIn(request, 201, opened))
                           .orElseThrow(() -> ProblemCode.CREDENTIALS_WRONG.refused()));
         });
   }
@@ -148,16 +142,6 @@ record SessionApi(
         now,
         now + SessionSigner.LIFETIME_MILLIS,
         turn == 0 ? null : turn);
-  }
-
-  /**
-   * Gives the session its time of authentication, if the client asks for that. Nothing removes it
-   * again.
-   */
-  private static Session withReauthentication(Session session, Boolean reauthentication) {
-    return Boolean.TRUE.equals(reauthentication) && session.authenticatedAtMillis() == null
-        ? session.authenticatedAt(session.startedAtMillis())
-        : session;
   }
 
   private KnownDevice deviceOf(ApiRequest request) {
@@ -181,8 +165,7 @@ record SessionApi(
     RenewalRequest body =
         JsonBody.readOr(call.request(), RenewalRequest.class, new RenewalRequest(null, null));
     CallerPermissions.requireAccount(call);
-    Session session =
-        withReauthentication(call.customer().session().orElseThrow(), body.reauthentication());
+    Session session = call.customer().session().orElseThrow();
     if (body.password() == null) {
       return CompletableFuture.completedFuture(renewed(call, session));
     }
@@ -190,13 +173,7 @@ record SessionApi(
     CallerPermissions.requirePerson(call);
     return new PasswordCheck(passwords, attempts)
         .require(call, session.name(), body.password())
-        .thenApply(
-            right ->
-                renewed(
-                    call,
-                    session.authenticatedAtMillis() == null
-                        ? session
-                        : session.authenticatedAt(call.nowMillis())));
+        .thenApply(right -> renewed(call, session.authenticatedAt(call.nowMillis())));
   }
 
   private Reply renewed(ApiCallContext call, Session session) {

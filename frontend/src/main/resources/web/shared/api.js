@@ -2,6 +2,7 @@
 // response is retried, on a different front end if there is one. A write is retried with the same idempotency key.
 
 import {clearAt, hearServerTime} from './clearing.js';
+import {askForCode} from './code-dialog.js';
 import {isAvailable} from './features.js';
 import {answered, base, failed, SLOW_MILLIS, suspect, whileAlive} from './frontends.js';
 import {fullTag, t} from './i18n.js';
@@ -357,8 +358,15 @@ export async function call(method, path, body, options = {}) {
   await (options.isPublic || ensureGuest());
   renewCookie();
   const {isPublic, key, check, side, wantsFile, keepalive, asTablet, tap, millis = isRead ? READ_MILLIS : WRITE_MILLIS} = options;
-  const send = () => persist({method, path, body, isPublic, key, check, side, wantsFile, keepalive, asTablet, tap, millis}, full);
+  const request = {method, path, body, isPublic, key, check, side, wantsFile, keepalive, asTablet, tap, millis};
+  const send = () => persist(request, full).catch(problem => problem.code === 'CODE_REQUIRED' ? sendWithCode(request, full, problem) : Promise.reject(problem));
   return send().catch(async problem => problem.code === 'PASSWORD_REQUIRED' && await askForPassword() ? send() : Promise.reject(problem));
+}
+
+/** Any request with a password may need the second factor's code. A code works once, and only a retry with the same key can repeat it. */
+function sendWithCode(request, options, refusal) {
+  const key = request.key ?? newKey();
+  return askForCode(code => persist({...request, key, body: {...request.body, code}}, options), refusal);
 }
 
 let askForPassword = async () => false;

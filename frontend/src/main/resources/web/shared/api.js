@@ -231,13 +231,14 @@ async function attempt(call, signal) {
   if (answer.ok) {
     return {status: answer.status, json: document, replayed: answer.headers.get('Idempotent-Replayed') === 'true'};
   }
-  throw Object.assign(problemOf(answer, document), {isOfTablet: Boolean(call.asTablet)});
+  throw Object.assign(problemOf(answer, document, sent), {isOfTablet: Boolean(call.asTablet), replacesSession: call.replacesSession});
 }
 
 /** The refusal in an answer, with the time that its Retry-After asks for. */
-export function problemOf(answer, document) {
+export function problemOf(answer, document, sent = {}) {
   const problem = new Problem(document.code ?? 'UNKNOWN', words(document),
     {status: answer.status, retryable: document.retryable === true, document});
+  problem.authorization = sent.Authorization;
   problem.waitMillis = 1000 * (Number(answer.headers.get('Retry-After')) || 0);
   return problem;
 }
@@ -261,8 +262,16 @@ export function mends(problem) {
     return true;
   }
   if ((problem.code === 'SESSION_INVALID' || problem.code === 'SESSION_EXPIRED') && read('session') && !problem.isOfTablet) {
-    forget('session');
-    sessionChanged('expired');
+    if (problem.authorization !== headers().Authorization) {
+      // A new session has arrived since the call was sent.
+      return true;
+    }
+    if (read('session').beingReplacedUntil > Date.now() && !problem.replacesSession) {
+      problem.retryable = true;
+    } else {
+      forget('session');
+      sessionChanged('expired');
+    }
   }
   return false;
 }
@@ -349,7 +358,8 @@ function renewCookie() {
  *   check(): throws a Problem if the call must not be sent again; wantsFile: whether the answer is a file;
  *   millis: how long one try may take; side: where to send it, as in routeOrders; keepalive: whether it outlasts the page;
  *   isPublic: whether every guest gets the same answer, so that it need not wait for the first identity;
- *   asTablet: a credential to use whoever is logged in; tap: the header Grapevine-Tap
+ *   asTablet: a credential to use whoever is logged in; tap: the header Grapevine-Tap;
+ *   replacesSession: whether the call ends this session, and answers with the fields of a login
  */
 export async function call(method, path, body, options = {}) {
   const isRead = SAFE.has(method);
@@ -358,15 +368,36 @@ export async function call(method, path, body, options = {}) {
   await (options.isPublic || ensureGuest());
   renewCookie();
   const {isPublic, key, check, side, wantsFile, keepalive, asTablet, tap, millis = isRead ? READ_MILLIS : WRITE_MILLIS} = options;
-  const request = {method, path, body, isPublic, key, check, side, wantsFile, keepalive, asTablet, tap, millis};
-  const send = () => persist(request, full).catch(problem => problem.code === 'CODE_REQUIRED' ? sendWithCode(request, full, problem) : Promise.reject(problem));
+  const request = {method, path, body, isPublic, key, check, side, wantsFile, keepalive, asTablet, tap, millis, replacesSession: options.replacesSession};
+  const send = () => deliver(request, full).catch(problem => problem.code === 'CODE_REQUIRED' ? sendWithCode(request, full, problem) : Promise.reject(problem));
   return send().catch(async problem => problem.code === 'PASSWORD_REQUIRED' && await askForPassword() ? send() : Promise.reject(problem));
+}
+
+const deliver = (request, options) => request.replacesSession ? replaceSession(request, options) : persist(request, options);
+
+/**
+ * The server ends the old session before the new one arrives. A stream or a call that is refused in between, in any tab, must wait for
+ * the new session instead of logging the person out.
+ */
+async function replaceSession(request, options) {
+  const mark = beingReplacedUntil => read('session') && write('session', {...read('session'), beingReplacedUntil});
+  const accountId = loggedInId();
+  mark(Date.now() + options.patience + request.millis);
+  try {
+    const answer = await persist(request, options);
+    const {session, expiresAt, authenticatedAt, account: owner, device} = answer.json;
+    // Somebody may have logged out in the meantime.
+    session && loggedInId() === accountId && keepSession({session, expiresAt, authenticatedAt, account: owner, device});
+    return answer;
+  } finally {
+    mark(undefined);
+  }
 }
 
 /** Any request with a password may need the second factor's code. A code works once, and only a retry with the same key can repeat it. */
 function sendWithCode(request, options, refusal) {
   const key = request.key ?? newKey();
-  return askForCode(code => persist({...request, key, body: {...request.body, code}}, options), refusal);
+  return askForCode(code => deliver({...request, key, body: {...request.body, code}}, options), refusal);
 }
 
 let askForPassword = async () => false;

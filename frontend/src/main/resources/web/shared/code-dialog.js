@@ -5,7 +5,15 @@ import {answerOf, button, field, h, submitted, unlessBusy} from './dom.js';
 import {t} from './i18n.js';
 
 /** The attributes of a field for the app's code, with which phones and password managers fill it in. */
-export const CODE_INPUT = {required: true, autocomplete: 'one-time-code', inputmode: 'numeric', autocapitalize: 'none', autocorrect: 'off', spellcheck: 'false', maxlength: 60};
+export const CODE_INPUT = {
+  required: true,
+  autocomplete: 'one-time-code',
+  inputmode: 'numeric',
+  autocapitalize: 'none',
+  autocorrect: 'off',
+  spellcheck: 'false',
+  maxlength: 60,
+};
 
 /**
  * Asks until a code is accepted, the request is refused for another reason, or the person gives up.
@@ -16,7 +24,11 @@ export const CODE_INPUT = {required: true, autocomplete: 'one-time-code', inputm
  * @return {Promise<T>} the outcome of the last request
  */
 export async function askForCode(send, refusal) {
-  const code = field(t('Code'), {id: 'second-factor-code', ...CODE_INPUT}, t('Enter the six digits from your authenticator app. A recovery code works too.'));
+  const code = field(
+    t('Code'),
+    {id: 'second-factor-code', ...CODE_INPUT},
+    t('Enter the six digits from your authenticator app. A recovery code works too.'),
+  );
   const press = h('button', {type: 'submit', class: 'main', id: 'confirm-code'}, t('Continue'));
   /** @type {Promise<T> | null} */
   let sent = null;
@@ -38,16 +50,41 @@ export async function askForCode(send, refusal) {
     dialog.close();
   };
   // A phone's keypad for digits has no letters, and changes only when the field gets the focus again.
-  const useRecoveryCode = button(t('Use a recovery code'), () => {
-    code.input.setAttribute('inputmode', 'text');
-    useRecoveryCode.replaceWith(h('span', {class: 'hint'}, t('Enter one of the recovery codes that you saved. If you have none, ask an operator of this site to reset your second factor.')));
-    code.input.blur();
-    code.input.focus();
-  }, {class: 'quiet', id: 'use-recovery-code'});
-  const dialog = /** @type {HTMLDialogElement} */ (h('dialog', {'aria-labelledby': 'code-title'}, h('h2', {id: 'code-title'}, t('Enter your code')),
-    h('form', {onsubmit: submitted(() => unlessBusy(press, confirm))}, code,
-      h('p', {class: 'actions'}, press, button(t('Cancel'), () => dialog.close(), {class: 'quiet', 'data-do': 'close'})),
-      h('p', {class: 'forgotten', 'aria-live': 'polite'}, useRecoveryCode))));
+  const useRecoveryCode = button(
+    t('Use a recovery code'),
+    () => {
+      code.input.setAttribute('inputmode', 'text');
+      useRecoveryCode.replaceWith(
+        h(
+          'span',
+          {class: 'hint'},
+          t('Enter one of the recovery codes that you saved. If you have none, ask an operator of this site to reset your second factor.'),
+        ),
+      );
+      code.input.blur();
+      code.input.focus();
+    },
+    {class: 'quiet', id: 'use-recovery-code'},
+  );
+  const dialog = /** @type {HTMLDialogElement} */ (
+    h(
+      'dialog',
+      {'aria-labelledby': 'code-title'},
+      h('h2', {id: 'code-title'}, t('Enter your code')),
+      h(
+        'form',
+        {onsubmit: submitted(() => unlessBusy(press, confirm))},
+        code,
+        h(
+          'p',
+          {class: 'actions'},
+          press,
+          button(t('Cancel'), () => dialog.close(), {class: 'quiet', 'data-do': 'close'}),
+        ),
+        h('p', {class: 'forgotten', 'aria-live': 'polite'}, useRecoveryCode),
+      ),
+    )
+  );
   await answerOf(dialog);
   // Closing the dialog does not stop a request that is on its way.
   return sent ?? Promise.reject(refusal);

@@ -90,7 +90,7 @@ async function once(from, watches, last, signal, take, side) {
     const answer = await fetch(`${from}/v1/events?${new URLSearchParams(watches.map(watch => ['watch', watch]))}`,
       {headers: sent, credentials: 'omit', cache: 'no-store', signal: attempt.signal});
     if (!answer.ok) {
-      throw problemOf(answer, await answer.json());
+      throw problemOf(answer, await answer.json(), sent);
     }
     if (!side) {
       learn(answer, sent);

@@ -24,7 +24,10 @@ public final class AccountRoutes {
     new NameApi(calls).addTo(router);
     new AccountApi(calls, operators, passwords).addTo(router);
     FailedLoginLimits attempts = new FailedLoginLimits(calls::nowMillis);
-    new SessionApi(calls, passwords, attempts, keys, signer).addTo(router);
+    SessionOpener opener = new SessionOpener(signer);
+    new SessionApi(calls, passwords, attempts, keys, opener).addTo(router);
+    new PasswordChangeApi(calls, passwords, attempts).addTo(router);
+    new LogoutEverywhereApi(calls).addTo(router);
     new OwnerApi(calls, operators).addTo(router);
     new AccessApi(calls, operators).addTo(router);
     new StaffApi(calls).addTo(router);

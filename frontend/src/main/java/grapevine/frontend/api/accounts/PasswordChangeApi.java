@@ -2,10 +2,11 @@ package grapevine.frontend.api.accounts;
 
 import grapevine.frontend.api.ApiCallContext;
 import grapevine.frontend.api.CallerPermissions;
+import grapevine.frontend.api.ClusterEndpointWrapper;
 import grapevine.frontend.api.ForcedCall;
-import grapevine.frontend.api.SessionChecks;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
+import grapevine.frontend.http.Router;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.accounts.Account;
 import grapevine.ordering.accounts.AccountGrants;
@@ -18,7 +19,11 @@ import java.util.concurrent.CompletableFuture;
 
 /** {@code PUT /v1/password}: a user who knows the current password sets a new one. */
 record PasswordChangeApi(
-    SessionChecks sessions, PasswordHasher passwords, FailedLoginLimits attempts) {
+    ClusterEndpointWrapper calls, PasswordHasher passwords, FailedLoginLimits attempts) {
+  void addTo(Router router) {
+    router.bind("changePassword", calls.repeatableWrite(this::answer));
+  }
+
   record Body(String oldPassword, String password) {
     Body {
       Bounds.required("oldPassword", oldPassword, Bounds.NOTE_CHARS);
@@ -49,7 +54,7 @@ record PasswordChangeApi(
                 throw ProblemCode.FIELD_INVALID.refusedAt(
                     "/oldPassword", "The old password is wrong.");
               }
-              sessions.changed(session.accountId());
+              calls.sessions().changed(session.accountId());
               return AccessToCheck.ofAccount(
                   call, session.accountId(), session.role(), call.viewer().jobs());
             })

@@ -1,11 +1,9 @@
 package grapevine.frontend.api.accounts;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.Hash128;
 import grapevine.frontend.api.ApiCallContext;
 import grapevine.frontend.api.CallerPermissions;
 import grapevine.frontend.api.ClusterEndpointWrapper;
-import grapevine.frontend.api.ForcedCall;
 import grapevine.frontend.api.JsonBody;
 import grapevine.frontend.http.ApiRequest;
 import grapevine.frontend.http.ProblemCode;
@@ -15,16 +13,12 @@ import grapevine.ordering.Bounds;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Rfc3339;
-import grapevine.ordering.accounts.Account;
 import grapevine.ordering.accounts.AccountQuery;
 import grapevine.ordering.accounts.EndSession;
-import grapevine.ordering.accounts.KnownDevice;
-import grapevine.ordering.accounts.LogOutEverywhere;
 import grapevine.ordering.accounts.Permission;
 import grapevine.ordering.accounts.Session;
 import grapevine.ordering.accounts.SessionSigner;
 import grapevine.ordering.accounts.StaffRole;
-import grapevine.ordering.accounts.Tablet;
 import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.mail.MailTokensAndHashes;
 import grapevine.ordering.text.EmailParser;
@@ -34,7 +28,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
 /** {@code /v1/sessions}: logs users in and out, and returns the current user. */
@@ -43,20 +36,14 @@ record SessionApi(
     PasswordHasher passwords,
     FailedLoginLimits attempts,
     MailTokensAndHashes keys,
-    SessionSigner signer) {
-  private static final String DEVICE = "Grapevine-Device";
+    SessionOpener opener) {
 
   void addTo(Router router) {
     router
         .bind("logIn", this::logIn)
         .bind("getSession", calls.endpoint(this::whoAmI))
         .bind("renewSession", calls.endpoint(this::renew))
-        .bind("logOutEverywhere", calls.repeatableWrite(this::logOutEverywhere))
-        .bind("logOut", calls.endpoint(this::logOut))
-        .bind(
-            "changePassword",
-            calls.repeatableWrite(
-                new PasswordChangeApi(calls.sessions(), passwords, attempts)::answer));
+        .bind("logOut", calls.endpoint(this::logOut));
   }
 
   /**
@@ -98,13 +85,6 @@ record SessionApi(
     }
   }
 
-  private record LoggedIn(
-      String session,
-      String expiresAt,
-      AccountApi.Shown account,
-      @JsonInclude(JsonInclude.Include.NON_NULL) String authenticatedAt,
-      @JsonInclude(JsonInclude.Include.NON_NULL) String device) {}
-
   private record Me(
       String customerId,
       AccountApi.Shown account,
@@ -120,44 +100,14 @@ record SessionApi(
         call -> {
           LoginRequest body = JsonBody.read(request, LoginRequest.class);
           return new LoginCheck(passwords, attempts, keys)
-              .account(call, body.name(), body.password(), deviceOf(request))
+              .account(call, body.name(), body.password(), opener.deviceOf(request))
               .thenApply(
                   account ->
                       account
-                          .map(this::sessionOf)
-                          .map(opened -> loggedIn(request, 201, opened))
+                          .map(found -> opener.open(found, call.nowMillis()))
+                          .map(opened -> Reply.json(201, opener.loggedIn(request, opened)))
                           .orElseThrow(() -> ProblemCode.CREDENTIALS_WRONG.refused()));
         });
-  }
-
-  private Session sessionOf(Account account) {
-    long now = calls.nowMillis();
-    int turn = account.standingOrFirst().passwordTurn();
-    return new Session(
-        "s-" + UUID.randomUUID(),
-        account.id(),
-        account.name(),
-        account.role(),
-        account.customerId(),
-        now,
-        now + SessionSigner.LIFETIME_MILLIS,
-        turn == 0 ? null : turn);
-  }
-
-  private KnownDevice deviceOf(ApiRequest request) {
-    return request.header(DEVICE).map(signer::deviceOf).orElse(KnownDevice.NONE);
-  }
-
-  private Reply loggedIn(ApiRequest request, int status, Session session) {
-    // A tablet has no password.
-    String device =
-        Tablet.isId(session.accountId()) ? null : signer.sign(deviceOf(request).with(session));
-    String authenticatedAt =
-        Optional.ofNullable(session.authenticatedAtMillis()).map(Rfc3339::ofMillis).orElse(null);
-    return Reply.json(
-        status,
-        new LoggedIn(
-            signer.sign(session), expiry(session), accountOf(session), authenticatedAt, device));
   }
 
   /** The session keeps its id, so a logout ends it with all its renewals. */
@@ -179,26 +129,12 @@ record SessionApi(
   private Reply renewed(ApiCallContext call, Session session) {
     Session renewed = session.until(call.nowMillis() + SessionSigner.LIFETIME_MILLIS);
     calls.sessions().noteRenewal(renewed);
-    return loggedIn(call.request(), 200, renewed);
+    return Reply.json(200, opener.loggedIn(call.request(), renewed));
   }
-
-  private CompletableFuture<Reply> logOutEverywhere(ApiCallContext call) {
-    String accountId = CallerPermissions.requireAccount(call);
-    Session session = call.customer().session().orElseThrow();
-    LogOutEverywhere operation =
-        new LogOutEverywhere(accountId, session.id(), session.passwordTurn());
-    return ForcedCall.decide(call, operation, operation)
-        .thenRun(() -> calls.sessions().changed(accountId))
-        .thenCompose(
-            done -> AccessToCheck.ofAccount(call, accountId, session.role(), call.viewer().jobs()))
-        .thenApply(toCheck -> Reply.json(200, new LoggedOut(true, toCheck)));
-  }
-
-  private record LoggedOut(boolean loggedOut, List<ShownAccess> toCheck) {}
 
   private CompletableFuture<Reply> whoAmI(ApiCallContext call) {
     Optional<Session> session = call.customer().session();
-    AccountApi.Shown account = session.map(SessionApi::accountOf).orElse(null);
+    AccountApi.Shown account = session.map(SessionOpener::accountOf).orElse(null);
     String expiresAt = session.map(SessionApi::expiry).orElse(null);
     // Pages ask this to learn what has just changed, perhaps at another front end.
     return session
@@ -225,11 +161,6 @@ record SessionApi(
         ? call.ask(new AccountQuery.GetOwnedRestaurants(call.viewer().accountId()))
             .thenApply(seen -> seen.answer().restaurantIds())
         : CompletableFuture.completedFuture(List.of());
-  }
-
-  private static AccountApi.Shown accountOf(Session session) {
-    return new AccountApi.Shown(
-        session.accountId(), session.name(), session.role(), session.customerId());
   }
 
   private static String expiry(Session session) {

@@ -2,7 +2,6 @@ package grapevine.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.common.security.ClusterKey;
 import grapevine.ordering.mail.MailTokensAndHashes;
 import grapevine.serve.Commands;
@@ -35,7 +34,7 @@ class BackupsPageTest {
     try (Commands commands = new Commands(folder, List.of())) {
       Commands.Running shop = commands.serve("--data", "shop", "--country", "IE", ports);
       shop.awaitOutput(READY);
-      openRestaurant();
+      Chipper.open(home, folder.resolve("shop"));
       seeTheProblem();
       chooseTheDestination();
       saveTheKit();
@@ -65,28 +64,6 @@ class BackupsPageTest {
       browser.awaitText("#contact", "555 0199");
       browser.picture("lost-by-mail");
     }
-  }
-
-  private void openRestaurant() throws IOException {
-    String[] operator = {
-      "Grapevine-Credential", ClusterKey.read(folder.resolve("shop/cluster.key")).linkCredential()
-    };
-    Customer.post(
-        home + "/v1/accounts",
-        "{\"name\":\"Boss\",\"password\":\"" + Workers.PASSWORD + "\",\"role\":\"OPERATOR\"}",
-        operator);
-    Customer.send("PUT", home + "/v1/settings", "{\"business\":\"ONE_RESTAURANT\"}", operator);
-    String[] boss = Workers.session(home, "Boss");
-    JsonNode opened =
-        Customer.post(
-            home + "/v1/restaurants", "{\"name\":\"Chipper\",\"postcode\":\"D06 X285\"}", boss);
-    String path = home + "/v1/restaurants/" + opened.path("restaurantId").asText();
-    Customer.send("PUT", path + "/owner", "{\"account\":\"Boss\"}", boss);
-    Customer.send("PUT", path + "/profile", "{\"phone\":\"01 555 0199\"}", boss);
-    Customer.send("PUT", path + "/hours", "{\"hours\":{\"mon-sun\":\"00:00-00:00\"}}", boss);
-    Customer.send("PUT", path + "/payments", "{\"methods\":[\"CASH\"]}", boss);
-    Customer.post(
-        path + "/menu/items", "{\"category\":\"Fish\",\"name\":\"Cod\",\"pricePence\":1250}", boss);
   }
 
   private void seeTheProblem() {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import grapevine.common.security.ClusterKey;
 import grapevine.serve.Commands;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,8 +31,6 @@ class WrongClockPageTest {
   private final String home = "http://127.0.0.1:" + ports.get("--port");
   @AutoClose private final Browser browser = Browser.open(Browser.DESK);
   private String[] boss = {};
-  private String restaurantId = "";
-  private String dishId = "";
 
   @Test
   void a_wrong_clock_erases_nothing_and_a_shop_that_was_really_off_needs_one_tap()
@@ -42,15 +39,16 @@ class WrongClockPageTest {
     try (Commands commands = new Commands(folder, List.of())) {
       Commands.Running shop = commands.serve("--data", "shop", "--country", "IE", ports);
       shop.awaitOutput(READY);
-      openRestaurant();
-      String order = order();
+      Chipper chipper = Chipper.open(home, folder.resolve("shop"));
+      boss = Workers.session(home, "Boss");
+      String order = order(chipper);
       shop.kill();
       // The previous release has left no such file.
       Files.deleteIfExists(folder.resolve("shop/rm1/trusted-date.json"));
 
       shop = commands.serveWithClockAhead(730, "--data", "shop");
       assertThat(shop.awaitOutput(READY)).contains("The date has jumped");
-      order();
+      order(chipper);
       boss = Workers.session(home, "Boss");
       Workers.logIn(browser, home + "/office", "Boss");
       browser.click("#problem-strip a");
@@ -93,40 +91,14 @@ class WrongClockPageTest {
         "--data", "shop", "--confirm-date", LocalDate.now(ZoneOffset.UTC).plusDays(daysAhead));
   }
 
-  private void openRestaurant() throws IOException {
-    String[] operator = {
-      "Grapevine-Credential", ClusterKey.read(folder.resolve("shop/cluster.key")).linkCredential()
-    };
-    Customer.post(
-        home + "/v1/accounts",
-        "{\"name\":\"Boss\",\"password\":\"" + Workers.PASSWORD + "\",\"role\":\"OPERATOR\"}",
-        operator);
-    boss = Workers.session(home, "Boss");
-    restaurantId =
-        Customer.post(
-                home + "/v1/restaurants", "{\"name\":\"Chipper\",\"postcode\":\"D06 X285\"}", boss)
-            .path("restaurantId")
-            .asText();
-    String path = home + "/v1/restaurants/" + restaurantId;
-    Customer.send("PUT", path + "/owner", "{\"account\":\"Boss\"}", boss);
-    Customer.send("PUT", path + "/hours", "{\"hours\":{\"mon-sun\":\"00:00-00:00\"}}", boss);
-    dishId =
-        Customer.post(
-                path + "/menu/items",
-                "{\"category\":\"Fish\",\"name\":\"Cod\",\"pricePence\":1250}",
-                boss)
-            .path("id")
-            .asText();
-  }
-
   /** Returns its path. */
-  private String order() {
+  private String order(Chipper chipper) {
     String order =
         """
         {"restaurantId": "%s", "service": "COLLECTION", "lines": [{"itemId": "%s", "quantity": 1}],
          "deliverTo": {"name": "Priya", "phone": "01 555 0100"}}
         """
-            .formatted(restaurantId, dishId);
+            .formatted(chipper.restaurantId(), chipper.dishId());
     return "/v1/orders/" + Customer.post(home + "/v1/orders", order).path("id").asText();
   }
 

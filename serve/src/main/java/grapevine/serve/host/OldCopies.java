@@ -1,13 +1,11 @@
 package grapevine.serve.host;
 
-import grapevine.common.InvalidJsonException;
-import grapevine.common.Json;
 import grapevine.common.upkeep.TrustedDate;
 import grapevine.database.DurableFiles;
 import grapevine.database.Folders;
+import grapevine.database.StateFile;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -56,7 +54,9 @@ public record OldCopies(Path data) {
     if (date.isDoubted()) {
       return;
     }
-    Map<String, Sighting> saved = readSightings();
+    Path path = data.resolve(SIGHTINGS_FILE);
+    StateFile<Sightings> file = new StateFile<>(path, Sightings.class);
+    Map<String, Sighting> saved = file.read().map(Sightings::byName).orElse(Map.of());
     Map<String, Sighting> kept = new TreeMap<>();
     for (Path copy : list()) {
       String name = copy.getFileName().toString();
@@ -76,21 +76,9 @@ public record OldCopies(Path data) {
       }
     }
     if (kept.isEmpty()) {
-      Files.deleteIfExists(data.resolve(SIGHTINGS_FILE));
-    } else if (!kept.equals(saved)) {
-      DurableFiles.write(data.resolve(SIGHTINGS_FILE), Json.bytes(new Sightings(kept)));
-    }
-  }
-
-  private Map<String, Sighting> readSightings() throws IOException {
-    Path file = data.resolve(SIGHTINGS_FILE);
-    try {
-      return Json.read(Files.readAllBytes(file), Sightings.class).byName;
-    } catch (NoSuchFileException e) {
-      return Map.of();
-    } catch (InvalidJsonException e) {
-      LOG.warn("{} cannot be read, so the week of each copy begins again: {}", file, e.toString());
-      return Map.of();
+      Files.deleteIfExists(path);
+    } else {
+      file.write(new Sightings(kept));
     }
   }
 }

@@ -37,6 +37,9 @@ public final class OrderExpiryJob {
    */
   private static final int RESTS = 4;
 
+  /** Only a wrong clock dates orders in the future, so it looks for them seldom. */
+  private static final Duration FUTURE_PAUSE = Duration.ofMinutes(1);
+
   private static final Logger LOG = LoggerFactory.getLogger(OrderExpiryJob.class);
 
   private final PublishedCoreState view;
@@ -50,6 +53,7 @@ public final class OrderExpiryJob {
   private final HostClock clock;
   private final ArrayDeque<Update> due = new ArrayDeque<>();
   private boolean isCaughtUp;
+  private long nextFutureScanNanos;
 
   /**
    * @param isOpen whether this replica manager takes updates
@@ -70,12 +74,14 @@ public final class OrderExpiryJob {
 
     this.scans = List.of(new OrderExpiryScan(orders, false), new OrderExpiryScan(orders, true));
     this.clock = clock;
+    this.nextFutureScanNanos = clock.nanos();
   }
 
   /** Makes the next update, or looks for more. Returns the pause before the next call. */
   public Duration look() throws InterruptedException {
-    if (due.isEmpty() && mayExpire(view.report())) {
+    if (due.isEmpty() && clock.nanos() - nextFutureScanNanos >= 0 && mayExpire(view.report())) {
       due.addAll(futureOrders.step(dates.get()));
+      nextFutureScanNanos = clock.nanos() + FUTURE_PAUSE.toNanos();
     }
     if (due.isEmpty()) {
       if (!isAnyDueSoon()) {

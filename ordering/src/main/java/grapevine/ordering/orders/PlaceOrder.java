@@ -146,11 +146,10 @@ public record PlaceOrder(
 
   @Override
   public int level() {
-    if (laterDayMillis() != null) {
-      return FeatureLevel.PROMISED_PORTIONS;
-    }
-    int ofSource = source == null ? ForcedOperation.super.level() : FeatureLevel.UNPAID_LIMITS;
-    return isTest() ? Math.max(ofSource, FeatureLevel.TEST_ORDERS) : ofSource;
+    int level = ForcedOperation.super.level();
+    level = laterDayMillis() == null ? level : Math.max(level, FeatureLevel.PROMISED_PORTIONS);
+    level = source == null ? level : Math.max(level, FeatureLevel.UNPAID_LIMITS);
+    return isTest() ? Math.max(level, FeatureLevel.TEST_ORDERS) : level;
   }
 
   /**

@@ -8685,7 +8685,7 @@ components:
         categories: {type: array, items: {$ref: '#/components/schemas/Category'}}
         taxAdded: {const: true, description: Present if tax is added to these prices}
         orderedAhead:
-          description: By the id of a limited dish, the portions that are ordered for later days. They leave `portionsLeft` when their day begins
+          description: By the id of a limited dish, the portions of orders for later days that the kitchen has not accepted. They leave `portionsLeft` when it accepts them, or when their day begins
           type: object
           additionalProperties: {type: integer, minimum: 1}
     Category:

@@ -167,7 +167,7 @@ class KitchenNewsTest {
     view("menu");
     browser.awaitText("#main", "You have 2 dishes.");
     browser.awaitText("[data-dish='" + main + "']", "7 left");
-    browser.awaitText("[data-dish='" + main + "']", "Ordered for later days: 1");
+    browser.awaitText("[data-dish='" + main + "']", "To accept for later days: 1");
     browser.click("[data-more='" + main + "']");
     assertThat(browser.property("[data-portions='" + main + "']", "value")).isEqualTo("7");
   }

@@ -45,7 +45,7 @@ class OrdersForLaterCommandsTest extends ClientTestBase {
         "{\"categories\":[{\"name\":\"Mains\",\"items\":[%s]}],\"orderedAhead\":{\"pie\":30}}"
             .formatted(pie));
     assertThat(client.runFirst("menu", "r-1")).isZero();
-    assertThat(client.out).contains("7 left", "Ordered for later days: 30.");
+    assertThat(client.out).contains("7 left", "To accept for later days: 30.");
   }
 
   @Test

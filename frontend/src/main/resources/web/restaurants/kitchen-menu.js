@@ -137,7 +137,7 @@ function gist({menu}, dish) {
   const {availability, collectionPricePence, adultsOnly} = dish.rules ?? {};
   return [parts.filter(Boolean).join(' · '), tag(!dish.onMenu && t('Off the menu'), 'bad'), tag(dish.backAt && t('Back {{moment}}', {moment: momentOf(dish.backAt)}), 'warn'),
     soldOutChoices(dish).map(choice => tag(t('Sold out: {{name}}', {name: choice.name}), 'bad')), tag(Number.isInteger(dish.portionsLeft) && t('{{number}} left', {number: dish.portionsLeft}), 'warn'),
-    tag(dish.orderedAhead > 0 && Number.isInteger(dish.portionsLeft) && t('Ordered for later days: {{number}}', {number: dish.orderedAhead}),
+    tag(dish.orderedAhead > 0 && Number.isInteger(dish.portionsLeft) && t('To accept for later days: {{number}}', {number: dish.orderedAhead}),
       dish.orderedAhead > dish.portionsLeft ? 'bad' : 'warn'),
     tag(isDeal(dish) && t('Meal deal'), 'good'), tag(adultsOnly && t('Adults only')), tag(limitText(availability)),
     tag(collectionPricePence !== undefined && t('Collection {{amount}}', {amount: money(collectionPricePence)}))];

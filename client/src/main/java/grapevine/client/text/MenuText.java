@@ -27,7 +27,7 @@ public final class MenuText {
         lines.addAll(notes(screen, item));
         Long ahead = menu.orderedAhead().get(item.id());
         if (ahead != null) {
-          lines.addAll(screen.indented(DISH_MARGIN, "Ordered for later days: " + ahead + "."));
+          lines.addAll(screen.indented(DISH_MARGIN, "To accept for later days: " + ahead + "."));
         }
         if (withIds) {
           lines.addAll(optionLines(screen, item));

@@ -30,6 +30,8 @@ import java.util.TreeMap;
  * @param atMillis the time of that event
  * @param uncounted null, and then not written, unless the order has no reservation yet
  * @param quarter the time slot to move to, even if it is full; else null, and not written
+ * @param accepted true if the kitchen has accepted an order whose portions are only promised, so
+ *     that they are taken now; else null, and not written
  */
 public record AdjustReservation(
     String orderId,
@@ -39,7 +41,8 @@ public record AdjustReservation(
     boolean mayCancel,
     long atMillis,
     @JsonInclude(JsonInclude.Include.NON_NULL) Uncounted uncounted,
-    @JsonInclude(JsonInclude.Include.NON_NULL) Long quarter)
+    @JsonInclude(JsonInclude.Include.NON_NULL) Long quarter,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Boolean accepted)
     implements ForcedOperation, OrderEvent {
   /**
    * What an order needs that was placed without a majority. It gets that even beyond the limits.
@@ -73,7 +76,7 @@ public record AdjustReservation(
       SortedMap<String, Long> left,
       boolean mayCancel,
       long atMillis) {
-    this(orderId, turn, to, left, mayCancel, atMillis, null, null);
+    this(orderId, turn, to, left, mayCancel, atMillis, null, null, null);
   }
 
   public AdjustReservation {
@@ -84,9 +87,9 @@ public record AdjustReservation(
 
   @Override
   public int level() {
-    return uncounted == null || uncounted.laterDayMillis == null
-        ? ForcedOperation.super.level()
-        : FeatureLevel.PROMISED_PORTIONS;
+    return accepted != null || (uncounted != null && uncounted.laterDayMillis != null)
+        ? FeatureLevel.PROMISED_PORTIONS
+        : ForcedOperation.super.level();
   }
 
   /** Its call id, and the hash of its request. */

@@ -366,16 +366,26 @@ public record OrderProgress(
   }
 
   /**
-   * Whether it has more or less of its reservation than it should, or the wrong time slot.
+   * Whether it has more or less of its reservation than it should, or the wrong time slot or kind
+   * of portions.
    *
    * @param has null without a reservation. A state that was read to be shown does not know it
    */
   boolean needsAdjustment(Reservation has) {
     if (has != null) {
-      return has.reserved() != rightlyReserved() || newQuarter(has) != null;
+      return has.reserved() != rightlyReserved()
+          || newQuarter(has) != null
+          || mustTakePromised(has);
     }
     return placed.facts != null
         && placed.facts.needsLateCount()
+        && rightlyReserved() != ReservedResources.NOTHING;
+  }
+
+  /** Whether the kitchen has accepted the order, but its portions are still only promised. */
+  boolean mustTakePromised(Reservation has) {
+    return has.hasPromises()
+        && status().compareTo(OrderStatus.PLACED) > 0
         && rightlyReserved() != ReservedResources.NOTHING;
   }
 

@@ -68,6 +68,16 @@ public record Reservation(
         turn, reserved, restaurantId, List.copyOf(all.values()), voucher, quarter, offers);
   }
 
+  /** Whether any of its portions are only promised for a later day. */
+  boolean hasPromises() {
+    return portions.stream().anyMatch(each -> each.laterDayMillis != null);
+  }
+
+  Reservation withoutPromises() {
+    List<Portions> taken = portions.stream().filter(each -> each.laterDayMillis == null).toList();
+    return new Reservation(turn, reserved, restaurantId, taken, voucher, quarter, offers);
+  }
+
   Reservation withQuarter(long counted) {
     return new Reservation(turn, reserved, restaurantId, portions, voucher, counted, offers);
   }

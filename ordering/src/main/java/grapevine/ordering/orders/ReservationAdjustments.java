@@ -68,7 +68,7 @@ public final class ReservationAdjustments implements AutoCloseable {
       AdjustReservation.Uncounted needs = AdjustReservation.Uncounted.of(found.get().placed());
       return new OrderQuery.FoundAdjustment(
           new AdjustReservation(
-              orderId, 0, right, left(order), false, order.placedAtMillis(), needs, null),
+              orderId, 0, right, left(order), false, order.placedAtMillis(), needs, null, null),
           true);
     }
     OrderStatus status = found.get().exactStatus();
@@ -86,7 +86,8 @@ public final class ReservationAdjustments implements AutoCloseable {
             isReopenedInKitchen,
             lastMillis + 1,
             null,
-            quarter);
+            quarter,
+            found.get().progress().mustTakePromised(reservation.get()) ? true : null);
     // Until the order has settled, a kitchen beyond a split network may be cooking it.
     boolean isGivingBack = right.compareTo(has) < 0;
     return new OrderQuery.FoundAdjustment(adjustment, !isGivingBack || order.settled());

@@ -158,7 +158,8 @@ final class ReservationRules {
     if (meant.isEmpty()) {
       return ForcedResult.DONE;
     }
-    Reservation before = meant.get().shortened(adjust.left());
+    Reservation before = adjust.accepted() != null ? stock.takePromised(meant.get()) : meant.get();
+    before = before.shortened(adjust.left());
     if (adjust.quarter() != null) {
       int places = share(before.reserved(), ReservedResources.ALL);
       quarters.take(before, -places);

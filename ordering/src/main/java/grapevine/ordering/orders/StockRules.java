@@ -14,12 +14,13 @@ import java.util.Optional;
 
 /**
  * Counts the portions of limited dishes (R23). An order for a later day gets {@link
- * PromisedPortions}. In all methods, {@code laterDayMillis} is as in {@link OrderTiming}.
+ * PromisedPortions} until the kitchen accepts it. In all methods, {@code laterDayMillis} is as in
+ * {@link OrderTiming}.
  */
 record StockRules(ForcedState state) {
   /**
    * Until when the promised portions count against an order. Today's orders come first, because the
-   * kitchen has time to make more for a later day. Orders for later days share what is left.
+   * kitchen has not accepted the others. Orders for later days share what is left.
    */
   static long promisesCountUntil(Long laterDayMillis, long nowMillis) {
     return laterDayMillis != null && laterDayMillis > nowMillis ? Long.MAX_VALUE : nowMillis;
@@ -85,6 +86,30 @@ record StockRules(ForcedState state) {
     }
     StockStorageSchema.keepIfChanged(
         state, reservation.restaurantId(), before, before.minus(taken));
+  }
+
+  /**
+   * Turns the promised portions into portions that are taken now, even if too few are left. The
+   * kitchen has agreed to make them.
+   */
+  Reservation takePromised(Reservation before) {
+    String restaurantId = before.restaurantId();
+    List<Portions> promised = new ArrayList<>();
+    for (Portions each : before.portions()) {
+      Long dayMillis = each.laterDayMillis();
+      // A count on the day itself has already left these portions out.
+      if (dayMillis != null
+          && !StockStorageSchema.wasCountedAfter(
+              state, restaurantId, each.itemId(), dayMillis - 1)) {
+        promised.addAll(portionsOf(restaurantId, Map.of(each.itemId(), each.count()), null));
+      }
+    }
+    Reservation after = before.withoutPromises().plus(promised);
+    if (before.reserved().includes(ReservedResources.PORTIONS)) {
+      take(before, -1);
+      take(after, 1);
+    }
+    return after;
   }
 
   /**

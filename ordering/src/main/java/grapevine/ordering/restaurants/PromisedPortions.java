@@ -12,8 +12,9 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * A stored fact: the portions of a restaurant's limited dishes that were ordered ahead for a later
- * day. They count against the stock only from the start of that day, so they cannot sell a dish out
- * today. A promise stays here until its dish is counted on or after its day.
+ * day, in orders that the kitchen has not accepted. They count against the stock only from the
+ * start of that day, so a stranger cannot sell a dish out today. A promise stays here until its
+ * order is accepted or ends, or its dish is counted on or after its day.
  *
  * @param promises sorted, and at most one for each dish and day
  */

@@ -65,6 +65,44 @@ class ScheduledOrdersCannotHoardTest {
   }
 
   @Test
+  void portions_of_an_accepted_order_for_a_later_day_are_not_sold_again() {
+    frontEnd.cluster().raiseLevel();
+    count(40);
+    String order = done(shop.order("ann", pies(30, IN_FIVE_DAYS))).path("id").asText();
+    accept(order);
+
+    assertThat(shop.order("bob", pies(11, TONIGHT)).refusal()).isEqualTo(SOLD_OUT);
+    assertThat(shop.get("/menu").has("orderedAhead")).isFalse();
+    assertThat(new ReservationAdjustments(frontEnd.cluster().states()).isAny()).isFalse();
+    shop.setClock(MORNING_IN_FIVE_DAYS);
+    assertThat(left()).isEqualTo(10);
+  }
+
+  @Test
+  void an_accepted_order_for_a_later_day_gives_its_portions_back() {
+    frontEnd.cluster().raiseLevel();
+    count(40);
+    String order = done(shop.order("ann", pies(30, IN_FIVE_DAYS))).path("id").asText();
+    accept(order);
+
+    done(shop.post("/v1/orders/" + order + "/cancel", "{\"reason\":\"No\"}", shop.owner()));
+    adjustReservations();
+    assertThat(left()).isEqualTo(40);
+  }
+
+  @Test
+  void accepting_an_order_does_not_take_portions_that_the_count_of_its_day_has_left_out() {
+    frontEnd.cluster().raiseLevel();
+    count(40);
+    String order = done(shop.order("ann", pies(30, IN_FIVE_DAYS))).path("id").asText();
+    shop.setClock(MORNING_IN_FIVE_DAYS);
+    count(7);
+
+    accept(order);
+    assertThat(left()).isEqualTo(7);
+  }
+
+  @Test
   void the_menu_says_how_many_portions_are_ordered_for_days_that_have_not_begun() {
     frontEnd.cluster().raiseLevel();
     count(40);
@@ -122,7 +160,7 @@ class ScheduledOrdersCannotHoardTest {
   }
 
   @Test
-  void added_dishes_and_orders_without_a_majority_wait_for_their_day_too() {
+  void telephone_orders_take_their_portions_once_also_if_amended_or_placed_without_a_majority() {
     frontEnd.cluster().raiseLevel();
     count(40);
     String order = done(byTelephone(pies(1, IN_FIVE_DAYS))).path("id").asText();
@@ -131,9 +169,11 @@ class ScheduledOrdersCannotHoardTest {
     frontEnd.cluster().loseMajority();
     done(byTelephone(pies(4, IN_FIVE_DAYS)));
     frontEnd.cluster().regainMajority();
+    // The first round counts the order, and the second finds that it is accepted.
+    adjustReservations();
     adjustReservations();
 
-    assertThat(left()).isEqualTo(40);
+    assertThat(left()).isEqualTo(33);
     shop.setClock(MORNING_IN_FIVE_DAYS);
     assertThat(left()).isEqualTo(33);
   }
@@ -164,6 +204,11 @@ class ScheduledOrdersCannotHoardTest {
 
   private int left() {
     return shop.get("/menu").findValue("portionsLeft").asInt();
+  }
+
+  private void accept(String orderId) {
+    done(shop.post("/v1/orders/" + orderId + "/accept", "{}", shop.owner()));
+    adjustReservations();
   }
 
   private void reject(String orderId) {

@@ -14,6 +14,7 @@
     <dependency><groupId>com.squareup.okhttp3</groupId><artifactId>okhttp-jvm</artifactId></dependency>
     <dependency><groupId>org.jline</groupId><artifactId>jline-reader</artifactId></dependency>
     <dependency><groupId>org.jline</groupId><artifactId>jline-terminal</artifactId></dependency>
+    <dependency><groupId>com.google.zxing</groupId><artifactId>core</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId></dependency>
     <dependency><groupId>com.squareup.okhttp3</groupId><artifactId>mockwebserver3</artifactId><scope>test</scope></dependency>
     <!-- Only for the end-to-end tests; the last module to be built is the first that can start all the others. -->

@@ -59,6 +59,7 @@ public final class Grapevine implements AutoCloseable {
   private final FrontEndFailover frontEnds;
   private final List<LiveStream> streams = new ArrayList<>();
   private final Set<ConditionWatcher<Order>> searches = ConcurrentHashMap.newKeySet();
+  private final AccountSecurity security = new AccountSecurity(this);
   private boolean isClosed;
 
   private Grapevine(ConnectionSettings settings) {
@@ -257,9 +258,21 @@ public final class Grapevine implements AutoCloseable {
   /**
    * Logs in. From now on this object acts for the account. That ends after 12 hours: then a call
    * throws {@code SESSION_EXPIRED}, and this object acts for a guest until it logs in again.
+   *
+   * @throws GrapevineException with {@code CODE_REQUIRED} if the account has a second factor
    */
   public void logIn(String name, String password) {
     openSession(name, password);
+  }
+
+  /**
+   * The same for an account with a second factor.
+   *
+   * @param code from the authenticator app, or a recovery code; null for none
+   * @throws GrapevineException with {@code CODE_WRONG} if the code is wrong or was used before
+   */
+  public void logIn(String name, String password, String code) {
+    openSession(name, password, code);
   }
 
   /**
@@ -267,7 +280,17 @@ public final class Grapevine implements AutoCloseable {
    * ends.
    */
   public Response openSession(String name, String password) {
-    return new Response(ask(() -> frontEnds.logIn(name, password)));
+    return openSession(name, password, null);
+  }
+
+  /** The same with the code of a second factor, or null for none. */
+  public Response openSession(String name, String password, String code) {
+    return new Response(ask(() -> frontEnds.logIn(name, password, code)));
+  }
+
+  /** The password and the second factor of the account that is logged in. */
+  public AccountSecurity security() {
+    return security;
   }
 
   /** Whether this object has a login. It asks no front end, so the login may have expired. */

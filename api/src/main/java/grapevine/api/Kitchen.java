@@ -91,6 +91,21 @@ public final class Kitchen {
     return grapevine.command(orderId, "collect", body());
   }
 
+  /** Whether the restaurant's managers must have a second factor. */
+  public boolean isSecondFactorRequiredOfManagers() {
+    return grapevine.send(Call.get(secondFactor())).json().path("requiredOfManagers").asBoolean();
+  }
+
+  /** Decides that. It needs a {@linkplain AccountSecurity#confirmPassword recent password}. */
+  public void requireSecondFactorOfManagers(boolean isRequired) {
+    grapevine.send(
+        Request.put(secondFactor()).withJson(body().put("requiredOfManagers", isRequired).toString()));
+  }
+
+  private String secondFactor() {
+    return "/v1/restaurants/" + Call.segment(restaurantId) + "/second-factor";
+  }
+
   private static ObjectNode body() {
     return JsonNodeFactory.instance.objectNode();
   }

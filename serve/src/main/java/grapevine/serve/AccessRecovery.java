@@ -14,10 +14,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The options of {@code serve} for a lost kit and a forgotten password. The shop must run. */
+/** The options of {@code serve} for a lost kit, password or second factor. The shop must run. */
 final class AccessRecovery {
   static final Set<String> NAMES =
-      Set.of("--revoke-kit", "--reset-password", "--save-kit", "--data");
+      Set.of("--revoke-kit", "--reset-password", "--reset-second-factor", "--save-kit", "--data");
 
   private static final Duration RESTART_MAX = Duration.ofMinutes(2);
   private static final Duration ELECTION_MAX = Duration.ofSeconds(30);
@@ -34,10 +34,17 @@ final class AccessRecovery {
       arity = "0..1",
       paramLabel = "USERNAME",
       description = "print a link that sets a new password (default: for the only operator)")
-  private @Nullable String username;
+  private @Nullable String passwordOf;
+
+  @Option(
+      names = "--reset-second-factor",
+      arity = "0..1",
+      paramLabel = "USERNAME",
+      description = "remove a lost second factor, so that the password is enough to log in (default: for the only operator)")
+  private @Nullable String secondFactorOf;
 
   boolean isAnyGiven() {
-    return isRevocation || username != null;
+    return isRevocation || passwordOf != null || secondFactorOf != null;
   }
 
   void carryOut(
@@ -52,9 +59,17 @@ final class AccessRecovery {
     if (isRevocation) {
       printSteps(api, dataOption);
     }
-    if (username != null) {
-      printResetLink(api, username.strip(), dataOption);
+    if (secondFactorOf != null) {
+      resetSecondFactor(api, named(secondFactorOf, passwordOf), dataOption);
     }
+    if (passwordOf != null) {
+      printResetLink(api, named(passwordOf, secondFactorOf), dataOption);
+    }
+  }
+
+  /** If both options are given, one name is enough for the two. */
+  private static String named(String own, @Nullable String other) {
+    return (own.isBlank() && other != null ? other : own).strip();
   }
 
   private static void revoke(ShopDirectory directory, MachineSettings settings, String dataOption)
@@ -128,35 +143,49 @@ final class AccessRecovery {
         System.out.println(invitation);
         return;
       }
-      String name = given.isEmpty() ? onlyOperator(operators, dataOption) : given;
+      String name = given.isEmpty() ? onlyOperator(operators, "--reset-password", dataOption) : given;
       String link = api.newResetLink(name);
       System.out.println(
           "Open this link to choose a new password for " + name + ". It works once.");
       System.out.println(link);
     } catch (IOException e) {
-      List<String> silent = api.status().silent();
-      if (!silent.isEmpty() && !api.hasMajority()) {
-        throw new ServeFailure(
-            "There is no link, because more than half of the machines must run. Start %s, and try again."
-                .formatted(String.join(" and ", silent)));
-      }
-      throw new ServeFailure(
-          "There is no link: %s%s"
-              .formatted(
-                  e.getMessage(),
-                  given.isEmpty() ? "" : " Without a name, this command finds the operators."));
+      throw failure("There is no link", e, api, given);
     }
   }
 
-  private static String onlyOperator(List<String> names, String dataOption) {
+  private static void resetSecondFactor(LocalApi api, String given, String dataOption) throws IOException {
+    try {
+      String name = given.isEmpty() ? onlyOperator(api.operators(), "--reset-second-factor", dataOption) : given;
+      api.resetSecondFactor(name);
+      System.out.println(name + " has no second factor now. Log in with the password alone, and set up a new one.");
+    } catch (IOException e) {
+      throw failure("The second factor is not reset", e, api, given);
+    }
+  }
+
+  private static ServeFailure failure(String outcome, IOException cause, LocalApi api, String givenName) throws IOException {
+    List<String> silent = api.status().silent();
+    if (!silent.isEmpty() && !api.hasMajority()) {
+      return new ServeFailure(
+          "%s, because more than half of the machines must run. Start %s, and try again."
+              .formatted(outcome, String.join(" and ", silent)));
+    }
+    return new ServeFailure(
+        "%s: %s%s"
+            .formatted(
+                outcome,
+                cause.getMessage(),
+                givenName.isEmpty() ? "" : " Without a name, this command finds the operators."));
+  }
+
+  private static String onlyOperator(List<String> names, String option, String dataOption) {
     if (names.isEmpty()) {
       throw new ServeFailure(
           "The shop has no operator yet. Run 'grapevine serve --set-up%s'.".formatted(dataOption));
     }
     if (names.size() > 1) {
       throw new ServeFailure(
-          "The shop has several operators: %s. Name one: grapevine serve --reset-password 'USERNAME'%s"
-              .formatted(String.join(", ", names), dataOption));
+          "The shop has several operators: %s. Name one: grapevine serve %s 'USERNAME'%s" .formatted(String.join(", ", names), option, dataOption));
     }
     return names.get(0);
   }

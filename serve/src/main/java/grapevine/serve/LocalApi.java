@@ -1,4 +1,6 @@
 package grapevine.serve;
+import java.nio.charset.StandardCharsets;
+import java.net.URLEncoder;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.common.InvalidJsonException;
@@ -127,6 +129,11 @@ final class LocalApi {
     return settings.publicUrl() + send("POST", "/v1/links", link).path("path").asText();
   }
 
+  void resetSecondFactor(String username) throws IOException {
+    String name = URLEncoder.encode(username, StandardCharsets.UTF_8).replace("+", "%20");
+    send("DELETE", "/v1/accounts/" + name + "/second-factor", Map.of());
+  }
+
   /** Fails, and says why, if a machine's clock shows another day. */
   void confirmDate(LocalDate today) throws IOException {
     send("PUT", "/v1/office/date", Map.of("date", today.toString()));
@@ -157,13 +164,14 @@ final class LocalApi {
   private JsonNode send(String method, String path, Map<String, String> body) throws IOException {
     Request.Builder request =
         new Request.Builder().url(settings.localUrl() + path).header("Accept", "application/json");
-    if (!body.isEmpty() || path.equals(CLUSTER)) {
+    boolean isWrite = !method.equals("GET");
+ if (isWrite || path.equals(CLUSTER)) {
       request.header("Grapevine-Credential", key.linkCredential());
     }
-    if (!body.isEmpty()) {
+    if (isWrite) {
       request
           .header("Idempotency-Key", UUID.randomUUID().toString())
-          .method(method, Http.json(Json.bytes(body)));
+          .method(method, body.isEmpty() ? null : Http.json(Json.bytes(body)));
     }
     try (Response response = frontEnd.newCall(request.build()).execute()) {
       JsonNode answer = Json.read(response.body().bytes(), JsonNode.class);

@@ -1,4 +1,5 @@
 package grapevine.api.internal;
+import java.util.Set;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import okhttp3.HttpUrl;
@@ -20,6 +21,11 @@ public record Call(
     String credential,
     RequestBody upload,
     boolean isDownload) {
+
+  private static final Set<String> LOGIN_AND_RENEWAL = Set.of("POST /v1/sessions", "PUT /v1/sessions");
+
+  private static final Set<String> REPLACING_THE_SESSION =
+      Set.of("PUT /v1/sessions", "PUT /v1/password", "POST /v1/sessions/others", "PUT /v1/second-factor");
 
   private Call(String method, String relative, JsonNode body, String idempotencyKey) {
     this(method, relative, body, idempotencyKey, null, null, false);
@@ -53,6 +59,23 @@ public record Call(
 
   public boolean writes() {
     return idempotencyKey != null;
+  }
+
+  /**
+   * A login or a renewal has a key only so that its retry can repeat a code. If it fails, nothing
+   * has happened that the caller must know of.
+   */
+  boolean isLoginOrRenewal() {
+    return LOGIN_AND_RENEWAL.contains(route());
+  }
+
+  /** Whether the answer has a new session, with which the caller must go on. */
+  boolean replacesSession() {
+    return REPLACING_THE_SESSION.contains(route());
+  }
+
+  private String route() {
+    return method + " " + relative.split("\\?", 2)[0];
   }
 
   /** Encodes one path segment, so that an id typed by a user cannot become another path. */

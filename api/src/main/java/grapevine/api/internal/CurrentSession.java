@@ -52,6 +52,17 @@ public class CurrentSession {
     replace(session.withAnother(id, before == null ? List.of() : List.of(before)));
   }
 
+  /**
+   * Forgets a login that was refused. Returns false if another thread has got a new one meanwhile,
+   * which stays.
+   */
+  synchronized boolean dropLogin(String refused) {
+    if (refused.equals(session.login())) {
+      replace(session.withLogin(null));
+    }
+    return session.login() == null;
+  }
+
   /** Leaves out the id of an event that was refused. */
   final void forgetEvent(String id) {
     change(known -> known.without(id));

@@ -78,8 +78,11 @@ final class FrontEndConnection {
     this.http = new AtomicReference<>(client.build());
   }
 
-  CallAttemptResult attempt(HttpUrl frontEnd, Call call) {
-    return joinTokens(frontEnd).orElseGet(() -> attemptOnce(frontEnd, call));
+  /**
+   * @param login the bearer token to send; null for a guest
+   */
+  CallAttemptResult attempt(HttpUrl frontEnd, Call call, String login) {
+    return joinTokens(frontEnd).orElseGet(() -> attemptOnce(frontEnd, call, login));
   }
 
   /**
@@ -92,7 +95,7 @@ final class FrontEndConnection {
     }
     synchronized (joining) {
       for (int i = 0; i < JOINS_MAX && hasTooManyTokens(); i++) {
-        CallAttemptResult read = attemptOnce(frontEnd, SMALL_READ);
+        CallAttemptResult read = attemptOnce(frontEnd, SMALL_READ, session.session().login());
         if (!(read instanceof CallAttemptResult.Answered)) {
           return Optional.of(read);
         }
@@ -105,9 +108,9 @@ final class FrontEndConnection {
     return session.session().tokens().size() > TOKENS_MAX;
   }
 
-  private CallAttemptResult attemptOnce(HttpUrl frontEnd, Call call) {
+  private CallAttemptResult attemptOnce(HttpUrl frontEnd, Call call, String login) {
     AtomicInteger sends = new AtomicInteger();
-    Session shown = session.session().withTokensMax(TOKENS_MAX);
+    Session shown = session.session().withLogin(login).withTokensMax(TOKENS_MAX);
     long startNanos = System.nanoTime();
     OkHttpClient client = http.get();
     try (Response response = client.newCall(request(frontEnd, call, shown, sends)).execute()) {
@@ -201,7 +204,7 @@ final class FrontEndConnection {
     if (shown.login() != null) {
       request.header("Authorization", "Bearer " + shown.login());
     }
-    if (shown.device() != null && call.relative().equals(FrontEndFailover.SESSIONS)) {
+    if (shown.device() != null && (call.relative().equals(FrontEndFailover.SESSIONS) || call.replacesSession())) {
       request.header("Grapevine-Device", shown.device());
     }
     if (call.credential() != null) {

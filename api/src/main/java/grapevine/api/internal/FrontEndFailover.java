@@ -1,4 +1,5 @@
 package grapevine.api.internal;
+import java.util.UUID;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -73,14 +74,28 @@ public final class FrontEndFailover implements AutoCloseable {
     }
   }
 
-  /** Logs in; all later calls are made as this account. */
-  public Answer logIn(String name, String password) {
-    ObjectNode body = JsonNodeFactory.instance.objectNode();
-    Answer answer = send(Call.ask(SESSIONS, body.put("name", name).put("password", password)));
-    String login = answer.json().path("session").asText(null);
-    String device = answer.json().path("device").asText(null);
-    session.change(known -> known.withLogin(login).withDevice(device));
+  /**
+   * Logs in; all later calls are made as this account.
+   *
+   * @param code of the second factor; null for none
+   */
+  public Answer logIn(String name, String password, String code) {
+    ObjectNode body = JsonNodeFactory.instance.objectNode().put("name", name).put("password", password);
+    if (code != null) {
+      body.put("code", code);
+    }
+    Answer answer = send(Call.write(SESSIONS, body, UUID.randomUUID().toString()));
+    keepSessionOf(answer);
     return answer;
+  }
+
+  private void keepSessionOf(Answer answer) {
+    String login = answer.json().path("session").asText(null);
+    JsonNode device = answer.json().path("device");
+    // A front end of 0.8.0 lets the caller of a new password go on with the old session.
+    if (login != null) {
+      session.change(known -> known.withLogin(login).withDevice(device.asText(known.device())));
+    }
   }
 
   public boolean isLoggedIn() {
@@ -198,7 +213,7 @@ public final class FrontEndFailover implements AutoCloseable {
 
   /** Sends a call once and prints nothing, for answers that the client can do without. */
   public Optional<Answer> askQuietly(Call call) {
-    CallAttemptResult attempt = connection.attempt(urls.get(preferred), call);
+    CallAttemptResult attempt = connection.attempt(urls.get(preferred), call, session.session().login());
     return attempt instanceof CallAttemptResult.Answered answered
         ? Optional.of(answered.answer())
         : Optional.empty();
@@ -215,6 +230,9 @@ public final class FrontEndFailover implements AutoCloseable {
                 .toList()
             : List.of();
     Answer answer = (sides.isEmpty() ? this : sides.get(0)).sendInTurn(call);
+    if (call.replacesSession()) {
+      keepSessionOf(answer);
+    }
     if (call.writes()) {
       // A side that does not hear of the kitchen's answer would let the order expire.
       sides.stream().skip(1).forEach(side -> side.askQuietly(call));
@@ -226,13 +244,16 @@ public final class FrontEndFailover implements AutoCloseable {
     if (call.writes()) {
       verbose.accept("idempotency key " + call.idempotencyKey());
     }
+    // Every attempt shows the same login, even if another thread drops it meanwhile. The retry of a
+    // new password needs the session that its first attempt has ended.
+    String login = session.session().login();
     boolean lost = false;
     Problem last = null;
     for (int round = 1; round <= ROUNDS_MAX; round++) {
       Duration retryAfter = null;
       int at = preferred; // other threads may change it
       for (int i = 0; i < urls.size(); i++, at = (at + 1) % urls.size()) {
-        CallAttemptResult attempt = attemptWithSession(urls.get(at), call, lost);
+        CallAttemptResult attempt = attemptWithSession(urls.get(at), call, login, lost);
         if (attempt instanceof CallAttemptResult.Answered answered) {
           return answered.answer();
         }
@@ -282,9 +303,8 @@ public final class FrontEndFailover implements AutoCloseable {
   }
 
   /** Sends a call once. If the token or guest is refused, removes it and sends the call again. */
-  private CallAttemptResult attemptWithSession(HttpUrl frontEnd, Call call, boolean lost) {
-    String login = session.session().login();
-    CallAttemptResult attempt = connection.attempt(frontEnd, call);
+  private CallAttemptResult attemptWithSession(HttpUrl frontEnd, Call call, String login, boolean lost) {
+ CallAttemptResult attempt = connection.attempt(frontEnd, call, login);
     if (attempt instanceof CallAttemptResult.Answered) {
       session.accepted();
     }
@@ -296,9 +316,7 @@ public final class FrontEndFailover implements AutoCloseable {
       if (session.isForeign()) {
         session.startAnew();
         notice.accept("You are not logged in at this cluster.");
-      } else {
-        // Another thread may have logged in again.
-        session.change(known -> login.equals(known.login()) ? known.withLogin(null) : known);
+      } else if (session.dropLogin(login)) {
         notice.accept("You are no longer logged in.");
       }
       return attempt;
@@ -308,18 +326,18 @@ public final class FrontEndFailover implements AutoCloseable {
     }
     String code = refused.problem().code();
     if (dropToken(refused.problem())) {
-      return connection.attempt(frontEnd, call);
+      return connection.attempt(frontEnd, call, login);
     }
     if (code.equals("GUEST_INVALID") && session.isForeign() && login == null) {
       session.startAnew();
-      return connection.attempt(frontEnd, call);
+      return connection.attempt(frontEnd, call, login);
     }
     if (code.equals("GUEST_INVALID") && !lost) { // another guest would make a second order
       session.change(known -> Session.EMPTY.withLogin(known.login()).withDevice(known.device()));
       notice.accept(
           "Grapevine does not recognise this session, so you continue as a new guest."
               + " Your earlier orders are no longer listed.");
-      return connection.attempt(frontEnd, call);
+      return connection.attempt(frontEnd, call, login);
     }
     return attempt;
   }
@@ -346,7 +364,7 @@ public final class FrontEndFailover implements AutoCloseable {
   }
 
   private static RequestFailed failure(Problem last, Call call, boolean lost) {
-    if (lost) {
+ if (lost && !call.isLoginOrRenewal()) {
       String detail =
           "The request may have been applied. Last response: "
               + last.title()

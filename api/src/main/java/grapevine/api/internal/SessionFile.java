@@ -84,6 +84,13 @@ public final class SessionFile extends CurrentSession {
     }
   }
 
+  /** Another client with this file may have changed the password, and saved the new session. */
+  @Override
+  synchronized boolean dropLogin(String refused) {
+    save(session());
+    return super.dropLogin(refused);
+  }
+
   /** Sets the new session, and writes the file if something has changed. */
   @Override
   public synchronized void replace(Session next) {

@@ -22,7 +22,7 @@ final class AccountCommand {
 
   @Command(
       name = "account",
-      description = "Manage accounts and owners, or see and erase personal data.",
+      description = "Manage accounts, passwords and owners, or see and erase personal data.",
       footer = {
         "  grapevine account create ann",
         "  grapevine account create boss --role operator --cluster-key data/cluster.key",
@@ -30,7 +30,7 @@ final class AccountCommand {
       })
   static void account(@Mixin CommandContext user) {
     user.askForSubcommand(
-        "choose create, list, delete, own, export, erase or erasure, as in: grapevine account create ann");
+        "choose create, list, delete, own, password, logout-others, export, erase or erasure, as in: grapevine account create ann");
   }
 
   @Command(
@@ -155,17 +155,16 @@ final class AccountCommand {
   @Command(
       name = "login",
       description = "Log in until you log out or the session expires, and show unread messages.",
-      footer = {"  grapevine login ann", "  grapevine login ann --password-file ann.txt"})
+      footer = {"  grapevine login ann", "  grapevine login ann --password-file ann.txt --code 123456"})
   static void login(
       @Parameters(
               index = "0",
               paramLabel = "NAME",
               description = "The account's name or confirmed email address.")
           String name,
-      @Mixin PasswordOptions password,
-      @Mixin ApiCallMixin call) {
+      @Mixin PasswordOptions password, @Mixin CodeOption code, @Mixin ApiCallMixin call) {
     call.runAndAskMore(
-        api -> api.logIn(name, password.read(call.terminal(), false)),
+        api -> api.logIn(name, password.read(call.terminal(), false), code.given()),
         api ->
             (screen, answer) -> {
               List<String> lines = new ArrayList<>(AccountText.identity(screen, answer));

@@ -1,4 +1,5 @@
 package grapevine.client.command;
+import java.util.function.UnaryOperator;
 
 import grapevine.client.dialogue.LineSource;
 import java.io.IOException;
@@ -34,34 +35,38 @@ final class PasswordOptions {
   String read(UserTerminal terminal, boolean isNew) {
     String fromEnvironment = terminal.environment().getOrDefault(VARIABLE, "");
     if (file != null) {
-      return fromFile();
+      return fromFile(file, "password");
     }
     if (!fromEnvironment.isEmpty()) {
       return fromEnvironment;
     }
-    LineSource input = terminal.input().get();
-    String password = asked(input, "Password: ");
-    if (isNew && input.isEditor() && !password.equals(asked(input, "Password again: "))) {
+    return asked(terminal, "Password", isNew, "give --password-file or set " + VARIABLE);
+  }
+
+  /**
+   * @param label begins the question
+   * @param remedy says what a script must do instead
+   */
+  static String asked(UserTerminal terminal, String label, boolean isNew, String remedy) {
+    LineSource input = terminal.questions().get();
+    UnaryOperator<String> answer =
+        question -> input.secret(question).orElseThrow(() -> new UsageException("no password: " + remedy));
+    String password = answer.apply(label + ": ");
+    if (isNew && input.isEditor() && !password.equals(answer.apply(label + " again: "))) {
       throw new UsageException("the two passwords differ");
     }
     return password;
   }
 
-  private static String asked(LineSource input, String question) {
-    return input
-        .secret(question)
-        .orElseThrow(
-            () -> new UsageException("no password: give --password-file or set " + VARIABLE));
-  }
-
-  private String fromFile() {
+  /** The file's first line. {@code what} names it for the error message. */
+  static String fromFile(Path file, String what) {
     try {
       if (Files.size(file) > FILE_BYTES_MAX) {
         throw new IOException("it has more than " + FILE_BYTES_MAX + " bytes");
       }
       return Files.readString(file, StandardCharsets.UTF_8).lines().findFirst().orElse("");
     } catch (IOException e) {
-      throw new UsageException("cannot read the password from " + file + ": " + e.getMessage());
+      throw new UsageException("cannot read the " + what + " from " + file + ": " + e.getMessage());
     }
   }
 }

@@ -26,7 +26,7 @@ final class PersonalDataCommands {
 
   /** The body of an erasure request. It is empty for a guest. */
   private record ErasureRequest(
-      String password, String account, List<String> orderIds, Boolean wholeCustomer) {}
+      String password, String code, String account, List<String> orderIds, Boolean wholeCustomer) {}
 
   private PersonalDataCommands() {}
 
@@ -102,7 +102,7 @@ final class PersonalDataCommands {
           boolean isWhole,
       @Option(names = "--yes", description = "Do not ask for confirmation.") boolean isSure,
       @Mixin ErasurePoller wait,
-      @Mixin PasswordOptions password,
+      @Mixin PasswordOptions password, @Mixin CodeOption code,
       @Mixin OptionalClusterKeyOption operator,
       @Mixin ApiWriteMixin call) {
     if (given("--account", account) != null && orders != null) {
@@ -116,7 +116,7 @@ final class PersonalDataCommands {
       throw new UsageException("with --cluster-key, say whom to erase: --account or --order");
     }
     UnaryOperator<Request> asOperator = operator.read();
-    UserTerminal terminal = call.terminal().withOneInput();
+    UserTerminal terminal = call.terminal();
     return wait.show(
         call,
         isOwn,
@@ -130,10 +130,11 @@ final class PersonalDataCommands {
           // instead.
           boolean hasPassword = me != null || (isOwn && password.hasFile());
           String secret = hasPassword ? password.read(terminal, false) : null;
-          ErasureRequest wanted =
-              new ErasureRequest(secret, account, orders, orders == null ? null : isWhole);
-          Request request = Request.post("/v1/erasures").withJson(JsonCodec.write(wanted));
-          return api.send(asOperator.apply(request).withKey(call.announceKey()));
+          Boolean whole = orders == null ? null : isWhole;
+          Request request = asOperator.apply(Request.post("/v1/erasures")).withKey(call.announceKey());
+          return api.sendWithCode(
+              code.given(),
+              next -> request.withJson(JsonCodec.write(new ErasureRequest(secret, next, account, orders, whole))));
         });
   }
 
@@ -187,7 +188,7 @@ final class PersonalDataCommands {
   private static void confirm(UserTerminal terminal, String whose) {
     ErasureText.warning(whose).forEach(terminal.screen()::notice);
     String question = "To confirm, type " + CONFIRMATION + ": ";
-    LineSource input = terminal.input().get();
+    LineSource input = terminal.questions().get();
     if (!input.isEditor()) {
       terminal.screen().notice(question.strip());
     }

@@ -81,10 +81,12 @@ public final class RootCommand implements Runnable {
           new CommandEntry(OrderLimitCommands.class, "voucher"),
           new CommandEntry(AccountCommand.class, "account")
               .with("create", "list", "delete", "own")
-              .with(PersonalDataCommands.class, "export", "erase", "erasure"),
+              .with(PasswordCommands.class, "password", "logout-others")
+.with(PersonalDataCommands.class, "export", "erase", "erasure"),
           new CommandEntry(AccountCommand.class, "login"),
           new CommandEntry(AccountCommand.class, "logout"),
           new CommandEntry(AccountCommand.class, "whoami"),
+new CommandEntry(SecondFactorCommand.class, "second-factor").with("status", "on", "secret", "recovery-codes", "off", "reset", "require"),
           new CommandEntry(KitchenCommands.class, "kitchen"),
           new CommandEntry(DeliveryCommands.class, "courier"),
           new CommandEntry(KitchenCommands.class, "inbox"),
@@ -132,7 +134,7 @@ public final class RootCommand implements Runnable {
 
   /** Runs one command line and returns its exit code. */
   public static int run(UserTerminal terminal, String... args) {
-    RootCommand main = new RootCommand(terminal);
+    RootCommand main = new RootCommand(terminal.withOneInput());
     CommandLine line = commandLine(main, args);
     line.setOut(new PrintWriter(terminal.screen().out(), true, StandardCharsets.UTF_8));
     line.setErr(new PrintWriter(terminal.screen().err(), true, StandardCharsets.UTF_8));

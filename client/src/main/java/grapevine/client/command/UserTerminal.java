@@ -1,4 +1,6 @@
 package grapevine.client.command;
+import java.util.function.UnaryOperator;
+import java.util.Optional;
 
 import grapevine.client.dialogue.LineSource;
 import grapevine.client.request.WaitIndicator;
@@ -23,17 +25,24 @@ import java.util.function.Supplier;
  * The input, screen and environment variables of the client process; tests substitute their own.
  * {@code input} reads lines from {@code stdin}. The line reader is opened on first use, so that a
  * command without prompts does not consume standard input.
+ *
+ * @param questions the input for a password or a confirmation. It uses the terminal even if the
+ *     output goes to a file. Whichever of the two inputs is opened first serves as both.
  */
 public record UserTerminal(
     InputStream stdin,
-    Supplier<LineSource> input,
-    boolean inputIsTerminal,
+    Supplier<LineSource> input, Supplier<LineSource> questions, boolean inputIsTerminal,
     Screen screen,
     Map<String, String> environment,
     WaitIndicator waitDisplay) {
   private static final int DEFAULT_WIDTH = 80;
   private static final int WIDTH_MIN = 40;
   private static final int WIDTH_MAX = 160;
+
+  /** A terminal with one input for dialogues and for single questions. */
+  public UserTerminal(InputStream stdin, Supplier<LineSource> input, boolean inputIsTerminal, Screen screen, Map<String, String> environment, WaitIndicator waitDisplay) {
+    this(stdin, input, input, inputIsTerminal, screen, environment, waitDisplay);
+  }
 
   public static UserTerminal ofProcess() {
     Map<String, String> environment = System.getenv();
@@ -54,27 +63,43 @@ public record UserTerminal(
             InstantSource.system());
     WaitIndicator waitDisplay = new WaitIndicator(screen.err(), isTerminal(2));
     waitDisplay.reportOnInterrupt();
-    boolean canEdit = terminalIn && terminalOut;
+    
     return new UserTerminal(
         System.in,
-        () -> canEdit ? LineEditor.ofProcess(environment) : LineSource.of(System.in),
+        () -> open(terminalIn && terminalOut, environment),
+ () -> open(terminalIn && (terminalOut || isTerminal(2)), environment),
         terminalIn,
         screen,
         environment,
         waitDisplay);
   }
 
+  private static LineSource open(boolean canEdit, Map<String, String> environment) {
+    return canEdit ? LineEditor.ofProcess(environment) : LineSource.of(System.in);
+  }
+
   /** The same terminal without colours. */
   public UserTerminal withoutColour() {
     Screen plain = screen.plain(screen.width());
-    return new UserTerminal(stdin, input, inputIsTerminal, plain, environment, waitDisplay);
+    return new UserTerminal(stdin, input, questions, inputIsTerminal, plain, environment, waitDisplay);
   }
 
-  /** The same terminal for a command that asks several questions, since each input reads ahead. */
+  /** The same terminal, which opens its input only once, since each input reads ahead. */
   UserTerminal withOneInput() {
     AtomicReference<LineSource> opened = new AtomicReference<>();
-    Supplier<LineSource> one = () -> opened.updateAndGet(it -> it == null ? input.get() : it);
-    return new UserTerminal(stdin, one, inputIsTerminal, screen, environment, waitDisplay);
+    UnaryOperator<Supplier<LineSource>> once =
+        source -> () -> opened.updateAndGet(it -> it == null ? source.get() : it);
+    return new UserTerminal(stdin, once.apply(input), once.apply(questions), inputIsTerminal, screen, environment, waitDisplay);
+  }
+
+  /** Whether a person can be asked. A script's input is meant for something else. */
+  boolean canAsk() {
+    return inputIsTerminal && questions.get().isEditor();
+  }
+
+  /** Asks a person, and does not show the answer. Empty if there is nobody to ask. */
+  Optional<String> askSecret(String question) {
+    return canAsk() ? questions.get().secret(question) : Optional.empty();
   }
 
   static boolean allowsColour(Map<String, String> environment) {

@@ -120,7 +120,7 @@ public final class DemoScenario {
   private void signUp(DemoUser person, String role) {
     Request create = Requests.createAccount(person.name(), PASSWORD, role);
     person.send("RESTAURANT".equals(role) ? create.withCredential(stage.credential()) : create);
-    person.api().logIn(person.name(), PASSWORD);
+    person.api().logIn(person.name(), PASSWORD, null);
   }
 
   private void annOrders() {
@@ -289,7 +289,7 @@ public final class DemoScenario {
     bella.send(Requests.text("Closed on Monday", "/v1/notices"));
     narrator.tells("Bella", "writes to her anyway, and posts on the notice board.");
     DemoUser phone = person(ann.name(), 2, "ann-phone");
-    phone.api().logIn(ann.name(), PASSWORD);
+    phone.api().logIn(ann.name(), PASSWORD, null);
     List<String> unread = awaitTexts(phone, Request.get("/v1/messages?unread=true"), 1);
     DemoFailed.unless(
         unread.contains("You forgot your voucher"),

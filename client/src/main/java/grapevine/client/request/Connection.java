@@ -1,4 +1,6 @@
 package grapevine.client.request;
+import java.util.function.Supplier;
+import java.util.function.Function;
 
 import grapevine.api.ConnectionSettings;
 import grapevine.api.Grapevine;
@@ -32,18 +34,54 @@ public final class Connection implements AutoCloseable {
   private final Grapevine grapevine;
   private final WaitIndicator display;
   private final Consumer<Region> onRegion;
+  private final SecretPrompt prompt;
+
+  /** A connection that never asks for a password. */
+  public Connection(ConnectionSettings settings, WaitIndicator display, Consumer<Region> onRegion) {
+    this(settings, display, onRegion, SecretPrompt.NOBODY);
+  }
 
   /**
    * @param onRegion is told the cluster's region by each response that names it
+   * @param prompt is asked when a request needs a recent password, or a code
    */
-  public Connection(ConnectionSettings settings, WaitIndicator display, Consumer<Region> onRegion) {
+  public Connection(ConnectionSettings settings, WaitIndicator display, Consumer<Region> onRegion, SecretPrompt prompt) {
+    this.prompt = prompt;
     this.onRegion = onRegion;
     this.grapevine = Grapevine.connect(settings);
     this.display = display;
   }
 
   public ApiResponse send(Request request) {
-    return answer(display.during(request, () -> grapevine.exchange(request)));
+    return answer(withRecentPassword(request, grapevine::exchange));
+  }
+
+  /**
+   * Sends a request whose body has a code, and asks for one if it is missing or wrong.
+   *
+   * @param code for the first attempt; null for none
+   */
+  public ApiResponse sendWithCode(String code, Function<String, Request> requestWithCode) {
+    return new CodePrompt(prompt).call(code, next -> send(requestWithCode.apply(next)));
+  }
+
+  /** If the server wants the password again, asks for it, and repeats the request with its key. */
+  private <T> T withRecentPassword(Request request, Function<Request, T> send) {
+    Supplier<T> attempt = () -> display.during(request, () -> send.apply(request));
+    try {
+      return attempt.get();
+    } catch (GrapevineException e) {
+      if (!e.code().equals("PASSWORD_REQUIRED")) {
+        throw e;
+      }
+      confirm(prompt.ask("To go on, type your password: ").orElseThrow(() -> e));
+      return attempt.get();
+    }
+  }
+
+  private void confirm(String password) {
+    new CodePrompt(prompt)
+        .call(null, code -> display.during(() -> grapevine.security().confirmPassword(password, code)));
   }
 
   /**
@@ -80,7 +118,7 @@ public final class Connection implements AutoCloseable {
   }
 
   public byte[] download(Request request) {
-    return display.during(request, () -> grapevine.download(request));
+    return withRecentPassword(request, grapevine::download);
   }
 
   /** Asks once and prints nothing; empty without an answer. */
@@ -88,8 +126,11 @@ public final class Connection implements AutoCloseable {
     return grapevine.tryOnce(request).map(this::answer);
   }
 
-  public ApiResponse logIn(String name, String password) {
-    return answer(display.during(() -> grapevine.openSession(name, password)));
+  /** The code is null if none was given. It is then asked for, if the account needs one. */
+  public ApiResponse logIn(String name, String password, String code) {
+    return answer(
+        new CodePrompt(prompt)
+            .call(code, next -> display.during(() -> grapevine.openSession(name, password, next))));
   }
 
   public boolean isLoggedIn() {

@@ -39,7 +39,10 @@ public final class ProblemText {
           Map.entry(
               "NOT_ALLOWED",
               "See who you are with: grapevine whoami; log in with: grapevine login NAME"),
-          Map.entry("SESSION_INVALID", "Log in again with: grapevine login NAME"),
+          Map.entry("PASSWORD_REQUIRED", "Nothing was changed. This needs a password that was given in the last ten minutes. Log in again with 'grapevine login NAME', adding --code CODE if the account has a second factor, and repeat the command. An operator's script can give --cluster-key instead."),
+ Map.entry("CODE_REQUIRED", "Add --code CODE, with the code from your authenticator app or a recovery code."),
+ Map.entry("SECOND_FACTOR_REQUIRED", "Turn yours on with: grapevine second-factor on"),
+ Map.entry("SESSION_INVALID", "Log in again with: grapevine login NAME"),
           Map.entry("SESSION_EXPIRED", "Log in again with: grapevine login NAME"),
           Map.entry(
               "ACCOUNT_UNKNOWN", "Operators can list the accounts with: grapevine account list"),
@@ -53,11 +56,9 @@ public final class ProblemText {
 
   /** The server's detail for these tells a programmer the same as the advice, in HTTP's terms. */
   private static final Set<String> DETAIL_FOR_PROGRAMS =
-      Set.of(
-          "IDEMPOTENCY_KEY_REUSED",
+      Set.of("CODE_REQUIRED", "IDEMPOTENCY_KEY_REUSED",
           "ITEM_UNKNOWN",
-          "NOT_ORDERABLE",
-          "PRICE_CHANGED",
+          "NOT_ORDERABLE", "PASSWORD_REQUIRED", "PRICE_CHANGED",
           "QUARTER_FULL",
           "RESTAURANT_UNKNOWN",
           "SESSION_EXPIRED",
@@ -104,9 +105,9 @@ public final class ProblemText {
     if (details.quote() != null) {
       lines.addAll(QuoteText.lines(screen, details.quote()));
     }
-    if (problem.code().equals("OUTCOME_UNKNOWN")) {
+    if (problem.code().equals("OUTCOME_UNKNOWN") && problem.key().isPresent()) {
       lines.addAll(screen.wrap("Retry with the same key. The request will not be applied twice:"));
-      lines.add("  --key " + problem.key().orElse(null));
+      lines.add("  --key " + problem.key().orElseThrow());
     } else if (problem.code().equals("POSTCODE_INVALID") && details.suggestion().isEmpty()) {
       Country country = screen.formats().region().conventions();
       // Where an area will do, the problem's detail has said so.

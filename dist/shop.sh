@@ -6,6 +6,7 @@ readonly owner_name=Owner owner_password='invented words for a test'
 url=''                        # of the shop
 caller=(outside)              # the command that runs curl
 session='' restaurant='' dish='' # set by set_up_shop and open_restaurant
+login_codes=PASSWORD_REQUIRED # the refusals after which as_owner logs in again, as a pattern
 flow=''
 
 # Retries with the same idempotency key, as the pages do. Prints the response.
@@ -22,7 +23,14 @@ call() { # method, path, JSON or nothing, more options of curl
   rm "$body" "$body.errors"
 }
 
-as_owner() { call "$1" "$2" "${3-}" -H "Authorization: Bearer $session"; }
+# Logs in again if the shop asks for that, and repeats the call.
+as_owner() { # as for call
+  local refusal
+  { refusal=$(call "$1" "$2" "${3-}" "${@:4}" -H "Authorization: Bearer $session" 2>&1 >&3); } 3>&1 && return
+  [[ $refusal =~ $login_codes ]] || { echo "$refusal" >&2; return 1; }
+  session=$(log_in "$owner_name" "$owner_password") || return
+  call "$1" "$2" "${3-}" "${@:4}" -H "Authorization: Bearer $session"
+}
 
 log_in() { call POST /v1/sessions "{\"name\": \"$1\", \"password\": \"$2\"}" | jq -er .session; } # name, password
 

@@ -109,6 +109,7 @@ one_cycle() { # its number
   unless_failing on "$host" restore
   back=$((($(now) - burned) / 1000))
   [ "$back" -le "$back_seconds_max" ] || is_wrong=1
+  session=$(log_in "$owner_name" "$owner_password") # the restore has ended every login
   judge "cycle $1, $kind" "$burned" "$back"
 }
 

@@ -45,6 +45,7 @@ main() {
   [[ ${1-} =~ ^(all|--help|-h)$ || ${#chosen[@]} = "$(tr , '\n' <<<"${1-}" | wc -l)" ]] || { usage >&2; exit 2; }
   read_arguments "${1/#[a-z]*/1}" "${@:2}"
   need_storage cc restic
+  login_codes+='|SESSION_INVALID' # most cases restore the shop, which ends every login
   start_world
   step "opens a shop"
   unless_failing prepare_hosts

@@ -51,7 +51,7 @@ copy_gives_back_a_ruined_menu() {
   on 2 export_from_copy "$menu/export" "$id" >"$place/menu.csv"
   [ "$(on 2 calls)" -eq 0 ] || wrong "the copy has called the storage, the mail server, Stripe or the authority"
   snapshots | cmp -s - "$place/before" || wrong "the copy has changed the backups"
-  call POST "$menu/import" '' -H "Authorization: Bearer $session" -H 'Content-Type: application/octet-stream' --data-binary "@$place/menu.csv"
+  as_owner POST "$menu/import" '' -H 'Content-Type: application/octet-stream' --data-binary "@$place/menu.csv"
   as_owner GET "$menu/items/$dish" | jq -e '.pricePence == 1250' || wrong "the dish does not have its price again"
   back_up
 }

@@ -27,7 +27,7 @@ status_of() { outside curl -s -o /dev/null -w '%{http_code}' --cacert "$place/tr
 
 is_open() { [ "$(status_of "$url/readyz")" = 200 ]; }
 
-has_expired() { order_has "$1" '.status == "EXPIRED"' -H "Authorization: Bearer $session"; } # order
+has_expired() { as_owner GET "/v1/orders/$1" | jq -e '.status == "EXPIRED"'; } # order
 
 is_running() { inside systemctl is-active --quiet grapevine; }
 

@@ -58,6 +58,10 @@ public final class ClientFixture implements BeforeEachCallback, AfterEachCallbac
   private final Supplier<Path> folder;
   public int width = 80;
   boolean colour;
+
+  /** What a person types at the client's questions; null if there is no terminal. */
+  TypedAnswers typed;
+
   public String out = "";
   public String err = "";
 
@@ -198,8 +202,7 @@ public final class ClientFixture implements BeforeEachCallback, AfterEachCallbac
     UserTerminal terminal =
         new UserTerminal(
             input,
-            () -> LineSource.of(input),
-            false,
+            () -> typed == null ? LineSource.of(input) : typed, typed != null,
             screen,
             Map.of("GRAPEVINE_FRONT_ENDS", frontEnds, "HOME", folder.get().toString()),
             new WaitIndicator(screen.err(), false));

@@ -35,6 +35,7 @@ class EveryCommandTest {
           "grapevine api",
           "grapevine completion",
           "grapevine account",
+          "grapevine second-factor",
           "grapevine dish",
           "grapevine favourite",
           "grapevine restaurant",
@@ -45,7 +46,7 @@ class EveryCommandTest {
   /** Commands that call no front end: groups, local commands and calls to a replica manager. */
   private static final Pattern WITHOUT_FRONT_END =
       Pattern.compile(
-          "grapevine( (account|dish|favourite|restaurant|offer|message|notice|demo|completion|credential|cluster .+))?");
+          "grapevine( (account|second-factor|dish|favourite|restaurant|offer|message|notice|demo|completion|credential|cluster .+))?");
 
   private static final CommandLine ROOT = RootCommand.commandLine(new RootCommand(null));
   private static final Map<String, CommandLine> BY_NAME =

@@ -46,9 +46,9 @@ class DeadConnectionTest {
       if (!isSharedWithStream) {
         stream.close();
       }
-      assertThat(connection.attempt(server.url("/"), Call.get("/silent")))
+      assertThat(connection.attempt(server.url("/"), Call.get("/silent"), null))
           .isInstanceOf(CallAttemptResult.NotApplied.class);
-      assertThat(connection.attempt(server.url("/"), Call.get("/read")))
+      assertThat(connection.attempt(server.url("/"), Call.get("/read"), null))
           .isInstanceOf(CallAttemptResult.Answered.class);
       assertThat(answers.byPath.get("/read")).isNotEqualTo(answers.byPath.get("/stream"));
       stream.close();

@@ -85,7 +85,7 @@ record Calls(FrontEndFailover frontEnds) {
   }
 
   Answer logIn(String name, String password) {
-    return frontEnds.logIn(name, password);
+    return frontEnds.logIn(name, password, null);
   }
 
   Answer logOut() {

@@ -113,7 +113,7 @@ final class OldReleaseUser {
 
   private void logIn() {
     if (password != null) {
-      frontEnds.logIn(name, password);
+      frontEnds.logIn(name, password, null);
       newestToken.set(session.session().causalToken());
     }
   }
@@ -172,7 +172,7 @@ final class OldReleaseUser {
 
   /** The header of a new session, for requests that the library would repeat. */
   String authorization() {
-    return "Bearer " + frontEnds.logIn(name, password).json().path("session").asText();
+    return "Bearer " + frontEnds.logIn(name, password, null).json().path("session").asText();
   }
 
   void delete(String path) {

@@ -38,7 +38,7 @@ class ArchitectureTest {
           List.of("watch"),
           List.of("deliveries", "messages", "notifications", "office", "tablets", "takings"),
           List.of("access", "mail"),
-          List.of("erasure", "kitchens"),
+          List.of("erasure", "kitchens", "secondfactor"),
           List.of("audit", "execution"),
           List.of("answer"),
           List.of("registry"));

@@ -38,6 +38,9 @@ public final class FeatureLevel {
   /** The previous release would never resume a restaurant whose owner has not chosen the pause. */
   public static final int PAUSE_BY_DEFAULT = 13;
 
+  /** Codes from an authenticator app, and recovery codes. */
+  public static final int SECOND_FACTOR = 13;
+
   /** Sent by both ends of a link before it opens. */
   public static final String HEADER = "Grapevine-Level";
 

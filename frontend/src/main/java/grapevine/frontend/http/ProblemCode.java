@@ -65,8 +65,19 @@ public enum ProblemCode {
       403,
       "Enter your password again",
       "Renew the session with your password at PUT /v1/sessions, and repeat the request."),
-  NOT_APPROVED(
+  CODE_REQUIRED(
       403,
+      "Enter the code of your second factor",
+      "Enter the six digits from your authenticator app, or one of your recovery codes."),
+  CODE_WRONG(
+      403,
+      "The code is wrong",
+      "Enter the next code from your authenticator app, or an unused recovery code."),
+  SECOND_FACTOR_REQUIRED(
+      403,
+      "You need a second factor",
+      "Set one up with PUT /v1/second-factor, and repeat the request."),
+  NOT_APPROVED( 403,
       "You are not approved as a courier",
       "Ask the operator to approve you, or ask a restaurant to add you as its driver."),
   CHAOS_OFF(

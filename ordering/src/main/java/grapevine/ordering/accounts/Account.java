@@ -1,5 +1,7 @@
 package grapevine.ordering.accounts;
 
+import java.util.Optional;
+
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.ordering.ErasedValues;
 
@@ -25,8 +27,17 @@ public record Account(
     return standing == null ? AccountGrants.FIRST : standing;
   }
 
+  public Optional<SecondFactor> secondFactor() {
+    return Optional.ofNullable(standingOrFirst().secondFactor());
+  }
+
+  /** Also leaves out the secret and the recovery codes of a second factor. */
   public Account withoutHash() {
-    return new Account(id, name, role, null, customerId, createdAtMillis, deleted, standing);
+    AccountGrants shown =
+        secondFactor()
+            .map(it -> standing.withSecondFactor(SecondFactor.lost(it.enrolledAtMillis())))
+            .orElse(standing);
+    return new Account(id, name, role, null, customerId, createdAtMillis, deleted, shown);
   }
 
   /** Whether somebody can log in. */

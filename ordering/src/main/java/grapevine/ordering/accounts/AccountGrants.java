@@ -15,23 +15,25 @@ import java.util.TreeMap;
  * @param jobs by restaurant
  * @param addressTurn how often the email address has changed; null, and then not written, for 0.
  *     Reset links of earlier turns have ended
+ * @param secondFactor null, and then not written, if the password is enough
  */
 public record AccountGrants(
     int passwordTurn,
     String keptSession,
     CourierApproval approval,
     SortedMap<String, StaffRole> jobs,
-    @JsonInclude(JsonInclude.Include.NON_NULL) Integer addressTurn) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) Integer addressTurn,
+ @JsonInclude(JsonInclude.Include.NON_NULL) SecondFactor secondFactor) {
 
   static final AccountGrants FIRST =
-      new AccountGrants(0, null, CourierApproval.APPROVED, new TreeMap<>(), null);
+      new AccountGrants(0, null, CourierApproval.APPROVED, new TreeMap<>(), null, null);
 
   public AccountGrants {
     jobs = Collections.unmodifiableSortedMap(new TreeMap<>(jobs));
   }
 
   AccountGrants with(CourierApproval decided) {
-    return new AccountGrants(passwordTurn, keptSession, decided, jobs, addressTurn);
+    return new AccountGrants(passwordTurn, keptSession, decided, jobs, addressTurn, secondFactor);
   }
 
   /**
@@ -40,7 +42,7 @@ public record AccountGrants(
   AccountGrants with(String restaurantId, StaffRole job) {
     SortedMap<String, StaffRole> changed = new TreeMap<>(jobs);
     changed.compute(restaurantId, (id, before) -> job);
-    return new AccountGrants(passwordTurn, keptSession, approval, changed, addressTurn);
+    return new AccountGrants(passwordTurn, keptSession, approval, changed, addressTurn, secondFactor);
   }
 
   AccountGrants withNextPasswordTurn(String session) {
@@ -48,12 +50,16 @@ public record AccountGrants(
   }
 
   AccountGrants withPasswordTurn(int turn, String session) {
-    return new AccountGrants(turn, session, approval, jobs, addressTurn);
+    return new AccountGrants(turn, session, approval, jobs, addressTurn, secondFactor);
+  }
+
+  AccountGrants withSecondFactor(SecondFactor next) {
+    return new AccountGrants(passwordTurn, keptSession, approval, jobs, addressTurn, next);
   }
 
   AccountGrants withNextAddress() {
     int next = addressTurn == null ? 1 : addressTurn + 1;
-    return new AccountGrants(passwordTurn, keptSession, approval, jobs, next);
+    return new AccountGrants(passwordTurn, keptSession, approval, jobs, next, secondFactor);
   }
 
   /**

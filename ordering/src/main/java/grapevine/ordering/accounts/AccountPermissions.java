@@ -1,5 +1,9 @@
 package grapevine.ordering.accounts;
 
+import grapevine.ordering.state.CommittedState;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.SortedSet;
+
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -11,19 +15,33 @@ import java.util.TreeMap;
  *
  * @param jobs by restaurant
  * @param barred whether a courier lacks the approval for public deliveries
+ * @param secondFactorMissingAt the restaurants where the account is a manager, but has only a
+ *     cook's job until it has a second factor. Null, and then not written, if there are none
  */
-public record AccountPermissions(SortedMap<String, StaffRole> jobs, boolean barred) {
+public record AccountPermissions(SortedMap<String, StaffRole> jobs, boolean barred,
+    @JsonInclude(JsonInclude.Include.NON_NULL) SortedSet<String> secondFactorMissingAt) {
+  public AccountPermissions(SortedMap<String, StaffRole> jobs, boolean barred) {
+    this(jobs, barred, null);
+  }
+
   public AccountPermissions {
     jobs = Collections.unmodifiableSortedMap(new TreeMap<>(jobs));
   }
 
   /** Null if the role says everything. */
-  static AccountPermissions of(AccountGrants standing, boolean isOpenToCouriers) {
+  static AccountPermissions of(AccountGrants standing, FactReader facts)
+      throws CommittedState.Outdated {
     boolean isBarred =
         standing.approval() == CourierApproval.WITHDRAWN
-            || (standing.approval() == CourierApproval.WAITING && !isOpenToCouriers);
-    return isBarred || !standing.jobs().isEmpty()
-        ? new AccountPermissions(standing.jobs(), isBarred)
+            || (standing.approval() == CourierApproval.WAITING && !facts.settings().openToCouriers());
+    SortedSet<String> missingAt =
+        standing.secondFactor() == null
+            ? SetSecondFactorRule.<CommittedState.Outdated>restaurantsRequiring(standing, facts::remembered)
+            : Collections.emptySortedSet();
+    SortedMap<String, StaffRole> jobs = new TreeMap<>(standing.jobs());
+    missingAt.forEach(restaurantId -> jobs.put(restaurantId, StaffRole.COOK));
+    return isBarred || !jobs.isEmpty()
+        ? new AccountPermissions(jobs, isBarred, missingAt.isEmpty() ? null : missingAt)
         : null;
   }
 }

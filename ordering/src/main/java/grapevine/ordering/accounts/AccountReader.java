@@ -116,7 +116,7 @@ public record AccountReader(CommittedState committed, FactReader facts) {
     return new AccountQuery.FoundSession(
         isEnded(get) || standing.hasEnded(get.sessionId(), get.passwordTurn()),
         account.map(Account::role).orElse(null),
-        AccountPermissions.of(standing, facts.settings().openToCouriers()));
+        AccountPermissions.of(standing, facts));
   }
 
   public AccountQuery.FoundStaff staff(String restaurantId) throws CommittedState.Outdated {
@@ -128,7 +128,7 @@ public record AccountReader(CommittedState committed, FactReader facts) {
     for (String id : fact.accountIds()) {
       Account account = facts.account(id).orElseThrow();
       staff.add(
-          new Employee(id, account.name(), account.standingOrFirst().jobs().get(restaurantId)));
+          new Employee(id, account.name(), account.standingOrFirst().jobs().get(restaurantId), account.secondFactor().isPresent()));
     }
     staff.sort(Comparator.comparing(Employee::name, String.CASE_INSENSITIVE_ORDER));
     return new AccountQuery.FoundStaff(staff);

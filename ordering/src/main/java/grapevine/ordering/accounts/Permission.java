@@ -25,6 +25,9 @@ public enum Permission {
   /** What only the owner does: invite and remove staff, and register webhooks. */
   OWN("Only a restaurant's owner can do this.");
 
+  public static final String SECOND_FACTOR_RULE =
+      "This restaurant's managers need a second factor. Set one up for your account, and try again.";
+
   private final String rule;
 
   // Set.of cannot be changed.
@@ -51,6 +54,13 @@ public enum Permission {
   /** For those who lack this permission. */
   public String rule() {
     return rule;
+  }
+
+  /** Tells a manager who only lacks a second factor what to do. */
+  public Answer refusalFor(Viewer viewer, String restaurantId) {
+    return viewer.lacksSecondFactorFor(this, restaurantId)
+        ? new Answer.Invalid("SECOND_FACTOR_REQUIRED", "", SECOND_FACTOR_RULE)
+        : refusal();
   }
 
   public Answer refusal() {

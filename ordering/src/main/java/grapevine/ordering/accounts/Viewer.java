@@ -71,7 +71,15 @@ public record Viewer(
     return is(Role.OPERATOR) || mayAsInsider(permission, restaurantId, owner);
   }
 
-  /** The same, as the restaurant's owner or one of its staff. */
+  /** Whether the viewer would have this permission as a manager, but needs a second factor first. */
+  public boolean lacksSecondFactorFor(Permission permission, String restaurantId) {
+    return permission.comesWith(StaffRole.MANAGER)
+        && rights != null
+        && rights.secondFactorMissingAt() != null
+        && rights.secondFactorMissingAt().contains(restaurantId);
+  }
+
+  /** The same as {@link #may}, as the restaurant's owner or one of its staff. */
   public boolean mayAsInsider(Permission permission, String restaurantId, String owner) {
     return (canOwn() && accountId.equals(owner)) || permission.comesWith(jobs().get(restaurantId));
   }

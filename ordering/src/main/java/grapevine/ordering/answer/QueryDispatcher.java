@@ -1,5 +1,8 @@
 package grapevine.ordering.answer;
 
+import grapevine.ordering.secondfactor.SecondFactorQuery;
+import grapevine.ordering.secondfactor.SecondFactorReader;
+
 import grapevine.common.InvalidJsonException;
 import grapevine.common.Json;
 import grapevine.common.release.FeatureLevel;
@@ -237,6 +240,9 @@ record QueryDispatcher(
     }
     if (query instanceof MailQuery<?> asked) {
       return new MailReader(facts, new ReceiptReader(committed, orders, restaurants)).answer(asked);
+    }
+    if (query instanceof SecondFactorQuery<?> asked) {
+      return new SecondFactorReader(facts).answer(asked);
     }
     if (query instanceof ListAccess asked) {
       return new AccessReader(facts, new TabletReader(facts, reader)).answer(asked);

@@ -12,7 +12,7 @@ import java.util.List;
  * cells are in the order of {@link Ending}. What serves only a person ends at once. What the shop
  * needs keeps working, and the owner is asked about it.
  *
- * <p>{@link AccessHistory} applies the rows from PIN to WEBHOOK. The others follow from signatures
+ * <p>{@link AccessHistory} applies the rows from PIN to WEBHOOK, and RECOVERY_CODE. The others follow from signatures
  * and roles. {@code AccessTableTest} holds a real server to all of them.
  */
 public enum AccessKind {
@@ -44,6 +44,10 @@ public enum AccessKind {
   CONFIRMATION_LINK(STAYS, STAYS, STAYS, ENDS, STAYS, STAYS, ENDS),
   /** An account's confirmed address, which gets the links that reset its password. */
   EMAIL_ADDRESS(STAYS, STAYS, STAYS, ENDS, STAYS, STAYS, STAYS),
+  /** The secret that an account shares with an authenticator app. */
+  SECOND_FACTOR(STAYS, STAYS, STAYS, ENDS, STAYS, STAYS, STAYS),
+  /** A restore can forget which recovery codes were used, so it ends them all. */
+  RECOVERY_CODE(STAYS, STAYS, STAYS, ENDS, STAYS, ENDS, STAYS),
   UNSUBSCRIBE_LINK(STAYS, STAYS, STAYS, STAYS, STAYS, STAYS, STAYS),
   /** The code with which a machine joins the shop. */
   JOIN_CODE(STAYS, STAYS, STAYS, STAYS, STAYS, ENDS, ENDS),

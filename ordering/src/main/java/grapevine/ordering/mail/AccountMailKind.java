@@ -1,5 +1,7 @@
 package grapevine.ordering.mail;
 
+import org.jspecify.annotations.Nullable;
+
 import grapevine.common.Hash128;
 import grapevine.ordering.ForcedState;
 import grapevine.ordering.notifications.Notification;
@@ -15,7 +17,12 @@ import java.util.Optional;
 public enum AccountMailKind {
   CONFIRM,
   RESET,
-  TEST;
+  TEST,
+  SECOND_FACTOR_ENROLLED,
+  SECOND_FACTOR_REPLACED,
+  SECOND_FACTOR_REMOVED,
+  SECOND_FACTOR_RESET,
+  RECOVERY_CODES_REPLACED;
 
   /** Of the ids of its tasks. */
   public static final String PREFIX = "mail_";
@@ -50,6 +57,19 @@ public enum AccountMailKind {
             address + " " + (language == null ? "" : language + " ") + personId),
         atMillis,
         state);
+  }
+
+  /** Does nothing if the account has confirmed no address. */
+  public void wantAtConfirmedAddress(
+      Hash128 call, String accountId, @Nullable String language, long atMillis, ForcedState state) {
+    state
+        .find(MailStorageSchema.confirmedKey(accountId), MailStorageSchema.ConfirmedAddress.class)
+        .ifPresent(to -> want(call, accountId, to.address(), language, atMillis, state));
+  }
+
+  /** Whether an opt-out stops it. A warning about the account's security always goes. */
+  boolean isStoppable() {
+    return this == CONFIRM || this == TEST;
   }
 
   static String addressOf(Task task) {

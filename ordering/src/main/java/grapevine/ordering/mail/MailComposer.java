@@ -159,8 +159,12 @@ record MailComposer(
                       "If you did not ask to reset your password, ignore this email. Your password will not change.")),
               null,
               null);
-      case TEST ->
-          stoppable(
+      case SECOND_FACTOR_ENROLLED -> warning(site, translator.text("Your account has a second factor"), translator.text("Your account \"{{account}}\" at {{site}} now needs a code from an authenticator app as well as its password.", account(site)));
+case SECOND_FACTOR_REPLACED -> warning(site, translator.text("Your second factor was replaced"), translator.text("Your account \"{{account}}\" at {{site}} now takes its codes from another authenticator app. The old codes no longer work.", account(site)));
+case SECOND_FACTOR_REMOVED -> warning(site, translator.text("Your second factor was removed"), translator.text("Your account \"{{account}}\" at {{site}} no longer needs a code. Its password is enough to log in.", account(site)));
+case SECOND_FACTOR_RESET -> warning(site, translator.text("Your second factor was reset"), translator.text("An operator has reset the second factor of your account \"{{account}}\" at {{site}}. Log in with your password, and set up a new one.", account(site)));
+case RECOVERY_CODES_REPLACED -> warning(site, translator.text("You have new recovery codes"), translator.text("Your account \"{{account}}\" at {{site}} has new recovery codes. The old ones no longer work.", account(site)));
+case TEST -> stoppable(
               site,
               translator.text("A test of the mail server"),
               List.of(
@@ -168,6 +172,17 @@ record MailComposer(
                       "An operator of {{site}} sent this test email. Sending email works.", at)),
               null);
     };
+  }
+
+  private Map<String, String> account(String site) {
+    return Map.of("account", to.accountName(), "site", site);
+  }
+
+  private Mail warning(String site, String subject, String news) {
+    String advice =
+        translator.text(
+            "If you did not ask for this, somebody else may be using your account. Tell the site's operator at once, and change your password.");
+    return mail(site, subject, List.of(news, advice), null, null);
   }
 
   private String reason(String given) {

@@ -121,7 +121,7 @@ public record MailPerformer(MailSender sender, MailTokensAndHashes keys, boolean
       if (OneTimeLink.<CommittedState.Outdated>usable(linkId, nowMillis, facts::find).isEmpty()) {
         return Draft.dropped(STALE);
       }
-    } else if (isStopped(to, facts)) {
+    } else if (kind.isStoppable() && isStopped(to, facts)) {
       return stopped(to, nowMillis);
     }
     Translator translator =

@@ -50,6 +50,12 @@ public record AuditedAction(
     TABLET_REMOVED,
     CUSTOMER_BLOCKED,
     BLOCK_LIFTED,
+    SECOND_FACTOR_ENROLLED,
+    SECOND_FACTOR_REPLACED,
+    SECOND_FACTOR_REMOVED,
+    SECOND_FACTOR_RESET,
+    RECOVERY_CODES_REPLACED,
+    SECOND_FACTOR_RULE_SET,
     /** A marketplace's terms. Without a restaurant, the default ones. */
     TERMS_SET,
     /** The cluster does this by itself. */

@@ -1,5 +1,7 @@
 package grapevine.ordering.registry;
 
+import grapevine.ordering.secondfactor.SecondFactorOperationTypes;
+
 import grapevine.ordering.OperationType;
 import grapevine.ordering.OperationTypes;
 import grapevine.ordering.access.GrantAccess;
@@ -82,6 +84,7 @@ public final class AllOperations implements OperationTypes.Provider {
                 new OperationType("note-export", RecordDataExport.class),
                 RecordConsentExport.TYPE),
             MailOperationTypes.TYPES,
+SecondFactorOperationTypes.TYPES,
             MessageOperationTypes.TYPES,
             ErasureOperationTypes.TYPES,
             List.of(WriteReview.TYPE, AnswerReview.TYPE),

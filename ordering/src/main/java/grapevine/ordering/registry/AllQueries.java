@@ -1,5 +1,7 @@
 package grapevine.ordering.registry;
 
+import grapevine.ordering.secondfactor.SecondFactorQuery;
+
 import grapevine.ordering.Query;
 import grapevine.ordering.access.ListAccess;
 import grapevine.ordering.accounts.AccountQuery;
@@ -56,6 +58,7 @@ public final class AllQueries implements Query.Declarations {
         TabletQuery.class,
         ListAccess.class,
         MailQuery.class,
+SecondFactorQuery.class,
         ConsentQuery.class,
         Settings.class,
         Connections.class,

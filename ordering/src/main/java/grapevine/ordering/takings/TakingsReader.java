@@ -26,7 +26,7 @@ public record TakingsReader(
 
   public Answer answer(GetTakings get) throws CommittedState.Outdated {
     if (!facts.permits(get.viewer(), Permission.MANAGE, get.restaurantId())) {
-      return Permission.MANAGE.refusal();
+      return Permission.MANAGE.refusalFor(get.viewer(), get.restaurantId());
     }
     looks(get.restaurantId(), get.atMillis());
     Takings.Sum sum = new Takings.Sum();
@@ -50,7 +50,7 @@ public record TakingsReader(
 
   public Answer answer(LedgerQuery.ListLedgerEntries list) throws CommittedState.Outdated {
     if (!facts.permits(list.viewer(), Permission.MANAGE, list.restaurantId())) {
-      return Permission.MANAGE.refusal();
+      return Permission.MANAGE.refusalFor(list.viewer(), list.restaurantId());
     }
     BusinessDay first = day(list.from());
     long endMillis = first.plus(list.days()).startMillis();
@@ -81,7 +81,7 @@ public record TakingsReader(
 
   public Answer answer(LedgerQuery.PrepareCashUp prepare) throws CommittedState.Outdated {
     if (!facts.permits(prepare.viewer(), Permission.MANAGE, prepare.restaurantId())) {
-      return Permission.MANAGE.refusal();
+      return Permission.MANAGE.refusalFor(prepare.viewer(), prepare.restaurantId());
     }
     BusinessDay day = day(prepare.day());
     return new LedgerQuery.PreparedCashUp(
@@ -92,7 +92,7 @@ public record TakingsReader(
   public Answer answer(LedgerQuery.GetCashOwed get) throws CommittedState.Outdated {
     boolean seesAll = facts.permits(get.viewer(), Permission.MANAGE, get.restaurantId());
     if (!seesAll && !get.viewer().is(Role.COURIER)) {
-      return Permission.MANAGE.refusal();
+      return Permission.MANAGE.refusalFor(get.viewer(), get.restaurantId());
     }
     DriverDebts debts = new DriverDebts();
     BusinessDay today = BusinessDay.at(get.atMillis(), facts.region().zone());

@@ -35,6 +35,7 @@ class PersonalKindsTest {
       """
       create-account delete-account register-name approve-courier set-job give-restaurant
       issue-link request-mail confirm-address recorded set-pin check-pin grant-access
+      enrol-second-factor replace-recovery-codes remove-second-factor
       """;
 
   /** Their hashes are salted, or made without the personal data. Their facts are listed below. */
@@ -66,7 +67,7 @@ class PersonalKindsTest {
       set-stock set-stripe-account set-terms set-delivery-zones set-legal-texts set-vat set-offer
       pair-tablet remove-tablet record-log-position record-discrepancy settle-discrepancy record-late-cash
       record-late-sale set-marketplace-terms keep-access log-out-everywhere
-      set-unpaid-limits add-block lift-block
+      set-unpaid-limits add-block lift-block set-second-factor-rule use-code count-wrong-code
       """;
 
   /** An erasure blanks or removes those of its people and orders. */
@@ -82,7 +83,7 @@ class PersonalKindsTest {
       last-erasure comparison money-cases quarters stock stocktake shop-address address-of-shop
       erasure-emptied record retention voucher vouchers vouchers-of webhook webhooks
       delivered last-batch journal journal-day cash-up marketplace-terms invitations tablet tablets
-      grant access-ending removal blocks promised refused-number
+      grant access-ending removal second-factor-rule blocks promised refused-number
       """;
 
   /** These keys are made in the same way, but name threads of messages. */

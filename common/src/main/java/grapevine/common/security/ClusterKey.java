@@ -307,6 +307,11 @@ public final class ClusterKey {
     return new MacKey(macKey(linkDigest).mac("grapevine/mail/1"));
   }
 
+  /** What the recovery codes of second factors are made from. Checking one needs no key. */
+  public MacKey recoveryCodeKey() {
+    return new MacKey(macKey(linkDigest).mac("grapevine/recovery-codes/1"));
+  }
+
   /** For the secrets that operators enter in the office. Derived as {@link #webhookKey} is. */
   public SecretBox secretBox() {
     SecretBox box = null;

@@ -70,11 +70,19 @@ public final class CallerPermissions {
     }
     return call.ask(new AccountQuery.GetOwner(restaurantId))
         .thenAccept(
-            seen ->
-                require(
-                    call,
-                    viewer.may(permission, restaurantId, seen.answer().accountId()),
-                    permission.rule()));
+            seen -> {
+              if (!viewer.may(permission, restaurantId, seen.answer().accountId())) {
+                throw refusal(call, permission, restaurantId);
+              }
+            });
+  }
+
+  /** For an account that lacks this permission. A manager may only lack a second factor. */
+  public static RuntimeException refusal(
+      ApiCallContext call, Permission permission, String restaurantId) {
+    return call.viewer().lacksSecondFactorFor(permission, restaurantId)
+        ? ProblemCode.SECOND_FACTOR_REQUIRED.refused(Permission.SECOND_FACTOR_RULE)
+        : ProblemCode.NOT_ALLOWED.refused(permission.rule());
   }
 
   /** Requires an account with this role and returns its id. */

@@ -33,8 +33,7 @@ import java.util.function.Supplier;
 public final class ClusterEndpointWrapper {
   private static final Duration PAGE_PATIENCE = Duration.ofSeconds(2);
 
-  /** The contract allows four digits. */
-  private static final long RETRY_AFTER_SECONDS_MAX = 9_999;
+  
 
   private final FrontEndLoop loop;
   private final Authenticator authenticator;
@@ -266,7 +265,7 @@ public final class ClusterEndpointWrapper {
       return problem;
     }
     return loop.heldBelow(loop.level().known())
-        .map(left -> Math.min(left.toSeconds() + 1, RETRY_AFTER_SECONDS_MAX))
+        .map(left -> Math.min(left.toSeconds() + 1, Problem.RETRY_AFTER_SECONDS_MAX))
         .map(problem::withRetryAfterSeconds)
         .orElse(problem);
   }

@@ -29,7 +29,10 @@ public record Problem(
     Map<String, ?> values,
     Map<String, Object> members,
     List<HttpField> headers) {
-  private static final String MEDIA_TYPE = "application/problem+json";
+  /** The contract allows four digits. */
+ public static final long RETRY_AFTER_SECONDS_MAX = 9_999;
+
+ private static final String MEDIA_TYPE = "application/problem+json";
   private static final int INSTANCE_CHARS_MAX = 200;
   private static final String RETRY_AFTER_SECONDS = "1";
 

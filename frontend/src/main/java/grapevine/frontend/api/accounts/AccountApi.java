@@ -75,7 +75,8 @@ public record AccountApi(
       String createdAt,
       boolean deleted,
       @JsonInclude(JsonInclude.Include.NON_NULL) CourierApproval approval,
-      Map<String, StaffRole> jobs) {}
+      Map<String, StaffRole> jobs,
+ @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean secondFactor) {}
 
   record ApprovalRequest(@JsonProperty(required = true) boolean approved) {}
 
@@ -220,6 +221,6 @@ public record AccountApi(
         Rfc3339.ofMillis(account.createdAtMillis()),
         account.deleted(),
         account.role() == Role.COURIER ? standing.approval() : null,
-        standing.jobs());
+        standing.jobs(), account.secondFactor().isPresent());
   }
 }

@@ -1,5 +1,7 @@
 package grapevine.frontend.api.accounts;
 
+import grapevine.common.security.SecretBox;
+
 import grapevine.frontend.api.ClusterEndpointWrapper;
 import grapevine.frontend.api.OperatorPermissions;
 import grapevine.frontend.http.Router;
@@ -25,14 +27,18 @@ public final class AccountRoutes {
     new AccountApi(calls, operators, passwords).addTo(router);
     FailedLoginLimits attempts = new FailedLoginLimits(calls::nowMillis);
     SessionOpener opener = new SessionOpener(signer);
-    new SessionApi(calls, passwords, attempts, keys, opener).addTo(router);
+    SecretBox box = operators.key().secretBox();
+ CodeCheck codes = new CodeCheck(box, attempts, opener);
+ new SessionApi(calls, passwords, attempts, codes, keys, opener).addTo(router);
+ new SecondFactorApi(calls, opener, box, operators.key().recoveryCodeKey()).addTo(router);
+ new OthersSecondFactorApi(calls, operators).addTo(router);
     new PasswordChangeApi(calls, passwords, attempts).addTo(router);
     new LogoutEverywhereApi(calls).addTo(router);
     new OwnerApi(calls, operators).addTo(router);
     new AccessApi(calls, operators).addTo(router);
     new StaffApi(calls).addTo(router);
     new OneTimeLinkApi(calls, operators, signer).addTo(router);
-    new RedeemLinkApi(calls, passwords, attempts).addTo(router);
-    return new PasswordCheck(passwords, attempts);
+    new RedeemLinkApi(calls, passwords, attempts, codes).addTo(router);
+    return new PasswordCheck(passwords, attempts, codes);
   }
 }

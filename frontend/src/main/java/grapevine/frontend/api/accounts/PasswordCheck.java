@@ -1,5 +1,7 @@
 package grapevine.frontend.api.accounts;
 
+import java.util.Optional;
+
 import grapevine.frontend.api.ApiCallContext;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.ordering.accounts.Account;
@@ -8,29 +10,31 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * Verifies an account's password on behalf of other endpoints. A wrong password counts as a failed
+ * Verifies an account's password, and the code of its second factor, for other endpoints. A wrong password counts as a failed
  * login, and only against the caller's own device if that is logged in to the account.
  */
-public record PasswordCheck(PasswordHasher passwords, FailedLoginLimits attempts) {
+public record PasswordCheck(PasswordHasher passwords, FailedLoginLimits attempts, CodeCheck codes) {
 
-  /** Refuses the request at its field {@code password} unless this is the account's. */
-  public CompletableFuture<Void> require(ApiCallContext call, String name, String password) {
-    Supplier<CompletableFuture<Boolean>> check = () -> isRight(call, name, password);
+  /**
+   * Refuses the request at its field {@code password} unless this is the account's, and then asks
+   * for the code.
+   *
+   * @param code null if the request has none
+   */
+  public CompletableFuture<Void> require(ApiCallContext call, String name, String password, String code) {
+    Supplier<CompletableFuture<Optional<Account>>> check = () -> ifRight(call, name, password);
     return call.customer()
         .session()
         // A tablet can have the name of an account.
         .filter(own -> own.name().equals(name) && !Tablet.isId(own.accountId()))
-        .map(own -> attempts.attemptOnDevice(own.id(), check, Boolean::booleanValue))
+        .map(own -> attempts.attemptOnDevice(own.id(), check, Optional::isPresent))
         .orElseGet(
             () ->
                 attempts.attempt(
-                    call.request().remoteAddress(), name, check, Boolean::booleanValue))
-        .thenAccept(
-            isRight -> {
-              if (!isRight) {
-                throw ProblemCode.FIELD_INVALID.refusedAt("/password", "The password is wrong.");
-              }
-            });
+                    call.request().remoteAddress(), name, check, Optional::isPresent))
+        .thenApply(
+            account -> account.orElseThrow(() -> ProblemCode.FIELD_INVALID.refusedAt("/password", "The password is wrong.")))
+        .thenCompose(account -> codes.require(call, account, code));
   }
 
   /** Only somebody who is logged in to the account learns that it has no password. */
@@ -42,14 +46,14 @@ public record PasswordCheck(PasswordHasher passwords, FailedLoginLimits attempts
     }
   }
 
-  private CompletableFuture<Boolean> isRight(ApiCallContext call, String name, String password) {
+  private CompletableFuture<Optional<Account>> ifRight(ApiCallContext call, String name, String password) {
     return AccountApi.find(call, name)
         .thenCompose(
             found -> {
               found.ifPresent(account -> requireHasPassword(call, account, "/password"));
               call.request().giveUpPlace();
               return passwords.isRight(
-                  password, found.filter(Account::canLogIn).map(Account::passwordHash));
+                  password, found.filter(Account::canLogIn).map(Account::passwordHash)).thenApply(isRight -> found.filter(account -> isRight));
             });
   }
 }

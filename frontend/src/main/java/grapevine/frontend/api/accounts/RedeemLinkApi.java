@@ -1,5 +1,7 @@
 package grapevine.frontend.api.accounts;
 
+import grapevine.ordering.accounts.Account;
+
 import grapevine.frontend.api.ApiCallContext;
 import grapevine.frontend.api.ClusterEndpointWrapper;
 import grapevine.frontend.api.ForcedCall;
@@ -25,7 +27,7 @@ import java.util.concurrent.CompletableFuture;
  * link does not log the user in: the client logs in afterwards with name and password.
  */
 record RedeemLinkApi(
-    ClusterEndpointWrapper calls, PasswordHasher passwords, FailedLoginLimits attempts) {
+    ClusterEndpointWrapper calls, PasswordHasher passwords, FailedLoginLimits attempts, CodeCheck codes) {
   void addTo(Router router) {
     router
         .bind("lookUpOneTimeLink", request -> calls.answerGuest(request, RedeemLinkApi::look))
@@ -45,11 +47,12 @@ record RedeemLinkApi(
 
   /**
    * The body of a request that redeems a link. Creating an account needs a name and a password, and
-   * a password reset needs only the password. With neither, the link applies to the caller's
+   * a password reset needs the password, and a code if the account has a second factor. With neither, the link applies to the caller's
    * account.
    */
-  record RedeemRequest(String secret, String name, String password) {
-    RedeemRequest {
+  record RedeemRequest(String secret, String name, String password, String code) {
+RedeemRequest {
+ Bounds.optional("code", code, Bounds.NAME_CHARS);
       Bounds.required("secret", secret, Bounds.ID_CHARS);
       Bounds.optional("name", name, Bounds.NAME_CHARS);
       if (name != null || password != null) {
@@ -88,8 +91,7 @@ record RedeemLinkApi(
     return find(call, id)
         .thenCompose(
             found ->
-                operation(call, id, found.link(), body)
-                    .thenCompose(
+                requireCode(call, found, body).thenCompose(right -> operation(call, id, found.link(), body)).thenCompose(
                         operation ->
                             ForcedCall.decide(
                                     call,
@@ -97,6 +99,34 @@ record RedeemLinkApi(
                                     operation)
                                 .thenRun(() -> forget(operation, found)))
                     .thenCompose(done -> ApiCallContext.afterAWrite(shown(call, id, found))));
+  }
+
+  /** A mailbox or a reset link alone must not open an account that has a second factor. */
+  private CompletableFuture<Void> requireCode(
+      ApiCallContext call, AccountQuery.FoundLink found, RedeemRequest body) {
+    if (found.accountName() == null || body.password() == null) {
+      return CompletableFuture.completedFuture(null);
+    }
+    return AccountApi.find(call, found.accountName())
+        .thenCompose(
+            named -> {
+              Account account = named.filter(it -> it.secondFactor().isPresent()).orElse(null);
+              if (account == null) {
+                return CompletableFuture.completedFuture(null);
+              }
+              if (found.usable()) {
+                return codes.require(call, account, body.code());
+              }
+              // The holder of an old link gets no guesses.
+              return codes
+                  .isRetry(call, account, body.code())
+                  .thenAccept(
+                      isRetry -> {
+                        if (!isRetry) {
+                          throw ProblemCode.LINK_GONE.refused();
+                        }
+                      });
+            });
   }
 
   private CompletableFuture<RedeemLink> operation(

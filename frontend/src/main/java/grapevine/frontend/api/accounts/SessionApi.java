@@ -35,7 +35,7 @@ record SessionApi(
     ClusterEndpointWrapper calls,
     PasswordHasher passwords,
     FailedLoginLimits attempts,
-    MailTokensAndHashes keys,
+CodeCheck codes, MailTokensAndHashes keys,
     SessionOpener opener) {
 
   void addTo(Router router) {
@@ -53,8 +53,9 @@ record SessionApi(
    * @param name that of the account, or its confirmed email address
    * @param reauthentication has no effect. Pages of the previous release send it
    */
-  record LoginRequest(String name, String password, Boolean reauthentication) {
-    LoginRequest {
+  record LoginRequest(String name, String password, String code, Boolean reauthentication) {
+ LoginRequest {
+ Bounds.optional("code", code, Bounds.NAME_CHARS);
       boolean isThere = name != null && password != null;
       if (!isThere
           || TextCleaner.length(name) > EmailParser.CHARS_MAX
@@ -74,8 +75,9 @@ record SessionApi(
    * @param reauthentication has no effect, as at a login
    * @param password lets the session do what needs a recent password, for ten minutes
    */
-  record RenewalRequest(Boolean reauthentication, String password) {
-    RenewalRequest {
+  record RenewalRequest(Boolean reauthentication, String password, String code) {
+ RenewalRequest {
+ Bounds.optional("code", code, Bounds.NAME_CHARS);
       Bounds.optional("password", password, Bounds.NOTE_CHARS);
     }
 
@@ -101,19 +103,16 @@ record SessionApi(
           LoginRequest body = JsonBody.read(request, LoginRequest.class);
           return new LoginCheck(passwords, attempts, keys)
               .account(call, body.name(), body.password(), opener.deviceOf(request))
-              .thenApply(
-                  account ->
-                      account
-                          .map(found -> opener.open(found, call.nowMillis()))
-                          .map(opened -> Reply.json(201, opener.loggedIn(request, opened)))
-                          .orElseThrow(() -> ProblemCode.CREDENTIALS_WRONG.refused()));
+              .thenApply(found -> found.orElseThrow(ProblemCode.CREDENTIALS_WRONG::refused))
+ .thenCompose(account -> codes.require(call, account, body.code()).thenApply(right -> opener.open(account, call.nowMillis())))
+ .thenApply(session -> Reply.json(201, opener.loggedIn(request, session)));
         });
   }
 
   /** The session keeps its id, so a logout ends it with all its renewals. */
   private CompletableFuture<Reply> renew(ApiCallContext call) {
     RenewalRequest body =
-        JsonBody.readOr(call.request(), RenewalRequest.class, new RenewalRequest(null, null));
+        JsonBody.readOr(call.request(), RenewalRequest.class, new RenewalRequest(null, null, null));
     CallerPermissions.requireAccount(call);
     Session session = call.customer().session().orElseThrow();
     if (body.password() == null) {
@@ -121,8 +120,7 @@ record SessionApi(
     }
     // A tablet can have the name of an account.
     CallerPermissions.requirePerson(call);
-    return new PasswordCheck(passwords, attempts)
-        .require(call, session.name(), body.password())
+    return new PasswordCheck(passwords, attempts, codes).require(call, session.name(), body.password(), body.code())
         .thenApply(right -> renewed(call, session.authenticatedAt(call.nowMillis())));
   }
 

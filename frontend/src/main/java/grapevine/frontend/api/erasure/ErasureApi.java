@@ -48,8 +48,9 @@ public record ErasureApi(
    * erased.
    */
   record RequestBody(
-      String password, String account, List<String> orderIds, Boolean wholeCustomer) {
-    RequestBody {
+      String password, String code, String account, List<String> orderIds, Boolean wholeCustomer) {
+ RequestBody {
+ Bounds.optional("code", code, Bounds.NAME_CHARS);
       Bounds.optional("password", password, Bounds.NOTE_CHARS);
       if (account != null) {
         account = Bounds.required("account", account.strip(), Bounds.NAME_CHARS);
@@ -179,7 +180,7 @@ public record ErasureApi(
       throw ProblemCode.FIELD_INVALID.refusedAt("/password", "Enter the password of your account.");
     }
     return passwords
-        .require(call, session.get().name(), wish.password())
+        .require(call, session.get().name(), wish.password(), wish.code())
         .thenApply(right -> ownScope(call));
   }
 

@@ -53,8 +53,9 @@ record MailLinkApi(
   /**
    * @param password that of the account, if the address is an account's
    */
-  record ConfirmRequest(String secret, String password) {
-    ConfirmRequest {
+  record ConfirmRequest(String secret, String password, String code) {
+ ConfirmRequest {
+ Bounds.optional("code", code, Bounds.NAME_CHARS);
       Bounds.required("secret", secret, SECRET_CHARS_MAX);
       Bounds.optional("password", password, Bounds.NOTE_CHARS);
     }
@@ -112,7 +113,7 @@ record MailLinkApi(
                       && MailTokensAndHashes.isSame(
                           keys.confirmSecret(person, to.email().email()), body.secret()));
               MailTokensAndHashes.Hashes hashes = keys.hashes(to.email().email());
-              return checkPassword(call, to, body.password())
+              return checkPassword(call, to, body.password(), body.code())
                   .thenCompose(
                       right ->
                           ForcedCall.decide(
@@ -128,14 +129,14 @@ record MailLinkApi(
    * at a mistyped address may confirm one.
    */
   private CompletableFuture<Void> checkPassword(
-      ApiCallContext call, Recipient to, String password) {
+      ApiCallContext call, Recipient to, String password, String code) {
     if (to.accountName() == null) {
       return CompletableFuture.completedFuture(null);
     }
     if (password == null) {
       throw ProblemCode.FIELD_INVALID.refusedAt("/password", "Enter the password of your account.");
     }
-    return passwords.require(call, to.accountName(), password);
+    return passwords.require(call, to.accountName(), password, code);
   }
 
   private CompletableFuture<Reply> stop(ApiCallContext call) {

@@ -5504,6 +5504,213 @@ paths:
         '504': {$ref: '#/components/responses/Unknown'}
         '507': {$ref: '#/components/responses/DiskFull'}
         default: {$ref: '#/components/responses/AnyRequest'}
+  /v1/second-factor:
+    parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    get:
+      operationId: getSecondFactor
+      tags: [accounts]
+      summary: See whether you have a second factor
+      x-roles: [account]
+      security: [{session: []}]
+      responses:
+        '200':
+          description: Your second factor.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/SecondFactor'}}}
+        '400': {$ref: '#/components/responses/BadRead'}
+        '401': {$ref: '#/components/responses/NoAccount'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+    put:
+      operationId: enrolSecondFactor
+      tags: [accounts]
+      summary: Set up a second factor, or replace yours
+      x-roles: [account]
+      description: >-
+        Send a secret from `POST /v1/second-factor/secrets`, and the code that your app shows for it. All your sessions end, and the answer has a new
+        one. The recovery codes are shown only here. For ten minutes, a retry with the same key and body gets the same answer, although its session
+        has ended.
+      security: [{session: []}]
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}, {$ref: '#/components/parameters/Device'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/SecondFactorEnrolment'}
+            example: {secret: GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ, code: '287082'}
+      responses:
+        '200':
+          description: The second factor is set up.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/SecondFactorEnrolled'}}}
+        '400': {$ref: '#/components/responses/BadWrite'}
+        '401': {$ref: '#/components/responses/NoAccount'}
+        '403': {$ref: '#/components/responses/CodeOrPassword'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+    delete:
+      operationId: removeSecondFactor
+      tags: [accounts]
+      summary: Remove your second factor
+      x-roles: [account]
+      security: [{session: []}]
+      parameters: [{$ref: '#/components/parameters/OptionalKey'}]
+      responses:
+        '200':
+          description: Your password is enough again.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/SecondFactor'}}}
+        '400': {$ref: '#/components/responses/BadDelete'}
+        '401': {$ref: '#/components/responses/NoAccount'}
+        '403': {$ref: '#/components/responses/NotAllowedOrPassword'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  /v1/second-factor/secrets:
+    parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    post:
+      operationId: createSecondFactorSecret
+      tags: [accounts]
+      summary: Get a new secret for an authenticator app
+      x-roles: [account]
+      description: >-
+        Nothing is stored until `PUT /v1/second-factor` confirms the secret with a code.
+      security: [{session: []}]
+      responses:
+        '200':
+          description: The secret.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/SecondFactorSecret'}}}
+        '400': {$ref: '#/components/responses/BadRead'}
+        '401': {$ref: '#/components/responses/NoAccount'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  /v1/second-factor/recovery-codes:
+    parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    post:
+      operationId: replaceRecoveryCodes
+      tags: [accounts]
+      summary: Get new recovery codes
+      x-roles: [account]
+      description: >-
+        The old ones stop working. Without a second factor, the answer is `SECOND_FACTOR_REQUIRED`.
+      security: [{session: []}]
+      parameters: [{$ref: '#/components/parameters/OptionalKey'}]
+      responses:
+        '200':
+          description: The new codes. They are shown only here.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/NewRecoveryCodes'}}}
+        '400': {$ref: '#/components/responses/BadDelete'}
+        '401': {$ref: '#/components/responses/NoAccount'}
+        '403': {$ref: '#/components/responses/NotAllowedOrPassword'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  '/v1/accounts/{accountId}/second-factor':
+    parameters: [{$ref: '#/components/parameters/AccountIdOrName'},
+      {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    delete:
+      operationId: resetSecondFactor
+      tags: [accounts]
+      summary: Reset somebody's second factor (operators)
+      x-roles: [OPERATOR]
+      description: >-
+        For somebody who has lost the phone and the recovery codes. The account's sessions end, and its password is enough again. If the account has
+        no second factor, nothing changes.
+      security: [{session: []}, {clusterCredential: []}]
+      parameters: [{$ref: '#/components/parameters/OptionalKey'}]
+      responses:
+        '200':
+          description: The account has no second factor.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/SecondFactor'}}}
+        '400': {$ref: '#/components/responses/BadDelete'}
+        '401': {$ref: '#/components/responses/NoOperator'}
+        '403': {$ref: '#/components/responses/NotAllowedOrPassword'}
+        '404': {$ref: '#/components/responses/NoSuchAccount'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  '/v1/restaurants/{restaurantId}/second-factor':
+    parameters: [{$ref: '#/components/parameters/RestaurantId'},
+      {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    get:
+      operationId: getSecondFactorRule
+      tags: [accounts]
+      summary: See whether managers need a second factor (owner, operators)
+      x-roles: [its-owner, OPERATOR]
+      security: [{session: []}]
+      responses:
+        '200':
+          description: The rule.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/SecondFactorRule'}}}
+        '400': {$ref: '#/components/responses/BadRead'}
+        '401': {$ref: '#/components/responses/NoAccount'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoSuchRestaurant'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+    put:
+      operationId: setSecondFactorRule
+      tags: [accounts]
+      summary: Require a second factor of managers (owner, operators)
+      x-roles: [its-owner, OPERATOR]
+      description: >-
+        A manager who has none can still log in and set one up. Until then, the manager has a cook's job at this restaurant, and gets
+        `SECOND_FACTOR_REQUIRED` for the rest.
+      security: [{session: []}]
+      parameters: [{$ref: '#/components/parameters/OptionalKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/SecondFactorRule'}
+            example: {requiredOfManagers: true}
+      responses:
+        '200':
+          description: The rule.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/SecondFactorRule'}}}
+        '400': {$ref: '#/components/responses/BadPut'}
+        '401': {$ref: '#/components/responses/NoAccount'}
+        '403': {$ref: '#/components/responses/NotAllowedOrPassword'}
+        '404': {$ref: '#/components/responses/NoSuchRestaurant'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
   '/v1/webhooks':
     parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     get:
@@ -5972,13 +6179,14 @@ paths:
           content: {application/json: {schema: {$ref: '#/components/schemas/Link'}}}
         '400': {$ref: '#/components/responses/BadWrite'}
         '401': {$ref: '#/components/responses/NoAccount'}
+        '403': {$ref: '#/components/responses/CodeNeeded'}
         '404': {$ref: '#/components/responses/NoSuchAccount'}
         '409': {$ref: '#/components/responses/CannotJoin'}
         '410': {$ref: '#/components/responses/LinkGone'}
         '413': {$ref: '#/components/responses/TooLarge'}
         '415': {$ref: '#/components/responses/NotJson'}
         '422': {$ref: '#/components/responses/NotAName'}
-        '429': {$ref: '#/components/responses/TooMany'}
+        '429': {$ref: '#/components/responses/TooManyAttempts'}
         '503': {$ref: '#/components/responses/Undecided'}
         '504': {$ref: '#/components/responses/Unknown'}
         '507': {$ref: '#/components/responses/DiskFull'}
@@ -6335,6 +6543,7 @@ paths:
           content: {application/json: {schema: {$ref: '#/components/schemas/EmailConfirmed'}}}
         '400': {$ref: '#/components/responses/BadWrite'}
         '401': {$ref: '#/components/responses/NoSession'}
+        '403': {$ref: '#/components/responses/CodeNeeded'}
         '410': {$ref: '#/components/responses/LinkGone'}
         '413': {$ref: '#/components/responses/TooLarge'}
         '415': {$ref: '#/components/responses/NotJson'}
@@ -6855,7 +7064,7 @@ paths:
           content: {application/json: {schema: {$ref: '#/components/schemas/Erasure'}}}
         '400': {$ref: '#/components/responses/BadWrite'}
         '401': {$ref: '#/components/responses/NoOperator'}
-        '403': {$ref: '#/components/responses/NotAllowed'}
+        '403': {$ref: '#/components/responses/CodeNeeded'}
         '404': {$ref: '#/components/responses/NoSuchPerson'}
         '409': {$ref: '#/components/responses/ErasureBlocked'}
         '413': {$ref: '#/components/responses/TooLarge'}
@@ -7058,7 +7267,7 @@ paths:
         address, and 100 per IP address. Failures by name and by email address also count together: after 10, even the account's right password gets
         a 401, because a 429 would show whose address it is. Of the last five accounts that have confirmed one address, the password decides which
         logs in. A device that has logged in to the account before has 10 failures of its own instead, if it sends `Grapevine-Device`.
-      parameters: [{$ref: '#/components/parameters/Device'}]
+      parameters: [{$ref: '#/components/parameters/Device'}, {$ref: '#/components/parameters/OptionalKey'}]
       requestBody:
         required: true
         content:
@@ -7071,12 +7280,15 @@ paths:
           headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
             Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/LoggedIn'}}}
-        '400': {$ref: '#/components/responses/BadBody'}
+        '400': {$ref: '#/components/responses/BadPut'}
         '401': {$ref: '#/components/responses/WrongLogin'}
+        '403': {$ref: '#/components/responses/CodeNeeded'}
         '413': {$ref: '#/components/responses/TooLarge'}
         '415': {$ref: '#/components/responses/NotJson'}
         '429': {$ref: '#/components/responses/TooManyAttempts'}
         '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
         default: {$ref: '#/components/responses/AnyRequest'}
     get:
       operationId: getSession
@@ -7106,7 +7318,7 @@ paths:
         Returns the same session, valid for 12 hours from now. Logging out ends the session and all its renewals. The body is optional. If a session
         is renewed at a different front end, its open event streams still close at the original expiry time.
       security: [{session: []}]
-      parameters: [{$ref: '#/components/parameters/Device'}]
+      parameters: [{$ref: '#/components/parameters/Device'}, {$ref: '#/components/parameters/OptionalKey'}]
       requestBody:
         content: {application/json: {schema: {$ref: '#/components/schemas/RenewalRequest'}}}
       responses:
@@ -7115,13 +7327,15 @@ paths:
           headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
             Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/LoggedIn'}}}
-        '400': {$ref: '#/components/responses/BadBody'}
+        '400': {$ref: '#/components/responses/BadPut'}
         '401': {$ref: '#/components/responses/NoAccount'}
-        '403': {$ref: '#/components/responses/NotAllowed'}
+        '403': {$ref: '#/components/responses/CodeNeeded'}
         '413': {$ref: '#/components/responses/TooLarge'}
         '415': {$ref: '#/components/responses/NotJson'}
         '429': {$ref: '#/components/responses/TooManyAttempts'}
         '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
         default: {$ref: '#/components/responses/AnyRequest'}
     delete:
       operationId: logOut
@@ -7727,6 +7941,7 @@ components:
     OrderId: {name: orderId, in: path, required: true, schema: {$ref: '#/components/schemas/Id'}}
     RefundId: {name: refundId, in: path, required: true, schema: {$ref: '#/components/schemas/Id'}}
     ReplicaName: {name: name, in: path, required: true, schema: {$ref: '#/components/schemas/Id'}, example: rm1}
+    AccountIdOrName: {name: accountId, in: path, required: true, description: The account's id or its name, schema: {$ref: '#/components/schemas/ShortText'}}
     AccountName: {name: name, in: path, required: true, description: The account's name. Case and accents are ignored, schema: {$ref: '#/components/schemas/ShortText'}}
     Limit: {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 100, default: 20}}
     Cursor: {name: cursor, in: query, description: 'The nextCursor of the previous page', schema: {type: string, maxLength: 400}}
@@ -7897,13 +8112,25 @@ components:
       headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
         Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
       content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
-        {properties: {code: {enum: [NOT_ALLOWED]}}}]}}}
+        {properties: {code: {enum: [NOT_ALLOWED, SECOND_FACTOR_REQUIRED]}}}]}}}
     NotAllowedOrPassword:
       description: Your role does not allow this, or your session needs the password again.
       headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
         Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
       content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
-        {properties: {code: {enum: [NOT_ALLOWED, PASSWORD_REQUIRED]}}}]}}}
+        {properties: {code: {enum: [NOT_ALLOWED, PASSWORD_REQUIRED, SECOND_FACTOR_REQUIRED]}}}]}}}
+    CodeNeeded:
+      description: The account has a second factor, and the code is missing, wrong or used. Or your role does not allow this.
+      headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+        Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+      content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
+        {properties: {code: {enum: [CODE_REQUIRED, CODE_WRONG, NOT_ALLOWED]}}}]}}}
+    CodeOrPassword:
+      description: The same as for a code, or your session needs the password again.
+      headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+        Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+      content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
+        {properties: {code: {enum: [CODE_REQUIRED, CODE_WRONG, NOT_ALLOWED, PASSWORD_REQUIRED]}}}]}}}
     NotApproved:
       description: Your role does not allow this, or you are not approved as a courier.
       headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
@@ -11819,7 +12046,8 @@ components:
         INVITATION_WITHDRAWN, ACCOUNT_CREATED, ACCOUNT_DELETED, RESTAURANT_GIVEN, OWNER_REMOVED, SETTINGS, EXPORT, ERASURE, RETENTION,
         DATE_CONFIRMED,
         KIT_DOWNLOADED, KIT_REVOKED, PAYMENTS_CORRECTED, SALE_VOIDED, CUSTOMERS_DOWNLOADED, TABLET_PAIRED, TABLET_REMOVED, TERMS_SET,
-        CUSTOMER_BLOCKED, BLOCK_LIFTED]
+        CUSTOMER_BLOCKED, BLOCK_LIFTED, SECOND_FACTOR_ENROLLED, SECOND_FACTOR_REPLACED, SECOND_FACTOR_REMOVED, SECOND_FACTOR_RESET,
+        RECOVERY_CODES_REPLACED, SECOND_FACTOR_RULE_SET]
       description: ORDER_CANCELLED and ORDER_SHORTENED are an operator's corrections of a completed order
     NamedInRecord:
       type: object
@@ -11903,6 +12131,7 @@ components:
       additionalProperties: false
       properties:
         password: {type: string, maxLength: 500, description: The password of the account that is logged in}
+        code: {$ref: '#/components/schemas/Code'}
         account: {type: string, maxLength: 100, description: 'Operators only: the name or id of the account to erase, which may be a deleted account'}
         orderIds: {type: array, minItems: 1, maxItems: 1000, description: 'Operators only: the orders to erase', items: {$ref: '#/components/schemas/Id'}}
         wholeCustomer: {type: boolean, default: false,
@@ -12094,6 +12323,7 @@ components:
         deleted: {type: boolean}
         approval: {enum: [APPROVED, WAITING, WITHDRAWN],
           description: Only for couriers. A courier with the status WAITING can work while the setting `openToCouriers` is on}
+        secondFactor: {const: true, description: Present if the account has a second factor}
         jobs: {$ref: '#/components/schemas/Jobs'}
     ApprovalRequest:
       type: object
@@ -12131,6 +12361,7 @@ components:
       properties:
         name: {type: string, minLength: 1, maxLength: 254, description: 'The name of the account or its confirmed email address'}
         password: {type: string, maxLength: 500}
+        code: {$ref: '#/components/schemas/Code'}
         reauthentication: {$ref: '#/components/schemas/Reauthentication'}
     Reauthentication:
       type: boolean
@@ -12142,6 +12373,7 @@ components:
       properties:
         reauthentication: {$ref: '#/components/schemas/Reauthentication'}
         password: {type: string, maxLength: 500, description: Answers `PASSWORD_REQUIRED`. A wrong password counts as a failed login}
+        code: {$ref: '#/components/schemas/Code'}
     AccessKind: {enum: [OWNER, OPERATOR, STAFF, PIN, TABLET, INVITATION, WEBHOOK, PUSH_SUBSCRIPTION]}
     AccessEntry:
       type: object
@@ -12214,6 +12446,59 @@ components:
         permissions: {type: object, maxProperties: 50, additionalProperties: {type: array, items: {enum: [COOK, MANAGE, OWN]}},
           description: 'The permissions that each of your jobs grants, keyed by restaurant id. Owners and operators have all permissions'}
         deliversForAll: {type: boolean, description: Whether you may claim the deliveries that are offered to all couriers}
+    Code:
+      type: [string, 'null']
+      maxLength: 100
+      description: >-
+        Needed if the account has a second factor: the six digits from its authenticator app, or a recovery code. Spaces, dashes and case do not
+        matter. Each code works once. Only a retry with the same `Idempotency-Key` can repeat it, for ten minutes.
+    RecoveryCodes: {type: array, minItems: 10, maxItems: 10, items: {type: string}, description: Each works once in place of a code from the app}
+    SecondFactor:
+      type: object
+      additionalProperties: false
+      required: [enrolled, required]
+      properties:
+        enrolled: {type: boolean}
+        enrolledAt: {$ref: '#/components/schemas/Time'}
+        recoveryCodesLeft: {type: integer, minimum: 0, maximum: 10}
+        required: {type: boolean, description: Whether the account manages a restaurant that requires a second factor}
+    SecondFactorSecret:
+      type: object
+      additionalProperties: false
+      required: [secret, uri]
+      properties:
+        secret: {type: string, description: 'In base32, for typing into an app'}
+        uri: {type: string, description: 'An otpauth URI, for a QR code'}
+    SecondFactorEnrolment:
+      type: object
+      additionalProperties: false
+      required: [secret, code]
+      properties:
+        secret: {type: string, minLength: 26, maxLength: 500}
+        code: {type: string, minLength: 1, maxLength: 100, description: The six digits that the app shows for this secret}
+    SecondFactorEnrolled:
+      type: object
+      additionalProperties: false
+      required: [recoveryCodes, session, expiresAt, account]
+      properties:
+        recoveryCodes: {$ref: '#/components/schemas/RecoveryCodes'}
+        session: {type: string, minLength: 1, description: Send it as a bearer token from now on}
+        expiresAt: {$ref: '#/components/schemas/Time'}
+        account: {$ref: '#/components/schemas/Account'}
+        authenticatedAt: {$ref: '#/components/schemas/Time'}
+        device: {type: string, description: As at a login}
+    NewRecoveryCodes:
+      type: object
+      additionalProperties: false
+      required: [recoveryCodes]
+      properties:
+        recoveryCodes: {$ref: '#/components/schemas/RecoveryCodes'}
+    SecondFactorRule:
+      type: object
+      additionalProperties: false
+      required: [requiredOfManagers]
+      properties:
+        requiredOfManagers: {type: boolean}
     NewPassword: {type: string, minLength: 8, maxLength: 200, description: 'The most common passwords are refused'}
     PasswordChange:
       type: object
@@ -12247,6 +12532,7 @@ components:
       properties:
         id: {$ref: '#/components/schemas/Id'}
         name: {type: string}
+        secondFactor: {const: true, description: Present if the account has a second factor}
         job: {$ref: '#/components/schemas/Job'}
     Staff:
       type: object
@@ -12442,6 +12728,7 @@ components:
       properties:
         secret: {type: string, minLength: 1, maxLength: 200, description: 'The last part of the link'}
         password: {type: [string, 'null'], maxLength: 500}
+        code: {$ref: '#/components/schemas/Code'}
     EmailConfirmed:
       type: object
       additionalProperties: false
@@ -12701,6 +12988,7 @@ components:
         secret: {$ref: '#/components/schemas/Id'}
         name: {anyOf: [{$ref: '#/components/schemas/ShortText'}, {type: 'null'}]}
         password: {anyOf: [{$ref: '#/components/schemas/NewPassword'}, {type: 'null'}]}
+        code: {$ref: '#/components/schemas/Code'}
     LinkPage:
       type: object
       additionalProperties: false
@@ -13134,6 +13422,7 @@ components:
         retryable: {type: boolean, description: 'Whether the same request can succeed later'}
         pointer: {type: string, description: 'JSON Pointer (RFC 6901) to the field that is not valid'}
         suggestion: {type: string, description: 'The postcode that was probably meant'}
+        serverTime: {$ref: '#/components/schemas/Time', description: "With a wrong code from an app, the time by which the server has checked it"}
         tabletRemoved: {const: true, description: Present if the session is that of a tablet which a manager has removed}
         kitRevoked: {const: true, description: Present if the session is that of a tablet which was paired before the emergency kit was revoked}
         watch: {type: string, description: The value of the parameter `watch` that was refused}
@@ -13171,4 +13460,5 @@ components:
         EDIT_INVALID, NOT_ORDERABLE, IDEMPOTENCY_KEY_REUSED, TOO_MANY_REQUESTS, HTTPS_REQUIRED, HEADERS_TOO_LARGE, INTERNAL_ERROR, NO_REPLICA_AVAILABLE, OVERLOADED,
         NOT_COVERED, NO_MAJORITY, PROVIDER_UNAVAILABLE, UPGRADE_UNDER_WAY, OUTCOME_UNKNOWN, INSUFFICIENT_STORAGE, CREDENTIALS_WRONG, ACCOUNT_UNKNOWN, TOO_MANY_ATTEMPTS,
         WEBHOOK_UNKNOWN, WEBHOOKS_FULL, WEBHOOK_OFF, ERASURE_UNKNOWN, ERASURE_BLOCKED, EXPORT_TOO_LARGE,
+        CODE_REQUIRED, CODE_WRONG, SECOND_FACTOR_REQUIRED,
         NOT_APPROVED, PASSWORD_REQUIRED, MAIL_OFF, STAFF_FULL, LINK_GONE, REGION_FIXED, GLORIAFOOD_FAILED, STRIPE_FAILED, PAYMENTS_OPEN, SETTING_REFUSED]

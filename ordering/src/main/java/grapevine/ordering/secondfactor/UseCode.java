@@ -10,7 +10,7 @@ import grapevine.common.security.SecretBox;
  * derives from the code, so a replica manager that has it refuses another request's use of that
  * code (R6).
  *
- * @param request a hash of the request's route and idempotency key, by which a retry is recognised
+ * @param request a hash of the request's path and idempotency key, by which a retry is recognised
  */
 public record UseCode(Hash128 request, long atMillis) implements Operation {
   public UseCode {

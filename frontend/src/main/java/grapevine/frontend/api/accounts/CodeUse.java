@@ -118,7 +118,7 @@ record CodeUse(ApiCallContext call, List<Hash128> validIds, List<Hash128> earlie
     ApiRequest request = call.request();
     return Hash128.ofText(
         "grapevine/code-request/1",
-        request.method(),
+        
         request.path(),
         IdempotencyKey.ofOrFresh(request).text());
   }

@@ -24,10 +24,11 @@ import org.jspecify.annotations.NullMarked;
 /**
  * A new restaurant in a real shop, with one entry of every kind of access, and a way to use each.
  *
- * <p>An ending of an account happens to two people. The <em>manager</em> has the personal entries,
- * and pairs the tablet. The <em>deputy</em> grants what only owners and operators can. No owner can
- * be dismissed, so the deputy is an operator who is also a manager of this restaurant. Entries that
- * belong to no account, such as a join code, are only used before and after the ending.
+ * <p>An ending of an account happens to two people, and to a cook with a second factor. The
+ * <em>manager</em> has the personal entries, and pairs the tablet. The <em>deputy</em> grants what
+ * only owners and operators can. No owner can be dismissed, so the deputy is an operator who is
+ * also a manager of this restaurant. Entries that belong to no account, such as a join code, are
+ * only used before and after the ending.
  */
 @NullMarked
 final class AccessScene {
@@ -51,6 +52,7 @@ final class AccessScene {
   private final Caller stranger;
   private final Caller manager;
   private final Caller deputy;
+  private final GuardedAccount guarded;
   private final String managerId;
   private final String restaurantId;
   private final String path;
@@ -99,6 +101,7 @@ final class AccessScene {
     manager.done("PUT /v1/email", "{'email':'%s'}", email("manager"));
     boss.done("POST /v1/links/use", "{'secret':'%s'}", boss.invite(restaurantId, "COOK"));
     subscribe(boss, "witness");
+    guarded = new GuardedAccount(boss, restaurantId, name("guarded"));
   }
 
   /** The compiler asks for a case for each new kind. */
@@ -120,6 +123,8 @@ final class AccessScene {
       case ORDER_LINK -> orderLink();
       case CONFIRMATION_LINK -> confirmationLink();
       case EMAIL_ADDRESS -> emailAddress();
+      case SECOND_FACTOR -> new Entry(guarded::hasWorkingApp);
+      case RECOVERY_CODE -> new Entry(guarded::logsInWithRecoveryCode);
       case UNSUBSCRIBE_LINK -> unsubscribeLink();
       case JOIN_CODE -> joinCode();
       case CLUSTER_KEY -> clusterKey();
@@ -131,6 +136,7 @@ final class AccessScene {
 
   List<JsonNode> changePasswords() throws Exception {
     managerPassword = NEW_PASSWORD;
+    guarded.changePassword(NEW_PASSWORD);
     String change = "{'oldPassword':'%s','password':'%s'}".formatted(PASSWORD, NEW_PASSWORD);
     return toCheck(
         logIn(name("manager")).done("PUT /v1/password", change),
@@ -138,6 +144,7 @@ final class AccessScene {
   }
 
   List<JsonNode> logOutEverywhere() throws Exception {
+    guarded.logOutEverywhere();
     return toCheck(
         logIn(name("manager")).done("DELETE /v1/sessions/others", ""),
         logIn(name("deputy")).done("DELETE /v1/sessions/others", ""));
@@ -145,12 +152,14 @@ final class AccessScene {
 
   List<JsonNode> dismiss() throws Exception {
     Caller owner = logIn(OWNER);
+    owner.done("DELETE " + path + "/staff/" + name("guarded"), "");
     return toCheck(
         owner.done("DELETE " + path + "/staff/" + name("manager"), ""),
         owner.done("DELETE " + path + "/staff/" + name("deputy"), ""));
   }
 
   List<JsonNode> deleteAccounts() throws Exception {
+    boss.done("DELETE /v1/accounts/" + name("guarded"), "");
     return toCheck(
         boss.done("DELETE /v1/accounts/" + name("manager"), ""),
         boss.done("DELETE /v1/accounts/" + name("deputy"), ""));

@@ -6,6 +6,10 @@
 # no operation. It scans the lines under "paths" without a YAML parser, so keep their indentation. An operationId must be unique, so
 # paths that share a definition in components/pathItems give theirs in x-operationId.
 #
+# Every operation but a GET also needs x-recent-password and x-audit, each on one line, and so does a GET that gives out secrets or
+# customers' data in bulk. The front end enforces both. For a new kind of audit entry, add it to AuditedAction.Kind with Writer.CONTRACT,
+# to DeedKind below, and to web/office/audit-log.js.
+#
 # The tests check every request and response against this file, and each operation needs a test in which it succeeds. The tests also
 # send the examples as every kind of caller. Do not use anchors or merge keys, because the file is converted to JSON.
 openapi: 3.1.0
@@ -46,6 +50,13 @@ info:
 
     A caller with a credential that is listed in `security` may also call the operation. Other callers get 401 if they are not logged in,
     and 403 if they are. However, order operations that need no account return 404 to callers who may not see the order.
+
+    **Recent password.** If an operation's `x-recent-password` is `true`, a session can call it only for ten minutes after its password
+    was given. Later it gets 403 `PASSWORD_REQUIRED`, until it is renewed with the password at `PUT /v1/sessions`. A list names the fields
+    or query parameters that need this if they are sent and not null. `approved!=false` means any value of `approved` but `false`.
+    Guests and the cluster's credential are never asked.
+
+    **Audit log.** `x-audit` lists the kinds of entries that an operation can add to the audit log.
 
     **Paired tablets.** A tablet sends its session like an account. With a sale, a command for an order, or a till movement, it adds the
     header `Grapevine-Tap`, a JSON object with these optional fields. `author` is the account id of the person who has signed in.
@@ -148,6 +159,8 @@ paths:
       tags: [kitchen]
       summary: Create a restaurant (accounts with the role RESTAURANT, operators)
       x-roles: [RESTAURANT, OPERATOR]
+      x-recent-password: false
+      x-audit: false
       description: >-
         If the caller has the role RESTAURANT, the caller becomes the owner. The new restaurant is closed and has no dishes until its hours and menu
         are set.
@@ -231,6 +244,8 @@ paths:
         in no URL. Send the whole answer as `lookup` with the quote and the order, whatever its outcome. A caller can look up 6 new addresses
         in a row, and then one every 10 seconds. A public IP address can look up 30, and then one every 30 seconds.
       x-roles: [anybody]
+      x-recent-password: false
+      x-audit: false
       requestBody:
         required: true
         content:
@@ -332,6 +347,8 @@ paths:
       tags: [talk]
       summary: Reply publicly to a review (owner, managers, operators)
       x-roles: [its-owner, its-manager, OPERATOR]
+      x-recent-password: false
+      x-audit: false
       description: A later reply replaces the earlier one.
       security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
@@ -455,13 +472,15 @@ paths:
         The last columns have the `authors` of a sale at the counter: `Sold by`, `Voided by`, `Voided on` and `Allowed by`.
         A test order has the `Status` TEST, and its columns for payments and refunds are empty.
       x-roles: [its-owner, its-manager, OPERATOR]
+      x-recent-password: true
+      x-audit: false
       security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/FromDay'}, {$ref: '#/components/parameters/ToDay'}, {$ref: '#/components/parameters/DecimalComma'}]
       responses:
         '200': {$ref: '#/components/responses/CsvFile'}
         '400': {$ref: '#/components/responses/BadRead'}
         '401': {$ref: '#/components/responses/NoAccount'}
-        '403': {$ref: '#/components/responses/NotAllowed'}
+        '403': {$ref: '#/components/responses/NotAllowedOrPassword'}
         '429': {$ref: '#/components/responses/TooMany'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/AnyRequest'}
@@ -492,6 +511,8 @@ paths:
       tags: [kitchen]
       summary: Set a restaurant's VAT number and rates (owner, managers, operators)
       x-roles: [its-owner, its-manager, OPERATOR]
+      x-recent-password: false
+      x-audit: false
       description: The change applies to orders that are placed from now on. This request does not need a majority of the replica managers.
       security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
@@ -567,6 +588,8 @@ paths:
         Only a change of address needs a majority of the replica managers. A shop's former addresses redirect to the new one, and are never given to a
         different shop.
       x-roles: [its-owner, its-manager, OPERATOR]
+      x-recent-password: false
+      x-audit: false
       security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
       requestBody:
@@ -602,6 +625,8 @@ paths:
       tags: [kitchen]
       summary: Attach an uploaded photo to a dish (owner, managers, operators)
       x-roles: [its-owner, its-manager, OPERATOR]
+      x-recent-password: false
+      x-audit: false
       security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
       requestBody:
@@ -633,6 +658,8 @@ paths:
       tags: [kitchen]
       summary: Remove a dish's photo (owner, managers, operators)
       x-roles: [its-owner, its-manager, OPERATOR]
+      x-recent-password: false
+      x-audit: false
       security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
       responses:
@@ -869,6 +896,8 @@ paths:
         The first day cannot be in an earlier month, or more than a year after this month's first day. The new terms replace all that begin on that day or later.
         This request needs a majority of the replica managers.
       x-roles: [OPERATOR]
+      x-recent-password: true
+      x-audit: [TERMS_SET]
       security: [{session: []}, {clusterCredential: []}]
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
       requestBody:
@@ -885,7 +914,7 @@ paths:
           content: {application/json: {schema: {$ref: '#/components/schemas/TermsSchedules'}}}
         '400': {$ref: '#/components/responses/BadPut'}
         '401': {$ref: '#/components/responses/NoOperator'}
-        '403': {$ref: '#/components/responses/NotAllowed'}
+        '403': {$ref: '#/components/responses/NotAllowedOrPassword'}
         '413': {$ref: '#/components/responses/TooLarge'}
         '415': {$ref: '#/components/responses/NotJson'}
         '422': {$ref: '#/components/responses/KeyReused'}
@@ -923,6 +952,8 @@ paths:
         The first day cannot be in an earlier month, or more than a year after this month's first day. The new terms replace all that begin on that day or later.
         Without `terms`, the restaurant has the default terms again. This request needs a majority of the replica managers.
       x-roles: [OPERATOR]
+      x-recent-password: true
+      x-audit: [TERMS_SET]
       security: [{session: []}, {clusterCredential: []}]
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
       requestBody:
@@ -939,7 +970,7 @@ paths:
           content: {application/json: {schema: {$ref: '#/components/schemas/TermsSchedules'}}}
         '400': {$ref: '#/components/responses/BadPut'}
         '401': {$ref: '#/components/responses/NoOperator'}
-        '403': {$ref: '#/components/responses/NotAllowed'}
+        '403': {$ref: '#/components/responses/NotAllowedOrPassword'}
         '404': {$ref: '#/components/responses/NoSuchRestaurant'}
         '413': {$ref: '#/components/responses/TooLarge'}
         '415': {$ref: '#/components/responses/NotJson'}
@@ -1075,6 +1106,8 @@ paths:
         The amount moves from what the driver owes to the till. This request works without a majority of the replica managers. The driver must have
         collected money for the restaurant in the 31 days up to `day`.
       x-roles: [its-owner, its-manager, OPERATOR]
+      x-recent-password: false
+      x-audit: false
       security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
@@ -1128,6 +1161,8 @@ paths:
       tags: [kitchen]
       summary: Pair a tablet (owner, managers, operators)
       x-roles: [its-owner, its-manager, OPERATOR]
+      x-recent-password: true
+      x-audit: [TABLET_PAIRED]
       description: >-
         Returns a session that does not expire, with a cook's rights at this restaurant. A restaurant can have 50 tablets, each with its own
         name. Needs a majority of the replica managers.
@@ -1166,6 +1201,8 @@ paths:
       tags: [kitchen]
       summary: Remove a tablet (owner, managers, operators)
       x-roles: [its-owner, its-manager, OPERATOR]
+      x-recent-password: false
+      x-audit: [TABLET_REMOVED]
       description: >-
         Within five seconds, every front end refuses its session, with `tabletRemoved`. Removing an unknown tablet changes nothing.
       security: [{session: []}]
@@ -1192,6 +1229,8 @@ paths:
       tags: [kitchen]
       summary: Report how far a tablet's log is answered (paired tablets)
       x-roles: [its-tablet]
+      x-recent-password: false
+      x-audit: false
       description: >-
         Send the sales in `missing` again. If the answer's `through` is below the report's `after`, the cluster was restored: report again
         from there.
@@ -1227,6 +1266,8 @@ paths:
       tags: [accounts]
       summary: Choose your PIN for paired tablets
       x-roles: [account]
+      x-recent-password: true
+      x-audit: [PIN_SET]
       description: >-
         This also unlocks a PIN after five wrong guesses.
       security: [{session: []}]
@@ -1263,6 +1304,8 @@ paths:
       tags: [kitchen]
       summary: Settle an item of `ledger.till` (owner, managers, operators)
       x-roles: [its-owner, its-manager, OPERATOR]
+      x-recent-password: false
+      x-audit: [SALE_VOIDED]
       description: >-
         The item stays in the list, as settled. A discrepancy is settled once, and a later request returns the first settlement. To allow
         a void needs a majority of the replica managers.
@@ -1301,6 +1344,8 @@ paths:
       tags: [kitchen]
       summary: Record cash that is paid into or out of the till (restaurant, operators)
       x-roles: [its-owner, its-manager, its-cook, OPERATOR]
+      x-recent-password: false
+      x-audit: false
       description: >-
         It changes today's `ledger.cashInTillPence`, but not the takings, and is listed in `ledger.till`. To take back a mistake, record the opposite
         amount. It is refused once the day is cashed up, and needs a majority of the replica managers.
@@ -1343,6 +1388,8 @@ paths:
         cashed up too. If the next 31 days are all cashed up, a further change stays on its own day. Repeating the request returns 200 and changes
         nothing. It needs a majority of the replica managers.
       x-roles: [its-owner, its-manager, OPERATOR]
+      x-recent-password: false
+      x-audit: [DAY_CASHED_UP]
       security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
@@ -1377,6 +1424,8 @@ paths:
       tags: [talk]
       summary: Send a message to all customers of a restaurant (owner, managers)
       x-roles: [its-owner, its-manager]
+      x-recent-password: false
+      x-audit: false
       security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
@@ -1410,6 +1459,8 @@ paths:
       tags: [accounts]
       summary: Set the owner of a restaurant (operators)
       x-roles: [OPERATOR]
+      x-recent-password: [account]
+      x-audit: [RESTAURANT_GIVEN, OWNER_REMOVED]
       security: [{session: []}, {clusterCredential: []}]
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
       requestBody:
@@ -1465,6 +1516,8 @@ paths:
       tags: [accounts]
       summary: Change a staff member's job, or add a courier as a driver (owner, operators)
       x-roles: [its-owner, OPERATOR]
+      x-recent-password: true
+      x-audit: [STAFF_JOB_SET]
       description: 'Managers and cooks join through an invitation link: see `POST /v1/links`.'
       security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
@@ -1498,6 +1551,8 @@ paths:
       tags: [accounts]
       summary: Remove a staff member (owner, operators)
       x-roles: [its-owner, OPERATOR]
+      x-recent-password: false
+      x-audit: [STAFF_REMOVED]
       description: >-
         The person's account is not deleted. Its event streams close, and within five seconds every front end denies it access to the restaurant's
         data.
@@ -1545,6 +1600,8 @@ paths:
       tags: [kitchen]
       summary: Choose who is offered a restaurant's deliveries (owner, managers, operators)
       x-roles: [its-owner, its-manager, OPERATOR]
+      x-recent-password: [drivers!=OWN]
+      x-audit: false
       description: The change applies to orders that are placed from now on. This request does not need a majority of the replica managers.
       security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
@@ -1562,7 +1619,7 @@ paths:
           content: {application/json: {schema: {$ref: '#/components/schemas/DriversSetting'}}}
         '400': {$ref: '#/components/responses/BadPut'}
         '401': {$ref: '#/components/responses/NoAccount'}
-        '403': {$ref: '#/components/responses/NotAllowed'}
+        '403': {$ref: '#/components/responses/NotAllowedOrPassword'}
         '404': {$ref: '#/components/responses/NoSuchRestaurant'}
         '413': {$ref: '#/components/responses/TooLarge'}
         '415': {$ref: '#/components/responses/NotJson'}
@@ -1597,6 +1654,8 @@ paths:
       tags: [kitchen]
       summary: Set a restaurant's delivery zones (owner, managers, operators)
       x-roles: [its-owner, its-manager, OPERATOR]
+      x-recent-password: false
+      x-audit: false
       description: >-
         Replaces all zones; an empty list removes them. The body can have 3 MiB. A zone is refused, and the old zones stay, if it crosses itself, has
         latitude and longitude swapped, or reaches more than 200 km from `centre`. Where edges cross by less than a metre, a corner is added so that
@@ -1654,6 +1713,8 @@ paths:
       tags: [kitchen]
       summary: Set a restaurant's legal notice and terms of sale (owner, managers, operators)
       x-roles: [its-owner, its-manager, OPERATOR]
+      x-recent-password: false
+      x-audit: false
       description: >-
         A text that is left out stays, and an empty one is removed. Needs no majority.
       security: [{session: []}]
@@ -1709,6 +1770,8 @@ paths:
       tags: [kitchen]
       summary: Replace the limits on unpaid orders (owner, managers, operators)
       x-roles: [its-owner, its-manager, OPERATOR]
+      x-recent-password: false
+      x-audit: false
       description: >-
         Open orders stay. This request does not need a majority of the replica managers.
       security: [{session: []}]
@@ -1767,6 +1830,8 @@ paths:
       tags: [kitchen]
       summary: Lift a block (owner, managers, operators)
       x-roles: [its-owner, its-manager, OPERATOR]
+      x-recent-password: false
+      x-audit: [BLOCK_LIFTED]
       description: >-
         This request needs a majority of the replica managers. Lifting a block that is not there changes nothing.
       security: [{session: []}]
@@ -1814,6 +1879,8 @@ paths:
       tags: [kitchen]
       summary: Choose what a restaurant does while something is down (owner, managers, operators)
       x-roles: [its-owner, its-manager, OPERATOR]
+      x-recent-password: false
+      x-audit: false
       description: A field that is left out keeps its value. This request does not need a majority of the replica managers.
       security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
@@ -1849,6 +1916,8 @@ paths:
       tags: [scarce]
       summary: Set how many portions of a dish are left (owner, managers, cooks, operators)
       x-roles: [its-owner, its-manager, its-cook, OPERATOR]
+      x-recent-password: false
+      x-audit: false
       description: >-
         The number is what is left to sell now. Orders for a later day take their portions when that day begins. Send an idempotency key, so that a
         retry does not restore portions that were sold in the meantime.
@@ -1905,6 +1974,8 @@ paths:
       tags: [kitchen]
       summary: Add a dish (owner, managers, operators)
       x-roles: [its-owner, its-manager, OPERATOR]
+      x-recent-password: false
+      x-audit: false
       security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
@@ -1960,6 +2031,8 @@ paths:
       tags: [kitchen]
       summary: Edit a dish (owner, managers, operators)
       x-roles: [its-owner, its-manager, OPERATOR]
+      x-recent-password: false
+      x-audit: false
       description: >-
         Fields that you leave out keep their value. If two people edit a dish at the same time, the later edit replaces the earlier one completely.
       security: [{session: []}]
@@ -1997,6 +2070,8 @@ paths:
       tags: [kitchen]
       summary: Set whether a dish is in stock (owner, managers, cooks, operators)
       x-roles: [its-owner, its-manager, its-cook, OPERATOR]
+      x-recent-password: false
+      x-audit: false
       description: If two people change this setting at the same time, the later change wins.
       security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
@@ -2032,6 +2107,8 @@ paths:
       tags: [kitchen]
       summary: Set whether a variant or choice of a dish is in stock (owner, managers, cooks, operators)
       x-roles: [its-owner, its-manager, its-cook, OPERATOR]
+      x-recent-password: false
+      x-audit: false
       description: >-
         A choice of a shared option group changes for all dishes that have the group.
       security: [{session: []}]
@@ -2087,6 +2164,8 @@ paths:
       tags: [kitchen]
       summary: Add an option group that dishes can share (owner, managers, operators)
       x-roles: [its-owner, its-manager, OPERATOR]
+      x-recent-password: false
+      x-audit: false
       description: >-
         A dish gets the group through its `optionGroupIds`. A restaurant can have 200 groups.
       security: [{session: []}]
@@ -2124,6 +2203,8 @@ paths:
       tags: [kitchen]
       summary: Replace an option group for all its dishes (owner, managers, operators)
       x-roles: [its-owner, its-manager, OPERATOR]
+      x-recent-password: false
+      x-audit: false
       description: >-
         A choice keeps its id, and stays sold out, if you send its id or its name. If two people edit a group at the same time, the later edit wins.
       security: [{session: []}]
@@ -2158,6 +2239,8 @@ paths:
       tags: [kitchen]
       summary: Delete an option group and take it off its dishes (owner, managers, operators)
       x-roles: [its-owner, its-manager, OPERATOR]
+      x-recent-password: false
+      x-audit: false
       description: >-
         Deleting a group that does not exist succeeds.
       security: [{session: []}]
@@ -2186,6 +2269,8 @@ paths:
       tags: [kitchen]
       summary: Set whether a shared choice is in stock, for all dishes (owner, managers, cooks, operators)
       x-roles: [its-owner, its-manager, its-cook, OPERATOR]
+      x-recent-password: false
+      x-audit: false
       security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
       requestBody:
@@ -2220,6 +2305,8 @@ paths:
       tags: [kitchen]
       summary: Set the hours and services of one heading (owner, managers, operators)
       x-roles: [its-owner, its-manager, OPERATOR]
+      x-recent-password: false
+      x-audit: false
       description: >-
         The rules apply to every dish under the heading, in addition to its own. An empty `availability` removes them. 200 headings can have rules.
       security: [{session: []}]
@@ -2257,6 +2344,8 @@ paths:
       tags: [kitchen]
       summary: Sort and rename headings, and sort their dishes (owner, managers, operators)
       x-roles: [its-owner, its-manager, OPERATOR]
+      x-recent-password: false
+      x-audit: false
       description: >-
         Each heading is found by its dishes, and keeps its hours and services. Headings and dishes that are left out follow those that are listed.
         Offers name headings by their text, so replace those that name a renamed one. Like an import, this saves the whole menu, which can have up to 200 headings.
@@ -2312,6 +2401,8 @@ paths:
       tags: [kitchen]
       summary: Change a restaurant's profile (owner, managers, operators)
       x-roles: [its-owner, its-manager, OPERATOR]
+      x-recent-password: [email]
+      x-audit: false
       description: Fields that are absent or null keep their value. An empty string removes a field's value.
       security: [{session: []}, {clusterCredential: []}]
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
@@ -2329,7 +2420,7 @@ paths:
           content: {application/json: {schema: {$ref: '#/components/schemas/Profile'}}}
         '400': {$ref: '#/components/responses/BadPut'}
         '401': {$ref: '#/components/responses/NoOperator'}
-        '403': {$ref: '#/components/responses/NotAllowed'}
+        '403': {$ref: '#/components/responses/NotAllowedOrPassword'}
         '404': {$ref: '#/components/responses/NoSuchRestaurantOrPostcode'}
         '413': {$ref: '#/components/responses/TooLarge'}
         '415': {$ref: '#/components/responses/NotJson'}
@@ -2366,6 +2457,8 @@ paths:
       tags: [kitchen]
       summary: List or unlist a restaurant (owner, managers, operators)
       x-roles: [its-owner, its-manager, OPERATOR]
+      x-recent-password: false
+      x-audit: false
       description: An unlisted restaurant takes no orders.
       security: [{session: []}, {clusterCredential: []}]
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
@@ -2401,6 +2494,8 @@ paths:
       tags: [kitchen]
       summary: Import a menu from a file (owner, managers, operators)
       x-roles: [its-owner, its-manager, OPERATOR]
+      x-recent-password: false
+      x-audit: false
       description: >-
         Accepts exports from tills, online shops and marketplaces, as well as spreadsheets, hand-made lists, and web pages with schema.org data. The
         menu is saved atomically: clients see all of it or none of it. What the file marks as sold out is switched off right afterwards. Dishes keep their ids, and importing an unchanged file changes nothing. A row without a
@@ -2471,6 +2566,8 @@ paths:
       tags: [kitchen]
       summary: Upload a photo (owner, managers, operators)
       x-roles: [its-owner, its-manager, OPERATOR]
+      x-recent-password: false
+      x-audit: false
       description: >-
         Rotates the photo upright, creates its sizes without metadata, and stores them on two replica managers. The original is not kept. Attach the
         returned picture to a dish or to the shop page, because an unused photo is deleted after a week. Repeating an upload is harmless. A front end
@@ -2531,6 +2628,8 @@ paths:
       tags: [kitchen]
       summary: Fetch a menu file from GloriaFood (owner, managers, operators)
       x-roles: [its-owner, its-manager, OPERATOR]
+      x-recent-password: false
+      x-audit: false
       description: >-
         This request changes nothing, and the key is not stored. Send the answer to `menu/import`. The call was tested only against a mock of
         GloriaFood's documented API.
@@ -2625,6 +2724,8 @@ paths:
       tags: [kitchen]
       summary: Set the opening hours (owner, managers, operators)
       x-roles: [its-owner, its-manager, OPERATOR]
+      x-recent-password: false
+      x-audit: false
       description: If two people change this setting at the same time, the later change wins.
       security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
@@ -2659,6 +2760,8 @@ paths:
       tags: [kitchen]
       summary: Preview how a line of opening hours is parsed
       x-roles: [anybody]
+      x-recent-password: false
+      x-audit: false
       description: This request changes nothing.
       requestBody:
         required: true
@@ -2714,6 +2817,8 @@ paths:
       tags: [kitchen]
       summary: Pause or resume a restaurant's orders (owner, managers, cooks, operators)
       x-roles: [its-owner, its-manager, its-cook, OPERATOR]
+      x-recent-password: false
+      x-audit: false
       description: If two people change this setting at the same time, the later change wins.
       security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
@@ -2771,6 +2876,8 @@ paths:
       tags: [scarce]
       summary: Limit the number of orders per 15-minute time slot (owner, managers, operators)
       x-roles: [its-owner, its-manager, OPERATOR]
+      x-recent-password: false
+      x-audit: false
       description: >-
         All open orders count towards the limit, including those placed before it was set. An order that ends without being completed frees its place
         in the slot.
@@ -2827,6 +2934,8 @@ paths:
       tags: [kitchen]
       summary: Set the delivery terms (owner, managers, operators)
       x-roles: [its-owner, its-manager, OPERATOR]
+      x-recent-password: false
+      x-audit: false
       description: If two people change this setting at the same time, the later change wins.
       security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
@@ -2861,6 +2970,8 @@ paths:
       tags: [restaurants]
       summary: Price a basket
       x-roles: [anybody]
+      x-recent-password: false
+      x-audit: false
       description: This request changes nothing. If the basket cannot be ordered, the quote lists the issues.
       requestBody:
         required: true
@@ -2914,6 +3025,8 @@ paths:
       tags: [restaurants]
       summary: Add a favourite
       x-roles: [any-person]
+      x-recent-password: false
+      x-audit: false
       description: The body is optional. Guests can have favourites too.
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
       requestBody:
@@ -2941,6 +3054,8 @@ paths:
       tags: [restaurants]
       summary: Remove a favourite
       x-roles: [any-person]
+      x-recent-password: false
+      x-audit: false
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
       responses:
         '200':
@@ -2981,6 +3096,8 @@ paths:
       tags: [accounts]
       summary: Save a delivery address
       x-roles: [account]
+      x-recent-password: false
+      x-audit: false
       security: [{session: []}]
       description: The address replaces a saved address with the same lines and postcode. An account can save 10 addresses.
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
@@ -3015,6 +3132,8 @@ paths:
       tags: [accounts]
       summary: Remove a saved address
       x-roles: [account]
+      x-recent-password: false
+      x-audit: false
       security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
       responses:
@@ -3054,6 +3173,8 @@ paths:
       tags: [talk]
       summary: Subscribe a browser to push notifications
       x-roles: [anybody]
+      x-recent-password: false
+      x-audit: false
       description: >-
         The endpoint must be a public https URL, unless an operator has added an address exception for it. A subscription replaces an earlier one with
         the same endpoint, purpose and restaurant. A person can have 10 subscriptions; after that, a new one replaces the oldest. An account's
@@ -3100,6 +3221,8 @@ paths:
       tags: [talk]
       summary: Delete a push subscription
       x-roles: [anybody]
+      x-recent-password: false
+      x-audit: false
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
       responses:
         '200':
@@ -3122,6 +3245,8 @@ paths:
       tags: [orders]
       summary: Place an order
       x-roles: [any-person]
+      x-recent-password: false
+      x-audit: false
       description: >-
         If you send no identity, a new guest id is derived from the idempotency key, so that a retry comes from the same guest. The order is placed at
         the current price. If you send `expectedTotalPence` and the total is different, the order is refused.
@@ -3184,6 +3309,8 @@ paths:
       tags: [kitchen]
       summary: Enter a telephone order, which is accepted immediately (owner, managers, cooks, operators)
       x-roles: [its-owner, its-manager, its-cook, OPERATOR]
+      x-recent-password: false
+      x-audit: false
       description: >-
         Opening hours, a pause, a full time slot, the minimum order and `ageConfirmed` do not apply to telephone orders. `deliverTo` is required, even for collection. A telephone order
         counts in the restaurant's takings.
@@ -3230,6 +3357,8 @@ paths:
       tags: [kitchen]
       summary: Price a telephone order (owner, managers, cooks, operators)
       x-roles: [its-owner, its-manager, its-cook, OPERATOR]
+      x-recent-password: false
+      x-audit: false
       description: This request changes nothing.
       security: [{session: []}]
       requestBody:
@@ -3262,6 +3391,8 @@ paths:
       tags: [kitchen]
       summary: Find what the restaurant knows about a telephone number (owner, managers, cooks, operators)
       x-roles: [its-owner, its-manager, its-cook, OPERATOR]
+      x-recent-password: false
+      x-audit: false
       description: >-
         Searches the number's 100 newest telephone orders, and the restaurant's 2,000 newest orders of any kind. Only this restaurant's orders count,
         and erased orders are not found. This request changes nothing; it is a POST so that the number is in no URL.
@@ -3299,6 +3430,8 @@ paths:
       tags: [kitchen]
       summary: Enter an order for a customer at the counter or at a table (owner, managers, cooks, operators)
       x-roles: [its-owner, its-manager, its-cook, OPERATOR]
+      x-recent-password: false
+      x-audit: false
       description: >-
         The order is a COLLECTION with `atCounter`, and is accepted immediately. If it names a `paymentMethod`, it is paid at once, so its sale and its
         payment are in the books before it is cooked. Opening hours, a pause and the limit for each 15 minutes do not apply, and it needs no majority
@@ -3346,6 +3479,8 @@ paths:
       tags: [kitchen]
       summary: Record an order that staff have taken on a device, perhaps without a connection (owner, managers, cooks, operators)
       x-roles: [its-owner, its-manager, its-cook, OPERATOR]
+      x-recent-password: false
+      x-audit: false
       description: >-
         With `charged`, the order is recorded at those prices, whatever the menu says now, and even if its day is cashed up. It then needs no
         majority. The takings list any difference from the menu in `ledger.till`. Without `charged`, the order is checked like any counter or
@@ -3394,6 +3529,8 @@ paths:
       tags: [kitchen]
       summary: Enter an expired order again as a telephone order (owner, managers, cooks, operators)
       x-roles: [its-owner, its-manager, its-cook, OPERATOR]
+      x-recent-password: false
+      x-audit: false
       description: >-
         The new order has the dishes, prices, address and notes of the expired one, and is paid in person. An expired order is entered again only
         once, whatever the key. The body is optional.
@@ -3434,6 +3571,8 @@ paths:
       tags: [kitchen]
       summary: Price an order at the counter or at a table (owner, managers, cooks, operators)
       x-roles: [its-owner, its-manager, its-cook, OPERATOR]
+      x-recent-password: false
+      x-audit: false
       description: This request changes nothing.
       security: [{session: []}]
       requestBody:
@@ -3599,6 +3738,8 @@ paths:
       description: >-
         An order whose personal data was erased accepts no messages.
       x-roles: [its-customer, its-owner, its-manager, its-cook, its-courier]
+      x-recent-password: false
+      x-audit: false
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
@@ -3632,6 +3773,8 @@ paths:
       tags: [talk]
       summary: Review a completed order (customer)
       x-roles: [its-customer]
+      x-recent-password: false
+      x-audit: false
       description: An order has one review. A later review replaces the earlier one.
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
       requestBody:
@@ -3667,6 +3810,8 @@ paths:
       tags: [commands]
       summary: Cancel an order (its customer until the kitchen has started, its restaurant)
       x-roles: [its-customer, its-owner, its-manager, its-cook, OPERATOR]
+      x-recent-password: false
+      x-audit: [ORDER_CANCELLED, SALE_VOIDED]
       description: >-
         Repeating the command returns 200 and changes nothing. The body is optional. An operator must give a reason, and can also cancel a COMPLETED
         order, which needs a majority of the replica managers. A paired tablet's cancellation of a paid sale can wait for a manager; see the
@@ -3700,6 +3845,8 @@ paths:
       tags: [commands]
       summary: Accept an order (restaurant)
       x-roles: [its-owner, its-manager, its-cook]
+      x-recent-password: false
+      x-audit: false
       description: >-
         Repeating the command returns 200 and changes nothing. readyAt must be within the next four hours. The body is optional.
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}, {$ref: '#/components/parameters/Tap'}]
@@ -3750,6 +3897,8 @@ paths:
       tags: [commands]
       summary: Block an order's customer, and end their open orders (restaurant)
       x-roles: [its-owner, its-manager, its-cook]
+      x-recent-password: false
+      x-audit: [CUSTOMER_BLOCKED]
       description: >-
         The block holds for a year, for the guest or account and for the telephone number. If several of the blocked customers have one public address,
         new customers there can only pay online for a day. A number or an address never counts against somebody who has completed an order here.
@@ -3788,6 +3937,8 @@ paths:
       tags: [commands]
       summary: Reject an order with a reason for the customer (restaurant)
       x-roles: [its-owner, its-manager, its-cook]
+      x-recent-password: false
+      x-audit: false
       description: Repeating the command returns 200 and changes nothing.
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}, {$ref: '#/components/parameters/Tap'}]
       requestBody:
@@ -3821,6 +3972,8 @@ paths:
       tags: [commands]
       summary: Hand an order over to the customer (restaurant)
       x-roles: [its-owner, its-manager, its-cook]
+      x-recent-password: false
+      x-audit: false
       description: >-
         Repeating the command returns 200 and changes nothing. If it names other payments, the takings list it as a `SECOND_HAND_OVER`. The body is
         optional.
@@ -3850,6 +4003,8 @@ paths:
       tags: [commands]
       summary: Change the time when an order will be ready (restaurant)
       x-roles: [its-owner, its-manager, its-cook]
+      x-recent-password: false
+      x-audit: false
       description: >-
         Repeating the command returns 200 and changes nothing. The order's status does not change. readyAt must be within the next four hours.
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
@@ -3882,6 +4037,8 @@ paths:
       tags: [commands]
       summary: Remove dishes that have run out from an accepted order (restaurant)
       x-roles: [its-owner, its-manager, its-cook]
+      x-recent-password: false
+      x-audit: [ORDER_SHORTENED]
       description: >-
         Fees and tip do not change. The discount is capped at the price of the remaining dishes. The customer can cancel the changed order until it
         is READY. If two people remove dishes at the same time, each line keeps the smaller quantity. An operator can correct a COMPLETED order with
@@ -3916,6 +4073,8 @@ paths:
       tags: [commands]
       summary: Add dishes to an accepted order, or change its service, address, time or payment method (restaurant)
       x-roles: [its-owner, its-manager, its-cook]
+      x-recent-password: false
+      x-audit: false
       description: >-
         Added dishes have today's price and no share in the discount. The other dishes keep their prices, and only `service` and `newFee` change
         the fees. A new time moves the order to that slot, even if it is full. A card is never charged more
@@ -3952,6 +4111,8 @@ paths:
       tags: [payments]
       summary: Correct what was paid at the door or the counter (owner, managers, operators)
       x-roles: [its-owner, its-manager, OPERATOR, its-tablet]
+      x-recent-password: false
+      x-audit: [PAYMENTS_CORRECTED]
       description: >-
         Replaces all payments of a sale that were not made online, until its day is cashed up. The audit log keeps the old and the new ones. It needs
         a majority of the replica managers.
@@ -3985,6 +4146,8 @@ paths:
       tags: [payments]
       summary: Void a sale at the counter (whoever made it, owner, managers, operators)
       x-roles: [its-owner, its-manager, its-cook, OPERATOR]
+      x-recent-password: false
+      x-audit: [SALE_VOIDED]
       description: >-
         Cancels an order that was paid at the counter, and records that its payments were given back. A cook can void only their own sales. That is
         possible until the day is cashed up, unless the order has a refund. The takings list all voids in `ledger.till`. It needs a majority of the
@@ -4019,6 +4182,8 @@ paths:
       tags: [commands]
       summary: Remove what is for adults only, because the customer has shown no proof of age (its courier, restaurant)
       x-roles: [its-courier, its-owner, its-manager, its-cook]
+      x-recent-password: false
+      x-audit: false
       description: >-
         For an order that is READY or OUT_FOR_DELIVERY. A meal deal loses only its parts for adults, and their share of its price. The total falls as
         it does when dishes have run out, and what was paid online beyond the new total is refunded. If nothing would be left, the request is refused:
@@ -4052,6 +4217,8 @@ paths:
       tags: [commands]
       summary: Hand an order over to the customer (its courier)
       x-roles: [its-courier]
+      x-recent-password: false
+      x-audit: false
       description: Repeating the command returns 200 and changes nothing. The body is optional.
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}, {$ref: '#/components/parameters/Tap'}]
       requestBody:
@@ -4079,6 +4246,8 @@ paths:
       tags: [commands]
       summary: Mark a delivery as failed, with a reason for the customer (its courier)
       x-roles: [its-courier]
+      x-recent-password: false
+      x-audit: false
       description: Repeating the command returns 200 and changes nothing.
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}, {$ref: '#/components/parameters/Tap'}]
       requestBody:
@@ -4110,6 +4279,8 @@ paths:
       tags: [commands]
       summary: Assign an accepted delivery to one of the restaurant's drivers, or to yourself (restaurant)
       x-roles: [its-owner, its-manager, its-cook]
+      x-recent-password: false
+      x-audit: false
       description: >-
         The assignment overrides a courier's claim, and does not need a majority of the replica managers. Without a body, the delivery is assigned to
         the caller.
@@ -4157,6 +4328,8 @@ paths:
       tags: [payments]
       summary: Set a restaurant's payment methods (owner, managers, operators)
       x-roles: [its-owner, its-manager, OPERATOR]
+      x-recent-password: false
+      x-audit: false
       description: >-
         With ONLINE alone, customers cannot order while Stripe is unavailable. The methods apply to orders that are placed from now on. This request does not need a
         majority of the replica managers.
@@ -4194,9 +4367,11 @@ paths:
       tags: [payments]
       summary: Set a restaurant's Stripe Connect account (operators)
       x-roles: [OPERATOR]
+      x-recent-password: true
+      x-audit: [STRIPE_ACCOUNT_SET]
       description: >-
         The restaurant's new orders are paid into this account. A single-restaurant cluster without a Connect account uses the account that the Stripe
-        API key belongs to.
+        API key belongs to. The change needs a majority, because it is recorded in the audit log.
       security: [{session: []}, {clusterCredential: []}]
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
       requestBody:
@@ -4213,7 +4388,7 @@ paths:
           content: {application/json: {schema: {$ref: '#/components/schemas/Payments'}}}
         '400': {$ref: '#/components/responses/BadPut'}
         '401': {$ref: '#/components/responses/NoOperator'}
-        '403': {$ref: '#/components/responses/NotAllowed'}
+        '403': {$ref: '#/components/responses/NotAllowedOrPassword'}
         '404': {$ref: '#/components/responses/NoSuchRestaurant'}
         '413': {$ref: '#/components/responses/TooLarge'}
         '415': {$ref: '#/components/responses/NotJson'}
@@ -4231,6 +4406,8 @@ paths:
       tags: [payments]
       summary: Switch an order that awaits online payment to payment at the door (customer)
       x-roles: [its-customer]
+      x-recent-password: false
+      x-audit: false
       description: >-
         The order goes to the kitchen immediately. This request needs neither Stripe nor a majority of the replica managers. If money is held on the
         customer's card anyway, the hold is released. Repeating the request returns 200 and changes nothing.
@@ -4264,6 +4441,8 @@ paths:
       tags: [payments]
       summary: Make the cluster ask Stripe whether an order has been paid (customer)
       x-roles: [its-customer]
+      x-recent-password: false
+      x-audit: false
       description: >-
         Send this request when the customer returns from Stripe's payment page. The response is the order's current state; Stripe's result arrives on
         the order's event stream. The cluster asks Stripe at most three times in 15 seconds. The body is optional.
@@ -4291,6 +4470,8 @@ paths:
       tags: [payments]
       summary: Refund an order (owner, managers, operators)
       x-roles: [its-owner, its-manager, OPERATOR, its-tablet]
+      x-recent-password: false
+      x-audit: [REFUND]
       description: >-
         An online payment is refunded through Stripe. For money that was paid in person, this request records a refund that the restaurant pays
         itself. One request can return both. A retry with the same idempotency key refunds only once. This request needs a majority of the replica managers. Manual refunds are
@@ -4326,6 +4507,8 @@ paths:
       tags: [payments]
       summary: Ask what a refund would return, and by which methods (owner, managers, operators)
       x-roles: [its-owner, its-manager, OPERATOR, its-tablet]
+      x-recent-password: false
+      x-audit: false
       description: This request takes the body of `refundOrder`, has the same refusals, and changes nothing. A paired tablet needs a manager's PIN.
       parameters: [{$ref: '#/components/parameters/Tap'}]
       requestBody:
@@ -4359,6 +4542,8 @@ paths:
       tags: [payments]
       summary: Mark a failed refund as repaid by other means (owner, managers, operators)
       x-roles: [its-owner, its-manager, OPERATOR]
+      x-recent-password: false
+      x-audit: [REFUND_REPAID]
       description: Repeating the request returns 200 and changes nothing. It needs a majority of the replica managers. The body is optional.
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
@@ -4383,6 +4568,8 @@ paths:
       tags: [payments]
       summary: Receive a webhook event from Stripe (Stripe)
       x-roles: [stripe]
+      x-recent-password: false
+      x-audit: false
       description: >-
         The cluster reads only the ids in the event, and then fetches the current state from Stripe. So repeated, late or lost events do no harm. The
         signature is checked with the secrets from `--stripe-webhook-secret-file`, or else with those that `PUT /v1/office/stripe` has stored.
@@ -4415,6 +4602,8 @@ paths:
       tags: [commands]
       summary: Unassign a delivery from its courier or driver, before pick-up (restaurant)
       x-roles: [its-owner, its-manager, its-cook]
+      x-recent-password: false
+      x-audit: false
       description: >-
         The delivery is offered again. If a courier has claimed it, this request needs a majority of the replica managers. The body is optional. A
         driver can be unassigned until the order has left the restaurant.
@@ -4552,6 +4741,8 @@ paths:
       tags: [scarce]
       summary: Register a unique name
       x-roles: [any-person]
+      x-recent-password: false
+      x-audit: false
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
@@ -4585,6 +4776,8 @@ paths:
       description: >-
         Dashes in a voucher code are ignored, except in old codes of more than ten characters.
       x-roles: [OPERATOR]
+      x-recent-password: false
+      x-audit: false
       security: [{session: []}, {clusterCredential: []}]
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
@@ -4643,6 +4836,8 @@ paths:
       tags: [scarce]
       summary: Deactivate a voucher (its restaurant's owner and managers, operators)
       x-roles: [its-owner, its-manager, OPERATOR]
+      x-recent-password: false
+      x-audit: false
       description: Orders that already use the voucher keep their discount. The voucher's code cannot be issued again.
       security: [{session: []}, {clusterCredential: []}]
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
@@ -4710,6 +4905,8 @@ paths:
       tags: [kitchen]
       summary: Create an offer (owner, managers, operators)
       x-roles: [its-owner, its-manager, OPERATOR]
+      x-recent-password: false
+      x-audit: false
       security: [{session: []}]
       description: A restaurant can have 100 offers. This request does not need a majority of the replica managers.
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
@@ -4746,6 +4943,8 @@ paths:
       tags: [kitchen]
       summary: Replace or pause an offer (owner, managers, operators)
       x-roles: [its-owner, its-manager, OPERATOR]
+      x-recent-password: false
+      x-audit: false
       security: [{session: []}]
       description: The offer keeps its uses, and its customers keep their counted orders. Orders that are placed already keep their discount.
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
@@ -4779,6 +4978,8 @@ paths:
       tags: [kitchen]
       summary: Delete an offer (owner, managers, operators)
       x-roles: [its-owner, its-manager, OPERATOR]
+      x-recent-password: false
+      x-audit: false
       security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
       responses:
@@ -4805,6 +5006,8 @@ paths:
       tags: [scarce]
       summary: Issue a voucher that is valid only at this restaurant (owner, managers, operators)
       x-roles: [its-owner, its-manager, OPERATOR]
+      x-recent-password: false
+      x-audit: false
       security: [{session: []}, {clusterCredential: []}]
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
@@ -4877,6 +5080,8 @@ paths:
       tags: [talk]
       summary: Post a notice (anyone)
       x-roles: [any-person]
+      x-recent-password: false
+      x-audit: false
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
@@ -4927,6 +5132,8 @@ paths:
       tags: [talk]
       summary: Send a message to an account
       x-roles: [account]
+      x-recent-password: false
+      x-audit: false
       security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
@@ -4983,6 +5190,8 @@ paths:
       tags: [talk]
       summary: Mark messages as read
       x-roles: [account]
+      x-recent-password: false
+      x-audit: false
       security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
@@ -5014,6 +5223,8 @@ paths:
       tags: [talk]
       summary: Send a message to all couriers (operators)
       x-roles: [OPERATOR]
+      x-recent-password: false
+      x-audit: false
       security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
@@ -5201,6 +5412,8 @@ paths:
       tags: [payments]
       summary: Mark a payment problem as resolved (operators)
       x-roles: [OPERATOR]
+      x-recent-password: false
+      x-audit: false
       security: [{session: []}, {clusterCredential: []}]
       description: >-
         This request moves no money. A problem of the kind OWED cannot be resolved here: mark its refund as repaid instead. If the problem no longer
@@ -5260,6 +5473,8 @@ paths:
       tags: [payments]
       summary: Mark a restaurant's payment problem as resolved (owner, managers, operators)
       x-roles: [its-owner, its-manager, OPERATOR]
+      x-recent-password: false
+      x-audit: false
       security: [{session: []}, {clusterCredential: []}]
       description: >-
         This request moves no money. A problem of the kind OWED cannot be resolved here: mark its refund as repaid instead. If the problem no longer
@@ -5318,6 +5533,8 @@ paths:
       tags: [payments]
       summary: Reconcile a Stripe account now (operators)
       x-roles: [OPERATOR]
+      x-recent-password: false
+      x-audit: false
       security: [{session: []}, {clusterCredential: []}]
       description: If a reconciliation is already running, it continues. The result appears in `GET /v1/office/comparisons`.
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
@@ -5352,6 +5569,8 @@ paths:
       tags: [accounts]
       summary: Sign up, or create an account for somebody else (operators)
       x-roles: [any-person]
+      x-recent-password: [role!=CUSTOMER]
+      x-audit: [ACCOUNT_CREATED]
       description: >-
         A guest who signs up keeps their orders, because `customerId` stays the guest's id. Only operators can create accounts with the roles
         RESTAURANT and OPERATOR. Create the first operator with the cluster's credential. A courier who signs up must wait for an operator's approval,
@@ -5413,6 +5632,8 @@ paths:
       tags: [accounts]
       summary: Delete an account (its owner, operators)
       x-roles: [itself, OPERATOR]
+      x-recent-password: false
+      x-audit: [ACCOUNT_DELETED]
       description: The account's sessions end. Its name stays reserved until the account is erased.
       security: [{session: []}, {clusterCredential: []}]
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
@@ -5440,6 +5661,8 @@ paths:
       tags: [accounts]
       summary: Approve a courier, or withdraw the approval (operators)
       x-roles: [OPERATOR]
+      x-recent-password: [approved!=false]
+      x-audit: [COURIER_APPROVED, APPROVAL_WITHDRAWN]
       description: >-
         A courier whose approval is withdrawn loses their offers and deliveries, even if the setting `openToCouriers` is on. Their jobs as a
         restaurant's own driver are not affected.
@@ -5459,7 +5682,7 @@ paths:
           content: {application/json: {schema: {$ref: '#/components/schemas/ListedAccount'}}}
         '400': {$ref: '#/components/responses/BadPut'}
         '401': {$ref: '#/components/responses/NoOperator'}
-        '403': {$ref: '#/components/responses/NotAllowed'}
+        '403': {$ref: '#/components/responses/NotAllowedOrPassword'}
         '404': {$ref: '#/components/responses/NoSuchAccount'}
         '413': {$ref: '#/components/responses/TooLarge'}
         '415': {$ref: '#/components/responses/NotJson'}
@@ -5476,6 +5699,8 @@ paths:
       tags: [accounts]
       summary: Change your password
       x-roles: [account]
+      x-recent-password: false
+      x-audit: [PASSWORD_CHANGED]
       description: >-
         Your other sessions end, and so do your PIN and the links that you have made. The answer names what you have granted that keeps working. A
         wrong old password counts as a failed login.
@@ -5528,6 +5753,8 @@ paths:
       tags: [accounts]
       summary: Set up a second factor, or replace yours
       x-roles: [account]
+      x-recent-password: true
+      x-audit: [SECOND_FACTOR_ENROLLED, SECOND_FACTOR_REPLACED]
       description: >-
         Send a secret from `POST /v1/second-factor/secrets`, and the code that your app shows for it. All your sessions end, and the answer has a new
         one. The recovery codes are shown only here. For ten minutes, a retry with the same key and body gets the same answer, although its session
@@ -5562,6 +5789,8 @@ paths:
       tags: [accounts]
       summary: Remove your second factor
       x-roles: [account]
+      x-recent-password: true
+      x-audit: [SECOND_FACTOR_REMOVED]
       security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
       responses:
@@ -5586,6 +5815,8 @@ paths:
       tags: [accounts]
       summary: Get a new secret for an authenticator app
       x-roles: [account]
+      x-recent-password: false
+      x-audit: false
       description: >-
         Nothing is stored until `PUT /v1/second-factor` confirms the secret with a code.
       security: [{session: []}]
@@ -5607,6 +5838,8 @@ paths:
       tags: [accounts]
       summary: Get new recovery codes
       x-roles: [account]
+      x-recent-password: true
+      x-audit: [RECOVERY_CODES_REPLACED]
       description: >-
         The old ones stop working. Without a second factor, the answer is `SECOND_FACTOR_REQUIRED`.
       security: [{session: []}]
@@ -5634,6 +5867,8 @@ paths:
       tags: [accounts]
       summary: Reset somebody's second factor (operators)
       x-roles: [OPERATOR]
+      x-recent-password: true
+      x-audit: [SECOND_FACTOR_RESET]
       description: >-
         For somebody who has lost the phone and the recovery codes. The account's sessions end, and its password is enough again. If the account has
         no second factor, nothing changes.
@@ -5682,6 +5917,8 @@ paths:
       tags: [accounts]
       summary: Require a second factor of managers (owner, operators)
       x-roles: [its-owner, OPERATOR]
+      x-recent-password: [requiredOfManagers!=true]
+      x-audit: [SECOND_FACTOR_RULE_SET]
       description: >-
         A manager who has none can still log in and set one up. Until then, the manager has a cook's job at this restaurant, and gets
         `SECOND_FACTOR_REQUIRED` for the rest.
@@ -5739,6 +5976,8 @@ paths:
       tags: [webhooks]
       summary: Register a webhook (owners for their restaurant; operators)
       x-roles: [its-owner, OPERATOR]
+      x-recent-password: true
+      x-audit: [WEBHOOK_ADDED]
       description: >-
         The webhook receives events for orders that are placed from now on; see the section `webhooks`. Its URL must be public and use https, unless
         an operator has added an address exception for it. Each restaurant can have 10 webhooks, and 10 more can cover all restaurants.
@@ -5778,6 +6017,8 @@ paths:
       tags: [webhooks]
       summary: Enable or disable a webhook
       x-roles: [its-owner, OPERATOR]
+      x-recent-password: [on!=false]
+      x-audit: false
       description: Events that occur while the webhook is disabled are never sent.
       security: [{session: []}, {clusterCredential: []}]
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
@@ -5795,7 +6036,7 @@ paths:
           content: {application/json: {schema: {$ref: '#/components/schemas/Webhooks'}}}
         '400': {$ref: '#/components/responses/BadPut'}
         '401': {$ref: '#/components/responses/NoOperator'}
-        '403': {$ref: '#/components/responses/NotAllowed'}
+        '403': {$ref: '#/components/responses/NotAllowedOrPassword'}
         '404': {$ref: '#/components/responses/NoSuchWebhook'}
         '409': {$ref: '#/components/responses/WebhookOff'}
         '413': {$ref: '#/components/responses/TooLarge'}
@@ -5811,6 +6052,8 @@ paths:
       tags: [webhooks]
       summary: Remove a webhook
       x-roles: [its-owner, OPERATOR]
+      x-recent-password: false
+      x-audit: [WEBHOOK_REMOVED]
       description: The webhook's pending deliveries are not sent.
       security: [{session: []}, {clusterCredential: []}]
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
@@ -5837,6 +6080,8 @@ paths:
       tags: [webhooks]
       summary: Send the test event webhook.test to a webhook
       x-roles: [its-owner, OPERATOR]
+      x-recent-password: false
+      x-audit: false
       security: [{session: []}, {clusterCredential: []}]
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       responses:
@@ -5888,6 +6133,8 @@ paths:
       tags: [webhooks]
       summary: Resend a webhook delivery
       x-roles: [its-owner, OPERATOR]
+      x-recent-password: false
+      x-audit: false
       description: The resent delivery has the same `webhook-id`, and contains the order's current state. Its three days of retries start again.
       security: [{session: []}, {clusterCredential: []}]
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
@@ -5935,6 +6182,8 @@ paths:
       tags: [webhooks]
       summary: Replace the address exceptions (operators)
       x-roles: [OPERATOR]
+      x-recent-password: true
+      x-audit: [SETTINGS]
       description: >-
         Every restaurant owner can then send webhooks to any path on these hosts and ports. A change applies from the next attempt of each delivery.
       security: [{session: []}, {clusterCredential: []}]
@@ -5953,7 +6202,7 @@ paths:
           content: {application/json: {schema: {$ref: '#/components/schemas/AddressExceptions'}}}
         '400': {$ref: '#/components/responses/BadPut'}
         '401': {$ref: '#/components/responses/NoOperator'}
-        '403': {$ref: '#/components/responses/NotAllowed'}
+        '403': {$ref: '#/components/responses/NotAllowedOrPassword'}
         '413': {$ref: '#/components/responses/TooLarge'}
         '415': {$ref: '#/components/responses/NotJson'}
         '422': {$ref: '#/components/responses/KeyReused'}
@@ -5970,6 +6219,8 @@ paths:
       tags: [accounts]
       summary: Create a single-use link for set-up, an invitation or a password reset (operators; owners for their staff)
       x-roles: [its-owner, OPERATOR]
+      x-recent-password: true
+      x-audit: [INVITATION, RESET_LINK]
       description: >-
         A password reset link is valid for a day, and all other links for a week. A link expires early if its creator loses the permission to create
         it. A reset link also expires when the account's password or confirmed email address changes. A retry with the same idempotency key returns
@@ -6041,6 +6292,8 @@ paths:
       tags: [accounts]
       summary: Keep entries that you have checked (owner, operators)
       x-roles: [its-owner, OPERATOR]
+      x-recent-password: true
+      x-audit: [ACCESS_KEPT]
       description: >-
         Clears the entries' `reasonsToCheck`. From now on, your own new password or deleted account affects them, in place of those of whoever granted
         them. Entries that need no check are skipped, and so is your own account.
@@ -6060,7 +6313,7 @@ paths:
           content: {application/json: {schema: {$ref: '#/components/schemas/AccessList'}}}
         '400': {$ref: '#/components/responses/BadWrite'}
         '401': {$ref: '#/components/responses/NoOperator'}
-        '403': {$ref: '#/components/responses/NotAllowed'}
+        '403': {$ref: '#/components/responses/NotAllowedOrPassword'}
         '404': {$ref: '#/components/responses/NoSuchRestaurant'}
         '413': {$ref: '#/components/responses/TooLarge'}
         '415': {$ref: '#/components/responses/NotJson'}
@@ -6104,6 +6357,8 @@ paths:
       tags: [accounts]
       summary: Withdraw an invitation (operators; owners for their staff)
       x-roles: [its-owner, OPERATOR]
+      x-recent-password: false
+      x-audit: [INVITATION_WITHDRAWN]
       description: >-
         After this request has succeeded, nobody can use the link. If somebody has used the link first, this request gets 410 and the person keeps
         their access. Withdrawing an invitation again changes nothing. A password reset link cannot be withdrawn.
@@ -6133,6 +6388,8 @@ paths:
       tags: [accounts]
       summary: Look up what a single-use link is for
       x-roles: [anybody]
+      x-recent-password: false
+      x-audit: false
       description: This request changes nothing. It is a POST so that the link's secret never appears in a URL.
       security: [{}, {guest: []}]
       requestBody:
@@ -6161,6 +6418,8 @@ paths:
       tags: [accounts]
       summary: Redeem a single-use link
       x-roles: [any-person]
+      x-recent-password: false
+      x-audit: [PASSWORD_RESET]
       description: >-
         Send `name` and `password` to create an account, only `password` to reset a password, or neither to join with the account that is logged in.
         This request does not log you in. If it is refused, the link stays valid.
@@ -6215,6 +6474,8 @@ paths:
       tags: [mail]
       summary: Set your email address
       x-roles: [any-person]
+      x-recent-password: true
+      x-audit: false
       description: Emails about your open and future orders go to this address. They contain a link that confirms the address.
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
       requestBody:
@@ -6231,6 +6492,7 @@ paths:
           content: {application/json: {schema: {$ref: '#/components/schemas/Email'}}}
         '400': {$ref: '#/components/responses/BadPut'}
         '401': {$ref: '#/components/responses/NoSession'}
+        '403': {$ref: '#/components/responses/NotAllowedOrPassword'}
         '413': {$ref: '#/components/responses/TooLarge'}
         '415': {$ref: '#/components/responses/NotJson'}
         '422': {$ref: '#/components/responses/KeyReused'}
@@ -6244,6 +6506,8 @@ paths:
       tags: [mail]
       summary: Remove your email address
       x-roles: [any-person]
+      x-recent-password: false
+      x-audit: false
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
       responses:
         '200':
@@ -6266,6 +6530,8 @@ paths:
       tags: [mail]
       summary: Set your email address, and request a confirmation link
       x-roles: [any-person]
+      x-recent-password: true
+      x-audit: false
       description: If a sending limit blocks the email, the response contains `keptBack`.
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
@@ -6282,6 +6548,7 @@ paths:
           content: {application/json: {schema: {$ref: '#/components/schemas/Email'}}}
         '400': {$ref: '#/components/responses/BadWrite'}
         '401': {$ref: '#/components/responses/NoSession'}
+        '403': {$ref: '#/components/responses/NotAllowedOrPassword'}
         '409': {$ref: '#/components/responses/MailOff'}
         '413': {$ref: '#/components/responses/TooLarge'}
         '415': {$ref: '#/components/responses/NotJson'}
@@ -6318,6 +6585,8 @@ paths:
       tags: [mail]
       summary: Turn the checkout's box for the mailing list on or off (owner, operators)
       x-roles: [its-owner, OPERATOR]
+      x-recent-password: false
+      x-audit: false
       description: >-
         Turning the box off leaves the list as it is.
       security: [{session: []}]
@@ -6354,6 +6623,8 @@ paths:
       tags: [mail]
       summary: Join the mailing list of an order's restaurant (customer)
       x-roles: [its-customer]
+      x-recent-password: false
+      x-audit: false
       description: >-
         The restaurant's box must be on. The agreement keeps the time, the order's name, and the box's wording in the language of this request. An
         order takes one agreement. Repeating it changes nothing, even after a withdrawal, and another address is refused with 422.
@@ -6409,6 +6680,8 @@ paths:
       tags: [mail]
       summary: Take an address that you have entered off a restaurant's mailing list
       x-roles: [any-person]
+      x-recent-password: false
+      x-audit: false
       description: >-
         This also ends the agreements that other browsers have given for the address at this restaurant. An address that you have not entered stays.
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
@@ -6442,6 +6715,8 @@ paths:
       tags: [mail]
       summary: Take any address off a restaurant's mailing list (owner, operators)
       x-roles: [its-owner, OPERATOR]
+      x-recent-password: false
+      x-audit: false
       security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
@@ -6475,6 +6750,8 @@ paths:
       tags: [mail]
       summary: Export up to 200,000 customers who agreed to hear from the restaurant (owner, operators)
       x-roles: [its-owner, OPERATOR]
+      x-recent-password: true
+      x-audit: [CUSTOMERS_DOWNLOADED]
       description: >-
         Each address has one row, with its latest agreement, newest first. The columns are `Email`, `Name`, `Email confirmed` (yes or no), `Agreed at`
         (RFC 3339) and `Wording`. Later releases add columns only at the end. An entry is added to the audit log, so the request needs a majority of
@@ -6486,7 +6763,7 @@ paths:
         '200': {$ref: '#/components/responses/CsvFile'}
         '400': {$ref: '#/components/responses/BadRead'}
         '401': {$ref: '#/components/responses/NoAccount'}
-        '403': {$ref: '#/components/responses/NotAllowed'}
+        '403': {$ref: '#/components/responses/NotAllowedOrPassword'}
         '409': {$ref: '#/components/responses/ExportTooLarge'}
         '429': {$ref: '#/components/responses/TooMany'}
         '503': {$ref: '#/components/responses/Undecided'}
@@ -6499,6 +6776,8 @@ paths:
       tags: [mail]
       summary: Get the order that a link in an email refers to
       x-roles: [anybody]
+      x-recent-password: false
+      x-audit: false
       description: This request changes nothing. The link is valid for 90 days, and shows no text that the customer entered.
       security: [{}, {guest: []}]
       requestBody:
@@ -6527,6 +6806,8 @@ paths:
       tags: [mail]
       summary: Confirm an email address with the link from an email
       x-roles: [any-person]
+      x-recent-password: false
+      x-audit: false
       description: To confirm an account's address, also send the account's password. A wrong password counts as a failed login.
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
@@ -6560,6 +6841,8 @@ paths:
       tags: [mail]
       summary: Unsubscribe from emails or resubscribe, with the link from an email
       x-roles: [any-person]
+      x-recent-password: false
+      x-audit: false
       description: Password reset emails are still sent after unsubscribing.
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
@@ -6592,6 +6875,8 @@ paths:
       tags: [mail]
       summary: Request a password reset email
       x-roles: [anybody]
+      x-recent-password: false
+      x-audit: false
       description: >-
         The link is sent only to a confirmed address, never to an operator, and is valid for an hour. An account can receive three reset emails in a
         row, and then one per hour.
@@ -6646,6 +6931,8 @@ paths:
       tags: [mail]
       summary: Send a test email (operators)
       x-roles: [OPERATOR]
+      x-recent-password: true
+      x-audit: false
       description: The recipient's address is saved as your own email address. The test email is not retried.
       security: [{session: []}, {clusterCredential: []}]
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
@@ -6663,7 +6950,7 @@ paths:
           content: {application/json: {schema: {$ref: '#/components/schemas/Mails'}}}
         '400': {$ref: '#/components/responses/BadWrite'}
         '401': {$ref: '#/components/responses/NoOperator'}
-        '403': {$ref: '#/components/responses/NotAllowed'}
+        '403': {$ref: '#/components/responses/NotAllowedOrPassword'}
         '409': {$ref: '#/components/responses/MailOff'}
         '413': {$ref: '#/components/responses/TooLarge'}
         '415': {$ref: '#/components/responses/NotJson'}
@@ -6694,6 +6981,8 @@ paths:
       tags: [mail]
       summary: Set the mail server (operators)
       x-roles: [OPERATOR]
+      x-recent-password: true
+      x-audit: [SETTINGS]
       description: >-
         All replica managers use it at once. It is not contacted until an email is sent, so follow this with `POST /v1/mails/test`. Email also
         needs `publicUrl` and `mailFrom` in the settings.
@@ -6723,6 +7012,8 @@ paths:
       tags: [mail]
       summary: Remove the mail server and its password (operators)
       x-roles: [OPERATOR]
+      x-recent-password: false
+      x-audit: [SETTINGS]
       security: [{session: []}, {clusterCredential: []}]
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
       responses:
@@ -6777,6 +7068,8 @@ paths:
       tags: [office]
       summary: Confirm today's date (operators)
       x-roles: [OPERATOR]
+      x-recent-password: true
+      x-audit: [DATE_CONFIRMED]
       description: >-
         Every running replica manager whose clock shows this day, in any time zone, trusts its clock again. If one still doubts its clock, the
         answer is 409 and names it. The entry in the audit log needs a majority.
@@ -6791,7 +7084,7 @@ paths:
         '200': {$ref: '#/components/responses/Clocks'}
         '400': {$ref: '#/components/responses/BadPut'}
         '401': {$ref: '#/components/responses/NoOperator'}
-        '403': {$ref: '#/components/responses/NotAllowed'}
+        '403': {$ref: '#/components/responses/NotAllowedOrPassword'}
         '409': {$ref: '#/components/responses/SettingRefused'}
         '413': {$ref: '#/components/responses/TooLarge'}
         '415': {$ref: '#/components/responses/NotJson'}
@@ -6806,6 +7099,8 @@ paths:
       tags: [office]
       summary: Set the address that a healthy shop pings (operators)
       x-roles: [OPERATOR]
+      x-recent-password: [url]
+      x-audit: [SETTINGS]
       description: >-
         The shop sends a GET request every minute while no problem is serious. The address must be public, or one of the exceptions for webhooks.
       security: [{session: []}, {clusterCredential: []}]
@@ -6819,7 +7114,7 @@ paths:
         '200': {$ref: '#/components/responses/ShopProblems'}
         '400': {$ref: '#/components/responses/BadPut'}
         '401': {$ref: '#/components/responses/NoOperator'}
-        '403': {$ref: '#/components/responses/NotAllowed'}
+        '403': {$ref: '#/components/responses/NotAllowedOrPassword'}
         '409': {$ref: '#/components/responses/SettingRefused'}
         '413': {$ref: '#/components/responses/TooLarge'}
         '415': {$ref: '#/components/responses/NotJson'}
@@ -6848,6 +7143,8 @@ paths:
       tags: [office]
       summary: Choose where backups go (operators)
       x-roles: [OPERATOR]
+      x-recent-password: true
+      x-audit: [SETTINGS]
       description: >-
         The machine tries the destination first, which can take 20 seconds. The first backup and a drill follow at once.
       security: [{session: []}, {clusterCredential: []}]
@@ -6874,6 +7171,8 @@ paths:
       tags: [office]
       summary: Use only local backups (operators)
       x-roles: [OPERATOR]
+      x-recent-password: true
+      x-audit: [SETTINGS]
       description: >-
         Backups that were made stay at their destination, and no longer expire.
       security: [{session: []}, {clusterCredential: []}]
@@ -6881,7 +7180,7 @@ paths:
         '200': {$ref: '#/components/responses/Backups'}
         '400': {$ref: '#/components/responses/BadRead'}
         '401': {$ref: '#/components/responses/NoOperator'}
-        '403': {$ref: '#/components/responses/NotAllowed'}
+        '403': {$ref: '#/components/responses/NotAllowedOrPassword'}
         '409': {$ref: '#/components/responses/SettingRefused'}
         '429': {$ref: '#/components/responses/TooMany'}
         '503': {$ref: '#/components/responses/Undecided'}
@@ -6894,6 +7193,8 @@ paths:
       tags: [office]
       summary: Get the emergency kit, and note that it is saved (operators)
       x-roles: [OPERATOR]
+      x-recent-password: true
+      x-audit: [KIT_DOWNLOADED, SETTINGS]
       description: >-
         Whoever has the kit can read all backups, and so the cluster key. Each call is audited, and the other operators are told.
       security: [{session: []}, {clusterCredential: []}]
@@ -6914,6 +7215,8 @@ paths:
       tags: [office]
       summary: Revoke all emergency kits, by replacing the cluster key (operators)
       x-roles: [OPERATOR]
+      x-recent-password: false
+      x-audit: [KIT_REVOKED]
       description: >-
         Needs every machine. Within seconds of the response, the machines restart with the new key. All sessions, one-time
         links and the cluster's credential end then. `revocation.steps` says what is left to do. It also works in a shop without backups.
@@ -6935,6 +7238,8 @@ paths:
       tags: [office]
       summary: Make a backup now, and test its restore (operators)
       x-roles: [OPERATOR]
+      x-recent-password: false
+      x-audit: false
       description: >-
         It has ended when `progress.drilling` is false. A failure appears in the list of problems.
       security: [{session: []}, {clusterCredential: []}]
@@ -6969,6 +7274,8 @@ paths:
       tags: [payments]
       summary: Connect Stripe with a key (operators)
       x-roles: [OPERATOR]
+      x-recent-password: true
+      x-audit: [SETTINGS]
       description: >-
         Checks the key with Stripe, creates the webhook for `publicUrl`, and stores both secrets encrypted. A marketplace gets a second webhook,
         for its connected accounts. Webhooks that exist are kept, and those of an earlier key are deleted. The request can take 30 seconds, and is
@@ -6998,6 +7305,8 @@ paths:
       tags: [payments]
       summary: Remove the Stripe key and its webhooks (operators)
       x-roles: [OPERATOR]
+      x-recent-password: false
+      x-audit: [SETTINGS]
       description: >-
         Also switches `onlinePayments` off, unless the replica manager has `--stripe-key-file`.
       security: [{session: []}, {clusterCredential: []}]
@@ -7019,6 +7328,8 @@ paths:
       tags: [payments]
       summary: Test the stored Stripe key, and mend its webhooks (operators)
       x-roles: [OPERATOR]
+      x-recent-password: false
+      x-audit: [SETTINGS]
       description: >-
         Does the same as pasting the stored key again. That creates the Checkout session that an order would, and expires it. If Stripe refuses the
         session, the response is `STRIPE_FAILED` with Stripe's words. For a marketplace's own account, which takes no payments, they are only a
@@ -7043,6 +7354,8 @@ paths:
       tags: [privacy]
       summary: Erase your personal data, or somebody else's (operators)
       x-roles: [any-person]
+      x-recent-password: [account, orderIds]
+      x-audit: [ERASURE]
       description: >-
         A guest sends `{}`, and an account sends its password. An operator specifies an account or orders. The erasure waits for open orders to
         finish, and then closes the account. Amounts, dishes and VAT are kept. A second request returns the erasure that is in progress. A retry works
@@ -7064,7 +7377,7 @@ paths:
           content: {application/json: {schema: {$ref: '#/components/schemas/Erasure'}}}
         '400': {$ref: '#/components/responses/BadWrite'}
         '401': {$ref: '#/components/responses/NoOperator'}
-        '403': {$ref: '#/components/responses/CodeNeeded'}
+        '403': {$ref: '#/components/responses/CodeOrPassword'}
         '404': {$ref: '#/components/responses/NoSuchPerson'}
         '409': {$ref: '#/components/responses/ErasureBlocked'}
         '413': {$ref: '#/components/responses/TooLarge'}
@@ -7149,6 +7462,8 @@ paths:
       tags: [privacy]
       summary: Export your personal data, or somebody else's (operators)
       x-roles: [any-person]
+      x-recent-password: [account, order]
+      x-audit: [EXPORT]
       security: [{}, {guest: []}, {session: []}, {clusterCredential: []}]
       description: >-
         When an operator exports somebody else's data, an entry is added to the audit log (`/v1/record`), so the request needs a majority of the
@@ -7165,7 +7480,7 @@ paths:
           content: {application/json: {schema: {$ref: '#/components/schemas/PersonalData'}}}
         '400': {$ref: '#/components/responses/BadRead'}
         '401': {$ref: '#/components/responses/NoOperator'}
-        '403': {$ref: '#/components/responses/NotAllowed'}
+        '403': {$ref: '#/components/responses/NotAllowedOrPassword'}
         '404': {$ref: '#/components/responses/NoSuchPerson'}
         '409': {$ref: '#/components/responses/ExportTooLarge'}
         '429': {$ref: '#/components/responses/TooMany'}
@@ -7228,6 +7543,8 @@ paths:
       tags: [operation]
       summary: Change the cluster's settings (operators)
       x-roles: [OPERATOR]
+      x-recent-password: [business, openToCouriers!=false, publicUrl, mailFrom, retentionMonths!=0, maps]
+      x-audit: [SETTINGS]
       description: Settings that are absent or null keep their value.
       security: [{session: []}, {clusterCredential: []}]
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
@@ -7245,7 +7562,7 @@ paths:
           content: {application/json: {schema: {$ref: '#/components/schemas/Settings'}}}
         '400': {$ref: '#/components/responses/BadPut'}
         '401': {$ref: '#/components/responses/NoOperator'}
-        '403': {$ref: '#/components/responses/NotAllowed'}
+        '403': {$ref: '#/components/responses/NotAllowedOrPassword'}
         '409': {$ref: '#/components/responses/RegionFixed'}
         '413': {$ref: '#/components/responses/TooLarge'}
         '415': {$ref: '#/components/responses/NotJson'}
@@ -7262,6 +7579,8 @@ paths:
       tags: [accounts]
       summary: Log in
       x-roles: [anybody]
+      x-recent-password: false
+      x-audit: false
       description: >-
         Returns a session that is valid for 12 hours. Within 15 minutes, each front end allows 10 failed logins per account name or email
         address, and 100 per IP address. Failures by name and by email address also count together: after 10, even the account's right password gets
@@ -7314,6 +7633,8 @@ paths:
       tags: [accounts]
       summary: Renew your session
       x-roles: [account, its-tablet]
+      x-recent-password: false
+      x-audit: false
       description: >-
         Returns the same session, valid for 12 hours from now. Logging out ends the session and all its renewals. The body is optional. If a session
         is renewed at a different front end, its open event streams still close at the original expiry time.
@@ -7342,6 +7663,8 @@ paths:
       tags: [accounts]
       summary: Log out
       x-roles: [account, its-tablet]
+      x-recent-password: false
+      x-audit: false
       security: [{session: []}]
       responses:
         '200':
@@ -7363,6 +7686,8 @@ paths:
       tags: [accounts]
       summary: Log out everywhere else
       x-roles: [account]
+      x-recent-password: false
+      x-audit: [LOGGED_OUT_EVERYWHERE]
       description: >-
         Your other sessions end within five seconds, and so do your PIN and the links that you have made. The answer names what you have granted that
         keeps working.
@@ -7466,6 +7791,8 @@ paths:
       tags: [operation]
       summary: Place a test order, which reaches no kitchen and is not counted in any takings
       x-roles: [anybody]
+      x-recent-password: false
+      x-audit: false
       description: >-
         The order's restaurantId is `test-order`. The order expires after ten minutes. A test order reaches no kitchen, and counts in no statistics.
         In a real shop, only operators can place one.
@@ -7507,6 +7834,8 @@ paths:
       tags: [operation]
       summary: Set the status of a replica manager (operators)
       x-roles: [OPERATOR]
+      x-recent-password: false
+      x-audit: false
       description: >-
         With OFFLINE, the replica manager accepts no calls from front ends but still gossips. With AUTO, it sets its status according to its load.
         A front end that runs with --playground accepts this request from anyone.
@@ -7540,6 +7869,8 @@ paths:
       tags: [operation]
       summary: Inject faults into a replica manager (operators)
       x-roles: [OPERATOR]
+      x-recent-password: false
+      x-audit: false
       description: >-
         The body replaces all earlier faults, so `{}` clears them. The replica manager must run with --chaos. A front end that runs with --playground
         accepts this request from anyone.
@@ -8658,6 +8989,8 @@ components:
         tags: [commands]
         summary: Next step of an order (restaurant)
         x-roles: [its-owner, its-manager, its-cook]
+        x-recent-password: false
+        x-audit: false
         description: Repeating the command returns 200 and changes nothing. The body is optional.
         parameters: [{$ref: '#/components/parameters/IdempotencyKey'}, {$ref: '#/components/parameters/Tap'}]
         requestBody:
@@ -8684,6 +9017,8 @@ components:
         tags: [commands]
         summary: Next step of a delivery (its courier)
         x-roles: [its-courier]
+        x-recent-password: false
+        x-audit: false
         description: Repeating the command returns 200 and changes nothing. The body is optional.
         parameters: [{$ref: '#/components/parameters/IdempotencyKey'}, {$ref: '#/components/parameters/Tap'}]
         requestBody:
@@ -8710,6 +9045,8 @@ components:
         tags: [scarce]
         summary: Claim a delivery, or give it back (couriers)
         x-roles: [approved-courier, its-driver]
+        x-recent-password: false
+        x-audit: false
         description: Repeating the command returns 200 and changes nothing. The body is optional.
         security: [{session: []}]
         parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
@@ -12047,7 +12384,9 @@ components:
         DATE_CONFIRMED,
         KIT_DOWNLOADED, KIT_REVOKED, PAYMENTS_CORRECTED, SALE_VOIDED, CUSTOMERS_DOWNLOADED, TABLET_PAIRED, TABLET_REMOVED, TERMS_SET,
         CUSTOMER_BLOCKED, BLOCK_LIFTED, SECOND_FACTOR_ENROLLED, SECOND_FACTOR_REPLACED, SECOND_FACTOR_REMOVED, SECOND_FACTOR_RESET,
-        RECOVERY_CODES_REPLACED, SECOND_FACTOR_RULE_SET]
+        RECOVERY_CODES_REPLACED, SECOND_FACTOR_RULE_SET,
+        STAFF_JOB_SET, STAFF_REMOVED, PASSWORD_CHANGED, PASSWORD_RESET, LOGGED_OUT_EVERYWHERE, PIN_SET,
+        WEBHOOK_ADDED, WEBHOOK_REMOVED, ACCESS_KEPT, STRIPE_ACCOUNT_SET]
       description: ORDER_CANCELLED and ORDER_SHORTENED are an operator's corrections of a completed order
     NamedInRecord:
       type: object
@@ -12088,6 +12427,8 @@ components:
             pence: {$ref: '#/components/schemas/Pence'}
             refundId: {$ref: '#/components/schemas/Id'}
             tabletId: {$ref: '#/components/schemas/Id'}
+            webhookId: {$ref: '#/components/schemas/Id'}
+            stripeAccount: {type: string, description: Absent if the restaurant's account was removed}
             from: {type: string, description: The first day of the marketplace terms}
             terms: {$ref: '#/components/schemas/MarketplaceTerms'}
             lines: {type: array, maxItems: 50, items: {type: object}, description: The remaining `quantity` of each `line`}

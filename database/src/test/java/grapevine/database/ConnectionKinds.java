@@ -1,4 +1,6 @@
 package grapevine.database;
+import grapevine.ordering.audit.RecordAction;
+import grapevine.ordering.office.AuditedAction;
 
 import grapevine.common.security.SecretBox;
 import grapevine.ordering.Operation;
@@ -53,7 +55,13 @@ final class ConnectionKinds {
             new RecordDateConfirmation(
                 "date" + some.below(3), null, some.below(100), "2026-01-07"));
     all.put(
-        RecordKitDownload.class,
+        RecordAction.class,
+        (some, call) ->
+            new RecordAction(
+                "action" + some.below(3), null, some.below(100),
+                AuditedAction.of(AuditedAction.Kind.STRIPE_ACCOUNT_SET, null, "r" + some.below(2), null),
+                null));
+    all.put( RecordKitDownload.class,
         (some, call) -> new RecordKitDownload("download" + some.below(3), null, some.below(100)));
     all.put(
         SetStripeConnection.class,

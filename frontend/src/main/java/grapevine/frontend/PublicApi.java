@@ -108,16 +108,13 @@ final class PublicApi {
     GuestIdSigner guests = new GuestIdSigner(key);
     Authenticator authenticator = new Authenticator(guests, signer, nowMillis);
     SessionChecks sessions = new SessionChecks(nowMillis);
-    ClusterEndpointWrapper calls =
-        new ClusterEndpointWrapper(
-            loop,
-            authenticator,
-            sessions,
+    OperatorPermissions operators = new OperatorPermissions(key);
+ClusterEndpointWrapper calls = new ClusterEndpointWrapper( loop, authenticator, sessions, operators,
             tokens,
             admission,
             streams.orders(),
             access.isPlayground());
-    OperatorPermissions operators = new OperatorPermissions(key);
+    
     Predicate<ApiRequest> isOfStaff = request -> authenticator.isOfStaff(request, sessions);
     Router router = new Router(requests, OpenApiRoute.ALL, isOfStaff);
     OpenDataQueries openData = new OpenDataQueries(loop.clock());

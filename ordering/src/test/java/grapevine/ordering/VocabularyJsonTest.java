@@ -22,6 +22,7 @@ import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.UniqueName;
 import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.audit.AuditedOperation;
+import grapevine.ordering.audit.RecordAction;
 import grapevine.ordering.books.Credit;
 import grapevine.ordering.books.Entry;
 import grapevine.ordering.books.EntryKind;
@@ -870,6 +871,18 @@ class VocabularyJsonTest {
             "{'op':'set-safeguards','safeguards':{'revision':1,'backups':{'destination':'s3:u',"
                 + "'accessKeyId':'id','secret':{'clusterId':'c','text':'x'},'region':null,"
                 + "'keepDays':30,'kitSaved':true},'declined':false,'pingUrl':'p'}}");
+  }
+
+  @Test
+  void a_declared_audit_entry_waits_for_its_level() {
+    AuditedAction action = AuditedAction.of(AuditedAction.Kind.ACCOUNT_DELETED, "b", null, null);
+    RecordAction recorded = new RecordAction("e", "a", 5, action, new DeleteAccount("b", 5));
+    assertThat(Json.text(recorded).replace('"', '\''))
+        .isEqualTo(
+            "{'op':'record-action','entryId':'e','by':'a','atMillis':5,"
+                + "'action':{'kind':'ACCOUNT_DELETED','accountId':'b','details':{}},"
+                + "'operation':{'op':'delete-account','accountId':'b','atMillis':5}}");
+    assertThat(recorded.level()).isEqualTo(FeatureLevel.DECLARED_AUDIT);
   }
 
   @Test

@@ -41,6 +41,9 @@ public final class FeatureLevel {
   /** Codes from an authenticator app, and recovery codes. */
   public static final int SECOND_FACTOR = 13;
 
+  /** The audit entries that front ends write because the contract declares them. */
+  public static final int DECLARED_AUDIT = 13;
+
   /** Sent by both ends of a link before it opens. */
   public static final String HEADER = "Grapevine-Level";
 

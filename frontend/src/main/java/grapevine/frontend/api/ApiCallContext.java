@@ -176,6 +176,11 @@ public final class ApiCallContext {
     return DerivedIds.callId(customer.namespace(), key.orElseThrow().text());
   }
 
+  /** Whether an update with this call id is the request's main one, and not one of its steps. */
+  boolean isMainUpdate(Hash128 updateId) {
+    return key.isPresent() && updateId.equals(callId());
+  }
+
   public String idempotencyKey() {
     return key.orElseThrow().text();
   }
@@ -367,6 +372,13 @@ public final class ApiCallContext {
     if (operation.level() > level()) {
       return whenOn(operation.level()).thenCompose(ready -> update(callId, requestHash, operation));
     }
+    return PrivilegedActionAuditor.entryBefore(this, callId, requestHash, operation)
+        .map(entry -> entry.thenCompose(written -> sendUpdate(callId, requestHash, operation)))
+        .orElseGet(() -> sendUpdate(callId, requestHash, operation));
+  }
+
+  private CompletableFuture<Acknowledged> sendUpdate(
+      Hash128 callId, Hash128 requestHash, Operation operation) {
     return loop.update(
             callId.toCallId(),
             token.orElse(Token.EMPTY),

@@ -26,7 +26,7 @@ public final class CallerPermissions {
    * endpoint still checks that the restaurant or the order is the tablet's own.
    */
   static void requireForTablets(ApiCallContext call) {
-    if (Collections.disjoint(call.request().roles(), ROLES_OF_TABLETS)) {
+    if (Collections.disjoint(call.request().route().roles(), ROLES_OF_TABLETS)) {
       requirePerson(call);
     }
   }

@@ -38,6 +38,7 @@ public final class ClusterEndpointWrapper {
   private final FrontEndLoop loop;
   private final Authenticator authenticator;
   private final SessionChecks sessions;
+private final OperatorPermissions operators;
   private final CausalTokens tokens;
   private final AdmissionControl admission;
   private final WatchedOrders watched;
@@ -47,14 +48,14 @@ public final class ClusterEndpointWrapper {
   public ClusterEndpointWrapper(
       FrontEndLoop loop,
       Authenticator authenticator,
-      SessionChecks sessions,
-      CausalTokens tokens,
+      SessionChecks sessions, OperatorPermissions operators, CausalTokens tokens,
       AdmissionControl admission,
       WatchedOrders watched,
       boolean isPlayground) {
     this.loop = loop;
     this.authenticator = authenticator;
     this.sessions = sessions;
+this.operators = operators;
     this.tokens = tokens;
     this.admission = admission;
     this.watched = watched;
@@ -286,6 +287,7 @@ public final class ClusterEndpointWrapper {
             .thenCompose(
                 viewer -> {
                   CallerPermissions.requireForTablets(call);
+RecentPassword.require(call, session.get(), operators);
                   return work.on(call.admit(viewer));
                 });
   }

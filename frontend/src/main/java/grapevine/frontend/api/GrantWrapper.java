@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Wraps each update that implements {@link GrantsAccess} in a {@link GrantAccess}, which records
- * who granted the entry. It also asks for {@link Reauthentication}. {@link ApiCallContext#force}
- * passes every forced update through this class, so no endpoint can forget either.
+ * who granted the entry.  {@link ApiCallContext#force}
+ * passes every forced update through this class, so no endpoint can forget it.
  */
 @NullMarked
 public final class GrantWrapper {
@@ -29,7 +29,6 @@ public final class GrantWrapper {
     if (entry.isEmpty()) {
       return audited;
     }
-    Reauthentication.require(call);
     return new GrantAccess(entry.get(), grantor(call), call.nowMillis(), audited);
   }
 

@@ -1,4 +1,8 @@
 package grapevine.frontend.api;
+import grapevine.ordering.audit.DeclaredActions;
+import grapevine.ordering.audit.RecordAction;
+import grapevine.ordering.office.AuditedAction;
+import java.util.Optional;
 
 import grapevine.common.Hash128;
 import grapevine.common.Json;
@@ -21,8 +25,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Records privileged actions in the audit log. {@link ApiCallContext#force} passes every forced
- * update through this class, so no endpoint can forget to audit one.
+ * Records privileged actions in the audit log. {@link ApiCallContext} passes every update through
+ * this class, so no endpoint can forget to audit one. Some operations always get their entry (see
+ * {@link AuditedActions}). Otherwise a request's main update gets the one that the contract declares in {@code x-audit}.
  */
 public final class PrivilegedActionAuditor {
   private PrivilegedActionAuditor() {}
@@ -30,9 +35,45 @@ public final class PrivilegedActionAuditor {
   /** The operation as it is sent. */
   static Operation recorded(ApiCallContext call, Hash128 callId, Operation operation) {
     boolean isOperator = call.hasShownCredential() || call.viewer().is(Role.OPERATOR);
-    return AuditedActions.isSpecial(operation, isOperator)
-        ? new AuditedOperation(callId.hex(), by(call), call.nowMillis(), operation)
-        : operation;
+    if (AuditedActions.isSpecial(operation, isOperator)) {
+      return new AuditedOperation(callId.hex(), by(call), call.nowMillis(), operation);
+    }
+    return declared(call, callId, operation)
+        .<Operation>map(
+            action -> new RecordAction(callId.hex(), by(call), call.nowMillis(), action, operation))
+        .orElse(operation);
+  }
+
+  /**
+   * Writes the declared entry of a causal update, which must wait for it. The two cannot be one
+   * decision, and an entry without its change does less harm than a change without its entry.
+   *
+   * @return empty if the update needs no entry
+   */
+  static Optional<CompletableFuture<Void>> entryBefore(
+      ApiCallContext call, Hash128 callId, Hash128 requestHash, Operation operation) {
+    return declared(call, callId, operation)
+        .map(action -> new RecordAction(callId.hex(), by(call), call.nowMillis(), action, null))
+        .map(entry -> call.force(call.callIdOfStep("audit"), requestHash, entry))
+        .map(decided -> decided.thenAccept(ruled -> ForcedCall.requireDone(ruled.result())));
+  }
+
+  private static Optional<AuditedAction> declared(
+      ApiCallContext call, Hash128 callId, Operation operation) {
+    for (AuditedAction.Kind kind : call.request().route().rules().auditKinds()) {
+      if (kind.isWrittenByContract() && kind.level() <= call.level() && call.isMainUpdate(callId)) {
+        AuditedAction action =
+            AuditedAction.of(
+                kind, idInPath(call, "/v1/accounts/{accountId}"), idInPath(call, "/v1/restaurants/{restaurantId}"), null);
+        return Optional.of(DeclaredActions.withDetails(action, operation));
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Null unless the route's path begins like this. */
+  private static String idInPath(ApiCallContext call, String start) {
+    return call.request().route().path().startsWith(start) ? call.request().capture(0) : null;
   }
 
   /**

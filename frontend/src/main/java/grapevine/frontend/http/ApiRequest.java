@@ -29,7 +29,7 @@ public final class ApiRequest {
   public static final String IDEMPOTENCY_KEY = "Idempotency-Key";
 
   private final List<String> captures;
-  private final List<String> roles;
+  private final OpenApiRoute route;
   private final HttpFields headers;
   private final List<HttpCookie> cookies;
   private final QueryParameters parameters;
@@ -45,7 +45,7 @@ public final class ApiRequest {
 
   ApiRequest(Request request, Router.Match match, byte[] body, AdmissionPermit place) {
     this.captures = List.copyOf(match.captures());
-    this.roles = match.roles();
+    this.route = match.declared();
     this.headers = request.getHeaders().asImmutable();
     this.cookies =
         headers.contains(HttpHeader.COOKIE) ? List.copyOf(Request.getCookies(request)) : List.of();
@@ -107,9 +107,9 @@ public final class ApiRequest {
     return captures.get(n);
   }
 
-  /** Who may call this operation, as in the contract's x-roles. */
-  public List<String> roles() {
-    return roles;
+  /** What the contract declares for this operation. */
+  public OpenApiRoute route() {
+ return route;
   }
 
   public QueryParameters parameters() {

@@ -18,14 +18,19 @@ import java.util.stream.Stream;
  *
  * @param roles who may call the operation, as in its x-roles
  */
-public record OpenApiRoute(String method, String path, List<String> roles) {
+public record OpenApiRoute(String method, String path, List<String> roles, RouteRules rules) {
   private static final String ID = "      operationId: ";
   private static final String SHARED_ID = "x-operationId: {";
   private static final String SHARED_ITEM = "#/components/pathItems/";
-  private static final String ROLES = "x-roles: [";
+  
 
   /** All routes by their operationId. */
   public static final Map<String, OpenApiRoute> ALL = Map.copyOf(readAll());
+
+  /** A route that needs no recent password and no audit entry. */
+  public OpenApiRoute(String method, String path, List<String> roles) {
+    this(method, path, roles, RouteRules.NONE);
+  }
 
   /**
    * Scans the lines of the contract, because parsing it as YAML would delay the start. ContractTest
@@ -43,7 +48,7 @@ public record OpenApiRoute(String method, String path, List<String> roles) {
   private static Map<String, OpenApiRoute> read(List<String> lines) {
     Map<String, OpenApiRoute> routes = new HashMap<>();
     String path = "";
-    String method = "";
+    int methodLine = 0;
     List<String> pathItems = lines.subList(lines.indexOf("  pathItems:"), lines.size());
     for (int at = 0; !lines.get(at).equals("webhooks:"); at++) {
       String line = lines.get(at);
@@ -52,30 +57,40 @@ public record OpenApiRoute(String method, String path, List<String> roles) {
         if (line.contains(SHARED_ID)) {
           String entry = between(line, SHARED_ID, "}");
           String item = between(line, SHARED_ITEM, "'");
-          List<String> roles = rolesAfter(pathItems, pathItems.indexOf("    " + item + ":"));
-          routes.put(value(entry), of(key(entry), path, roles));
+          int methodAt = pathItems.indexOf("    " + item + ":");
+          while (!pathItems.get(methodAt).equals("      " + key(entry) + ":")) {
+            methodAt++;
+          }
+          routes.put(value(entry), of(key(entry), path, extensionsAfter(pathItems, methodAt)));
         }
       } else if (line.startsWith(ID)) {
-        routes.put(value(line), of(method, path, rolesAfter(lines, at)));
+        routes.put(value(line), of(key(lines.get(methodLine)), path, extensionsAfter(lines, methodLine)));
       } else if (line.endsWith(":") && !line.startsWith("     ")) {
-        method = key(line);
+        methodLine = at;
       }
     }
     return routes;
   }
 
-  private static List<String> rolesAfter(List<String> lines, int start) {
-    int at = start;
-    while (!lines.get(at).stripLeading().startsWith(ROLES)) {
-      at++;
+  /** The keys that begin with "x-" directly below the line of a method, with their values. */
+  private static Map<String, String> extensionsAfter(List<String> lines, int methodLine) {
+    String indent = " ".repeat(lines.get(methodLine).length() - lines.get(methodLine).stripLeading().length() + 2);
+    Map<String, String> found = new HashMap<>();
+    for (int at = methodLine + 1; lines.get(at).isEmpty() || lines.get(at).startsWith(indent); at++) {
+      if (lines.get(at).startsWith("x-", indent.length())) {
+        found.put(key(lines.get(at)), value(lines.get(at)));
+      }
     }
-    return Stream.of(between(lines.get(at), ROLES, "]").split(", "))
-        .filter(role -> !role.isEmpty())
-        .toList();
+    return found;
   }
 
-  private static OpenApiRoute of(String method, String path, List<String> roles) {
-    return new OpenApiRoute(method.toUpperCase(Locale.ROOT), path, roles);
+  private static OpenApiRoute of(String method, String path, Map<String, String> extensions) {
+    List<String> roles =
+        Stream.of(between(extensions.get("x-roles"), "[", "]").split(", "))
+            .filter(role -> !role.isEmpty())
+            .toList();
+    RouteRules rules = RouteRules.parse(method.equals("get"), extensions);
+    return new OpenApiRoute(method.toUpperCase(Locale.ROOT), path, roles, rules);
   }
 
   private static String between(String line, String before, String after) {

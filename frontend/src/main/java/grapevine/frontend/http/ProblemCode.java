@@ -64,7 +64,7 @@ public enum ProblemCode {
   PASSWORD_REQUIRED(
       403,
       "Enter your password again",
-      "Renew the session with your password at PUT /v1/sessions, and repeat the request."),
+      "Renew the session with your password at PUT /v1/sessions, and repeat the request with the same idempotency key. If an earlier try was already done, it is not done twice."),
   CODE_REQUIRED(
       403,
       "Enter the code of your second factor",

@@ -51,7 +51,7 @@ public final class Router {
   record Match(
       Endpoint endpoint,
       List<String> captures,
-      List<String> roles,
+      OpenApiRoute declared,
       int bodyBytesMax,
       boolean isOpen,
       Priority priority,
@@ -72,7 +72,7 @@ public final class Router {
    */
   private record MethodHandler(
       Endpoint endpoint,
-      List<String> roles,
+      OpenApiRoute declared,
       Priority priority,
       RequestMetrics.Route meters,
       boolean isStream,
@@ -142,7 +142,7 @@ public final class Router {
         return new Match(
             served.endpoint,
             captures,
-            served.roles,
+            served.declared,
             served.bodyBytesMax,
             route.isOpen,
             served.priority,
@@ -181,7 +181,7 @@ public final class Router {
     MethodHandler served =
         new MethodHandler(
             endpoint,
-            declared.roles(),
+            declared,
             Priority.of(operationId),
             requests.route(declared),
             isStream,

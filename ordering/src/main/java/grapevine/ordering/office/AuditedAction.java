@@ -1,4 +1,5 @@
 package grapevine.ordering.office;
+import grapevine.common.release.FeatureLevel;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -59,7 +60,48 @@ public record AuditedAction(
     /** A marketplace's terms. Without a restaurant, the default ones. */
     TERMS_SET,
     /** The cluster does this by itself. */
-    RETENTION;
+    RETENTION,
+    STAFF_JOB_SET(Writer.CONTRACT),
+    STAFF_REMOVED(Writer.CONTRACT),
+    PASSWORD_CHANGED(Writer.CONTRACT),
+    PASSWORD_RESET(Writer.CONTRACT),
+    LOGGED_OUT_EVERYWHERE(Writer.CONTRACT),
+    PIN_SET(Writer.CONTRACT),
+    WEBHOOK_ADDED(Writer.CONTRACT),
+    WEBHOOK_REMOVED(Writer.CONTRACT),
+    ACCESS_KEPT(Writer.CONTRACT),
+    STRIPE_ACCOUNT_SET(Writer.CONTRACT);
+
+    private enum Writer {
+      OPERATION,
+      CONTRACT
+    }
+
+    private final Writer writer;
+
+    Kind() {
+      this(Writer.OPERATION);
+    }
+
+    Kind(Writer writer) {
+      this.writer = writer;
+    }
+
+    /**
+     * Whether naming the kind in a route's {@code x-audit} is enough to have it written. The other
+     * kinds belong to certain operations, which write them whoever sends them.
+     */
+    public boolean isWrittenByContract() {
+      return writer == Writer.CONTRACT;
+    }
+
+    /** The first feature level at which all processes know the kind. */
+    public int level() {
+      if (isWrittenByContract()) {
+        return FeatureLevel.DECLARED_AUDIT;
+      }
+      return this == DATE_CONFIRMED ? FeatureLevel.TRUSTED_DATE : FeatureLevel.FLOOR;
+    }
 
     String audience() {
       return "record/" + name();

@@ -1,4 +1,5 @@
 package grapevine.ordering.registry;
+import grapevine.ordering.audit.RecordAction;
 
 import grapevine.ordering.secondfactor.SecondFactorOperationTypes;
 
@@ -110,7 +111,8 @@ SecondFactorOperationTypes.TYPES,
                 SetSafeguards.TYPE,
                 BeginKeyChange.TYPE,
                 FinishKeyChange.TYPE,
-                RecordDateConfirmation.TYPE,
+                RecordAction.TYPE,
+RecordDateConfirmation.TYPE,
                 RecordKitDownload.TYPE),
             List.of(
                 SetOffer.TYPE,

@@ -57,7 +57,7 @@ class PersonalKindsTest {
       add-webhook switch-webhook test-webhook resend-delivery set-address-exceptions
       set-mail-server set-safeguards set-stripe-connection
       begin-key-change finish-key-change note-kit-download repeat-removals
-      note-date-confirmation
+      note-date-confirmation record-action
       area-wanted area-loaded ratings-wanted ratings-loaded postcode-wanted postcode-resolved
       restaurant-found provider-silenced
       add-dish edit-dish switch-dish set-dish-photo set-drivers set-hours set-listed set-look

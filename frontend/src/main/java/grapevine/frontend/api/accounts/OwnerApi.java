@@ -6,7 +6,6 @@ import grapevine.frontend.api.ClusterEndpointWrapper;
 import grapevine.frontend.api.ForcedCall;
 import grapevine.frontend.api.OperatorPermissions;
 import grapevine.frontend.api.PathIds;
-import grapevine.frontend.api.Reauthentication;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
@@ -36,9 +35,6 @@ record OwnerApi(ClusterEndpointWrapper calls, OperatorPermissions operators) {
   private CompletableFuture<Reply> give(ApiCallContext call) {
     operators.require(call);
     OwnerRequest body = call.body(OwnerRequest.class);
-    if (body.account() != null) {
-      Reauthentication.require(call);
-    }
     String restaurantId = PathIds.restaurant(call.request());
     return call.ask(new RestaurantQuery.GetRestaurant(restaurantId, calls.nowMillis()))
         .thenCompose(known -> account(call, body))

@@ -5,7 +5,6 @@ import grapevine.common.security.SecretBox;
 import grapevine.frontend.api.ApiCallContext;
 import grapevine.frontend.api.ClusterEndpointWrapper;
 import grapevine.frontend.api.ForcedCall;
-import grapevine.frontend.api.Reauthentication;
 import grapevine.frontend.api.connections.ConnectionClient.WinningOption;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
@@ -44,7 +43,6 @@ record MailServerApi(ClusterEndpointWrapper calls, ConnectionClient cluster, Sec
   }
 
   private CompletableFuture<Reply> set(ApiCallContext call) {
-    Reauthentication.require(call);
     MailServer server = call.body(MailServerEdit.class).sealedWith(box);
     boolean keepsPassword = server.user() != null && server.password() == null;
     return cluster

@@ -9,7 +9,6 @@ import grapevine.common.region.Language;
 import grapevine.frontend.api.ApiCallContext;
 import grapevine.frontend.api.ClusterEndpointWrapper;
 import grapevine.frontend.api.PrivilegedActionAuditor;
-import grapevine.frontend.api.Reauthentication;
 import grapevine.frontend.cluster.ClusterView;
 import grapevine.frontend.cluster.ReplicaHttpClient;
 import grapevine.frontend.http.ProblemCode;
@@ -40,7 +39,7 @@ record SafeguardsApi(ClusterEndpointWrapper calls, ConnectionClient cluster) {
     bind(router, "getBackups", call -> ask(call, Kind.BACKUPS));
     bind(router, "setBackups", this::setBackups);
     bind(router, "declineBackups", call -> ask(call, Kind.DECLINE_BACKUPS));
-    bind(router, "fetchEmergencyKit", this::fetchKit);
+    bind(router, "fetchEmergencyKit", call -> ask(call, Kind.KIT));
     bind(router, "revokeEmergencyKit", call -> ask(call, Kind.REVOKE_KIT));
     bind(router, "startDrill", call -> ask(call, Kind.DRILL));
   }
@@ -50,14 +49,10 @@ record SafeguardsApi(ClusterEndpointWrapper calls, ConnectionClient cluster) {
   }
 
   private CompletableFuture<Reply> setBackups(ApiCallContext call) {
-    Reauthentication.require(call);
     return ask(call, Kind.SET_BACKUPS, call.body(OfficeCall.BackupEdit.class), null);
   }
 
-  private CompletableFuture<Reply> fetchKit(ApiCallContext call) {
-    Reauthentication.require(call);
-    return ask(call, Kind.KIT);
-  }
+  
 
   private CompletableFuture<Reply> ask(ApiCallContext call, Kind kind) {
     return ask(call, kind, null, null);

@@ -5,7 +5,6 @@ import grapevine.common.security.SecretBox;
 import grapevine.frontend.api.ApiCallContext;
 import grapevine.frontend.api.ClusterEndpointWrapper;
 import grapevine.frontend.api.PrivilegedActionAuditor;
-import grapevine.frontend.api.Reauthentication;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.QueryParameters;
 import grapevine.frontend.http.Reply;
@@ -59,7 +58,6 @@ record StripeConnectionApi(
   }
 
   private CompletableFuture<Reply> connect(ApiCallContext call) {
-    Reauthentication.require(call);
     String pasted = Objects.requireNonNullElse(call.body(PastedKey.class).key(), "");
     String key;
     try {

@@ -84,11 +84,8 @@ record AuditLogApi(ClusterEndpointWrapper calls, OperatorPermissions operators) 
             parameters.choice("kind", AuditedAction.Kind.values()).orElse(null),
             Paging.limit(parameters),
             Paging.cursor(parameters));
-    // The previous release cannot read a query that names the new kind.
-    int level =
-        query.kind() == AuditedAction.Kind.DATE_CONFIRMED
-            ? FeatureLevel.TRUSTED_DATE
-            : FeatureLevel.FLOOR;
+    // The previous release cannot read a query that names a new kind.
+    int level = query.kind() == null ? FeatureLevel.FLOOR : query.kind().level();
     return calls.answer(
         request,
         operators.office(

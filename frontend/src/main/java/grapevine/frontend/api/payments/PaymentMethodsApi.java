@@ -25,8 +25,7 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * Manages the payment methods that a restaurant accepts, and the Stripe account that an operator
- * assigns to it. Changes to payment methods and Stripe accounts are causal updates, so they work
- * even when most replica managers are unreachable.
+ * assigns to it. Both are causal updates, but a new Stripe account needs a majority for its audit entry.
  */
 record PaymentMethodsApi(ClusterEndpointWrapper calls, OperatorPermissions operators) {
 

@@ -20,6 +20,7 @@ import {pinPanel} from './pins/set-pin.js';
 import {signInButton} from './pins/sign-in.js';
 import {printerView} from './printing/printer-view.js';
 import {openingForm, openView, profileView} from './restaurants/kitchen-profile.js';
+import {kitchenFactorPanel, mustEnrolView, recheckRequirement, watchRequirement} from './second-factor/managers.js';
 import {account, actsAsTablet, onSession, Problem, tablet} from './shared/api.js';
 import {watchConnection, zoneText} from './shared/banner.js';
 import {getOrCopy} from './shared/copies.js';
@@ -116,7 +117,7 @@ async function startView({name, again, leaving}) {
     return null;
   }
   return [h('h1', {}, t('Kitchen')), whoIsIn(again), all.length > 0 ? restaurants(all) : none(me, again),
-    all.length > 0 && pinPanel(all.some(({id}) => may('MANAGE', id))),
+    all.length > 0 && pinPanel(all.some(({id}) => may('MANAGE', id))), kitchenFactorPanel(leaving),
     me.role === 'OPERATOR' && (isOnlyOne ? h('p', {}, toOffice()) : [h('h2', {}, t('Operator access')), byId()])];
 }
 
@@ -215,7 +216,15 @@ const permitted = ({needs, show}) => loggedIn(async context => {
   }
   shown = {accountId: account()?.id, id, permissions: permissionsAt(id), hasWorked: before?.hasWorked || may('COOK', id)};
   links();
-  return may(needs, id) ? show(context) : notPermitted(shown, context);
+  recheckRequirement(id);
+  if (!may(needs, id)) {
+    return needs === 'MANAGE' && jobAt(id) === 'MANAGER' ? mustEnrolView(context) : notPermitted(shown, context);
+  }
+  try {
+    return await show(context);
+  } catch (problem) {
+    return problem.code === 'SECOND_FACTOR_REQUIRED' ? mustEnrolView(context) : Promise.reject(problem);
+  }
 });
 
 function notPermitted({id, hasWorked}, {again}) {
@@ -266,6 +275,7 @@ beforeLogOut(mayLogOut);
 report({zone: zoneText()});
 reportPrinter();
 watchAccess(() => VIEWS.has(place().name) ? place().argument : '');
+watchRequirement();
 watchConnection(document.getElementById('banner'), connection => report({connection}));
 watchUnsent(unsent => report({unsent}), order => openOrder(order, settings().minutes));
 // The board reports a pause itself, and a kitchen has no time for warnings.

@@ -23,6 +23,7 @@ import {fileStep, setUpView, unfinished} from './office/set-up.js';
 import {settingsView} from './office/settings.js';
 import {stripeView} from './office/stripe.js';
 import {dishView} from './restaurants/kitchen-dish.js';
+import {fewCodesNotice, ownAccountView} from './second-factor/office-factor.js';
 import {account, get, onSession} from './shared/api.js';
 import {startBanner} from './shared/banner.js';
 import {button, h, notice} from './shared/dom.js';
@@ -56,6 +57,7 @@ const TABS = [
   {view: 'webhooks', place: 'Settings', tab: t('Webhooks')},
   {view: 'erasures', place: 'Settings', tab: t('Erasures')},
   {view: 'record', place: 'Settings', tab: t('Audit log')},
+  {view: 'account', place: 'Settings', tab: t('Account')},
   {href: '/kitchen', place: 'Kitchen'},
 ];
 /** The set-up shows no links, so that a new owner sees one step at a time. */
@@ -79,7 +81,7 @@ async function todayView({again, leaving}) {
   const [setUp, machines, settings, access] = await Promise.all([unfinished(leaving), machinesNotice(leaving), get('/v1/settings', {signal: leaving}), entriesOf([undefined], leaving)]);
   const isSingle = settings.business === 'ONE_RESTAURANT';
   return [
-    h('h1', {}, t('Office')), whoIsIn(again), setUp, machines, toCheckList(access), !settings.demo && retentionHint(settings), connectionNotices(leaving), moneyNotices(leaving), searchBox(),
+    h('h1', {}, t('Office')), whoIsIn(again), setUp, machines, fewCodesNotice(leaving), toCheckList(access), !settings.demo && retentionHint(settings), connectionNotices(leaving), moneyNotices(leaving), searchBox(),
     h('p', {class: 'actions'}, button(t('Refresh'), again, {class: 'quiet', id: 'again'}),
       h('span', {class: 'soft'}, t('As of {{time}}. This page does not update automatically.', {time: clock(Date.now())}))),
     h('div', {class: 'columns'}, await stuckOrders(isSingle, leaving), !isSingle && couriers(['WAITING'], leaving)),
@@ -113,6 +115,7 @@ const VIEWS = {
   erase: eraseView,
   record: auditLogView,
   settings: settingsView,
+  account: ownAccountView,
   'set-up': setUpView,
   dish: dishView,
   file: fileStep,

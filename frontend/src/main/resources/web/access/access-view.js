@@ -5,6 +5,7 @@ import {loadAccess} from '../accounts/access-entries.js';
 import {toCheckList} from '../accounts/access-to-check.js';
 import {foldedCard} from '../restaurants/kitchen-form.js';
 import {inviting, peopleList, takingOn} from '../restaurants/kitchen-staff.js';
+import {requirementForm} from '../second-factor/managers.js';
 import {account, get, tablet} from '../shared/api.js';
 import {h, trying} from '../shared/dom.js';
 import {t, tParts} from '../shared/i18n.js';
@@ -37,7 +38,7 @@ export async function accessView({name, argument: id, leaving}) {
   const people = peopleList(id, isOwner, access, refresh);
   const tablets = tabletList(path, access, refresh);
   const invitations = isOwner ? openInvitations(id, leaving, access) : null;
-  const webhooks = isOwner ? await webhookList(id, leaving, access) : null;
+  const [webhooks, requirement] = isOwner ? await Promise.all([webhookList(id, leaving, access), requirementForm(path, leaving)]) : [];
   const toCheck = toCheckList(access.entries(), {mayKeep: isOwner, changed: () => Promise.all([refresh(), webhooks?.refreshWebhooks()])});
   /** @param {typeof first} found */
   const show = ([staff, paired]) => {
@@ -58,7 +59,7 @@ export async function accessView({name, argument: id, leaving}) {
     return part;
   };
   return h('div', {}, h('h1', {}, t('Access')), said, toCheck,
-    people, isOwner && [adding('staff', t('Invite a team member'), inviting(restaurant, refresh), !await runsOneRestaurant() && takingOn(id, refresh)), invitations],
+    people, isOwner && [adding('staff', t('Invite a team member'), inviting(restaurant, refresh), !await runsOneRestaurant() && takingOn(id, refresh)), invitations, requirement],
     tablets, !tablet() && adding('tablets', t('Pair this device'), pairing(id, path)),
     webhooks && [h('section', {class: 'panel editor'}, h('h2', {}, t('Webhooks')), h('p', {class: 'soft'}, t('A webhook sends order events to other software, such as your till.')), webhooks),
       adding('webhooks', t('New webhook'), webhookForm(id, webhooks.refresh))],

@@ -2,6 +2,7 @@
 
 import {addressList} from '../contacts/addresses.js';
 import {emailPanel} from '../contacts/email.js';
+import {secondFactorPanel} from '../second-factor/own-factor.js';
 import {account} from '../shared/api.js';
 import {h} from '../shared/dom.js';
 import {t} from '../shared/i18n.js';
@@ -27,5 +28,5 @@ export async function accountView({again, leaving}) {
     [[address('orders'), t('Your orders'), 'receipt'], [address('favourites'), t('Your favourites'), 'heart'], ['/privacy', t('View or erase your data'), 'info'], WORK[me.role]].filter(Boolean).map(item));
   // Not awaited, because logging out must work without a connection.
   recheckRights().then(() => me.role !== 'RESTAURANT' && kitchens().length > 0 && links.append(item(WORK.RESTAURANT)));
-  return h('div', {class: 'account'}, h('h1', {}, t('Your account')), whoIsIn(again), links, emailPanel(me, leaving), addressList(leaving));
+  return h('div', {class: 'account'}, h('h1', {}, t('Your account')), whoIsIn(again), links, emailPanel(me, leaving), addressList(leaving), secondFactorPanel(leaving));
 }

@@ -163,6 +163,8 @@ export class Actions {
     }
     const name = el('input', {id: 'operator-name', autocomplete: 'username', required: true});
     const password = el('input', {id: 'operator-password', type: 'password', autocomplete: 'current-password', required: true});
+    const code = el('input', {id: 'operator-code', autocomplete: 'one-time-code', autocapitalize: 'none'});
+    const codeLabel = el('label', {for: 'operator-code'}, 'Code from your authenticator app, or a recovery code');
     const form = el('form', {id: 'operator-form', class: 'stack'},
       el('p', {class: 'soft'}, this.#isForOperators ? 'This page is for the operators of this site.'
         : 'To drain a replica manager, or to inject faults into one that runs with --chaos, log in as an operator.',
@@ -172,12 +174,15 @@ export class Actions {
       el('button', {type: 'submit'}, 'Log in'));
     form.addEventListener('submit', event => {
       event.preventDefault();
-      void this.#logIn(name.value.trim(), password.value);
+      void this.#logIn(name.value.trim(), password.value, code.value.trim(), () => {
+        password.after(codeLabel, code);
+        code.focus();
+      });
     });
     $('operator').replaceChildren(form);
   }
 
-  async #logIn(name, password) {
+  async #logIn(name, password, code, askForCode) {
     if (name === 'cluster') {
       const refusal = await refusalOf(password.trim());
       if (!refusal) {
@@ -186,7 +191,10 @@ export class Actions {
       say($('action-result'), refusal);
       return;
     }
-    const result = await send('POST', '/v1/sessions', {name, password}, read('device') && {header: ['Grapevine-Device', read('device')]});
+    const result = await send('POST', '/v1/sessions', {name, password, ...(code && {code})}, read('device') && {header: ['Grapevine-Device', read('device')]});
+    if (result.body.code === 'CODE_REQUIRED') {
+      askForCode();
+    }
     result.body.device && write('device', result.body.device);
     if (result.isDone && result.body.account.role === 'OPERATOR') {
       this.#keep({name: result.body.account.name, header: ['Authorization', `Bearer ${result.body.session}`]});

@@ -1,6 +1,7 @@
 // The operator's view of accounts: approving couriers, resetting passwords and deleting accounts.
 
 import {confirmedDeletion, toCheckList} from '../accounts/access-to-check.js';
+import {resetButton} from '../second-factor/office-factor.js';
 import {account, get, put, remove} from '../shared/api.js';
 import {fill, h, notice} from '../shared/dom.js';
 import {typed, when, word} from '../shared/format.js';
@@ -75,19 +76,26 @@ export function accountCard(first, decided = told => told) {
     fill(card);
     return [notice('good', h('p', {}, t('{{name}} has been deleted.', {name}))), toCheckList(toCheck), first.role === 'OPERATOR' && revocationOffer()];
   });
-  const show = ({role, approval, jobs, createdAt}) => {
+  let hasFactor = first.secondFactor === true;
+  const show = shown => {
+    const {role, approval, jobs, createdAt} = shown;
+    const afterReset = () => {
+      hasFactor = false;
+      show(shown).querySelector('[data-do=reset]').focus();
+    };
     const work = Object.entries(jobs).map(([id, job]) => [h('a', {href: `/kitchen${address('access', id)}`}, JOBS[job] ?? word(job)), ' · ']);
     const isOwnDriver = approval === 'WAITING' && Object.values(jobs).includes('DRIVER');
     // Staff have a customer's or a courier's account, but are known by their job.
     const isStaff = isOwnDriver || (role === 'CUSTOMER' && work.length > 0);
     return fill(card,
       h('h3', {}, h('bdi', {}, first.name), approval && !isOwnDriver && h('span', {class: `tag ${APPROVALS[approval][0]}`}, APPROVALS[approval][1])),
-      h('p', {class: 'soft'}, work, isStaff || !SINCE[role] ? t('Account since {{time}}', {time: when(createdAt)}) : SINCE[role](when(createdAt))),
+      h('p', {class: 'soft'}, work, isStaff || !SINCE[role] ? t('Account since {{time}}', {time: when(createdAt)}) : SINCE[role](when(createdAt)),
+        hasFactor && [' · ', t('Has a second factor')]),
       h('p', {class: 'actions'},
         approval && approval !== 'APPROVED' && decide(isOwnDriver ? t('Approve for public deliveries') : t('Approve'), true, t('{{name}} can take public deliveries.', {name})),
         approval && approval !== 'WITHDRAWN' && decide(approval === 'WAITING' ? (isOwnDriver ? t('Block from public deliveries') : t('Reject')) : t('Withdraw approval'),
           false, t('{{name}} cannot take public deliveries.', {name})),
-        reset, first.id !== account()?.id && end),
+        reset, first.id !== account()?.id && [hasFactor && resetButton(first, said, afterReset), end]),
       h('p', {class: 'actions'}, dataRequestLinks({account: first.id})));
   };
   return [show(first), said];

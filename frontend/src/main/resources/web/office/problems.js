@@ -13,7 +13,8 @@ import {PROBLEMS, problemsChanged} from './problem-strip.js';
 
 const LOOK_MILLIS = 10_000;
 /** The view that mends a problem, by the beginning of its code. */
-const VIEWS = [[/^(NO_BACKUP|KIT|BACKUP|DRILL|REVOCATION)/, 'backups', t('Open Backups')], [/^MAIL/, 'mail', t('Open Email')], [/^STRIPE/, 'stripe', t('Open Stripe')], [/^ERASURE/, 'erasures', t('Open Erasures')]];
+const VIEWS = [[/^(NO_BACKUP|KIT|BACKUP|DRILL|REVOCATION)/, 'backups', t('Open Backups')], [/^MAIL/, 'mail', t('Open Email')], [/^STRIPE/, 'stripe', t('Open Stripe')], [/^ERASURE/, 'erasures', t('Open Erasures')],
+  [/SECOND_FACTOR/, 'account', t('Open your account')]];
 
 export const needsServe = () => notice('info', h('p', {}, tParts('This needs a shop that runs with {{command}}.', {command: h('code', {}, 'grapevine serve')})));
 

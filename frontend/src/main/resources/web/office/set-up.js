@@ -8,6 +8,7 @@ import {fileReading} from '../restaurants/kitchen-menu-file.js';
 import {methodsField} from '../restaurants/kitchen-payments.js';
 import {openingForm} from '../restaurants/kitchen-profile.js';
 import {unratedDishes} from '../restaurants/kitchen-vat.js';
+import {setUpOffer} from '../second-factor/office-factor.js';
 import {amountInput, penceOf, withSymbol} from '../shared/amounts.js';
 import {account, get, put} from '../shared/api.js';
 import {button, field, h, notice} from '../shared/dom.js';
@@ -69,7 +70,7 @@ export async function unfinished(leaving) {
 
 export async function setUpView({argument, leaving}) {
   if (argument === 'owners') {
-    return owners(await machinesNotice(leaving));
+    return owners(await machinesNotice(leaving), leaving);
   }
   const state = await progress(leaving);
   const step = argument === 'business' ? business : state.step;
@@ -101,8 +102,8 @@ const connections = () => h('div', {class: 'panel editor'}, h('h2', {}, t('Email
     stripe: h('a', {href: address('stripe'), id: 'to-stripe'}, t('connect Stripe')),
   })));
 
-const owners = machines => [
-  h('h1', {}, t('Your first restaurant')), ownerInvitation(),
+const owners = (machines, leaving) => [
+  h('h1', {}, t('Your first restaurant')), setUpOffer(leaving), ownerInvitation(),
   h('p', {}, tParts('Customers can order as soon as the owner has added opening hours and dishes. Couriers sign up at {{link}}, and wait until you approve them.',
     {link: h('a', {href: '/courier'}, '/courier')}), ' ',
   tParts('There is no service fee unless you add one in the {{settings}}.', {settings: h('a', {href: address('settings')}, t('settings'))})),
@@ -196,6 +197,7 @@ async function firstOrder({id}, signal) {
       h('p', {}, tParts('If you are, {{enter}} before you take orders. Orders placed before that get no {{tax}} receipt.',
         {tax, enter: inKitchen('vat', t('enter your {{tax}} number and rates', {tax}))}))),
     region.isInEu && !shown.hasLegalNotice && [h('h2', {}, t('Legal notice and terms')), await legalForm(id, signal)],
+    setUpOffer(signal),
     h('div', {class: 'panel editor'}, h('h2', {}, t('Try it out')), h('p', {}, t('Place a first order. Each link opens a new tab.')), h('ol', {},
       h('li', {}, tParts('{{open}}, and leave it open. Turn its sound on, and it rings for every order. When no kitchen is open for two minutes, orders for now pause until one is.',
         {open: inKitchen('inbox', t('Open your kitchen'))})),

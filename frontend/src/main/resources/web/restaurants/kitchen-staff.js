@@ -3,6 +3,7 @@
 import {staffPath} from '../accounts/access-entries.js';
 import {post, put, remove} from '../shared/api.js';
 import {button, complaint, confirmed, field, fill, h, notice, radio} from '../shared/dom.js';
+import {isAvailable} from '../shared/features.js';
 import {typed} from '../shared/format.js';
 import {t, tParts} from '../shared/i18n.js';
 import {linkBox, publicOrigin} from '../shared/link-box.js';
@@ -37,6 +38,8 @@ const pinState = ({manages, hasPin, canApprove, locked, pinEnded}) => pinEnded ?
   : !hasPin ? t('No PIN yet, so anybody can sign in with this name')
   : locked ? t('PIN locked after five wrong guesses') : canApprove ? t('PIN can allow refunds and corrections') : manages ? t('PIN is too short to allow refunds') : t('Has a PIN');
 
+const factorText = (job, hasFactor) => hasFactor ? t('Has a second factor') : job === 'MANAGER' && isAvailable('secondFactor') && t('No second factor');
+
 /**
  * Returns a section with show(staff, tablets), which takes the answers of the two lists.
  *
@@ -58,11 +61,11 @@ export function peopleList(restaurantId, mayChange, access, refresh) {
     next && window.scrollTo(0, 0);
   };
 
-  const about = (name, tablets) => {
+  const about = (name, tablets, factorState) => {
     const pin = tablets.people.find(each => each.name === name);
     const devices = access.entries().filter(each => each.kind === 'PUSH_SUBSCRIPTION' && each.name === name).length;
     return h('span', {class: 'soft small'},
-      [pin && (pin.hasPin || tablets.items.length > 0) && pinState(pin), devices > 0 && t('Devices with notifications: {{number}}', {number: devices})].filter(Boolean).join(' · '));
+      [factorState, pin && (pin.hasPin || tablets.items.length > 0) && pinState(pin), devices > 0 && t('Devices with notifications: {{number}}', {number: devices})].filter(Boolean).join(' · '));
   };
   const controls = (name, job) => {
     const jobs = h('select', {'aria-label': t('Role of {{name}}', {name}), onchange: () => (save.hidden = jobs.value === job)},
@@ -84,7 +87,7 @@ export function peopleList(restaurantId, mayChange, access, refresh) {
     const owner = tablets.people.find(({name, manages}) => manages && !staff.some(each => each.name === name));
     hint.hidden = tablets.items.length === 0;
     fill(list, owner && row(owner.name, about(owner.name, tablets), h('span', {}, t('Owner'))),
-      staff.map(({id, name, job}) => row(name, [access.note('STAFF', id), about(name, tablets)], mayChange ? controls(name, job) : h('span', {}, JOBS[job].title))),
+      staff.map(({id, name, job, secondFactor}) => row(name, [access.note('STAFF', id), about(name, tablets, factorText(job, secondFactor))], mayChange ? controls(name, job) : h('span', {}, JOBS[job].title))),
       staff.length === 0 && h('li', {class: 'none'}, t('No staff yet. Everyone you invite gets their own username and password.')));
   };
   return Object.assign(h('section', {class: 'panel editor'},

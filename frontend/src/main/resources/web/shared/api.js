@@ -114,6 +114,13 @@ export function onLoss(listener) {
 /** Whether this browser has noticed a restore in the last two days. */
 export const wasRestored = () => Date.now() - read('restored', 0) < 2 * 86_400_000;
 
+const factorListeners = new Set();
+
+/** Calls the listener when a manager is refused for lack of a second factor. */
+export function onSecondFactorRequired(listener) {
+  factorListeners.add(listener);
+}
+
 const commandListeners = new Set();
 const COMMAND = /^\/v1\/orders\/([^/]+)\/([a-z-]+)$/;
 
@@ -256,6 +263,9 @@ export function mends(problem) {
       lossListeners.forEach(listener => listener());
     }
     return true;
+  }
+  if (problem.code === 'SECOND_FACTOR_REQUIRED') {
+    factorListeners.forEach(listener => listener());
   }
   if (problem.code === 'GUEST_INVALID') {
     forget('guest');
@@ -415,7 +425,7 @@ function keepSession({device, ...session}) {
 
 /** Lets this session grant access for ten minutes. */
 export async function reauthenticate(password) {
-  const {json} = await call('PUT', '/v1/sessions', {password, reauthentication: true});
+  const {json} = await call('PUT', '/v1/sessions', {password});
   // Somebody may have logged out in the meantime.
   loggedInId() === json.account.id && keepSession(json);
 }
@@ -449,7 +459,7 @@ export async function logIn(name, password) {
   try {
     // Logging out needs to know whether this browser's guest belongs to the account.
     actsAsTablet() || write('guestId', (await get('/v1/sessions')).customerId);
-    keepSession(await ask('/v1/sessions', {name, password, reauthentication: true}));
+    keepSession(await ask('/v1/sessions', {name, password}));
   } catch (problem) {
     if (before) {
       write('session', before);
@@ -467,13 +477,11 @@ async function renewSession() {
     forget('session');
     sessionChanged('elsewhere');
   }
-  // A session that an old page has stored would otherwise never be asked for the password.
-  const lacksReauthentication = !before?.authenticatedAt;
-  if (!loggedIn() || (!lacksReauthentication && Math.abs(Date.now() - (before.renewedAt ?? 0)) < RENEW_MILLIS)) {
+  if (!loggedIn() || Math.abs(Date.now() - (before.renewedAt ?? 0)) < RENEW_MILLIS) {
     return;
   }
   try {
-    const {json} = await call('PUT', '/v1/sessions', lacksReauthentication ? {reauthentication: true} : undefined, {patience: 0});
+    const {json} = await call('PUT', '/v1/sessions', undefined, {patience: 0});
     // Somebody may have logged out in the meantime.
     if (read('session')?.session === before.session) {
       keepSession(json);

@@ -8,6 +8,7 @@ const WORDS = {
   LOGIN_REQUIRED: t('Log in first.'),
   PASSWORD_REQUIRED: t('This needs your password. Nothing was changed.'),
   CODE_REQUIRED: t('This needs the code from your authenticator app. Nothing was changed.'),
+  SECOND_FACTOR_REQUIRED: t('The owner requires a second factor of managers. Turn yours on under Account, then try again.'),
   SESSION_INVALID: t('Your session has expired. Log in again.'),
   SESSION_EXPIRED: t('Your session has expired. Log in again.'),
   NAME_TAKEN: t('This name is already taken. Choose a different one.'),

@@ -20,7 +20,7 @@ import {pinPanel} from './pins/set-pin.js';
 import {signInButton} from './pins/sign-in.js';
 import {printerView} from './printing/printer-view.js';
 import {openingForm, openView, profileView} from './restaurants/kitchen-profile.js';
-import {kitchenFactorPanel, mustEnrolView, recheckRequirement, watchRequirement} from './second-factor/managers.js';
+import {checkRequirement, kitchenFactorPanel, mustEnrolView, watchRequirement} from './second-factor/managers.js';
 import {account, actsAsTablet, onSession, Problem, tablet} from './shared/api.js';
 import {watchConnection, zoneText} from './shared/banner.js';
 import {getOrCopy} from './shared/copies.js';
@@ -216,15 +216,11 @@ const permitted = ({needs, show}) => loggedIn(async context => {
   }
   shown = {accountId: account()?.id, id, permissions: permissionsAt(id), hasWorked: before?.hasWorked || may('COOK', id)};
   links();
-  recheckRequirement(id);
-  if (!may(needs, id)) {
-    return needs === 'MANAGE' && jobAt(id) === 'MANAGER' ? mustEnrolView(context) : notPermitted(shown, context);
+  if (may(needs, id)) {
+    return show(context);
   }
-  try {
-    return await show(context);
-  } catch (problem) {
-    return problem.code === 'SECOND_FACTOR_REQUIRED' ? mustEnrolView(context) : Promise.reject(problem);
-  }
+  const refusal = notPermitted(shown, context);
+  return needs === 'MANAGE' && may('COOK', id) && await checkRequirement() ? mustEnrolView(context) : refusal;
 });
 
 function notPermitted({id, hasWorked}, {again}) {

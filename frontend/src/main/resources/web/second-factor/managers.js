@@ -2,11 +2,11 @@
 // An owner requires a second factor of managers, and the kitchen tells a manager who has none.
 
 import {saving} from '../restaurants/kitchen-form.js';
-import {get, onSecondFactorRequired, onSession, put} from '../shared/api.js';
+import {actsAsTablet, get, loggedIn, onSecondFactorRequired, onSession, put} from '../shared/api.js';
 import {checkbox, h} from '../shared/dom.js';
 import {isAvailable, onLevel} from '../shared/features.js';
 import {t, tParts} from '../shared/i18n.js';
-import {askRights, jobAt, onRights} from '../shared/rights.js';
+import {askRights, jobAt, kitchens, knowRights, onRights} from '../shared/rights.js';
 import {address} from '../shared/router.js';
 import {report} from '../status/status-line.js';
 import {SECOND_FACTOR} from './enrolment.js';
@@ -37,22 +37,21 @@ export async function requirementForm(restaurantPath, leaving) {
     tParts('Your own is under {{link}}.', {link: h('a', {href: address('account')}, t('Account'))})));
 }
 
-/** The restaurant that the page has shown last. */
-let restaurantId = '';
-
-async function look() {
-  const isManager = () => isAvailable('secondFactor') && jobAt(restaurantId) === 'MANAGER';
+/** Returns whether the person must turn on a second factor, and tells the status line. */
+export async function checkRequirement() {
+  // The server gives a manager who must turn it on a cook's job, so only cooks need to ask.
+  const mayLackIt = () => isAvailable('secondFactor') && !actsAsTablet() && kitchens().some(id => jobAt(id) === 'COOK');
   // After a failure, the reminder is left out. The banner tells of connection problems.
-  const factor = isManager() && (await get(SECOND_FACTOR, {patience: 0}).catch(() => null));
-  report({mustEnrol: isManager() && factor?.required && !factor.enrolled ? {href: address('account')} : undefined});
+  const factor = mayLackIt() && (await get(SECOND_FACTOR, {patience: 0}).catch(() => null));
+  const mustEnrol = Boolean(mayLackIt() && factor?.required && !factor.enrolled);
+  report({mustEnrol: mustEnrol ? {href: address('account')} : undefined});
+  return mustEnrol;
 }
 
 /** Keeps a reminder in the status line while a manager must turn on a second factor. */
-export const watchRequirement = () => [onSession, onRights, onLevel, onSecondFactorRequired].forEach(on => on(look));
-
-/** @param {string} id the restaurant whose view is being shown */
-export function recheckRequirement(id) {
-  restaurantId = id;
+export function watchRequirement() {
+  const look = () => (loggedIn() ? knowRights() : Promise.resolve()).then(checkRequirement, () => {});
+  [onSession, onRights, onLevel, onSecondFactorRequired].forEach(on => on(look));
   look();
 }
 
@@ -63,7 +62,7 @@ export function recheckRequirement(id) {
  * @param {() => unknown} [changed]
  */
 export const kitchenFactorPanel = (leaving, changed) =>
-  secondFactorPanel(leaving, {changed: () => Promise.all([askRights(), look()]).then(changed)});
+  secondFactorPanel(leaving, {changed: () => askRights().then(checkRequirement).then(changed)});
 
 /** @param {{leaving: AbortSignal, again: () => unknown}} context Stands in for a view that the manager cannot use yet. */
 export const mustEnrolView = ({leaving, again}) => [h('h1', {}, t('Turn on the second factor')), kitchenFactorPanel(leaving, again)];

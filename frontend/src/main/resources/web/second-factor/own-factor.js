@@ -8,11 +8,11 @@ import {t} from '../shared/i18n.js';
 import {enrol, SECOND_FACTOR} from './enrolment.js';
 import {showRecoveryCodes} from './recovery-codes.js';
 
-/** @typedef {{enrolled: boolean, required: boolean, recoveryCodesLeft?: number}} Factor */
+/** @typedef {Api<'SecondFactor'>} Factor */
 
 const FEW_CODES = 3;
 
-export const mustEnrolText = () => t('The owner requires a second factor of managers. Until you turn yours on, you can only do what a cook can.');
+const mustEnrolText = () => t('The owner requires a second factor of managers. Until you turn yours on, you can only do what a cook can.');
 
 /** @type {(factor: Factor) => string | false} */
 export const fewCodesText = ({enrolled, recoveryCodesLeft = 0}) => enrolled && recoveryCodesLeft <= FEW_CODES &&
@@ -114,6 +114,6 @@ async function turnOff({required}) {
   if (!(await confirmed(t('Turn off the second factor?'), effect, t('Turn off'), t('Cancel'), {noFirst: true}))) {
     return false;
   }
-  await remove(SECOND_FACTOR, {replacesSession: true});
+  await remove(SECOND_FACTOR);
   return t('Your second factor is off. You can delete its entry in your authenticator app.');
 }

@@ -15,6 +15,13 @@ export const CODE_INPUT = {
   maxlength: 60,
 };
 
+/** The app shows each code for this long. */
+const CODE_MILLIS = 30_000;
+/** The dialog stays open after these, because another code may work. */
+const ASK_AGAIN = ['CODE_WRONG', 'CODE_REQUIRED', 'TOO_MANY_ATTEMPTS'];
+
+let lastUsedAt = 0;
+
 /**
  * Asks until a code is accepted, the request is refused for another reason, or the person gives up.
  *
@@ -37,11 +44,13 @@ export async function askForCode(send, refusal) {
     try {
       sent = send(code.input.value.trim());
       await sent;
+ lastUsedAt = Date.now();
     } catch (thrown) {
       const problem = /** @type {import('./api.js').Problem} */ (thrown);
       // After a missing answer, the code stays in its field, so that the same request can be sent again.
-      if (problem.code === 'CODE_WRONG' || problem.code === 'CODE_REQUIRED' || problem.isOpen || problem.retryable) {
-        code.say(problem.message);
+      if (ASK_AGAIN.includes(problem.code) || problem.isOpen || problem.retryable) {
+        // Only the server's own words say whether the passwords or the codes were too many.
+ code.say(ASK_AGAIN.includes(problem.code) ? /** @type {Api<'Problem'>} */ (problem.document).detail : problem.message);
         code.input.focus();
         code.input.select();
         return;
@@ -71,6 +80,8 @@ export async function askForCode(send, refusal) {
       'dialog',
       {'aria-labelledby': 'code-title'},
       h('h2', {id: 'code-title'}, t('Enter your code')),
+ // A reset link takes one code, and the login that follows it takes another.
+ Date.now() - lastUsedAt < CODE_MILLIS && h('p', {}, t('Your last code was accepted. This step needs a new one, so wait until your app shows the next.')),
       h(
         'form',
         {onsubmit: submitted(() => unlessBusy(press, confirm))},

@@ -7,7 +7,7 @@ const WORDS = {
   TOO_MANY_ATTEMPTS: t('Too many failed login attempts. Wait 15 minutes, then check your username and password.'),
   LOGIN_REQUIRED: t('Log in first.'),
   PASSWORD_REQUIRED: t('This needs your password. Nothing was changed.'),
-  CODE_REQUIRED: t('This needs the code from your authenticator app. Nothing was changed.'),
+  CODE_REQUIRED: t('This needs the code from your authenticator app.'),
   SECOND_FACTOR_REQUIRED: t('The owner requires a second factor of managers. Turn yours on under Account, then try again.'),
   SESSION_INVALID: t('Your session has expired. Log in again.'),
   SESSION_EXPIRED: t('Your session has expired. Log in again.'),

@@ -12806,10 +12806,11 @@ components:
     SecondFactorSecret:
       type: object
       additionalProperties: false
-      required: [secret, uri]
+      required: [secret, uri, qrCode]
       properties:
         secret: {type: string, description: 'In base32, for typing into an app'}
-        uri: {type: string, description: 'An otpauth URI, for a QR code'}
+        uri: {type: string, description: 'An otpauth URI, which opens an app'}
+        qrCode: {type: string, description: 'That URI as a QR code: a data URL of an SVG image'}
     SecondFactorEnrolment:
       type: object
       additionalProperties: false

@@ -94,8 +94,7 @@ final class Trattoria extends OpenShop {
 
   /** A cook who has not made the sale undoes it, so the void waits for the owner. */
   void undo(String order) {
-    String login =
-        "{'name':'Noor','password':'%s','reauthentication':true}".formatted(Workers.PASSWORD);
+    String login = "{'name':'Noor','password':'%s'}".formatted(Workers.PASSWORD);
     String session =
         Customer.post(home + "/v1/sessions", login.replace('\'', '"')).path("session").asText();
     Customer.post(

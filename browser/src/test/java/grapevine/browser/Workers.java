@@ -88,14 +88,12 @@ final class Workers {
 
   /** Logs in and returns the header with the session. */
   static String[] session(String frontEnd, String name) {
-    JsonNode session = Json.read(newSession(frontEnd, name, false).body(), JsonNode.class);
+    JsonNode session = Json.read(newSession(frontEnd, name).body(), JsonNode.class);
     return new String[] {"Authorization", "Bearer " + session.path("session").asText()};
   }
 
-  private static HttpResponse<String> newSession(String frontEnd, String name, boolean isOfPage) {
-    String login =
-        "{\"name\":\"%s\",\"password\":\"%s\",\"reauthentication\":%b}"
-            .formatted(name, PASSWORD, isOfPage);
+  private static HttpResponse<String> newSession(String frontEnd, String name) {
+    String login = "{\"name\":\"%s\",\"password\":\"%s\"}".formatted(name, PASSWORD);
     return done(() -> Customer.exchange("POST", frontEnd + "/v1/sessions", login));
   }
 
@@ -226,8 +224,7 @@ final class Workers {
       logInByForm(browser, page, name);
       return;
     }
-    HttpResponse<String> answer =
-        newSession(origin.replace(Browser.PLAIN_HOST, "127.0.0.1"), name, true);
+    HttpResponse<String> answer = newSession(origin.replace(Browser.PLAIN_HOST, "127.0.0.1"), name);
     String guest = answer.headers().firstValue("Grapevine-Guest").orElseThrow();
     String tokens = Json.text(answer.headers().allValues("Causal-Token"));
     browser.visitAfter(LOGGED_IN.formatted(answer.body(), guest, tokens), page);

@@ -22,7 +22,7 @@ export async function askForPassword() {
   };
   const dialog = /** @type {HTMLDialogElement} */ (h('dialog', {'aria-labelledby': 'password-again-title'}, h('h2', {id: 'password-again-title'}, t('Enter your password')),
     h('form', {onsubmit: submitted(() => unlessBusy(press, confirm))},
-      h('p', {}, t('This gives access to the shop, so we need to know that it is you.')),
+      h('p', {}, t('Before we do this, we need to know that it is you.')),
       // Tells a password manager which of its entries is wanted.
       h('input', {hidden: true, autocomplete: 'username', value: account()?.name}), password,
       h('p', {class: 'actions'}, press, button(t('Cancel'), () => dialog.close(), {class: 'quiet', 'data-do': 'close'})), forgotten(() => account()?.name))));

@@ -14,9 +14,17 @@ export const SECOND_FACTOR = '/v1/second-factor';
  * @return {Promise<string[] | null>} the new recovery codes, or null if the person has given up
  */
 export async function enrol(isReplacement) {
+  /** @type {Api<'SecondFactorSecret'>} */
   const {secret, uri, qrCode} = await post(`${SECOND_FACTOR}/secrets`);
   const inGroups = secret.replace(/.{4}(?=.)/g, '$& ');
-  const typedKey = field(t('Or enter this key in the app'), {id: 'second-factor-secret', tag: 'textarea', class: 'codes', rows: 2, readonly: true, value: inGroups});
+  const typedKey = field(t('Or enter this key in the app'), {
+    id: 'second-factor-secret',
+    tag: 'textarea',
+    class: 'codes',
+    rows: 2,
+    readonly: true,
+    value: inGroups,
+  });
   const code = field(t('Code from the app'), {id: 'new-factor-code', ...CODE_INPUT}, t('Enter the six digits that the app now shows.'));
   const press = h('button', {type: 'submit', class: 'main', id: 'confirm-factor'}, isReplacement ? t('Use this phone') : t('Turn on'));
   let key = newKey();
@@ -41,16 +49,46 @@ export async function enrol(isReplacement) {
     return outcome;
   };
   const dialog = /** @type {HTMLDialogElement} */ (
-    h('dialog', {'aria-labelledby': 'enrolment-title'},
-      h('h2', {id: 'enrolment-title', tabindex: -1, autofocus: true}, isReplacement ? t('Move to a new phone') : t('Turn on the second factor')),
-      h('p', {}, t('Scan this QR code with an authenticator app, such as Google Authenticator, Microsoft Authenticator or your password manager.')),
-      h('p', {class: 'to-scan'},
+    h(
+      'dialog',
+      {'aria-labelledby': 'enrolment-title'},
+      h(
+        'h2',
+        {id: 'enrolment-title', tabindex: -1, autofocus: true},
+        isReplacement ? t('Move to a new phone') : t('Turn on the second factor'),
+      ),
+      h(
+        'p',
+        {},
+        t('Scan this QR code with an authenticator app, such as Google Authenticator, Microsoft Authenticator or your password manager.'),
+      ),
+      h(
+        'p',
+        {class: 'to-scan'},
         h('img', {src: qrCode, alt: t('QR code for your authenticator app'), width: 176, height: 176}),
-        h('a', {href: uri, class: 'button quiet', id: 'open-authenticator'}, t('Open the app on this phone'))),
-      typedKey, h('p', {class: 'actions'}, copying(typedKey.input, 'secret')),
-      h('form', {onsubmit: submitted(() => unlessBusy(press, send))}, code,
-        h('p', {class: 'hint'}, t('You will be logged out on all other devices.'), ' ', isReplacement && t('The codes of your old phone and your old recovery codes will stop working.')),
-        h('p', {class: 'actions'}, press, button(t('Cancel'), () => dialog.close(), {class: 'quiet', 'data-do': 'close'}))))
+        h('a', {href: uri, class: 'button quiet', id: 'open-authenticator'}, t('Open the app on this phone')),
+      ),
+      typedKey,
+      h('p', {class: 'actions'}, copying(typedKey.input, 'secret')),
+      h(
+        'form',
+        {onsubmit: submitted(() => unlessBusy(press, send))},
+        code,
+        h(
+          'p',
+          {class: 'hint'},
+          t('You will be logged out on all other devices.'),
+          ' ',
+          isReplacement && t('The codes of your old phone and your old recovery codes will stop working.'),
+        ),
+        h(
+          'p',
+          {class: 'actions'},
+          press,
+          button(t('Cancel'), () => dialog.close(), {class: 'quiet', 'data-do': 'close'}),
+        ),
+      ),
+    )
   );
   await answerOf(dialog);
   // Closing the dialog does not stop a request that is on its way, and its recovery codes must still be shown.

@@ -25,16 +25,28 @@ export async function requirementForm(restaurantPath, leaving) {
   const path = `${restaurantPath}/second-factor`;
   const {requiredOfManagers} = await get(path, {signal: leaving});
   const required = checkbox(t('Managers must have a second factor'), {id: 'factor-required', checked: requiredOfManagers});
-  return saving({
-    id: 'factor-rule', label: t('Save'), beside: null, read: () => ({requiredOfManagers: required.input.checked}),
-    /** @type {(wanted: {requiredOfManagers: boolean}, key: string) => Promise<string>} */
-    save: async (wanted, key) => {
-      await put(path, wanted, {key});
-      return t('Saved.');
+  return saving(
+    {
+      id: 'factor-rule',
+      label: t('Save'),
+      beside: null,
+      read: () => ({requiredOfManagers: required.input.checked}),
+      /** @type {(wanted: {requiredOfManagers: boolean}, key: string) => Promise<string>} */
+      save: async (wanted, key) => {
+        await put(path, wanted, {key});
+        return t('Saved.');
+      },
     },
-  }, h('h2', {}, t('Second factor')), required,
-  h('p', {class: 'hint'}, t('A manager without one can only do what a cook can, and is asked to turn it on. Tablets need none.'), ' ',
-    tParts('Your own is under {{link}}.', {link: h('a', {href: address('account')}, t('Account'))})));
+    h('h2', {}, t('Second factor')),
+    required,
+    h(
+      'p',
+      {class: 'hint'},
+      t('A manager without one can only do what a cook can, and is asked to turn it on. Tablets need none.'),
+      ' ',
+      tParts('Your own is under {{link}}.', {link: h('a', {href: address('account')}, t('Account'))}),
+    ),
+  );
 }
 
 /** Returns whether the person must turn on a second factor, and tells the status line. */

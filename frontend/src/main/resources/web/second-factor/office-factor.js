@@ -22,13 +22,21 @@ export function ownAccountView({leaving, again}) {
 }
 
 /** @param {AbortSignal} leaving */
-export const setUpOffer = leaving => secondFactorPanel(leaving, {hint: t('We recommend it, because your account controls the shop’s money and data. You can also do this later, under Settings.')});
+export const setUpOffer = leaving =>
+  secondFactorPanel(leaving, {
+    hint: t('We recommend it, because your account controls the shop’s money and data. You can also do this later, under Settings.'),
+  });
 
 /** @param {AbortSignal} leaving */
 export function fewCodesNotice(leaving) {
   const place = h('div');
-  withFactor(leaving, factor => fill(place, fewCodesText(factor) &&
-    notice('warn', h('p', {}, fewCodesText(factor), ' ', h('a', {href: address('account')}, t('Open your account'))))));
+  withFactor(leaving, factor =>
+    fill(
+      place,
+      fewCodesText(factor) &&
+        notice('warn', h('p', {}, fewCodesText(factor), ' ', h('a', {href: address('account')}, t('Open your account')))),
+    ),
+  );
   return place;
 }
 
@@ -40,8 +48,15 @@ export function fewCodesNotice(leaving) {
 export const resetButton = ({id, name}, said, onReset) =>
   action(t('Reset second factor'), 'reset-factor', said, async () => {
     const who = {name: typed(name)};
-    if (!(await confirmed(t('Reset the second factor of {{name}}?', who),
-      t('Make sure that you are talking to {{name}}: afterwards, the password alone gives access to the account.', who), t('Reset second factor'), t('Cancel'), {noFirst: true}))) {
+    if (
+      !(await confirmed(
+        t('Reset the second factor of {{name}}?', who),
+        t('Make sure that you are talking to {{name}}: afterwards, the password alone gives access to the account.', who),
+        t('Reset second factor'),
+        t('Cancel'),
+        {noFirst: true},
+      ))
+    ) {
       return null;
     }
     await remove(`/v1/accounts/${encodeURIComponent(id)}/second-factor`);

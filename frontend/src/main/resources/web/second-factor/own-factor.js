@@ -15,8 +15,11 @@ const FEW_CODES = 3;
 const mustEnrolText = () => t('The owner requires a second factor of managers. Until you turn yours on, you can only do what a cook can.');
 
 /** @type {(factor: Factor) => string | false} */
-export const fewCodesText = ({enrolled, recoveryCodesLeft = 0}) => enrolled && recoveryCodesLeft <= FEW_CODES &&
-  (recoveryCodesLeft === 0 ? t('You have no recovery codes. Create new ones now, or you cannot log in if you lose your phone.')
+export const fewCodesText = ({enrolled, recoveryCodesLeft = 0}) =>
+  enrolled &&
+  recoveryCodesLeft <= FEW_CODES &&
+  (recoveryCodesLeft === 0
+    ? t('You have no recovery codes. Create new ones now, or you cannot log in if you lose your phone.')
     : t('You are running out of recovery codes. Create new ones.'));
 
 /**
@@ -44,40 +47,68 @@ export function secondFactorPanel(leaving, {changed, hint} = {}) {
 
   /** @type {(label: string, id: string, work: () => Promise<string | false>, look?: string) => HTMLElement} The work returns what it has done, if anything. */
   const action = (label, id, work, look = 'quiet') =>
-    button(label, async () => {
-      fill(said);
-      try {
-        const done = await work();
-        if (done) {
-          fill(said, notice('good', h('p', {}, done)));
-          show(await get(SECOND_FACTOR));
-          // The button that had the focus is gone.
-          title.focus();
-          await changed?.();
+    button(
+      label,
+      async () => {
+        fill(said);
+        try {
+          const done = await work();
+          if (done) {
+            fill(said, notice('good', h('p', {}, done)));
+            show(await get(SECOND_FACTOR));
+            // The button that had the focus is gone.
+            title.focus();
+            await changed?.();
+          }
+        } catch (problem) {
+          said.append(complaint(problem));
         }
-      } catch (problem) {
-        said.append(complaint(problem));
-      }
-    }, {class: look, id, 'aria-haspopup': 'dialog'});
+      },
+      {class: look, id, 'aria-haspopup': 'dialog'},
+    );
 
   /** @param {Factor} factor */
   const whileOff = ({required}) => [
     required && notice('warn', h('p', {}, mustEnrolText())),
-    h('p', {}, t('With a second factor, a stolen password is not enough to get into your account. You also enter a code from an app on your phone.'), ' ', hint),
-    h('p', {class: 'actions'}, action(t('Turn on'), 'turn-on-factor', () => connectApp(false), required ? 'main' : '')),
+    h(
+      'p',
+      {},
+      t('With a second factor, a stolen password is not enough to get into your account. You also enter a code from an app on your phone.'),
+      ' ',
+      hint,
+    ),
+    h(
+      'p',
+      {class: 'actions'},
+      action(t('Turn on'), 'turn-on-factor', () => connectApp(false), required ? 'main' : ''),
+    ),
   ];
   /** @param {Factor} factor */
   const whileOn = factor => [
     fewCodesText(factor) && notice('warn', h('p', {}, fewCodesText(factor))),
-    h('p', {}, t('You log in with your password and a code from your authenticator app.'), ' ', t('Recovery codes left: {{number}}.', {number: factor.recoveryCodesLeft ?? 0})),
-    h('p', {class: 'actions'},
+    h(
+      'p',
+      {},
+      t('You log in with your password and a code from your authenticator app.'),
+      ' ',
+      t('Recovery codes left: {{number}}.', {number: factor.recoveryCodesLeft ?? 0}),
+    ),
+    h(
+      'p',
+      {class: 'actions'},
       action(t('New recovery codes'), 'new-recovery-codes', () => renewCodes(factor), fewCodesText(factor) ? 'main' : 'quiet'),
       action(t('Move to a new phone'), 'replace-factor', () => connectApp(true)),
-      action(t('Turn off'), 'turn-off-factor', () => turnOff(factor))),
+      action(t('Turn off'), 'turn-off-factor', () => turnOff(factor)),
+    ),
   ];
   /** @param {Factor} factor */
   const show = factor => {
-    fill(title, t('Second factor'), ' ', h('span', {class: factor.enrolled ? 'tag good' : 'tag'}, factor.enrolled ? t('On_factor') : t('Off_factor')));
+    fill(
+      title,
+      t('Second factor'),
+      ' ',
+      h('span', {class: factor.enrolled ? 'tag good' : 'tag'}, factor.enrolled ? t('On_factor') : t('Off_factor')),
+    );
     fill(content, factor.enrolled ? whileOn(factor) : whileOff(factor));
     panel.hidden = false;
   };
@@ -101,7 +132,15 @@ async function connectApp(isReplacement) {
 
 /** @param {Factor} factor */
 async function renewCodes({recoveryCodesLeft}) {
-  if (recoveryCodesLeft && !(await confirmed(t('Create new recovery codes?'), t('Your old recovery codes will stop working.'), t('New recovery codes'), t('Cancel')))) {
+  if (
+    recoveryCodesLeft &&
+    !(await confirmed(
+      t('Create new recovery codes?'),
+      t('Your old recovery codes will stop working.'),
+      t('New recovery codes'),
+      t('Cancel'),
+    ))
+  ) {
     return false;
   }
   await showRecoveryCodes((await post(`${SECOND_FACTOR}/recovery-codes`)).recoveryCodes);

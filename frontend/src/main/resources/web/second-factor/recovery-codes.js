@@ -12,17 +12,40 @@ export function showRecoveryCodes(codes) {
   const title = t('Recovery codes of {{name}} at {{site}}', {name: account()?.name, site: location.host});
   const use = t('If you lose your phone, log in with your password and one of these codes. Each works once.');
   const text = [title, use, '', ...codes, ''].join('\n');
-  const list = field(t('Recovery codes'), {id: 'recovery-codes', tag: 'textarea', class: 'codes', rows: codes.length, readonly: true, value: codes.join('\n')});
+  const list = field(t('Recovery codes'), {
+    id: 'recovery-codes',
+    tag: 'textarea',
+    class: 'codes',
+    rows: codes.length,
+    readonly: true,
+    value: codes.join('\n'),
+  });
   const [copy, copied] = copying(list.input, 'text');
   const dialog = /** @type {HTMLDialogElement} */ (
-    h('dialog', {'aria-labelledby': 'recovery-title'},
+    h(
+      'dialog',
+      {'aria-labelledby': 'recovery-title'},
       h('h2', {id: 'recovery-title', tabindex: -1, autofocus: true}, t('Save your recovery codes')),
-      h('p', {}, use, ' ', t('Keep them away from your phone. They are shown only now.')), list,
-      h('p', {class: 'actions'}, copy,
+      h('p', {}, use, ' ', t('Keep them away from your phone. They are shown only now.')),
+      list,
+      h(
+        'p',
+        {class: 'actions'},
+        copy,
         button(t('Download'), () => saveAs(new Blob([text], {type: 'text/plain'}), 'recovery-codes.txt'), {id: 'download-codes'}),
-        button(t('Print'), () => printSheet(h('section', {class: 'printout'}, h('p', {}, title), h('p', {}, use), h('pre', {}, codes.join('\n')))), {id: 'print-codes'}),
-        copied),
-      h('p', {class: 'actions'}, button(t('I have saved them'), () => dialog.close(), {class: 'main', id: 'codes-saved'})))
+        button(
+          t('Print'),
+          () => printSheet(h('section', {class: 'printout'}, h('p', {}, title), h('p', {}, use), h('pre', {}, codes.join('\n')))),
+          {id: 'print-codes'},
+        ),
+        copied,
+      ),
+      h(
+        'p',
+        {class: 'actions'},
+        button(t('I have saved them'), () => dialog.close(), {class: 'main', id: 'codes-saved'}),
+      ),
+    )
   );
   return answerOf(dialog);
 }

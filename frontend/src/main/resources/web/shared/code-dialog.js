@@ -44,13 +44,13 @@ export async function askForCode(send, refusal) {
     try {
       sent = send(code.input.value.trim());
       await sent;
- lastUsedAt = Date.now();
+      lastUsedAt = Date.now();
     } catch (thrown) {
       const problem = /** @type {import('./api.js').Problem} */ (thrown);
       // After a missing answer, the code stays in its field, so that the same request can be sent again.
       if (ASK_AGAIN.includes(problem.code) || problem.isOpen || problem.retryable) {
         // Only the server's own words say whether the passwords or the codes were too many.
- code.say(ASK_AGAIN.includes(problem.code) ? /** @type {Api<'Problem'>} */ (problem.document).detail : problem.message);
+        code.say(ASK_AGAIN.includes(problem.code) ? /** @type {Api<'Problem'>} */ (problem.document).detail : problem.message);
         code.input.focus();
         code.input.select();
         return;
@@ -80,8 +80,9 @@ export async function askForCode(send, refusal) {
       'dialog',
       {'aria-labelledby': 'code-title'},
       h('h2', {id: 'code-title'}, t('Enter your code')),
- // A reset link takes one code, and the login that follows it takes another.
- Date.now() - lastUsedAt < CODE_MILLIS && h('p', {}, t('Your last code was accepted. This step needs a new one, so wait until your app shows the next.')),
+      // A reset link takes one code, and the login that follows it takes another.
+      Date.now() - lastUsedAt < CODE_MILLIS &&
+        h('p', {}, t('Your last code was accepted. This step needs a new one, so wait until your app shows the next.')),
       h(
         'form',
         {onsubmit: submitted(() => unlessBusy(press, confirm))},

@@ -1,39 +1,40 @@
 package grapevine.frontend.api.accounts;
 
-import grapevine.ordering.accounts.Account;
-import grapevine.ordering.secondfactor.AccountNotice;
-import grapevine.frontend.api.ApiCallContext;
-import grapevine.frontend.secondfactor.AppSecret;
-import grapevine.ordering.Bounds;
-import grapevine.frontend.api.CallerPermissions;
-import grapevine.frontend.api.ClusterEndpointWrapper;
-import java.util.concurrent.CompletableFuture;
-import grapevine.ordering.secondfactor.EnrolSecondFactor;
-import grapevine.common.release.FeatureLevel;
-import grapevine.frontend.api.ForcedCall;
-import grapevine.common.Hash128;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import java.util.List;
+import grapevine.common.Hash128;
+import grapevine.common.release.FeatureLevel;
 import grapevine.common.security.MacKey;
-import java.util.Map;
-import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import java.util.Optional;
+import grapevine.common.security.SecretBox;
+import grapevine.frontend.api.ApiCallContext;
+import grapevine.frontend.api.CallerPermissions;
+import grapevine.frontend.api.ClusterEndpointWrapper;
+import grapevine.frontend.api.ForcedCall;
+import grapevine.frontend.api.QrCode;
 import grapevine.frontend.http.ProblemCode;
+import grapevine.frontend.http.Reply;
+import grapevine.frontend.http.Router;
+import grapevine.frontend.secondfactor.AppSecret;
 import grapevine.frontend.secondfactor.RecoveryCodes;
+import grapevine.frontend.secondfactor.TypedCode;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.Rfc3339;
+import grapevine.ordering.accounts.Account;
+import grapevine.ordering.accounts.SecondFactor;
+import grapevine.ordering.accounts.Session;
+import grapevine.ordering.secondfactor.AccountNotice;
+import grapevine.ordering.secondfactor.EnrolSecondFactor;
 import grapevine.ordering.secondfactor.RemoveSecondFactor;
 import grapevine.ordering.secondfactor.ReplaceRecoveryCodes;
-import grapevine.frontend.http.Reply;
-import grapevine.ordering.Rfc3339;
-import grapevine.frontend.http.Router;
-import grapevine.ordering.accounts.SecondFactor;
 import grapevine.ordering.secondfactor.SecondFactorQuery;
-import grapevine.common.security.SecretBox;
-import grapevine.ordering.accounts.Session;
-import grapevine.frontend.secondfactor.TypedCode;
 import java.net.URI;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** {@code /v1/second-factor}: a person sets up, replaces and removes their second factor. */
 @NullMarked
@@ -75,7 +76,7 @@ record SecondFactorApi(
       @Nullable Integer recoveryCodesLeft,
       boolean required) {}
 
-  private record NewSecret(String secret, String uri) {}
+  private record NewSecret(String secret, String uri, String qrCode) {}
 
   private record Enrolled(
       List<String> recoveryCodes, @JsonUnwrapped SessionOpener.LoggedIn login) {}
@@ -118,8 +119,8 @@ record SecondFactorApi(
               AppSecret secret = AppSecret.random();
               String site =
                   Objects.requireNonNullElse(URI.create(call.ownOrigin()).getHost(), "Grapevine");
-              return Reply.json(
-                  200, new NewSecret(secret.base32(), secret.uri(site, account.name())));
+              String uri = secret.uri(site, account.name());
+              return Reply.json(200, new NewSecret(secret.base32(), uri, QrCode.dataUrl(uri)));
             });
   }
 
@@ -212,7 +213,10 @@ record SecondFactorApi(
         .thenApply(
             account -> {
               // A key that was used long ago would show codes that have been replaced since.
-              if (account.secondFactor().filter(it -> it.recoveryCodes().equals(codes.hashes())).isEmpty()) {
+              if (account
+                  .secondFactor()
+                  .filter(it -> it.recoveryCodes().equals(codes.hashes()))
+                  .isEmpty()) {
                 throw ProblemCode.IDEMPOTENCY_KEY_REUSED.refused();
               }
               return Reply.json(200, Map.of("recoveryCodes", codes.shown()));
@@ -238,7 +242,8 @@ record SecondFactorApi(
         .thenApply(
             found ->
                 Optional.ofNullable(found.account())
-                    .filter(it -> !it.standingOrFirst().hasEnded(session.id(), session.passwordTurn()))
+                    .filter(
+                        it -> !it.standingOrFirst().hasEnded(session.id(), session.passwordTurn()))
                     .orElseThrow(ProblemCode.SESSION_INVALID::refused));
   }
 }

@@ -279,6 +279,7 @@ watchProblems(({severity, code}) => severity === 'SERIOUS' && code !== 'RESTAURA
 start(main, {
   '': startView,
   account: startView,
+  'second-factor': loggedIn(({leaving}) => mustEnrolView({leaving, again: () => go('#/')})),
   open: loggedIn(openView),
   order: loggedIn(later('talkView')),
   ...Object.fromEntries([...VIEWS].map(([name, view]) => [name, permitted(view)])),

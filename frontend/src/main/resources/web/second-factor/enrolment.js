@@ -65,11 +65,11 @@ export async function enrol(isReplacement) {
       h(
         'p',
         {class: 'to-scan'},
-        h('img', {src: qrCode, alt: t('QR code for your authenticator app'), width: 176, height: 176}),
+        h('img', {src: qrCode, alt: t('QR code for your authenticator app'), width: 208, height: 208}),
         h('a', {href: uri, class: 'button quiet', id: 'open-authenticator'}, t('Open the app on this phone')),
       ),
       typedKey,
-      h('p', {class: 'actions'}, copying(typedKey.input, 'secret')),
+      h('p', {class: 'actions before-form'}, copying(typedKey.input, 'secret')),
       h(
         'form',
         {onsubmit: submitted(() => unlessBusy(press, send))},

@@ -56,7 +56,7 @@ export async function checkRequirement() {
   // After a failure, the reminder is left out. The banner tells of connection problems.
   const factor = mayLackIt() && (await get(SECOND_FACTOR, {patience: 0}).catch(() => null));
   const mustEnrol = Boolean(mayLackIt() && factor?.required && !factor.enrolled);
-  report({mustEnrol: mustEnrol ? {href: address('account')} : undefined});
+  report({mustEnrol: mustEnrol ? {href: address('second-factor')} : undefined});
   return mustEnrol;
 }
 

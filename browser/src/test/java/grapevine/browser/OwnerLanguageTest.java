@@ -52,6 +52,7 @@ class OwnerLanguageTest {
           "invite",
           "webhooks",
           "erasures",
+          "account",
           "record");
   private static final String[] OWN_DATA = {
     "Chez Karim",

@@ -7,6 +7,7 @@ import com.google.zxing.RGBLuminanceSource;
 import com.google.zxing.common.HybridBinarizer;
 import com.google.zxing.qrcode.QRCodeReader;
 import grapevine.client.endtoend.RunningCluster;
+import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.secondfactor.AppSecret;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayInputStream;
@@ -84,10 +85,24 @@ class SecondFactorPageTest {
     browser.visit(home + "/kitchen#/account");
     browser.awaitText("#second-factor", "Recovery codes left: 9.");
     browser.click("#replace-factor");
-    confirmEnrolment();
+    AppSecret newPhone = shownSecret();
+    browser.type("#new-factor-code", codeOf(newPhone), Keys.ENTER);
+    browser.click("#codes-saved");
     browser.awaitText("#second-factor", "Recovery codes left: 10.");
     Workers.look(browser, "account");
     browser.picture("second-factor-account");
+
+    // A reset link takes one code, and the login after it takes the next.
+    String reset = "{\"purpose\":\"RESET\",\"account\":\"Olga\"}";
+    pass(Duration.ofMillis(AppSecret.STEP_MILLIS));
+    browser.visit(
+        home + Customer.post(home + "/v1/links", reset, Workers.OPERATOR).path("path").asText());
+    browser.type("#password", "battery staple", Keys.ENTER);
+    browser.type("#second-factor-code", codeOf(newPhone), Keys.ENTER);
+    browser.awaitText("dialog", "Your last code was accepted.");
+    pass(Duration.ofMillis(AppSecret.STEP_MILLIS));
+    browser.type("#second-factor-code", codeOf(newPhone), Keys.ENTER);
+    browser.awaitText(".who", "Olga");
   }
 
   @Test
@@ -109,8 +124,10 @@ class SecondFactorPageTest {
     Workers.look(browser, "a manager without a second factor");
     browser.picture("second-factor-required");
     browser.click("#turn-on-factor");
-    confirmEnrolment();
+    browser.type("#new-factor-code", codeOf(shownSecret()), Keys.ENTER);
+    // The page gets her rights back while she is still saving the codes.
     browser.awaitText("[data-person=Marta]", "Has a second factor");
+    browser.click("#codes-saved");
     Workers.awaitNoStatus(browser, "#must-enrol");
 
     logInAgain("Otto");
@@ -121,13 +138,26 @@ class SecondFactorPageTest {
     assertThat(Workers.session(home, "Marta")).isNotEmpty();
   }
 
-  private AppSecret shownSecret() {
-    return AppSecret.parse(browser.property("#second-factor-secret", "value")).orElseThrow();
+  @Test
+  void on_the_day_after_an_upgrade_the_office_says_that_it_waits(@TempDir Path other)
+      throws Exception {
+    try (RunningCluster waiting =
+        new RunningCluster(() -> other, 1, 1).atLevel(FeatureLevel.FLOOR).started()) {
+      String site = waiting.frontEnd(1);
+      browser.keepTimeWith(waiting.clock());
+      Workers.account(site, "Otto", "OPERATOR");
+      Workers.logIn(browser, site + "/office#/account", "Otto");
+      browser.awaitShown("You can turn on a second factor once the update has finished.");
+      assertThat(browser.isShown("#second-factor")).isFalse();
+      browser.visit(site + "/kitchen#/access/" + Customer.RESTAURANT);
+      browser.find("#people");
+      assertThat(browser.count("#factor-rule")).isZero();
+      assertThat(browser.complaints()).isEmpty();
+    }
   }
 
-  private void confirmEnrolment() {
-    browser.type("#new-factor-code", codeOf(shownSecret()), Keys.ENTER);
-    browser.click("#codes-saved");
+  private AppSecret shownSecret() {
+    return AppSecret.parse(browser.property("#second-factor-secret", "value")).orElseThrow();
   }
 
   /** Goes as far as the password. */

@@ -135,6 +135,7 @@ class SetUpPageTest {
     browser.awaitText("#main", "Step 4 of 5");
     browser.click("#go-on");
     browser.awaitText("#main", "Step 5 of 5");
+    browser.awaitText("#second-factor", "You can also do this later");
   }
 
   private void takeTheFirstOrder() {

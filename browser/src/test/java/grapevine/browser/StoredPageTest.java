@@ -99,7 +99,7 @@ class StoredPageTest {
 
     letPass(Duration.ofHours(13));
     browser.run(
-        "return $modules.load('shared/api.js').then(api => api.mends({code: 'SESSION_EXPIRED'}))");
+        "return $modules.load('shared/api.js').then(api => api.mends({code: 'SESSION_EXPIRED', authorization: api.headers().Authorization}))");
     browser.find(Workers.LOGIN_FORM);
 
     assertThat(withList(DEPARTURES, List.of("end of login"))).containsExactly("session is gone");

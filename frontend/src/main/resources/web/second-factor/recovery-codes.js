@@ -3,9 +3,10 @@
 
 import {printSheet} from '../printing/browser-printer.js';
 import {account} from '../shared/api.js';
-import {answerOf, button, field, h, saveAs} from '../shared/dom.js';
+import {button, field, h, saveAs} from '../shared/dom.js';
 import {t} from '../shared/i18n.js';
 import {copying} from '../shared/link-box.js';
+import {showModal} from '../shared/old-browsers.js';
 
 /** @param {string[]} codes */
 export function showRecoveryCodes(codes) {
@@ -47,5 +48,7 @@ export function showRecoveryCodes(codes) {
       ),
     )
   );
-  return answerOf(dialog);
+  // Unlike other dialogs, it outlasts its view: the kitchen draws a new one as soon as a manager's rights are back.
+  showModal(dialog);
+  return new Promise(closed => dialog.addEventListener('close', () => closed(dialog.remove())));
 }

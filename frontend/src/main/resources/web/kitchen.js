@@ -1,6 +1,7 @@
 // The entry script of the kitchen page: login, choosing a restaurant, and the views that the account has permission to use.
 
 import {watchAccess} from './access/access-status.js';
+import {checkRequirement, kitchenFactorPanel, mustEnrolView, watchRequirement} from './access/second-factor-rule.js';
 import {beforeLogOut, loginForm, whoIsIn} from './accounts/login.js';
 import {watchProblems} from './office/problem-strip.js';
 import {mayLogOut, watchUnsent} from './offline/unsent.js';
@@ -20,7 +21,6 @@ import {pinPanel} from './pins/set-pin.js';
 import {signInButton} from './pins/sign-in.js';
 import {printerView} from './printing/printer-view.js';
 import {openingForm, openView, profileView} from './restaurants/kitchen-profile.js';
-import {checkRequirement, kitchenFactorPanel, mustEnrolView, watchRequirement} from './second-factor/managers.js';
 import {account, actsAsTablet, onSession, Problem, tablet} from './shared/api.js';
 import {watchConnection, zoneText} from './shared/banner.js';
 import {getOrCopy} from './shared/copies.js';

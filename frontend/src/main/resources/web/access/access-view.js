@@ -5,7 +5,6 @@ import {loadAccess} from '../accounts/access-entries.js';
 import {toCheckList} from '../accounts/access-to-check.js';
 import {foldedCard} from '../restaurants/kitchen-form.js';
 import {inviting, peopleList, takingOn} from '../restaurants/kitchen-staff.js';
-import {requirementForm} from '../second-factor/managers.js';
 import {account, get, tablet} from '../shared/api.js';
 import {h, trying} from '../shared/dom.js';
 import {t, tParts} from '../shared/i18n.js';
@@ -16,6 +15,7 @@ import {pairing, tabletList} from '../tablets/tablets-view.js';
 import {tabletsAt} from '../takings/heard-tablets.js';
 import {webhookForm, webhookList} from '../webhooks/webhooks.js';
 import {restaurantAndSite, reportAccess} from './access-status.js';
+import {requirementForm} from './second-factor-rule.js';
 
 /**
  * The addresses staff, tablets and webhooks show this view too, with the form that adds one.

@@ -2,13 +2,13 @@
 
 import {addressList} from '../contacts/addresses.js';
 import {emailPanel} from '../contacts/email.js';
-import {secondFactorPanel} from '../second-factor/own-factor.js';
 import {account} from '../shared/api.js';
 import {h} from '../shared/dom.js';
 import {t} from '../shared/i18n.js';
 import {kitchens, recheckRights} from '../shared/rights.js';
 import {address, go} from '../shared/router.js';
 import {loginForm, whoIsIn} from './login.js';
+import {secondFactorPanel} from './second-factor.js';
 
 const WORK = {
   RESTAURANT: ['/kitchen', t('Go to your kitchen'), 'pot'], COURIER: ['/courier', t('Go to your deliveries'), 'bike'], OPERATOR: ['/office', t('Go to the office'), 'home'],

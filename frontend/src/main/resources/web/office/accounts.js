@@ -1,7 +1,6 @@
 // The operator's view of accounts: approving couriers, resetting passwords and deleting accounts.
 
 import {confirmedDeletion, toCheckList} from '../accounts/access-to-check.js';
-import {resetButton} from '../second-factor/office-factor.js';
 import {account, get, put, remove} from '../shared/api.js';
 import {fill, h, notice} from '../shared/dom.js';
 import {typed, when, word} from '../shared/format.js';
@@ -10,6 +9,7 @@ import {address} from '../shared/router.js';
 import {revocationOffer} from './backups.js';
 import {dataRequestLinks} from './data-requests.js';
 import {action, issued, saying, sought} from './parts.js';
+import {resetButton} from './second-factor.js';
 
 const APPROVALS = {WAITING: ['warn', t('Awaiting approval')], APPROVED: ['good', t('Approved')], WITHDRAWN: ['bad', t('Approval withdrawn')]};
 

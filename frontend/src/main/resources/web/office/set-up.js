@@ -8,7 +8,6 @@ import {fileReading} from '../restaurants/kitchen-menu-file.js';
 import {methodsField} from '../restaurants/kitchen-payments.js';
 import {openingForm} from '../restaurants/kitchen-profile.js';
 import {unratedDishes} from '../restaurants/kitchen-vat.js';
-import {setUpOffer} from '../second-factor/office-factor.js';
 import {amountInput, penceOf, withSymbol} from '../shared/amounts.js';
 import {account, get, put} from '../shared/api.js';
 import {button, field, h, notice} from '../shared/dom.js';
@@ -23,6 +22,7 @@ import {BACKUPS, destinationForm, introduction, isSettled, kitPanel} from './bac
 import {ownerInvitation} from './invite.js';
 import {machinesNotice} from './machines.js';
 import {action, saying} from './parts.js';
+import {setUpOffer} from './second-factor.js';
 import {businessChoice, lookupsChoice, siteChoice} from './settings.js';
 
 /** The steps of one restaurant, each with the sentence that announces it. */

@@ -58,7 +58,7 @@ class WebPagesTest {
   private static final Map<String, Set<String>> MAY_IMPORT =
       Map.ofEntries(
           Map.entry("shared", Set.of()),
-          Map.entry("accounts", Set.of("contacts")),
+          Map.entry("accounts", Set.of("contacts", "printing")),
           Map.entry("contacts", Set.of()),
           Map.entry("places", Set.of()),
           Map.entry("photos", Set.of()),

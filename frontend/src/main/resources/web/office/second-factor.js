@@ -2,15 +2,15 @@
 // The second factor in the office: the operator's own, and the button that resets somebody else's.
 
 import {whoIsIn} from '../accounts/login.js';
-import {action} from '../office/parts.js';
-import {problemsChanged} from '../office/problem-strip.js';
+import {fewCodesText, secondFactorPanel, withFactor} from '../accounts/second-factor.js';
 import {remove} from '../shared/api.js';
 import {confirmed, fill, h, notice} from '../shared/dom.js';
 import {isAvailable, onLevel} from '../shared/features.js';
 import {typed} from '../shared/format.js';
 import {t} from '../shared/i18n.js';
 import {address} from '../shared/router.js';
-import {fewCodesText, secondFactorPanel, withFactor} from './own-factor.js';
+import {action} from './parts.js';
+import {problemsChanged} from './problem-strip.js';
 
 /** @param {{leaving: AbortSignal, again: () => unknown}} context */
 export function ownAccountView({leaving, again}) {

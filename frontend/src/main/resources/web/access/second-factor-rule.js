@@ -1,6 +1,8 @@
 // @ts-check
 // An owner requires a second factor of managers, and the kitchen tells a manager who has none.
 
+import {SECOND_FACTOR} from '../accounts/enrolment.js';
+import {secondFactorPanel} from '../accounts/second-factor.js';
 import {saving} from '../restaurants/kitchen-form.js';
 import {actsAsTablet, get, loggedIn, onSecondFactorRequired, onSession, put} from '../shared/api.js';
 import {checkbox, h} from '../shared/dom.js';
@@ -9,8 +11,6 @@ import {t, tParts} from '../shared/i18n.js';
 import {askRights, jobAt, kitchens, knowRights, onRights} from '../shared/rights.js';
 import {address} from '../shared/router.js';
 import {report} from '../status/status-line.js';
-import {SECOND_FACTOR} from './enrolment.js';
-import {secondFactorPanel} from './own-factor.js';
 
 /**
  * The owner's form. It is null while the feature waits for the end of an upgrade.

@@ -126,12 +126,14 @@ class SecondFactorPageTest {
     browser.click("#turn-on-factor");
     browser.type("#new-factor-code", codeOf(shownSecret()), Keys.ENTER);
     browser.find("#recovery-codes");
-// The old session has ended, but orders still arrive, and a new view leaves the codes in place.
-Workers.order(home, Workers.session(home, "Otto"));
-Workers.awaitStatus(browser, "#calling", "rder");
-browser.run("location.hash = '#/staff/' + arguments[0]; location.hash = '#/access/' + arguments[0]", Customer.RESTAURANT);
-browser.click("#codes-saved");
-browser.awaitText("[data-person=Marta]", "Has a second factor");
+    // The old session has ended, but orders still arrive, and a new view leaves the codes in place.
+    Workers.order(home, Workers.session(home, "Otto"));
+    Workers.awaitStatus(browser, "#calling", "order");
+    browser.run(
+        "location.hash = '#/staff/' + arguments[0]; location.hash = '#/access/' + arguments[0]",
+        Customer.RESTAURANT);
+    browser.click("#codes-saved");
+    browser.awaitText("[data-person=Marta]", "Has a second factor");
     Workers.awaitNoStatus(browser, "#must-enrol");
 
     logInAgain("Otto");
